@@ -3,10 +3,10 @@ import { StrictMode } from 'react'
 import { createRoot, hydrateRoot } from 'react-dom/client'
 import { startSchemas } from './features/schemas/start-schemas.ts'
 import { startBroker } from './features/send/broker-client.ts'
-import { providePageWords, type PageWords } from './text/use-words.ts'
+import { providePageDescriptions, type PageDescriptions } from './text/use-words.ts'
 import { ErrorBoundary } from './ui/error-boundary.tsx'
-import { keepKeys } from './ui/keep-keys.ts'
-import { keepNow } from './ui/keep-now.ts'
+import { bufferKeys } from './ui/keep-keys.ts'
+import { flushWrites } from './ui/keep-now.ts'
 import { LoadFailure } from './ui/load-code.ts'
 import { App } from './app.tsx'
 import { Embed, PAGES } from './page-table.tsx'
@@ -30,7 +30,7 @@ function start(): void {
   })
 
   // The reader may close the tab, or not return to it.
-  const onLeave = (): void => void keepNow()
+  const onLeave = (): void => void flushWrites()
   window.addEventListener('pagehide', onLeave)
   document.addEventListener('visibilitychange', onLeave)
 
@@ -47,7 +47,9 @@ function start(): void {
   startBroker()
   const schemas = startSchemas()
   const { route } = beginVisits()
-  providePageWords(JSON.parse(document.querySelector('template')?.dataset['words'] ?? 'null') as PageWords | null)
+  providePageDescriptions(
+    JSON.parse(document.querySelector('template')?.dataset['words'] ?? 'null') as PageDescriptions | null,
+  )
 
   // The service worker caches the site for offline use. The CLI serves its pages without a manifest, because what it shows
   // must never come from an older release.
@@ -59,8 +61,8 @@ function start(): void {
   document.onclick = document.onkeydown = null
   let onDrawn = (): void => undefined
   const drawn = new Promise<void>((resolve) => (onDrawn = resolve))
-  keepKeys(drawn)
-  for (const key of pressed.reverse()) keepKeys(drawn, key)
+  bufferKeys(drawn)
+  for (const key of pressed.reverse()) bufferKeys(drawn, key)
   // Until then, Escape takes that click back.
   let isCancelled = false
   const cancel = ({ key }: KeyboardEvent): void => void (isCancelled ||= key === 'Escape')

@@ -6,8 +6,8 @@ import { MANUAL } from './pages/manual/manual-page.tsx'
 import { API_ARTICLES } from './pages/reference/reference-page.tsx'
 import { preloadVariant } from './pages/story/story-page.tsx'
 import { STORIES } from './text/stories.ts'
-import { REFERENCE, type Section } from './text/reference/articles.ts'
-import { providePageWords, type PageWords } from './text/use-words.ts'
+import { REFERENCE, type SiteSection } from './text/reference/articles.ts'
+import { providePageDescriptions, type PageDescriptions } from './text/use-words.ts'
 import { App } from './app.tsx'
 import { PAGES } from './page-table.tsx'
 import { defaultVersion } from './routing/route-of.ts'
@@ -24,7 +24,7 @@ export interface RenderedApi extends RenderedPage {
   /** The version that the page shows. */
   readonly version: number
   /** The descriptions that the page shows. */
-  readonly pageWords: PageWords
+  readonly pageWords: PageDescriptions
   /** Whether it shows Both with every field. */
   readonly isSmall: boolean
 }
@@ -46,7 +46,7 @@ export const ARTICLES = [
 ] as const
 
 /** A lesson, or an article of a section. */
-export async function renderChapter(page: 'lesson' | Section, chapter?: string): Promise<RenderedPage> {
+export async function renderChapter(page: 'lesson' | SiteSection, chapter?: string): Promise<RenderedPage> {
   await PAGES[page].preload?.()
   beginVisits({ document: '', route: { page, chapter } })
   return { html: renderToString(<App />) }
@@ -67,11 +67,11 @@ export async function renderApi(name: string): Promise<RenderedApi> {
   if (!api) throw new RangeError(`There is no API with the name ${name}`)
   const words = await loadWords()
   const { summary = '' } = words.api(name)
-  const pageWords: PageWords = {}
-  providePageWords(pageWords, words)
+  const pageWords: PageDescriptions = {}
+  providePageDescriptions(pageWords, words)
   beginVisits({ document: name, route: { page: 'api', api } })
   const html = renderToString(<App />)
-  providePageWords(null)
+  providePageDescriptions(null)
   return {
     html,
     pageWords,

@@ -4,7 +4,7 @@ import { createStore } from 'zustand/vanilla'
 import type { Cluster, Consequence, SendResult } from '../../codec/index.ts'
 import type { ByteDocument } from './byte-document.ts'
 
-export interface Attempt {
+export interface SendAttempt {
   /** The request as it was sent. */
   readonly bytes: Uint8Array
   readonly cancel: () => void
@@ -16,7 +16,7 @@ export interface Attempt {
 export interface Confirmation extends Consequence {
   /** The rule that the request breaks, and the broker's reaction. */
   readonly rejection?: string | undefined
-  readonly answer: (isConfirmed: boolean) => void
+  readonly respond: (isConfirmed: boolean) => void
 }
 
 interface BrokerState {
@@ -30,7 +30,7 @@ interface BrokerState {
   readonly nodeId?: number | undefined
   readonly confirmation?: Confirmation | undefined
   /** The latest attempt for each request. */
-  readonly attempts: ReadonlyMap<ByteDocument, Attempt>
+  readonly attempts: ReadonlyMap<ByteDocument, SendAttempt>
 }
 
 export const brokerStore = createStore<BrokerState>()(() => ({
@@ -41,7 +41,7 @@ export const brokerStore = createStore<BrokerState>()(() => ({
 
 export const useBroker = <T>(pick: (state: BrokerState) => T): T => useStore(brokerStore, pick)
 
-export function setAttempt(request: ByteDocument, attempt: Attempt | undefined): void {
+export function setAttempt(request: ByteDocument, attempt: SendAttempt | undefined): void {
   const attempts = new Map(brokerStore.getState().attempts)
   if (attempt) attempts.set(request, attempt)
   else attempts.delete(request)

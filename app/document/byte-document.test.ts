@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { hexDecode, hexEncode, type FrameSpec } from '../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from './byte-document.ts'
-import { KEYSTROKE_PAUSE } from './history.ts'
+import { KEYSTROKE_PAUSE_MS } from './history.ts'
 
 const COMMIT = hexDecode('0003000000000000002affffffff00000000019000000000')!
 const SPEC: FrameSpec = { format: 'reading:OffsetCommitValue' }
@@ -61,7 +61,7 @@ describe('a document', () => {
     document.redo()
     for (const text of ['a', 'ab', 'abc']) {
       await typed('metadata', text)
-      vi.advanceTimersByTime(KEYSTROKE_PAUSE)
+      vi.advanceTimersByTime(KEYSTROKE_PAUSE_MS)
     }
     await document.cancel(pathOf(document, 'metadata'))
     expect(bytesOf(document)).toBe(bytes)

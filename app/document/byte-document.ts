@@ -24,10 +24,10 @@ import {
 import { loadCode } from '../ui/load-code.ts'
 import type { KnownTopics } from '../workers/paste-types.ts'
 import { changedRanges } from './changed-ranges.ts'
-import { createHistory, type History } from './history.ts'
+import { createHistory, type UndoHistory } from './history.ts'
 import { createRowOpener, type OpenedRow } from './opened-rows.ts'
 import { schemaStore } from './schema-store.ts'
-import { layoutOf, NO_FORMATS, type Source } from './source.ts'
+import { layoutOf, NO_FORMATS, type DocumentSource } from './source.ts'
 
 // Runs the changes of one document in order, so that each applies to the result of the previous one.
 
@@ -41,7 +41,7 @@ interface EditQueue {
   clear(): void
 }
 
-interface Waiting {
+interface QueuedWork {
   work: () => unknown
   readonly key: string | undefined
   readonly done: (() => void)[]
@@ -49,7 +49,7 @@ interface Waiting {
 
 /** Work has to handle its own errors. If it rejects anyway, the rest of the queue still runs. */
 export function createEditQueue(): EditQueue {
-  let waiting: Waiting[] = []
+  let waiting: QueuedWork[] = []
   let running = false
 
   async function run(): Promise<void> {
@@ -87,7 +87,7 @@ export function createEditQueue(): EditQueue {
 }
 
 /** How long the changes of the last edit stay highlighted. */
-export const MARKS_LAST = 4000
+export const HIGHLIGHT_MS = 4000
 
 /** An edit, and the rows before it. Keystrokes in one field are one edit. */
 export interface LastEdit extends Pick<DocumentState, 'layout' | 'opened'> {
@@ -96,7 +96,7 @@ export interface LastEdit extends Pick<DocumentState, 'layout' | 'opened'> {
   readonly path: string
 }
 
-export interface DocumentState extends Source {
+export interface DocumentState extends DocumentSource {
   /** The layout of exactly these bytes. */
   readonly layout: Layout
   /** The ranges of `bytes` that the last edit, undo or redo changed; emptied after a moment. */
@@ -116,10 +116,10 @@ export interface ByteDocument {
   readonly id: string
   readonly store: StoreApi<DocumentState>
   /** What it was created with. */
-  readonly original: Source
+  readonly original: DocumentSource
   readonly topics: KnownTopics | undefined
   /** Its undo and redo, which several documents can share. */
-  readonly history: History
+  readonly history: UndoHistory
   /**
    * Makes one edit after those before it; a value that does not fit becomes a refusal. Resolves when the rows show the
    * edit, also those of opened rows. Never rejects.
@@ -132,7 +132,7 @@ export interface ByteDocument {
   /** Reverts everything typed into a field since it was last left, and removes it from the undo history. */
   cancel(path: string): Promise<void>
   /** Replaces the bytes, or the way they are decoded, as one undo step. */
-  replace(next: Partial<Source>): void
+  replace(next: Partial<DocumentSource>): void
   /**
    * Shows bytes that are typed in the grid. All calls with the same `run` are one undo step, however long the pauses.
    * `path` is the field that they overwrite.
@@ -151,8 +151,8 @@ export interface ByteDocument {
 }
 
 /** The initial content of a document. */
-export type NewDocument = Omit<Source, 'formats'> &
-  Partial<Pick<Source, 'formats'>> & {
+export type NewDocument = Omit<DocumentSource, 'formats'> &
+  Partial<Pick<DocumentSource, 'formats'>> & {
     readonly id: string
     readonly topics?: KnownTopics | undefined
     /** The record that a tool printed around a key or value. */
@@ -161,44 +161,44 @@ export type NewDocument = Omit<Source, 'formats'> &
 
 interface DocumentParts {
   /** A history to share. The default is a new one. */
-  readonly history?: History
+  readonly history?: UndoHistory
   /** Replaces the codec's function in tests. */
   readonly applyEdit?: typeof applyEdit
 }
 
 /** Above this size, the page gets a chance to paint and handle input between an edit and its display. */
-const LARGE = 1 << 21
+const LARGE_DOCUMENT_BYTES = 1 << 21
 
 const editBytes: typeof applyEdit = async (layout, edit) => {
   const bytes = await loadCode(() => applyEdit(layout, edit), 'The compression codec')
-  if (bytes.length > LARGE) await new Promise((resolve) => setTimeout(resolve))
+  if (bytes.length > LARGE_DOCUMENT_BYTES) await new Promise((resolve) => setTimeout(resolve))
   return bytes
 }
 
-const UNMARKED = { changed: [], was: null, lastEdit: null, refusal: null } as const
+const NO_HIGHLIGHTS = { changed: [], was: null, lastEdit: null, refusal: null } as const
 
 export function createByteDocument(first: NewDocument, parts: DocumentParts = {}): ByteDocument {
   const { history = createHistory(), applyEdit: splice = editBytes } = parts
-  const begin: Source = { bytes: first.bytes, spec: first.spec, formats: first.formats ?? NO_FORMATS }
+  const original: DocumentSource = { bytes: first.bytes, spec: first.spec, formats: first.formats ?? NO_FORMATS }
   const store = createStore<DocumentState>()(() => ({
-    ...begin,
-    layout: layoutOf(begin, first.topics?.names, first.printed),
-    ...UNMARKED,
+    ...original,
+    layout: layoutOf(original, first.topics?.names, first.printed),
+    ...NO_HIGHLIGHTS,
     opened: [],
   }))
   const rows = createRowOpener(store)
   let { schemas } = schemaStore.getState()
   /** Increases when the bytes are replaced, so that edits that were started before are dropped. */
   let epoch = 0
-  let unmarking: ReturnType<typeof setTimeout> | undefined
+  let highlightTimer: ReturnType<typeof setTimeout> | undefined
   /** What highlights are computed against: the state before the current undo step. */
-  let base: { readonly source: Source; readonly rows: Pick<DocumentState, 'layout' | 'opened'> } | undefined
+  let base: { readonly source: DocumentSource; readonly rows: Pick<DocumentState, 'layout' | 'opened'> } | undefined
   /**
    * The field being typed in, the source before the first keystroke, and a function that removes the undo steps since.
    */
-  let typing: { readonly path: string; readonly before: Source; readonly forget: () => void } | undefined
+  let typing: { readonly path: string; readonly before: DocumentSource; readonly forget: () => void } | undefined
 
-  const source = (): Source => {
+  const source = (): DocumentSource => {
     const { bytes, spec, formats } = store.getState()
     return { bytes, spec, formats }
   }
@@ -207,10 +207,10 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
    * If more than `maxHighlightedBytes` changed, it is another document rather than an edit, and nothing is highlighted.
    */
   const show = (
-    next: Source,
-    before: Source & { readonly layout: Layout },
+    next: DocumentSource,
+    before: DocumentSource & { readonly layout: Layout },
     edit: Pick<DocumentState, 'was' | 'lastEdit'> | null,
-    mostMarked = Infinity,
+    maxHighlightedBytes = Infinity,
   ): void => {
     const layout = layoutOf(next, first.topics?.names, first.printed)
     const comparable = next.bytes !== before.bytes && sameSpec(next.spec, before.spec)
@@ -218,17 +218,17 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     store.setState({
       ...next,
       layout,
-      changed: changed.reduce((sum, { start, end }) => sum + end - start, 0) > mostMarked ? [] : changed,
+      changed: changed.reduce((sum, { start, end }) => sum + end - start, 0) > maxHighlightedBytes ? [] : changed,
       was: edit?.was ?? null,
       lastEdit: edit?.lastEdit ?? null,
       refusal: null,
     })
-    clearTimeout(unmarking)
-    unmarking = setTimeout(() => store.setState({ changed: [], was: null }), MARKS_LAST)
-    rows.follow()
+    clearTimeout(highlightTimer)
+    highlightTimer = setTimeout(() => store.setState({ changed: [], was: null }), HIGHLIGHT_MS)
+    rows.refresh()
   }
 
-  const make = async (edit: Edit): Promise<void> => {
+  const performEdit = async (edit: Edit): Promise<void> => {
     const started = epoch
     const before = store.getState()
     let bytes: Uint8Array
@@ -253,16 +253,18 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     show(
       { ...source(), bytes: isBack ? from.bytes : bytes },
       { ...from, ...base.rows },
-      isBack ? null : { was: wasAt(base.rows.layout, edit), lastEdit: { ...base.rows, op: edit.op, path: edit.path } },
+      isBack
+        ? null
+        : { was: previousValue(base.rows.layout, edit), lastEdit: { ...base.rows, op: edit.op, path: edit.path } },
     )
   }
   const queue = createEditQueue()
 
-  const restore = (next: Source, mostMarked = next.bytes.length / 2): void => {
+  const restore = (next: DocumentSource, maxHighlightedBytes = next.bytes.length / 2): void => {
     epoch++
     queue.clear()
     typing = undefined
-    show(next, store.getState(), null, mostMarked)
+    show(next, store.getState(), null, maxHighlightedBytes)
   }
 
   const leaveField = (): void => {
@@ -271,7 +273,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     if (store.getState().refusal !== null) store.setState({ refusal: null })
   }
 
-  const takeBack = (path: string): void => {
+  const revertTyping = (path: string): void => {
     if (typing?.path === path) {
       const { before, forget } = typing
       forget()
@@ -282,14 +284,14 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
 
   const document: ByteDocument & { readonly source: typeof source; readonly restore: typeof restore } = {
     id: first.id,
-    original: begin,
+    original,
     topics: first.topics,
     store,
     history,
     source,
     restore,
     async edit(edit) {
-      await queue.add(() => make(edit), edit.op === 'set' ? edit.path : undefined)
+      await queue.add(() => performEdit(edit), edit.op === 'set' ? edit.path : undefined)
       await rows.settled()
     },
     settle() {
@@ -297,7 +299,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     },
     flush: () => queue.add(() => undefined),
     async cancel(path) {
-      await queue.add(() => takeBack(path))
+      await queue.add(() => revertTyping(path))
       await rows.settled()
     },
     replace(next) {
@@ -318,7 +320,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       if (base?.source !== from) base = { source: from, rows: { layout: before.layout, opened: before.opened } }
       const isBack = sameBytes(bytes, from.bytes)
       if (isBack) history.drop()
-      const was = isBack || path === undefined ? null : wasAt(base.rows.layout, { op: 'null', path })
+      const was = isBack || path === undefined ? null : previousValue(base.rows.layout, { op: 'null', path })
       const edit = isBack || path === undefined ? null : { was, lastEdit: { ...base.rows, op: 'write' as const, path } }
       show({ ...source(), bytes: isBack ? from.bytes : bytes }, { ...from, ...base.rows }, edit, 0)
     },
@@ -326,7 +328,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       if (schemas === schemaStore.getState().schemas) return
       schemas = schemaStore.getState().schemas
       store.setState({ layout: layoutOf(source(), first.topics?.names, first.printed) })
-      rows.follow()
+      rows.refresh()
     },
     open: rows.open,
     openSmall: rows.openSmall,
@@ -338,7 +340,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
 }
 
 /** The value that an edit replaces, where it replaces one. */
-function wasAt(layout: Layout, edit: Edit): DocumentState['was'] {
+function previousValue(layout: Layout, edit: Edit): DocumentState['was'] {
   if (edit.op !== 'set' && edit.op !== 'null') return null
   const row = layout.row(edit.path)
   const text = row < 0 ? '' : formatValue(layout, row).text

@@ -44,10 +44,10 @@ export function changedRanges(before: Layout, after: Layout): Range[] {
       markRow(now)
       return
     }
-    const olds = [...before.children(old)]
-    const nows = [...after.children(now)]
-    const pairs = pairUp(before, olds, after, nows, same)
-    for (const child of nows) {
+    const oldChildren = [...before.children(old)]
+    const newChildren = [...after.children(now)]
+    const pairs = pairUp(before, oldChildren, after, newChildren, same)
+    for (const child of newChildren) {
       const partner = pairs.get(child)
       if (partner === undefined) markRow(child)
       else compare(partner, child)
@@ -83,20 +83,20 @@ function firstDifference(a: Uint8Array, b: Uint8Array, start: number, end: numbe
 /** Maps each child of the new row to the matching child of the old row. */
 function pairUp(
   before: Layout,
-  olds: readonly number[],
+  oldChildren: readonly number[],
   after: Layout,
-  nows: readonly number[],
+  newChildren: readonly number[],
   same: (old: number, now: number) => boolean,
 ): Map<number, number> {
   const pairs = new Map<number, number>()
   const isMany = (layout: Layout, row: number): boolean => REPEATED.has(layout.shape(row).role)
-  const byName = new Map(olds.filter((row) => !isMany(before, row)).map((row) => [before.shape(row).name, row]))
-  for (const row of nows) {
+  const byName = new Map(oldChildren.filter((row) => !isMany(before, row)).map((row) => [before.shape(row).name, row]))
+  for (const row of newChildren) {
     const partner = isMany(after, row) ? undefined : byName.get(after.shape(row).name)
     if (partner !== undefined) pairs.set(row, partner)
   }
-  const oldMany = olds.filter((row) => isMany(before, row))
-  const newMany = nows.filter((row) => isMany(after, row))
+  const oldMany = oldChildren.filter((row) => isMany(before, row))
+  const newMany = newChildren.filter((row) => isMany(after, row))
   let front = 0
   while (front < oldMany.length && front < newMany.length && same(oldMany[front]!, newMany[front]!)) {
     pairs.set(newMany[front]!, oldMany[front]!)

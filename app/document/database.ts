@@ -1,21 +1,24 @@
 /** Stores documents in IndexedDB, with Web Locks that decide which tab may write which document. */
-import type { Shelf } from './kept-documents.ts'
+import type { DocumentStorage } from './kept-documents.ts'
 
 /** Some browsers never finish opening a database in a private window. */
-const PATIENCE = 5000
-const INFOS = 'documents'
-const CONTENTS = 'contents'
+const OPEN_TIMEOUT_MS = 5000
+const INFO_STORE = 'documents'
+const CONTENT_STORE = 'contents'
 
 /** The database is opened on first use. Metadata is stored apart from the contents, which can be large. */
-export function createDatabaseShelf(name: string): Shelf {
+export function createDatabaseStorage(name: string): DocumentStorage {
   let opening: Promise<IDBDatabase> | undefined
 
-  const run = async <T>(mode: IDBTransactionMode, ask: (infos: IDBObjectStore, contents: IDBObjectStore) => T) => {
+  const run = async <T>(
+    mode: IDBTransactionMode,
+    makeRequest: (infos: IDBObjectStore, contents: IDBObjectStore) => T,
+  ) => {
     opening ??= openDatabase(name, () => (opening = undefined))
-    const transaction = (await opening).transaction([INFOS, CONTENTS], mode)
-    const asked = ask(transaction.objectStore(INFOS), transaction.objectStore(CONTENTS))
+    const transaction = (await opening).transaction([INFO_STORE, CONTENT_STORE], mode)
+    const request = makeRequest(transaction.objectStore(INFO_STORE), transaction.objectStore(CONTENT_STORE))
     return new Promise<T>((resolve, reject) => {
-      transaction.oncomplete = () => resolve(asked)
+      transaction.oncomplete = () => resolve(request)
       transaction.onabort = () => reject(transaction.error ?? new Error('The storage transaction was aborted'))
       // Otherwise it would wait for more requests, and be lost if the page is closed.
       transaction.commit()
@@ -43,8 +46,8 @@ function openDatabase(name: string, onClose: () => void): Promise<IDBDatabase> {
   return new Promise((resolve, reject) => {
     const opening = indexedDB.open(name, 1)
     opening.onupgradeneeded = () => {
-      opening.result.createObjectStore(INFOS, { keyPath: 'id' })
-      opening.result.createObjectStore(CONTENTS)
+      opening.result.createObjectStore(INFO_STORE, { keyPath: 'id' })
+      opening.result.createObjectStore(CONTENT_STORE)
     }
     let isLate = false
     opening.onsuccess = () => {
@@ -66,7 +69,7 @@ function openDatabase(name: string, onClose: () => void): Promise<IDBDatabase> {
     setTimeout(() => {
       isLate = true
       reject(new Error('Browser storage timed out'))
-    }, PATIENCE)
+    }, OPEN_TIMEOUT_MS)
   })
 }
 
@@ -74,7 +77,7 @@ function openDatabase(name: string, onClose: () => void): Promise<IDBDatabase> {
  * Acquires a lock that this tab holds until it is closed or reloaded. Never rejects: resolves to false if another tab
  * holds it, or if the browser has no locks.
  */
-export function claim(name: string): Promise<boolean> {
+export function acquireLock(name: string): Promise<boolean> {
   // Pages that are not served by HTTPS have none.
   const { locks } = navigator as { readonly locks?: LockManager }
   if (!locks) return Promise.resolve(false)

@@ -5,7 +5,7 @@ import { exampleFrame, smallestFrame, type ApiInfo, type Side } from '../../code
 export type Filling = 'smallest' | 'example'
 
 /** For use in sentences. */
-export const FILLING_WORDS: Readonly<Record<Filling, string>> = {
+export const FILLING_LABELS: Readonly<Record<Filling, string>> = {
   smallest: 'the smallest instance',
   example: 'the example',
 }

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { createHistory, KEYSTROKE_PAUSE, type History, type Undoable } from './history.ts'
-import { NO_FORMATS, type Source } from './source.ts'
+import { createHistory, KEYSTROKE_PAUSE_MS, type UndoHistory, type Undoable } from './history.ts'
+import { NO_FORMATS, type DocumentSource } from './source.ts'
 
 interface Shown extends Undoable {
   /** The first byte, by which the states are told apart. */
@@ -9,8 +9,8 @@ interface Shown extends Undoable {
   readonly change: (to: number, key?: string) => void
 }
 
-function documentIn(history: History, size = 1): Shown {
-  const make = (first: number): Source => ({
+function documentIn(history: UndoHistory, size = 1): Shown {
+  const make = (first: number): DocumentSource => ({
     bytes: new Uint8Array(size).fill(first),
     spec: { format: 'recordset' },
     formats: NO_FORMATS,
@@ -28,7 +28,7 @@ function documentIn(history: History, size = 1): Shown {
   return document
 }
 
-const undoAll = (history: History): number => {
+const undoAll = (history: UndoHistory): number => {
   let steps = 0
   while (history.undo()) steps++
   return steps
@@ -79,7 +79,7 @@ describe('keystrokes', () => {
     const one = documentIn(history)
     for (const to of [1, 2, 3]) {
       one.change(to, 'name')
-      vi.advanceTimersByTime(KEYSTROKE_PAUSE - 1)
+      vi.advanceTimersByTime(KEYSTROKE_PAUSE_MS - 1)
     }
     vi.advanceTimersByTime(1)
     one.change(4, 'name')
@@ -89,7 +89,7 @@ describe('keystrokes', () => {
     expect(one.at()).toBe(0)
   })
 
-  it.each<[string, (history: History, one: Shown, two: Shown) => void]>([
+  it.each<[string, (history: UndoHistory, one: Shown, two: Shown) => void]>([
     ['in another field', (_, one) => one.change(2, 'other')],
     ['in another document', (_, __, two) => two.change(2, 'name')],
     [

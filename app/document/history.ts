@@ -1,26 +1,26 @@
 /** One undo history for any number of documents. Its steps share their bytes; nothing is copied. */
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import type { Source } from './source.ts'
+import type { DocumentSource } from './source.ts'
 
 /** Keystrokes with shorter pauses between them are one undo step. */
-export const KEYSTROKE_PAUSE = 1000
+export const KEYSTROKE_PAUSE_MS = 1000
 
 /** What a history needs of a document. */
 export interface Undoable {
   /** What the document shows now. */
-  source(): Source
+  source(): DocumentSource
   /** Shows an earlier or later state, without a new step. */
-  restore(source: Source): void
+  restore(source: DocumentSource): void
 }
 
 /** Steps to undo and steps to redo. The documents hold the present state. */
-export interface History {
+export interface UndoHistory {
   readonly store: StoreApi<{ readonly canUndo: boolean; readonly canRedo: boolean }>
   /**
    * Records the state of a document before a change, and clears the redo steps. Consecutive changes with the same
    * `key`, less than `pause` milliseconds apart, are one step. Returns the state before that step.
    */
-  record(document: Undoable, before: Source, key?: string, pause?: number): Source
+  record(document: Undoable, before: DocumentSource, key?: string, pause?: number): DocumentSource
   /** Forgets the newest step: the document is as it was before it. */
   drop(): void
   /** Ends a run of keystrokes, so that the next one is a step of its own. */
@@ -36,38 +36,38 @@ export interface History {
 }
 
 /** The state of each document before the step. */
-type Step = Map<Undoable, Source>
+type UndoStep = Map<Undoable, DocumentSource>
 
 /** A history of at most `steps` steps, and of fewer where their distinct bytes add up to more than `byteLimit`. */
-export function createHistory(steps = 200, byteLimit = 64 << 20): History {
+export function createHistory(steps = 200, byteLimit = 64 << 20): UndoHistory {
   const store = createStore(() => ({ canUndo: false, canRedo: false }))
-  let past: Step[] = []
-  let future: Step[] = []
+  let past: UndoStep[] = []
+  let future: UndoStep[] = []
   let run: { readonly document: Undoable; readonly key: string; time: number } | undefined
-  let grouped: Step | undefined
+  let grouped: UndoStep | undefined
 
-  const tell = (): void => store.setState({ canUndo: past.length > 0, canRedo: future.length > 0 })
+  const updateStore = (): void => store.setState({ canUndo: past.length > 0, canRedo: future.length > 0 })
 
-  const push = (step: Step): void => {
+  const push = (step: UndoStep): void => {
     past.push(step)
     future = []
-    past = past.slice(firstKept(past, steps, byteLimit))
-    tell()
+    past = past.slice(firstRetained(past, steps, byteLimit))
+    updateStore()
   }
 
-  const go = (from: Step[], to: Step[]): boolean => {
+  const go = (from: UndoStep[], to: UndoStep[]): boolean => {
     run = undefined
     const step = from.pop()
     if (step === undefined) return false
     to.push(new Map([...step.keys()].map((document) => [document, document.source()])))
     for (const [document, source] of step) document.restore(source)
-    tell()
+    updateStore()
     return true
   }
 
   return {
     store,
-    record(document, before, key, pause = KEYSTROKE_PAUSE) {
+    record(document, before, key, pause = KEYSTROKE_PAUSE_MS) {
       const time = Date.now()
       const first = past.at(-1)?.get(document)
       if (run?.document === document && run.key === key && time - run.time < pause && first !== undefined) {
@@ -82,7 +82,7 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): History {
     drop() {
       past.pop()
       run = undefined
-      tell()
+      updateStore()
     },
     endRun() {
       run = undefined
@@ -95,11 +95,11 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): History {
         past = past.filter((step, i) => i < first || step.size > 1 || !step.has(document))
         if (past.length === first) future = ahead
         run = undefined
-        tell()
+        updateStore()
       }
     },
     group(change) {
-      const step: Step = new Map()
+      const step: UndoStep = new Map()
       grouped = step
       try {
         change()
@@ -114,7 +114,7 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): History {
 }
 
 /** The index of the oldest step that both limits allow; the newest is always kept. */
-function firstKept(past: readonly Step[], steps: number, byteLimit: number): number {
+function firstRetained(past: readonly UndoStep[], steps: number, byteLimit: number): number {
   const seen = new Set<Uint8Array>()
   let held = 0
   for (let i = past.length - 1; i >= 0; i--) {

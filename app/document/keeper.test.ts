@@ -1,21 +1,27 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { keepNow } from '../ui/keep-now.ts'
-import { createKeeper, type Draft } from './keeper.ts'
-import { createKeptDocuments, type KeptDocuments } from './kept-documents.ts'
-import { createMemoryShelf } from '../testing/memory-storage.ts'
+import { flushWrites } from '../ui/keep-now.ts'
+import { createAutosave, type DocumentSnapshot } from './keeper.ts'
+import { createStoredDocuments, type StoredDocuments } from './kept-documents.ts'
+import { createMemoryStorage } from '../testing/memory-storage.ts'
 
-const draftOf = (content: string): Draft => ({ href: 'api/Fetch/', title: 'Fetch v12', about: '', size: 1, content })
+const draftOf = (content: string): DocumentSnapshot => ({
+  href: 'api/Fetch/',
+  title: 'Fetch v12',
+  about: '',
+  size: 1,
+  content,
+})
 
 /** Tabs of one browser: documents and locks are the same for all. */
 function createBrowser() {
-  const documents = createKeptDocuments(createMemoryShelf())
+  const documents = createStoredDocuments(createMemoryStorage())
   const claimed = new Set<string>()
   const written: boolean[] = []
   let copies = 0
   const openTab = (id: string, readAt?: number) => {
     const own = new Set<string>()
     let text = ''
-    const changed = createKeeper(id, {
+    const changed = createAutosave(id, {
       documents,
       ...(readAt !== undefined && { readAt }),
       claim: (wanted) => {
@@ -26,7 +32,7 @@ function createBrowser() {
       },
       draft: () => (text === '' ? null : text === 'secret' ? text : draftOf(text)),
       rename: () => `copy ${++copies}`,
-      onWritten: (isKept) => written.push(isKept),
+      onWritten: (isStored) => written.push(isStored),
     })
     return {
       write: (next: string) => {
@@ -39,20 +45,20 @@ function createBrowser() {
   return { documents, openTab, written }
 }
 
-const contentOf = async (documents: KeptDocuments, id: string) => (await documents.read(id))?.content
+const contentOf = async (documents: StoredDocuments, id: string) => (await documents.read(id))?.content
 
 describe('a keeper', () => {
   beforeEach(() => vi.useFakeTimers())
   afterEach(() => vi.useRealTimers())
 
-  it('writes a document after a rest, and at once at keepNow', async () => {
+  it('writes a document after a rest, and at once at flushWrites', async () => {
     const { documents, openTab } = createBrowser()
     const tab = openTab('a')
     tab.write('one')
     await vi.runAllTimersAsync()
     expect(await contentOf(documents, 'a')).toBe('one')
     tab.write('two')
-    await keepNow()
+    await flushWrites()
     expect(await contentOf(documents, 'a')).toBe('two')
   })
 
@@ -63,7 +69,7 @@ describe('a keeper', () => {
     const tab = openTab('a', changedAt)
     const storedAfter = async (text: string) => {
       tab.write(text)
-      await keepNow()
+      await flushWrites()
       return contentOf(documents, 'a')
     }
     expect(await storedAfter('secret')).toBe('of an earlier release')
@@ -75,9 +81,9 @@ describe('a keeper', () => {
     const { documents, openTab, written } = createBrowser()
     const tab = openTab('a')
     tab.write('secret soon')
-    await keepNow()
+    await flushWrites()
     tab.write('')
-    await keepNow()
+    await flushWrites()
     expect(await documents.list()).toEqual([])
     expect(written).toEqual([true, false])
   })
@@ -86,23 +92,23 @@ describe('a keeper', () => {
     const { openTab, written } = createBrowser()
     const tab = openTab('a')
     tab.write('one')
-    const isKept = keepNow()
+    const isStored = flushWrites()
     tab.write('two')
-    const isKeptToo = keepNow()
+    const isKeptToo = flushWrites()
     tab.write('three')
-    await Promise.all([isKept, isKeptToo])
+    await Promise.all([isStored, isKeptToo])
     expect(written).toEqual([])
-    await keepNow()
+    await flushWrites()
     expect(written).toEqual([true])
   })
 
   it('writes a copy while another tab has the document', async () => {
     const { documents, openTab } = createBrowser()
     openTab('a').write('first tab')
-    await keepNow()
+    await flushWrites()
     const { changedAt } = (await documents.list())[0]!
     openTab('a', changedAt).write('second tab')
-    await keepNow()
+    await flushWrites()
     expect(await contentOf(documents, 'a')).toBe('first tab')
     expect(await contentOf(documents, 'copy 1')).toBe('second tab')
   })
@@ -111,14 +117,14 @@ describe('a keeper', () => {
     const { documents, openTab } = createBrowser()
     const first = openTab('a')
     first.write('as both tabs showed it')
-    await keepNow()
+    await flushWrites()
     const { changedAt } = (await documents.list())[0]!
     vi.advanceTimersByTime(1)
     first.write('changed in the first tab')
-    await keepNow()
+    await flushWrites()
     first.close()
     openTab('a', changedAt).write('changed in the second tab')
-    await keepNow()
+    await flushWrites()
     expect(await contentOf(documents, 'a')).toBe('changed in the first tab')
     expect(await contentOf(documents, 'copy 1')).toBe('changed in the second tab')
   })
@@ -127,10 +133,10 @@ describe('a keeper', () => {
     const { documents, openTab } = createBrowser()
     const before = openTab('a')
     before.write('one')
-    await keepNow()
+    await flushWrites()
     before.close()
     openTab('a', (await documents.list())[0]!.changedAt).write('two')
-    await keepNow()
+    await flushWrites()
     expect(await documents.list()).toHaveLength(1)
     expect(await contentOf(documents, 'a')).toBe('two')
   })

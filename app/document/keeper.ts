@@ -1,33 +1,33 @@
 /** Saves one document to browser storage while it changes. */
-import { onKeepNow } from '../ui/keep-now.ts'
-import type { KeptDocuments, KeptInfo } from './kept-documents.ts'
+import { onFlushWrites } from '../ui/keep-now.ts'
+import type { StoredDocuments, StoredInfo } from './kept-documents.ts'
 
 /** How long a document has to stay unchanged before it is written. */
-const REST = 500
+const DEBOUNCE_MS = 500
 
 /** The current state of a document, as it is to be stored. */
-export interface Draft extends Omit<KeptInfo, 'id' | 'changedAt'> {
+export interface DocumentSnapshot extends Omit<StoredInfo, 'id' | 'changedAt'> {
   readonly content: unknown
 }
 
-export interface KeeperParts {
-  readonly documents: KeptDocuments
+export interface AutosaveOptions {
+  readonly documents: StoredDocuments
   /** The `changedAt` of the stored document when it was loaded; undefined if it did not come from storage. */
   readonly readAt?: number
   /** Resolves to whether only this tab can write the document from now on. */
   readonly claim: (id: string) => Promise<boolean>
   /** What to store: null for nothing, `secret` if it must not be stored. */
-  readonly draft: () => Draft | null | 'secret' | Promise<Draft | null>
+  readonly draft: () => DocumentSnapshot | null | 'secret' | Promise<DocumentSnapshot | null>
   /** Gives the document another id, because this tab may not write the one that it began with. Returns the id. */
   readonly rename: () => string
   /** Called with whether the document is stored, after each write that no newer change has followed. */
-  readonly onWritten?: (isKept: boolean) => void
+  readonly onWritten?: (isStored: boolean) => void
 }
 
 /** Saves the document under `id`. Call the returned function after each change. */
-export function createKeeper(
+export function createAutosave(
   id: string,
-  { documents, readAt, claim, draft, rename, onWritten }: KeeperParts,
+  { documents, readAt, claim, draft, rename, onWritten }: AutosaveOptions,
 ): () => void {
   let changedAt = 0
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -52,7 +52,7 @@ export function createKeeper(
     const number = ++writes
     const own = await (claimed ??= claimOne())
     const now = await draft()
-    let isKept = false
+    let isStored = false
     if (now === null || now === 'secret') {
       // What this page wrote can hold the start of the secret. What was stored before stays: an earlier release may not
       // have recognised it as a secret.
@@ -60,10 +60,10 @@ export function createKeeper(
     } else {
       hasWritten = true
       const { content, ...info } = now
-      isKept = await documents.write({ ...info, id: own, changedAt }, content)
+      isStored = await documents.write({ ...info, id: own, changedAt }, content)
     }
     if (timer !== undefined || number !== writes) return
-    onWritten?.(isKept)
+    onWritten?.(isStored)
     stop?.()
     stop = undefined
   }
@@ -73,13 +73,13 @@ export function createKeeper(
     writing = write()
   }
   return () => {
-    stop ??= onKeepNow(() => {
+    stop ??= onFlushWrites(() => {
       if (timer !== undefined) writeNow()
       return writing
     })
     changedAt = Date.now()
     clearTimeout(timer)
-    timer = setTimeout(writeNow, REST)
+    timer = setTimeout(writeNow, DEBOUNCE_MS)
     claimed ??= claimOne()
   }
 }

@@ -1,9 +1,16 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { createKeptDocuments, LONGEST, MOST_BYTES, MOST_OF_ONE, sortOut, type KeptInfo } from './kept-documents.ts'
-import { createMemoryShelf } from '../testing/memory-storage.ts'
+import {
+  createStoredDocuments,
+  RETENTION_MS,
+  MAX_TOTAL_BYTES,
+  MAX_DOCUMENT_BYTES,
+  applyRetention,
+  type StoredInfo,
+} from './kept-documents.ts'
+import { createMemoryStorage } from '../testing/memory-storage.ts'
 
 const NOW = Date.UTC(2026, 0, 31)
-const info = (id: string, part: Partial<KeptInfo> = {}): KeptInfo => ({
+const info = (id: string, part: Partial<StoredInfo> = {}): StoredInfo => ({
   ...{ id, href: 'api/Fetch/?v=12', title: 'Fetch v12', about: 'request edited', size: 40, changedAt: NOW },
   ...part,
 })
@@ -11,25 +18,28 @@ const info = (id: string, part: Partial<KeptInfo> = {}): KeptInfo => ({
 describe('what is kept', () => {
   it('is the newest first, and nothing that is older than 30 days', () => {
     const found = [
-      info('old', { changedAt: NOW - LONGEST - 1 }),
-      info('month', { changedAt: NOW - LONGEST }),
+      info('old', { changedAt: NOW - RETENTION_MS - 1 }),
+      info('month', { changedAt: NOW - RETENTION_MS }),
       info('today'),
     ]
-    const { kept, dropped } = sortOut(found, NOW)
+    const { retained: kept, dropped } = applyRetention(found, NOW)
     expect(kept.map(({ id }) => id)).toEqual(['today', 'month'])
     expect(dropped).toEqual(['old'])
   })
 
   it('is at most 200 MB in all: the oldest go first', () => {
     const found = [1, 2, 3].map((age) =>
-      info(`${age} hours`, { size: MOST_BYTES / 2, changedAt: NOW - age * 3_600_000 }),
+      info(`${age} hours`, { size: MAX_TOTAL_BYTES / 2, changedAt: NOW - age * 3_600_000 }),
     )
-    expect(sortOut(found, NOW).dropped).toEqual(['3 hours'])
+    expect(applyRetention(found, NOW).dropped).toEqual(['3 hours'])
   })
 
   it('is nothing that cannot be listed', () => {
     const { title: _, ...nameless } = info('nameless')
-    expect(sortOut([nameless, info('sized', { size: NaN }), info('good')], NOW).dropped).toEqual(['nameless', 'sized'])
+    expect(applyRetention([nameless, info('sized', { size: NaN }), info('good')], NOW).dropped).toEqual([
+      'nameless',
+      'sized',
+    ])
   })
 })
 
@@ -38,7 +48,7 @@ describe('kept documents', () => {
   afterEach(() => vi.useRealTimers())
 
   it('are read as they were written, and gone when they are removed', async () => {
-    const documents = createKeptDocuments(createMemoryShelf())
+    const documents = createStoredDocuments(createMemoryStorage())
     expect(await documents.write(info('a'), { bytes: Uint8Array.of(1, 2) })).toBe(true)
     expect(await documents.read('a')).toEqual({ info: info('a'), content: { bytes: Uint8Array.of(1, 2) } })
     await documents.remove(['a'])
@@ -47,24 +57,24 @@ describe('kept documents', () => {
   })
 
   it('leave the storage when they are too old, also when nobody writes', async () => {
-    const shelf = createMemoryShelf()
-    const documents = createKeptDocuments(shelf)
+    const shelf = createMemoryStorage()
+    const documents = createStoredDocuments(shelf)
     await documents.write(info('a'), 'content')
-    vi.setSystemTime(NOW + LONGEST + 1)
+    vi.setSystemTime(NOW + RETENTION_MS + 1)
     expect(await documents.read('a')).toBeUndefined()
     expect(await shelf.list()).toEqual([])
   })
 
   it('do not hold an older state of a document that has become too large', async () => {
-    const documents = createKeptDocuments(createMemoryShelf())
+    const documents = createStoredDocuments(createMemoryStorage())
     await documents.write(info('a'), 'small')
-    expect(await documents.write(info('a', { size: MOST_OF_ONE + 1 }), 'large')).toBe(false)
+    expect(await documents.write(info('a', { size: MAX_DOCUMENT_BYTES + 1 }), 'large')).toBe(false)
     expect(await documents.read('a')).toBeUndefined()
   })
 
   it('make room by removing the older half where the browser has none left', async () => {
-    const shelf = createMemoryShelf()
-    const documents = createKeptDocuments(shelf)
+    const shelf = createMemoryStorage()
+    const documents = createStoredDocuments(shelf)
     for (const [age, id] of ['newest', 'new', 'old', 'oldest'].entries())
       await documents.write(info(id, { changedAt: NOW - age }), id)
     shelf.maxDocuments = 4
@@ -74,7 +84,7 @@ describe('kept documents', () => {
 
   it('are an empty list if the browser denies the storage, and nothing rejects', async () => {
     const denied = (): Promise<never> => Promise.reject(new DOMException('No', 'SecurityError'))
-    const documents = createKeptDocuments({ list: denied, read: denied, write: denied, remove: denied })
+    const documents = createStoredDocuments({ list: denied, read: denied, write: denied, remove: denied })
     expect(await documents.list()).toEqual([])
     expect(await documents.read('a')).toBeUndefined()
     expect(await documents.write(info('a'), 'content')).toBe(false)

@@ -4,13 +4,13 @@
  */
 
 /** Counted from the last change of a document. */
-export const LONGEST = 30 * 24 * 60 * 60 * 1000
+export const RETENTION_MS = 30 * 24 * 60 * 60 * 1000
 /** For all documents together. */
-export const MOST_BYTES = 200_000_000
-export const MOST_OF_ONE = 50_000_000
+export const MAX_TOTAL_BYTES = 200_000_000
+export const MAX_DOCUMENT_BYTES = 50_000_000
 
 /** What a list shows of a document. It is stored as it is, so the property names must stay. */
-export interface KeptInfo {
+export interface StoredInfo {
   readonly id: string
   /** The URL of its page, relative to the root of the site. */
   readonly href: string
@@ -24,42 +24,42 @@ export interface KeptInfo {
 }
 
 /** A document as it was written. Its content may come from another release. */
-export interface KeptDocument {
-  readonly info: KeptInfo
+export interface StoredDocument {
+  readonly info: StoredInfo
   readonly content: unknown
 }
 
 /** The storage backend. Each function rejects if it fails. */
-export interface Shelf {
+export interface DocumentStorage {
   /** The stored metadata. It may come from another release, so only the id can be relied on. */
   list(): Promise<readonly { readonly id: string }[]>
   /** The content, as it was written. */
   read(id: string): Promise<unknown>
   /** Writes a document in place of the one with its id. */
-  write(info: KeptInfo, content: unknown): Promise<void>
+  write(info: StoredInfo, content: unknown): Promise<void>
   remove(ids: readonly string[]): Promise<void>
 }
 
 /** If the browser has no storage, the list is empty and nothing rejects. */
-export interface KeptDocuments {
+export interface StoredDocuments {
   /** All documents, the newest first. */
-  list(): Promise<readonly KeptInfo[]>
+  list(): Promise<readonly StoredInfo[]>
   /** Undefined if it is not stored. */
-  read(id: string): Promise<KeptDocument | undefined>
+  read(id: string): Promise<StoredDocument | undefined>
   /** Replaces the document with the same id. Resolves to false if that fails; the old one is then removed too. */
-  write(info: KeptInfo, content: unknown): Promise<boolean>
+  write(info: StoredInfo, content: unknown): Promise<boolean>
   remove(ids: readonly string[]): Promise<void>
 }
 
-export function createKeptDocuments(shelf: Shelf): KeptDocuments {
+export function createStoredDocuments(storage: DocumentStorage): StoredDocuments {
   const remove = (ids: readonly string[]): Promise<void> =>
-    ids.length === 0 ? Promise.resolve() : shelf.remove(ids).catch(() => undefined)
+    ids.length === 0 ? Promise.resolve() : storage.remove(ids).catch(() => undefined)
 
-  const list = async (): Promise<readonly KeptInfo[]> => {
-    const found = await shelf.list().catch(() => [])
-    const { kept, dropped } = sortOut(found, Date.now())
+  const list = async (): Promise<readonly StoredInfo[]> => {
+    const found = await storage.list().catch(() => [])
+    const { retained, dropped } = applyRetention(found, Date.now())
     void remove(dropped)
-    return kept
+    return retained
   }
 
   return {
@@ -67,45 +67,45 @@ export function createKeptDocuments(shelf: Shelf): KeptDocuments {
     remove,
     async read(id) {
       const info = (await list()).find((one) => one.id === id)
-      const content = info && (await shelf.read(id).catch(() => undefined))
+      const content = info && (await storage.read(id).catch(() => undefined))
       return info && content !== undefined ? { info, content } : undefined
     },
     async write(info, content) {
-      const put = (): Promise<boolean> => shelf.write(info, content).then(() => true)
+      const put = (): Promise<boolean> => storage.write(info, content).then(() => true)
       const makeRoom = async (error: unknown): Promise<boolean> => {
         if (!(error instanceof DOMException && error.name === 'QuotaExceededError')) return false
         const others = (await list()).filter(({ id }) => id !== info.id)
         await remove(others.slice(Math.floor(others.length / 2)).map(({ id }) => id))
         return put()
       }
-      const isKept =
-        info.size <= MOST_OF_ONE &&
+      const isStored =
+        info.size <= MAX_DOCUMENT_BYTES &&
         (await put()
           .catch(makeRoom)
           .catch(() => false))
       // A stored copy would be older than what the page shows.
-      if (!isKept) await remove([info.id])
+      if (!isStored) await remove([info.id])
       await list()
-      return isKept
+      return isStored
     },
   }
 }
 
 /** The documents to retain, newest first, and the ids of those that are expired, over the size limit or unreadable. */
-export function sortOut(
+export function applyRetention(
   found: readonly { readonly id: string }[],
   now: number,
-): { readonly kept: readonly KeptInfo[]; readonly dropped: readonly string[] } {
+): { readonly retained: readonly StoredInfo[]; readonly dropped: readonly string[] } {
   let bytes = 0
-  const kept = found
+  const retained = found
     .filter(isInfo)
     .sort((a, b) => b.changedAt - a.changedAt)
-    .filter(({ size, changedAt }) => now - changedAt <= LONGEST && (bytes += size) <= MOST_BYTES)
-  const ids = new Set(kept.map(({ id }) => id))
-  return { kept, dropped: found.map(({ id }) => id).filter((id) => !ids.has(id)) }
+    .filter(({ size, changedAt }) => now - changedAt <= RETENTION_MS && (bytes += size) <= MAX_TOTAL_BYTES)
+  const ids = new Set(retained.map(({ id }) => id))
+  return { retained, dropped: found.map(({ id }) => id).filter((id) => !ids.has(id)) }
 }
 
-function isInfo(found: { readonly id: string } & Partial<KeptInfo>): found is KeptInfo {
+function isInfo(found: { readonly id: string } & Partial<StoredInfo>): found is StoredInfo {
   const { href, title, about, size, changedAt } = found
   return [href, title, about].every((text) => typeof text === 'string') && [size, changedAt].every(Number.isFinite)
 }

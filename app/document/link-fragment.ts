@@ -12,13 +12,13 @@ import { deflateRaw, Inflate } from 'pako'
 import { base64Decode, base64UrlEncode, crc32c, SIDES, type Side } from '../../codec/index.ts'
 
 /** The limit for the decompressed content of a link. */
-export const LINK_LIMIT = 1 << 20
+export const MAX_LINK_BYTES = 1 << 20
 
 /**
  * The limit for content in the page's own URL. With a URL of a megabyte, each history update takes the browser 100 ms
  * or more, even if the page was only scrolled.
  */
-export const ADDRESS_LIMIT = 64 << 10
+export const MAX_URL_BYTES = 64 << 10
 
 /** The frames of the sides that were edited. */
 export type EditedSides = Partial<Readonly<Record<Side, Uint8Array>>>
@@ -30,7 +30,7 @@ const HAS_CHECKSUM = Uint8Array.of(0, 0, 0, 0xff, 0xff)
 const CHECKSUM_SIZE = 4
 
 /** The fragment without its `#`; null where the sides have more than `limit` bytes. */
-export function encodeFragment(sides: EditedSides, limit = LINK_LIMIT): string | null {
+export function encodeFragment(sides: EditedSides, limit = MAX_LINK_BYTES): string | null {
   const blocks = SIDES.flatMap((side, number) => {
     const bytes = sides[side]
     return bytes === undefined ? [] : [{ number, bytes }]
@@ -47,11 +47,11 @@ export function encodeFragment(sides: EditedSides, limit = LINK_LIMIT): string |
     at += BLOCK_HEAD + bytes.length
   }
   const stream = deflateRaw(plain, { level: 9 })
-  const packed = new Uint8Array(HAS_CHECKSUM.length + stream.length + CHECKSUM_SIZE)
-  packed.set(HAS_CHECKSUM)
-  packed.set(stream, HAS_CHECKSUM.length)
-  new DataView(packed.buffer).setUint32(packed.length - CHECKSUM_SIZE, crc32c(plain))
-  return `${FORMAT}.${base64UrlEncode(packed)}`
+  const compressed = new Uint8Array(HAS_CHECKSUM.length + stream.length + CHECKSUM_SIZE)
+  compressed.set(HAS_CHECKSUM)
+  compressed.set(stream, HAS_CHECKSUM.length)
+  new DataView(compressed.buffer).setUint32(compressed.length - CHECKSUM_SIZE, crc32c(plain))
+  return `${FORMAT}.${base64UrlEncode(compressed)}`
 }
 
 /** The frames in a fragment, or an error message. */
@@ -61,13 +61,13 @@ export function decodeFragment(fragment: string): EditedSides | string {
   if (!/^\d{1,3}$/.test(format)) return 'The part of this link after # is not an edited document.'
   if (format !== FORMAT)
     return `This link has format ${format}, which this page does not know; a newer Wirescope may open it.`
-  const packed = base64Decode(fragment.slice(dot + 1))
-  if (packed === null) return 'This link is damaged: it is not valid base64url.'
-  const plain = inflateBounded(packed)
+  const compressed = base64Decode(fragment.slice(dot + 1))
+  if (compressed === null) return 'This link is damaged: it is not valid base64url.'
+  const plain = inflateBounded(compressed)
   if (typeof plain === 'string') return plain
-  if (HAS_CHECKSUM.every((byte, i) => packed[i] === byte)) {
-    const end = packed.length - CHECKSUM_SIZE
-    if (new DataView(packed.buffer).getUint32(end) !== crc32c(plain))
+  if (HAS_CHECKSUM.every((byte, i) => compressed[i] === byte)) {
+    const end = compressed.length - CHECKSUM_SIZE
+    if (new DataView(compressed.buffer).getUint32(end) !== crc32c(plain))
       return 'This link is damaged: its checksum does not match.'
   }
   return sidesIn(plain) ?? 'This link is damaged: it holds no request or response.'
@@ -87,18 +87,18 @@ function sidesIn(plain: Uint8Array): EditedSides | undefined {
   return plain.length === 0 ? undefined : sides
 }
 
-function inflateBounded(packed: Uint8Array): Uint8Array | string {
+function inflateBounded(compressed: Uint8Array): Uint8Array | string {
   const inflate = new Inflate({ raw: true })
   const chunks: Uint8Array[] = []
   let length = 0
   const tooLong = new Error('more than a link may hold')
   inflate.onData = (chunk) => {
     length += chunk.length
-    if (length > LINK_LIMIT) throw tooLong
+    if (length > MAX_LINK_BYTES) throw tooLong
     chunks.push(chunk)
   }
   try {
-    inflate.push(packed, true)
+    inflate.push(compressed, true)
   } catch (error) {
     if (error === tooLong) return 'This link decompresses to more than 1 MiB, which is more than a link may hold.'
     return 'This link is damaged: it does not decompress.'

@@ -31,14 +31,14 @@ export interface RowOpener {
   /** Closes it, also while it is being opened. */
   readonly close: (path: string) => void
   /** Decompresses the open rows again after the bytes have changed. Closes rows that are no longer compressed. */
-  readonly follow: () => void
+  readonly refresh: () => void
   /** Resolves when nothing is being opened. */
   readonly settled: () => Promise<void>
 }
 
 /** From these sizes on, a worker decompresses. Smaller content takes under 50 ms. */
-const WORKER_FROM = 256 * 1024
-const WORKER_FROM_CONTENT = 4 * 1024 * 1024
+const MIN_WORKER_COMPRESSED_BYTES = 256 * 1024
+const MIN_WORKER_CONTENT_BYTES = 4 * 1024 * 1024
 
 /** Limits for the rows that open automatically in one document. Every edit decompresses them again. */
 const MAX_AUTOMATIC = { rows: 200, compressedBytes: 512 * 1024, contentBytes: 32 * 1024 * 1024 }
@@ -50,7 +50,7 @@ function findSmallRows(layout: Layout): string[] {
     const { role, name, type } = layout.shape(row)
     if ((role !== 'opaque' && name !== 'Metrics') || type === 'uncompressed') continue
     const size = layout.end(row) - layout.start(row)
-    if (size >= WORKER_FROM || size > budget || !isCompressed(layout, row)) continue
+    if (size >= MIN_WORKER_COMPRESSED_BYTES || size > budget || !isCompressed(layout, row)) continue
     budget -= size
     paths.push(layout.path(row))
   }
@@ -130,7 +130,7 @@ export function createRowOpener<T extends RowsState>(store: StoreApi<T>): RowOpe
     openSmall() {
       const { layout, opened } = store.getState()
       const small = findSmallRows(layout)
-      const limit = Math.min(WORKER_FROM_CONTENT, Math.floor(MAX_AUTOMATIC.contentBytes / small.length))
+      const limit = Math.min(MIN_WORKER_CONTENT_BYTES, Math.floor(MAX_AUTOMATIC.contentBytes / small.length))
       const added = small
         .filter((path) => !find(path) && !declined.has(path))
         .map((path) => ({ path, layout: null, opening: true, failed: null, limit, isAutomatic: true }))
@@ -139,7 +139,7 @@ export function createRowOpener<T extends RowsState>(store: StoreApi<T>): RowOpe
       return settled()
     },
     close: decline,
-    follow() {
+    refresh() {
       for (const { path } of store.getState().opened) void open(path)
     },
     settled,
@@ -150,8 +150,8 @@ export function createRowOpener<T extends RowsState>(store: StoreApi<T>): RowOpe
 const hereOrInWorker =
   (signal: AbortSignal): Decompress =>
   async (codec, bytes, options) => {
-    if (bytes.length < WORKER_FROM) {
-      const limit = Math.min(options.limit ?? Infinity, WORKER_FROM_CONTENT)
+    if (bytes.length < MIN_WORKER_COMPRESSED_BYTES) {
+      const limit = Math.min(options.limit ?? Infinity, MIN_WORKER_CONTENT_BYTES)
       const content = await decompress(codec, bytes, { ...options, limit })
       if (content.problem?.code !== 'over-limit' || limit === options.limit) return content
     }

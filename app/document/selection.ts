@@ -7,13 +7,13 @@ import type { Range } from '../../codec/index.ts'
 export type SelectionSource = 'grid' | 'tree' | 'fields' | 'schema' | 'link' | 'inspector'
 
 /** Identifies a node of a document. Paths survive edits; row numbers do not. */
-export interface NodePlace {
+export interface NodeRef {
   /** The id of the document. */
   readonly document: string
   readonly path: string
 }
 
-export interface Selection extends NodePlace {
+export interface Selection extends NodeRef {
   /** The part of the page that it was made in. */
   readonly from: SelectionSource
   /** Whether the focus moves to the tree row of the selection (Enter in the grid). */
@@ -23,7 +23,7 @@ export interface Selection extends NodePlace {
 }
 
 /** Bytes of a document, or of one of its compressed rows. */
-export interface SelectedBytes extends Range, Pick<NodePlace, 'document'> {
+export interface SelectedBytes extends Range, Pick<NodeRef, 'document'> {
   /** The path of the compressed row whose content has them. */
   readonly row?: string
 }
@@ -34,7 +34,7 @@ export interface SelectionState {
   /** The bytes that are selected in a grid, where these are not simply those of the selected row. */
   readonly range: SelectedBytes | null
   /** The row under the pointer, or null; it never scrolls anything. */
-  readonly hovered: NodePlace | null
+  readonly hovered: NodeRef | null
   /** Selects a row; `focusTree` moves the keyboard to its tree row. */
   readonly select: (document: string, path: string, from: SelectionSource, focusTree?: boolean, note?: string) => void
   /** Marks the row under the pointer; `null` when the pointer leaves `document`. */

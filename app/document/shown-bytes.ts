@@ -39,7 +39,7 @@ export interface Fault {
 export interface RowStep {
   readonly kind: 'added' | 'encoded' | 'dropped'
   /** `new in v13`. */
-  readonly words: string
+  readonly label: string
 }
 
 const Context = createContext<ShownBytes | null>(null)

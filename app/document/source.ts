@@ -33,7 +33,10 @@ export function formatsOf({
 }
 
 /** The source for a broker's response to `request`, whose secrets the response can repeat. */
-export function sourceOfResponse(request: Uint8Array, { bytes, spec }: Omit<Source, 'formats'>): Source {
+export function sourceOfResponse(
+  request: Uint8Array,
+  { bytes, spec }: Omit<DocumentSource, 'formats'>,
+): DocumentSource {
   const secrets = new KnownSecrets()
   secrets.learn(decodeAs(request, { format: 'size+header+body', side: 'request' }))
   const echoes = secrets.findEchoes(decodeAs(bytes, spec)).map(({ path }) => path)
@@ -41,7 +44,7 @@ export function sourceOfResponse(request: Uint8Array, { bytes, spec }: Omit<Sour
 }
 
 /** Everything that is needed to show a document again. */
-export interface Source {
+export interface DocumentSource {
   readonly bytes: Uint8Array
   /** How the bytes are decoded. */
   readonly spec: FrameSpec
@@ -53,7 +56,7 @@ const MAX_VALUE_ROWS = 2 ** 20
 
 /** Decodes a source, including its nested formats and its record keys and values. */
 export function layoutOf(
-  { bytes, spec, formats }: Source,
+  { bytes, spec, formats }: DocumentSource,
   topicNames?: ReadonlyMap<string, string>,
   printed?: PrintedPart,
 ): Layout {

@@ -1,7 +1,7 @@
 import { act, screen } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { renderApp } from '../testing/render-app.tsx'
-import { keepNow } from '../ui/keep-now.ts'
+import { flushWrites } from '../ui/keep-now.ts'
 import { currentEntry, currentUrl, goBack, pushUrl, replaceUrl, resetHistoryWrites } from './browser-history.ts'
 import { navigate } from './router.ts'
 
@@ -58,7 +58,7 @@ describe('history writes', () => {
   it('are not delayed past leaving the page', async () => {
     for (let i = 1; i <= 50; i++) replaceUrl({ hash: String(i) })
     expect(location.hash).not.toBe('#50')
-    await keepNow()
+    await flushWrites()
     expect(location.hash).toBe('#50')
   })
 

@@ -3,7 +3,7 @@
  * Chromium ignores them after 200. So a burst is delayed and merged, and a refused write is retried. Meanwhile `currentUrl` and
  * `currentEntry` give what is about to be written, so read them instead of `location` and `history.state`.
  */
-import { onKeepNow } from '../ui/keep-now.ts'
+import { onFlushWrites } from '../ui/keep-now.ts'
 
 /** What the browser stores with each entry of its history. */
 export interface HistoryEntry {
@@ -86,4 +86,4 @@ function tryWrite({ url, entry, isPush }: Write): boolean {
 }
 
 // A microtask later, because other writers change the URL first.
-onKeepNow(() => Promise.resolve().then(flush))
+onFlushWrites(() => Promise.resolve().then(flush))

@@ -1,19 +1,19 @@
 /** Which page the address names, and how one moves to another without loading the site again. */
 import { useSyncExternalStore } from 'react'
 import { getApi, type ApiInfo, type Side } from '../../codec/index.ts'
-import type { Attempt } from '../document/broker-store.ts'
-import { keepNow } from '../ui/keep-now.ts'
-import type { Source } from '../document/source.ts'
+import type { SendAttempt } from '../document/broker-store.ts'
+import { flushWrites } from '../ui/keep-now.ts'
+import type { DocumentSource } from '../document/source.ts'
 import { currentEntry, currentUrl, pushUrl, replaceUrl, resetHistoryWrites } from './browser-history.ts'
 import { rootUrl } from './root-url.ts'
 import { asksForExample, routeOf, type Route } from './route-of.ts'
 
 /** Frames that the next page shows instead of what its address says. */
-export type Handover = Partial<Readonly<Record<Side | 'a' | 'b', Source>>> & {
+export type Handover = Partial<Readonly<Record<Side | 'a' | 'b', DocumentSource>>> & {
   /** How the request was sent, if the response is a broker's. */
-  readonly attempt?: Attempt | undefined
+  readonly attempt?: SendAttempt | undefined
   /** For a comparison of two versions: the responses if `a` and `b` are requests, and the reverse. */
-  readonly otherSide?: readonly Source[]
+  readonly otherSide?: readonly DocumentSource[]
 }
 
 /** One arrival at a page. A page that changes its own query or fragment stays the same visit. */
@@ -134,7 +134,7 @@ export const loadPage = (page: Visit['route']['page']): Promise<unknown> =>
 /** Goes to an address of this site, and hands frames to the page there. */
 export function navigate(to: string, handover?: Handover): void {
   const href = handover ? wholeAddress(to) : withValues(wholeAddress(to))
-  void keepNow()
+  void flushWrites()
   rememberScroll()
   pushUrl(href)
   arrive(handover)

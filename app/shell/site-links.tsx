@@ -2,8 +2,8 @@
 import { IconButton } from '../ui/button.tsx'
 import type { IconName } from '../ui/icons.tsx'
 import type { MenuGroup } from '../ui/menu-content.tsx'
-import { Menu, MenuContent, type MenuWords } from '../ui/menu.tsx'
-import { useView, viewStore, type DialogName, type Theme } from '../ui/view-store.ts'
+import { Menu, MenuContent, type MenuLabels } from '../ui/menu.tsx'
+import { useView, viewStore, type DialogName, type ThemeChoice } from '../ui/view-store.ts'
 import { showPasteBox } from '../features/paste/show-paste-box.ts'
 import { FRONT_HREF, useVisit, type Visit } from '../routing/router.ts'
 
@@ -33,7 +33,7 @@ const DOCS_MENU: readonly MenuGroup[] = [
   },
 ]
 
-const DocsMenu = (words: MenuWords) => <MenuContent {...words} groups={DOCS_MENU} align="start" />
+const DocsMenu = (words: MenuLabels) => <MenuContent {...words} groups={DOCS_MENU} align="start" />
 
 export function SiteLinks() {
   const section = SECTIONS[useVisit().route.page]
@@ -90,7 +90,7 @@ export function DrawerLinks() {
   )
 }
 
-const THEMES: Readonly<Record<Theme, { readonly icon: IconName; readonly next: Theme }>> = {
+const THEMES: Readonly<Record<ThemeChoice, { readonly icon: IconName; readonly next: ThemeChoice }>> = {
   system: { icon: 'system', next: 'light' },
   light: { icon: 'sun', next: 'dark' },
   dark: { icon: 'moon', next: 'system' },

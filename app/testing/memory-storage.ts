@@ -1,15 +1,15 @@
 /** Document storage in memory, for tests. */
-import type { KeptInfo, Shelf } from '../document/kept-documents.ts'
+import type { StoredInfo, DocumentStorage } from '../document/kept-documents.ts'
 
 /** Holds at most `maxDocuments`. Writing another one fails as it does when the browser's quota is exceeded. */
-export function createMemoryShelf(): Shelf & { maxDocuments: number } {
-  const held = new Map<string, { readonly info: KeptInfo; readonly content: unknown }>()
-  const shelf = {
+export function createMemoryStorage(): DocumentStorage & { maxDocuments: number } {
+  const held = new Map<string, { readonly info: StoredInfo; readonly content: unknown }>()
+  const storage = {
     maxDocuments: Infinity,
     list: () => Promise.resolve([...held.values()].map(({ info }) => info)),
     read: (id: string) => Promise.resolve(held.get(id)?.content),
-    write(info: KeptInfo, content: unknown) {
-      if (!held.has(info.id) && held.size >= shelf.maxDocuments)
+    write(info: StoredInfo, content: unknown) {
+      if (!held.has(info.id) && held.size >= storage.maxDocuments)
         return Promise.reject(new DOMException('No room', 'QuotaExceededError'))
       held.set(info.id, { info, content: structuredClone(content) })
       return Promise.resolve()
@@ -19,5 +19,5 @@ export function createMemoryShelf(): Shelf & { maxDocuments: number } {
       return Promise.resolve()
     },
   }
-  return shelf
+  return storage
 }

@@ -2,10 +2,10 @@
 import { changesBetween, getMessage, type ApiInfo, type Change } from '../../codec/index.ts'
 
 /** Names of one kind of change that are listed before the rest is only counted. */
-const MOST_NAMED = 3
+const MAX_NAMES = 3
 
 /** The text before and after the field names, for each kind of change. */
-const KINDS: Readonly<Record<Change['kind'], readonly [before: string, after: string]>> = {
+const CHANGE_PHRASES: Readonly<Record<Change['kind'], readonly [before: string, after: string]>> = {
   flexible: ['compact lengths and tagged fields (flexible)', ''],
   'not-flexible': ['no longer flexible', ''],
   'field-added': ['adds ', ''],
@@ -20,17 +20,17 @@ const KINDS: Readonly<Record<Change['kind'], readonly [before: string, after: st
 }
 
 /** One sentence for each message that changes: `Request: adds Topics.TopicId`. Empty if neither changes. */
-export function changeWords(api: ApiInfo, version: number): string[] {
+export function describeChanges(api: ApiInfo, version: number): string[] {
   if (version <= api.versions.lo) return []
-  const request = changed(api.request, version, api.requestHeaderVersion)
-  const response = changed(api.response, version, api.responseHeaderVersion)
+  const request = describeMessageChanges(api.request, version, api.requestHeaderVersion)
+  const response = describeMessageChanges(api.response, version, api.responseHeaderVersion)
   if (request === response) return request === '' ? [] : [`Request and response: ${request}`]
-  return [request && `Request: ${request}`, response && `Response: ${response}`].filter((words) => words !== '')
+  return [request && `Request: ${request}`, response && `Response: ${response}`].filter((text) => text !== '')
 }
 
 /** How many names of one kind the short form lists: only one if together they are too long for a phone. */
-const FEW = 2
-const LETTERS = 28
+const MAX_SHORT_NAMES = 2
+const MAX_SHORT_CHARS = 28
 
 /** What changes on either side, in a few words each, the most important first: `adds TopicId`. */
 export function changesInShort(api: ApiInfo, version: number): string[] {
@@ -39,26 +39,26 @@ export function changesInShort(api: ApiInfo, version: number): string[] {
       ({ path }, _, all) => !all.some((other) => path.startsWith(`${other.path}.`) && other.path !== ''),
     ),
   )
-  return (Object.keys(KINDS) as Change['kind'][]).flatMap((kind) => {
+  return (Object.keys(CHANGE_PHRASES) as Change['kind'][]).flatMap((kind) => {
     const ofKind = changes.filter((change) => change.kind === kind)
     if (ofKind.length === 0) return []
     if (kind === 'flexible') return ['compact lengths', 'tagged fields']
     const names = [...new Set(ofKind.map(({ path }) => path.split('.').at(-1) ?? ''))].filter((name) => name !== '')
-    const [before, after] = KINDS[kind]
-    const few = names.slice(0, FEW).join('').length > LETTERS ? 1 : FEW
-    const rest = names.length - few
-    return [`${before}${names.slice(0, few).join(', ')}${rest > 0 ? ` and ${String(rest)} more` : ''}${after}`]
+    const [before, after] = CHANGE_PHRASES[kind]
+    const shownCount = names.slice(0, MAX_SHORT_NAMES).join('').length > MAX_SHORT_CHARS ? 1 : MAX_SHORT_NAMES
+    const rest = names.length - shownCount
+    return [`${before}${names.slice(0, shownCount).join(', ')}${rest > 0 ? ` and ${String(rest)} more` : ''}${after}`]
   })
 }
 
 /** What is different in a message; empty where nothing is. */
-function changed(message: string, version: number, headerVersion: (version: number) => number): string {
+function describeMessageChanges(message: string, version: number, headerVersion: (version: number) => number): string {
   const changes = changesBetween(getMessage(message), version - 1, version)
-  const parts = (Object.keys(KINDS) as Change['kind'][]).flatMap((kind) => {
+  const parts = (Object.keys(CHANGE_PHRASES) as Change['kind'][]).flatMap((kind) => {
     const paths = changes.filter((change) => change.kind === kind).map(({ path }) => path)
     if (paths.length === 0) return []
-    const [before, after] = KINDS[kind]
-    return [`${before}${kind.endsWith('flexible') ? '' : named(withoutInner(paths))}${after}`]
+    const [before, after] = CHANGE_PHRASES[kind]
+    return [`${before}${kind.endsWith('flexible') ? '' : formatPaths(withoutInner(paths))}${after}`]
   })
   // With flexible versions comes a header that is flexible too.
   const flexible = changes.some(({ kind }) => kind === 'flexible')
@@ -70,14 +70,14 @@ function changed(message: string, version: number, headerVersion: (version: numb
 const withoutInner = (paths: readonly string[]): string[] =>
   paths.filter((path) => !paths.some((other) => other !== path && path.startsWith(`${other}.`)))
 
-function named(paths: readonly string[]): string {
-  const names = paths.slice(0, MOST_NAMED).map((path) => (path === '' ? 'the fields' : path))
+function formatPaths(paths: readonly string[]): string {
+  const names = paths.slice(0, MAX_NAMES).map((path) => (path === '' ? 'the fields' : path))
   const rest = paths.length - names.length
   return rest > 0 ? `${names.join(', ')} and ${String(rest)} more` : names.join(', ')
 }
 
 /** What a version changes, in sentences. */
 export function changeSummary(api: ApiInfo, version: number): string {
-  const changes = changeWords(api, version)
+  const changes = describeChanges(api, version)
   return changes.length === 0 ? 'Same wire format.' : `${changes.join('. ')}.`
 }

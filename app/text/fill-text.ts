@@ -2,16 +2,16 @@
 import { hexDigits, hexEncode, type Layout, valueWords } from '../../codec/index.ts'
 
 /** `{body.TopicData[0].Name}`, `{body.Topics:word}`: a path, and how its value is written. */
-const PLACE = /\{([\w.[\]]+)(?::(\w+))?\}/g
+const PLACEHOLDER = /\{([\w.[\]]+)(?::(\w+))?\}/g
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten']
 
 /** Replaces each placeholder with what `fill` returns for its name and form. */
-export const fillPlaces = (text: string, fill: (name: string, form?: string) => string): string =>
-  text.replaceAll(PLACE, (_, name: string, form?: string) => fill(name, form))
+export const fillPlaceholders = (text: string, fill: (name: string, form?: string) => string): string =>
+  text.replaceAll(PLACEHOLDER, (_, name: string, form?: string) => fill(name, form))
 
 /** The text with the values of the rows that it names. Throws if there is no such row. */
 export const fillText = (text: string, layout: Layout): string =>
-  fillPlaces(text, (path, form) => {
+  fillPlaceholders(text, (path, form) => {
     const row = layout.row(path)
     if (row < 0) throw new RangeError(`“${text}” names ${path}, which is not in the frame.`)
     return formatRow(layout, row, form)

@@ -19,7 +19,7 @@ export const lessonsFor = (api: string): readonly LessonInfo[] => [
 ]
 
 /** The story that comes before the chapters. */
-export const STORY = {
+export const CONNECTION_LESSON = {
   id: undefined,
   title: 'The illustrated Kafka connection',
   about: 'A producer sends a record, a consumer fetches it: every message between them, with every byte explained.',

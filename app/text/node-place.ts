@@ -9,7 +9,7 @@ import {
   type Words,
 } from '../../codec/index.ts'
 
-export interface SchemaPlace {
+export interface SchemaLocation {
   /** The message, header or structure that has the row; undefined for other rows. */
   readonly schema: MessageSchema | undefined
   /** The version of that schema. */
@@ -23,7 +23,7 @@ const messageBelow = ({ struct }: NodeShape): ResolvedMessage | undefined =>
   struct !== undefined && 'schema' in struct ? (struct as ResolvedMessage) : undefined
 
 /** Where a row is in its schema. A row that carries a structure belongs to the schema around it. */
-export function schemaPlace(layout: Layout, row: number): SchemaPlace {
+export function schemaLocation(layout: Layout, row: number): SchemaLocation {
   const line = layout.lineage(row)
   const from = line.findLastIndex((at) => at !== row && messageBelow(layout.shape(at)) !== undefined)
   const message = from < 0 ? undefined : messageBelow(layout.shape(line[from]!))
@@ -35,17 +35,17 @@ export function schemaPlace(layout: Layout, row: number): SchemaPlace {
 }
 
 /** For the row of a frame's header: why it has its version. */
-export const headerWords = (layout: Layout, row: number): HeaderReason | undefined =>
+export const headerReasonAt = (layout: Layout, row: number): HeaderReason | undefined =>
   layout.shape(row).role === 'group' && layout.path(row) === 'header' ? headerReason(layout.subject) : undefined
 
 /** The sentence that says what a row is for, or undefined where nobody has written one. */
-export function describeNode(layout: Layout, row: number, words: Words): string | undefined {
+export function describeNode(layout: Layout, row: number, descriptions: Words): string | undefined {
   const shape = layout.shape(row)
-  const header = headerWords(layout, row)
+  const header = headerReasonAt(layout, row)
   if (header) return header.text
-  if (shape.words !== undefined) return words.node(shape.words)
-  const { schema, names } = schemaPlace(layout, row)
+  if (shape.words !== undefined) return descriptions.node(shape.words)
+  const { schema, names } = schemaLocation(layout, row)
   if (schema === undefined || names.length === 0) return undefined
   // A message that is not in the catalog has its own descriptions.
-  return words.field(schema.name, names) ?? shape.field?.schema.about
+  return descriptions.field(schema.name, names) ?? shape.field?.schema.about
 }

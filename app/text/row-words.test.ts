@@ -11,7 +11,7 @@ import {
   printable,
   valueWords,
 } from '../../codec/index.ts'
-import { describeNode, schemaPlace } from './node-place.ts'
+import { describeNode, schemaLocation } from './node-place.ts'
 
 const metadata = (errorCode: number): Layout => {
   const body = { brokers: [], topics: [{ errorCode, name: 'orders', partitions: [] }] }
@@ -23,7 +23,7 @@ const TOPIC = 'body.Topics[0]'
 it('a row is found in the schema of its own message, header or structure', () => {
   const layout = metadata(0)
   const placeOf = (path: string, of = layout) => {
-    const { schema, version, names } = schemaPlace(of, of.row(path))
+    const { schema, version, names } = schemaLocation(of, of.row(path))
     return [schema?.name, version, names]
   }
   expect(placeOf(`${TOPIC}.Name`)).toEqual(['MetadataResponse', 12, ['Topics', 'Name']])

@@ -6,14 +6,14 @@ import './button.css'
 interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
   readonly icon?: IconName
   /** `quiet` has no border, `line` has one, `solid` is the primary action of its dialog. */
-  readonly look?: 'quiet' | 'line' | 'solid'
+  readonly variant?: 'quiet' | 'line' | 'solid'
   readonly ref?: Ref<HTMLButtonElement>
 }
 
 /** A button with a text label and an optional icon before it. */
-export function Button({ icon, look = 'quiet', className = '', children, ...rest }: ButtonProps) {
+export function Button({ icon, variant = 'quiet', className = '', children, ...rest }: ButtonProps) {
   return (
-    <button type="button" className={`button button-${look} ${className}`} {...rest}>
+    <button type="button" className={`button button-${variant} ${className}`} {...rest}>
       {icon && <Icon name={icon} />}
       <span className="button-words">{children}</span>
     </button>

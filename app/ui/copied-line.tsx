@@ -8,7 +8,7 @@ export function CopiedLine({ what, text }: { readonly what: string; readonly tex
   return (
     <div className="copied-line">
       <code>{visibleText(text)}</code>
-      <Button look="line" aria-label={`Copy ${what.toLowerCase()}`} onClick={() => void copyAndSay(what, text)}>
+      <Button variant="line" aria-label={`Copy ${what.toLowerCase()}`} onClick={() => void copyAndSay(what, text)}>
         Copy
       </Button>
     </div>

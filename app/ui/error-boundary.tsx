@@ -50,10 +50,10 @@ function BrokenPage({ error, home, onAgain }: BrokenPageProps) {
       </p>
       <pre>{error.message}</pre>
       <div className="broke-acts">
-        <Button look="solid" onClick={onAgain}>
+        <Button variant="solid" onClick={onAgain}>
           Try again
         </Button>
-        <Button look="line" onClick={() => void reloadPage()}>
+        <Button variant="line" onClick={() => void reloadPage()}>
           Reload with the edits
         </Button>
         {/* The edits may be what breaks the page. In a tab of its own, the page without them does not replace them. */}

@@ -3,7 +3,7 @@ import { useRef, type ReactNode } from 'react'
 import { Button } from './button.tsx'
 
 interface FileButtonProps {
-  readonly look: 'line' | 'solid'
+  readonly variant: 'line' | 'solid'
   /** Names the field for screen readers. */
   readonly label: string
   readonly isFolder?: boolean
@@ -12,11 +12,11 @@ interface FileButtonProps {
   readonly children: ReactNode
 }
 
-export function FileButton({ look, label, isFolder = false, onFiles, children }: FileButtonProps) {
+export function FileButton({ variant, label, isFolder = false, onFiles, children }: FileButtonProps) {
   const field = useRef<HTMLInputElement>(null)
   return (
     <>
-      <Button look={look} onClick={() => field.current?.click()}>
+      <Button variant={variant} onClick={() => field.current?.click()}>
         {children}
       </Button>
       <input

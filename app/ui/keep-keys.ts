@@ -14,24 +14,24 @@ const keys: KeyboardEvent[] = []
  * Buffers `first` and all further keystrokes until `ready` settles, and then replays them in order on the focused
  * element. They are discarded on a pointer press, on a failure, and on an Escape that no other key precedes.
  */
-export function keepKeys(ready: Promise<unknown>, first?: KeyboardEvent): void {
+export function bufferKeys(ready: Promise<unknown>, first?: KeyboardEvent): void {
   if (first && !isForPage(first)) return
   if (first) {
     first.preventDefault()
     keys.unshift(first)
   }
   waits.add(ready)
-  addEventListener('keydown', keep, true)
-  addEventListener('pointerdown', forgetKeys, true)
+  addEventListener('keydown', bufferKey, true)
+  addEventListener('pointerdown', discardKeys, true)
   ready.then(() => {
     waits.delete(ready)
-    next()
-  }, forgetKeys)
+    replayNext()
+  }, discardKeys)
 }
 
-function keep(event: KeyboardEvent): void {
+function bufferKey(event: KeyboardEvent): void {
   if (!event.isTrusted) return
-  if (event.key === 'Escape' && (keys.at(-1)?.key ?? 'Escape') === 'Escape') forgetKeys()
+  if (event.key === 'Escape' && (keys.at(-1)?.key ?? 'Escape') === 'Escape') discardKeys()
   else if (isForPage(event)) {
     event.preventDefault()
     event.stopPropagation()
@@ -40,21 +40,21 @@ function keep(event: KeyboardEvent): void {
 }
 
 /** Discards the buffer and stops buffering. */
-export function forgetKeys(): void {
+export function discardKeys(): void {
   waits.clear()
   keys.length = 0
-  removeEventListener('keydown', keep, true)
-  removeEventListener('pointerdown', forgetKeys, true)
+  removeEventListener('keydown', bufferKey, true)
+  removeEventListener('pointerdown', discardKeys, true)
 }
 
 /** Replays the next key once the page has rendered the loaded part, or the effect of the previous key. */
-function next(): void {
+function replayNext(): void {
   setTimeout(() => {
     if (waits.size > 0) return
     const key = keys.shift()
-    if (!key) return forgetKeys()
+    if (!key) return discardKeys()
     pressKey(key)
-    next()
+    replayNext()
   })
 }
 

@@ -1,20 +1,20 @@
 import { expect, it, vi } from 'vitest'
-import { keepNow, onKeepNow } from './keep-now.ts'
+import { flushWrites, onFlushWrites } from './keep-now.ts'
 
 it('starts every write before it returns, and resolves when all are done, also when one fails', async () => {
   const done: string[] = []
   const stops = [
-    onKeepNow(() => {
+    onFlushWrites(() => {
       throw new Error('no room')
     }),
-    onKeepNow(() => Promise.reject(new Error('denied'))),
-    onKeepNow(async () => {
+    onFlushWrites(() => Promise.reject(new Error('denied'))),
+    onFlushWrites(async () => {
       done.push('started')
       await Promise.resolve()
       done.push('written')
     }),
   ]
-  const kept = keepNow()
+  const kept = flushWrites()
   expect(done).toEqual(['started'])
   await kept
   expect(done).toEqual(['started', 'written'])
@@ -23,7 +23,7 @@ it('starts every write before it returns, and resolves when all are done, also w
 
 it('does not call a write whose document was closed', async () => {
   const write = vi.fn()
-  onKeepNow(write)()
-  await keepNow()
+  onFlushWrites(write)()
+  await flushWrites()
   expect(write).not.toHaveBeenCalled()
 })

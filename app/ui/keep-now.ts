@@ -6,7 +6,7 @@ type Write = () => void | Promise<void>
 const writers = new Set<Write>()
 
 /** Calls `write` at each `flushWrites`. Returns a function that unsubscribes. */
-export function onKeepNow(write: Write): () => void {
+export function onFlushWrites(write: Write): () => void {
   writers.add(write)
   return () => writers.delete(write)
 }
@@ -15,6 +15,6 @@ export function onKeepNow(write: Write): () => void {
  * Writes all pending changes to the URL and to browser storage. Never rejects. Once it resolves, a reload loses nothing
  * that the browser lets us store.
  */
-export async function keepNow(): Promise<void> {
+export async function flushWrites(): Promise<void> {
   await Promise.allSettled([...writers].map(async (write) => write()))
 }

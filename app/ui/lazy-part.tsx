@@ -14,7 +14,7 @@ export type LazyPart<P> = ComponentType<P> & {
  * Where a failure is shown: in place of the part, wrapped by the function; or, for dialogs and menus, `away` in a
  * message. `Awaited` is mounted while those load, and cancels them when that message is closed.
  */
-type Place = 'away' | ((notice: ReactNode) => ReactNode)
+type FailureDisplay = 'away' | ((notice: ReactNode) => ReactNode)
 
 /** For whole pages. */
 export const asPage = (notice: ReactNode): ReactNode => (
@@ -30,7 +30,7 @@ export const asPage = (notice: ReactNode): ReactNode => (
 export function lazyPart<P extends object>(
   load: () => Promise<ComponentType<P>>,
   what: string,
-  place: Place = (notice) => notice,
+  display: FailureDisplay = (notice) => notice,
 ): LazyPart<P> {
   let Part: ComponentType<P> | undefined
   let running: Promise<unknown> | undefined
@@ -42,7 +42,7 @@ export function lazyPart<P extends object>(
       (error: unknown) => error,
     ))
   const start = (): Promise<ComponentType<P>> =>
-    place === 'away' ? loadCode(load, what).catch(giveUp) : tryToLoad(load)
+    display === 'away' ? loadCode(load, what).catch(giveUp) : tryToLoad(load)
   const forget = (): void => (running = undefined)
   /** Nobody waits for the part any more. The next request loads it again. */
   const giveUp = (error: unknown): Promise<never> => {
@@ -67,13 +67,13 @@ export function lazyPart<P extends object>(
     if (!(failure instanceof LoadFailure)) throw failure
     const retry = (): void => startTrying(() => setAttempt({ attempt: begin(), tries: tries + 1 }))
     const { text, actions } = adviceOn(what, failure, tries, retry)
-    return place === 'away'
+    return display === 'away'
       ? null
-      : place(
+      : display(
           <span className="load-failed" role="alert">
             {text}{' '}
             {actions.map(({ label, run }) => (
-              <Button key={label} look="line" disabled={isTrying} onClick={run}>
+              <Button key={label} variant="line" disabled={isTrying} onClick={run}>
                 {label}
               </Button>
             ))}

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { onKeepNow } from './keep-now.ts'
+import { onFlushWrites } from './keep-now.ts'
 import { loadCode, LoadFailure, tryToLoad } from './load-code.ts'
 import { closeMessage, messageStore } from './messages.ts'
 
@@ -81,7 +81,7 @@ describe('loadCode for something that the reader asked for', () => {
 
   it('offers to reload where the browser remembers the failure, after what was edited is written', async () => {
     const written = vi.fn(() => Promise.resolve())
-    const stop = onKeepNow(written)
+    const stop = onFlushWrites(written)
     void loadCode(failing(Infinity), 'The menu')
     await press('Try again')
     await press('Reload')

@@ -3,29 +3,29 @@
  * it, otherwise automatically. Chromium fetches again at each `import()`; Firefox before 155 and Safari remember a
  * failure until the page is reloaded.
  */
-import { forgetKeys } from './keep-keys.ts'
-import { keepNow } from './keep-now.ts'
+import { discardKeys } from './keep-keys.ts'
+import { flushWrites } from './keep-now.ts'
 import { warn, type MessageAction } from './messages.ts'
 
 /** The delay before an automatic retry. It doubles each time. */
-const PAUSE = 10_000
-const LONGEST_PAUSE = 300_000
+const RETRY_DELAY_MS = 10_000
+const MAX_RETRY_DELAY_MS = 300_000
 
 /** The errors of browsers for a script that failed to load, and Vite's for a style sheet. */
-const WORDS = /dynamically imported module|importing a module script|preload CSS/i
+const LOAD_ERROR_PATTERN = /dynamically imported module|importing a module script|preload CSS/i
 
-type Site = 'away' | 'same' | 'newer'
+type SiteStatus = 'away' | 'same' | 'newer'
 
 /** Code or data could not be loaded. */
 export class LoadFailure extends Error {
   /** `site` is the state of the site after the failure: unreachable, the same release as this page, or a newer one. */
-  constructor(readonly site?: Site) {
+  constructor(readonly site?: SiteStatus) {
     super('A part of the page could not be loaded.')
   }
 }
 
 const isLoadFailure = (error: unknown): boolean =>
-  error instanceof LoadFailure || (error instanceof Error && WORDS.test(error.message))
+  error instanceof LoadFailure || (error instanceof Error && LOAD_ERROR_PATTERN.test(error.message))
 
 /** What an error event of a worker means: that its script could not be loaded, or that it broke. */
 export const workerError = ({ message }: Partial<ErrorEvent>): Error =>
@@ -33,14 +33,14 @@ export const workerError = ({ message }: Partial<ErrorEvent>): Error =>
 
 /** Loads, and retries once if the server still responds after a failure. Rejects with a LoadFailure. */
 export async function tryToLoad<T>(load: () => Promise<T>): Promise<T> {
-  let site: Site | undefined
+  let site: SiteStatus | undefined
   for (;;) {
     try {
       return await load()
     } catch (error) {
       if (!isLoadFailure(error) || (error instanceof LoadFailure && error.site)) throw error
       if (site) throw new LoadFailure(site)
-      site = await siteNow()
+      site = await checkSite()
       if (site !== 'same') throw new LoadFailure(site)
     }
   }
@@ -58,31 +58,31 @@ export async function loadCode<T>(load: () => Promise<T>, what?: string): Promis
     } catch (error) {
       if (!(error instanceof LoadFailure)) throw error
       // The files of an old release do not come back.
-      await (what === undefined && error.site !== 'newer' ? pause(tries) : ask(what ?? '', error, tries))
+      await (what === undefined && error.site !== 'newer' ? backOff(tries) : promptRetry(what ?? '', error, tries))
     }
   }
 }
 
-const pause = (tries: number): Promise<void> =>
+const backOff = (tries: number): Promise<void> =>
   new Promise((resolve) => {
     addEventListener('online', () => resolve(), { once: true })
-    setTimeout(resolve, Math.min(PAUSE * 2 ** (tries - 1), LONGEST_PAUSE))
+    setTimeout(resolve, Math.min(RETRY_DELAY_MS * 2 ** (tries - 1), MAX_RETRY_DELAY_MS))
   })
 
-const asked = new Map<string, Promise<void>>()
+const prompts = new Map<string, Promise<void>>()
 
 /** Resolves when the user chooses to retry. Callers that need the same part share one prompt. */
-function ask(what: string, failure: LoadFailure, tries: number): Promise<void> {
-  const answer =
-    asked.get(what) ??
+function promptRetry(what: string, failure: LoadFailure, tries: number): Promise<void> {
+  const response =
+    prompts.get(what) ??
     new Promise<void>((resolve, reject) => {
       // The user needs the keyboard for the prompt.
-      forgetKeys()
+      discardKeys()
       const { text, actions } = adviceOn(what, failure, tries, resolve)
       warn(text, { actions, onClose: () => reject(failure) })
-    }).finally(() => asked.delete(what))
-  asked.set(what, answer)
-  return answer
+    }).finally(() => prompts.delete(what))
+  prompts.set(what, response)
+  return response
 }
 
 /** What is said of a failure, and what the reader can do about it. */
@@ -101,20 +101,20 @@ export function adviceOn(
 
 /** Reloads the page after all edits are saved. */
 export async function reloadPage(): Promise<void> {
-  await keepNow()
+  await flushWrites()
   location.reload()
 }
 
 const SCRIPTS = /<script type="module"[^>]* src="[^"]*\/([^"]+)"/g
 
 /** Compares the entry scripts of this page with those that the site serves now. */
-async function siteNow(): Promise<Site> {
+async function checkSite(): Promise<SiteStatus> {
   try {
-    const answer = await fetch(location.origin + location.pathname, {
+    const response = await fetch(location.origin + location.pathname, {
       cache: 'no-cache',
       signal: AbortSignal.timeout(5000),
     })
-    const scripts = [...(await answer.text()).matchAll(SCRIPTS)]
+    const scripts = [...(await response.text()).matchAll(SCRIPTS)]
     if (scripts.length === 0) return 'away'
     return scripts.every(([, name]) => document.querySelector(`script[src$="${name!}"]`)) ? 'same' : 'newer'
   } catch {

@@ -3,7 +3,7 @@
 const PREFIX = 'wirescope.'
 
 /** Null if nothing is stored under `key`, or if storage is forbidden. */
-export function recall(key: string): string | null {
+export function readPreference(key: string): string | null {
   try {
     return localStorage.getItem(PREFIX + key)
   } catch {
@@ -12,7 +12,7 @@ export function recall(key: string): string | null {
 }
 
 /** Without storage, the choice lasts until the page is closed. */
-export function remember(key: string, text: string): void {
+export function writePreference(key: string, text: string): void {
   try {
     localStorage.setItem(PREFIX + key, text)
   } catch {

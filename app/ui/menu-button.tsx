@@ -3,7 +3,7 @@ import type { ReactElement } from 'react'
 import { Icon, type IconName } from './icons.tsx'
 
 /** Also passed to the open menu, which renders the same button. */
-export interface MenuWords {
+export interface MenuLabels {
   /** The text on the button. May be empty if there is an icon. */
   readonly label: string
   /** The button's accessible name. */
@@ -21,7 +21,7 @@ interface MenuButtonProps {
   readonly children: ReactElement
 }
 
-export const menuButtonProps = ({ label, name, icon, note, className = '' }: MenuWords): MenuButtonProps => ({
+export const menuButtonProps = ({ label, name, icon, note, className = '' }: MenuLabels): MenuButtonProps => ({
   className: `menu-button ${label === '' ? 'is-icon' : ''} ${className}`,
   'aria-label': name,
   title: label === '' ? name : undefined,

@@ -2,7 +2,7 @@
 import * as Dropdown from '@radix-ui/react-dropdown-menu'
 import { useEffectEvent, useLayoutEffect, useRef, useState, type PointerEvent, type ReactNode } from 'react'
 import { Icon } from './icons.tsx'
-import { menuButtonProps, type MenuWords } from './menu-button.tsx'
+import { menuButtonProps, type MenuLabels } from './menu-button.tsx'
 import { useOverlay } from './overlay.ts'
 import { NARROW, useMedia } from './use-media.ts'
 import './menu-content.css'
@@ -46,7 +46,7 @@ export interface MenuSubject {
   readonly onChange: (value: string) => void
 }
 
-interface MenuContentProps extends MenuWords {
+interface MenuContentProps extends MenuLabels {
   readonly groups: readonly MenuGroup[]
   readonly subject?: MenuSubject | undefined
   /** The edge of the button that the menu lines up with. */
@@ -54,12 +54,12 @@ interface MenuContentProps extends MenuWords {
 }
 
 /** Takes the place of the plain button, with its menu open. */
-export function MenuContent({ groups, subject, align = 'end', ...words }: MenuContentProps) {
+export function MenuContent({ groups, subject, align = 'end', ...labels }: MenuContentProps) {
   const button = useRef<HTMLButtonElement>(null)
   return (
     // Not modal: the modal kind writes a style element, which the page's security policy refuses.
     <Dropdown.Root defaultOpen modal={false}>
-      <Dropdown.Trigger ref={button} {...menuButtonProps(words)} />
+      <Dropdown.Trigger ref={button} {...menuButtonProps(labels)} />
       <Popup groups={groups} align={align} returnFocus={() => button.current?.focus()}>
         {subject && (
           <Dropdown.RadioGroup

@@ -1,7 +1,7 @@
 /** A button that opens a menu. The menu's code arrives with the first touch of the button, not with the page. */
 import { memo, useState, useTransition, type ComponentType } from 'react'
 import { lazyPart } from './lazy-part.tsx'
-import { menuButtonProps, type MenuWords } from './menu-button.tsx'
+import { menuButtonProps, type MenuLabels } from './menu-button.tsx'
 import { Awaited } from './overlay.ts'
 import './menu.css'
 
@@ -11,26 +11,26 @@ export const MenuContent = lazyPart(async () => (await import('./menu-content.ts
 /** A menu without a button of its own, such as that of a right click. */
 export const ContextMenu = lazyPart(async () => (await import('./menu-content.tsx')).ContextMenu, 'The menu', 'away')
 
-export type { MenuWords }
+export type { MenuLabels }
 
-interface MenuProps extends MenuWords {
+interface MenuProps extends MenuLabels {
   /** `MenuContent` with its items. */
-  readonly Open: ComponentType<MenuWords>
+  readonly Open: ComponentType<MenuLabels>
 }
 
 /** The button, closed until it is first used. */
-export const Menu = memo(function Menu({ Open, ...words }: MenuProps) {
+export const Menu = memo(function Menu({ Open, ...labels }: MenuProps) {
   const [wanted, setWanted] = useState(false)
   // Until the menu is there, the button stays and keeps the focus.
   const [isLoading, startLoading] = useTransition()
-  if (wanted) return <Open {...words} />
+  if (wanted) return <Open {...labels} />
   const open = (): void => startLoading(() => setWanted(true))
   const preload = (): void => void MenuContent.preload()
   return (
     <>
       <button
         type="button"
-        {...menuButtonProps(words)}
+        {...menuButtonProps(labels)}
         aria-haspopup="menu"
         aria-expanded="false"
         onPointerEnter={preload}

@@ -9,12 +9,12 @@ import './message-area.css'
 const readingTime = (text: string): number => 3000 + 60 * text.length
 
 export function MessageArea() {
-  const { text, turn } = useStore(messageStore, ({ announced }) => announced)
+  const { text, count } = useStore(messageStore, ({ announced }) => announced)
   const message = useStore(messageStore, ({ open }) => open.at(-1))
   return (
     <>
       <div className="visually-hidden" role="status">
-        {text !== '' && <span key={turn}>{text}</span>}
+        {text !== '' && <span key={count}>{text}</span>}
       </div>
       {/* In the page from the start: what arrives together with its live region is not read. */}
       <div className="messages" role="status">
@@ -53,7 +53,7 @@ function ShownMessage({ message }: { readonly message: Message }) {
       <p>{text}</p>
       {progress !== undefined && <progress value={progress} aria-label={text} />}
       {actions.map(({ label, run }) => (
-        <Button key={label} look="line" onClick={() => close(run)}>
+        <Button key={label} variant="line" onClick={() => close(run)}>
           {label}
         </Button>
       ))}

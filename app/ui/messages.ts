@@ -22,17 +22,17 @@ export interface Message {
 
 interface MessageState {
   /** The last text for screen readers only, with a counter, so that a repeated text is announced again. */
-  readonly announced: { readonly text: string; readonly turn: number }
+  readonly announced: { readonly text: string; readonly count: number }
   /** The open messages, the newest last; only that one is drawn. */
   readonly open: readonly Message[]
 }
 
-export const messageStore = createStore<MessageState>()(() => ({ announced: { text: '', turn: 0 }, open: [] }))
+export const messageStore = createStore<MessageState>()(() => ({ announced: { text: '', count: 0 }, open: [] }))
 
 /** Announces to screen readers a change that is otherwise only visible. */
 export function announce(text: string): void {
-  const { turn } = messageStore.getState().announced
-  messageStore.setState({ announced: { text: visibleText(text), turn: turn + 1 } })
+  const { count } = messageStore.getState().announced
+  messageStore.setState({ announced: { text: visibleText(text), count: count + 1 } })
 }
 
 /** Shows a confirmation, which disappears after its reading time. */
@@ -58,10 +58,10 @@ let shown = 0
 /** Adds a message. It replaces those that disappear by themselves, and a warning with the same text. */
 function show(message: Omit<Message, 'id'>): void {
   const text = visibleText(message.text)
-  const kept = messageStore
+  const remaining = messageStore
     .getState()
     .open.filter((one) => (one.isWarning || one.progress !== undefined) && one.text !== text)
-  messageStore.setState({ open: [...kept, { ...message, id: ++shown, text }] })
+  messageStore.setState({ open: [...remaining, { ...message, id: ++shown, text }] })
 }
 
 export const closeMessage = (id: number): void =>

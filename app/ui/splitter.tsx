@@ -7,7 +7,7 @@
  */
 import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react'
 import { createStore, useStore } from 'zustand'
-import { recall, remember } from './local-memory.ts'
+import { readPreference, writePreference } from './local-memory.ts'
 import './splitter.css'
 
 /** CSS lengths by splitter name, relative to the window: `38.5vw`. */
@@ -18,7 +18,7 @@ const STORAGE_KEY = 'splits.1'
 const KEY_STEP_PX = 30
 
 const splitStore = createStore<Splits>()(() => ({}))
-splitStore.setState(Object.fromEntries(new URLSearchParams(recall(STORAGE_KEY) ?? '')))
+splitStore.setState(Object.fromEntries(new URLSearchParams(readPreference(STORAGE_KEY) ?? '')))
 
 /** The size that the user chose, in per cent of the window; undefined for the default. */
 export const useSplit = (name: string): number | undefined =>
@@ -29,7 +29,7 @@ export function setSplit(name: string, length: string | undefined): void {
   document.documentElement.style.setProperty(`--split-${name}`, length ?? null)
   splitStore.setState({ [name]: length })
   const chosen = Object.entries(splitStore.getState()).flatMap(([key, value]) => (value ? [[key, value]] : []))
-  remember(STORAGE_KEY, new URLSearchParams(chosen).toString())
+  writePreference(STORAGE_KEY, new URLSearchParams(chosen).toString())
 }
 
 const AXES = {

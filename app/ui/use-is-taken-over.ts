@@ -4,7 +4,7 @@ import { useSyncExternalStore } from 'react'
 const never = () => () => undefined
 
 /** False in the build and in the first render over its HTML. */
-export const useIsTakenOver = (): boolean =>
+export const useIsHydrated = (): boolean =>
   useSyncExternalStore(
     never,
     () => true,

@@ -3,13 +3,13 @@ import { useEffect, useEffectEvent, type RefObject } from 'react'
 
 /** Calls `onResize` after each change, but not for the first measurement. */
 export function useResized(element: RefObject<HTMLElement | null>, onResize: () => void): void {
-  const tell = useEffectEvent(onResize)
+  const report = useEffectEvent(onResize)
   useEffect(() => {
     if (element.current === null) return
     let height: number | undefined
     const observer = new ResizeObserver(([entry]) => {
       const now = entry?.contentRect.height
-      if (height !== undefined && now !== height) tell()
+      if (height !== undefined && now !== height) report()
       height = now
     })
     observer.observe(element.current)

@@ -5,9 +5,9 @@
 import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState, type RefObject } from 'react'
 
 /** Firefox ends at 17.8 million pixels. */
-const MOST = 8_000_000
+const MAX_HEIGHT_PX = 8_000_000
 /** This long after scrolling ends, the scroll bar moves to its proportional position. */
-const REST = 200
+const SETTLE_DELAY_MS = 200
 
 interface RowScroller {
   /** The height of the element that holds all rows. */
@@ -27,54 +27,58 @@ export function useRowScroller(
   onView: (first: number, visible: number, isScrolled: boolean) => void,
 ): RowScroller {
   const full = count * rowHeight
-  const height = Math.min(full, MOST)
+  const height = Math.min(full, MAX_HEIGHT_PX)
   const [shift, setShift] = useState(0)
   /** Cached, because reading them from the element would force a layout. */
-  const seen = useRef({ top: 0, shift: 0, height: 0 })
+  const metrics = useRef({ top: 0, shift: 0, height: 0 })
 
   /** Shows the list from its pixel `above`, with the scroll bar at `top`. */
-  const place = useCallback((top: number, above: number): void => {
-    seen.current.top = top
-    seen.current.shift = top - above
+  const setPosition = useCallback((top: number, above: number): void => {
+    metrics.current.top = top
+    metrics.current.shift = top - above
     setShift(top - above)
   }, [])
   /** Convert between a pixel of the list and a position of the scroll bar. */
   const bar = (above: number): number =>
-    full <= MOST ? above : Math.round((above / (full - seen.current.height)) * (height - seen.current.height))
+    full <= MAX_HEIGHT_PX
+      ? above
+      : Math.round((above / (full - metrics.current.height)) * (height - metrics.current.height))
   const pixel = (top: number): number =>
-    full <= MOST ? top : Math.round((top / (height - seen.current.height)) * (full - seen.current.height))
+    full <= MAX_HEIGHT_PX
+      ? top
+      : Math.round((top / (height - metrics.current.height)) * (full - metrics.current.height))
 
-  const tell = useEffectEvent((isScrolled: boolean) =>
-    onView((seen.current.top - seen.current.shift) / rowHeight, seen.current.height / rowHeight, isScrolled),
+  const reportView = useEffectEvent((isScrolled: boolean) =>
+    onView((metrics.current.top - metrics.current.shift) / rowHeight, metrics.current.height / rowHeight, isScrolled),
   )
   const onScroll = useEffectEvent((top: number): void => {
-    const { top: before, height: visible } = seen.current
+    const { top: before, height: visible } = metrics.current
     const isFar = Math.abs(top - before) > 3 * visible || top <= 0 || top >= height - visible
-    if (isFar) place(top, pixel(top))
-    else seen.current.top = top
-    tell(true)
+    if (isFar) setPosition(top, pixel(top))
+    else metrics.current.top = top
+    reportView(true)
   })
   const settle = useEffectEvent((element: HTMLElement): void => {
-    const above = seen.current.top - seen.current.shift
+    const above = metrics.current.top - metrics.current.shift
     const top = bar(above)
-    if (top === seen.current.top) return
-    place(top, above)
+    if (top === metrics.current.top) return
+    setPosition(top, above)
     element.scrollTop = top
   })
   useLayoutEffect(() => {
     const element = scroller.current
     if (!element) return
     // A tab that has just appeared scrolls to its row before the observer reports.
-    seen.current.height = element.clientHeight
+    metrics.current.height = element.clientHeight
     let timer: ReturnType<typeof setTimeout> | undefined
     const scrolled = (): void => {
       onScroll(element.scrollTop)
       clearTimeout(timer)
-      timer = setTimeout(() => settle(element), REST)
+      timer = setTimeout(() => settle(element), SETTLE_DELAY_MS)
     }
     const observer = new ResizeObserver(([entry]) => {
-      seen.current.height = entry?.contentRect.height ?? 0
-      tell(false)
+      metrics.current.height = entry?.contentRect.height ?? 0
+      reportView(false)
     })
     element.addEventListener('scroll', scrolled, { passive: true })
     observer.observe(element)
@@ -85,22 +89,22 @@ export function useRowScroller(
     }
   }, [scroller])
   // Where the list has grown, another part of it can be in view.
-  useEffect(() => tell(false), [count])
+  useEffect(() => reportView(false), [count])
 
   const goTo = (element: HTMLElement, above: number): void => {
-    const wanted = Math.max(0, Math.min(full - seen.current.height, above))
-    place(bar(wanted), wanted)
+    const wanted = Math.max(0, Math.min(full - metrics.current.height, above))
+    setPosition(bar(wanted), wanted)
     element.scrollTop = bar(wanted)
-    onView(wanted / rowHeight, seen.current.height / rowHeight, false)
+    onView(wanted / rowHeight, metrics.current.height / rowHeight, false)
   }
   const moveBy = (rows: number): void => {
-    const { top, shift: now } = seen.current
+    const { top, shift: now } = metrics.current
     if (scroller.current) goTo(scroller.current, top - now + rows * rowHeight)
   }
   const show = (row: number, around = 0): void => {
     const element = scroller.current
     if (!element) return
-    const { top, shift: now, height: visible } = seen.current
+    const { top, shift: now, height: visible } = metrics.current
     const above = top - now
     const margin = Math.min(around, Math.floor(visible / 4 / rowHeight))
     const [start, end] = [

@@ -1,17 +1,17 @@
 /** The user's view settings: theme, folded groups, the open dialog. They are never part of a link. */
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
-import { recall, remember } from './local-memory.ts'
+import { readPreference, writePreference } from './local-memory.ts'
 
-export type Theme = 'system' | 'light' | 'dark'
+export type ThemeChoice = 'system' | 'light' | 'dark'
 /** The dialogs that any page can open. */
 export type DialogName = 'apis' | 'help' | 'paste' | 'schemas' | 'send' | 'share'
 
 export interface ViewState {
   /** `system` follows the device. */
-  readonly theme: Theme
+  readonly theme: ThemeChoice
   /** Whether the list of APIs is pinned beside the page, on screens wide enough for it. Undefined leaves it to the width. */
-  readonly railOpen: boolean | undefined
+  readonly sidebarOpen: boolean | undefined
   /** Ids of the groups that are folded in the list of APIs. */
   readonly foldedGroups: readonly string[]
   /** The dialog that is open, or null. */
@@ -28,8 +28,8 @@ export interface ViewState {
   readonly showTables: (shown: boolean) => void
   readonly openDialog: (dialog: DialogName | null) => void
   readonly showSecrets: (shown: boolean) => void
-  readonly setTheme: (theme: Theme) => void
-  readonly setRailOpen: (open: boolean) => void
+  readonly setTheme: (theme: ThemeChoice) => void
+  readonly setSidebarOpen: (open: boolean) => void
   readonly toggleGroup: (id: string) => void
   /** Opens a group because the page inside it is shown; not remembered. */
   readonly unfoldGroup: (id: string) => void
@@ -38,13 +38,13 @@ export interface ViewState {
 // The groups that most users need are open.
 const FOLDED_AT_FIRST = ['share-groups', 'streams-groups', 'transactions', 'security', 'quorum', 'telemetry', 'retired']
 
-const isTheme = (text: string | null): text is Theme => text === 'system' || text === 'light' || text === 'dark'
+const isTheme = (text: string | null): text is ThemeChoice => text === 'system' || text === 'light' || text === 'dark'
 
 /** The initial state matches the prerendered HTML. The browser's stored preferences are applied after it. */
 function createViewStore() {
   const store = createStore<ViewState>()((set, get) => ({
     theme: 'system',
-    railOpen: undefined,
+    sidebarOpen: undefined,
     foldedGroups: FOLDED_AT_FIRST,
     dialog: null,
     canShare: false,
@@ -52,43 +52,43 @@ function createViewStore() {
     wrapsDescriptions: true,
     showsTables: true,
     showTables: (showsTables) => {
-      remember('arrays', showsTables ? 'tables' : 'rows')
+      writePreference('arrays', showsTables ? 'tables' : 'rows')
       set({ showsTables })
     },
     wrapDescriptions: (wrapsDescriptions) => {
-      remember('descriptions', wrapsDescriptions ? 'wrap' : 'truncate')
+      writePreference('descriptions', wrapsDescriptions ? 'wrap' : 'truncate')
       set({ wrapsDescriptions })
     },
     openDialog: (dialog) => set({ dialog }),
     showSecrets: (secretsShown) => set({ secretsShown }),
     setTheme: (theme) => {
-      remember('theme', theme)
+      writePreference('theme', theme)
       set({ theme })
       if (theme === 'system') delete document.documentElement.dataset['theme']
       else document.documentElement.dataset['theme'] = theme
     },
-    setRailOpen: (railOpen) => {
-      remember('rail', railOpen ? 'open' : 'closed')
-      set({ railOpen })
-      document.documentElement.dataset['rail'] = railOpen ? 'open' : 'closed'
+    setSidebarOpen: (sidebarOpen) => {
+      writePreference('rail', sidebarOpen ? 'open' : 'closed')
+      set({ sidebarOpen })
+      document.documentElement.dataset['rail'] = sidebarOpen ? 'open' : 'closed'
     },
     toggleGroup: (id) => {
       const folded = get().foldedGroups
       const foldedGroups = folded.includes(id) ? folded.filter((other) => other !== id) : [...folded, id]
-      remember('folded', foldedGroups.join(' '))
+      writePreference('folded', foldedGroups.join(' '))
       set({ foldedGroups })
     },
     unfoldGroup: (id) => set({ foldedGroups: get().foldedGroups.filter((other) => other !== id) }),
   }))
-  const theme = recall('theme')
-  const rail = recall('rail')
-  const folded = recall('folded')
+  const theme = readPreference('theme')
+  const sidebar = readPreference('rail')
+  const folded = readPreference('folded')
   store.setState({
     ...(isTheme(theme) && { theme }),
     ...(folded !== null && { foldedGroups: folded.split(' ').filter((id) => id !== '') }),
-    wrapsDescriptions: recall('descriptions') !== 'truncate',
-    showsTables: recall('arrays') !== 'rows',
-    ...(rail !== null && { railOpen: rail !== 'closed' }),
+    wrapsDescriptions: readPreference('descriptions') !== 'truncate',
+    showsTables: readPreference('arrays') !== 'rows',
+    ...(sidebar !== null && { sidebarOpen: sidebar !== 'closed' }),
   })
   return store
 }

@@ -51,11 +51,11 @@ export function VirtualList(props: VirtualListProps) {
   })
 
   const movedBefore = useRef(moved)
-  const keepPlace = useEffectEvent(() => {
+  const keepPosition = useEffectEvent(() => {
     if (moved !== movedBefore.current) moveBy(moved - movedBefore.current)
     movedBefore.current = moved
   })
-  useLayoutEffect(() => keepPlace(), [moved])
+  useLayoutEffect(() => keepPosition(), [moved])
   const showEnd = useEffectEvent(() => {
     if (isFollowing()) show(count - 1)
   })

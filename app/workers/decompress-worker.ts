@@ -1,7 +1,7 @@
 /** Decompresses in a worker, so that a large batch or file does not block the page. */
 import { type Endpoint, expose, transfer, wrap } from 'comlink'
 import { decompress, type Decompress, decompressFile, InputError } from '../../codec/index.ts'
-import { inTurns } from './conversation/turns.ts'
+import { readInTimeSlices } from './conversation/turns.ts'
 
 export interface DecompressedFile {
   /** Undefined if it cannot be decompressed. */
@@ -27,7 +27,7 @@ async function file(compressed: Blob): Promise<DecompressedFile> {
   let bytesRead = 0
   async function* read(): AsyncGenerator<Uint8Array> {
     // In small steps, because a chunk can be all of a file that compresses well.
-    for await (const chunk of inTurns(compressed.stream()))
+    for await (const chunk of readInTimeSlices(compressed.stream()))
       for (let at = 0; at < chunk.length; at += 1 << 16) {
         const step = chunk.subarray(at, at + (1 << 16))
         yield step

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { hexDecode, hexEncode, isInputProblem } from '../../codec/index.ts'
-import { diagnoseFrame, readText } from './engine.ts'
+import { diagnoseFrame, readInput } from './engine.ts'
 
-const read = (text: string) => readText(text, undefined, () => undefined)
+const read = (text: string) => readInput(text, undefined, () => undefined)
 
-describe('readText', () => {
+describe('readInput', () => {
   it('finds the frames of a text, and says which are broken', async () => {
     const { frames } = await read(
       '00000012 0012 0000 00000007 0008 64656d6f2d617070 00000011 00000007 0000 00000001 0012 0000 0004 ff',
@@ -43,8 +43,8 @@ describe('readText', () => {
 
   it('reads binary data as the same frames as its text, with bytes of their own', async () => {
     const frame = hexDecode('000000120012000000000007000864656d6f2d617070')!
-    const found = await readText(Uint8Array.from([...frame, ...frame]), undefined, () => undefined)
-    expect(found.answer.form).toBe('binary')
+    const found = await readInput(Uint8Array.from([...frame, ...frame]), undefined, () => undefined)
+    expect(found.parsed.form).toBe('binary')
     expect(found.frames.map(({ bytes }) => hexEncode(new Uint8Array(bytes.buffer)))).toEqual(
       Array(2).fill(hexEncode(frame)),
     )
@@ -52,7 +52,7 @@ describe('readText', () => {
   })
 
   it('gives a problem without frames for an input without bytes', async () => {
-    const { answer, frames } = await read('0, 256')
+    const { parsed: answer, frames } = await read('0, 256')
     expect(isInputProblem(answer)).toBe(true)
     expect(frames).toEqual([])
   })

@@ -24,34 +24,34 @@ import {
   type SchemaSources,
 } from '../../codec/index.ts'
 import {
-  type Finding,
+  type MainProblem,
   type FoundFrame,
   MAX_COLOURED_TEXT,
   MAX_MARKED_TEXT,
-  type ReadText,
-  type ToldDiagnosis,
+  type InputResult,
+  type WorkerDiagnosis,
 } from './paste-types.ts'
 
 /** The number of matching specs that are offered. */
-const MOST_CANDIDATES = 12
+const MAX_CANDIDATES = 12
 
 /** Reads text or binary data. `step` receives progress messages. */
-export async function readText(
+export async function readInput(
   input: string | Uint8Array,
   form: InputForm | undefined,
-  step: (words: string) => void,
+  step: (message: string) => void,
   sources: SchemaSources = { files: [] },
-): Promise<ReadText> {
+): Promise<InputResult> {
   const isSecretText = typeof input === 'string' && (textHasSecrets(input) || KEY_LOG_LINE.test(input))
   const unit = typeof input === 'string' ? 'characters' : 'bytes'
   step(`Reading ${(input.length / 1e6).toFixed(1)} million ${unit}`)
   const {
-    input: answer,
+    input: parsed,
     refused,
     frames: found,
   } = await findFrames(input, { form, schemas: await loadSchemas(sources), spans: input.length <= MAX_MARKED_TEXT })
-  if (isInputProblem(answer)) return { answer, frames: [], refused: [], hasSecrets: isSecretText }
-  const length = answer.chunks.reduce((sum, { bytes }) => sum + bytes.length, 0)
+  if (isInputProblem(parsed)) return { parsed, frames: [], refused: [], hasSecrets: isSecretText }
+  const length = parsed.chunks.reduce((sum, { bytes }) => sum + bytes.length, 0)
   step(`Finding the frames in ${formatNumber(length)} bytes`)
   const frames: FoundFrame[] = []
   let hasSecrets = isSecretText
@@ -61,14 +61,14 @@ export async function readText(
   }
   return {
     // The frames have the bytes.
-    answer: { ...answer, chunks: answer.chunks.map(({ bytes: _, ...chunk }) => chunk) },
+    parsed: { ...parsed, chunks: parsed.chunks.map(({ bytes: _, ...chunk }) => chunk) },
     frames,
-    skippedLines: typeof input === 'string' ? countSkippedLines(new SourceText(input), answer) : 0,
+    skippedLines: typeof input === 'string' ? countSkippedLines(new SourceText(input), parsed) : 0,
     refused: refused
       .map(({ line, reason }) => `Line ${String(line)}: ${reason}`)
       .concat(
         typeof input === 'string'
-          ? findDamagedLines(input, answer).map((line) => formatDamagedLine(line, answer.form))
+          ? findDamagedLines(input, parsed).map((line) => formatDamagedLine(line, parsed.form))
           : [],
       ),
     hasSecrets,
@@ -77,9 +77,9 @@ export async function readText(
 
 /** All bytes of a text, in any form. Rejects with an error message if it has none. */
 export async function readBytes(text: string): Promise<Uint8Array> {
-  const { input: answer, frames } = await findFrames(text)
-  if (isInputProblem(answer)) throw new Error(formatInputProblem(answer))
-  const parts = answer.chunks.map(({ bytes }) => bytes)
+  const { input: parsed, frames } = await findFrames(text)
+  if (isInputProblem(parsed)) throw new Error(formatInputProblem(parsed))
+  const parts = parsed.chunks.map(({ bytes }) => bytes)
   // The entries of a request log are values, which are encoded frame by frame.
   if (parts.length === 0) for await (const { bytes } of frames) parts.push(bytes)
   return spliced(
@@ -98,7 +98,7 @@ function asMessage(found: FrameWithRows): FoundFrame {
     ...frame,
     bytes: frame.bytes.slice(),
     spec: namedSpec(found),
-    candidates: frame.candidates.slice(0, MOST_CANDIDATES),
+    candidates: frame.candidates.slice(0, MAX_CANDIDATES),
   }
 }
 
@@ -127,12 +127,12 @@ export function diagnoseFrame(
   bytes: Uint8Array,
   spec: Partial<FrameSpec>,
   expectedCorrelationId?: number,
-): ToldDiagnosis {
-  const { layout: _, ...told } = diagnose(bytes, { ...spec, expectedCorrelationId })
-  return { ...told, finding: findMain(told) }
+): WorkerDiagnosis {
+  const { layout: _, ...diagnosis } = diagnose(bytes, { ...spec, expectedCorrelationId })
+  return { ...diagnosis, finding: findMain(diagnosis) }
 }
 
-const REMARK_TITLES: Partial<Record<ToldDiagnosis['remarks'][number]['code'], string>> = {
+const REMARK_TITLES: Partial<Record<WorkerDiagnosis['remarks'][number]['code'], string>> = {
   secret: 'A secret is sent in clear text.',
   'correlation-id': 'The correlation id does not match.',
   'size-missing': 'The size is missing.',
@@ -148,7 +148,7 @@ const REMARK_TITLES: Partial<Record<ToldDiagnosis['remarks'][number]['code'], st
 /** The last sentence of an explanation, if it says what to do. */
 const REMEDY = /(?<=\. )(?:Write|Insert|Remove|Change|Check|Decode|Re-encode) .*$/
 
-function findMain({ rootCause, explanations: [best], remarks, foreign }: ToldDiagnosis): Finding | undefined {
+function findMain({ rootCause, explanations: [best], remarks, foreign }: WorkerDiagnosis): MainProblem | undefined {
   if (rootCause) {
     const whole = formatRootCause(rootCause, best)
     const remedy = best?.also?.length ? undefined : REMEDY.exec(whole)?.[0]

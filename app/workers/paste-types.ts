@@ -32,7 +32,7 @@ export type FoundFrame = Omit<FrameWithRows, 'layout'> & {
 }
 
 /** The records in a tool's output. */
-export const countRecords = (frames: readonly FoundFrame[]): number =>
+export const countPrintedRecords = (frames: readonly FoundFrame[]): number =>
   new Set(frames.map(({ printed }) => printed?.record)).size
 
 /** What an input was recognised as. Its bytes are in the frames. */
@@ -41,8 +41,8 @@ export interface RecognisedInput extends Omit<ParsedInput, 'chunks'> {
 }
 
 /** Everything that was found in an input. */
-export interface ReadText {
-  readonly answer: RecognisedInput | InputProblem
+export interface InputResult {
+  readonly parsed: RecognisedInput | InputProblem
   readonly frames: readonly FoundFrame[]
   /** Entries of a request log that could not be encoded, a sentence each. */
   readonly refused: readonly string[]
@@ -53,10 +53,10 @@ export interface ReadText {
 }
 
 /** A diagnosis without its layout, which stays in the worker. */
-export type ToldDiagnosis = Omit<Diagnosis, 'layout'> & { readonly finding?: Finding | undefined }
+export type WorkerDiagnosis = Omit<Diagnosis, 'layout'> & { readonly finding?: MainProblem | undefined }
 
 /** The root cause or the first warning. The worker formats it, so that the first script does not need those texts. */
-export interface Finding {
+export interface MainProblem {
   /** A few words; undefined for a problem of the layout, whose title the page supplies. */
   readonly title: string | undefined
   readonly text: string

@@ -1,14 +1,14 @@
 /** Reads pasted text and diagnoses frames in a worker, so that neither blocks the page. */
 import { expose, wrap, type Endpoint } from 'comlink'
 import type { InputForm, SchemaSources } from '../../codec/index.ts'
-import { diagnoseFrame, readBytes, readText } from './engine.ts'
-import type { ReadText } from './paste-types.ts'
+import { diagnoseFrame, readBytes, readInput } from './engine.ts'
+import type { InputResult } from './paste-types.ts'
 
 const emitStep = wrap<(step: string) => void>(self as Endpoint)
 
-async function read(input: string | Blob, form: InputForm | undefined, schemas?: SchemaSources): Promise<ReadText> {
+async function read(input: string | Blob, form: InputForm | undefined, schemas?: SchemaSources): Promise<InputResult> {
   const content = typeof input === 'string' ? input : new Uint8Array(await input.arrayBuffer())
-  return readText(content, form, (step) => void emitStep(step), schemas)
+  return readInput(content, form, (step) => void emitStep(step), schemas)
 }
 
 const api = { read, readBytes, diagnoseFrame }

@@ -3,7 +3,7 @@ import type { Remote } from 'comlink'
 import type { Decompress, FrameSpec, InputForm, SchemaSources } from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
 import type { DecompressApi, DecompressedFile } from './decompress-worker.ts'
-import type { ReadText, ToldDiagnosis } from './paste-types.ts'
+import type { InputResult, WorkerDiagnosis } from './paste-types.ts'
 import type { PasteApi } from './paste-worker.ts'
 import { WorkerClient } from './worker-client.ts'
 
@@ -13,7 +13,7 @@ const MAX_IDLE = 2
 
 interface Watch {
   readonly signal: AbortSignal
-  readonly onStep?: (words: string) => void
+  readonly onStep?: (message: string) => void
 }
 
 const startPasteWorker = (): WorkerClient<PasteApi, string> =>
@@ -42,7 +42,7 @@ export const readInWorker = (
   input: string | Blob,
   form: InputForm | undefined,
   watch: Watch & { readonly schemas?: SchemaSources },
-): Promise<ReadText> => loadCode(() => run((api) => api.read(input, form, watch.schemas), watch), 'The text parser')
+): Promise<InputResult> => loadCode(() => run((api) => api.read(input, form, watch.schemas), watch), 'The text parser')
 
 /** All bytes of a text in any form. Rejects with a sentence if the text has no bytes. */
 export const bytesInWorker = (input: string, watch: Watch): Promise<Uint8Array> =>
@@ -53,7 +53,7 @@ export const diagnoseInWorker = (
   spec: Partial<FrameSpec>,
   watch: Watch,
   expectedId?: number,
-): Promise<ToldDiagnosis> =>
+): Promise<WorkerDiagnosis> =>
   loadCode(() => run((api) => api.diagnoseFrame(bytes, spec, expectedId), watch), 'The diagnosis')
 
 const startDecompressor = (): WorkerClient<DecompressApi, number> =>

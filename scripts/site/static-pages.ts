@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url'
 import react from '@vitejs/plugin-react'
 import { build, minify, type Plugin, type ResolvedConfig } from 'vite'
 import type * as Renderer from '../../app/render-page.tsx'
-import { LEARN_TITLE, LESSONS, STORY } from '../../app/text/lessons.ts'
+import { LEARN_TITLE, LESSONS, CONNECTION_LESSON } from '../../app/text/lessons.ts'
 import { articleHref, articleTitle } from '../../app/text/reference/articles.ts'
 import { storyModules } from '../stories/story-modules.ts'
 import { filesOf } from './bundle-files.ts'
@@ -137,7 +137,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
         pages.set(`api/${api.name}/index.html`, page)
       }
       const lesson = filesOf(bundle, /\/main\.tsx$/, /\/lesson-page\.tsx$/)
-      for (const { id, title, about } of [{ ...STORY, title: LEARN_TITLE }, ...LESSONS]) {
+      for (const { id, title, about } of [{ ...CONNECTION_LESSON, title: LEARN_TITLE }, ...LESSONS]) {
         const path = id === undefined ? 'learn/' : `learn/${id}/`
         const page = pageFrom(template, {
           title: `${title} · Wirescope`,

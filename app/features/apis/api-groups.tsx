@@ -4,7 +4,7 @@ import { createStore, useStore } from 'zustand'
 import type { Filling } from '../../document/examples.ts'
 import { apiHref, editedDocuments, wholeAddress } from '../../routing/router.ts'
 import { useView } from '../../ui/view-store.ts'
-import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
+import { useIsHydrated } from '../../ui/use-is-taken-over.ts'
 import { Twist } from '../../ui/icons.tsx'
 import { groupedApis } from './grouped-apis.ts'
 
@@ -23,7 +23,7 @@ export function ApiGroups({ current }: { current: string }) {
   const filling = useStore(listedValues, (state) => state.filling)
   const groups = groupedApis()
   const home = groups.find(({ apis }) => apis.some(({ name }) => name === current))?.id
-  const isTakenOver = useIsTakenOver()
+  const isTakenOver = useIsHydrated()
   useEffect(() => {
     if (home !== undefined) unfold(home)
   }, [home, unfold])

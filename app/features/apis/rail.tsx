@@ -1,7 +1,7 @@
 /** The list of all APIs beside the page. It is pinned from 1680 px, unless the visitor has chosen with "Keep open". */
 import { useLayoutEffect, useRef } from 'react'
 import { Icon } from '../../ui/icons.tsx'
-import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
+import { useIsHydrated } from '../../ui/use-is-taken-over.ts'
 import { useMedia } from '../../ui/use-media.ts'
 import { useView } from '../../ui/view-store.ts'
 import { ApiGroups } from './api-groups.tsx'
@@ -12,13 +12,13 @@ const PINNED_BY_DEFAULT = '(min-width: 1680px)'
 
 function useIsPinned(): boolean {
   const isWide = useMedia(PINNED_BY_DEFAULT)
-  return useView((view) => view.railOpen) ?? isWide
+  return useView((view) => view.sidebarOpen) ?? isWide
 }
 
 /** `current` is the name of the API on the page. */
 export function Rail({ current }: { readonly current: string }) {
   const isPinned = useIsPinned()
-  const isTakenOver = useIsTakenOver()
+  const isTakenOver = useIsHydrated()
   const list = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     const item = isPinned && list.current?.querySelector<HTMLElement>('[aria-current]')
@@ -43,7 +43,7 @@ export function Rail({ current }: { readonly current: string }) {
 /** Pins the list beside the pages of APIs, or unpins it. */
 export function KeepOpen({ onChange }: { readonly onChange: () => void }) {
   const isPinned = useIsPinned()
-  const setRailOpen = useView((view) => view.setRailOpen)
+  const setRailOpen = useView((view) => view.setSidebarOpen)
   const toggle = (): void => {
     setRailOpen(!isPinned)
     onChange()

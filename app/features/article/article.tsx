@@ -1,13 +1,13 @@
 /** The layout of the reference, the manual and the exercises: a page beside the list of its section. */
 import { useEffect, type ReactNode } from 'react'
-import { articleHref, articleTitle, type ArticleInfo, type Section } from '../../text/reference/articles.ts'
+import { articleHref, articleTitle, type ArticleInfo, type SiteSection } from '../../text/reference/articles.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import type { Visit } from '../../routing/router.ts'
 import './article.css'
 
 interface ArticleProps<T> {
   readonly visit: Visit
-  readonly section: Section
+  readonly section: SiteSection
   readonly articles: readonly T[]
   /** Pages one folder below an article, such as `apis/Fetch`. The list leaves them out. */
   readonly subpages?: readonly T[]

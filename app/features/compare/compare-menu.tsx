@@ -1,26 +1,26 @@
 /** "Compare with" for the frame around: the ways to the compare page. */
 import { createStore, useStore } from 'zustand'
 import { changeVersion, exampleFrame, getApi, specWords, type VersionChange } from '../../../codec/index.ts'
-import { NO_FORMATS, type Source } from '../../document/source.ts'
+import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'
 import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
 import { say, warn } from '../../ui/messages.ts'
 import { isWhole, type WholeFrame } from '../share/open-exchange.ts'
 import { COMPARE_HREF, navigate } from '../../routing/router.ts'
 
 /** Outlives pages, so that frames of different captures or pastes can be compared. */
-const markStore = createStore<{ readonly marked?: Source }>()(() => ({}))
+const markStore = createStore<{ readonly marked?: DocumentSource }>()(() => ({}))
 
 /** The conversion that each document's bytes came from, which has the values that their version lacks. */
 const conversions = new WeakMap<Uint8Array, VersionChange>()
 
 /** The same values at another version; undefined, after a warning, if they cannot be converted. */
-export function convertFrame(frame: WholeFrame, version: number): Source | undefined {
+export function convertFrame(frame: WholeFrame, version: number): DocumentSource | undefined {
   const converted = convert(frame, version)
   if (!converted) warn(`This ${frame.spec.side} cannot be converted to v${version}. Fix its errors first.`)
   return converted
 }
 
-function convert({ bytes, spec, formats }: WholeFrame, version: number): Source | undefined {
+function convert({ bytes, spec, formats }: WholeFrame, version: number): DocumentSource | undefined {
   const { format, side, apiKey } = spec
   const change = changeVersion(
     { bytes, version: spec.version },
@@ -31,7 +31,7 @@ function convert({ bytes, spec, formats }: WholeFrame, version: number): Source 
 }
 
 /** Shows a frame beside its previous version, or the first version beside the second. `partner` is its response or request. */
-export function compareVersions(frame: WholeFrame, partner?: Source): void {
+export function compareVersions(frame: WholeFrame, partner?: DocumentSource): void {
   const { apiKey, version } = frame.spec
   const isFirst = version === getApi(apiKey)!.versions.lo
   const otherVersion = isFirst ? version + 1 : version - 1
@@ -43,9 +43,9 @@ export function compareVersions(frame: WholeFrame, partner?: Source): void {
 }
 
 /** The submenu "Compare with". `original` is the frame before any edit. */
-export function useCompareGroups(frame: Source, original: Source): MenuGroup[] {
+export function useCompareGroups(frame: DocumentSource, original: DocumentSource): MenuGroup[] {
   const { marked } = useStore(markStore)
-  const compareWith = (a: Source): void => navigate(COMPARE_HREF, { a, b: frame })
+  const compareWith = (a: DocumentSource): void => navigate(COMPARE_HREF, { a, b: frame })
   const mark = (): void => {
     markStore.setState({ marked: frame })
     say('Marked. Now choose Compare with on the other frame')

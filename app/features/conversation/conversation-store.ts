@@ -9,14 +9,14 @@ import { warn } from '../../ui/messages.ts'
 import type { ConversationReader } from '../../workers/conversation/conversation-reader.ts'
 import type { TapAddress } from '../../workers/conversation/live-reading.ts'
 import type { ReaderHost } from '../../workers/conversation/reader-host.ts'
-import type { RecordList, RecordPlace, RecordsState } from '../../workers/conversation/record-list.ts'
+import type { RecordList, RecordLocation, RecordsState } from '../../workers/conversation/record-list.ts'
 import type { SequenceRun, SequenceState } from '../../workers/conversation/sequence-run.ts'
 import type {
   ConversationReply,
   ConversationRow,
   ConversationState,
   FoundRow,
-  Overview,
+  OverviewData,
   ReadExchange,
 } from '../../workers/conversation/types.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
@@ -28,7 +28,7 @@ export type CaptureTab = (typeof CAPTURE_TABS)[number]
 export interface OpenConversation {
   readonly tab: CaptureTab
   /** Null until it has been computed. */
-  readonly overview: Overview | null
+  readonly overview: OverviewData | null
   readonly records: RecordsState | null
   readonly sequence: SequenceState | null
   /** What the sequence follows, such as `group:shop`; empty for everything. */
@@ -41,7 +41,7 @@ export interface OpenConversation {
   readonly field: {
     readonly isResponse: boolean
     readonly path: string | undefined
-    readonly record?: RecordPlace
+    readonly record?: RecordLocation
   } | null
   /** Empty for live traffic and for a paste. */
   readonly files: readonly File[]
@@ -262,7 +262,7 @@ export class Conversation {
 
   /** Asks for these rows now and whenever they change; with `isEnd`, for as many of the newest. */
   look(from: number, to: number, isEnd = false): void {
-    this.#send((reader) => reader.look(from, to, isEnd))
+    this.#send((reader) => reader.setView(from, to, isEnd))
   }
 
   /** Asks for a map of the whole list with so many lines. */
@@ -336,9 +336,9 @@ export class Conversation {
   /** Reads the selected exchange again once its response has arrived. */
   #showResponse(rows: readonly ConversationRow[]): void {
     const { exchange, selected } = this.store.getState()
-    if (exchange?.row.answer !== 'awaited' || exchange.frame !== selected) return
+    if (exchange?.row.outcome !== 'awaited' || exchange.frame !== selected) return
     const row = rows.find((one) => one.kind === 'exchange' && one.frame === selected)
-    if (row?.kind === 'exchange' && row.answer !== 'awaited') void this.select(selected)
+    if (row?.kind === 'exchange' && row.outcome !== 'awaited') void this.select(selected)
   }
 
   /** Selects the exchange that the URL names, unless the user has chosen one meanwhile. */

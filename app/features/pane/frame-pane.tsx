@@ -11,7 +11,7 @@ import type { MenuItem } from '../../ui/menu-content.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { Splitter } from '../../ui/splitter.tsx'
 import { Tabs } from '../../ui/tabs.tsx'
-import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
+import { useIsHydrated } from '../../ui/use-is-taken-over.ts'
 import { NARROW, ONE_SIDE, useMedia } from '../../ui/use-media.ts'
 import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { VerdictSlot } from '../../viewer/diagnosis/verdict-slot.tsx'
@@ -115,7 +115,7 @@ export function FramePane(props: FramePaneProps) {
   }
   // The bar of a phone has no room for it.
   const isBadgeBelow = useMedia(NARROW) && send !== undefined
-  const isHydrated = useIsTakenOver()
+  const isHydrated = useIsHydrated()
 
   return (
     <div

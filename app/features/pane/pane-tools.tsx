@@ -10,7 +10,7 @@ import { sendOrExplain } from '../send/send-button.tsx'
 import { IconButton } from '../../ui/button.tsx'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
-import { Menu, MenuContent, type MenuWords } from '../../ui/menu.tsx'
+import { Menu, MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { announce } from '../../ui/messages.ts'
 import { Awaited } from '../../ui/overlay.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
@@ -101,7 +101,7 @@ const isItem = (item: MenuItem | false | undefined): item is MenuItem => Boolean
 const groupOf = (...items: (MenuItem | false | undefined)[]): MenuGroup => ({ items: items.filter(isItem) })
 
 /** On a phone it also has what the bar has no room for. */
-function MoreMenu(words: MenuWords) {
+function MoreMenu(words: MenuLabels) {
   const tools = useContext(ToolsContext)!
   const { frame, side, view, send, onSchema, hasTree = true, usePageItems = useNoItems } = tools
   const { document } = frame.shown

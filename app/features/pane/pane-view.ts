@@ -4,7 +4,7 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { ByteDocument } from '../../document/byte-document.ts'
-import { recall, remember } from '../../ui/local-memory.ts'
+import { readPreference, writePreference } from '../../ui/local-memory.ts'
 
 /** Frames up to this size open side by side, with a row for every field. */
 const MAX_SMALL_BYTES = 64
@@ -26,7 +26,7 @@ export const areSmall = (documents: readonly ByteDocument[]): boolean =>
 
 /** The visitor's stored choices. public/before-paint.js reads them too. */
 export function recallView(): ViewChoice {
-  const [tab, tree] = [recall('tab'), recall('tree')]
+  const [tab, tree] = [readPreference('tab'), readPreference('tree')]
   return { ...(tab !== null && { isBoth: tab === 'both' }), ...(tree !== null && { isEveryField: tree === 'every' }) }
 }
 
@@ -73,12 +73,12 @@ export class PaneView {
   chooseBoth(isBoth: boolean, isRemembered = true): void {
     this.#isMaximized = false
     if (isBoth === this.store.getState().isBoth) return
-    if (isRemembered) remember('tab', isBoth ? 'both' : 'one')
+    if (isRemembered) writePreference('tab', isBoth ? 'both' : 'one')
     this.#choose({ isBoth })
   }
 
   chooseEveryField(isEveryField: boolean): void {
-    remember('tree', isEveryField ? 'every' : 'compact')
+    writePreference('tree', isEveryField ? 'every' : 'compact')
     this.#choose({ isEveryField })
   }
 

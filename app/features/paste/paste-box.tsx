@@ -50,7 +50,7 @@ export function PasteBox({ autoFocus = false }: { readonly autoFocus?: boolean }
           <span id="paste-hint" className="paste-drop">
             <b>or drop a file here</b> It opens at once. Nothing is uploaded.
           </span>
-          <FileButton look="line" label="A file with bytes" onFiles={(files) => void takeAndShow(files)}>
+          <FileButton variant="line" label="A file with bytes" onFiles={(files) => void takeAndShow(files)}>
             Choose a file
           </FileButton>
         </div>

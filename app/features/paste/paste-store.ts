@@ -3,7 +3,7 @@ import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import { type InputForm, isBroken } from '../../../codec/index.ts'
 import { schemaStore } from '../../document/schema-store.ts'
-import type { FoundFrame, ReadText } from '../../workers/paste-types.ts'
+import type { FoundFrame, InputResult } from '../../workers/paste-types.ts'
 import { readInWorker } from '../../workers/run-job.ts'
 
 /** How long a long text must stay unchanged before it is read. A short one is read after each keystroke. */
@@ -21,7 +21,7 @@ export interface Pasted {
   /** Why reading failed, as a sentence. */
   readonly failure: string
   /** The result for the current text; while that is being read, the result for the previous text. */
-  readonly found: ReadText | null
+  readonly found: InputResult | null
   /** Which of the frames is shown. */
   readonly selected: number
 }
@@ -170,7 +170,7 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
     show: (frame) => {
       halt()
       const answer = { form: 'hex', chunks: [], skipped: [], alternatives: [] } as const
-      set({ ...NOTHING, status: 'read', found: { answer, frames: [frame], refused: [], hasSecrets: false } })
+      set({ ...NOTHING, status: 'read', found: { parsed: answer, frames: [frame], refused: [], hasSecrets: false } })
     },
     restore: (pasted) => {
       halt()

@@ -19,7 +19,7 @@ import {
 import { Button } from '../../ui/button.tsx'
 import { usePaste } from './paste-store.ts'
 import { PASTE_FIELD } from './show-paste-box.ts'
-import { countRecords, type ReadText, type RecognisedInput } from '../../workers/paste-types.ts'
+import { countPrintedRecords, type InputResult, type RecognisedInput } from '../../workers/paste-types.ts'
 
 /** How many skipped parts are listed. A log can have thousands. */
 const LISTED = 100
@@ -34,7 +34,7 @@ export function InputSummary({ size }: { readonly size?: number }) {
   if (!found) return null
   return (
     <div className="paste-line">
-      <FormChoice answer={found.answer} />
+      <FormChoice answer={found.parsed} />
       {found.frames.length > 0 && <span>{amount(found, size)}</span>}
       <Skipped found={found} />
     </div>
@@ -52,10 +52,10 @@ export function InputNotes() {
     <>
       {status === 'reading' && <Progress />}
       {found &&
-        (isInputProblem(found.answer) ? (
-          <Problem problem={found.answer} />
+        (isInputProblem(found.parsed) ? (
+          <Problem problem={found.parsed} />
         ) : (
-          <Remarks answer={found.answer} found={found} />
+          <Remarks answer={found.parsed} found={found} />
         ))}
     </>
   )
@@ -74,7 +74,7 @@ function Progress() {
     <div className="paste-wait">
       <progress aria-label="Decoding the text" />
       {/* Before the step, whose text changes and would move it. */}
-      <Button look="line" onClick={cancel}>
+      <Button variant="line" onClick={cancel}>
         Cancel
       </Button>
       {step}
@@ -93,10 +93,10 @@ function selectText(start: number, end: number): void {
 
 /** `148 bytes, one frame`. */
 function amount(
-  { answer, frames }: ReadText,
+  { parsed: answer, frames }: InputResult,
   bytes = frames.reduce((sum, frame) => sum + frame.bytes.length, 0),
 ): string {
-  if (frames[0]?.printed) return formatCount(countRecords(frames), 'record')
+  if (frames[0]?.printed) return formatCount(countPrintedRecords(frames), 'record')
   const sides = isInputProblem(answer) ? 0 : new Set(answer.chunks.map(({ direction }) => direction)).size
   return `${formatCount(bytes, 'byte')}, ${formatCount(frames.length, 'frame')}${sides > 1 ? ', both directions' : ''}`
 }
@@ -148,7 +148,7 @@ function Problem({ problem }: { readonly problem: InputProblem }) {
       </p>
       <div className="paste-line">
         {problem.problem !== 'empty' && problem.problem !== 'no-bytes' && (
-          <Button look="line" onClick={() => selectText(offset, offset + Math.max(1, token.length))}>
+          <Button variant="line" onClick={() => selectText(offset, offset + Math.max(1, token.length))}>
             Go to line {line}, column {column}
           </Button>
         )}
@@ -158,7 +158,7 @@ function Problem({ problem }: { readonly problem: InputProblem }) {
 }
 
 /** What a text without bytes says, missing bytes, and records that a request log leaves out. */
-function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly found: ReadText }) {
+function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly found: InputResult }) {
   const all = answer.chunks.flatMap((chunk) => chunk.holes)
   const holes = all.filter(({ isReplaced }) => !isReplaced)
   const omitted = holes
@@ -204,7 +204,7 @@ function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly
   )
 }
 
-function Skipped({ found: { answer, skippedLines = 0, hasSecrets } }: { readonly found: ReadText }) {
+function Skipped({ found: { parsed: answer, skippedLines = 0, hasSecrets } }: { readonly found: InputResult }) {
   const skipped = isInputProblem(answer) ? [] : answer.skipped
   if (skipped.length === 0) return null
   return (

@@ -1,8 +1,8 @@
 /** The documents that this browser keeps, the newest first, to open again or to remove. */
 import { useEffect, useState } from 'react'
 import { formatNumber } from '../../../codec/index.ts'
-import { keepNow } from '../../ui/keep-now.ts'
-import type { KeptInfo } from '../../document/kept-documents.ts'
+import { flushWrites } from '../../ui/keep-now.ts'
+import type { StoredInfo } from '../../document/kept-documents.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { keptDocuments } from './site-storage.ts'
 import { forgetEdited, keptHref } from './open-documents.ts'
@@ -28,16 +28,16 @@ const FIRST = 5
 
 /** The list with its heading. Draws nothing if nothing is kept. */
 export function RecentDocuments() {
-  const [kept, setKept] = useState<readonly KeptInfo[]>([])
+  const [kept, setKept] = useState<readonly StoredInfo[]>([])
   const [isWhole, setWhole] = useState(false)
   const [now] = useState(Date.now)
   useEffect(() => {
     // The page that was left a moment ago may still have to be written.
-    void keepNow()
+    void flushWrites()
       .then(() => keptDocuments.list())
       .then(setKept)
   }, [])
-  const remove = (gone: readonly KeptInfo[]): void => {
+  const remove = (gone: readonly StoredInfo[]): void => {
     const ids = gone.map(({ id }) => id)
     forgetEdited(ids)
     setKept(kept.filter(({ id }) => !ids.includes(id)))
@@ -64,7 +64,7 @@ export function RecentDocuments() {
         ))}
       </ul>
       {!isWhole && kept.length > FIRST && (
-        <Button look="line" onClick={() => setWhole(true)}>
+        <Button variant="line" onClick={() => setWhole(true)}>
           Show all {kept.length}
         </Button>
       )}

@@ -4,7 +4,7 @@ import { formatNumber } from '../../../codec/index.ts'
 import type { RecordFormat } from '../../../codec/index.ts'
 import { showSchemaDialog } from '../../document/schema-store.ts'
 import { Button } from '../../ui/button.tsx'
-import { Menu, MenuContent, type MenuWords } from '../../ui/menu.tsx'
+import { Menu, MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { showProgress, warn } from '../../ui/messages.ts'
 import { saveBlob } from '../../ui/save-bytes.ts'
 import type { RecordRow, RecordsState } from '../../workers/conversation/record-list.ts'
@@ -80,7 +80,7 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
           {missing.length > 0 && `Drop .avsc or .proto files here to decode schema id ${missing.join(', ')}`}
         </p>
         <Button
-          look={missing.length > 0 ? 'line' : 'quiet'}
+          variant={missing.length > 0 ? 'line' : 'quiet'}
           aria-haspopup="dialog"
           onClick={() => showSchemaDialog([...new Set(cells.flatMap(({ targets }) => targets))].sort())}
         >
@@ -160,7 +160,7 @@ const FORMATS = [
   { format: 'text', label: 'Text', hint: 'as wirescope records prints it' },
 ] as const
 
-function ExportMenu(words: MenuWords) {
+function ExportMenu(words: MenuLabels) {
   const conversation = useConversation()
   const { count, status } = useConversationState(({ records }) => records) ?? NOT_STARTED
   const items = FORMATS.map(({ format, ...item }) => ({

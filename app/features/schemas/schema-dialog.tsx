@@ -58,18 +58,18 @@ function AddForm() {
         {error}
       </p>
       <div className="schemas-buttons">
-        <FileButton look="line" label="Schema files" onFiles={(files) => void addSchemaFiles(files)}>
+        <FileButton variant="line" label="Schema files" onFiles={(files) => void addSchemaFiles(files)}>
           Choose files
         </FileButton>
         <FileButton
-          look="line"
+          variant="line"
           label="Schema folder"
           isFolder
           onFiles={(files) => void addSchemaFiles(files.filter(({ name }) => isSchemaFileName(name)))}
         >
           Choose folder
         </FileButton>
-        <Button look={text === '' ? 'line' : 'solid'} onClick={add}>
+        <Button variant={text === '' ? 'line' : 'solid'} onClick={add}>
           Add pasted schema
         </Button>
       </div>

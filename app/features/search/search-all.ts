@@ -1,6 +1,6 @@
 /** Everything that the search finds: APIs, fields, error codes, types and ideas, and Kafka Improvement Proposals. */
 import { formatVersions, getApi, hexEncode, listApis, plural, type ApiInfo } from '../../../codec/index.ts'
-import { CONNECTION_HREF, LESSONS, STORY } from '../../text/lessons.ts'
+import { CONNECTION_HREF, LESSONS, CONNECTION_LESSON } from '../../text/lessons.ts'
 import { apiReferenceHref } from '../../text/reference/articles.ts'
 import { STORIES, STORY_STEPS } from '../../text/stories.ts'
 import { parseTypedHex } from '../../text/typed-hex.ts'
@@ -245,7 +245,7 @@ const TAUGHT: readonly (Pick<Match, 'name' | 'about' | 'href'> & {
   readonly behind: number
   readonly keywords?: readonly string[]
 })[] = [
-  ...[STORY, ...LESSONS].map(({ id, title, about }) => {
+  ...[CONNECTION_LESSON, ...LESSONS].map(({ id, title, about }) => {
     const href = id === undefined ? CONNECTION_HREF : lessonHref(id)
     return { name: title, about, href, terms: 'tutorial lesson learn', behind: 0 }
   }),

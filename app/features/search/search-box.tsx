@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { Icon } from '../../ui/icons.tsx'
-import { keepKeys } from '../../ui/keep-keys.ts'
+import { bufferKeys } from '../../ui/keep-keys.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import type SearchCombobox from './search-combobox.tsx'
 import './search.css'
@@ -56,7 +56,7 @@ export function SearchBox({ id }: SearchBoxProps) {
             onChange={(event) => setText(event.target.value)}
             onFocus={() => void enter()}
             onKeyDown={({ key, nativeEvent }) => {
-              if (/^(Enter|Escape|Arrow(Up|Down))$/.test(key)) keepKeys(enter(), nativeEvent)
+              if (/^(Enter|Escape|Arrow(Up|Down))$/.test(key)) bufferKeys(enter(), nativeEvent)
             }}
             onPointerEnter={() => void load()}
           />

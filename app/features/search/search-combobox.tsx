@@ -3,7 +3,7 @@ import { useCombobox } from 'downshift'
 import { useEffect, useLayoutEffect, useState } from 'react'
 import { visibleText } from '../../../codec/index.ts'
 import { Icon } from '../../ui/icons.tsx'
-import { keepKeys } from '../../ui/keep-keys.ts'
+import { bufferKeys } from '../../ui/keep-keys.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { navigate } from '../../routing/router.ts'
 import { KINDS, searchAll, type Match } from './search-all.ts'
@@ -72,7 +72,7 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
     onChange: (event) => setText(event.currentTarget.value),
     onFocus: () => combobox.openMenu(),
     onKeyDown: (event) => {
-      if (event.key === 'Enter' && index === null && matches.length === 0) keepKeys(loadIndex(), event.nativeEvent)
+      if (event.key === 'Enter' && index === null && matches.length === 0) bufferKeys(loadIndex(), event.nativeEvent)
       if (event.key !== 'Escape') return
       setText('')
       combobox.closeMenu()

@@ -92,12 +92,12 @@ function SendStatus({ request, onSend }: BrokerBarProps) {
         {markOptions(visibleText(attempt ? message : idle))}
       </p>
       {attempt && !outcome && (
-        <Button look="line" onClick={() => withFocus(attempt.cancel)}>
+        <Button variant="line" onClick={() => withFocus(attempt.cancel)}>
           Cancel
         </Button>
       )}
       {redirect && (
-        <Button look="line" onClick={() => withFocus(resend)}>
+        <Button variant="line" onClick={() => withFocus(resend)}>
           Send to node {redirect.nodeId}
         </Button>
       )}

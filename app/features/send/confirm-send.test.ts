@@ -15,7 +15,7 @@ it('asks before a write that breaks a rule, and sends it only if confirmed', asy
     const isSent = confirmSend(createTopic('my orders'))
     const { confirmation } = brokerStore.getState()
     expect(confirmation?.rejection).toContain('INVALID_TOPIC_EXCEPTION')
-    confirmation!.answer(answer)
+    confirmation!.respond(answer)
     expect(await isSent).toBe(answer)
   }
 })
@@ -25,7 +25,7 @@ it('keeps the targets of a request that deletes', async () => {
   const { confirmation } = brokerStore.getState()
   expect(confirmation).toMatchObject({ action: 'Delete topics', targets: ['a', 'a'] })
   expect(confirmation?.rejection).toContain('only once')
-  confirmation!.answer(false)
+  confirmation!.respond(false)
   expect(await isSent).toBe(false)
 })
 

@@ -21,7 +21,7 @@ export function confirmSend(bytes: Uint8Array): Promise<boolean> {
       brokerStore.setState({ confirmation: undefined })
       resolve(isConfirmed)
     }
-    brokerStore.setState({ confirmation: { ...consequence, rejection, answer } })
+    brokerStore.setState({ confirmation: { ...consequence, rejection, respond: answer } })
     viewStore.getState().openDialog('send')
   })
 }

@@ -1,11 +1,11 @@
 /** Marks a response as the broker's, for as long as it has the bytes that the broker sent. */
 import { formatDuration, sameBytes } from '../../../codec/index.ts'
-import { type Attempt, useBroker } from '../../document/broker-store.ts'
+import { type SendAttempt, useBroker } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import './send.css'
 
-function describeAttempt(attempt: Attempt | undefined): string {
+function describeAttempt(attempt: SendAttempt | undefined): string {
   if (!attempt || attempt.result?.outcome === 'refused') return 'Not sent'
   if (!attempt.result) return 'Waiting…'
   // By an edit, a version step or undo.

@@ -58,7 +58,7 @@ export function SendButton({ request, onSend, verdict }: SendButtonProps) {
       <Button
         aria-describedby={verdictId}
         className="send-button"
-        look="solid"
+        variant="solid"
         title="Send to a broker (Ctrl+Enter)"
         aria-keyshortcuts="Control+Enter"
         aria-disabled={isPending}

@@ -9,7 +9,7 @@ import './send.css'
 const MAX_TARGETS = 10
 
 /** Asks before a request deletes or overwrites something, or writes and breaks a rule. */
-function ConfirmDialog({ action, targets, doubt, rejection, answer }: Confirmation) {
+function ConfirmDialog({ action, targets, doubt, rejection, respond: answer }: Confirmation) {
   const { cluster, nodeId } = useBroker((broker) => broker)
   const node = cluster?.nodes.find((one) => one.nodeId === nodeId)
   const rest = targets.length - MAX_TARGETS
@@ -39,11 +39,11 @@ function ConfirmDialog({ action, targets, doubt, rejection, answer }: Confirmati
         )}
         {targets.length === 0 && (doubt ?? rejection) === undefined && <p>It names no targets.</p>}
         <div className="send-answers">
-          <Button look="solid" autoFocus onClick={() => answer(false)}>
+          <Button variant="solid" autoFocus onClick={() => answer(false)}>
             Cancel
           </Button>
           {/* The second click of a double click on Send could land here. */}
-          <Button look="line" onClick={(event) => event.detail < 2 && answer(true)}>
+          <Button variant="line" onClick={(event) => event.detail < 2 && answer(true)}>
             {action}
           </Button>
         </div>

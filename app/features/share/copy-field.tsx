@@ -40,7 +40,7 @@ export function CopyField({ label, text, frames, showSecrets, rows = 4 }: CopyFi
       />
       <div className="share-acts">
         <p aria-live="polite">{outcome || `${formatNumber(text.length)} characters`}</p>
-        <Button look="solid" onClick={() => void copy()}>
+        <Button variant="solid" onClick={() => void copy()}>
           Copy {label.toLowerCase()}
         </Button>
       </div>

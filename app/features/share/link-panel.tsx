@@ -52,7 +52,7 @@ export function LinkPanel({ link: { href: plain, what, omitted }, frames, showSe
             bytes: drop it on any page of Wirescope to open it again.
           </p>
           <Button
-            look="line"
+            variant="line"
             onClick={() => {
               const { bytes, name } = fileOf(frames, showSecrets)
               save(bytes, name)

@@ -3,7 +3,7 @@ import { deflateRaw } from 'pako'
 import { describe, expect, test } from 'vitest'
 import { runs, someOf } from '../../../codec/testdata/runs.ts'
 import { decodeLink, encodeLink } from './link.ts'
-import { LINK_LIMIT } from '../../document/link-fragment.ts'
+import { MAX_LINK_BYTES } from '../../document/link-fragment.ts'
 
 const follow = (hash: string, search = '?v=9', pathname = '/sub/api/Produce/') => decodeLink({ pathname, search, hash })
 const packed = (bytes: Uint8Array): string => `#1.${Buffer.from(deflateRaw(bytes)).toString('base64url')}`
@@ -48,7 +48,7 @@ describe('a link', () => {
   })
 
   test('says so when the bytes are too many for it', () => {
-    const { hash, omitted } = encodeLink({ api: 'Fetch', version: 4, response: new Uint8Array(LINK_LIMIT) })
+    const { hash, omitted } = encodeLink({ api: 'Fetch', version: 4, response: new Uint8Array(MAX_LINK_BYTES) })
     expect(hash).toBe('')
     expect(omitted).toMatch(/more than a link/)
   })
@@ -71,7 +71,7 @@ describe('a link', () => {
       () => follow(packed(new Uint8Array(900).fill(3)).slice(0, -3)),
       /truncated|decompress/,
     ],
-    ['a bomb', () => follow(packed(new Uint8Array(LINK_LIMIT * 8))), /1 MiB/],
+    ['a bomb', () => follow(packed(new Uint8Array(MAX_LINK_BYTES * 8))), /1 MiB/],
     ['a block of no side', () => follow(packed(Uint8Array.of(9, 0, 0, 0, 0))), /no request or response/],
     [
       'a block longer than what is there',

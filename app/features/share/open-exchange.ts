@@ -1,16 +1,16 @@
 /** Takes frames to the page of their API, where they can be edited beside their partner and shared by a link. */
 import { getApi, headerVersionOf, type FrameSpec, type Side } from '../../../codec/index.ts'
-import type { Attempt } from '../../document/broker-store.ts'
-import { sourceOfResponse, type Source } from '../../document/source.ts'
+import type { SendAttempt } from '../../document/broker-store.ts'
+import { sourceOfResponse, type DocumentSource } from '../../document/source.ts'
 import { apiHref, navigate } from '../../routing/router.ts'
 
 /** A frame that the page of an API can show. */
-export interface WholeFrame extends Source {
+export interface WholeFrame extends DocumentSource {
   readonly spec: FrameSpec & { readonly side: Side; readonly apiKey: number; readonly version: number }
 }
 
 /** Whether a frame is one: with its size, of a known API and version, and with the header that goes with them. */
-export function isWhole(frame: Source): frame is WholeFrame {
+export function isWhole(frame: DocumentSource): frame is WholeFrame {
   const { format, side, apiKey, version, headerVersion } = frame.spec
   const api = apiKey === undefined ? undefined : getApi(apiKey)
   if (format !== 'size+header+body' || !side || !api || version === undefined) return false
@@ -19,7 +19,7 @@ export function isWhole(frame: Source): frame is WholeFrame {
 }
 
 /** Goes to the page of the API with the frame on its side, and the partner of the same API and version on the other. `path` is selected. */
-export function openExchange(frame: WholeFrame, partner?: Source, path?: string): void {
+export function openExchange(frame: WholeFrame, partner?: DocumentSource, path?: string): void {
   const { side, apiKey, version } = frame.spec
   const fits = partner && isWhole(partner) && fitsBeside(frame, partner)
   // A URL that names a side shows only that one, even if both frames are small.
@@ -38,7 +38,7 @@ const fitsBeside = (frame: WholeFrame, partner: WholeFrame): boolean =>
   partner.spec.side !== frame.spec.side
 
 /** Shows a request that was sent from another page beside the broker's response. */
-export function openSentExchange(request: Source, attempt: Attempt): void {
+export function openSentExchange(request: DocumentSource, attempt: SendAttempt): void {
   const { bytes, spec } = attempt.result?.response ?? {}
   const api = getApi(spec?.apiKey ?? -1)
   if (!bytes || !spec || !api) return

@@ -1,12 +1,12 @@
 /** A link that opens frames where their bytes can be changed. */
 import { hexEncode, type FrameSpec } from '../../../codec/index.ts'
-import { NO_FORMATS, type Source } from '../../document/source.ts'
+import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'
 import { isWhole, openExchange } from './open-exchange.ts'
 
 interface ReadFrame {
   readonly bytes: Uint8Array
   readonly spec: FrameSpec
-  readonly formats?: Source['formats']
+  readonly formats?: DocumentSource['formats']
 }
 
 interface OpenLinkProps {

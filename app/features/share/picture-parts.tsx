@@ -99,13 +99,13 @@ export function PictureActions({ picture, nameAs }: PictureActionsProps) {
       <p>
         SVG {picture.width} × {picture.height}, PNG {measurePng(picture).join(' × ')}
       </p>
-      <Button look="line" onClick={() => void copyImage(picture)}>
+      <Button variant="line" onClick={() => void copyImage(picture)}>
         Copy image
       </Button>
-      <Button look="line" onClick={() => void savePng()}>
+      <Button variant="line" onClick={() => void savePng()}>
         Save PNG
       </Button>
-      <Button look="solid" onClick={() => save(utf8Encode(pictureToSvg(picture)), nameAs('svg'))}>
+      <Button variant="solid" onClick={() => save(utf8Encode(pictureToSvg(picture)), nameAs('svg'))}>
         Save SVG
       </Button>
     </div>

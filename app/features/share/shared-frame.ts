@@ -19,7 +19,7 @@ import { layoutShown, layoutWith, type ShownBytes } from '../../document/shown-b
 import { bytesHref, fileNameOf, partOfFrame, type SelectedPart } from '../../viewer/copy/copy-forms.ts'
 import { bytesInAddress } from '../../routing/bytes-in-url.ts'
 import { encodeLink } from './link.ts'
-import { LINK_LIMIT } from '../../document/link-fragment.ts'
+import { MAX_LINK_BYTES } from '../../document/link-fragment.ts'
 import { isWhole } from './open-exchange.ts'
 import { apiHref, wholeAddress } from '../../routing/router.ts'
 
@@ -65,7 +65,7 @@ export function embedHref({ state, layout, part }: Shared, showSecrets: boolean)
   const opened = linkedRows(state.opened, at)
   const range = part && !isField ? `&bytes=${String(part.start)}-${String(part.end)}` : ''
   if (!isWhole(state)) {
-    if (bytes.length > LINK_LIMIT) return undefined
+    if (bytes.length > MAX_LINK_BYTES) return undefined
     const query = new URLSearchParams({ ...(at !== undefined && { at }) })
     for (const [key, value] of Object.entries(bareSpec(state.spec))) query.append(key, String(value))
     for (const { path } of opened) query.append('open', path)

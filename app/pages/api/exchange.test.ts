@@ -9,8 +9,8 @@ import {
   type Edit,
   type Side,
 } from '../../../codec/index.ts'
-import { MARKS_LAST } from '../../document/byte-document.ts'
-import { KEYSTROKE_PAUSE } from '../../document/history.ts'
+import { HIGHLIGHT_MS } from '../../document/byte-document.ts'
+import { KEYSTROKE_PAUSE_MS } from '../../document/history.ts'
 import { createExchange, type Exchange } from './exchange.ts'
 
 const OFFSET_DELETE = 47
@@ -50,7 +50,7 @@ describe('an exchange', () => {
     expect(request.was).toEqual({ path: 'body.GroupId', text: '""' })
     expect(exchange.isEdited('request')).toBe(true)
     expect(now(exchange, 'response')).toBe(response)
-    vi.advanceTimersByTime(MARKS_LAST)
+    vi.advanceTimersByTime(HIGHLIGHT_MS)
     expect(now(exchange).changed).toEqual([])
     expect(now(exchange).was).toBeNull()
   })
@@ -72,7 +72,7 @@ describe('an exchange', () => {
     const group = () => valueAt(exchange, 'body.GroupId')
     await request.edit(set('body.GroupId', 'a'))
     await request.edit(set('body.GroupId', 'ab'))
-    vi.advanceTimersByTime(KEYSTROKE_PAUSE)
+    vi.advanceTimersByTime(KEYSTROKE_PAUSE_MS)
     await request.edit(set('body.GroupId', 'abc'))
     request.settle()
     await request.edit(set('body.GroupId', 'abcd'))

@@ -19,10 +19,10 @@ import {
   type VersionChange,
 } from '../../../codec/index.ts'
 import { type ByteDocument, createByteDocument } from '../../document/byte-document.ts'
-import { type Filling, FILLING_WORDS, frameOf } from '../../document/examples.ts'
-import { createHistory, type History } from '../../document/history.ts'
+import { type Filling, FILLING_LABELS, frameOf } from '../../document/examples.ts'
+import { createHistory, type UndoHistory } from '../../document/history.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
-import { NO_FORMATS, type Source } from '../../document/source.ts'
+import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'
 import { PaneView, type ViewChoice } from '../../features/pane/pane-view.ts'
 
 // Values read back from frames: the header that stays when a body is filled.
@@ -70,14 +70,14 @@ export interface ExchangeState {
 export interface Exchange extends Readonly<Record<Side, ByteDocument>> {
   readonly api: ApiInfo
   readonly store: StoreApi<ExchangeState>
-  readonly history: History
+  readonly history: UndoHistory
   readonly view: PaneView
   /** The version that both documents are encoded at. */
   readonly version: () => number
   /** Whether a side differs from what it began with, so that a link has to carry its bytes. */
   readonly isEdited: (side: Side) => boolean
   /** A side before any edit: the frame that was opened in the editor, or the filling. */
-  readonly original: (side: Side) => Source
+  readonly original: (side: Side) => DocumentSource
   /** Goes to another version (brought into the range of the API) and keeps what was edited as far as that version has it. */
   readonly setVersion: (version: number) => void
   /** Goes so many versions up or down. */
@@ -96,7 +96,7 @@ interface ExchangeParts {
   /** The default is the smallest instance. */
   readonly filling?: Filling
   /** Frames that were opened in the editor. */
-  readonly opened?: Partial<Record<Side, Source>>
+  readonly opened?: Partial<Record<Side, DocumentSource>>
   /** What the URL says about tab and tree. */
   readonly view?: ViewChoice
   /** Replaces the codec's function in tests. */
@@ -116,8 +116,8 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
     hasSecrets: false,
   }))
   const history = createHistory()
-  const known = new Map<string, Source>()
-  const sourceOf = (side: Side, version: number, filling = store.getState().filling): Source => {
+  const known = new Map<string, DocumentSource>()
+  const sourceOf = (side: Side, version: number, filling = store.getState().filling): DocumentSource => {
     const key = `${filling} ${side} ${String(version)}`
     const source = known.get(key) ?? {
       bytes: frameOf(filling, api, side, version),
@@ -150,7 +150,7 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
 
   /** How each side last arrived at each version; by version, because undo can return to any of them. */
   const changes = { request: new Map<number, VersionChange>(), response: new Map<number, VersionChange>() }
-  const replaceSide = (side: Side, source: Partial<Source>): void => {
+  const replaceSide = (side: Side, source: Partial<DocumentSource>): void => {
     changes[side].clear()
     sides[side].replace(source)
   }
@@ -158,7 +158,7 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
   const setVersion = (asked: number): void => {
     const [old, next] = [version(), clamp(asked)]
     if (next === old) return
-    const move = (side: Side): Source => {
+    const move = (side: Side): DocumentSource => {
       const [previous, unedited] = [changes[side].get(old), sourceOf(side, next)]
       changes[side].delete(next)
       if (!previous && !isEdited(side)) return unedited
@@ -222,7 +222,7 @@ function describeLoss(side: Side, change: VersionChange | undefined, filling: Fi
   if (!change) return undefined
   const { failed, dropped, version, origin } = change
   if (failed)
-    return `The ${side} at v${origin.version} cannot be converted, so v${version} shows ${FILLING_WORDS[filling]}.`
+    return `The ${side} at v${origin.version} cannot be converted, so v${version} shows ${FILLING_LABELS[filling]}.`
   return dropped.length === 0 ? undefined : `The v${version} ${side} cannot carry ${dropped.join(', ')}.`
 }
 

@@ -2,8 +2,8 @@
 import { shallow } from 'zustand/shallow'
 import { isMasked, SIDES, type ApiInfo, type Side } from '../../../codec/index.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
-import { onKeepNow } from '../../ui/keep-now.ts'
-import { FILLING_WORDS, frameOf, type Filling } from '../../document/examples.ts'
+import { onFlushWrites } from '../../ui/keep-now.ts'
+import { FILLING_LABELS, frameOf, type Filling } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { type Formats } from '../../document/source.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
@@ -21,7 +21,7 @@ import {
   type LinkState,
 } from '../../features/share/link.ts'
 import { recallView } from '../../features/pane/pane-view.ts'
-import { ADDRESS_LIMIT } from '../../document/link-fragment.ts'
+import { MAX_URL_BYTES } from '../../document/link-fragment.ts'
 
 /** How long the address waits for the next change before it is written, in milliseconds. */
 const WAIT = 300
@@ -117,14 +117,14 @@ async function begin(exchange: Exchange, visit: Visit, hash: string, link?: Link
     visit.document,
     readAt,
     readAt === undefined &&
-      (hash.length <= 1 || encodeLink(currentState(exchange), ADDRESS_LIMIT).omitted !== undefined),
+      (hash.length <= 1 || encodeLink(currentState(exchange), MAX_URL_BYTES).omitted !== undefined),
   )
 }
 
 function showBytes(exchange: Exchange, link: Link): void {
   if ('broken' in link) {
     exchange.store.setState({
-      notice: `${link.broken} What you see is ${FILLING_WORDS[exchange.store.getState().filling]} instead.`,
+      notice: `${link.broken} What you see is ${FILLING_LABELS[exchange.store.getState().filling]} instead.`,
     })
     return
   }
@@ -164,7 +164,7 @@ function showSelection(exchange: Exchange, link: Link): void {
 /** What the address of the page says. Large edits are only in it where the browser's storage does not have them. */
 function addressOf(exchange: Exchange): LinkParts {
   const { isKept } = exchange.store.getState()
-  const parts = encodeLink(currentState(exchange), isKept === false ? undefined : ADDRESS_LIMIT)
+  const parts = encodeLink(currentState(exchange), isKept === false ? undefined : MAX_URL_BYTES)
   // Until the storage has them, the address stays as it is: a reload needs one of the two.
   const { search, hash } = currentUrl()
   return parts.omitted !== undefined && isKept === undefined && hash.length > 1 ? { search, hash } : parts
@@ -183,7 +183,7 @@ function writeAddress(exchange: Exchange, visit: Visit): () => void {
     timer = setTimeout(write, WAIT)
   }
   const stops = [
-    onKeepNow(() => {
+    onFlushWrites(() => {
       if (timer !== undefined) write()
     }),
     ...SIDES.map((side) =>

@@ -12,5 +12,5 @@ test.each([
   followVersion(exchange)
   exchange.setVersion(to)
   const { layout } = exchange.request.store.getState()
-  expect(exchange.store.getState().steps.request?.(layout, layout.row('body.SessionId'))?.words).toBe(words)
+  expect(exchange.store.getState().steps.request?.(layout, layout.row('body.SessionId'))?.label).toBe(words)
 })

@@ -11,7 +11,7 @@ import {
 import type { DocumentState } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { RowStep, ShownBytes } from '../../document/shown-bytes.ts'
-import { schemaPlace } from '../../text/node-place.ts'
+import { schemaLocation } from '../../text/node-place.ts'
 import type { Exchange } from './exchange.ts'
 
 /** A step between two versions. */
@@ -59,13 +59,13 @@ function rowSteps(schema: MessageSchema, { from, to }: VersionStep): NonNullable
   const added = new Map<string, RowStep>()
   const markAdded = (lo: number): RowStep => {
     const words = to < from ? `not in v${from}` : lo === to ? `new in v${to}` : `since v${lo}`
-    if (!added.has(words)) added.set(words, { kind: 'added', words })
+    if (!added.has(words)) added.set(words, { kind: 'added', label: words })
     return added.get(words)!
   }
-  const encoded = { kind: 'encoded', words: `encoded differently in v${String(to)}` } as const
+  const encoded = { kind: 'encoded', label: `encoded differently in v${String(to)}` } as const
   return (layout, row, absent) => {
     const { role, field, struct } = layout.shape(row)
-    const place = schemaPlace(layout, row)
+    const place = schemaLocation(layout, row)
     const isMessage = struct !== undefined && 'schema' in struct && struct.schema === schema
     if (!isMessage && place.schema !== schema) return undefined
     const path = isMessage ? '' : place.names.join('.')
@@ -75,7 +75,7 @@ function rowSteps(schema: MessageSchema, { from, to }: VersionStep): NonNullable
     }
     // The row whose fields are below it: the message, an element or a struct.
     const gone = isMessage || role === 'element' || field?.type.kind === 'struct' ? dropped.get(path) : undefined
-    if (gone) return { kind: 'dropped', words: `without ${gone.join(', ')}` }
+    if (gone) return { kind: 'dropped', label: `without ${gone.join(', ')}` }
     if (role !== 'field' || field === undefined) return undefined
     const own = changes.get(path)
     if (own?.some(isAddition)) return markAdded(field.schema.versions?.lo ?? to)

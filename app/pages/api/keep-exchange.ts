@@ -1,6 +1,6 @@
 /** Keeps the edits of an API's page: in this tab when the reader goes to another page, and in the browser's storage. */
 import { type ApiInfo, ASTERISK, crc32c, sameBytes, type Side, SIDES, utf8Encode } from '../../../codec/index.ts'
-import { createKeeper, type Draft } from '../../document/keeper.ts'
+import { createAutosave, type DocumentSnapshot } from '../../document/keeper.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { claimDocument, keptDocuments } from '../../features/recent/site-storage.ts'
@@ -8,11 +8,11 @@ import { isShown, noteEdited, renameDocument } from '../../features/recent/open-
 import { apiHref, type Visit } from '../../routing/router.ts'
 import type { Exchange } from './exchange.ts'
 import type { Filling } from '../../document/examples.ts'
-import type { Source } from '../../document/source.ts'
+import type { DocumentSource } from '../../document/source.ts'
 
 // The stored form of an exchange, and whether it or the address is newer.
 
-type KeptSide = Pick<Source, 'bytes' | 'formats'>
+type KeptSide = Pick<DocumentSource, 'bytes' | 'formats'>
 
 /** What is kept of an exchange: its version, what both sides began with, and the sides that differ from it. */
 export interface KeptExchange extends Partial<Readonly<Record<Side, KeptSide>>> {
@@ -93,7 +93,7 @@ export function keepExchange(exchange: Exchange, first: string, readAt: number |
     if (isShown(document)) addressed = addressChecksum(currentUrl().hash)
   }
   const note = (): void => noteEdited(apiHref(exchange.api.name), document, SIDES.some(exchange.isEdited))
-  const changed = createKeeper(document, {
+  const changed = createAutosave(document, {
     documents: keptDocuments,
     ...(readAt !== undefined && { readAt }),
     claim: claimDocument,
@@ -127,7 +127,7 @@ export function keepExchange(exchange: Exchange, first: string, readAt: number |
 }
 
 /** What to keep; null where nothing is edited. */
-function draftOf(exchange: Exchange, addressed: number): Draft | null | 'secret' {
+function draftOf(exchange: Exchange, addressed: number): DocumentSnapshot | null | 'secret' {
   const edited = SIDES.filter(exchange.isEdited)
   const states = edited.map((side) => exchange[side].store.getState())
   const hasSecrets = states.some(documentHasSecrets)

@@ -5,7 +5,7 @@ import { listApis, smallestFrame } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { choose, clickAndLoad, grid, hex, pane, paths, renderApp, row, type } from '../../testing/render-app.tsx'
-import { keepNow } from '../../ui/keep-now.ts'
+import { flushWrites } from '../../ui/keep-now.ts'
 import { MenuContent } from '../../ui/menu.tsx'
 import { useVerdicts } from '../../viewer/diagnosis/use-verdicts.ts'
 import { ByteWriter } from '../../viewer/grid/byte-writer.ts'
@@ -33,7 +33,7 @@ function overwrite(offset: number, byte: number): void {
 }
 
 async function query(): Promise<string> {
-  await act(() => keepNow())
+  await act(() => flushWrites())
   return location.search
 }
 

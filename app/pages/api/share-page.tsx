@@ -1,7 +1,7 @@
 /** Shares the page of an API: a link to both sides, and each of them as an embed or a picture. */
 import { useState } from 'react'
 import { SIDES } from '../../../codec/index.ts'
-import { FILLING_WORDS } from '../../document/examples.ts'
+import { FILLING_LABELS } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { ShareDialog } from '../../features/share/share-dialog.tsx'
 import { currentLink } from './current-link.ts'
@@ -22,7 +22,7 @@ export function SharePage({ onClose }: { readonly onClose: () => void }) {
 /** A sentence that says what the link shows. */
 function whatItShows(exchange: Exchange): string {
   const edited = SIDES.filter(exchange.isEdited)
-  const what = edited.length === 0 ? FILLING_WORDS[exchange.store.getState().filling] : `your ${edited.join(' and ')}`
+  const what = edited.length === 0 ? FILLING_LABELS[exchange.store.getState().filling] : `your ${edited.join(' and ')}`
   const { selected } = selectionStore.getState()
   const field = selected?.path.replace(/^body\./, '')
   return `It opens version ${exchange.version()} with ${what}${field ? ` and ${field} selected` : ''}.`

@@ -7,7 +7,7 @@ import { apiReferenceHref } from '../../text/reference/articles.ts'
 import { useSummary } from '../../text/use-words.ts'
 import { useExchange, useExchangeState, useVersion } from './exchange.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
-import { flexibleWords, rangeWords } from '../../text/range-words.ts'
+import { formatFlexibleRange, formatVersionRange } from '../../text/range-words.ts'
 import { VersionNote, VersionStepper } from './version-stepper.tsx'
 import './title-block.css'
 
@@ -21,8 +21,8 @@ function Facts({ api }: { readonly api: ApiInfo }) {
   const response = useDocument(exchange.response, ({ bytes }) => bytes.length)
   const facts: readonly (readonly [name: string, value: string])[] = [
     ['API key', String(api.apiKey)],
-    ['Versions', rangeWords(api.versions)],
-    ['Flexible', flexibleWords(api.flexible, api.versions)],
+    ['Versions', formatVersionRange(api.versions)],
+    ['Flexible', formatFlexibleRange(api.flexible, api.versions)],
     ['Headers', `request v${api.requestHeaderVersion(version)}, response v${api.responseHeaderVersion(version)}`],
     ['Sizes', `request ${formatNumber(request)} bytes, response ${formatNumber(response)}`],
   ]

@@ -1,8 +1,8 @@
 /** The menu that fills request and response with ready-made values. It is named after the current choice. */
 import type { SampleKind } from '../../../codec/index.ts'
-import { FILLING_WORDS } from '../../document/examples.ts'
+import { FILLING_LABELS } from '../../document/examples.ts'
 import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
-import { Menu, MenuContent, type MenuWords } from '../../ui/menu.tsx'
+import { Menu, MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { announce } from '../../ui/messages.ts'
 import { useEdited, useExchange, useExchangeState } from './exchange.ts'
 
@@ -22,7 +22,7 @@ export function ValuesMenu() {
   return <Menu label={label} note={note} name={name} className="values-menu" Open={OpenMenu} />
 }
 
-function OpenMenu(words: MenuWords) {
+function OpenMenu(words: MenuLabels) {
   return <MenuContent {...words} groups={useValueGroups()} />
 }
 
@@ -55,7 +55,7 @@ function useValueGroups(): readonly MenuGroup[] {
   }))
   const reset = (): void => {
     exchange.reset()
-    announce(`Both sides are ${FILLING_WORDS[filling]} again`)
+    announce(`Both sides are ${FILLING_LABELS[filling]} again`)
   }
   return [
     { title: 'Fill request and response with', items: both },

@@ -6,7 +6,7 @@ import { compareVersions } from '../../features/compare/compare-menu.tsx'
 import { isWhole } from '../../features/share/open-exchange.ts'
 import { IconButton } from '../../ui/button.tsx'
 import type { MenuItem } from '../../ui/menu-content.tsx'
-import { Menu, MenuContent, type MenuWords } from '../../ui/menu.tsx'
+import { Menu, MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { say } from '../../ui/messages.ts'
 import { changeSummary } from '../../text/change-words.ts'
 import { useExchange, useVersion, type Exchange } from './exchange.ts'
@@ -51,7 +51,7 @@ function compare(exchange: Exchange): void {
   else say('Only a whole frame can be converted to another version')
 }
 
-function VersionMenu(words: MenuWords) {
+function VersionMenu(words: MenuLabels) {
   const exchange = useExchange()
   const { api } = exchange
   const current = useVersion()

@@ -9,7 +9,7 @@ import { take } from '../../features/paste/take.ts'
 import { Button } from '../../ui/button.tsx'
 import { FileButton } from '../../ui/file-button.tsx'
 import { useView } from '../../ui/view-store.ts'
-import type { FoundFrame, ReadText } from '../../workers/paste-types.ts'
+import type { FoundFrame, InputResult } from '../../workers/paste-types.ts'
 import { readInWorker } from '../../workers/run-job.ts'
 import { otherSlot, type Comparison, type Slot } from './comparison.ts'
 
@@ -29,7 +29,7 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
   const [input, setInput] = useState<string | File>('')
   const [result, setResult] = useState<{
     readonly input: string | File
-    readonly read?: ReadText
+    readonly read?: InputResult
     readonly message: string
   }>()
   const read = result?.input === input ? result.read : undefined
@@ -41,7 +41,7 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
     const spec = (other && borrowSpec(frame, other)) ?? frame.spec
     comparison.show(slot, { bytes: frame.bytes, spec, formats: formatsOf(frame) })
   }
-  const onRead = useEffectEvent((read: ReadText) => {
+  const onRead = useEffectEvent((read: InputResult) => {
     setResult({ input, read, message: describeInput(read) })
     showFrame(read.frames[0])
   })
@@ -98,7 +98,7 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
         onChange={({ target }) => change(target.value)}
       />
       <div className="compare-input-tools">
-        <FileButton look="line" label={`File for ${name}`} onFiles={openFiles}>
+        <FileButton variant="line" label={`File for ${name}`} onFiles={openFiles}>
           Open a file
         </FileButton>
         {read && read.frames.length > 1 && (
@@ -115,7 +115,7 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
         )}
         {isReading && <progress aria-label={`Reading ${name}`} />}
         {(isReading || capture) && (
-          <Button look="line" onClick={() => change('')}>
+          <Button variant="line" onClick={() => change('')}>
             {isReading ? 'Cancel' : 'Close'}
           </Button>
         )}
@@ -126,7 +126,7 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
   )
 }
 
-function describeInput({ answer, frames, refused, skippedLines = 0 }: ReadText): string {
+function describeInput({ parsed: answer, frames, refused, skippedLines = 0 }: InputResult): string {
   if (!('chunks' in answer)) return formatInputProblem(answer)
   const guess = frames[0]?.sure === false ? ['The API is a guess; correct it below.'] : []
   return [

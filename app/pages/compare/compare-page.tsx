@@ -12,7 +12,7 @@ import { COMPARE_HREF, replaceAddress, wholeAddress, type Visit } from '../../ro
 import type { SharedLink } from '../../features/share/link-panel.tsx'
 import { ShareDialog } from '../../features/share/share-dialog.tsx'
 import { Button } from '../../ui/button.tsx'
-import { onKeepNow } from '../../ui/keep-now.ts'
+import { onFlushWrites } from '../../ui/keep-now.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { CompareInput } from './compare-input.tsx'
 import { Comparison, SLOTS } from './comparison.ts'
@@ -82,13 +82,13 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
           <h1 tabIndex={-1}>Compare</h1>
           {hasFrames && (
             <>
-              <Button look="line" aria-expanded={showsInputs} onClick={() => showInputs(!showsInputs)}>
+              <Button variant="line" aria-expanded={showsInputs} onClick={() => showInputs(!showsInputs)}>
                 Inputs
               </Button>
-              <Button look="line" onClick={() => comparison.swap()}>
+              <Button variant="line" onClick={() => comparison.swap()}>
                 Swap
               </Button>
-              <Button look="line" aria-haspopup="dialog" onClick={() => openDialog('share')}>
+              <Button variant="line" aria-haspopup="dialog" onClick={() => openDialog('share')}>
                 Share
               </Button>
             </>
@@ -115,7 +115,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
             ) : (
               <>
                 Two frames are aligned field by field. With one or two captures, you compare their clients.{' '}
-                <Button look="line" onClick={showSample}>
+                <Button variant="line" onClick={showSample}>
                   Try Fetch v11 against v13
                 </Button>
               </>
@@ -141,7 +141,7 @@ function mirrorInUrl(comparison: Comparison, visit: Visit): () => void {
     timer = setTimeout(write, URL_DELAY_MS)
   }
   const stops = [
-    onKeepNow(write),
+    onFlushWrites(write),
     ...Object.values(comparison.store.getState()).map(({ store }) => store.subscribe(schedule)),
   ]
   return () => {

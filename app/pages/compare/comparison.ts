@@ -5,7 +5,7 @@ import { createByteDocument, type ByteDocument } from '../../document/byte-docum
 import { createHistory } from '../../document/history.ts'
 import { decodeFragment, encodeFragment } from '../../document/link-fragment.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
-import { NO_FORMATS, type Source } from '../../document/source.ts'
+import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'
 import { isWhole } from '../../features/share/open-exchange.ts'
 import type { Visit } from '../../routing/router.ts'
 
@@ -22,7 +22,7 @@ interface ComparedVersions extends Readonly<Record<Slot, number>> {
 }
 
 /** Undefined unless the frames are two versions of one request or response. */
-export function findComparedVersions(a: Source, b: Source): ComparedVersions | undefined {
+export function findComparedVersions(a: DocumentSource, b: DocumentSource): ComparedVersions | undefined {
   if (!isWhole(a) || !isWhole(b)) return undefined
   const { apiKey, side, version } = a.spec
   const isPair = apiKey === b.spec.apiKey && side === b.spec.side && version !== b.spec.version
@@ -35,7 +35,7 @@ export class Comparison {
   /** Why the link could not be opened. */
   readonly problem: string | undefined
   /** The frames of the side that is not shown. */
-  #otherSide: readonly Source[]
+  #otherSide: readonly DocumentSource[]
 
   constructor(handover: Visit['handover'], url: Pick<URL, 'search' | 'hash'>) {
     for (const slot of SLOTS) if (handover[slot]) this.show(slot, handover[slot])
@@ -44,7 +44,7 @@ export class Comparison {
   }
 
   /** Replacing a side is a step that can be undone. */
-  show(slot: Slot, { bytes, spec, formats }: Source): void {
+  show(slot: Slot, { bytes, spec, formats }: DocumentSource): void {
     const known = this.store.getState()[slot]
     if (known) known.replace({ bytes, spec, formats })
     else
@@ -73,7 +73,7 @@ export class Comparison {
       for (const slot of SLOTS) {
         const version = compared[slot]
         const spec = { format: 'size+header+body', side, apiKey, version } as const
-        const example = (): Source => ({
+        const example = (): DocumentSource => ({
           bytes: exampleFrame(getApi(apiKey)!, side, version),
           spec,
           formats: NO_FORMATS,

@@ -25,7 +25,7 @@ import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 import { LeftOut, Others } from './other-candidates.tsx'
 import { sharedBytes } from '../../document/secret-content.ts'
-import { LINK_LIMIT } from '../../document/link-fragment.ts'
+import { MAX_LINK_BYTES } from '../../document/link-fragment.ts'
 import { ShareDialog } from '../../features/share/share-dialog.tsx'
 import { bytesHref } from '../../viewer/copy/copy-forms.ts'
 
@@ -39,7 +39,7 @@ interface ShareFramesProps {
 /** Open as long as it is mounted. */
 function ShareFrames({ shown, onClose }: ShareFramesProps) {
   const frames = shown.map(({ document }) => document.store.getState())
-  const isTooLarge = frames.reduce((sum, { bytes }) => sum + bytes.length, 0) > LINK_LIMIT
+  const isTooLarge = frames.reduce((sum, { bytes }) => sum + bytes.length, 0) > MAX_LINK_BYTES
   const link = (showSecrets: boolean) => ({
     href: isTooLarge ? undefined : bytesHref(...frames.map((state) => sharedBytes(state, showSecrets))),
     what: `It opens ${shown.map(({ title }) => title).join(' and ')} as pasted bytes.`,

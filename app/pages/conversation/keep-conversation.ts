@@ -2,19 +2,19 @@
 import { currentUrl } from '../../routing/browser-history.ts'
 import { bytesInAddress } from '../../routing/bytes-in-url.ts'
 import { formatNumber, crc32c, plural, specWords, visibleText } from '../../../codec/index.ts'
-import { createKeeper, type Draft } from '../../document/keeper.ts'
+import { createAutosave, type DocumentSnapshot } from '../../document/keeper.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
-import { formatsOf, type Source } from '../../document/source.ts'
+import { formatsOf, type DocumentSource } from '../../document/source.ts'
 import { claimDocument, keptDocuments } from '../../features/recent/site-storage.ts'
 import { renameDocument } from '../../features/recent/open-documents.ts'
 import { NOTHING, pasteStore, type Pasted } from '../../features/paste/paste-store.ts'
 import type { Visit } from '../../routing/router.ts'
-import { foreignWords } from '../../text/spec-words.ts'
-import { countRecords, type FoundFrame } from '../../workers/paste-types.ts'
+import { foreignProtocolName } from '../../text/spec-words.ts'
+import { countPrintedRecords, type FoundFrame } from '../../workers/paste-types.ts'
 import { documentOf, knownDocument, onFrameEdit } from './frame-documents.ts'
 
 /** A frame that was edited. */
-interface EditedFrame extends Source {
+interface EditedFrame extends DocumentSource {
   readonly index: number
   /** A checksum of the bytes that were pasted: another release may find other frames. */
   readonly found: number
@@ -86,7 +86,7 @@ function keepShown(document: string, readAt: number | undefined): () => void {
 function createConversation(first: string, readAt: number | undefined): Conversation {
   const one: Conversation = {
     pasted: pasteStore.getState(),
-    keep: createKeeper(first, {
+    keep: createAutosave(first, {
       documents: keptDocuments,
       ...(readAt !== undefined && { readAt }),
       claim: claimDocument,
@@ -103,7 +103,7 @@ function createConversation(first: string, readAt: number | undefined): Conversa
 }
 
 /** What to keep; null where there are no frames. */
-function draftOf(one: Conversation): Draft | null | 'secret' {
+function draftOf(one: Conversation): DocumentSnapshot | null | 'secret' {
   const { text, file, form, found, selected } = one.pasted
   const frames = found?.frames ?? []
   const states = frames.map((frame) => knownDocument(frame)?.store.getState())
@@ -122,7 +122,7 @@ function draftOf(one: Conversation): Draft | null | 'secret' {
   const name = first.printed
     ? describeRecords(frames)
     : first.foreign
-      ? foreignWords(first.foreign)
+      ? foreignProtocolName(first.foreign)
       : specWords(first.spec)
   return {
     href: '?paste',
@@ -137,7 +137,7 @@ function draftOf(one: Conversation): Draft | null | 'secret' {
 
 function describeRecords(frames: readonly FoundFrame[]): string {
   const topic = frames[0]!.printed?.record.topic
-  return plural(countRecords(frames), 'record') + (topic ? ` of ${visibleText(topic)}` : '')
+  return plural(countPrintedRecords(frames), 'record') + (topic ? ` of ${visibleText(topic)}` : '')
 }
 
 /** Reads again what is kept of a page that was there before. Resolves to when that was last changed. */

@@ -61,7 +61,7 @@ export function Others({ frame }: { readonly frame: FoundFrame }) {
               {spec.format === 'header+body' && ', without its size'}
               {!clean && <small> has errors</small>}
             </span>
-            <Button look="line" onClick={() => document.replace({ spec: bareSpec(spec) })}>
+            <Button variant="line" onClick={() => document.replace({ spec: bareSpec(spec) })}>
               Decode this way
             </Button>
           </li>

@@ -12,7 +12,7 @@ import {
 } from '../../features/conversation/conversation-store.ts'
 import { pasteStore, usePaste } from '../../features/paste/paste-store.ts'
 import { RecordFilter, RecordsView } from '../../features/records/records-view.tsx'
-import { foreignWords } from '../../text/spec-words.ts'
+import { foreignProtocolName } from '../../text/spec-words.ts'
 import type { ShowSource } from '../../features/state/state-value.tsx'
 import { revealRecord } from '../../viewer/values/reveal-record.ts'
 import type { RecordRow } from '../../workers/conversation/record-list.ts'
@@ -202,7 +202,7 @@ function reviseRow(row: ExchangeRow, frames: readonly FoundFrame[]): ExchangeRow
   if (!first) return row
   const isAsFound = first.spec === frames[0]!.spec
   if (first.foreign && isAsFound)
-    return { ...row, name: foreignWords(first.foreign).replace(/^an? /, ''), fault: 'not Kafka' }
+    return { ...row, name: foreignProtocolName(first.foreign).replace(/^an? /, ''), fault: 'not Kafka' }
   const broken = states.find(({ worst }) => isBroken(worst))
   const side = states.length === 1 && isFramed(first.spec) ? (first.spec.side ?? []) : []
   return {
@@ -213,7 +213,7 @@ function reviseRow(row: ExchangeRow, frames: readonly FoundFrame[]): ExchangeRow
       .flat()
       .join(' · '),
     // A paste need not have the responses.
-    answer: row.answer === 'answered' ? row.answer : 'alone',
+    outcome: row.outcome === 'answered' ? row.outcome : 'alone',
     fault: broken && `malformed${states.length > 1 ? ` ${broken.spec.side ?? ''}` : ''}`,
   }
 }

@@ -6,7 +6,7 @@ import { LoadFailure, tryToLoad } from '../../ui/load-code.ts'
 import { EmbedFigure, EmbedFooter } from '../../viewer/fields/embed-figure.tsx'
 import { type ByteDocument, createByteDocument } from '../../document/byte-document.ts'
 import { frameOf } from '../../document/examples.ts'
-import type { Source } from '../../document/source.ts'
+import type { DocumentSource } from '../../document/source.ts'
 import { bytesInAddress } from '../../routing/bytes-in-url.ts'
 import { decodeLink } from '../../features/share/link.ts'
 
@@ -50,7 +50,7 @@ function bytesIn(query: URLSearchParams, layout: Layout): Pick<EmbeddedFrame, 'b
   return { bytes: { start, end } }
 }
 
-function linkedFrame(address: Address): Source {
+function linkedFrame(address: Address): DocumentSource {
   const link = decodeLink(address)
   if ('broken' in link) throw new Error(link.broken)
   const { side = 'request', version, filling = 'smallest', formats = [] } = link

@@ -7,7 +7,7 @@ import {
   type Format,
   type FrameSpec,
 } from '../../../codec/index.ts'
-import type { Source } from '../../document/source.ts'
+import type { DocumentSource } from '../../document/source.ts'
 import type { BytesInAddress } from '../../routing/bytes-in-url.ts'
 import { namedSpec } from '../../workers/engine.ts'
 
@@ -15,7 +15,7 @@ import { namedSpec } from '../../workers/engine.ts'
  * The first frame in bytes that any program can put into an address. Read here and not by a worker, which a frame with a
  * sandbox cannot start.
  */
-export async function foundFrame({ form, text }: BytesInAddress, query: URLSearchParams): Promise<Source> {
+export async function foundFrame({ form, text }: BytesInAddress, query: URLSearchParams): Promise<DocumentSource> {
   const { input, frames } = await findFrames(text, { ...(form && { form }), spec: specIn(query) })
   const formats = new Map(query.getAll('as').map((chosen) => splitLast(chosen)))
   for await (const frame of frames) return { bytes: frame.bytes, spec: namedSpec(frame), formats }

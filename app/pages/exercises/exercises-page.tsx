@@ -11,7 +11,7 @@ import { lessonHref, type Visit } from '../../routing/router.ts'
 import { apiReferenceHref, type ArticleInfo } from '../../text/reference/articles.ts'
 import { HEX_HINT } from '../../text/typed-hex.ts'
 import { CopiedLine } from '../../ui/copied-line.tsx'
-import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
+import { useIsHydrated } from '../../ui/use-is-taken-over.ts'
 import { useVerdicts } from '../../viewer/diagnosis/use-verdicts.ts'
 import { FramePane } from '../../features/pane/frame-pane.tsx'
 import { Legend } from '../../viewer/legend.tsx'
@@ -66,7 +66,7 @@ function Index({ page }: { readonly page: ArticleInfo }) {
 }
 
 function Task({ page }: { readonly page: Exercise | Stage }) {
-  const isHydrated = useIsTakenOver()
+  const isHydrated = useIsHydrated()
   return (
     <>
       <div className="prose">

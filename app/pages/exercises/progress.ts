@@ -1,7 +1,7 @@
 /** The solved exercises and the last answers, stored in this browser. */
 import { useSyncExternalStore } from 'react'
 import { decodeFrame, hasSecrets } from '../../../codec/index.ts'
-import { recall, remember } from '../../ui/local-memory.ts'
+import { readPreference, writePreference } from '../../ui/local-memory.ts'
 
 const KEY = 'exercises'
 const VERSION = 1
@@ -25,7 +25,7 @@ const listeners = new Set<() => void>()
 
 function readStored(): Stored {
   try {
-    return (JSON.parse(recall(KEY) ?? '{}') as Stored | null) ?? {}
+    return (JSON.parse(readPreference(KEY) ?? '{}') as Stored | null) ?? {}
   } catch {
     return {}
   }
@@ -46,7 +46,10 @@ function update(id: string, change: Entry): void {
   const { version, entries } = readStored()
   if (typeof version === 'number' && version > VERSION) return
   const kept = version === VERSION ? entries : undefined
-  remember(KEY, JSON.stringify({ version: VERSION, entries: { ...kept, [id]: { ...readEntry(id), ...change } } }))
+  writePreference(
+    KEY,
+    JSON.stringify({ version: VERSION, entries: { ...kept, [id]: { ...readEntry(id), ...change } } }),
+  )
 }
 
 /** `frame` is what the text stands for. An answer that is too long or has a secret is not stored. */

@@ -22,11 +22,11 @@ export function Result({ id, verdict, solution, onCheck, onReset, children }: Re
   const next = EXERCISE_PAGES[EXERCISE_PAGES.findIndex((page) => page.id === id) + 1]
   return (
     <div className="exercise-actions">
-      <Button look="solid" onClick={onCheck}>
+      <Button variant="solid" onClick={onCheck}>
         Check
       </Button>
       {children}
-      <Button look="line" onClick={onReset}>
+      <Button variant="line" onClick={onReset}>
         Reset
       </Button>
       <div role="status" aria-label="Result">
@@ -70,7 +70,7 @@ function Hints({ mistake, solution }: { readonly mistake: Mistake; readonly solu
               <CopiedLine what="The solution" text={solution} />
             </>
           )}
-          <Button look="line" onClick={() => setStep((step + 1) % labels.length)}>
+          <Button variant="line" onClick={() => setStep((step + 1) % labels.length)}>
             {labels[step]}
           </Button>
         </div>

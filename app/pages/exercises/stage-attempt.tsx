@@ -91,7 +91,7 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
       <div className="exercise-request">
         <p className="exercise-hex">
           Send the request to your program with this command, or from a file.
-          <Button look="line" onClick={() => save(stage.request, fileName)}>
+          <Button variant="line" onClick={() => save(stage.request, fileName)}>
             Download the request
           </Button>
         </p>
@@ -123,7 +123,7 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
           setChecked(undefined)
         }}
       >
-        <FileButton look="line" label="A file with the response" onFiles={([file]) => void open(file!)}>
+        <FileButton variant="line" label="A file with the response" onFiles={([file]) => void open(file!)}>
           Open a file
         </FileButton>
       </Result>

@@ -146,7 +146,7 @@ export default function FrontPage() {
           <li>
             <b>Your own</b>
             <span>Drop a capture (pcap, pcapng) or log segments anywhere on this page.</span>
-            <FileButton look="line" label="Your capture" onFiles={(files) => void takeAndShow(files)}>
+            <FileButton variant="line" label="Your capture" onFiles={(files) => void takeAndShow(files)}>
               Choose a capture
             </FileButton>
           </li>

@@ -1,6 +1,6 @@
 /** The table of contents of everything there is to learn, above the first lesson. */
 import { lessonHref } from '../../routing/router.ts'
-import { CONNECTION_HREF, LESSONS, STORY } from '../../text/lessons.ts'
+import { CONNECTION_HREF, LESSONS, CONNECTION_LESSON } from '../../text/lessons.ts'
 import { articleHref, REFERENCE } from '../../text/reference/articles.ts'
 import { STORIES } from '../../text/stories.ts'
 import './contents.css'
@@ -28,7 +28,7 @@ export const Contents = () => (
   <nav className="contents" aria-label="Everything to learn">
     <div>
       <h2>Start here</h2>
-      <Links links={[[STORY.title, CONNECTION_HREF, STORY.about]]} />
+      <Links links={[[CONNECTION_LESSON.title, CONNECTION_HREF, CONNECTION_LESSON.about]]} />
       <h2>How Kafka works</h2>
       <p>Each story steps through a recording of real brokers and clients.</p>
       <ol>

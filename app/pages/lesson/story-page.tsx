@@ -2,7 +2,7 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 import { formatNumber, listApis, utf8Encode } from '../../../codec/index.ts'
 import { apiHref, lessonHref, PASTE_HREF, type Visit } from '../../routing/router.ts'
-import { LEARN_TITLE, LESSONS, STORY as LESSON } from '../../text/lessons.ts'
+import { LEARN_TITLE, LESSONS, CONNECTION_LESSON as LESSON } from '../../text/lessons.ts'
 import { Legend } from '../../viewer/legend.tsx'
 import { Contents } from './contents.tsx'
 import { Button } from '../../ui/button.tsx'
@@ -32,7 +32,7 @@ function ExamplePrograms() {
         <summary>
           <code>{name}</code>: {role}
         </summary>
-        <Button look="line" onClick={() => save(utf8Encode(source), name)}>
+        <Button variant="line" onClick={() => save(utf8Encode(source), name)}>
           Download {name}
         </Button>
         <pre tabIndex={0}>

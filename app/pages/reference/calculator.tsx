@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import { hexDigits, hexEncode } from '../../../codec/index.ts'
 import type { WireType } from '../../text/reference/wire-types.ts'
-import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
+import { useIsHydrated } from '../../ui/use-is-taken-over.ts'
 import { decodeBytes, encodeText, readHex, type BitGroup } from './convert.ts'
 
 const MAX_SHOWN_BYTES = 32
@@ -33,7 +33,7 @@ function convert(wire: WireType, from: keyof typeof LABELS, typed: string): Conv
 
 export function Calculator({ wire }: { readonly wire: WireType }) {
   const [shown, setShown] = useState(() => convert(wire, 'value', wire.example ?? ''))
-  const isHydrated = useIsTakenOver()
+  const isHydrated = useIsHydrated()
   return (
     <div className="calculator" role="group" aria-label={`${wire.name} calculator`}>
       {(['value', 'hex'] as const).map((side) => (

@@ -4,7 +4,7 @@ import { placesOf } from '../../features/search/error-places.ts'
 import type { SearchIndex } from '../../features/search/search-index.ts'
 import { ExplainedIn } from '../../text/explained-in.tsx'
 import { linkKips } from '../../text/kip-links.tsx'
-import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
+import { useIsHydrated } from '../../ui/use-is-taken-over.ts'
 import { Entry } from './entry.tsx'
 import { describeCause } from './error-causes.ts'
 
@@ -60,7 +60,7 @@ const exceptionOf = ({ name, exception }: MeaningValue): string =>
 
 export function ErrorCodes(index: SearchIndex) {
   // This is the largest page, so its HTML leaves the tooltips to the script.
-  const isHydrated = useIsTakenOver()
+  const isHydrated = useIsHydrated()
   return (
     <>
       <nav className="reference-codes" aria-label="Error codes by number">

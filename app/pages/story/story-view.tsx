@@ -60,7 +60,7 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
         <p className="story-source">
           A real recording: <a href={captureHref}>{recording}.pcap</a>
         </p>
-        <Button look="line" className="story-present" onClick={() => present(!isPresenting)}>
+        <Button variant="line" className="story-present" onClick={() => present(!isPresenting)}>
           {isPresenting ? 'Exit' : 'Present'}
         </Button>
       </header>

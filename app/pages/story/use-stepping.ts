@@ -3,7 +3,7 @@ import { type MouseEvent, useEffectEvent, useLayoutEffect, useState } from 'reac
 import { currentEntry, currentUrl, pushUrl } from '../../routing/browser-history.ts'
 import { readPresent, writePresent } from '../../routing/router.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
-import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
+import { useIsHydrated } from '../../ui/use-is-taken-over.ts'
 
 const STEPS: Readonly<Record<string, number>> = { j: 1, ArrowRight: 1, k: -1, ArrowLeft: -1 }
 /** Presenter remotes send Page Up and Page Down. */
@@ -14,7 +14,7 @@ export type LinkTo = (index: number) => { readonly href: string; readonly onClic
 
 /** `anchors` are those of the introduction, the steps and the ending. */
 export function useStepping(href: string, anchors: readonly string[], onStep: (index: number) => void) {
-  const isTakenOver = useIsTakenOver()
+  const isTakenOver = useIsHydrated()
   // Back and Forward begin a new visit, which reads the URL again.
   const readPlace = (): number => Math.max(0, anchors.indexOf(currentUrl().hash.slice(1)))
   const [chosen, setChosen] = useState(readPlace)

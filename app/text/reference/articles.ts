@@ -1,6 +1,6 @@
 /** The sections of the site that consist of articles, and the pages of the reference. */
 
-export type Section = 'reference' | 'manual' | 'exercises'
+export type SiteSection = 'reference' | 'manual' | 'exercises'
 
 export interface ArticleInfo {
   /** Its folder in the URL; empty for the index of a section. */
@@ -9,7 +9,8 @@ export interface ArticleInfo {
   readonly about: string
 }
 
-export const articleHref = (section: Section, id: string): string => (id === '' ? `${section}/` : `${section}/${id}/`)
+export const articleHref = (section: SiteSection, id: string): string =>
+  id === '' ? `${section}/` : `${section}/${id}/`
 
 /** The reference page of an API. Anchors are `v12`, `request.Topics.TopicId` and those of its sections. */
 export const apiReferenceHref = (name: string, anchor?: string): string =>
@@ -52,5 +53,5 @@ export const REFERENCE = [
   { id: 'glossary', title: 'Glossary', about: 'Kafka’s terms, from broker to high watermark.' },
 ] as const satisfies readonly ArticleInfo[]
 
-export const articleTitle = (section: Section, title: string): string =>
+export const articleTitle = (section: SiteSection, title: string): string =>
   title.toLowerCase().endsWith(section) ? `${title} · Wirescope` : `${title} · Wirescope ${section}`

@@ -7,7 +7,7 @@ import { useSelection } from '../../document/selection.ts'
 import { layoutShown, layoutWith, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { copyAndSay } from '../../ui/copy-text.ts'
 import type { MenuGroup, MenuSubject } from '../../ui/menu-content.tsx'
-import { MenuContent, type MenuWords } from '../../ui/menu.tsx'
+import { MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { say, warn } from '../../ui/messages.ts'
 import { useView } from '../../ui/view-store.ts'
 import { copyOf, fileNameOf, partOfFrame, type CopyForm } from './copy-forms.ts'
@@ -15,7 +15,7 @@ import { copyOf, fileNameOf, partOfFrame, type CopyForm } from './copy-forms.ts'
 /** Languages that many clients are written in. The command has more. */
 const LANGUAGES = LITERAL_LANGUAGES.filter((language) => !['node', 'erlang', 'elixir'].includes(language))
 
-export function CopyMenu(words: MenuWords) {
+export function CopyMenu(words: MenuLabels) {
   const [value, onChange] = useState('frame')
   const { groups, subjects: options } = useCopyGroups(value)
   const subject = options.length > 1 ? { title: 'What to copy', value, options, onChange } : undefined

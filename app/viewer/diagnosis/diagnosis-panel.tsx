@@ -21,7 +21,7 @@ import { KipText } from '../../text/kip-text.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { useFocusAfter } from '../../ui/use-focus-after.ts'
 import { NARROW } from '../../ui/use-media.ts'
-import type { ToldDiagnosis } from '../../workers/paste-types.ts'
+import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
 import {
   afterFix,
   describeViolation,
@@ -62,12 +62,12 @@ function ExplanationItem({ explanation, layout, said, onStep }: ExplanationItemP
       </div>
       <div className="explanation-acts">
         {asIs && (
-          <Button look="line" onClick={() => onStep({ bytes, spec: bareSpec(explanation) })}>
+          <Button variant="line" onClick={() => onStep({ bytes, spec: bareSpec(explanation) })}>
             Decode this way
           </Button>
         )}
         {fix && (
-          <Button look="line" onClick={() => onStep(afterFix(bytes, explanation))}>
+          <Button variant="line" onClick={() => onStep(afterFix(bytes, explanation))}>
             Apply fix
           </Button>
         )}
@@ -127,7 +127,7 @@ export function DiagnosisPanel({ frame, onClose }: DiagnosisPanelProps) {
         <IconButton icon="close" label="Close the details" onClick={onClose} />
       </div>
       {fix && (
-        <Button look="solid" className="diagnosis-fix" onClick={() => step(fix)}>
+        <Button variant="solid" className="diagnosis-fix" onClick={() => step(fix)}>
           Apply fix
         </Button>
       )}
@@ -163,7 +163,7 @@ export function DiagnosisPanel({ frame, onClose }: DiagnosisPanelProps) {
 }
 
 interface FindingsProps {
-  readonly diagnosis: ToldDiagnosis
+  readonly diagnosis: WorkerDiagnosis
   readonly layout: Layout
   /** The sentences above, which are not repeated. */
   readonly said: string
@@ -228,7 +228,7 @@ function Progress({
   diagnosis: { breaksAt, severity, foreign },
   layout,
 }: {
-  diagnosis: ToldDiagnosis
+  diagnosis: WorkerDiagnosis
   layout: Layout
 }) {
   const total = formatNumber(layout.bytes.length)

@@ -3,10 +3,10 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { type ShownBytes, useDocument } from '../../document/shown-bytes.ts'
-import type { Source } from '../../document/source.ts'
+import type { DocumentSource } from '../../document/source.ts'
 import { repairedBytes } from '../grid/byte-writer.ts'
 import type { FrameSpec } from '../../../codec/index.ts'
-import type { ToldDiagnosis } from '../../workers/paste-types.ts'
+import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
 import { diagnoseInWorker } from '../../workers/run-job.ts'
 import { Stopped } from '../../workers/worker-client.ts'
 import {
@@ -25,7 +25,7 @@ import {
 /** What is known so far. */
 interface DiagnosisState {
   /** Null until it is there. */
-  readonly diagnosis: ToldDiagnosis | null
+  readonly diagnosis: WorkerDiagnosis | null
   /** Why there will be none. */
   readonly failure: string | null
 }
@@ -86,7 +86,7 @@ export interface PaneFrame {
   /** Follows an explanation or a fix. By default it replaces the document's content. */
   readonly onStep?: (next: NextStep) => void
   /** The frame before any edit, if it is not what the document began with. */
-  readonly findOriginal?: () => Source
+  readonly findOriginal?: () => DocumentSource
   /** The request of a response, or the response of a request. */
   readonly partner?: ByteDocument | undefined
 }

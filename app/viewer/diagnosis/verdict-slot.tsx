@@ -57,7 +57,7 @@ export function VerdictSlot({ frame, namesFrame, isOpen, onToggle }: VerdictSlot
         </Button>
       )}
       {(fix !== undefined || (isPending && level === 'error')) && (
-        <Button look="solid" className="verdict-fix" disabled={!fix} title={verdict.fault?.fix} onClick={onFix}>
+        <Button variant="solid" className="verdict-fix" disabled={!fix} title={verdict.fault?.fix} onClick={onFix}>
           Apply fix
         </Button>
       )}

@@ -33,7 +33,7 @@ import {
 import type { DocumentState } from '../../document/byte-document.ts'
 import { listLayouts } from '../../document/schema-store.ts'
 import type { Fault } from '../../document/shown-bytes.ts'
-import type { ToldDiagnosis } from '../../workers/paste-types.ts'
+import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
 
 /** What an explanation or its fix makes of the bytes. */
 export interface NextStep {
@@ -62,7 +62,7 @@ export type JudgedState = Pick<DocumentState, 'bytes' | 'spec' | 'layout' | 'ope
 
 export interface Evidence {
   /** Null until the worker has answered. */
-  readonly diagnosis: ToldDiagnosis | null
+  readonly diagnosis: WorkerDiagnosis | null
   /** The bytes with the right lengths and checksums, if those were typed over. */
   readonly repaired?: Uint8Array | undefined
   /** Whether the bytes do not show what they are. */
@@ -196,7 +196,11 @@ function judgeChecksums(problems: readonly Problem[]): Verdict {
   }
 }
 
-function judgeDiagnosis(state: JudgedState, diagnosis: ToldDiagnosis, worst: Problem | undefined): Verdict | undefined {
+function judgeDiagnosis(
+  state: JudgedState,
+  diagnosis: WorkerDiagnosis,
+  worst: Problem | undefined,
+): Verdict | undefined {
   const { finding, rootCause, breaksAt, explanations, severity } = diagnosis
   const problem = rootCause?.problem ?? worst
   // The worker does not look into decompressed batches, and a remark must not hide what is wrong there.

@@ -3,7 +3,7 @@ import type { KeyboardEvent, MouseEvent } from 'react'
 import { overlaps, type Edit, type Layout, type Range, type Value } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
-import { keepKeys } from '../../ui/keep-keys.ts'
+import { bufferKeys } from '../../ui/keep-keys.ts'
 import { say } from '../../ui/messages.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
 import { addElement, elementPlace, removeElement, siblingPath } from '../editors/element-edits.ts'
@@ -105,7 +105,7 @@ export class FieldCommands implements EditorHost {
     if (this.#state.isReadOnly || cell.isSummary) return
     if (list !== null) {
       const index = Math.max(0, Number(layout.value(row)))
-      keepKeys(this.edit(addElement(list), `${list}[${index}]`))
+      bufferKeys(this.edit(addElement(list), `${list}[${index}]`))
     } else if (role === 'opaque') void this.document.open(path)
     else if (role === 'tagCount' || this.#isEditable(cell)) this.select(path, true)
     else if (kind !== null) say(`${cell.name} is masked. Show secrets to edit it.`)
@@ -116,9 +116,9 @@ export class FieldCommands implements EditorHost {
     if (!position) return this.step(1)
     const cell = this.#cellAt(position)
     const value = this.#isEditable(cell) ? cell.layout.value(cell.row) : undefined
-    if (typeof value === 'boolean') return keepKeys(this.set(cell.path, !value))
+    if (typeof value === 'boolean') return bufferKeys(this.set(cell.path, !value))
     this.activate(cell)
-    if (value === null) keepKeys(this.setNull(cell, false))
+    if (value === null) bufferKeys(this.setNull(cell, false))
   }
 
   async setNull({ layout, row, path }: Cell, isNull: boolean): Promise<void> {
@@ -134,9 +134,9 @@ export class FieldCommands implements EditorHost {
     const { field, nullable } = layout.shape(row)
     const place = elementPlace(path)
     if (place)
-      keepKeys(this.edit(removeElement(path), place.index > 0 ? siblingPath(path, place.index - 1) : place.list))
-    else if (field && field.tag >= 0) keepKeys(this.edit(removeElement(path)))
-    else if (nullable === true) keepKeys(this.edit({ op: 'null', path }))
+      bufferKeys(this.edit(removeElement(path), place.index > 0 ? siblingPath(path, place.index - 1) : place.list))
+    else if (field && field.tag >= 0) bufferKeys(this.edit(removeElement(path)))
+    else if (nullable === true) bufferKeys(this.edit({ op: 'null', path }))
   }
 
   onKeyDown = (event: KeyboardEvent): void => {

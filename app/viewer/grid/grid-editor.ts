@@ -12,7 +12,7 @@ import {
 } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
-import { keepKeys } from '../../ui/keep-keys.ts'
+import { bufferKeys } from '../../ui/keep-keys.ts'
 import { LoadFailure } from '../../ui/load-code.ts'
 import { bytesInWorker } from '../../workers/run-job.ts'
 import { say, warn } from '../../ui/messages.ts'
@@ -393,6 +393,6 @@ export class GridEditor {
       },
     )
     // What is typed meanwhile belongs behind these bytes.
-    keepKeys(written)
+    bufferKeys(written)
   }
 }

@@ -148,7 +148,7 @@ function GoBar({ editor }: { readonly editor: GridEditor }) {
       <span role="status">
         {text !== '' && !isThere && `Offsets are hexadecimal, from 0 to ${(editor.look().length - 1).toString(16)}.`}
       </span>
-      <Button look="line" type="submit" disabled={!isThere}>
+      <Button variant="line" type="submit" disabled={!isThere}>
         Go
       </Button>
       <IconButton icon="close" label="Close (Esc)" onClick={() => editor.close()} />

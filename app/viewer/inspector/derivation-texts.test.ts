@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { decodeFrame, encodeFrame, getMessage, loadWords, type Layout, valueWords } from '../../../codec/index.ts'
 import { derivation } from './derivation.ts'
 import { fieldHistory, spanVersions } from './field-history.ts'
-import { describeNode, schemaPlace } from '../../text/node-place.ts'
+import { describeNode, schemaLocation } from '../../text/node-place.ts'
 import { otherTypes } from './node-meaning.tsx'
 import { recordFormat } from './node-details.tsx'
 
@@ -38,7 +38,7 @@ describe('the derivation of a value', () => {
 })
 
 test('the history of a field names the versions that send it, and how', () => {
-  const { schema, names } = schemaPlace(layout, layout.row('body.TopicData[0].Name'))
+  const { schema, names } = schemaLocation(layout, layout.row('body.TopicData[0].Name'))
   expect(schema?.name).toBe('ProduceRequest')
   expect(names).toEqual(['TopicData', 'Name'])
   const field = layout.shape(layout.row('body.TopicData[0].Name')).field!
@@ -60,9 +60,9 @@ describe('where a row is', () => {
   const sync = decodeFrame(encodeFrame({ ...groupContext, body }), groupContext)
 
   test('inside bytes comes from the structure that was found there', () => {
-    const { schema, version, names } = schemaPlace(sync, sync.row('body.Assignment.AssignedPartitions[0].Topic'))
+    const { schema, version, names } = schemaLocation(sync, sync.row('body.Assignment.AssignedPartitions[0].Topic'))
     expect([schema?.name, version, names]).toEqual(['ConsumerProtocolAssignment', 0, ['AssignedPartitions', 'Topic']])
-    expect(schemaPlace(sync, sync.row('body.Assignment')).schema?.name).toBe('SyncGroupResponse')
+    expect(schemaLocation(sync, sync.row('body.Assignment')).schema?.name).toBe('SyncGroupResponse')
   })
   test('has words for the meaning of its value, and for what the row is for', async () => {
     const words = await loadWords()

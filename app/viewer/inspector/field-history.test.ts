@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { decodeMessage, encodeMessage, getMessage, listMessages, sampleValue } from '../../../codec/index.ts'
-import { schemaPlace } from '../../text/node-place.ts'
+import { schemaLocation } from '../../text/node-place.ts'
 import { fieldHistory } from './field-history.ts'
 
 /** What is said of a length, by the code that the bytes of the field were read with. */
@@ -26,7 +26,7 @@ test('the words about a length agree with its bytes, in every field of every mes
       for (let row = 0; row < layout.rowCount; row++) {
         const { field, role, code } = layout.shape(row)
         if (role !== 'field' || field === undefined) continue
-        const { schema, version: own = -1, names } = schemaPlace(layout, row)
+        const { schema, version: own = -1, names } = schemaLocation(layout, row)
         const place = `${String(schema?.name)} v${String(own)} ${names.join('.')}`
         if (seen.has(place)) continue
         seen.add(place)

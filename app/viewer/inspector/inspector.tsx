@@ -2,7 +2,7 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { labelType, type Layout } from '../../../codec/index.ts'
-import { type NodePlace as Place, useSelection } from '../../document/selection.ts'
+import { type NodeRef as Place, useSelection } from '../../document/selection.ts'
 import { layoutWith, type ShownBytes, useDocument } from '../../document/shown-bytes.ts'
 import { ReadAs } from '../read-as/read-as.tsx'
 import { readableKind } from '../read-as/readable.ts'

@@ -7,7 +7,7 @@ import { derivation, type Step } from './derivation.ts'
 import { NodeMeaning } from './node-meaning.tsx'
 import { fieldHistory, spanVersions } from './field-history.ts'
 import { KipText } from '../../text/kip-text.tsx'
-import { schemaPlace } from '../../text/node-place.ts'
+import { schemaLocation } from '../../text/node-place.ts'
 
 // The versions in which a field is sent, and what changed when.
 
@@ -24,7 +24,7 @@ export function recordFormat({ words, role }: NodeShape): string | undefined {
 
 /** A line of all versions with the present one, and the stretches that are alike in words; nothing for what is in no schema. */
 function NodeVersions({ layout, row }: { readonly layout: Layout; readonly row: number }) {
-  const { schema, version } = schemaPlace(layout, row)
+  const { schema, version } = schemaLocation(layout, row)
   const shape = layout.shape(row)
   const { field } = shape
   const spans = useMemo(

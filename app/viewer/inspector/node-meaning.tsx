@@ -10,7 +10,7 @@ import {
   valueWords,
 } from '../../../codec/index.ts'
 import { KipText } from '../../text/kip-text.tsx'
-import { useWords } from '../../text/use-words.ts'
+import { useDescriptions } from '../../text/use-words.ts'
 import { describeNode } from '../../text/node-place.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 
@@ -93,7 +93,7 @@ interface Meaning {
 
 /** Nothing until the descriptions have arrived. */
 export function useMeaning(layout: Layout, row: number, masked: boolean): Meaning {
-  const words = useWords()
+  const words = useDescriptions()
   // The derivation has already spelt out checksums, attributes, compression and deltas.
   const isDerived = /\.(crc|attributes|compressed|\w*[oO]ffsetDelta)$/.test(layout.shape(row).words ?? '')
   return {

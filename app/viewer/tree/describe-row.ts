@@ -2,7 +2,7 @@
 import { meaningOf, valueMeaningOf, type Role, type Words } from '../../../codec/index.ts'
 import { holdsApiKey } from '../editors/edit-kind.ts'
 import { whyFixed } from '../editors/why-fixed.ts'
-import { describeNode, headerWords, schemaPlace } from '../../text/node-place.ts'
+import { describeNode, headerReasonAt, schemaLocation } from '../../text/node-place.ts'
 import type { FlatTree } from './flat-tree.ts'
 
 /** The words of a row. */
@@ -26,7 +26,7 @@ export function describeRow(flat: FlatTree, entry: number, words: Words | null):
   const named = shape.region === 'header' || holdsApiKey(shape) || isObvious
   return {
     meaning: shape.carries ?? (named ? undefined : meaningOf(layout, row)) ?? '',
-    about: headerWords(layout, row)?.brief ?? described(flat, entry, words) ?? '',
+    about: headerReasonAt(layout, row)?.brief ?? described(flat, entry, words) ?? '',
     fixed: whyFixed(shape, flat.path(entry)),
   }
 }
@@ -35,7 +35,7 @@ function describeAbsent(flat: FlatTree, entry: number, words: Words | null): str
   const [layout, struct, field] = [flat.layoutOf(entry), flat.row(entry), flat.absent(entry)!]
   // Any row of the struct has the names that lead to it.
   const tagCount = layout.children(struct).find((row) => layout.shape(row).role === 'tagCount')!
-  const { schema, names } = schemaPlace(layout, tagCount)
+  const { schema, names } = schemaLocation(layout, tagCount)
   return words && schema ? (words.field(schema.name, [...names, field.name]) ?? field.schema.about) : undefined
 }
 

@@ -17,9 +17,9 @@ import {
 import { Virtualizer, type VirtualizerHandle } from 'virtua'
 import { type Selection, selectionStore } from '../../document/selection.ts'
 import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
-import { useWords } from '../../text/use-words.ts'
+import { useDescriptions } from '../../text/use-words.ts'
 import { showRows } from '../../ui/show-rows.ts'
-import { useIsTakenOver } from '../../ui/use-is-taken-over.ts'
+import { useIsHydrated } from '../../ui/use-is-taken-over.ts'
 import { useResized } from '../../ui/use-resized.ts'
 import { useView } from '../../ui/view-store.ts'
 import { EditorHostProvider } from '../editors/editor-host.ts'
@@ -165,7 +165,7 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
   const active = Math.max(selected, 0)
   const was = useDocument(bytes.document, (state) => state.was)
   const changed = useDocument(bytes.document, (state) => state.changed)
-  const words = useWords()
+  const words = useDescriptions()
   const marks = useMemo(
     (): TreeMarks => ({ problems, fault: bytes.fault, wrong, changed, was, stepOf, words }),
     [problems, bytes.fault, wrong, changed, was, stepOf, words],
@@ -239,7 +239,7 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
           className={isEveryField ? 'object-tree is-every-field' : 'object-tree is-compact'}
           hidden={hidden}
           data-wrap={useView((view) => view.wrapsDescriptions)}
-          data-hydrated={useIsTakenOver()}
+          data-hydrated={useIsHydrated()}
           data-offset-digits={offsetDigits(maxLength)}
           data-size-digits={String(maxLength).length}
           data-name-width={columns.name}

@@ -3,7 +3,7 @@ import { createContext, useContext, type MouseEvent, type SyntheticEvent } from 
 import type { Edit, Value } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { layoutWith, type ShownBytes } from '../../document/shown-bytes.ts'
-import { keepKeys } from '../../ui/keep-keys.ts'
+import { bufferKeys } from '../../ui/keep-keys.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
 import { editKind, type EditKind } from '../editors/edit-kind.ts'
 import { holdsScalars } from './compact-rules.ts'
@@ -121,7 +121,7 @@ export class TreeCommands implements EditorHost {
     const value = flat.layoutOf(entry).value(flat.row(entry))
     if (shape.role === 'tagCount' && kind === null) this.open('tags', entry)
     else if (kind !== null && value === null) void this.setNull(entry, false)
-    else if (kind === 'bool') keepKeys(this.set(path, value !== true))
+    else if (kind === 'bool') bufferKeys(this.set(path, value !== true))
     else if (kind !== null && kind !== 'null') this.focusEditor(entry)
     else if (shape.role === 'opaque' && flat.expanded(entry) === undefined) void this.bytes.document.open(path)
     else this.toggle(entry)
@@ -234,7 +234,7 @@ export class TreeCommands implements EditorHost {
   /** Keys that are pressed meanwhile are meant for the rows that the change leaves, and wait for them. */
   private change(make: (flat: FlatTree) => Promise<void>): Promise<void> {
     const done = make(this.look().flat)
-    keepKeys(done)
+    bufferKeys(done)
     return done
   }
 }

@@ -184,7 +184,7 @@ function RowAdd({ flat, entry }: { readonly flat: FlatTree; readonly entry: numb
 
 /** What the last version step did. */
 export function StepBadge({ step }: { readonly step: RowStep | undefined }): ReactElement | null {
-  return step ? <span className={`row-step is-${step.kind}`}>{step.words}</span> : null
+  return step ? <span className={`row-step is-${step.kind}`}>{step.label}</span> : null
 }
 
 interface RowWordsProps {

@@ -3,11 +3,11 @@ import { isCompressed } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
-import type { RecordPlace } from '../../workers/conversation/record-list.ts'
+import type { RecordLocation } from '../../workers/conversation/record-list.ts'
 
-let latest: RecordPlace | undefined
+let latest: RecordLocation | undefined
 
-export async function revealRecord(document: ByteDocument, place: RecordPlace): Promise<void> {
+export async function revealRecord(document: ByteDocument, place: RecordLocation): Promise<void> {
   latest = place
   const { layout, opened } = document.store.getState()
   const line = layout.lineage(Math.max(0, layout.at(place.batchStart)))

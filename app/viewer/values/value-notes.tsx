@@ -48,7 +48,7 @@ export function ValueNotes() {
   if (isUnrecognised)
     return (
       <SchemaDrop title="A key or value without a schema id needs its schema." onAdd={() => showSchemaDialog([])}>
-        <Button look="line" onClick={() => document.replace({ spec: { format: 'reading:record-value' } })}>
+        <Button variant="line" onClick={() => document.replace({ spec: { format: 'reading:record-value' } })}>
           Decode as key or value
         </Button>
       </SchemaDrop>
@@ -106,7 +106,7 @@ function SchemaDrop({
       <p>
         <b>{title}</b> Drop the .avsc or .proto file here, or paste it.
       </p>
-      <Button look="line" aria-haspopup="dialog" onClick={onAdd}>
+      <Button variant="line" aria-haspopup="dialog" onClick={onAdd}>
         Add schema
       </Button>
       {children}
@@ -136,12 +136,12 @@ function ProblemList({
               {visibleText(describeAll(same))}
             </button>
             {code === 'kafka-json' && (
-              <Button look="line" onClick={() => encodeJson(document)}>
+              <Button variant="line" onClick={() => encodeJson(document)}>
                 Encode as frame
               </Button>
             )}
             {i === 0 && onChoose && SCHEMA_CODES.includes(code) && (
-              <Button look="line" aria-haspopup="dialog" onClick={onChoose}>
+              <Button variant="line" aria-haspopup="dialog" onClick={onChoose}>
                 {code === 'schema-missing' ? 'Add schema' : 'Choose schema'}
               </Button>
             )}

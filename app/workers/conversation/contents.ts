@@ -18,33 +18,33 @@ import {
   type Gap,
   type StoredConversation,
 } from '../../../codec/index.ts'
-import { MARKS } from './types.ts'
+import { MINIMAP_MARKS } from './types.ts'
 
 /** Larger frames are not read ahead of the search. */
-const MAX_EARLY_BYTES = 1 << 18
+const MAX_PREVIEW_BYTES = 1 << 18
 /** Exchanges whose preview is cached. */
-export const MOST_SEEN = 5000
+export const MAX_PREVIEWS = 5000
 
-interface Seen {
+interface Preview {
   /** The other frame of the exchange, which can arrive later. */
   readonly partner: number
   readonly facts: readonly FrameFacts[]
 }
 
-export class Contents extends ConversationAnalysis {
+export class ListAnalysis extends ConversationAnalysis {
   /** Kafka connections that were closed, in that order. */
   readonly closes: Connection[] = []
   readonly topics = topicIndexOf(this.list)
   readonly records = new RecordReader({ topics: this.topics })
   readonly #stored: StoredConversation
   /** Reads the rows in view before the search reaches them. */
-  readonly #early: ConversationNotes
-  readonly #seen = new Map<number, Seen>()
+  readonly #previewNotes: ConversationNotes
+  readonly #previews = new Map<number, Preview>()
 
   constructor(stored: StoredConversation) {
     super(stored.list)
     this.#stored = stored
-    this.#early = new ConversationNotes(stored.list)
+    this.#previewNotes = new ConversationNotes(stored.list)
   }
 
   override search(index: number, bytes: Uint8Array, gaps: readonly Gap[]): void {
@@ -55,10 +55,10 @@ export class Contents extends ConversationAnalysis {
   override dropBefore(frame: number): void {
     this.records.dropBefore(frame)
     super.dropBefore(frame)
-    for (const first of this.#seen.keys()) if (first < frame) this.#seen.delete(first)
+    for (const first of this.#previews.keys()) if (first < frame) this.#previews.delete(first)
   }
 
-  readonly takeClose = (connection: Connection): void => {
+  readonly addClose = (connection: Connection): void => {
     const { closed, clientId, protocol, isSilent } = connection
     const isKafka = protocol === undefined ? clientId !== undefined : isSilent === true && closed?.by === 'broker'
     if (closed && isKafka) this.closes.push(connection)
@@ -66,7 +66,7 @@ export class Contents extends ConversationAnalysis {
 
   override exchangeAt(first: number): Exchange {
     const exchange = super.exchangeAt(first)
-    return first < this.searched ? exchange : { ...exchange, facts: () => this.#seen.get(first)?.facts ?? [] }
+    return first < this.searched ? exchange : { ...exchange, facts: () => this.#previews.get(first)?.facts ?? [] }
   }
 
   /** The minimap mark of an exchange, as an index into `MINIMAP_MARKS`. */
@@ -74,31 +74,31 @@ export class Contents extends ConversationAnalysis {
     const { response } = sidesOf(this.list, first)
     if (response >= 0 && this.list.isComplete(response) && (this.factsOf(response)?.errors.length ?? 0) === 0) return 0
     const exchange = this.exchangeAt(first)
-    return MARKS.indexOf(hasFailed(exchange) ? 'error' : lacksResponse(exchange) ? 'unanswered' : 'none')
+    return MINIMAP_MARKS.indexOf(hasFailed(exchange) ? 'error' : lacksResponse(exchange) ? 'unanswered' : 'none')
   }
 
   /** Whether the facts of the exchange are known, for all frames that it has now. */
-  isSeen(first: number): boolean {
-    return first < this.searched || this.#seen.get(first)?.partner === this.list.partner(first)
+  hasFacts(first: number): boolean {
+    return first < this.searched || this.#previews.get(first)?.partner === this.list.partner(first)
   }
 
   /** Reads exchanges that are visible, so that the list shows their contents at once. */
-  async look(exchanges: readonly number[]): Promise<void> {
+  async readAhead(exchanges: readonly number[]): Promise<void> {
     const { list } = this
     const facts = new Map<number, FrameFacts>()
     const frames = exchanges
       .flatMap((first) => framesOf(list, first))
-      .filter((one) => list.size(one) <= MAX_EARLY_BYTES)
+      .filter((one) => list.size(one) <= MAX_PREVIEW_BYTES)
     await this.#stored.readFrames(frames, (index, bytes, gaps) => {
-      if (index >= this.searched) facts.set(index, this.#early.take(index, bytes, gaps))
+      if (index >= this.searched) facts.set(index, this.#previewNotes.take(index, bytes, gaps))
     })
     for (const first of exchanges) {
       const { request, response } = sidesOf(list, first)
-      this.#seen.set(first, {
+      this.#previews.set(first, {
         partner: list.partner(first),
         facts: [request, response].flatMap((frame) => facts.get(frame) ?? []),
       })
-      if (this.#seen.size > MOST_SEEN) this.#seen.delete(this.#seen.keys().next().value!)
+      if (this.#previews.size > MAX_PREVIEWS) this.#previews.delete(this.#previews.keys().next().value!)
     }
   }
 }

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { COUNTED, FrameList, readConversation } from '../../../codec/index.ts'
 import { chunksOf } from '../../../codec/testdata/traffic/found-frames.ts'
 import { ConversationReader } from './conversation-reader.ts'
-import { MARKS, type ConversationReply, type ConversationRow, type ConversationState } from './types.ts'
+import { MINIMAP_MARKS, type ConversationReply, type ConversationRow, type ConversationState } from './types.ts'
 
 const bytesOf = (name: string): Uint8Array<ArrayBuffer> =>
   new Uint8Array(gunzipSync(readFileSync(new URL(`../../../codec/testdata/captures/${name}.gz`, import.meta.url))))
@@ -29,7 +29,7 @@ class Page {
   async filtered(text: string): Promise<readonly ConversationRow[]> {
     this.reader.filter(text)
     while (this.state.isFiltering) await new Promise((resolve) => setTimeout(resolve, 1))
-    this.reader.look(0, 10_000)
+    this.reader.setView(0, 10_000)
     return this.rows
   }
 }
@@ -64,7 +64,7 @@ describe.each(['kcat-group-sll.pcap', 'java-client.pcap', 'kafkajs-admin-txn.pca
       const page = await opened(fileOf(name))
       const rows = await page.filtered('')
       page.reader.map(rows.length)
-      expect([...page.map].map((mark) => MARKS[mark] === 'error')).toEqual(
+      expect([...page.map].map((mark) => MINIMAP_MARKS[mark] === 'error')).toEqual(
         rows.map((row) => row.kind === 'exchange' && row.errors.length > 0 && !row.isUsual),
       )
     })
@@ -73,7 +73,7 @@ describe.each(['kcat-group-sll.pcap', 'java-client.pcap', 'kafkajs-admin-txn.pca
       const page = await opened(fileOf(name))
       const saved = await page.reader.export('pcapng')
       const again = await opened(new File([saved], 'saved.pcapng'))
-      const shown = ({ reader }: Page) => reader.look(0, 10_000)
+      const shown = ({ reader }: Page) => reader.setView(0, 10_000)
       for (const one of [page, again]) shown(one)
       const wordsOf = ({ rows }: Page) =>
         rows.flatMap((row) => (row.kind === 'exchange' ? [`${row.name} v${String(row.version)} ${row.about}`] : []))

@@ -5,7 +5,7 @@
  *   FileLoader or LiveLoader -> StoredConversation -> ListAnalysis -> ShownList -> overview, records, sequence
  *   (brings in the frames)      (index of frames)     (their facts)   (filter)     (one job for each tab)
  *
- * Files take two passes: `reading` lists the frames, then `searching` decodes their contents. Live traffic does both
+ * Files take two passes: `loader` lists the frames, then `searching` decodes their contents. Live traffic does both
  * for each frame as it arrives. All work runs in time slices, so that calls from the page get through in between.
  * Every part reports to `#progress`, which is throttled. It emits the state and the rows in view, resumes a filter
  * that waits for more frames, and updates the tabs. Rows in view that the search has not reached are read ahead.
@@ -26,14 +26,14 @@ import {
   type StripOptions,
 } from '../../../codec/index.ts'
 import type { FoundFrame } from '../paste-types.ts'
-import { Contents, MOST_SEEN } from './contents.ts'
+import { ListAnalysis, MAX_PREVIEWS } from './contents.ts'
 import { exportFrames } from './export-frames.ts'
-import { FileReading } from './file-reading.ts'
-import { LiveReading, type TapAddress } from './live-reading.ts'
+import { FileLoader } from './file-reading.ts'
+import { LiveLoader, type TapAddress } from './live-reading.ts'
 import { OverviewRun } from './overview-run.ts'
 import { Participants } from './participants.ts'
 import { readExchange } from './read-exchange.ts'
-import type { Reading, ReadingParts } from './reading.ts'
+import type { Loader, LoaderContext } from './reading.ts'
 import { RecordList } from './record-list.ts'
 import { SequenceRun } from './sequence-run.ts'
 import { ShownList } from './shown-list.ts'
@@ -41,51 +41,51 @@ import { pause } from './turns.ts'
 import type { ConversationReply, ConversationState, ExportForm, FoundRow, ReadExchange, SentRows } from './types.ts'
 import { VisibleRows } from './visible-rows.ts'
 
-const TELL = 100
-const MOST_REMARKS = 20
+const PROGRESS_INTERVAL_MS = 100
+const MAX_REMARKS = 20
 
 export class ConversationReader {
   readonly records: RecordList
   readonly sequence: SequenceRun
-  readonly #tell: (reply: ConversationReply) => void
+  readonly #emit: (reply: ConversationReply) => void
   readonly #stored = new StoredConversation()
-  readonly #contents = new Contents(this.#stored)
+  readonly #contents = new ListAnalysis(this.#stored)
   readonly #visible = new VisibleRows(this.#contents)
   readonly #participants = new Participants(this.#contents.inspection)
   readonly #overview: OverviewRun
   readonly #shown: ShownList
-  readonly #parts: ReadingParts
+  readonly #parts: LoaderContext
   readonly #remarks: string[] = []
-  #reading: Reading | undefined
-  #live: LiveReading | undefined
+  #loader: Loader | undefined
+  #live: LiveLoader | undefined
   #loadingSources: SchemaSources | undefined
   /**
    * The earliest times for the next rebuild and the next minimap. Both are slow for long lists, so they are throttled.
    */
   #nextRebuild = 0
-  #nextMap = 0
-  #lastTold = 0
+  #nextMinimap = 0
+  #reportedAt = 0
   /** The number of exchanges in the last report. */
-  #told = 0
+  #reportedCount = 0
   /** The progress of the filter at the last report. */
-  #toldStep = 0
-  #later: ReturnType<typeof setTimeout> | undefined
-  #isLooking = false
+  #reportedStep = 0
+  #progressTimer: ReturnType<typeof setTimeout> | undefined
+  #isReadingVisible = false
   /** How many topic ids had been named late when the filter started. */
   #lateNames = 0
-  #lines = 0
+  #minimapLines = 0
   /** Resumes a filter that waits for more frames or facts. */
   #wake: () => void = () => undefined
   #more = this.#newMore()
 
-  constructor(tell: (reply: ConversationReply) => void) {
-    this.#tell = tell
+  constructor(emit: (reply: ConversationReply) => void) {
+    this.#emit = emit
     const progress = (atOnce?: boolean): void => this.#progress(atOnce)
     const common = { stored: this.#stored, contents: this.#contents, onFailure: this.#failed }
     this.#shown = new ShownList({
       ...common,
       known: () => (['done', 'stopped'].includes(this.#phase) ? Infinity : this.#contents.searched),
-      isWhole: () => this.#phase !== 'reading' && this.#phase !== 'live',
+      isComplete: () => this.#phase !== 'reading' && this.#phase !== 'live',
       more: () => {
         progress()
         return this.#more
@@ -93,44 +93,44 @@ export class ConversationReader {
       onFiltered: () => progress(true),
     })
     const isFinal = (): boolean => ['done', 'stopped'].includes(this.#phase) && !this.#shown.isFiltering
-    this.#overview = new OverviewRun(this.#contents.inspection, this.#shown, (overview) => tell({ overview }), isFinal)
+    this.#overview = new OverviewRun(this.#contents.inspection, this.#shown, (overview) => emit({ overview }), isFinal)
     this.records = new RecordList({
       ...common,
-      reading: () => this.#reading?.state,
-      emit: (records) => tell({ records }),
+      reading: () => this.#loader?.state,
+      emit: (records) => emit({ records }),
     })
-    this.sequence = new SequenceRun({ ...common, shown: this.#shown, isFinal, emit: (sequence) => tell({ sequence }) })
+    this.sequence = new SequenceRun({ ...common, shown: this.#shown, isFinal, emit: (sequence) => emit({ sequence }) })
     this.#parts = { ...common, shown: this.#shown, remark: this.#remark, progress }
   }
 
   /** Reads files, and then searches them. Resolves when the analysis is complete. */
   async open(files: readonly File[], filter: string, keyLogs: readonly File[] = []): Promise<void> {
-    const reading = (this.#reading = new FileReading(this.#parts, files))
+    const loader = (this.#loader = new FileLoader(this.#parts, files))
     this.filter(filter)
-    await reading.run(keyLogs)
+    await loader.run(keyLogs)
   }
 
   /** Reads the frames of a paste. Resolves when the analysis is complete. */
   async openPaste(frames: readonly FoundFrame[], filter = ''): Promise<void> {
     this.#stored.addFrames(frames)
-    const reading = (this.#reading = new FileReading(this.#parts, [], 'paste'))
+    const loader = (this.#loader = new FileLoader(this.#parts, [], 'paste'))
     this.filter(filter)
-    await reading.run()
+    await loader.run()
   }
 
   /** Stops the reader that this one replaces, and continues with its schemas and the rows in view. */
-  succeed(previous: ConversationReader): void {
+  continueFrom(previous: ConversationReader): void {
     this.#shown.view = previous.#shown.view
     this.#contents.records.schemas = previous.#contents.records.schemas
-    this.records.succeed(previous.records)
-    this.sequence.succeed(previous.sequence)
+    this.records.continueFrom(previous.records)
+    this.sequence.continueFrom(previous.sequence)
     previous.#shown.setFilter('')
     if (previous.#loadingSources) void this.setSchemas(previous.#loadingSources)
   }
 
   /** Follows live traffic, or reconnects after it has ended. Resolves when it ends. */
   async connect(tap: TapAddress, filter: string): Promise<void> {
-    this.#reading = this.#live ??= new LiveReading(this.#parts)
+    this.#loader = this.#live ??= new LiveLoader(this.#parts)
     const end = this.#live.run(tap)
     this.filter(filter)
     await end
@@ -138,7 +138,7 @@ export class ConversationReader {
 
   /** Stops reading. The frames listed so far are still searched. */
   stop(): void {
-    this.#reading?.stop()
+    this.#loader?.stop()
   }
 
   pause(isPaused: boolean): void {
@@ -180,7 +180,7 @@ export class ConversationReader {
   /** Names topic ids that no frame has named. */
   nameTopics(names: ReadonlyMap<string, string>): void {
     for (const [id, name] of names) this.#contents.notes.model.reader.nameTopic(id, name)
-    if (this.#reading) this.filter(this.#shown.filter.text)
+    if (this.#loader) this.filter(this.#shown.filter.text)
   }
 
   /** The offsets of a partition at the end of the conversation. */
@@ -193,16 +193,16 @@ export class ConversationReader {
   }
 
   /** Sets the rows in view. They are sent now, and whenever they change. */
-  look(from: number, to: number, isEnd = false): void {
+  setView(from: number, to: number, isEnd = false): void {
     this.#shown.view = { from, to, isEnd }
-    this.#tell(this.#sentRows())
+    this.#emit(this.#sentRows())
     void this.#readVisible()
   }
 
   /** Sets the height of the minimap in lines. It is sent now, and whenever it changes. */
   map(lines: number): void {
-    this.#lines = lines
-    this.#sendMap()
+    this.#minimapLines = lines
+    this.#sendMinimap()
   }
 
   /** The bytes of an exchange. */
@@ -233,12 +233,12 @@ export class ConversationReader {
       exchanges.flatMap((first) => framesOf(list, first)).filter((index) => list.kind(index) !== 'other-bytes'),
       failures.filter(({ failure }) => failure !== undefined),
     )
-    for (const warning of describeLostTopicNames(this.#contents.topics, saved.topics)) this.#tell({ warning })
+    for (const warning of describeLostTopicNames(this.#contents.topics, saved.topics)) this.#emit({ warning })
     return blob
   }
 
   get #phase(): ConversationState['phase'] {
-    return this.#reading?.state.phase ?? 'reading'
+    return this.#loader?.state.phase ?? 'reading'
   }
 
   #newMore(): Promise<void> {
@@ -246,7 +246,7 @@ export class ConversationReader {
   }
 
   readonly #remark = (text: string): void => {
-    if (this.#remarks.length < MOST_REMARKS && !this.#remarks.includes(text)) this.#remarks.push(text)
+    if (this.#remarks.length < MAX_REMARKS && !this.#remarks.includes(text)) this.#remarks.push(text)
   }
 
   /** Reports a read error. What was read before it can still be used. */
@@ -263,32 +263,33 @@ export class ConversationReader {
       filter,
       exchanges: { length },
     } = this.#shown
-    const isFirstTime = this.#told === 0 && length > 0
-    if (!atOnce && !isFirstTime && now - this.#lastTold < TELL) {
+    const isFirstTime = this.#reportedCount === 0 && length > 0
+    if (!atOnce && !isFirstTime && now - this.#reportedAt < PROGRESS_INTERVAL_MS) {
       // There may be no further call for a long time, so schedule one.
-      if (this.#shown.step !== this.#toldStep) this.#later ??= setTimeout(() => this.#progress(true), TELL)
+      if (this.#shown.step !== this.#reportedStep)
+        this.#progressTimer ??= setTimeout(() => this.#progress(true), PROGRESS_INTERVAL_MS)
       return
     }
     // A topic id has got its name, so exchanges that the filter rejected may match now.
     if (filter.usesTopics === true && this.#contents.topics.namedLate.size > this.#lateNames)
       return this.filter(filter.text)
-    clearTimeout(this.#later)
-    this.#later = undefined
-    this.#toldStep = this.#shown.step
-    this.#told = length
-    this.#lastTold = now
+    clearTimeout(this.#progressTimer)
+    this.#progressTimer = undefined
+    this.#reportedStep = this.#shown.step
+    this.#reportedCount = length
+    this.#reportedAt = now
     if (this.#shown.lacksRebalances && this.#phase === 'searching' && now > this.#nextRebuild) {
       this.#shown.rebuild()
       this.#nextRebuild = nextAfter(now)
     }
     this.#wake()
     this.#more = this.#newMore()
-    this.#tell({ state: this.#state(), ...this.#sentRows() })
+    this.#emit({ state: this.#state(), ...this.#sentRows() })
     void this.#readVisible()
     this.#overview.update()
     this.sequence.update()
     this.records.update()
-    if (atOnce || now > this.#nextMap) this.#sendMap()
+    if (atOnce || now > this.#nextMinimap) this.#sendMinimap()
   }
 
   #state(): ConversationState {
@@ -296,7 +297,7 @@ export class ConversationReader {
     const { list } = this.#stored
     const { counts, hasSecrets: isSecret, rebalances } = this.#contents
     return {
-      ...this.#reading!.state,
+      ...this.#loader!.state,
       ...{ exchanges: exchanges.length, connections: all.connections.size },
       ...{
         ...this.#participants.count(all.connections),
@@ -331,37 +332,37 @@ export class ConversationReader {
     return { from: view.from, rows: this.#visible.between(rows, view.from, Math.min(view.to, rows.length)) }
   }
 
-  #sendMap(): void {
-    if (this.#lines === 0) return
+  #sendMinimap(): void {
+    if (this.#minimapLines === 0) return
     const start = performance.now()
-    this.#tell({ map: this.#visible.map(this.#shown.rows, this.#lines) })
-    this.#nextMap = nextAfter(start)
+    this.#emit({ map: this.#visible.map(this.#shown.rows, this.#minimapLines) })
+    this.#nextMinimap = nextAfter(start)
   }
 
   /** Reads the contents of the rows in view, and sends those rows again. */
   async #readVisible(): Promise<void> {
-    if (this.#isLooking) return
-    this.#isLooking = true
+    if (this.#isReadingVisible) return
+    this.#isReadingVisible = true
     try {
-      for (let wanted = this.#unseen(); wanted.length > 0; wanted = this.#unseen()) {
+      for (let wanted = this.#unreadInView(); wanted.length > 0; wanted = this.#unreadInView()) {
         const { view } = this.#shown
         // While the user scrolls, the view changes again before its rows are read.
         await pause()
         if (view.from !== this.#shown.view.from) continue
-        await this.#contents.look(wanted)
-        this.#tell(this.#sentRows())
+        await this.#contents.readAhead(wanted)
+        this.#emit(this.#sentRows())
       }
     } catch (error) {
       this.#failed(error)
     }
-    this.#isLooking = false
+    this.#isReadingVisible = false
   }
 
   /** Exchanges in view that were not read yet; no more than the cache holds. */
-  #unseen(): readonly number[] {
+  #unreadInView(): readonly number[] {
     const { rows, view } = this.#shown
-    const to = Math.min(view.to, view.from + MOST_SEEN)
-    return rows.firstFrames(view.from, to).filter((first) => !this.#contents.isSeen(first))
+    const to = Math.min(view.to, view.from + MAX_PREVIEWS)
+    return rows.firstFrames(view.from, to).filter((first) => !this.#contents.hasFacts(first))
   }
 }
 

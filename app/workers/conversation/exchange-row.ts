@@ -20,7 +20,7 @@ import {
 } from '../../../codec/index.ts'
 import type { BetweenRow, ExchangeRow } from './types.ts'
 
-const KINDS: Readonly<Partial<Record<ReturnType<FrameList['kind']>, string>>> = {
+const KIND_LABELS: Readonly<Partial<Record<ReturnType<FrameList['kind']>, string>>> = {
   'sasl-token': 'SASL token',
   'record-batch': 'Batch',
   'offset-index': 'Offset index',
@@ -33,7 +33,7 @@ const KINDS: Readonly<Partial<Record<ReturnType<FrameList['kind']>, string>>> = 
 }
 
 /** Rebalances have a row of their own, and fetch sessions are nothing unusual. */
-const MARKS: Readonly<Partial<Record<NoteKind, string>>> = {
+const NOTE_MARKS: Readonly<Partial<Record<NoteKind, string>>> = {
   retry: 'retry',
   leader: 'new leader',
   coordinator: 'new coordinator',
@@ -49,17 +49,17 @@ export function exchangeRow(exchange: Exchange, inspection: Inspection): Exchang
   const kind = list.kind(frame)
   const apiKey = list.apiKey(frame)
   const { client, broker } = endpointsOf(list.connections[list.connection(frame)]!)
-  const answer = outcomeOf(exchange)
+  const outcome = outcomeOf(exchange)
   const { parties, brokers } = inspection.model
   const queued = inspection.queued.get(request)
   const wait = list.hasTimes ? waitOf(exchange) : undefined
   return {
-    ...{ kind: 'exchange', frame, broker, answer },
+    ...{ kind: 'exchange', frame, broker, outcome },
     brokerName: broker && capitalise(brokers.nameOf(parties.sessionOf(list.connection(frame)).listener)),
     client: clientIdOf(exchange) || hostOf(client) || client,
     isRebalance: exchange.notes().some((note) => note.kind === 'rebalance'),
     time: !list.hasTimes ? undefined : list.time(frame),
-    name: KINDS[kind] ?? (apiKey < 0 ? 'Unpaired response' : apiName(apiKey)),
+    name: KIND_LABELS[kind] ?? (apiKey < 0 ? 'Unpaired response' : apiName(apiKey)),
     version: kind === 'message' ? list.version(frame) : -1,
     // The reason of a LeaveGroup is shown as a mark instead.
     about: aboutOf(facts, apiKey !== API.LeaveGroup, inspection.notes.topicName),
@@ -71,13 +71,13 @@ export function exchangeRow(exchange: Exchange, inspection: Inspection): Exchang
     marks: [
       // Users often want to know why a member left.
       ...(apiKey === API.LeaveGroup ? facts.flatMap(({ reasons }) => reasons) : []),
-      ...exchange.notes().flatMap((note) => MARKS[note.kind] ?? []),
+      ...exchange.notes().flatMap((note) => NOTE_MARKS[note.kind] ?? []),
       ...(facts.some(({ throttle }) => throttle > 0) ? ['throttled'] : []),
     ],
-    told: facts.flatMap(toldOf),
+    details: facts.flatMap(detailsOf),
     latency: !list.hasTimes ? undefined : latencyOf(exchange),
     wait: wait && wait !== 'waits' && queued !== undefined ? 'queued' : wait,
-    sizes: [request < 0 ? 0 : list.size(request), response < 0 || answer === 'tls-alert' ? 0 : list.size(response)],
+    sizes: [request < 0 ? 0 : list.size(request), response < 0 || outcome === 'tls-alert' ? 0 : list.size(response)],
   }
 }
 
@@ -110,7 +110,7 @@ function notesOf(exchange: Exchange): string[] {
 const MAX_NAME_LENGTH = 255
 const shortName = (name: string): string => (name.length > MAX_NAME_LENGTH ? quotedText(name, MAX_NAME_LENGTH) : name)
 
-function toldOf({ clientId, brokers, reasons, maxWait, isReadCommitted }: FrameFacts): string[] {
+function detailsOf({ clientId, brokers, reasons, maxWait, isReadCommitted }: FrameFacts): string[] {
   return [
     clientId === undefined ? '' : `client ${shortName(clientId)}`,
     maxWait > 0 ? `maximum wait ${formatDuration(maxWait * 1000)}` : '',
@@ -123,7 +123,7 @@ function toldOf({ clientId, brokers, reasons, maxWait, isReadCommitted }: FrameF
 }
 
 /** A rebalance in one sentence. */
-export function rebalanceWords(list: FrameList, one: Rebalance): Pick<BetweenRow, 'title' | 'text'> {
+export function describeRebalanceRow(list: FrameList, one: Rebalance): Pick<BetweenRow, 'title' | 'text'> {
   const { group, members, reason, isFinished, first, last } = one
   const length = !list.hasTimes ? '' : `, ${formatDuration(list.time(last) - list.time(first))}`
   const parts = [

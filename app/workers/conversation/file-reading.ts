@@ -1,14 +1,14 @@
 /** Loads files into a conversation: first lists all frames, then searches their contents. */
 import { captureForm, type Decryption, KeyLog, loadCodecs, orderInputs, readKeys } from '../../../codec/index.ts'
-import { NO_CODECS, type Reading, type ReadingParts, type ReadingState } from './reading.ts'
+import { NO_CODECS, type Loader, type LoaderContext, type LoaderState } from './reading.ts'
 import { storedFile } from './turns.ts'
 import type { ConversationState } from './types.ts'
 
 const MAGIC_BYTES = 4
 const NO_CIPHERS = 'The code for TLS could not be loaded, so nothing is decrypted. Reload the page to try again.'
 
-export class FileReading implements Reading {
-  readonly #parts: ReadingParts
+export class FileLoader implements Loader {
+  readonly #parts: LoaderContext
   readonly #files: readonly File[]
   readonly #name: string
   readonly #size: number
@@ -20,7 +20,7 @@ export class FileReading implements Reading {
   #withoutKey = 0
   #lacksCiphers = false
 
-  constructor(parts: ReadingParts, files: readonly File[], name?: string) {
+  constructor(parts: LoaderContext, files: readonly File[], name?: string) {
     this.#parts = parts
     this.#files = files
     this.#name =
@@ -28,7 +28,7 @@ export class FileReading implements Reading {
     this.#size = files.reduce((sum, { size }) => sum + size, 0)
   }
 
-  get state(): ReadingState {
+  get state(): LoaderState {
     const { length } = this.#parts.stored.list
     return {
       ...{ phase: this.#phase, name: this.#name, bytesRead: this.#bytesRead, size: this.#size },
@@ -86,7 +86,7 @@ export class FileReading implements Reading {
         tls: await this.#prepareDecryption(keyLogs),
         onSecrets: () => (this.#hasKeys = true),
         onRemark: remark,
-        onClose: this.#parts.contents.takeClose,
+        onClose: this.#parts.contents.addClose,
         onProgress: (bytes) => {
           this.#bytesRead = bytes
           shown.grow()

@@ -10,29 +10,29 @@ import {
   type RecordFrame,
   type StoredConversation,
 } from '../../../codec/index.ts'
-import type { Contents } from './contents.ts'
-import { pause, TURN } from './turns.ts'
+import type { ListAnalysis } from './contents.ts'
+import { pause, TIME_SLICE_MS } from './turns.ts'
 
 /** Exchanges whose bytes are read together. */
-const TOGETHER = 500
+const BATCH_SIZE = 500
 
 export interface FilterParts {
   readonly stored: StoredConversation
-  readonly contents: Contents
+  readonly contents: ListAnalysis
   readonly exchanges: Ints
   /** Receives the results in list order, except for exchanges that are checked again. */
   readonly put: (exchange: number, isMatch: boolean) => void
   /** The number of frames whose contents are known, or never will be. */
   readonly known: () => number
   /** Whether the list of exchanges is complete. */
-  readonly isWhole: () => boolean
+  readonly isComplete: () => boolean
   /** Reports progress, and resolves when more frames or facts are known. */
   readonly more: () => Promise<void>
 }
 
 export class FilterRun {
   /** The number of exchanges that were checked. */
-  looked = 0
+  checked = 0
   /** Set when another filter replaces this one. */
   isStopped = false
   /** What could not be searched. */
@@ -42,8 +42,8 @@ export class FilterRun {
   readonly #needsFacts: boolean
   readonly #needsBytes: boolean
   /** The terms that need only the frame list, and the terms that need no bytes. */
-  readonly #listed: Filter
-  readonly #read: Filter
+  readonly #listFilter: Filter
+  readonly #factFilter: Filter
   /** Exchanges that have changed since they were checked. */
   readonly #changed = new Set<number>()
 
@@ -51,61 +51,61 @@ export class FilterRun {
     const { terms } = filter
     this.#filter = filter
     this.#parts = parts
-    this.#listed = { terms: terms.filter(({ needs }) => needs === 'list') }
-    this.#read = { terms: terms.filter(({ needs }) => needs !== 'bytes') }
-    this.#needsFacts = this.#listed.terms.length < terms.length
-    this.#needsBytes = this.#read.terms.length < terms.length
+    this.#listFilter = { terms: terms.filter(({ needs }) => needs === 'list') }
+    this.#factFilter = { terms: terms.filter(({ needs }) => needs !== 'bytes') }
+    this.#needsFacts = this.#listFilter.terms.length < terms.length
+    this.#needsBytes = this.#factFilter.terms.length < terms.length
   }
 
   /** Queues exchanges that have changed for another check. */
-  lookAgain(exchanges: readonly number[]): void {
+  recheck(exchanges: readonly number[]): void {
     const { exchanges: all } = this.#parts
-    const last = this.looked === 0 ? -1 : all.at(this.looked - 1)
+    const last = this.checked === 0 ? -1 : all.at(this.checked - 1)
     for (const exchange of exchanges) if (exchange <= last) this.#changed.add(exchange)
   }
 
   /** To be called when the first `count` exchanges were dropped. */
   drop(count: number): void {
-    this.looked = Math.max(0, this.looked - count)
+    this.checked = Math.max(0, this.checked - count)
   }
 
   /** Resolves when all exchanges were checked, or when it was stopped. */
   async run(): Promise<void> {
-    const { exchanges, put, isWhole, more } = this.#parts
+    const { exchanges, put, isComplete, more } = this.#parts
     while (!this.isStopped) {
-      const { isTurnOver, unread } = this.#takeTurn()
+      const { isSliceOver, unread } = this.#runTimeSlice()
       const matches = await this.#withBytes(unread)
       for (const exchange of unread) put(exchange, matches.has(exchange))
-      if (unread.length === TOGETHER) continue
-      if (this.looked === exchanges.length && isWhole()) return
+      if (unread.length === BATCH_SIZE) continue
+      if (this.checked === exchanges.length && isComplete()) return
       const isMore = more()
-      await (isTurnOver ? pause() : isMore)
+      await (isSliceOver ? pause() : isMore)
     }
   }
 
   /** Checks exchanges for one time slice. Returns those whose bytes have to be read. */
-  #takeTurn(): { readonly isTurnOver: boolean; readonly unread: readonly number[] } {
+  #runTimeSlice(): { readonly isSliceOver: boolean; readonly unread: readonly number[] } {
     const { contents, exchanges, put, known } = this.#parts
     const unread: number[] = []
-    const end = performance.now() + TURN
+    const end = performance.now() + TIME_SLICE_MS
     for (const exchange of this.#changed) {
-      if (unread.length === TOGETHER) break
+      if (unread.length === BATCH_SIZE) break
       this.#changed.delete(exchange)
-      const isMatch = matchesFilter(this.#read, contents.exchangeAt(exchange))
+      const isMatch = matchesFilter(this.#factFilter, contents.exchangeAt(exchange))
       if (isMatch && this.#needsBytes) unread.push(exchange)
       else put(exchange, isMatch)
     }
-    for (; this.looked < exchanges.length && unread.length < TOGETHER; this.looked++) {
-      if ((this.looked & 255) === 255 && performance.now() > end) return { isTurnOver: true, unread }
-      const first = exchanges.at(this.looked)
+    for (; this.checked < exchanges.length && unread.length < BATCH_SIZE; this.checked++) {
+      if ((this.checked & 255) === 255 && performance.now() > end) return { isSliceOver: true, unread }
+      const first = exchanges.at(this.checked)
       const exchange = contents.exchangeAt(first)
       const isKnown = !this.#needsFacts || Math.max(exchange.request, exchange.response) < known()
-      if (!isKnown && matchesFilter(this.#listed, exchange)) break
-      if (!matchesFilter(this.#read, exchange)) continue
+      if (!isKnown && matchesFilter(this.#listFilter, exchange)) break
+      if (!matchesFilter(this.#factFilter, exchange)) continue
       if (this.#needsBytes) unread.push(first)
       else put(first, true)
     }
-    return { isTurnOver: false, unread }
+    return { isSliceOver: false, unread }
   }
 
   /** Those of the exchanges whose bytes match too. */

@@ -82,13 +82,13 @@ class Page {
   async listed(filter: string): Promise<readonly string[]> {
     if (this.state!.filter !== filter) this.reader.filter(filter)
     await expect.poll(() => this.state!.filter === filter && !this.state!.isFiltering).toBe(true)
-    this.reader.look(0, 100_000)
+    this.reader.setView(0, 100_000)
     return this.rows.map((row) =>
       row.kind === 'exchange'
         ? [
             row.name,
             row.version,
-            row.answer,
+            row.outcome,
             row.about,
             row.sizes,
             row.marks,
@@ -172,7 +172,7 @@ it('drops the oldest frames, counts only the others, and says how many there wer
   }
   await page.listed('')
   // The first row can be a rebalance, or an answer whose request is gone.
-  const shown = page.rows.flatMap((row) => (row.kind === 'exchange' && row.answer !== 'alone' ? [row.frame] : []))
+  const shown = page.rows.flatMap((row) => (row.kind === 'exchange' && row.outcome !== 'alone' ? [row.frame] : []))
   for (const frame of [shown[0]!, shown.at(-1)!])
     expect(await page.reader.read(frame)).toMatchObject({ frame, request: { worst: 'none' } })
   expect(await page.reader.read(0)).toBeNull()
@@ -226,7 +226,7 @@ it('has the whole of a frame that was arriving when the others were cleared', as
   await page.reader.clear()
   tap.send(packets.subarray(200_000))
   await expect.poll(() => page.state!.exchanges).toBeGreaterThan(0)
-  page.reader.look(0, 10)
+  page.reader.setView(0, 10)
   const found = page.rows.flatMap((row) => (row.kind === 'exchange' ? [row.frame] : [])).at(-1)!
   const read = await page.reader.read(found)
   expect(read!.request!.bytes.length).toBe(size)

@@ -1,14 +1,14 @@
 /** Loads the frames of a running `wirescope tap` into a conversation. It retains the newest and drops older ones. */
 import { isFirst, loadCodecs, type StoredInput } from '../../../codec/index.ts'
-import { NO_CODECS, type Reading, type ReadingParts, type ReadingState } from './reading.ts'
-import { inTurns } from './turns.ts'
+import { NO_CODECS, type Loader, type LoaderContext, type LoaderState } from './reading.ts'
+import { readInTimeSlices } from './turns.ts'
 import type { TapInfo, TapState } from './types.ts'
 
 /**
  * The unit in which bytes are dropped. Chunks are copied into blocks, because many small arrays take more memory than
  * their bytes.
  */
-const BLOCK = 1 << 20
+const BLOCK_BYTES = 1 << 20
 
 /** The newest bytes of a stream: a file that grows at its end and shrinks at its start. */
 export class NewestBytes {
@@ -20,9 +20,9 @@ export class NewestBytes {
 
   push(bytes: Uint8Array): void {
     for (let at = 0; at < bytes.length;) {
-      if (this.size % BLOCK === 0) this.#blocks.push(new Uint8Array(BLOCK))
-      const start = this.size % BLOCK
-      const part = bytes.subarray(at, at + BLOCK - start)
+      if (this.size % BLOCK_BYTES === 0) this.#blocks.push(new Uint8Array(BLOCK_BYTES))
+      const start = this.size % BLOCK_BYTES
+      const part = bytes.subarray(at, at + BLOCK_BYTES - start)
       this.#blocks.at(-1)!.set(part, start)
       this.size += part.length
       at += part.length
@@ -31,11 +31,11 @@ export class NewestBytes {
 
   /** The bytes from `start` to `end`, without those that were dropped. */
   read(start: number, end: number): Uint8Array {
-    const from = Math.max(start, this.#dropped * BLOCK)
+    const from = Math.max(start, this.#dropped * BLOCK_BYTES)
     const found = new Uint8Array(Math.max(0, Math.min(end, this.size) - from))
     for (let at = 0; at < found.length;) {
-      const inBlock = (from + at) % BLOCK
-      const block = this.#blocks[Math.floor((from + at) / BLOCK) - this.#dropped]!
+      const inBlock = (from + at) % BLOCK_BYTES
+      const block = this.#blocks[Math.floor((from + at) / BLOCK_BYTES) - this.#dropped]!
       const part = block.subarray(inBlock, inBlock + found.length - at)
       found.set(part, at)
       at += part.length
@@ -44,8 +44,8 @@ export class NewestBytes {
   }
 
   /** Drops the blocks that end before `offset`. */
-  dropBefore(place: number): void {
-    const count = Math.min(this.#blocks.length, Math.floor(place / BLOCK) - this.#dropped)
+  dropBefore(offset: number): void {
+    const count = Math.min(this.#blocks.length, Math.floor(offset / BLOCK_BYTES) - this.#dropped)
     if (count <= 0) return
     this.#blocks.splice(0, count)
     this.#dropped += count
@@ -59,16 +59,16 @@ export interface TapAddress {
 }
 
 /** How often the page gets new rows. */
-const UPDATE = 250
+const UPDATE_INTERVAL_MS = 250
 /** The number of updates over which frames per second are averaged. */
-const MEASURED = 8
+const RATE_WINDOW = 8
 /** The share of the limit that is freed when it is reached, so that frames are not dropped one by one. */
-const LESS = 1 / 16
+const EVICTED_SHARE = 1 / 16
 
 const NO_INFO: TapInfo = { address: '', brokers: [], keep: 256 << 20, dropped: 0 }
 
-export class LiveReading implements Reading {
-  readonly #parts: ReadingParts
+export class LiveLoader implements Loader {
+  readonly #parts: LoaderContext
   readonly #bytes = new NewestBytes()
   #stop = new AbortController()
   /** Frames before this offset were dropped. */
@@ -81,18 +81,18 @@ export class LiveReading implements Reading {
   #isPaused = false
   #waiting = 0
   /** The number of new frames in each recent update, and the length of the list at the last one. */
-  #speeds: number[] = []
+  #recentCounts: number[] = []
   #counted = 0
   /** Whether there are remarks or closes that the page does not have yet. */
-  #isNews = false
+  #hasUnreported = false
 
-  constructor(parts: ReadingParts) {
+  constructor(parts: LoaderContext) {
     this.#parts = parts
     parts.contents.isLive = true
   }
 
-  get state(): ReadingState {
-    const sum = this.#speeds.reduce((all, count) => all + count, 0)
+  get state(): LoaderState {
+    const sum = this.#recentCounts.reduce((all, count) => all + count, 0)
     return {
       phase: this.#status === 'connecting' || this.#status === 'open' ? 'live' : 'done',
       name: this.#info.address,
@@ -100,7 +100,7 @@ export class LiveReading implements Reading {
       tap: {
         ...this.#info,
         ...{ status: this.#status, isPaused: this.#isPaused, waiting: this.#waiting },
-        perSecond: Math.round((sum * 1000) / (UPDATE * Math.max(1, this.#speeds.length))),
+        perSecond: Math.round((sum * 1000) / (UPDATE_INTERVAL_MS * Math.max(1, this.#recentCounts.length))),
       },
     }
   }
@@ -110,12 +110,15 @@ export class LiveReading implements Reading {
     this.#stop.abort()
     this.#stop = new AbortController()
     this.#tap = tap
-    this.#change('connecting')
-    const [answer] = await Promise.all([this.#ask('frames'), loadCodecs().catch(() => this.#parts.remark(NO_CODECS))])
+    this.#setStatus('connecting')
+    const [response] = await Promise.all([
+      this.#request('frames'),
+      loadCodecs().catch(() => this.#parts.remark(NO_CODECS)),
+    ])
     if (this.#tap !== tap) return
-    const info = answer?.headers.get('X-Wirescope-Tap')
-    if (!answer?.ok || !answer.body || info === null || info === undefined) {
-      this.#change(answer?.status === 403 ? 'refused' : 'away')
+    const info = response?.headers.get('X-Wirescope-Tap')
+    if (!response?.ok || !response.body || info === null || info === undefined) {
+      this.#setStatus(response?.status === 403 ? 'refused' : 'away')
       return
     }
     const known = this.#info
@@ -123,20 +126,20 @@ export class LiveReading implements Reading {
     for (const [id, name] of this.#info.topicNames ?? []) this.#parts.contents.notes.model.reader.nameTopic(id, name)
     // The same tap as before, which sends its frames again.
     if (known.since !== undefined && known.since === this.#info.since) this.#forgetAll()
-    this.#change('open')
-    const timer = setInterval(() => this.#update(), UPDATE)
+    this.#setStatus('open')
+    const timer = setInterval(() => this.#update(), UPDATE_INTERVAL_MS)
     try {
-      await this.#read(inTurns(answer.body))
+      await this.#read(readInTimeSlices(response.body))
     } catch {
       // The connection broke, which is an end too.
     }
     clearInterval(timer)
     // A newer connection has replaced this one.
     if (this.#tap !== tap) return
-    this.#speeds = []
+    this.#recentCounts = []
     // No more frames come, so those that wait are shown, and the filter sees them before it ends.
     this.#isPaused = false
-    this.#change('ended')
+    this.#setStatus('ended')
   }
 
   stop(): void {
@@ -149,7 +152,7 @@ export class LiveReading implements Reading {
   }
 
   async clear(): Promise<void> {
-    await this.#ask('clear', 'POST')
+    await this.#request('clear', 'POST')
     this.#forgetAll()
     this.#waiting = 0
     this.#info = { ...this.#info, dropped: 0 }
@@ -159,20 +162,20 @@ export class LiveReading implements Reading {
   #forgetAll(): void {
     const { list } = this.#parts.stored
     // The next frame may have begun already, so its bytes must stay.
-    const place = list.first < list.length ? this.#placeOf(list.length - 1) : this.#oldest
-    this.#dropBefore(list.length, place)
+    const offset = list.first < list.length ? this.#offsetOf(list.length - 1) : this.#oldest
+    this.#dropBefore(list.length, offset)
   }
 
   /** Undefined if there is no response. */
-  #ask(what: string, method = 'GET'): Promise<Response | undefined> {
+  #request(path: string, method = 'GET'): Promise<Response | undefined> {
     const { url, secret } = this.#tap
     const headers = { 'X-Wirescope-Secret': secret }
-    return fetch(new URL(what, url), { method, headers, cache: 'no-store', signal: this.#stop.signal }).catch(
+    return fetch(new URL(path, url), { method, headers, cache: 'no-store', signal: this.#stop.signal }).catch(
       () => undefined,
     )
   }
 
-  #change(status: TapState['status']): void {
+  #setStatus(status: TapState['status']): void {
     this.#status = status
     this.#update(true)
   }
@@ -185,13 +188,13 @@ export class LiveReading implements Reading {
     const first = await stream.next()
     if (first.done === true) return
     bytes.push(first.value)
-    const follow = async function* (this: LiveReading): AsyncGenerator<Uint8Array> {
+    const follow = async function* (this: LiveLoader): AsyncGenerator<Uint8Array> {
       yield first.value
       for await (const chunk of stream) {
         bytes.push(chunk)
         yield chunk
         const { keep } = this.#info
-        if (bytes.size - this.#oldest > keep) this.#drop(bytes.size - keep * (1 - LESS))
+        if (bytes.size - this.#oldest > keep) this.#drop(bytes.size - keep * (1 - EVICTED_SHARE))
       }
     }
     const input: StoredInput = {
@@ -206,11 +209,11 @@ export class LiveReading implements Reading {
     await stored.add(input, {
       onRemark: (text) => {
         remark(text)
-        this.#isNews = true
+        this.#hasUnreported = true
       },
       onClose: (connection) => {
-        contents.takeClose(connection)
-        this.#isNews = true
+        contents.addClose(connection)
+        this.#hasUnreported = true
       },
       sink: (index, frame, gaps) => {
         contents.search(index, frame, gaps)
@@ -220,24 +223,24 @@ export class LiveReading implements Reading {
   }
 
   /** Drops the bytes before `offset`, and the frames that begin in them. */
-  #drop(place: number): void {
+  #drop(offset: number): void {
     const { list } = this.#parts.stored
     let frame = list.first
-    while (frame < list.length && this.#placeOf(frame) < place) frame++
+    while (frame < list.length && this.#offsetOf(frame) < offset) frame++
     this.#info = { ...this.#info, dropped: this.#info.dropped + frame - list.first }
-    this.#dropBefore(frame, place)
+    this.#dropBefore(frame, offset)
   }
 
-  #dropBefore(frame: number, place: number): void {
-    this.#oldest = place
-    this.#bytes.dropBefore(place)
+  #dropBefore(frame: number, offset: number): void {
+    this.#oldest = offset
+    this.#bytes.dropBefore(offset)
     const { stored, contents, shown } = this.#parts
     contents.dropBefore(frame)
     stored.list.dropBefore(frame)
     shown.dropBefore(frame)
   }
 
-  #placeOf(frame: number): number {
+  #offsetOf(frame: number): number {
     const { start } = this.#streams.findLast(({ firstFrame }) => firstFrame <= frame)!
     return start + this.#parts.stored.list.place(frame)
   }
@@ -246,18 +249,19 @@ export class LiveReading implements Reading {
   #update(atOnce = false): void {
     const { contents, shown, stored, progress } = this.#parts
     const { length } = stored.list
-    const wasQuiet = this.#speeds.every((count) => count === 0)
-    if (this.#status === 'open') this.#speeds = [...this.#speeds, length - this.#counted].slice(-MEASURED)
+    const wasQuiet = this.#recentCounts.every((count) => count === 0)
+    if (this.#status === 'open')
+      this.#recentCounts = [...this.#recentCounts, length - this.#counted].slice(-RATE_WINDOW)
     this.#counted = length
     const completed = contents.takeCompleted()
-    shown.lookAgain(completed)
+    shown.recheck(completed)
     if (!this.#isPaused) {
       this.#waiting = 0
       shown.grow()
       shown.all.addCloses(Infinity)
     }
-    const isQuiet = wasQuiet && this.#speeds.every((count) => count === 0) && completed.length === 0
-    if (atOnce || this.#isNews || !isQuiet) progress(true)
-    this.#isNews = false
+    const isQuiet = wasQuiet && this.#recentCounts.every((count) => count === 0) && completed.length === 0
+    if (atOnce || this.#hasUnreported || !isQuiet) progress(true)
+    this.#hasUnreported = false
   }
 }

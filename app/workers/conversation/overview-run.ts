@@ -13,8 +13,8 @@ import {
   withTimeRange,
 } from '../../../codec/index.ts'
 import type { ShownList } from './shown-list.ts'
-import { pause, TURN } from './turns.ts'
-import type { Overview } from './types.ts'
+import { pause, TIME_SLICE_MS } from './turns.ts'
+import type { OverviewData } from './types.ts'
 
 const INTERVALS = 120
 /** The first overview has only these, so that it appears at once. */
@@ -35,7 +35,7 @@ export class OverviewRun {
   constructor(
     private readonly inspection: Inspection,
     private readonly shown: ShownList,
-    private readonly emit: (overview: Overview) => void,
+    private readonly emit: (overview: OverviewData) => void,
     /** Whether the exchanges will not change any more. */
     private readonly isFinal: () => boolean,
   ) {}
@@ -70,7 +70,7 @@ export class OverviewRun {
     this.#rest = setTimeout(resume, overview ? REST_FACTOR * (performance.now() - started) : 0)
   }
 
-  async #compute(): Promise<Overview | undefined> {
+  async #compute(): Promise<OverviewData | undefined> {
     const { inspection, shown } = this
     const isFinal = this.isFinal()
     const { scale, totals } = this.#countByTime()
@@ -79,13 +79,13 @@ export class OverviewRun {
     this.#isStale ||= !this.#hasShown && frames.length > 0
     this.#hasShown ||= frames.length > 0
     const groups = new Set<string>()
-    for (let i = 0, end = performance.now() + TURN; i < frames.length; i++) {
+    for (let i = 0, end = performance.now() + TIME_SLICE_MS; i < frames.length; i++) {
       if (frames[i]! >= inspection.list.first) traffic.add(frames[i]!)
       for (const group of inspection.factsOf(frames[i]!)?.groups ?? []) groups.add(group)
       if (i % 256 !== 255 || performance.now() < end) continue
       await pause()
       if (this.#isUrgent) return undefined
-      end = performance.now() + TURN
+      end = performance.now() + TIME_SLICE_MS
     }
     const tables = traffic.tables()
     const topics = new Set(tables.topics.map(({ name }) => name))

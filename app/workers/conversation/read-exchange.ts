@@ -35,14 +35,14 @@ export async function readExchange(
     found.set(index, { ...foundFrame(list, index, bytes, gaps), topics: { names, partitionCounts, partition } })
   })
   const { request, response } = sidesOf(list, first)
-  const [asked, answered] = [found.get(request), found.get(response)]
+  const [requestFrame, responseFrame] = [found.get(request), found.get(response)]
   const { client, broker } = endpointsOf(list.connections[list.connection(first)]!)
   return {
     ...{ frame: first, row: visible.exchangeRow(first) },
     ...{ client, server: broker, topicNames: visible.contents.notes.topicNames },
     clock: list.start === 0 ? '' : new Date((list.start + list.time(first)) / 1000).toISOString(),
-    ...(asked && { request: asked }),
-    ...(answered && { response: answered }),
+    ...(requestFrame && { request: requestFrame }),
+    ...(responseFrame && { response: responseFrame }),
   }
 }
 

@@ -39,7 +39,7 @@ export class ReaderHost {
     })
     const previous = this.reader
     this.reader = reader
-    reader.succeed(previous)
+    reader.continueFrom(previous)
     await reader.openPaste(frames, filter)
     isRead = true
     releaseIfComplete()

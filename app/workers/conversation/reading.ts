@@ -1,26 +1,26 @@
 /** The interface between the conversation reader and the loaders that bring frames into it. */
 import type { StoredConversation } from '../../../codec/index.ts'
-import type { Contents } from './contents.ts'
+import type { ListAnalysis } from './contents.ts'
 import type { ShownList } from './shown-list.ts'
 import type { ConversationState } from './types.ts'
 
 /** The part of the conversation's state that the loader knows. */
-export type ReadingState = Pick<
+export type LoaderState = Pick<
   ConversationState,
   'phase' | 'name' | 'bytesRead' | 'size' | 'secondsLeft' | 'searched' | 'tap' | 'hasKeys' | 'withoutKey'
 >
 
 /** Brings frames into a conversation. */
-export interface Reading {
-  readonly state: ReadingState
+export interface Loader {
+  readonly state: LoaderState
   /** Stops reading. The frames read so far stay. */
   readonly stop: () => void
 }
 
 /** The conversation that a loader fills. */
-export interface ReadingParts {
+export interface LoaderContext {
   readonly stored: StoredConversation
-  readonly contents: Contents
+  readonly contents: ListAnalysis
   readonly shown: ShownList
   /** Adds a remark for the page. */
   readonly remark: (text: string) => void

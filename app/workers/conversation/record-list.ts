@@ -19,8 +19,8 @@ import {
   type RecordPart,
   type StoredConversation,
 } from '../../../codec/index.ts'
-import type { Contents } from './contents.ts'
-import type { ReadingState } from './reading.ts'
+import type { ListAnalysis } from './contents.ts'
+import type { LoaderState } from './reading.ts'
 import { RecordRun } from './record-run.ts'
 
 export interface RecordsState {
@@ -52,14 +52,14 @@ export interface RecordCell {
 }
 
 /** Where the bytes of a record are. */
-export interface RecordPlace {
+export interface RecordLocation {
   readonly isResponse: boolean
   /** The offset of its batch in the frame, and its position in the batch; -1 for the whole batch. */
   readonly batchStart: number
   readonly index: number
 }
 
-export interface RecordRow extends RecordPlace, Readonly<Record<RecordPart, RecordCell>> {
+export interface RecordRow extends RecordLocation, Readonly<Record<RecordPart, RecordCell>> {
   readonly row: number
   readonly exchange: number
   readonly api: string
@@ -73,8 +73,8 @@ export interface RecordRow extends RecordPlace, Readonly<Record<RecordPart, Reco
 
 interface RecordListParts {
   readonly stored: StoredConversation
-  readonly contents: Contents
-  readonly reading: () => ReadingState | undefined
+  readonly contents: ListAnalysis
+  readonly reading: () => LoaderState | undefined
   readonly emit: (records: RecordsState | null) => void
   readonly onFailure: (error: unknown) => void
 }
@@ -120,7 +120,7 @@ export class RecordList {
   }
 
   /** Continues the numbers of a list that this one replaces, so that the page notices the change. */
-  succeed(previous: RecordList): void {
+  continueFrom(previous: RecordList): void {
     this.#isWatched = previous.#isWatched
     this.#runs = previous.#runs
     this.#revision = previous.#revision

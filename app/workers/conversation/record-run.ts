@@ -13,8 +13,8 @@ import {
   type StoredConversation,
   toRecordFrame,
 } from '../../../codec/index.ts'
-import type { Contents } from './contents.ts'
-import { pause, TURN } from './turns.ts'
+import type { ListAnalysis } from './contents.ts'
+import { pause, TIME_SLICE_MS } from './turns.ts'
 
 /** What is read from the file at once. */
 const MAX_GROUP = { exchanges: 2000, bytes: 4 << 20 }
@@ -38,7 +38,7 @@ export class RecordRun {
 
   constructor(
     readonly stored: StoredConversation,
-    readonly contents: Contents,
+    readonly contents: ListAnalysis,
     readonly filter: Filter,
   ) {}
 
@@ -62,7 +62,7 @@ export class RecordRun {
           if (++seen % CLOCK_STEP === 0 && performance.now() > sliceEnd) {
             onProgress()
             if (await this.#pause()) return
-            sliceEnd = performance.now() + TURN
+            sliceEnd = performance.now() + TIME_SLICE_MS
           }
           if (matches(record)) {
             this.#exchanges.push(first)
@@ -89,7 +89,7 @@ export class RecordRun {
       )
     }
     for (const pending = [...wanted.keys()]; pending.length > 0;)
-      for (const [exchange, frames] of await this.#read(this.#takeGroup(() => pending.shift()))) {
+      for (const [exchange, frames] of await this.#read(this.#collectGroup(() => pending.shift()))) {
         const rows = wanted.get(exchange)!
         let ordinal = 0
         for (const record of this.contents.records.read(frames)) {
@@ -126,7 +126,7 @@ export class RecordRun {
     const quick = { terms: this.filter.terms.filter(({ needs }) => needs === 'list') }
     const ended = [...this.#awaited].filter((request) => !contents.isAwaited(request))
     this.next = Math.max(this.next, list.first)
-    return this.#takeGroup(() => {
+    return this.#collectGroup(() => {
       while (ended.length > 0 || this.next < contents.searched) {
         const frame = ended.shift() ?? this.next++
         this.#awaited.delete(frame)
@@ -139,7 +139,7 @@ export class RecordRun {
     })
   }
 
-  #takeGroup(next: () => number | undefined): number[] {
+  #collectGroup(next: () => number | undefined): number[] {
     const { list } = this.stored
     const group: number[] = []
     for (let bytes = 0; bytes < MAX_GROUP.bytes && group.length < MAX_GROUP.exchanges;) {

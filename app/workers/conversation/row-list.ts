@@ -1,23 +1,23 @@
 /** The rows of a list in order: exchanges, and between them idle gaps, rebalances, closes and failed connections. */
 import { type FrameList, Ints, isFirst } from '../../../codec/index.ts'
-import type { Contents } from './contents.ts'
+import type { ListAnalysis } from './contents.ts'
 import type { FoundRow } from './types.ts'
 
 const ROW_KINDS = ['exchange', 'idle', 'rebalance', 'failure', 'close'] as const
-export type RowKind = (typeof ROW_KINDS)[number]
+export type ListRowKind = (typeof ROW_KINDS)[number]
 
 /** Lower ports belong to other services, which a capture can contain too. */
-const LEAST_PORT = 1024
+const MIN_BROKER_PORT = 1024
 
 /** Shorter gaps have no row, in microseconds. Consumers send a heartbeat every three seconds. */
-const MIN_IDLE = 4e6
+const MIN_IDLE_MICROS = 4e6
 
 /** The long gaps between an exchange and the one before it, in microseconds. */
 export function idleBefore(list: FrameList, frame: number): number {
   let idle = 0
   for (let at = frame; at > list.first && (at === frame || !isFirst(list, at)); at--) {
     const gap = list.time(at) - list.time(at - 1)
-    if (gap >= MIN_IDLE) idle += gap
+    if (gap >= MIN_IDLE_MICROS) idle += gap
   }
   return idle
 }
@@ -31,8 +31,8 @@ export class RowList {
   /** The newest exchange; -1 without one. */
   lastFrame = -1
   readonly #list: FrameList
-  readonly #contents: Contents
-  readonly #between: readonly RowKind[]
+  readonly #contents: ListAnalysis
+  readonly #between: readonly ListRowKind[]
   /** What each row is about: a frame or a connection. A gap or rebalance has the frame after it. */
   readonly #subjects = new Ints()
   readonly #kinds = new Ints()
@@ -43,7 +43,7 @@ export class RowList {
    * `between` lists the other kinds of rows to show. Without `close`, only closes by the broker of the listed
    * connections are shown.
    */
-  constructor(contents: Contents, between: readonly RowKind[]) {
+  constructor(contents: ListAnalysis, between: readonly ListRowKind[]) {
     this.#list = contents.list
     this.#contents = contents
     this.#between = between
@@ -52,7 +52,7 @@ export class RowList {
   get length(): number {
     return this.#subjects.length
   }
-  kindOf(row: number): RowKind {
+  kindOf(row: number): ListRowKind {
     return ROW_KINDS[this.#kinds.at(row)]!
   }
   subjectOf(row: number): number {
@@ -76,7 +76,7 @@ export class RowList {
     const list = this.#list
     // Batches of a log segment were not sent, so there is no idle time between them.
     if (list.kind(frame) !== 'record-batch' && this.#between.includes('idle') && idleBefore(list, frame) > 0) {
-      this.addCloses(list.time(frame) - MIN_IDLE / 2)
+      this.addCloses(list.time(frame) - MIN_IDLE_MICROS / 2)
       this.#push('idle', frame)
     }
     this.lastFrame = frame
@@ -197,13 +197,13 @@ export class RowList {
       const last = this.length - 1
       const isSame =
         last >= 0 && this.kindOf(last) === 'failure' && connections[this.subjectOf(last)]!.names[1] === names[1]
-      if (isSame || Number(/\d+$/.exec(names[1])) < LEAST_PORT) continue
+      if (isSame || Number(/\d+$/.exec(names[1])) < MIN_BROKER_PORT) continue
       this.#push('failure', this.#failures)
       this.failures++
     }
   }
 
-  #push(kind: RowKind, subject: number): void {
+  #push(kind: ListRowKind, subject: number): void {
     this.#kinds.push(ROW_KINDS.indexOf(kind))
     this.#subjects.push(subject)
   }

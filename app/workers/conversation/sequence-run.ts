@@ -16,13 +16,13 @@ import {
   timeRangeOf,
   withTimeRange,
 } from '../../../codec/index.ts'
-import type { Contents } from './contents.ts'
+import type { ListAnalysis } from './contents.ts'
 import { type Followable, followablesOf, stateAt, type StepQuery, type StepState } from './sequence-state.ts'
 import type { ShownList, View } from './shown-list.ts'
-import { pause, TURN } from './turns.ts'
+import { pause, TIME_SLICE_MS } from './turns.ts'
 
 /** What the user has chosen. */
-export interface SequenceView {
+export interface SequenceSettings {
   readonly follow: Followed | undefined
   readonly folds: readonly FoldKind[]
   /** The ids of lanes, and the names of sections. */
@@ -54,7 +54,7 @@ export interface SequenceState {
 
 export interface SequenceParts {
   readonly stored: StoredConversation
-  readonly contents: Contents
+  readonly contents: ListAnalysis
   readonly shown: ShownList
   readonly isFinal: () => boolean
   readonly emit: (state: SequenceState) => void
@@ -72,7 +72,7 @@ const REST_FACTOR = 4
 const MAX_UNFOLDED = 100
 
 export class SequenceRun {
-  #view: SequenceView | undefined
+  #view: SequenceSettings | undefined
   #window: View = { from: 0, to: 60 }
   #sequence: Sequence | undefined
   #scope = ''
@@ -101,7 +101,7 @@ export class SequenceRun {
   }
 
   /** Nothing is computed unless the page shows it. */
-  watch(view: SequenceView | undefined): void {
+  watch(view: SequenceSettings | undefined): void {
     this.#view = view
     if (view) return this.update(true)
     this.#run++
@@ -110,7 +110,7 @@ export class SequenceRun {
   }
 
   /** Takes over from the reader of a paste that has changed. */
-  succeed(previous: SequenceRun): void {
+  continueFrom(previous: SequenceRun): void {
     this.#view = previous.#view
     this.#window = previous.#window
     this.#moved = previous.#moved
@@ -142,7 +142,7 @@ export class SequenceRun {
   /**
    * Sets the rows in view, which are sent now and whenever they change. With `isEnd`, the same number of newest rows.
    */
-  look(from: number, to: number, isEnd = false): void {
+  setView(from: number, to: number, isEnd = false): void {
     this.#window = { from, to, isEnd }
     void this.#send()
   }
@@ -221,11 +221,11 @@ export class SequenceRun {
       timeRange: timeRangeOf(text),
     })
     const steps = sequence.build(shown.rows.firstFrames())
-    for (let end = performance.now() + TURN; steps.next().done !== true;) {
+    for (let end = performance.now() + TIME_SLICE_MS; steps.next().done !== true;) {
       if (performance.now() < end) continue
       await pause()
       if (run !== this.#run) return
-      end = performance.now() + TURN
+      end = performance.now() + TIME_SLICE_MS
     }
     this.#replace(sequence, scope)
     this.#isFinal = isFinal
@@ -239,8 +239,9 @@ export class SequenceRun {
     const { from, to, isEnd } = this.#window
     const selected = this.#rowOf(this.#anchor)
     const row = selected >= from && selected < to ? selected : from
-    const isKept = scope === this.#scope && from > 0 && isEnd !== true && row < (this.#sequence?.rows.length ?? 0)
-    const top = isKept ? this.#anchorOf(row) : undefined
+    const keepsPosition =
+      scope === this.#scope && from > 0 && isEnd !== true && row < (this.#sequence?.rows.length ?? 0)
+    const top = keepsPosition ? this.#anchorOf(row) : undefined
     this.#sequence = sequence
     this.#revision++
     this.#described = new Map()

@@ -10,14 +10,14 @@ import {
   type Filter,
   type StoredConversation,
 } from '../../../codec/index.ts'
-import type { Contents } from './contents.ts'
+import type { ListAnalysis } from './contents.ts'
 import { FilterRun, type FilterParts } from './filter-run.ts'
 import { SCHEMA_ADVICE } from './record-list.ts'
-import { RowList, type RowKind } from './row-list.ts'
+import { RowList, type ListRowKind } from './row-list.ts'
 
-const ALL: readonly RowKind[] = ['exchange', 'idle', 'rebalance', 'failure', 'close']
+const ALL_ROW_KINDS: readonly ListRowKind[] = ['exchange', 'idle', 'rebalance', 'failure', 'close']
 /** What is shown beside the exchanges that match these filters. */
-const BETWEEN: Readonly<Record<string, readonly RowKind[]>> = {
+const EXTRA_ROWS_BY_FILTER: Readonly<Record<string, readonly ListRowKind[]>> = {
   unanswered: ['failure'],
   'is:no-response': ['failure'],
   rebalance: ['rebalance'],
@@ -38,7 +38,7 @@ export interface View {
   readonly isEnd?: boolean
 }
 
-export interface ShownListParts extends Pick<FilterParts, 'stored' | 'contents' | 'known' | 'isWhole' | 'more'> {
+export interface ShownListParts extends Pick<FilterParts, 'stored' | 'contents' | 'known' | 'isComplete' | 'more'> {
   /** Called when all exchanges were compared with a filter. */
   readonly onFiltered: () => void
   readonly onFailure: (error: unknown) => void
@@ -54,7 +54,7 @@ export class ShownList {
   #found = 0
   readonly #parts: ShownListParts
   readonly #stored: StoredConversation
-  readonly #contents: Contents
+  readonly #contents: ListAnalysis
   #all: RowList
   #matches: Matches | undefined
   /** The page begins with the first rows, and requests others later. */
@@ -68,7 +68,7 @@ export class ShownList {
     this.#parts = parts
     this.#stored = parts.stored
     this.#contents = parts.contents
-    this.#all = this.#newRows(ALL)
+    this.#all = this.#newRows(ALL_ROW_KINDS)
   }
 
   get rows(): RowList {
@@ -80,12 +80,12 @@ export class ShownList {
   }
   /** Changes whenever the filter makes progress. */
   get step(): number {
-    return this.#found + (this.#matches?.run.looked ?? 0)
+    return this.#found + (this.#matches?.run.checked ?? 0)
   }
   /** The share of exchanges that were compared with the filter, from 0 to 1. */
   get filtered(): number {
     const { length } = this.exchanges
-    return !this.#matches || length === 0 ? 1 : this.#matches.run.looked / length
+    return !this.#matches || length === 0 ? 1 : this.#matches.run.checked / length
   }
   /** What the filter could not search, a sentence each. */
   get searchNotes(): string[] {
@@ -137,7 +137,7 @@ export class ShownList {
 
   /** Rebuilds all rows, because rebalances and failed connections are known later than the frames of a file. */
   rebuild(): void {
-    const all = this.#newRows(ALL)
+    const all = this.#newRows(ALL_ROW_KINDS)
     for (let i = 0; i < this.exchanges.length; i++) all.add(this.exchanges.at(i))
     all.end()
     this.#inPlace(() => (this.#all = all))
@@ -145,8 +145,8 @@ export class ShownList {
   }
 
   /** Checks exchanges again that have just completed. */
-  lookAgain(exchanges: readonly number[]): void {
-    this.#matches?.run.lookAgain(exchanges)
+  recheck(exchanges: readonly number[]): void {
+    this.#matches?.run.recheck(exchanges)
   }
 
   /** Drops the exchanges that begin before a frame. */
@@ -161,13 +161,13 @@ export class ShownList {
     })
   }
 
-  #newRows(between: readonly RowKind[]): RowList {
+  #newRows(between: readonly ListRowKind[]): RowList {
     return new RowList(this.#contents, between)
   }
 
   #findMatches(): Matches {
     const text = this.filter.text.trim().toLowerCase()
-    const rows = this.#newRows(Object.hasOwn(BETWEEN, text) ? BETWEEN[text]! : [])
+    const rows = this.#newRows(Object.hasOwn(EXTRA_ROWS_BY_FILTER, text) ? EXTRA_ROWS_BY_FILTER[text]! : [])
     // A connection without frames still shows its close.
     if (/^connection:\d+$/.test(text)) rows.connections.add(Number(text.split(':')[1]))
     const run = new FilterRun(this.filter, {

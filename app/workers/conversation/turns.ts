@@ -3,7 +3,7 @@
  */
 import type { StoredInput } from '../../../codec/index.ts'
 
-export const TURN = 8
+export const TIME_SLICE_MS = 8
 
 const channel = new MessageChannel()
 const waiting: (() => void)[] = []
@@ -16,15 +16,15 @@ export const pause = (): Promise<void> =>
     channel.port2.postMessage(null)
   })
 
-export async function* inTurns(stream: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* readInTimeSlices(stream: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
   const reader = stream.getReader()
-  let turn = performance.now()
+  let sliceStart = performance.now()
   try {
     for (let next = await reader.read(); !next.done; next = await reader.read()) {
       yield next.value
-      if (performance.now() - turn < TURN) continue
+      if (performance.now() - sliceStart < TIME_SLICE_MS) continue
       await pause()
-      turn = performance.now()
+      sliceStart = performance.now()
     }
   } finally {
     await reader.cancel()
@@ -36,5 +36,5 @@ export const storedFile = (file: File): StoredInput => ({
   size: file.size,
   read: async (start, end) => new Uint8Array(await file.slice(start, end).arrayBuffer()),
   // Several times as fast as reading one slice after another.
-  chunks: () => inTurns(file.stream()),
+  chunks: () => readInTimeSlices(file.stream()),
 })

@@ -108,7 +108,7 @@ export interface TimelineData {
 }
 
 /** Covers the exchanges that match the filter. */
-export interface Overview {
+export interface OverviewData {
   readonly isFinal: boolean
   readonly findings: readonly Finding[]
   readonly omittedFindings: number
@@ -148,11 +148,11 @@ export interface ExchangeRow {
   /** The same in a word or two. */
   readonly marks: readonly string[]
   /** Further details from the frames, such as the client id and the maximum wait. */
-  readonly told: readonly string[]
+  readonly details: readonly string[]
   readonly isRebalance: boolean
   /** Whether all its errors are usual steps of the protocol. */
   readonly isUsual: boolean
-  readonly answer: Outcome
+  readonly outcome: Outcome
   /** Microseconds. */
   readonly latency: number | undefined
   readonly wait: 'waits' | 'queued' | 'late' | 'slow' | undefined
@@ -200,7 +200,7 @@ export interface SentRows {
 export type ConversationReply =
   | (SentRows & { readonly state: ConversationState })
   | SentRows
-  | { readonly overview: Overview }
+  | { readonly overview: OverviewData }
   | { readonly records: RecordsState | null }
   | { readonly sequence: SequenceState }
   | { readonly warning: string }
@@ -208,4 +208,4 @@ export type ConversationReply =
   | { readonly map: Uint8Array }
 
 /** In ascending order of severity. */
-export const MARKS = ['none', 'rebalance', 'unanswered', 'error'] as const
+export const MINIMAP_MARKS = ['none', 'rebalance', 'unanswered', 'error'] as const

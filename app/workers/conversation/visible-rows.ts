@@ -1,19 +1,19 @@
 /** Makes the rows that the page shows: an exchange, or an event between two. */
 import { endpointsOf, formatCount, formatDuration } from '../../../codec/index.ts'
-import type { Contents } from './contents.ts'
-import { exchangeRow, rebalanceWords } from './exchange-row.ts'
-import { idleBefore, type RowKind, type RowList } from './row-list.ts'
-import { MARKS, type BetweenRow, type ConversationRow, type ExchangeRow } from './types.ts'
+import type { ListAnalysis } from './contents.ts'
+import { exchangeRow, describeRebalanceRow } from './exchange-row.ts'
+import { idleBefore, type ListRowKind, type RowList } from './row-list.ts'
+import { MINIMAP_MARKS, type BetweenRow, type ConversationRow, type ExchangeRow } from './types.ts'
 
-const MARKS_BETWEEN: Readonly<Record<Exclude<RowKind, 'exchange'>, number>> = {
+const MARKS_BETWEEN: Readonly<Record<Exclude<ListRowKind, 'exchange'>, number>> = {
   idle: 0,
   close: 0,
-  rebalance: MARKS.indexOf('rebalance'),
-  failure: MARKS.indexOf('unanswered'),
+  rebalance: MINIMAP_MARKS.indexOf('rebalance'),
+  failure: MINIMAP_MARKS.indexOf('unanswered'),
 }
 
 export class VisibleRows {
-  constructor(readonly contents: Contents) {}
+  constructor(readonly contents: ListAnalysis) {}
 
   exchangeRow(first: number): ExchangeRow {
     return exchangeRow(this.contents.exchangeAt(first), this.contents.inspection)
@@ -38,24 +38,24 @@ export class VisibleRows {
     return map
   }
 
-  #event(kind: Exclude<RowKind, 'exchange'>, subject: number): BetweenRow {
+  #event(kind: Exclude<ListRowKind, 'exchange'>, subject: number): BetweenRow {
     const { list, notes } = this.contents
     if (kind === 'idle') return { kind, title: '', text: `Idle for ${formatDuration(idleBefore(list, subject))}` }
-    if (kind === 'rebalance') return { kind, ...rebalanceWords(list, notes.rebalances.startingAt(subject)!) }
+    if (kind === 'rebalance') return { kind, ...describeRebalanceRow(list, notes.rebalances.startingAt(subject)!) }
     const connection = list.connections[subject]!
     const { failure, time, closed, clientId = '', protocol } = connection
     const { client, broker } = endpointsOf(connection)
     if (kind === 'close') {
       const action = `${closed!.reset ? 'reset' : 'closed'} connection ${String(subject)}`
       const who = clientId || client
-      const words =
+      const texts =
         closed!.by === 'broker'
           ? {
               title: `The broker ${action}`,
               text: `of ${who}${protocol === 'tls' ? ' after its TLS ClientHello' : ''}`,
             }
           : { title: '', text: `${who} ${action}` }
-      return { kind, time: list.hasTimes ? closed!.time : undefined, ...words }
+      return { kind, time: list.hasTimes ? closed!.time : undefined, ...texts }
     }
     const attempts = list.connections.filter((one) => one.failure === failure && one.names[1] === broker).length
     const title = `${broker} ${failure === 'refused' ? 'refused the connection' : 'did not respond'}`

@@ -3,7 +3,7 @@ import { type CSSProperties, type KeyboardEvent, useMemo, useRef, useState } fro
 import { type Layout, type MessageSchema, schemaLines, schemaToJson, type Side } from '../../../../codec/index.ts'
 import { selectionStore, useSelection } from '../../../document/selection.ts'
 import { useDocument } from '../../../document/shown-bytes.ts'
-import { useWords } from '../../../text/use-words.ts'
+import { useDescriptions } from '../../../text/use-words.ts'
 import { copyAndSay } from '../../../ui/copy-text.ts'
 import { useExchange, useVersion } from '../exchange.ts'
 
@@ -58,7 +58,7 @@ interface SchemaSourceProps {
 export function SchemaSource({ schema, side }: SchemaSourceProps) {
   const document = useExchange()[side]
   const version = useVersion()
-  const words = useWords()
+  const words = useDescriptions()
   const layout = useDocument(document, (state) => state.layout)
   const selected = useSelection((state) => (state.selected?.document === document.id ? state.selected.path : null))
   const list = useRef<HTMLDivElement>(null)

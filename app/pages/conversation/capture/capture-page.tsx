@@ -62,7 +62,7 @@ function MissingFile() {
         opened. Choose the file again, or drop it here.
       </p>
       <FileButton
-        look="solid"
+        variant="solid"
         label="The file of the conversation"
         onFiles={(files) => void take(files).then((isPaste) => isPaste && openFiles(files))}
       >

@@ -3,7 +3,7 @@ import { useCallback, useState } from 'react'
 import { formatNumber } from '../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
-import { Menu, MenuContent, type MenuWords } from '../../../ui/menu.tsx'
+import { Menu, MenuContent, type MenuLabels } from '../../../ui/menu.tsx'
 import type { ConversationState, Counted } from '../../../workers/conversation/types.ts'
 import { FirstFrames } from '../live/first-frames.tsx'
 import { ConversationRows, focusList } from './conversation-rows.tsx'
@@ -29,7 +29,7 @@ const WORDS: readonly (readonly [string, string])[] = [
 ]
 
 /** Filters that do not fit beside the field, and what can be written in it. */
-function FilterMenu(words: MenuWords) {
+function FilterMenu(words: MenuLabels) {
   const conversation = useConversation()
   const counts = useConversationState((state) => state.state?.counts)
   return (
@@ -146,7 +146,7 @@ export function Nothing({ state }: { readonly state: ConversationState }) {
         <>
           <p>No exchange matches this filter.</p>
           <Button
-            look="line"
+            variant="line"
             onClick={() => {
               conversation.filter('')
               focusList()

@@ -89,7 +89,7 @@ export function isPageKey({ target, defaultPrevented, ctrlKey, metaKey, altKey }
 const idOf = (frame: number): string => `exchange-${String(frame)}`
 
 /** These outcomes are shown as errors, the others in place of the latency. */
-const FAILURES: readonly ExchangeRow['answer'][] = ['broker-closed', 'tls-alert', 'unanswered']
+const FAILURES: readonly ExchangeRow['outcome'][] = ['broker-closed', 'tls-alert', 'unanswered']
 
 interface RowProps {
   readonly row: ConversationRow
@@ -116,7 +116,7 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
         </span>
       </div>
     )
-  const { frame, client, broker, version, about, errors, notes, marks, sizes, answer } = row
+  const { frame, client, broker, version, about, errors, notes, marks, sizes, outcome: answer } = row
   const isUsual = row.isUsual && row.fault === undefined
   const error =
     row.fault ?? (FAILURES.includes(answer) ? OUTCOME_LABELS[answer] : errors.map(({ name }) => name).join(', '))
@@ -164,7 +164,7 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
   )
 })
 
-function Latency({ answer, latency, wait }: Pick<ExchangeRow, 'answer' | 'latency' | 'wait'>) {
+function Latency({ outcome: answer, latency, wait }: Pick<ExchangeRow, 'outcome' | 'latency' | 'wait'>) {
   if (answer !== 'answered' || latency === undefined)
     return <span className="exchange-latency is-wait">{!FAILURES.includes(answer) && OUTCOME_LABELS[answer]}</span>
   if (wait === 'waits' || wait === 'queued')

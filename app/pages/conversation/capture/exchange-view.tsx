@@ -117,14 +117,14 @@ function ExchangeHead({ exchange, shown, onBack }: ExchangeHeadProps) {
             , latency <b>{formatDuration(row.latency)}</b>
           </>
         )}
-        {OUTCOME_LABELS[row.answer] !== '' && <b>, {OUTCOME_LABELS[row.answer]}</b>}
+        {OUTCOME_LABELS[row.outcome] !== '' && <b>, {OUTCOME_LABELS[row.outcome]}</b>}
         {clock !== '' && <time dateTime={clock}>, {clock.replace('T', ' ').replace('Z', ' UTC')}</time>}
       </p>
       <span className="exchange-steps">
         <IconButton icon="up" label="Previous exchange (K)" onClick={() => conversation.step(-1)} />
         <IconButton icon="down" label="Next exchange (J)" onClick={() => conversation.step(1)} />
         {canOpen && (
-          <Button look="line" onClick={open}>
+          <Button variant="line" onClick={open}>
             Open in editor
           </Button>
         )}
@@ -137,7 +137,7 @@ function ExchangeHead({ exchange, shown, onBack }: ExchangeHeadProps) {
 
 /** The errors of an exchange, and what the frames around it show. */
 export function ExchangeNotes({ row }: Pick<ReadExchange, 'row'>) {
-  if (row.errors.length + row.notes.length + row.told.length === 0) return null
+  if (row.errors.length + row.notes.length + row.details.length === 0) return null
   return (
     <ul className="exchange-notes">
       {row.errors.map(({ code, name }) => (
@@ -148,7 +148,7 @@ export function ExchangeNotes({ row }: Pick<ReadExchange, 'row'>) {
       {row.notes.map((text) => (
         <li key={text}>{visibleText(text)}</li>
       ))}
-      {row.told.length > 0 && <li className="is-told">{visibleText(row.told.join(' · '))}</li>}
+      {row.details.length > 0 && <li className="is-told">{visibleText(row.details.join(' · '))}</li>}
     </ul>
   )
 }

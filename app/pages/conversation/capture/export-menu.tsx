@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { formatNumber } from '../../../../codec/index.ts'
 import { SECRET_CHOICES } from '../../../document/secret-content.ts'
 import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
-import { MenuContent, type MenuWords } from '../../../ui/menu.tsx'
+import { MenuContent, type MenuLabels } from '../../../ui/menu.tsx'
 import { say, warn } from '../../../ui/messages.ts'
 import { saveBlob } from '../../../ui/save-bytes.ts'
 import type { ExportForm } from '../../../workers/conversation/types.ts'
@@ -19,7 +19,7 @@ const FORMS: readonly {
   { form: 'raw', end: 'bin', label: 'Raw frames', hint: 'the bytes of complete frames, concatenated' },
 ]
 
-export function ExportMenu(words: MenuWords) {
+export function ExportMenu(words: MenuLabels) {
   const conversation = useConversation()
   const state = useConversationState((open) => open.state)
   const selected = useConversationState((open) => open.selected)

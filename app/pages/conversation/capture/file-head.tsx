@@ -25,7 +25,7 @@ function EncryptedNote({ count }: { readonly count: number }) {
         this tab and are never stored.
       </span>
       <FileButton
-        look="line"
+        variant="line"
         label="TLS key log"
         onFiles={(files) => void take(files, refuse, { setText: refuse, setFile: refuse })}
       >

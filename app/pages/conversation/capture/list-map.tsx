@@ -1,7 +1,7 @@
 /** The whole list in a narrow line: errors, missing answers and rebalances, and which part is in view. Click it to go there. */
 import { useLayoutEffect, useRef, useState } from 'react'
 import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
-import { MARKS } from '../../../workers/conversation/types.ts'
+import { MINIMAP_MARKS } from '../../../workers/conversation/types.ts'
 
 interface ListMapProps {
   readonly count: number
@@ -34,7 +34,7 @@ export function ListMap({ count, first, visible, onGo }: ListMapProps) {
     onGo(Math.max(0, Math.min(count - 1, Math.floor(((y - top) / height) * count))))
   }
   const isNeeded = count > visible
-  const marks = MARKS.slice(1).map((name, i) => ({
+  const marks = MINIMAP_MARKS.slice(1).map((name, i) => ({
     name,
     path: [...map].map((mark, y) => (mark === i + 1 ? `M2 ${String(y + 0.5)}H12` : '')).join(''),
   }))

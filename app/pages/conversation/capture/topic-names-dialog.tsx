@@ -66,7 +66,7 @@ export function TopicNamesDialog({ unnamed, onClose }: TopicNamesDialogProps) {
           <span role="status">
             {hasInvalid ? 'A topic name has only letters, digits, dots, underscores and hyphens.' : notice}
           </span>
-          <Button look="solid" type="submit">
+          <Button variant="solid" type="submit">
             Apply
           </Button>
         </footer>

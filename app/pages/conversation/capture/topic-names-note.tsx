@@ -25,7 +25,7 @@ export function TopicNamesNote({ unnamed = [] }: { readonly unnamed: readonly st
           ? `No frame gives the name of ${formatCount(unnamed.length, 'topic id')}.`
           : `You have named ${formatCount(given, 'topic id')}.`}
       </span>
-      <Button look="line" aria-haspopup="dialog" onClick={() => setOpen(true)}>
+      <Button variant="line" aria-haspopup="dialog" onClick={() => setOpen(true)}>
         {unnamed.length > 0 ? 'Name topics' : 'Change names'}
       </Button>
       {isOpen && (

@@ -77,7 +77,7 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
         <p className="list-note live-end">
           The {server} {end}
           <Button
-            look="line"
+            variant="line"
             onClick={() => {
               connectAgain()
               focusList()

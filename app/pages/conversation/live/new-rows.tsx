@@ -15,7 +15,7 @@ export function NewRows({ count, onFollow }: NewRowsProps) {
   if (!tap || all === 0) return null
   return (
     <Button
-      look="solid"
+      variant="solid"
       icon="down"
       className="live-foot"
       onClick={() => {

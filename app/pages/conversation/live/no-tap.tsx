@@ -25,7 +25,7 @@ export function NoTap({ status }: Pick<TapState, 'status'>) {
           </p>
         </>
       )}
-      <Button look="solid" onClick={connectAgain}>
+      <Button variant="solid" onClick={connectAgain}>
         Try again
       </Button>
     </main>

@@ -3,12 +3,12 @@ import { afterEach, expect, it, onTestFinished } from 'vitest'
 import { decodeAs } from '../../../../codec/index.ts'
 import { NOTHING, pasteStore } from '../../../features/paste/paste-store.ts'
 import { PASTE_SAMPLES } from '../../../features/paste/samples.ts'
-import { readText } from '../../../workers/engine.ts'
+import { readInput } from '../../../workers/engine.ts'
 import { bytesNow, documentOf } from '../frame-documents.ts'
 import { followText, liveStore, restoreEdits } from './live-paste.ts'
 import { ignoredRanges, rangesOfField } from './text-ranges.ts'
 
-const read = (text: string) => readText(text, undefined, () => undefined)
+const read = (text: string) => readInput(text, undefined, () => undefined)
 const HEX = '0000000b 0012 0000 00000007 0001 63'
 
 it.each([

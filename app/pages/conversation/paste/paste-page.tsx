@@ -148,20 +148,20 @@ function Head({ frames, children }: { readonly frames: readonly FoundFrame[]; re
       <div className="paste-actions">
         {children}
         {isEdited && !hasPrinted && (
-          <Button look="line" title="Replaces the text with the edited bytes, as hex" onClick={writeBack}>
+          <Button variant="line" title="Replaces the text with the edited bytes, as hex" onClick={writeBack}>
             Update text
           </Button>
         )}
         {frames.length > FEW_FRAMES && !areRecords(frames) && (
-          <Button look="line" onClick={showTimeline}>
+          <Button variant="line" onClick={showTimeline}>
             Show timeline
           </Button>
         )}
-        <FileButton look="line" label="A file with bytes" onFiles={(files) => void take(files)}>
+        <FileButton variant="line" label="A file with bytes" onFiles={(files) => void take(files)}>
           Open file
         </FileButton>
         {hasInput && (
-          <Button look="line" onClick={startNew}>
+          <Button variant="line" onClick={startNew}>
             New
           </Button>
         )}
@@ -194,7 +194,7 @@ function Notes() {
       {hasDiscarded && (
         <p className="paste-line">
           Changing the text discarded your edits to a frame.
-          <Button look="line" onClick={undo}>
+          <Button variant="line" onClick={undo}>
             Undo text change
           </Button>
         </p>

@@ -37,7 +37,7 @@ export function TextEditor({ shown }: { readonly shown: Pasted | null }) {
     return (
       <div className="text-editor is-masked">
         The text is hidden because it holds a password or a token.
-        <Button id={PASTE_FIELD} look="line" onClick={() => setOpened(true)}>
+        <Button id={PASTE_FIELD} variant="line" onClick={() => setOpened(true)}>
           Show text
         </Button>
       </div>
@@ -133,7 +133,7 @@ function listRegionLayers({ text, found }: Pasted): Layer[] {
 function MarkedText({ text, shown }: { readonly text: string; readonly shown: Pasted | null }) {
   const copy = useRef<HTMLPreElement>(null)
   const problem = usePaste(({ found, status }) =>
-    status === 'read' && found && isInputProblem(found.answer) ? found.answer : null,
+    status === 'read' && found && isInputProblem(found.parsed) ? found.parsed : null,
   )
   const selected = useSelectedRanges(shown)
   const faults = useFaultRanges(shown)

@@ -1,12 +1,12 @@
 /** Maps between the fields of a frame and the characters of the text that it was read from. */
 import { isInputProblem, type Layout, type Range } from '../../../../codec/index.ts'
-import type { FoundFrame, ReadText } from '../../../workers/paste-types.ts'
+import type { FoundFrame, InputResult } from '../../../workers/paste-types.ts'
 
-const spansOf = ({ answer }: ReadText, frame: FoundFrame): readonly number[] =>
+const spansOf = ({ parsed: answer }: InputResult, frame: FoundFrame): readonly number[] =>
   (isInputProblem(answer) ? undefined : answer.chunks[frame.chunk]?.spans) ?? []
 
 /** The characters of some bytes of a frame. Neighbours with only a separator between them are one range. */
-export function rangesOfBytes(text: string, found: ReadText, frame: FoundFrame, bytes: Range): Range[] {
+export function rangesOfBytes(text: string, found: InputResult, frame: FoundFrame, bytes: Range): Range[] {
   const spans = spansOf(found, frame)
   const ranges: { start: number; end: number }[] = []
   for (let at = frame.start + bytes.start; at < frame.start + bytes.end && 2 * at < spans.length; at++) {
@@ -20,8 +20,14 @@ export function rangesOfBytes(text: string, found: ReadText, frame: FoundFrame, 
 }
 
 /** The characters of a field. `layout` is that of the frame as it was pasted. */
-export function rangesOfField(text: string, found: ReadText, frame: FoundFrame, layout: Layout, path: string): Range[] {
-  const { answer } = found
+export function rangesOfField(
+  text: string,
+  found: InputResult,
+  frame: FoundFrame,
+  layout: Layout,
+  path: string,
+): Range[] {
+  const { parsed: answer } = found
   const row = nearestRow(layout, path)
   const entry = isInputProblem(answer) ? undefined : (answer.documents ?? answer.chunks)[frame.chunk]?.range
   return entry
@@ -70,7 +76,7 @@ function rangesInLog(text: string, entry: Range, layout: Layout, row: number): R
 }
 
 /** The frame and the byte that a character is part of. */
-export function byteAtCharacter(found: ReadText, character: number): { index: number; offset: number } | undefined {
+export function byteAtCharacter(found: InputResult, character: number): { index: number; offset: number } | undefined {
   for (const [index, frame] of found.frames.entries()) {
     const spans = spansOf(found, frame).slice(2 * frame.start, 2 * (frame.start + frame.bytes.length))
     const at = spans.findLastIndex((start, i) => i % 2 === 0 && start <= character && character <= spans[i + 1]!)
@@ -80,7 +86,7 @@ export function byteAtCharacter(found: ReadText, character: number): { index: nu
 }
 
 /** Everything but the bytes, such as offsets and ASCII columns; in a log, everything but its entries. */
-export function ignoredRanges(text: string, { answer }: ReadText): readonly Range[] {
+export function ignoredRanges(text: string, { parsed: answer }: InputResult): readonly Range[] {
   if (isInputProblem(answer)) return []
   if (answer.chunks.length === 0 || answer.chunks.some(({ spans }) => !spans)) return answer.skipped
   const used = new Uint8Array(text.length)

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react'
 import { DEFAULT_FOLDS, type FoldKind, formatFollowed, parseFollowed, visibleText } from '../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
-import { Menu, MenuContent, type MenuWords } from '../../../ui/menu.tsx'
+import { Menu, MenuContent, type MenuLabels } from '../../../ui/menu.tsx'
 import type { Followable } from '../../../workers/conversation/sequence-state.ts'
 import { useSequenceChoice, useSequenceControl } from './sequence-store.ts'
 
@@ -41,7 +41,7 @@ export function SequenceMenus() {
     Folded:
       names.length === 0 ? 'nothing' : names.slice(0, 2).join(', ') + (names.length > 2 ? ` +${names.length - 2}` : ''),
   }
-  const words = (label: keyof typeof notes): MenuWords => ({
+  const words = (label: keyof typeof notes): MenuLabels => ({
     label,
     note: notes[label],
     name: `${label}: ${notes[label]}`,
@@ -55,7 +55,7 @@ export function SequenceMenus() {
   )
 }
 
-function FollowMenu(words: MenuWords) {
+function FollowMenu(words: MenuLabels) {
   const conversation = useConversation()
   const control = useSequenceControl()
   const follow = useConversationState((open) => open.follow)
@@ -95,7 +95,7 @@ function FollowMenu(words: MenuWords) {
   return <MenuContent {...words} groups={groups} />
 }
 
-function LanesMenu(words: MenuWords) {
+function LanesMenu(words: MenuLabels) {
   const control = useSequenceControl()
   const lanes = useConversationState(({ sequence }) => sequence?.allLanes) ?? []
   const hidden = useSequenceChoice((choices) => choices.hidden)
@@ -124,7 +124,7 @@ function LanesMenu(words: MenuWords) {
   return <MenuContent {...words} groups={[{ items: [showAll] }, ...sections]} />
 }
 
-function FoldedMenu(words: MenuWords) {
+function FoldedMenu(words: MenuLabels) {
   const control = useSequenceControl()
   const folds = useSequenceChoice((choices) => choices.folds)
   const items = FOLDS.map(({ kind, label, hint }) => ({

@@ -54,7 +54,7 @@ export function SequenceRows({ sequence, isLive, onOpenFrame }: SequenceRowsProp
     const from = isEnd ? 0 : Math.max(0, Math.floor(first) - AROUND)
     const to = Math.ceil((isEnd ? 0 : first) + visible) + AROUND
     looked.current = { from, to, isEnd, scope }
-    control.send((run) => run.look(from, to, isEnd))
+    control.send((run) => run.setView(from, to, isEnd))
   }
   const onOpen = (): void => {
     const field = step && step.kind !== 'fold' && step.count === 1 ? decidingField(step) : undefined

@@ -4,10 +4,10 @@ import { createStore } from 'zustand/vanilla'
 import { DEFAULT_FOLDS, type SequenceRow } from '../../../../codec/index.ts'
 import { type Conversation, useConversation } from '../../../features/conversation/conversation-store.ts'
 import { warn } from '../../../ui/messages.ts'
-import type { SequenceState, SequenceView } from '../../../workers/conversation/sequence-run.ts'
+import type { SequenceState, SequenceSettings } from '../../../workers/conversation/sequence-run.ts'
 import { Stopped } from '../../../workers/worker-client.ts'
 
-interface Choices extends Omit<SequenceView, 'follow'> {
+interface Choices extends Omit<SequenceSettings, 'follow'> {
   /** A row that has to come into view; a new object each time. */
   readonly wanted: { readonly row: number; readonly around?: number } | null
   /** The other end of a range that begins at the selected step, in one layout. */

@@ -151,7 +151,7 @@ function NoSteps({ state }: { readonly state: ConversationState }) {
               ? 'No exchange is left between the lanes that are shown.'
               : 'No exchange in the list concerns what you follow.'}
           </p>
-          <Button look="line" onClick={showAll}>
+          <Button variant="line" onClick={showAll}>
             Show all
           </Button>
         </>

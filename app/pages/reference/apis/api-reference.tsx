@@ -6,8 +6,8 @@ import { apiHref, lessonHref } from '../../../routing/router.ts'
 import { listOtherErrors } from '../../../features/search/error-places.ts'
 import { ExplainedIn } from '../../../text/explained-in.tsx'
 import { linkKips } from '../../../text/kip-links.tsx'
-import { CONNECTION_HREF, lessonsFor, STORY } from '../../../text/lessons.ts'
-import { flexibleWords, rangeWords } from '../../../text/range-words.ts'
+import { CONNECTION_HREF, lessonsFor, CONNECTION_LESSON } from '../../../text/lessons.ts'
+import { formatFlexibleRange, formatVersionRange } from '../../../text/range-words.ts'
 import { apiReferenceHref } from '../../../text/reference/articles.ts'
 import { Entry, Table } from '../entry.tsx'
 import { FieldTable } from './field-table.tsx'
@@ -30,7 +30,7 @@ export function ApiIndex({ words }: { readonly words: Words }) {
               {name}
             </a>,
             apiKey,
-            rangeWords(versions),
+            formatVersionRange(versions),
             words.api(apiKey).summary,
           ])}
         />
@@ -86,9 +86,9 @@ function Facts({ api, words }: ApiProps) {
   const origin = [since && `Kafka ${since}`, kip && `KIP-${kip}`].filter(Boolean).join(', ')
   const facts = [
     ['API key', String(api.apiKey)],
-    ['Versions', rangeWords(api.versions)],
-    ['Flexible', flexibleWords(api.flexible, api.versions)],
-    ['Current brokers', rangeWords(api.brokerVersions)],
+    ['Versions', formatVersionRange(api.versions)],
+    ['Flexible', formatFlexibleRange(api.flexible, api.versions)],
+    ['Current brokers', formatVersionRange(api.brokerVersions)],
     ['Added in', origin],
     ['Formerly', api.formerNames.join(', ')],
   ].filter(([, value]) => value !== '')
@@ -170,7 +170,7 @@ function Settings({ api }: { readonly api: ApiInfo }) {
 function Lessons({ api }: { readonly api: ApiInfo }) {
   return (
     <p>
-      How its bytes work: <a href={CONNECTION_HREF}>{STORY.title}</a>
+      How its bytes work: <a href={CONNECTION_HREF}>{CONNECTION_LESSON.title}</a>
       {lessonsFor(api.name).map(({ id, title }) => (
         <Fragment key={id}>
           , <a href={lessonHref(id)}>{title}</a>

@@ -1,6 +1,6 @@
 /** Finds the arrows that a story names, and fills its placeholders from them. */
 import { formatDuration, formatNumber } from '../../../../codec/index.ts'
-import { fillPlaces, formatRow, numberWord } from '../../../text/fill-text.ts'
+import { fillPlaceholders, formatRow, numberWord } from '../../../text/fill-text.ts'
 import type { ArrowQuery, Variant, Where } from '../story.ts'
 import { plainValue, type RecordedArrow, type Recording } from './recording.ts'
 
@@ -68,7 +68,7 @@ export class ArrowFinder {
   }
 
   readonly fill = (text: string): string =>
-    fillPlaces(text, (place, form) => {
+    fillPlaceholders(text, (place, form) => {
       const [, reference, selector] = /^(\w+(?:\.request|\.response)?)\.(.+)$/.exec(place) ?? []
       if (reference !== undefined) return describe(this.lookUp(reference), selector!, form)
       const value = this.values?.[place]?.(this.lookUp)

@@ -11,7 +11,7 @@ import {
 import { useConversation } from '../../../../features/conversation/conversation-store.ts'
 import { ExplainedIn } from '../../../../text/explained-in.tsx'
 import { Button } from '../../../../ui/button.tsx'
-import type { ConversationState, Overview } from '../../../../workers/conversation/types.ts'
+import type { ConversationState, OverviewData } from '../../../../workers/conversation/types.ts'
 import { timeText } from '../row-words.ts'
 import { useFirstRows } from './tables.tsx'
 
@@ -21,7 +21,7 @@ const FIRST_FINDINGS = 12
 const SETTING = /\b([a-z][a-z-]*(?:[._][a-z]+)+(?:=\w+)?|[a-z]+=\w+)/
 
 interface FindingsProps {
-  readonly overview: Overview
+  readonly overview: OverviewData
   readonly state: ConversationState
   readonly onShow: (frame: number, path?: string) => void
 }
@@ -74,7 +74,7 @@ export function Findings({
               {finding.code}
             </small>
             <span className="finding-ways">
-              <Button look="line" aria-describedby={`finding-${String(i)}`} onClick={() => show(finding)}>
+              <Button variant="line" aria-describedby={`finding-${String(i)}`} onClick={() => show(finding)}>
                 Show
               </Button>
               {state.brokers > 0 && (

@@ -7,7 +7,7 @@ import { useConversation, useConversationState } from '../../../../features/conv
 import { sampleCalled } from '../../../../features/conversation/samples.ts'
 import { COMPARE_HREF } from '../../../../routing/router.ts'
 import type { ShowSource } from '../../../../features/state/state-value.tsx'
-import type { Overview as OverviewData } from '../../../../workers/conversation/types.ts'
+import type { OverviewData as OverviewData } from '../../../../workers/conversation/types.ts'
 import { Nothing, type TabProps } from '../conversation-list.tsx'
 import { Tabs } from '../../../../ui/tabs.tsx'
 import { Findings } from './findings.tsx'

@@ -5,7 +5,7 @@ import { useConversation } from '../../../../features/conversation/conversation-
 import { ShowContext, type ShowSource } from '../../../../features/state/state-value.tsx'
 import { StripView } from '../../../../features/state/strip-view.tsx'
 import { useMaxCells, useOpenedFold, useStateQuery } from '../../../../features/state/use-state-query.ts'
-import type { Overview } from '../../../../workers/conversation/types.ts'
+import type { OverviewData } from '../../../../workers/conversation/types.ts'
 import './partition-log.css'
 
 export function PartitionLog({ topic, partition, onShow }: PartitionRef & { readonly onShow: ShowSource }) {
@@ -24,7 +24,7 @@ export function PartitionLog({ topic, partition, onShow }: PartitionRef & { read
 }
 
 interface LogOverviewProps {
-  readonly logs: Overview['logs']
+  readonly logs: OverviewData['logs']
   readonly onShow: ShowSource
 }
 

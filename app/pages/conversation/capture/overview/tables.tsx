@@ -21,7 +21,7 @@ const PAGE_SIZE = 100
 export function useFirstRows<Item>(items: readonly Item[], first = PAGE_SIZE): readonly [readonly Item[], ReactNode] {
   const [limit, setLimit] = useState(first)
   const more = items.length > limit && (
-    <Button look="line" className="overview-more" onClick={() => setLimit(limit + PAGE_SIZE)}>
+    <Button variant="line" className="overview-more" onClick={() => setLimit(limit + PAGE_SIZE)}>
       Show more ({formatNumber(items.length - limit)} left)
     </Button>
   )
