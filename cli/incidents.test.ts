@@ -186,3 +186,11 @@ it('finds a transaction that is open at the end of a log segment', async () => {
   const { out } = await runWith(['summary', `paid-0/${file!}`], readFileSync(`${FOLDER}/paid-0/${file!}`))
   expect(out).toMatch(/open at the end of these files: it began at offset \d+ of paid-0/)
 })
+
+it.each([
+  ['retry-idempotent', 'closed-by-broker', /^127\.0\.0\.1:\d+, probably a proxy for broker 1, closed/],
+  ['kraft', 'broker-down', /^Controller \d .* went down/],
+])('the story %s has a finding %s that names the party for what it is', async (name, code, words) => {
+  const { out } = await runWith(['summary', '-f', 'json'], readFileSync(`public/captures/stories/${name}.pcap.gz`))
+  expect((JSON.parse(out) as Summary).findings.find((one) => one.code === code)?.message).toMatch(words)
+})

@@ -86,7 +86,7 @@ export const brokerDown: Rule = ({ list, model }) => ({
         subject: { kind: 'broker', name },
         start,
         end: end ?? list.endTime,
-        what: describeOutage(name, outage, stall, isLong),
+        what: describeOutage(model.brokers.describe(listener), outage, stall, isLong),
         advice: isLong ? advice : '',
         seriousAdvice: advice,
         frames,
@@ -216,7 +216,7 @@ export const slowBroker: Rule = (context) => ({
       return {
         ...found,
         subject: { kind: 'broker', name },
-        what: `${capitalise(name)} stalled for ${duration}${times}: it was that late to respond to ${formatNames(apis)} of ${formatNames(clients)}.`,
+        what: `${capitalise(model.brokers.describe(longest.session.listener))} stalled for ${duration}${times}: it was that late to respond to ${formatNames(apis)} of ${formatNames(clients)}.`,
         advice:
           'Check it for garbage collection pauses, a slow disk and a busy CPU, and the network to it for packet loss.',
         path: 'header',

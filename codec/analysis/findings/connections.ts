@@ -129,15 +129,23 @@ const PERSISTENT_CLOSES = 3
 /** In microseconds. The broker's default is ten minutes. */
 const MIN_IDLE_TIMEOUT = 10e6
 
-export const closedByBroker: Rule = ({ list, model: { parties, brokers }, factsOf, report }) => ({
+export const closedByBroker: Rule = ({ list, model: { parties, brokers, proxies }, factsOf, report }) => ({
   close(session, time) {
     const { party, listener, connection } = session
     // Nodes reconnect by themselves. If one stays down, that is a finding of its own.
     if (session.last < 0 || party.node !== undefined) return false
     const request = parties.oldestPending(session)
     const index = request < 0 ? session.last : request
+    const closer = (): string => {
+      const target = proxies.targets.get(listener)
+      const { id, key } = brokers.brokerAt(listener)
+      // A client can also send the same request to two brokers.
+      return target && (id === null || key === brokers.brokerAt(target).key)
+        ? `${listener.address}, probably a proxy for ${brokers.describe(target)},`
+        : capitalise(brokers.describe(listener))
+    }
     const closed = (): string =>
-      `${capitalise(brokers.nameOf(listener))} ${connection.closed!.reset ? 'reset' : 'closed'} a connection of ${party.name}`
+      `${closer()} ${connection.closed!.reset ? 'reset' : 'closed'} a connection of ${party.name}`
     const delay = formatDuration(Math.max(0, time - list.time(index)))
     if (request < 0)
       return report({ session, index }, listener.address, () => ({

@@ -83,6 +83,8 @@ export class Brokers {
   readonly #lastFacts = new Map<Listener, FrameFacts>()
   /** The host of each node that fetches. */
   readonly #followers = new Map<number, string>()
+  /** The nodes that were asked for a vote, or told who has won. */
+  readonly #voters = new Map<number, true>()
   #firstClusterId: string | undefined
 
   constructor(private readonly listeners: ReadonlyMap<string, Listener>) {}
@@ -102,7 +104,10 @@ export class Brokers {
     const forwarder = /^\d+$/.test(party.id) ? Number(party.id) : -1
     const node = (party.node =
       controllerId ?? brokerId ?? voter?.replicaId ?? voter?.leaderId ?? party.node ?? forwarder)
-    if (voterId >= 0) listener.node = voterId
+    if (voterId >= 0) {
+      listener.node = voterId
+      setBounded(this.#voters, voterId, true)
+    }
     this.#advertise(node, listeners ?? leaderEndpoints ?? [], listener)
   }
 
@@ -120,6 +125,11 @@ export class Brokers {
   /** The node id at a listener, if the traffic shows it. */
   nodeAt({ normal, node }: Pick<Listener, 'normal' | 'node'>): number | undefined {
     return this.#advertised.get(normal)?.node ?? node
+  }
+
+  /** Whether a node is a voter that Metadata does not list. The quorum's history, where it is kept, knows more voters. */
+  isOnlyController(id: number, isVoter = this.#voters.has(id)): boolean {
+    return isVoter && this.everListed.size > 0 && !this.everListed.has(id)
   }
 
   /** A listener that never names itself belongs to the only known broker on its host. */
@@ -142,6 +152,12 @@ export class Brokers {
   nameOf(listener: Listener): string {
     const { id } = this.brokerAt(listener)
     return id === null ? listener.address || 'the broker' : `broker ${id}`
+  }
+
+  /** For sentences: `controller 3` if it is no broker. URLs and JSON have `nameOf`. */
+  describe(listener: Listener): string {
+    const { id } = this.brokerAt(listener)
+    return id !== null && this.isOnlyController(id) ? `controller ${id}` : this.nameOf(listener)
   }
 
   #identify(listener: Pick<Listener, 'normal' | 'node' | 'clusterId'>): Broker | undefined {

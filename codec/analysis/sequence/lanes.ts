@@ -146,9 +146,7 @@ export class Lanes {
 
   #broker({ id, key }: Broker, address: string): Party {
     const { states, brokers } = this.analysis.notes.model
-    const { everListed } = brokers
-    const isOnlyController =
-      id !== null && states?.quorum.voters.has(id) === true && everListed.size > 0 && !everListed.has(id)
+    const isOnlyController = id !== null && brokers.isOnlyController(id, states?.quorum.voters.has(id))
     const name = id === null ? address || 'Broker' : `${isOnlyController ? 'Controller' : 'Broker'} ${id}`
     return this.#party(
       { id: `broker ${key}`, name, kind: 'broker', section: BROKERS, host: address, order: id ?? Infinity },
