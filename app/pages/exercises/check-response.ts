@@ -80,7 +80,8 @@ function checkHead({ correlationId, request }: Stage, bytes: Uint8Array): Mistak
   if (bytes.length < HEAD_BYTES) return atSize('The response is too short for a size and a correlation id.')
   const rest = bytes.length - SIZE_BYTES
   const size = int32At(bytes, 0)
-  if (size === bytes.length) return atSize('The size counts itself. It counts only the bytes after it.')
+  if (size === bytes.length)
+    return atSize('The size is 4 too large, as if it counts itself. It must count only the bytes after it.')
   if (size !== rest && int32At(bytes, 0, true) === rest)
     return atSize('The size is little-endian. Kafka is big-endian.')
   if (size === rest - 1 && bytes.at(-1) === 0x0a)

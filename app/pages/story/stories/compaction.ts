@@ -84,7 +84,7 @@ const compaction: Variant = {
         {
           of: 'after.response',
           fields: ['body.Responses[0].Partitions[0].Records.batch[0].attributes', 'baseTimestamp'],
-          context: ['records[2].timestampDelta'],
+          context: ['records[2].timestampDelta', 'records[2].key'],
         },
       ],
     },

@@ -20,6 +20,9 @@ const LEADER_SYNC = { request: 'SyncGroup', from: 'shipping-1', withResponse: tr
 const MEMBER_SYNC = { request: 'SyncGroup', from: 'shipping-2', label: 'no assignments', withResponse: true }
 const isPositive = (value: unknown): boolean => Number(value) > 0
 
+/** Without the arrays' lengths, each member's share fits on one line. */
+const ASSIGNED = ['AssignedPartitions.Partitions[0]', 'AssignedPartitions.Partitions[1]']
+
 const RESUME: StoryStep = {
   id: 'resume',
   title: 'The new owner continues where the old one stopped',
@@ -106,7 +109,7 @@ const eager: Variant = {
         sync: { ...LEADER_SYNC, since: 'rejoin' },
         ask: { ...MEMBER_SYNC, since: 'rejoin' },
       },
-      bytes: [{ of: 'sync', fields: ['AssignedPartitions.Partitions'], context: ['Assignments.MemberId'] }],
+      bytes: [{ of: 'sync', fields: ASSIGNED, context: ['Assignments.MemberId'] }],
       explains: ['SyncGroup'],
     },
     { ...RESUME, explains: ['OffsetFetch', 'read-again'] },
@@ -208,7 +211,7 @@ const cooperative: Variant = {
         secondSync: { ...LEADER_SYNC, since: 'secondJoin' },
         handed: { ...MEMBER_SYNC, since: 'secondJoin' },
       },
-      bytes: [{ of: 'secondSync', fields: ['AssignedPartitions.Partitions'], context: ['Assignments.MemberId'] }],
+      bytes: [{ of: 'secondSync', fields: ASSIGNED, context: ['Assignments.MemberId'] }],
     },
     RESUME,
   ],
@@ -270,7 +273,7 @@ const kip848: Variant = {
       title: 'It saves its progress',
       text: 'shipping-1 stops reading that one partition, and sends [OffsetCommit](/api/OffsetCommit/). An offset is a record’s position in a partition, and the committed one is the next to read: {commit.CommittedOffset}, after one record. It goes on reading the other two partitions.',
       arrows: { commit: { request: 'OffsetCommit', from: 'shipping-1', withResponse: true } },
-      bytes: [{ of: 'commit', fields: ['CommittedOffset'], context: ['GenerationIdOrMemberEpoch', 'PartitionIndex'] }],
+      bytes: [{ of: 'commit', fields: ['CommittedOffset'], context: ['PartitionIndex'] }],
     },
     {
       id: 'confirm',

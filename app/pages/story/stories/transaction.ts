@@ -153,7 +153,7 @@ const transaction: Variant = {
         lastMarker: { request: 'WriteTxnMarkers' },
         last: { response: 'Fetch', to: 'ledger', where: { 'records.value': 'credit dave 50' } },
       },
-      bytes: [{ of: 'last', fields: ['baseOffset'], context: ['LastStableOffset', 'batch[0].records.value'] }],
+      bytes: [{ of: 'last', fields: ['baseOffset'], context: ['LastStableOffset'] }],
     },
   ],
   values: { timeoutSeconds: (arrow) => Number(arrow('init').get('TransactionTimeoutMs')) / 1000 },
