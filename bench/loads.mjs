@@ -1,4 +1,4 @@
-/** How pages load on a slow line and a slow processor, with nothing cached; a table of `npm run bench:page`. */
+/** How pages load on a slow connection and a slow processor, with nothing cached; a table of `npm run bench:page`. */
 // @ts-check
 /* global ClipboardEvent, DataTransfer, document, HTMLElement, PerformanceObserver, PointerEvent -- in functions that the browser runs */
 

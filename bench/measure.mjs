@@ -1,6 +1,6 @@
 /**
- * Measures functions in turns by the processor time of the whole process, with the garbage collector's threads. On a
- * machine with other work, this is steadier than the clock; the shortest time by the clock is given beside it.
+ * Measures functions in turns by the CPU time of the whole process, with the garbage collector's threads. On a
+ * machine with other work, this is steadier than the clock; the shortest wall time is given beside it.
  */
 // @ts-check
 
@@ -19,13 +19,13 @@ const TURN_MS = 12
  * @typedef {{ what: string, against?: string, value: number, clock?: number, unit: string, goal?: number, maxRatio?: number, isLeast?: boolean }} Row
  */
 
-/** Milliseconds of processor time since `before`. @param {NodeJS.CpuUsage} [before] */
+/** Milliseconds of CPU time since `before`. @param {NodeJS.CpuUsage} [before] */
 export function cpuTime(before) {
   const { user, system } = process.cpuUsage(before)
   return (user + system) / 1000
 }
 
-/** Processor time and time by the clock of `count` calls. @param {() => unknown} run @param {number} count */
+/** Processor time and wall time of `count` calls. @param {() => unknown} run @param {number} count */
 async function turn(run, count) {
   const [before, start] = [process.cpuUsage(), performance.now()]
   for (let i = 0; i < count; i++) await run()
@@ -33,7 +33,7 @@ async function turn(run, count) {
 }
 
 /**
- * The first quartile of the processor times of each contender, and its best time by the clock.
+ * The first quartile of the CPU times of each contender, and its best wall time.
  *
  * @param {readonly Contender[]} contenders
  * @returns {Promise<Map<string, Times>>} by name
@@ -60,12 +60,12 @@ export async function measure(contenders, rounds = ROUNDS) {
 const US = 'Wirescope'
 
 /**
- * Measures Wirescope and others with the same task, after a check that all have the same result. `most` is how many times
- * the other's time Wirescope may take, `least` how many times as fast it must be; others without a goal are only compared.
+ * Measures Wirescope and others with the same task, after a check that all have the same result. `maxSlowdown` is how many times
+ * the other's time Wirescope may take, `minSpeedup` how many times as fast it must be; others without a goal are only compared.
  *
  * @param {string} what
  * @param {Contender} own
- * @param {readonly (Contender & { most?: number, least?: number, maxRatio?: number })[]} others
+ * @param {readonly (Contender & { maxSlowdown?: number, minSpeedup?: number, maxRatio?: number })[]} others
  * @returns {Promise<Row[]>}
  */
 export async function compare(what, own, others) {
@@ -77,12 +77,12 @@ export async function compare(what, own, others) {
   /** @param {string} name */
   const timesOf = (name) => times.get(name) ?? { cpu: NaN, wall: NaN }
   const ours = timesOf(US)
-  return others.map(({ name, most, least, maxRatio }) => {
+  return others.map(({ name, maxSlowdown, minSpeedup, maxRatio }) => {
     const theirs = timesOf(name)
-    if (most === undefined && maxRatio === undefined)
+    if (maxSlowdown === undefined && maxRatio === undefined)
       return {
         ...{ what, against: name, unit: 'times as fast', value: theirs.cpu / ours.cpu, clock: theirs.wall / ours.wall },
-        ...(least !== undefined && { goal: least, isLeast: true }),
+        ...(minSpeedup !== undefined && { goal: minSpeedup, isLeast: true }),
       }
     const ratios = { value: ours.cpu / theirs.cpu, clock: ours.wall / theirs.wall }
     return {
@@ -90,7 +90,7 @@ export async function compare(what, own, others) {
       against: name,
       unit: 'times as long',
       ...ratios,
-      ...(most === undefined ? { maxRatio } : { goal: most }),
+      ...(maxSlowdown === undefined ? { maxRatio } : { goal: maxSlowdown }),
     }
   })
 }

@@ -1,6 +1,6 @@
 /**
  * `npm run bench:page`: how long the page's main thread works between a key and the painted bytes, for a small document and
- * for a large one; how a capture of 500 MB is read; and how pages load on a slow line. Prints tables, or with `-- --json` the
+ * for a large one; how a capture of 500 MB is read; and how pages load on a slow connection. Prints tables, or with `-- --json` the
  * figures as JSON. `--only` measures one of `keys`, `capture`, `loads`, `first-edit` and `first-paste`; `--loads 9` loads
  * each page nine times in place of five; `--site FOLDER` measures another build; `--against FOLDER` measures all but the
  * loads in a second build too.

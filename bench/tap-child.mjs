@@ -1,4 +1,4 @@
-/** One tap in a process of its own, so that its processor time and memory can be measured. */
+/** One tap in a process of its own, so that its CPU time and memory can be measured. */
 // @ts-check
 import { argv, cpuUsage, memoryUsage } from 'node:process'
 import { startTap } from '../.cache/bench/tap.js'

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:tap`: what the tap costs. The measure is processor time, because other programs share the machine.
+ * `npm run bench:tap`: what the tap costs. The measure is CPU time, because other programs share the machine.
  * With `-- --frames 10000000`, so many frames pass through one tap, and its memory is printed on the way.
  */
 // @ts-check
@@ -140,7 +140,7 @@ function produceOf(size) {
 }
 
 async function compare() {
-  console.log('Bytes that the tap forwards in a second of processor time (aim 200 MB)')
+  console.log('Bytes that the tap forwards in a second of CPU time (aim 200 MB)')
   for (const [name, { request, response }, total] of /** @type {const} */ ([
     ['Fetch, 50 MB', fetchOf(50e6), 3e8],
     ['Fetch, 1 MB', fetchOf(1e6), 3e8],
@@ -241,7 +241,7 @@ async function soak(frames) {
     const { memory, seconds } = await tap.usage()
     const passed = ((performance.now() - started) / 1000).toFixed(0)
     console.log(
-      `${2 * answered} frames after ${passed} s: ${(memory / 1e6).toFixed(0)} MB, ${seconds.toFixed(0)} s of processor time`,
+      `${2 * answered} frames after ${passed} s: ${(memory / 1e6).toFixed(0)} MB, ${seconds.toFixed(0)} s of CPU time`,
     )
   }
   await exchange(tap.address, request, count, 100, (answered) => void (answered % step === 0 && print(answered)))

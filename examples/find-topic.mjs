@@ -7,7 +7,7 @@ import { openConnection } from './connection.mjs'
 const NEWEST = { Metadata: 12, Produce: 9, ListOffsets: 7, Fetch: 12 }
 
 /** A broker needs a moment to create a topic. One that must not create topics says each time that the topic does not exist. */
-const MOST_TRIES = 50
+const MAX_TRIES = 50
 
 /** A connection to the leader of the topic's first partition, with the versions that both sides know. */
 export async function findTopic(address, clientId, topic) {
@@ -38,7 +38,7 @@ async function findLeader(ask, topic) {
     const [{ errorCode, partitions }] = topics
     const leader = brokers.find(({ nodeId }) => nodeId === partitions[0]?.leaderId)
     if (leader) return leader
-    if (tries === MOST_TRIES) throw new Error(`The topic ${topic} has no leader (error ${errorCode}).`)
+    if (tries === MAX_TRIES) throw new Error(`The topic ${topic} has no leader (error ${errorCode}).`)
     await setTimeout(100)
   }
 }

@@ -8,8 +8,8 @@ const { id, files, page } = self.RELEASE
 const site = self.registration.scope
 // Several sites can share an origin.
 const ours = `wirescope ${new URL(site).pathname} `
-/** How long a page may wait for the first answer of the network, in milliseconds. */
-const PATIENCE = 5000
+/** How long a page may wait for the first response of the network, in milliseconds. */
+const TIMEOUT_MS = 5000
 
 self.addEventListener('install', (event) => {
   // The browser may still have a file that never changes.
@@ -38,7 +38,7 @@ self.addEventListener('fetch', (event) => {
 /** Whether the name of a file has a hash of its content. */
 const isFinal = (address) => address.includes('assets/')
 
-const inTime = (answer) => Promise.race([answer, new Promise((_, reject) => setTimeout(reject, PATIENCE))])
+const inTime = (response) => Promise.race([response, new Promise((_, reject) => setTimeout(reject, TIMEOUT_MS))])
 
 /** A page without content, which draws what its address names. */
 async function anyPage() {

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { CLI, encodeFrame, encodeRecords } from '../build.mjs'
 
-/** Lets the process say at its end how much processor time it took. */
+/** Lets the process say at its end how much CPU time it took. */
 const REPORT = 'data:text/javascript,process.on("exit",()=>process.stderr.write(JSON.stringify(process.cpuUsage())))'
 const ROUNDS = 7
 /** The large request takes ten times as long as the others. */

@@ -26,8 +26,8 @@ const lengthAndEnds = (bytes) => Buffer.from(bytes).toString('latin1')
 export async function rows() {
   const content = jsonLines()
   const peers = [
-    { codec: 'snappy', name: 'snappyjs', bytes: snappyjs.compress(content), read: snappyjs.uncompress, most: 1 },
-    { codec: 'lz4', name: 'lz4js', bytes: lz4js.compress(content), read: lz4js.decompress, most: 1 },
+    { codec: 'snappy', name: 'snappyjs', bytes: snappyjs.compress(content), read: snappyjs.uncompress, maxSlowdown: 1 },
+    { codec: 'lz4', name: 'lz4js', bytes: lz4js.compress(content), read: lz4js.decompress, maxSlowdown: 1 },
   ]
   // The command adds a checksum, and there is no encoder in JavaScript that compresses as well.
   const zstd = spawnSync('zstd', ['-c'], { input: content, maxBuffer: SIZE * 2 })

@@ -13,7 +13,7 @@ const CLIENTS = [
     name: 'kafkajs',
     load: () => import('../kafkajs.mjs'),
     version: 6,
-    least: 4,
+    minSpeedup: 4,
     encoders: [{ name: 'hand-written', write: writeMetadata }],
   },
   { name: 'platformatic', load: () => import('../platformatic.mjs'), version: 9, encoders: [] },
@@ -21,7 +21,7 @@ const CLIENTS = [
 
 export async function rows() {
   const found = []
-  for (const { name, load, version, least, encoders } of CLIENTS) {
+  for (const { name, load, version, minSpeedup, encoders } of CLIENTS) {
     const value = sampleMetadata(version)
     const plain = wirescope.encodeMetadata(value, version)
     const input = Buffer.from(plain)
@@ -33,7 +33,7 @@ export async function rows() {
         {
           name: 'bare walk',
           run: () => walkMetadata(plain, version >= 9),
-          ...(version >= 9 ? { most: 2 } : { maxRatio: 1 }),
+          ...(version >= 9 ? { maxSlowdown: 2 } : { maxRatio: 1 }),
         },
       ])),
       ...(await compare(
@@ -47,7 +47,9 @@ export async function rows() {
       ...(await compare(decode, decodes, [
         { name, run: () => client.decodeMetadata(input), digest: client.metadataChecksum },
       ])),
-      ...(await compare(encode, encodes, [{ name, run: () => client.encodeMetadata(value), digest: hexOf, least }])),
+      ...(await compare(encode, encodes, [
+        { name, run: () => client.encodeMetadata(value), digest: hexOf, minSpeedup },
+      ])),
     )
   }
   return found

@@ -8,7 +8,7 @@ const hexOf = (bytes) => Buffer.from(bytes).toString('hex')
 
 /** Clients are loaded after what they are not part of: see docs/performance.md. */
 const CLIENTS = [
-  { name: 'kafkajs', load: () => import('../kafkajs.mjs'), least: 20 },
+  { name: 'kafkajs', load: () => import('../kafkajs.mjs'), minSpeedup: 20 },
   { name: 'platformatic', load: () => import('../platformatic.mjs') },
 ]
 
@@ -23,7 +23,7 @@ export async function rows() {
   const found = await compare('decode 10,000 records', decodes, [
     { name: 'bare walk', run: () => walkBatch(plain), maxRatio: 1 },
   ])
-  for (const { name, load, least } of CLIENTS) {
+  for (const { name, load, minSpeedup } of CLIENTS) {
     const client = await load()
     const messages = client.messagesOf(records)
     found.push(
@@ -31,7 +31,7 @@ export async function rows() {
         { name, run: () => client.decodeBatch(input), digest: client.batchChecksum },
       ])),
       ...(await compare('encode 10,000 records', encodes, [
-        { name, run: () => client.encodeBatch(messages), digest: hexOf, least },
+        { name, run: () => client.encodeBatch(messages), digest: hexOf, minSpeedup },
       ])),
     )
   }

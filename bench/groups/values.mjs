@@ -87,7 +87,7 @@ async function compareMisfits(codec, what, files, values) {
     }
   }
   return compare(`No fit, 100 schemas: ${what}`, { run: await listWith(100) }, [
-    { name: '1 schema', run: await listWith(1), most: 3 },
+    { name: '1 schema', run: await listWith(1), maxSlowdown: 3 },
   ])
 }
 
@@ -130,7 +130,7 @@ export async function rows() {
   const own = () => values.map((bytes) => resolveValue(bytes, context).text).join('\n')
   const other = () => buffers.map((buffer) => JSON.stringify(type.decode(buffer, prefix.length).value)).join('\n')
   const decoding = await compare('Avro to JSON, 2,000 values', { run: own, digest: String }, [
-    { name: 'avsc', run: other, digest: String, most: 2 },
+    { name: 'avsc', run: other, digest: String, maxSlowdown: 2 },
   ])
   return [...decoding, ...(await listMisfitRows(codec, values))]
 }

@@ -18,7 +18,7 @@ import { EXAMPLE_CLUSTER } from '../../codec/message/example-cluster.ts'
 import { askBroker } from './ask.ts'
 import { startKafka } from './brokers.mjs'
 
-const PATIENCE = 600_000
+const TIMEOUT_MS = 600_000
 
 /** APIs whose examples need what others bring, in this order, and those that take it away again. */
 const FIRST =
@@ -124,7 +124,7 @@ it(
       await kafka.stop()
     }
   },
-  PATIENCE,
+  TIMEOUT_MS,
 )
 
 const uuidHex = (uuid: string): string => Buffer.from(uuid, 'base64url').toString('hex')

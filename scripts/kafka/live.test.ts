@@ -17,11 +17,11 @@ import { askBroker } from './ask.ts'
 import { type Kafka, startKafka } from './brokers.mjs'
 
 /** Nothing here may fail because the machine is slow. */
-const PATIENCE = 600_000
+const TIMEOUT_MS = 600_000
 
 let kafka: Kafka
-beforeAll(async () => void (kafka = await startKafka()), PATIENCE)
-afterAll(() => kafka.stop(), PATIENCE)
+beforeAll(async () => void (kafka = await startKafka()), TIMEOUT_MS)
+afterAll(() => kafka.stop(), TIMEOUT_MS)
 
 /** Sends a request, checks that the answer decodes and encodes to the same bytes, and gives its body. */
 async function ask({ apiKey, name }: ApiInfo, version: number, body: StructValue): Promise<StructValue> {
@@ -81,7 +81,7 @@ it(
       const { topics } = await askNewest('Metadata', { topics: [{ topicId, name: null }] })
       return (topics as StructValue[])[0]?.errorCode === 0
     }
-    await expect.poll(isKnown, { timeout: PATIENCE }).toBe(true)
+    await expect.poll(isKnown, { timeout: TIMEOUT_MS }).toBe(true)
 
     // The broker writes the epoch of the partition's leader into the batch: 0 at first.
     const records = await encodeRecords([
@@ -95,7 +95,7 @@ it(
     const fetched = await askNewest('Fetch', { maxWaitMs: 60_000, minBytes: 1, topics: [{ topicId, partitions }] })
     expect(fetched.responses).toMatchObject([{ topicId, partitions: [{ errorCode: 0, records }] }])
   },
-  PATIENCE,
+  TIMEOUT_MS,
 )
 
 it(
@@ -108,5 +108,5 @@ it(
         await ask(api, version, api.name === 'JoinGroup' ? { ...body, groupId: `joined-v${version}` } : body)
       }
   },
-  PATIENCE,
+  TIMEOUT_MS,
 )

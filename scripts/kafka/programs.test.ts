@@ -7,15 +7,15 @@ import { askBroker } from './ask.ts'
 import { type Kafka, startKafka } from './brokers.mjs'
 
 /** Nothing here may fail because the machine is slow. */
-const PATIENCE = 600_000
+const TIMEOUT_MS = 600_000
 
 let kafka: Kafka
 beforeAll(async () => {
   // The programs import the built library.
   execFileSync(process.execPath, ['scripts/build.mjs', '--if-stale'])
   kafka = await startKafka()
-}, PATIENCE)
-afterAll(() => kafka.stop(), PATIENCE)
+}, TIMEOUT_MS)
+afterAll(() => kafka.stop(), TIMEOUT_MS)
 
 async function run(program: string, ...options: string[]): Promise<string> {
   const { stdout } = await promisify(execFile)('node', [`examples/${program}`, kafka.addresses[0]!, ...options])

@@ -13,7 +13,7 @@ import { JVM_OPTIONS } from './installed.mjs'
 import { SESSIONS, start } from './sessions.mjs'
 
 /** Nothing here may fail because the machine is slow. */
-const PATIENCE = 600_000
+const TIMEOUT_MS = 600_000
 
 let kafka: Kafka
 let tap: Tap
@@ -53,11 +53,11 @@ beforeAll(async () => {
   })
   const brokers = kafka.addresses.map((address) => ({ host: '127.0.0.1', port: Number(address.split(':')[1]) }))
   tap = await startTap({ brokers, listen: '127.0.0.1', transparent: false }, watcher)
-}, PATIENCE)
+}, TIMEOUT_MS)
 afterAll(async () => {
   await tap.close()
   await kafka.stop()
-}, PATIENCE)
+}, TIMEOUT_MS)
 
 /** All records of a topic as lines: partition, key and value. */
 const records = async (address: string, topic: string): Promise<string[]> => {
@@ -80,7 +80,7 @@ describe('through the tap', () => {
       await SESSIONS[session]!(tap.address)
       expect([...sent]).toEqual(expect.arrayContaining(apis.map((api) => `${client} ${api}`)))
     },
-    PATIENCE,
+    TIMEOUT_MS,
   )
 })
 
@@ -112,7 +112,7 @@ describe('while a broker restarts and leaders change', () => {
           () => true,
           () => false,
         )
-      await expect.poll(isKnown, { timeout: PATIENCE }).toBe(true)
+      await expect.poll(isKnown, { timeout: TIMEOUT_MS }).toBe(true)
       await admin.disconnect()
 
       const read: Record<string, () => Iterable<string>> = {}
@@ -152,14 +152,14 @@ describe('while a broker restarts and leaders change', () => {
         }
       })()
 
-      await expect.poll(readers.java.output, { timeout: PATIENCE }).not.toBe('')
+      await expect.poll(readers.java.output, { timeout: TIMEOUT_MS }).not.toBe('')
       await kafka.restart(1)
       // A client that asks for Metadata at the right moment does not use the old leader. Then the next change counts.
       const redirectingAfterChange = async () => {
         await changeLeaders()
         return [...redirecting].sort()
       }
-      await expect.poll(redirectingAfterChange, { timeout: PATIENCE, interval: 1000 }).toEqual(['Fetch', 'Produce'])
+      await expect.poll(redirectingAfterChange, { timeout: TIMEOUT_MS, interval: 1000 }).toEqual(['Fetch', 'Produce'])
 
       enough.abort()
       await writing
@@ -172,7 +172,7 @@ describe('while a broker restarts and leaders change', () => {
       expect(await records(tap.address, topic)).toEqual(stored)
       for (const [name, lines] of Object.entries(read))
         await expect
-          .poll(() => [...new Set(lines())].filter(isOurs).sort(), { timeout: PATIENCE, message: name })
+          .poll(() => [...new Set(lines())].filter(isOurs).sort(), { timeout: TIMEOUT_MS, message: name })
           .toEqual(all)
       await consumer.disconnect()
       for (const { stop, done } of Object.values(readers)) {
@@ -181,7 +181,7 @@ describe('while a broker restarts and leaders change', () => {
       }
       expect(remarks.filter((remark) => !remark.startsWith('Cannot connect to '))).toEqual([])
     },
-    PATIENCE,
+    TIMEOUT_MS,
   )
 
   let changes = 0

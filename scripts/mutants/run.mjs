@@ -20,7 +20,7 @@ const FOLDERS = [
   'codec/input',
   'codec/sources',
 ]
-const LEAST_PERCENT = 80
+const MIN_PERCENT = 80
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -111,5 +111,5 @@ for (const folder of folders) {
   const own = results.filter(({ fileName }) => relative('.', fileName).startsWith(`${folder}/`))
   if (own.length > 0) console.log(`${folder}: ${percentKilled(own).toFixed(1)} % of ${own.length} killed`)
 }
-console.log(`All: ${percentKilled(results).toFixed(1)} % of ${results.length} killed, ${LEAST_PERCENT} % needed`)
-process.exitCode = percentKilled(results) >= LEAST_PERCENT ? 0 : 1
+console.log(`All: ${percentKilled(results).toFixed(1)} % of ${results.length} killed, ${MIN_PERCENT} % needed`)
+process.exitCode = percentKilled(results) >= MIN_PERCENT ? 0 : 1

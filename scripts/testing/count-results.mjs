@@ -16,7 +16,7 @@ export function countVitest(report) {
 }
 
 /** How much of a message is repeated: a failed property has its seed and its counterexample there. */
-const MOST_TOLD = 600
+const MAX_MESSAGE_LENGTH = 600
 
 /**
  * The failed tests, each with the start of its message, to be read at the end of a long output.
@@ -26,9 +26,10 @@ const MOST_TOLD = 600
 export function failuresInVitest(report) {
   return report.testResults.flatMap((/** @type {any} */ { name, message, assertionResults }) => {
     const failed = assertionResults.filter((/** @type {any} */ { status }) => status === 'failed')
-    if (failed.length === 0) return message ? [`${name}: ${message.slice(0, MOST_TOLD)}`] : []
+    if (failed.length === 0) return message ? [`${name}: ${message.slice(0, MAX_MESSAGE_LENGTH)}`] : []
     return failed.map(
-      (/** @type {any} */ one) => `${name} > ${one.fullName}: ${one.failureMessages.join(' ').slice(0, MOST_TOLD)}`,
+      (/** @type {any} */ one) =>
+        `${name} > ${one.fullName}: ${one.failureMessages.join(' ').slice(0, MAX_MESSAGE_LENGTH)}`,
     )
   })
 }
