@@ -24,7 +24,7 @@ interface BrokerState {
   readonly isEnabled: boolean
   readonly cluster?: Cluster
   readonly isLoading: boolean
-  /** Why the CLI did not give the cluster. */
+  /** Why the CLI could not describe the cluster. */
   readonly failure?: string | undefined
   /** The node that requests go to; undefined for the broker named on the command line. */
   readonly nodeId?: number | undefined

@@ -115,7 +115,7 @@ export interface ByteDocument {
   /** Names the document in selection, focus and ids of elements; unique in the page. */
   readonly id: string
   readonly store: StoreApi<DocumentState>
-  /** What it was created with. */
+  /** The source that it was created with. */
   readonly original: DocumentSource
   readonly topics: KnownTopics | undefined
   /** Its undo and redo, which several documents can share. */

@@ -34,7 +34,7 @@ export function schemaLocation(layout: Layout, row: number): SchemaLocation {
   return { schema: message?.schema, version: message?.version, names }
 }
 
-/** For the row of a frame's header: why it has its version. */
+/** For the row of a frame's header: why it has this header version. */
 export const headerReasonAt = (layout: Layout, row: number): HeaderReason | undefined =>
   layout.shape(row).role === 'group' && layout.path(row) === 'header' ? headerReason(layout.subject) : undefined
 

@@ -85,7 +85,7 @@ function promptRetry(what: string, failure: LoadFailure, tries: number): Promise
   return response
 }
 
-/** What is said of a failure, and what the reader can do about it. */
+/** The message for a failure, and the actions that it offers. */
 export function adviceOn(
   what: string,
   { site }: LoadFailure,

@@ -25,7 +25,7 @@ export interface SelectedPart extends Range {
   readonly name: string
 }
 
-/** What is selected in a layout: a range of its bytes, or a row; undefined where nothing is, or all of it. */
+/** The selected bytes or row of a layout; undefined if nothing is selected, or the whole frame. */
 export function partOfFrame(
   layout: Layout,
   document: string,
@@ -38,7 +38,7 @@ export function partOfFrame(
   return { start: layout.start(row), end: layout.end(row), row, name: layout.name(row) }
 }
 
-/** A part of a frame in the form asked for. Throws, with a sentence for the reader, where it has no such form. */
+/** A part of a frame in the requested form. Throws an error for the user if it has no such form. */
 export function copyOf(form: CopyForm, layout: Layout, part: SelectedPart, spec: FrameSpec): string {
   const bytes = layout.bytes.subarray(part.start, part.end)
   switch (form) {
@@ -83,7 +83,7 @@ function jsonOf(layout: Layout, row: number): unknown {
   }
 }
 
-/** The address of a page with nothing but these frames. Any program can make one. */
+/** The URL of a page with only these frames. Any program can build one. */
 export function bytesHref(...frames: readonly Uint8Array[]): string {
   const isLong = frames.reduce((sum, { length }) => sum + length, 0) > 1000
   const texts = frames.map((bytes) => (isLong ? base64UrlEncode(bytes) : hexEncode(bytes)))

@@ -1,4 +1,4 @@
-/** The menu that copies a frame, or what is selected of it, in the forms that people and programs take; and saves its bytes. */
+/** The menu that copies a frame, or the selected part of it, in various forms, and downloads its bytes. */
 import { save } from '../../ui/save-bytes.ts'
 import { useState } from 'react'
 import { formatCount, literalLabel, LITERAL_LANGUAGES, overlaps } from '../../../codec/index.ts'
@@ -12,7 +12,7 @@ import { say, warn } from '../../ui/messages.ts'
 import { useView } from '../../ui/view-store.ts'
 import { copyOf, fileNameOf, partOfFrame, type CopyForm } from './copy-forms.ts'
 
-/** Languages that many clients are written in. The command has more. */
+/** Languages that many clients are written in. The CLI has more. */
 const LANGUAGES = LITERAL_LANGUAGES.filter((language) => !['node', 'erlang', 'elixir'].includes(language))
 
 export function CopyMenu(words: MenuLabels) {
@@ -24,7 +24,7 @@ export function CopyMenu(words: MenuLabels) {
 
 interface CopyGroups {
   readonly groups: readonly MenuGroup[]
-  /** All that could be copied now. */
+  /** Everything that can be copied now. */
   readonly subjects: MenuSubject['options']
 }
 
@@ -40,7 +40,7 @@ export function useCopyGroups(subject: string): CopyGroups {
   const layout = subject === 'frame' || !selection ? state.layout : selectedLayout
   const part = (subject === 'selection' && selection) || { start: 0, end: layout.bytes.length, row: 0, name: '' }
 
-  /** Whether the page masks a part of the bytes, which then do not leave it; says so. */
+  /** Masked bytes must not leave the page. Returns true, and shows a message, if these contain any. */
   const refuses = (done: 'copied' | 'saved', hasSecret: boolean): boolean => {
     const isRefused = hasSecret && !secretsShown
     if (isRefused) say(`Not ${done}: these bytes hold a password or a token. Show it first`)

@@ -1,4 +1,4 @@
-/** What there is to copy of a row: its path, its value, its bytes as hexadecimal. */
+/** The copy actions of a row: its path, its value, and its bytes as hex. */
 import { hexText, printable, secretsIn, type Layout, type Value } from '../../../codec/index.ts'
 import { copyAndSay } from '../../ui/copy-text.ts'
 
@@ -23,7 +23,7 @@ export function rowCopies(layout: Layout, row: number, showSecrets: boolean): Ro
   ]
 }
 
-/** The value as somebody would paste it: text without quotes, other bytes in hexadecimal. */
+/** The value as a user would paste it: text without quotes, other bytes as hex. */
 function valueToCopy(value: Value | undefined): string {
   if (value instanceof Uint8Array) return printable(value) ?? hexText(value)
   return value === undefined || typeof value === 'object' ? 'null' : Object.is(value, -0) ? '-0' : String(value)

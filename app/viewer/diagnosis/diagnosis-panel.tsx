@@ -89,7 +89,7 @@ interface DiagnosisPanelProps {
   readonly onClose: () => void
 }
 
-/** It takes the place of the tree, and gives it back after a fix. */
+/** Replaces the tree until it is closed or a fix is applied. */
 export function DiagnosisPanel({ frame, onClose }: DiagnosisPanelProps) {
   const { shown, verdict, diagnosis, failure, isPending, isGuess } = frame
   const state = useDocument(shown.document, (now) => now)
@@ -172,7 +172,7 @@ interface FindingsProps {
   readonly onPlace: (place: BytePlace) => void
 }
 
-/** Places, remarks and explanations. */
+/** Error locations, remarks and explanations. */
 function Findings({ diagnosis, layout, said, violations, onStep, onPlace }: FindingsProps) {
   const { remarks, explanations, problems, consequences = [] } = diagnosis
   const independent = problems
@@ -250,7 +250,7 @@ function Progress({
   return <p className="diagnosis-verdict">{words[severity] ?? `All ${total} bytes decode`}</p>
 }
 
-/** Where decoding fails, and the place of the mistake if it is elsewhere. */
+/** Where decoding fails, and where the mistake is if that is elsewhere. */
 function Places({ diagnosis, onPlace }: Pick<FindingsProps, 'diagnosis' | 'onPlace'>) {
   const { breaksAt, breaksInRecords, rootCause, foreign } = diagnosis
   const stop = breaksAt ?? breaksInRecords
@@ -282,7 +282,7 @@ interface PlaceProps extends Pick<FindingsProps, 'onPlace'> {
   readonly place: BytePlace
 }
 
-/** A place in the bytes; following it selects the field there. */
+/** An offset and a path, as a button that selects the field there. */
 function Place({ place, onPlace }: PlaceProps) {
   return (
     <button type="button" className="diagnosis-place" onClick={() => onPlace(place)}>

@@ -4,9 +4,7 @@ import { useView } from '../../ui/view-store.ts'
 
 /** Bytes shown on each side of a change. */
 const AROUND = 3
-/** Changes that are listed. */
 const LISTED = 12
-/** Bytes of one change that are shown. */
 const SHOWN = 16
 
 interface FixPreviewProps {

@@ -20,13 +20,12 @@ import {
   WELL_FORMED,
 } from './verdict.ts'
 
-// The diagnosis of bytes as they are shown, made by the worker; an older one is given up when the bytes change.
+// The worker diagnoses the displayed bytes. A running diagnosis is aborted when they change.
 
-/** What is known so far. */
 interface DiagnosisState {
-  /** Null until it is there. */
+  /** Null until the worker has responded. */
   readonly diagnosis: WorkerDiagnosis | null
-  /** Why there will be none. */
+  /** Why the diagnosis failed. */
   readonly failure: string | null
 }
 
@@ -37,7 +36,7 @@ interface Known extends DiagnosisState {
 
 const NOT_YET: DiagnosisState = { diagnosis: null, failure: null }
 
-/** Diagnoses `bytes` read by `spec`; null while it is not wanted. `spec` has to stay the same object while it says the same. */
+/** Diagnoses `bytes` decoded with `spec`; pass null to skip it. An unchanged `spec` has to be the same object. */
 function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec, expectedCorrelationId?: number): DiagnosisState {
   const [known, setKnown] = useState<Known | null>(null)
   useEffect(() => {
@@ -77,7 +76,7 @@ export interface PaneFrame {
   /** `always` also diagnoses bytes that decode; `never` gives neither cause nor fix. By default only problems are diagnosed. */
   readonly diagnoses?: 'always' | 'never' | undefined
   readonly expectedCorrelationId?: number | undefined
-  /** Whether the bytes do not show what they are. */
+  /** Whether the spec is only a guess, because the bytes do not identify themselves. */
   readonly isGuess?: boolean | undefined
   /** The sentence about bytes of another protocol. */
   readonly foreign?: string | undefined
@@ -105,7 +104,7 @@ export function useVerdicts([first, second]: readonly PaneFrame[]): readonly Jud
   return useMemo(() => (second ? [a, b] : [a]), [a, b, second])
 }
 
-/** A selector of the verdict on well-formed bytes. It keeps its result while that says the same, so typing renders nothing. */
+/** A selector for the verdict on well-formed bytes. An equal verdict is the same object, so typing causes no render. */
 function useRuleVerdict(isUsed: boolean): (state: JudgedState) => Verdict {
   const last = useRef(WELL_FORMED)
   const describe = ({ title, note, fault }: Verdict): string => [title, note, fault?.path, fault?.fix].join('\n')

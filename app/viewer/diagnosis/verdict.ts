@@ -35,7 +35,7 @@ import { listLayouts } from '../../document/schema-store.ts'
 import type { Fault } from '../../document/shown-bytes.ts'
 import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
 
-/** What an explanation or its fix makes of the bytes. */
+/** The bytes and spec that result from following an explanation or its fix. */
 export interface NextStep {
   readonly bytes: Uint8Array
   readonly spec: FrameSpec
@@ -43,7 +43,7 @@ export interface NextStep {
 
 export interface Verdict {
   readonly level: 'ok' | 'warning' | 'error'
-  /** Brokers would not accept the frame, but that is no mistake of the visitor. The level is `ok`. */
+  /** Brokers would not accept the frame, but the user made no mistake. The level is `ok`. */
   readonly isCalm?: true
   /** A few words. */
   readonly title: string
@@ -52,7 +52,7 @@ export interface Verdict {
   /** A second sentence, shown if there is room. */
   readonly note?: string | undefined
   readonly fault?: Fault | undefined
-  /** The bytes that caused the error, if they are before the place where decoding stops. */
+  /** The bytes that caused the error, if they come before the offset where decoding stops. */
   readonly cause?: Range | undefined
   /** Other bytes, or edits of these. */
   readonly fix?: NextStep | readonly Edit[] | undefined
@@ -61,17 +61,20 @@ export interface Verdict {
 export type JudgedState = Pick<DocumentState, 'bytes' | 'spec' | 'layout' | 'opened'>
 
 export interface Evidence {
-  /** Null until the worker has answered. */
+  /** Null until the worker has responded. */
   readonly diagnosis: WorkerDiagnosis | null
   /** The bytes with the right lengths and checksums, if those were typed over. */
   readonly repaired?: Uint8Array | undefined
-  /** Whether the bytes do not show what they are. */
+  /** Whether the spec is only a guess, because the bytes do not identify themselves. */
   readonly isGuess?: boolean | undefined
 }
 
 export const WELL_FORMED: Verdict = { level: 'ok', title: 'Well-formed' }
 
-/** Those of the frame and of its decompressed batches, the worst first. Keys and values have notes of their own. */
+/**
+ * The problems of the frame and of its decompressed batches, the most severe first. Keys and values have notes of their
+ * own.
+ */
 export const listProblems = (state: JudgedState): Problem[] =>
   listLayouts(state)
     .flatMap(({ problems }) => problems.filter((problem) => !isValueProblem(problem)))
@@ -126,7 +129,7 @@ export function judge(state: JudgedState, evidence: Evidence): Verdict {
 
 function judgeViolations(state: JudgedState, violations: readonly Violation[]): Verdict {
   const smallest = findSmallestInstance(state.layout)
-  // After an edit of the smallest instance, what the visitor broke matters more than its placeholders.
+  // After an edit of the smallest instance, what the user broke matters more than its placeholders.
   const isOwn = ({ code, path }: Violation): boolean =>
     !smallest?.violations.some((other) => other.code === code && other.path === path)
   const violation = violations.find(isOwn) ?? violations[0]!

@@ -1,4 +1,4 @@
-/** A switch for each bit that has a name, for a number that is a set of them. */
+/** A toggle for each named bit of a bit set. */
 import type { KnownBits } from '../../../codec/index.ts'
 import { useEditorHost } from './editor-host.ts'
 
@@ -9,7 +9,7 @@ interface BitSwitchesProps {
   readonly bits: readonly Pick<KnownBits, 'bit' | 'name' | 'about'>[]
 }
 
-/** Words that can be pressed; arrows go from one to the next. The bits without a name stay as they are. */
+/** Arrow keys move between the toggles. Bits without a name stay as they are. */
 export function BitSwitches({ path, label, value, bits }: BitSwitchesProps) {
   const host = useEditorHost()
   return (

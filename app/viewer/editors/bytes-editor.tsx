@@ -22,7 +22,7 @@ interface BytesEditorProps {
 /** Characters that fit beside the choice of form in a column of values. */
 const ONE_LINE = 18
 
-/** The field with its choice of form, and how many bytes it amounts to. */
+/** The input with its choice of format, and the size in bytes. */
 export function BytesEditor({ path, label, value, isNull = false }: BytesEditorProps) {
   const host = useEditorHost()
   const part = usePart(value, (whole) => host.set(path, whole))
@@ -50,7 +50,7 @@ export function BytesEditor({ path, label, value, isNull = false }: BytesEditorP
     setLong: (bytes) => part.set(bytes as Uint8Array).then(() => part.go(part.start)),
   })
   const lossy = (form === 'text' || form === 'JSON') && natural === 'hex' && part.value.length > 0
-  // The field changes its place only when it opens, or with the form: never while one types.
+  // The input moves only when it opens or its format changes, never during typing.
   const [opened, setOpened] = useState({ form, isWide: draft.text.length > ONE_LINE })
   if (opened.form !== form) setOpened({ form, isWide: opened.isWide || draft.text.length > ONE_LINE })
   return (

@@ -1,4 +1,4 @@
-/** A choice among values that have names: the browser's own select, which every device knows how to show. */
+/** A choice among named values. It is a native select, which works on every device. */
 import type { KeyboardEvent } from 'react'
 import { useEditorHost } from './editor-host.ts'
 
@@ -14,7 +14,7 @@ interface ChoiceProps<T> {
   readonly value: T
   readonly options: readonly ChoiceOption<T>[]
   readonly onChoose: (value: T) => void
-  /** Whether the keyboard comes here when the row is edited. */
+  /** Whether it gets the focus when the row is edited. */
   readonly first?: boolean
   /** The label of a value without a name. The default is the value itself. */
   readonly unnamed?: string

@@ -1,4 +1,4 @@
-/** The field in which a value is typed, and the sentence on what it amounts to or why it does not fit. */
+/** The input for a value, with a note on its size or a message on why it does not fit. */
 import { useEffect, useId, type ReactNode } from 'react'
 import type { Draft } from './use-draft.ts'
 
@@ -8,19 +8,19 @@ interface DraftFieldProps {
   /** Whether it holds text of any length, in as many lines as that takes. */
   readonly long?: boolean
   readonly isNull?: boolean
-  /** Why nothing can be typed; undefined where it can. */
+  /** Why it is read-only; undefined if it is editable. */
   readonly fixed?: string | undefined
-  /** What the value amounts to. */
+  /** A note on the value, such as its size. */
   readonly note?: string | undefined
-  /** Other ways to choose the value, between field and sentence. */
+  /** Other controls for the value, between the input and the note. */
   readonly children?: ReactNode
 }
 
-/** Characters of a line, and lines before the field scrolls. */
+/** Characters per line, and lines before the textarea scrolls. */
 const COLUMNS = 64
 const MOST_LINES = 8
 
-/** The sentence is always there, so that readers of screens hear when it changes. */
+/** The note's element is always mounted, so that screen readers announce its changes. */
 export function DraftField({ draft, label, long = false, isNull = false, fixed, note, children }: DraftFieldProps) {
   const noteId = useId()
   const { attach, text, message, hint, change, onPaste, onBlur, onKeyDown } = draft
@@ -72,7 +72,7 @@ export function DraftField({ draft, label, long = false, isNull = false, fixed, 
   )
 }
 
-/** Lines that a text takes in the field, as far as it grows. */
+/** The height of the textarea in lines. */
 function linesOf(text: string): number {
   let lines = 0
   for (const line of text.split(/\r\n?|\n/)) {

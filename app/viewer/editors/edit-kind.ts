@@ -2,7 +2,9 @@
 import type { NodeShape } from '../../../codec/index.ts'
 import { whyFixed } from './why-fixed.ts'
 
-/** `line` is one line of text, whatever it is read as; `list` is an array of scalars in one line; `null` has nothing to edit but whether it is there. */
+/**
+ * `line` is one line of text, for any type; `list` is an array of scalars in one line; `null` has only the null switch.
+ */
 export type EditKind = 'line' | 'list' | 'bool' | 'bytes' | 'bits' | 'magic' | 'null'
 
 const EDITABLE = new Set<NodeShape['role']>(['field', 'element', 'tagData', 'nullContent'])
@@ -14,8 +16,8 @@ const PICKED = new Set(['header.apiKey', 'header.apiVersion'])
 export function editKind(shape: NodeShape, path: string, isWrong = false): EditKind | null {
   if (isWrong && whyFixed(shape, path) !== null) return 'line'
   if (!EDITABLE.has(shape.role) || PICKED.has(path)) return null
-  // What was opened is edited inside.
-  // A key or value opens by itself, also while it is being typed, so it keeps its editor.
+  // Bytes with a nested format are edited through their fields. But a key or value is decoded automatically, even while
+  // it is being typed, so it keeps its editor.
   if (shape.format === 'record-value' && shape.nullable === true) return 'bytes'
   if (shape.carries !== undefined) return shape.nullable === true ? 'null' : null
   const { code, words } = shape
@@ -34,6 +36,6 @@ export const contentWord = ({ code }: NodeShape): string =>
     ? 'text'
     : (/(?:bytes|array|records|struct)$/i.exec(code)?.[0].toLowerCase() ?? 'value')
 
-/** Whether the row holds the number of an API. */
+/** Whether the row holds an API key. */
 export const holdsApiKey = (shape: NodeShape): boolean =>
   shape.code === 'int16' && /^(Api|RequestApi)Key$/.test(shape.name)

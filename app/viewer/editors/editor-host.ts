@@ -1,30 +1,30 @@
-/** What an editor asks of the tree that it is in. */
+/** What an editor needs from the tree or Fields view that contains it. */
 import { createContext, useContext, type MouseEvent } from 'react'
 import type { Edit, Value } from '../../../codec/index.ts'
 
 export interface EditorHost {
   /** Sets the value at a path; resolves when it is shown or refused. */
   set(path: string, value: Value): Promise<void>
-  /** Makes an edit, and then selects a path that it brought. */
+  /** Makes an edit, and then selects `thenSelect` if that path exists. */
   edit(edit: Edit, thenSelect?: string): Promise<void>
-  /** Says that a field was left: what was typed stays, its refusal goes. */
+  /** Ends typing in a field: the value stays, and its refusal is cleared. */
   settle(): void
-  /** Takes back what was typed into a field; resolves when its old value is shown. */
+  /** Reverts what was typed into a field; resolves when its old value is shown. */
   cancel(path: string): Promise<void>
-  /** Gives the keyboard back to the tree, which goes on to the next row, or the one before, where that is asked for. */
+  /** Returns the focus to the host. With `by`, it also moves to the next or previous row. */
   leaveEditor(by?: 1 | -1): void
-  /** Moves the keyboard to the next editor, or the one before with -1; false at the end. */
+  /** Moves the focus to the next editor, or with -1 the previous one; false at the end. */
   editNext(from: string, by: 1 | -1): boolean
-  /** Goes to the `onMouseDown` of buttons: the keyboard stays with the tree. */
+  /** For the `onMouseDown` of buttons: keeps the focus in the host. */
   readonly keepKeyboard: (event: MouseEvent) => void
-  /** Tells that the editor of `path` is in the page: it takes the keyboard if it was waited for. */
+  /** Called when the editor of `path` has mounted. It gets the focus if the host was waiting for it. */
   arrive(input: HTMLElement | null, path: string): void
 }
 
 const Context = createContext<EditorHost | null>(null)
 export const EditorHostProvider = Context.Provider
 
-/** The tree around the calling editor. */
+/** The host of the calling editor. */
 export function useEditorHost(): EditorHost {
   const host = useContext(Context)
   if (host === null) throw new Error('Editors belong into a tree')

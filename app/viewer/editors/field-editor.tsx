@@ -10,7 +10,7 @@ import { ListEditor } from './list-editor.tsx'
 import { NullSwitch } from './null-switch.tsx'
 import './editors.css'
 
-// The magic of a batch or message, chosen by name: the records are written again in the other format.
+// Choosing another magic re-encodes the records in that format.
 
 interface MagicEditorProps {
   readonly path: string
@@ -24,7 +24,6 @@ const FORMATS = [
   { value: 2, label: '2, record batch' },
 ]
 
-/** One choice of three. */
 function MagicEditor({ path, label, value }: MagicEditorProps) {
   const host = useEditorHost()
   return (
@@ -38,15 +37,13 @@ function MagicEditor({ path, label, value }: MagicEditorProps) {
   )
 }
 
-// The switch of a bool.
-
 interface BoolEditorProps {
   readonly path: string
   readonly label: string
   readonly value: boolean
 }
 
-/** Two words, the pressed one in ink; the first also takes the keyboard when the row is edited. */
+/** A switch that shows both values and highlights the current one. */
 function BoolEditor({ path, label, value }: BoolEditorProps) {
   const host = useEditorHost()
   return (
@@ -72,13 +69,11 @@ function BoolEditor({ path, label, value }: BoolEditorProps) {
   )
 }
 
-// The attributes of a batch or message: compression by name, the rest bit by bit.
-
 interface BitsEditorProps {
   readonly path: string
   readonly label: string
   readonly value: number
-  /** Whether they are those of a message, which has fewer. */
+  /** Whether they belong to a legacy message, which has fewer bits. */
   readonly ofMessage: boolean
 }
 
@@ -93,7 +88,10 @@ const BITS = [
   },
 ]
 
-/** One choice, and one switch a bit; the other bits stay as they are. Choosing a compression compresses the records again. */
+/**
+ * The attributes of a batch or message: a choice of compression, which recompresses the records, and a toggle for each
+ * flag.
+ */
 function BitsEditor({ path, label, value, ofMessage }: BitsEditorProps) {
   const host = useEditorHost()
   return (

@@ -1,4 +1,4 @@
-/** What the forms that add something end with. */
+/** The Add and Cancel buttons of a form. */
 export function FormButtons({ onCancel }: { readonly onCancel: () => void }) {
   return (
     <>

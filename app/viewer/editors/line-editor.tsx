@@ -1,4 +1,4 @@
-/** One line of text for a number, a text or a uuid, and beside it the names that the value may have. */
+/** The editor for a number, a string or a UUID: one line of text, and a list of the names that the value can have. */
 import { useState } from 'react'
 import {
   base64UrlEncode,
@@ -24,8 +24,6 @@ import { PartSteps } from './part-steps.tsx'
 import { useDraft } from './use-draft.ts'
 import { usePart } from './use-part.ts'
 
-// The names that a number, a text or a uuid may have, beside the line in which it is typed.
-
 interface NamedValueProps {
   readonly path: string
   readonly label: string
@@ -36,7 +34,7 @@ interface NamedValueProps {
   readonly onChoose: (value: Value) => void
 }
 
-/** One choice. A value without a name does not change. */
+/** The list of named values beside the input. */
 function NamedValue({ path, label, value, choices, unnamed, onChoose }: NamedValueProps) {
   if (typeof value !== 'number' && typeof value !== 'bigint' && typeof value !== 'string') return null
   // A text that is its own name is not repeated.
@@ -72,7 +70,7 @@ const ONE_LINE = 24
 /** What the editor shows of a value; objects have other editors. */
 const asText = (value: Value): string => (typeof value === 'object' ? '' : String(value))
 
-/** A value by its name in either case of letters, or what the text means by itself. */
+/** Accepts the name of a value, in any case, or else parses the text by its type. */
 function parseNamed(code: NodeShape['code'], choices: readonly MeaningChoice[], text: string): Parsed {
   const typed = plain(text)
   const named = choices.find(({ name }) => name === text) ?? choices.find(({ name }) => plain(name) === typed)
@@ -97,13 +95,13 @@ function topicChoices(
   })
 }
 
-/** The input, the names or bits of its value, and what it amounts to or why it does not fit. */
+/** The input, the names or bits of its value, and its size or why it does not fit. */
 export function LineEditor({ shape, path, label, value, isNull = false }: LineEditorProps) {
   const { code, field, role } = shape
   const host = useEditorHost()
   const layout = useDocument(useShownBytes().document, (state) => layoutWith(state, path))
   const row = layout.row(path)
-  // The names come with the words.
+  // An edit or undo can remove the row before this editor unmounts.
   const ready = row >= 0
   const topics = useBroker(({ cluster }) => cluster?.topics)
   const ownTopics = ready ? topicChoices(topics, entityTypeOf(layout, row)) : undefined
@@ -122,7 +120,7 @@ export function LineEditor({ shape, path, label, value, isNull = false }: LineEd
     set: (next) => (textual ? part.set(next as string) : host.set(path, next)),
     setLong: textual ? (next) => part.set(next as string).then(() => part.go(part.start)) : undefined,
   })
-  // An input drops line breaks. The field never changes back: the keyboard would be lost with it.
+  // An input drops line breaks. It never changes back from a textarea, because that would lose the focus.
   const [long, setLong] = useState(textual && part.value.length > ONE_LINE)
   if (!long && textual && /[\n\r]/.test(draft.text)) setLong(true)
   return (

@@ -1,4 +1,4 @@
-/** Values for what was not there: a field that stops being null, a tagged field that is to appear. */
+/** Initial values for a field that stops being null, and for a tagged field that is added. */
 import {
   encodeRecords,
   zeroOf,
@@ -11,7 +11,7 @@ import {
 /** The 61 bytes of a record batch that holds no record. */
 export const emptyBatch = (): Promise<Uint8Array> => encodeRecords([{ records: [] }])
 
-/** What a nullable row holds once it is no longer null: as little as possible. */
+/** The smallest value that is not null. */
 export function valueInsteadOfNull(shape: NodeShape): Value | Promise<Value> {
   const type = shape.field?.type
   if (type?.kind === 'records') return emptyBatch()

@@ -9,7 +9,7 @@ interface NullSwitchProps {
   readonly onChange: (isNull: boolean) => void
 }
 
-/** Two words, the pressed one in ink. */
+/** Two buttons, of which the pressed one is highlighted. */
 export function NullSwitch({ label, isNull, word, onChange }: NullSwitchProps) {
   const host = useEditorHost()
   const side = (pressed: boolean, text: string, value: boolean) => (

@@ -3,7 +3,7 @@ import { base64UrlEncode, hexDecode, type Value, type ValueCode } from '../../..
 
 export type Parsed = { readonly value: Value; readonly message?: undefined } | { readonly message: string }
 
-/** Lowest and highest of the whole-number types; a tagged-field number and a length are uvarint. */
+/** The ranges of the integer types. Tag numbers and lengths are uvarint. */
 const RANGES: Partial<Record<ValueCode, readonly [name: string, lowest: bigint, highest: bigint]>> = {
   int8: ['int8', -(2n ** 7n), 2n ** 7n - 1n],
   int16: ['int16', -(2n ** 15n), 2n ** 15n - 1n],
@@ -25,7 +25,7 @@ const RANGES: Partial<Record<ValueCode, readonly [name: string, lowest: bigint, 
 /** Those whose values are bigint. */
 const BIG = new Set<ValueCode>(['int64', 'varlong', 'uvarlong', 'signedVarlong', 'fixed64', 'sfixed64'])
 
-/** What `text` means for a row read as `code`. Whole numbers may be in hexadecimal with 0x; those of 64 bits are bigint. */
+/** Parses `text` for a row of type `code`. Integers may be hex with 0x; those of 64 bits are bigint. */
 export function parseText(code: ValueCode, text: string): Parsed {
   const range = RANGES[code]
   if (range !== undefined) return parseWhole(range, text, BIG.has(code))

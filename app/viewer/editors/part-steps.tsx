@@ -1,4 +1,4 @@
-/** Which part of a long value its field shows, and the way to the others. */
+/** Navigation between the parts of a long value. */
 import { useState } from 'react'
 import { formatNumber } from '../../../codec/index.ts'
 import { useEditorHost } from './editor-host.ts'
@@ -11,7 +11,7 @@ interface PartStepsProps {
   readonly unit: string
 }
 
-/** Steps back and forth, and a field for the place to go to; nothing for a value that is shown as a whole. */
+/** Previous and next buttons, and an input for the offset. Renders nothing if the whole value is shown. */
 export function PartSteps({ part: { start, end, length, go }, unit }: PartStepsProps) {
   const host = useEditorHost()
   const [typed, setTyped] = useState<string | null>(null)

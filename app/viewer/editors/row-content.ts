@@ -1,4 +1,4 @@
-/** What a row of a layout holds, with all below it, in the form that an edit takes: for duplicating an element. */
+/** Converts a row and its subtree to the value that an edit takes, in order to duplicate an element. */
 import type { Layout, Value } from '../../../codec/index.ts'
 
 type Content = { [key: string]: Value }

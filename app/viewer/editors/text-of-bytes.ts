@@ -1,4 +1,4 @@
-/** Bytes as somebody would type them, in one of three forms, and typed text back to bytes. */
+/** Converts between bytes and typed text, hex or base64. */
 import {
   base64Decode,
   base64Encode,
@@ -27,8 +27,8 @@ export function textOfBytes(form: BytesForm, bytes: Uint8Array): string {
 }
 
 /**
- * The bytes of digits with nothing but spaces between them, null for any other text. In one pass: a regular expression takes
- * a second for what somebody copied of a large value.
+ * Parses hex digits that have only spaces between them; null for any other text. It is a single pass, because a regular
+ * expression takes a second for a large pasted value.
  */
 function plainHex(text: string): Uint8Array | null {
   const bytes = new Uint8Array(text.length >> 1)

@@ -1,6 +1,6 @@
 /**
- * Text that is being typed into a field, beside the document's own value of it. Every keystroke that fits becomes an edit.
- * Enter and leaving the field accept them; Escape, and leaving a text that does not fit, bring the old value back.
+ * The text being typed into a field, beside the document's own value. Every valid keystroke becomes an edit. Enter and
+ * leaving the field accept the edits; Escape, and leaving invalid text, restore the old value.
  */
 import { type ClipboardEvent, type FocusEvent, type KeyboardEvent, useCallback, useRef, useState } from 'react'
 import type { Value } from '../../../codec/index.ts'
@@ -9,7 +9,7 @@ import { say, warn } from '../../ui/messages.ts'
 import { useEditorHost } from './editor-host.ts'
 import type { Parsed } from './parse-text.ts'
 
-// Line endings of edited text: a textarea gives back every CR LF and every lone CR as LF.
+// A textarea returns every CR LF and every lone CR as LF.
 
 const ENDING = /\r\n|\r|\n/g
 
@@ -59,18 +59,18 @@ interface DraftOptions {
   readonly shown: string
   readonly parse: (text: string) => Parsed
   readonly format: (value: Value) => string
-  /** Whether a value has to wait for Enter, because setting it takes the field away. */
+  /** Whether a value has to wait for Enter, because setting it removes the field. */
   readonly waits?: ((value: Value) => boolean) | undefined
-  /** Gives the document another value; resolves when that is shown or refused. */
+  /** Sets the value in the document; resolves when it is shown or refused. */
   readonly set: (value: Value) => Promise<void>
   /** The same with a value that is too long for the field. */
   readonly setLong?: ((value: Value) => Promise<void>) | undefined
 }
 
-/** What a field needs: its text, why that does not fit, and its handlers. */
+/** What an input needs: its text, its error message, and its handlers. */
 export type Draft = ReturnType<typeof useDraft>
 
-/** Characters up to which pasted text goes through the field. */
+/** Longer pasted text bypasses the input. */
 const MOST_PASTED = 16_384
 
 type TextField = HTMLInputElement | HTMLTextAreaElement
@@ -83,7 +83,7 @@ export function useDraft({ path, label, shown, parse, format, waits, set, setLon
   const [pending, setPending] = useState(0)
   /** Why the document refused the draft, once the field was left. */
   const [objection, setObjection] = useState<string>()
-  /** Whether something was typed that is neither accepted nor taken back. */
+  /** Whether something was typed that is neither accepted nor reverted yet. */
   const open = useRef(false)
 
   // Undo or an edit elsewhere changed the value: the document wins over the draft.
@@ -100,13 +100,13 @@ export function useDraft({ path, label, shown, parse, format, waits, set, setLon
   const refused = refusal?.path === path ? refusal.message.replace(`${path}: `, '') : undefined
   const message = parsed?.message ?? refused ?? (draft === null ? undefined : objection)
 
-  /** Keeps the draft while the document follows it. */
+  /** Counts a change as pending, so that the draft survives until the document has applied it. */
   const follow = (change: Promise<void>): void => {
     setPending((count) => count + 1)
     void change.finally(() => setPending((count) => count - 1))
   }
   const begin = (): void => {
-    // What was chosen or switched before is not part of what is typed now.
+    // Earlier choices and toggles are not part of the undo step that begins now.
     if (!open.current) host.settle()
     open.current = true
     setObjection(undefined)
@@ -123,7 +123,7 @@ export function useDraft({ path, label, shown, parse, format, waits, set, setLon
     setObjection(message)
     follow(host.cancel(path))
   }
-  /** Accepts what was typed; what does not fit, or waits for Enter, stays in the field but not in the bytes. */
+  /** Accepts what was typed. Text that is invalid, or waits for Enter, stays in the input but not in the bytes. */
   const leave = (): void => {
     if (!open.current) return
     if (message !== undefined || waiting) {
@@ -137,16 +137,16 @@ export function useDraft({ path, label, shown, parse, format, waits, set, setLon
   }
 
   return {
-    /** Goes to the field's `ref`. */
+    /** For the input's `ref`. */
     attach,
     text: draft ?? shown,
     message,
-    /** Said while a value waits for Enter. */
+    /** Shown while a value waits for Enter. */
     hint: waiting ? 'a default is not sent: Enter removes the field' : undefined,
     change,
     /** Shows the document's value again. */
     reset: () => setDraft(null),
-    /** A field that held a very long text would stop the page: it goes right into the document. */
+    /** Very long text would freeze the page in an input, so it goes straight into the document. */
     onPaste: (event: ClipboardEvent<TextField>) => {
       const pasted = event.clipboardData.getData('text/plain')
       if (pasted.length <= MOST_PASTED) return
@@ -162,7 +162,7 @@ export function useDraft({ path, label, shown, parse, format, waits, set, setLon
       follow(setLong(next.value))
     },
     onBlur: (event: FocusEvent) => {
-      // It still has the focus where the whole window lost the keyboard.
+      // It is still the active element if the whole window lost the focus.
       if (event.target !== document.activeElement) leave()
     },
     onKeyDown: (event: KeyboardEvent) => {

@@ -1,4 +1,4 @@
-/** A part of a long text or of many bytes: a field that held all of it would stop the page. */
+/** Edits a long string or byte array in parts, because an input with all of it would freeze the page. */
 import { useRef, useState } from 'react'
 import { spliced } from '../../../codec/index.ts'
 
@@ -11,15 +11,15 @@ export interface Part<T> {
   readonly start: number
   readonly end: number
   readonly length: number
-  /** Puts something else in its place; resolves when that is shown. */
+  /** Replaces the part; resolves when the change is shown. */
   readonly set: (value: T) => Promise<void>
-  /** Shows the part from `start` on, once the last change is in the whole. */
+  /** Shows the part that begins at `start`, once the last change is applied. */
   readonly go: (start: number) => void
 }
 
-/** The part of `whole` that is shown, its beginning at first. `set` gives the whole another value. */
+/** The visible part of `whole`, initially its beginning. `set` replaces the whole value. */
 export function usePart<T extends string | Uint8Array>(whole: T, set: (whole: T) => Promise<void>): Part<T> {
-  // Once it is edited, its end is counted from that of the whole: it grows with what is typed, and an undo takes it back.
+  // After an edit, its end is counted from the end of the whole, so that it grows with typing and shrinks with undo.
   const [place, setPlace] = useState<{ readonly start: number; readonly behind?: number }>({ start: 0 })
   const change = useRef(Promise.resolve())
   const { length } = whole
@@ -38,7 +38,7 @@ export function usePart<T extends string | Uint8Array>(whole: T, set: (whole: T)
   }
 }
 
-/** The whole with something else between two places. */
+/** The whole with `[start, end)` replaced by `value`. */
 export function replaced<T extends string | Uint8Array>(whole: T, start: number, end: number, value: T): T
 export function replaced(whole: string | Uint8Array, start: number, end: number, value: string | Uint8Array) {
   if (typeof whole === 'string' || typeof value === 'string')
@@ -46,7 +46,7 @@ export function replaced(whole: string | Uint8Array, start: number, end: number,
   return spliced(whole, [{ start, end, bytes: value }])
 }
 
-/** The nearest place at or before `at` that is inside no character and no line ending. */
+/** The nearest offset at or before `at` that does not split a character or a CR LF. */
 export function seam(whole: string | Uint8Array, at: number): number {
   if (at <= 0 || at >= whole.length) return Math.min(Math.max(at, 0), whole.length)
   const unit = (i: number): number => (typeof whole === 'string' ? whole.charCodeAt(i) : whole[i]!)

@@ -154,7 +154,7 @@ export class FieldCommands implements EditorHost {
       F2: () => this.#enter(),
       Delete: () => this.remove(),
     }
-    // Escape goes on to whatever is around the view.
+    // Escape also propagates to the surrounding page.
     if (event.key === 'Escape' && !event.defaultPrevented) this.select(undefined)
     const action = actions[event.key]
     if (!action || event.defaultPrevented) return

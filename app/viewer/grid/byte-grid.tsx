@@ -28,7 +28,7 @@ import { usePrinting } from '../../ui/use-printing.ts'
 import { type GridSize, measureGrid, useGridSize } from './use-grid-size.ts'
 import './byte-grid.css'
 
-// Which chunks of rows a grid draws: those in view and one more on either side, or all of them on paper.
+// A grid draws the chunks of rows in view and one more on either side; for printing, all of them.
 
 /** Chunks from `first` to before `end`. */
 interface ChunkWindow {
@@ -73,7 +73,7 @@ function useDrawnChunks(scroller: RefObject<HTMLElement | null>, count: number, 
 
 // The strip above a grid: the regions of the frame, and which of its bytes the grid shows.
 
-/** For the eye only, since legend, grid and tree say the same. */
+/** Hidden from screen readers, since legend, grid and tree have the same information. */
 function RegionStrip({ grid }: { readonly grid: RefObject<HTMLElement | null> }) {
   const line = useStretches(useShownLayout())
   return (
@@ -85,11 +85,11 @@ function RegionStrip({ grid }: { readonly grid: RefObject<HTMLElement | null> })
   )
 }
 
-/** Bytes that a grid draws at most: browsers draw nothing higher than some 17 million pixels. */
+/** Browsers cannot draw an element that is higher than about 17 million pixels. */
 const MOST_BYTES = 450_000 * 8
-/** Pixels that a pointer may move within a click; beyond, it marks text. */
+/** If the pointer moves further between press and release, it is a drag and not a click. */
 const STEADY = 4
-/** The last digit of the offsets below. */
+/** The column heads: the last digit of each offset. */
 const HEADS = Array.from('0123456789ABCDEF', (digit) => <span key={digit}>{digit}</span>)
 /** How a grid is arranged until it is measured. */
 const UNMEASURED: GridSize = {
@@ -109,14 +109,14 @@ export interface GridHandle {
 }
 
 interface ByteGridProps {
-  /** Names it for readers of screens. */
+  /** Its accessible name. */
   readonly label: string
   /** Whether the text column is shown. By default it is when there is room. */
   readonly showsText?: boolean | undefined
   readonly ref?: Ref<GridHandle> | undefined
 }
 
-/** The grid of the bytes around. */
+/** The grid of the bytes in the nearest `ShownBytesProvider`. */
 export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
   const scroller = useRef<HTMLDivElement>(null)
   const { id } = useShownBytes().document
@@ -168,7 +168,7 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
   }
   const onClick = (event: React.MouseEvent): void => {
     const { x, y } = pressedAt.current
-    // Text can be marked without a drag: by a click before this one, or because the page moved under a still pointer.
+    // Text can be selected without a drag: by an earlier click, or because the page moved under a still pointer.
     const isDrag = Math.hypot(event.clientX - x, event.clientY - y) > STEADY
     // Rows can move between press and release, when a bar below them opens or closes.
     const offset = isDrag ? offsetAt(event) : pressedAt.current.offset
@@ -264,10 +264,10 @@ function findByte(scroller: Element, clientX: number, clientY: number): number {
   return -1
 }
 
-/** The box around bytes is a little lower than their row. */
+/** The box around bytes extends this far below their row. */
 const BELOW = 3
 
-/** Scrolls some of `length` bytes into view. */
+/** Scrolls a range of bytes into view. */
 function showBytes(
   scroller: HTMLElement,
   { start, end }: Range,
@@ -278,7 +278,7 @@ function showBytes(
   showRows(scroller, first * rowHeight, last * rowHeight + BELOW, centre)
 }
 
-/** Brings a selection that was made elsewhere into view, and any selection where the rows are arranged in another way. */
+/** Scrolls to a selection that was made elsewhere, and to any selection after the grid's geometry has changed. */
 function useShowSelection(
   id: string,
   layout: Layout,

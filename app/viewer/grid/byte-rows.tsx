@@ -16,7 +16,7 @@ if (highlight !== null) CSS.highlights.set('dim', highlight)
 const ZEROS = /00(?: +00)*/g
 const DOTS = /·+/g
 
-/** Dims what is dull below `root`: zeros in `.run` outside prefixes, dots in `.ascii`. Returns how to undo it. */
+/** Dims zeros in `.run`, except in prefixes, and dots in `.ascii`. Returns a function that undoes it. */
 function dimText(root: Element): () => void {
   if (highlight === null) return () => undefined
   const ranges: StaticRange[] = []
@@ -39,16 +39,15 @@ function dimText(root: Element): () => void {
   }
 }
 
-/** Rows of sixteen bytes that are drawn and dropped together. */
+/** Rows of sixteen bytes that are mounted and unmounted together. */
 const CHUNK_ROWS = 2
-/** Bytes of these rows. */
 export const CHUNK_BYTES = CHUNK_ROWS * 16
 
 interface ByteRowsProps {
   readonly layout: Layout
   /** Whether passwords and tokens are shown. */
   readonly secretsShown: boolean
-  /** Which chunk. */
+  /** The index of the chunk. */
   readonly chunk: number
 }
 

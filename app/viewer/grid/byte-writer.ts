@@ -1,4 +1,4 @@
-/** Writes bytes by hand into a document. All that is written at one place is one step of undo. */
+/** Writes typed bytes into a document. Consecutive writes at one position are one undo step. */
 import { createStore } from 'zustand/vanilla'
 import {
   sameBytes,
@@ -10,21 +10,21 @@ import {
 } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 
-/** What was written since the caret was last put somewhere else. */
+/** What was written since the caret was last moved. */
 export interface Writing extends WriteResult {
-  /** The rows over the bytes before. */
+  /** The layout before the first write. */
   readonly base: Layout
-  /** What replaces which of the bytes before. */
+  /** All writes so far, as one splice of `base`. */
   readonly change: Splice
-  /** Whether lengths and checksums follow. */
+  /** Whether the enclosing lengths and checksums are updated. */
   readonly around: LengthPolicy
-  /** Names the step of undo. */
+  /** The key of its undo step. */
   readonly run: string
 }
 
 interface WriterState {
   readonly writing: Writing | null
-  /** The bytes with the lengths and checksums that were written over; null where these are right or cannot be known. */
+  /** The bytes with overwritten lengths and checksums corrected; null if those are right or cannot be known. */
   readonly mended: Uint8Array | null
 }
 
@@ -35,15 +35,18 @@ export const repairedBytes = new WeakMap<Uint8Array, Uint8Array>()
 
 export class ByteWriter {
   readonly store = createStore<WriterState>(() => ({ writing: null, mended: null }))
-  /** Called when something else has changed the bytes, such as an undo; with the caret's place in them, if it is known. */
+  /**
+   * Called when something else, such as an undo, has changed the bytes; with the caret's offset in them, if it is
+   * known.
+   */
   onChanged: ((caret: number | undefined) => void) | undefined
-  /** Where the caret belongs in bytes that undo and redo lead to: where the next writing began, or the last one ended. */
+  /** The caret for each state that undo and redo can reach: where the next write began, or the last one ended. */
   readonly #carets = new WeakMap<Uint8Array, number>()
-  /** The rows over `mended` before the present writing. */
+  /** The layout of the repaired bytes before the current write. */
   #sound: Layout | undefined
 
   constructor(readonly document: ByteDocument) {
-    // Undo, an edit in the tree, another version: what was known of the bytes is no longer true.
+    // After an undo, an edit in the tree or a version change, the recorded state no longer applies.
     document.store.subscribe(({ bytes }, before) => {
       const { writing, mended } = this.store.getState()
       if (bytes === before.bytes || bytes === writing?.bytes) return
@@ -57,7 +60,7 @@ export class ByteWriter {
     this.store.setState({ writing: null, mended: null })
   }
 
-  /** Puts bytes in the place of a range of those that are shown. Returns the offset behind them. */
+  /** Replaces `[start, end)` of the displayed bytes. Returns the offset after the new ones. */
   put(start: number, end: number, bytes: Uint8Array): number {
     const { writing, mended } = this.store.getState()
     const { layout } = this.document.store.getState()
@@ -68,7 +71,7 @@ export class ByteWriter {
         ? { ...writing, change }
         : { base: layout, change: { start, end, bytes }, around: 'follow', run: `written ${String(++runs)}` }
     const written = this.#write(next)
-    // Of a writing that goes on, there can be bytes before these.
+    // If this continues a write, earlier bytes of it can precede the new ones.
     const kept = writing && change ? Math.max(0, start - writing.at) : 0
     const behind = written.at + kept + bytes.length
     this.#carets.set(next.base.bytes, next.change.start).set(written.bytes, behind)
@@ -90,18 +93,18 @@ export class ByteWriter {
     return written
   }
 
-  /** Lets lengths and checksums around the present writing follow, or leaves them as they were. */
+  /** Chooses whether the lengths and checksums around the current write are updated or left as they were. */
   choose(around: LengthPolicy): void {
     const { writing } = this.store.getState()
     if (writing) this.#write({ ...writing, around })
   }
 
-  /** Ends the writing: what comes next is a step of its own. */
+  /** Ends the current write, so that the next one is a new undo step. */
   end(): void {
     if (this.store.getState().writing) this.store.setState({ writing: null })
   }
 
-  /** Takes back what was written, and returns where it began; undefined where nothing was. */
+  /** Reverts the current write, and returns its offset; undefined if there is none. */
   takeBack(): number | undefined {
     const { writing } = this.store.getState()
     if (!writing) return undefined
@@ -111,12 +114,12 @@ export class ByteWriter {
   }
 }
 
-/** One change out of a writing and a change to what it left, where they touch. */
+/** Merges a write and the next change into one splice, if they touch. */
 function joined({ at, change }: Writing, next: Splice): Splice | undefined {
   const end = at + change.bytes.length
   if (next.start > end || next.end < at) return undefined
   const before = Math.max(0, at - next.start)
-  // A length before the writing has grown: its bytes are not where they were.
+  // A length before the write has grown, so its bytes have shifted.
   if (before > 0 && at !== change.start) return undefined
   const kept = change.bytes.subarray(0, Math.max(0, next.start - at))
   const rest = change.bytes.subarray(Math.min(change.bytes.length, Math.max(0, next.end - at)))

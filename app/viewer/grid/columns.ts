@@ -1,6 +1,6 @@
 /** Where a byte is in a row of the grid. Every byte has a cell of the same width, with a gap after the eighth of sixteen. */
 
-/** Bytes a row: sixteen, or eight where sixteen do not fit. */
+/** Bytes per row: sixteen, or eight if sixteen do not fit. */
 export type Columns = 16 | 8
 
 /** In pixels, as `--gap` in byte-grid.css. */

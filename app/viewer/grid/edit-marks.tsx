@@ -1,4 +1,4 @@
-/** Marks of the keyboard over the bytes: the caret, the selected range, what was written over, and what was found. */
+/** The editor's marks over the bytes: the caret, the selected range, overwritten bytes and search matches. */
 import { useStore } from 'zustand'
 import { hexDigits, type Range } from '../../../codec/index.ts'
 import { boxesOf } from './columns.ts'
@@ -53,10 +53,10 @@ function Boxes({ range, look, ...area }: MarkArea & { readonly range: Range; rea
   ))
 }
 
-/** Old bytes that are shown at most: more are another document rather than a few changes. */
+/** More changes than this are another document rather than an edit. */
 const MOST_OLD = 256
 
-/** Each byte that was written over, struck out above the new one. Only where all others are still at their place. */
+/** Each overwritten byte, struck out above the new one. Only shown if the length has not changed. */
 function OldBytes({ writing, ...area }: MarkArea & { readonly writing: Writing }) {
   const { columns, firstRow, lastRow, layout } = area
   const old = writing.base.bytes
@@ -78,7 +78,7 @@ interface CaretProps extends MarkArea {
   readonly inserts: boolean
 }
 
-/** On one digit of a byte or one letter of the text; between two bytes while bytes are put in. */
+/** On one hex digit or one character of the text column; between two bytes in insert mode. */
 function Caret({ offset, low, isText, inserts, ...area }: CaretProps) {
   const { columns, layout } = area
   const column = offset % columns

@@ -1,12 +1,12 @@
-/** Where the keyboard is in a grid of bytes. */
+/** The caret and range selection of a byte grid. */
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
 export interface GridCursor {
-  /** The byte that keys go on from; null before the first click or key. It can be behind the last byte, to add more. */
+  /** The byte at the caret; null before the first click or key. It can be past the last byte, for appending. */
   readonly caret: number | null
-  /** The other end of a selected range of bytes. The range has both bytes. */
+  /** The other end of a selected range. Both ends are inclusive. */
   readonly anchor: number | null
-  /** Whether the keyboard is in the grid. */
+  /** Whether the grid has the focus. */
   readonly focused: boolean
 }
 

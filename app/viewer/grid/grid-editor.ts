@@ -1,4 +1,17 @@
-/** What keys, paste and copy do in a grid of bytes. */
+/**
+ * Keyboard handling for a byte grid: moving the caret, selecting, and typing over or between bytes.
+ *
+ * It renders nothing. It updates four stores, from which the grid's marks and bars draw:
+ *
+ *   cursor          the caret, and the anchor of a selected range
+ *   mode            insert or overwrite, hex or text, the half-typed byte, the open bar
+ *   writer.store    the current write, which is one undo step (byte-writer.ts)
+ *   selectionStore  the field at the caret, shared with the tree and the inspector
+ *
+ * A byte takes two hex digits, and each is written at once. Over `3f`, typing `a` gives `af` and sets `mode.low`;
+ * typing `7` then gives `a7` and advances. The next key can arrive before React has rendered, so after a write the
+ * editor puts the new layout into its own view instead of waiting for `setView`.
+ */
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import {
   formatNumber,
@@ -22,7 +35,7 @@ import type { GridCursor } from './grid-cursor.ts'
 import { leafAt, nextLeaf, prefixLength, previousLeaf } from './leaves.ts'
 import { characterSize, moveCursor, type GridExtent } from './move-cursor.ts'
 
-/** How a grid looks now. */
+/** The grid as it was last rendered. */
 export interface GridView extends GridExtent {
   readonly layout: Layout
   /** Scrolls a byte into view. */
@@ -33,17 +46,17 @@ export interface GridView extends GridExtent {
 type Drawn = Pick<GridView, 'layout' | 'length'>
 
 export interface GridMode {
-  /** Whether what is typed is put between the bytes, and not over them. */
+  /** Insert mode, as opposed to overwrite mode. */
   readonly inserts: boolean
-  /** Whether keys are letters of a text, and not hexadecimal digits. */
+  /** Whether keys type text, rather than hex digits. */
   readonly isText: boolean
   /** Whether the next digit is the second one of its byte. */
   readonly low: boolean
-  /** The selected bytes that are being written over. */
+  /** The selected bytes that are being overwritten. */
   readonly over: Range | null
-  /** What is open below the bytes. */
+  /** The bar that is open below the bytes. */
   readonly bar: 'find' | 'go' | null
-  /** What was found, and which of it is shown. */
+  /** The search matches, and the index of the current one. */
   readonly found: { readonly matches: readonly ByteMatch[]; readonly shown: number } | null
 }
 
@@ -59,7 +72,7 @@ export class GridEditor {
     found: null,
   }))
   #view: GridView | null = null
-  /** What the byte was whose first digit was typed; empty for a new one. */
+  /** The old value of the half-typed byte; empty for an inserted one. */
   #before = NOTHING
 
   /** `writer` is undefined for bytes that can only be changed in the tree. */
@@ -73,7 +86,7 @@ export class GridEditor {
       this.mode.setState({ low: false, over: null })
       if (caret === undefined || !this.#view?.element?.isConnected) return
       cursor.setState({ caret, anchor: null })
-      // Where the keyboard is in the tree, its row stays selected.
+      // If the focus is in the tree, its row stays selected.
       const { selected } = selectionStore.getState()
       if (selected?.from === 'grid' && !selected.focusTree) this.#goOn(caret)
     }
@@ -88,7 +101,7 @@ export class GridEditor {
     return this.#view
   }
 
-  /** The byte that keys go on from: the caret, unless a field was selected elsewhere meanwhile. */
+  /** The offset of the caret, or the start of a field that was selected elsewhere meanwhile. */
   caret({ layout, length }: Drawn = this.look()): number {
     const caret = this.cursor.getState().caret ?? -1
     const { selected } = selectionStore.getState()
@@ -98,7 +111,10 @@ export class GridEditor {
     return row < 0 ? 0 : Math.min(layout.start(row) + this.#prefix(layout, row), length)
   }
 
-  /** Where the content of a row begins in it. An empty text has no byte to write over, but new ones go behind its length. */
+  /**
+   * Where a row's content begins within it. An empty string has no byte to overwrite, but insertions go after its
+   * length.
+   */
   #prefix(layout: Layout, row: number): number {
     const prefix = layout.isLeaf(row) ? prefixLength(layout, row) : 0
     const takesBytes = this.mode.getState().inserts && layout.content(row) !== undefined
@@ -124,7 +140,7 @@ export class GridEditor {
     this.#tellRange()
   }
 
-  /** Goes to an offset of bytes that are drawn a moment later. What the next key needs is known now. */
+  /** Moves the caret in bytes that are not rendered yet, so that the next key already sees them. */
   #goOn(offset: number): void {
     const { layout } = this.shown.document.store.getState()
     const length = Math.min(layout.bytes.length, Math.max(this.look().length, offset + 1))
@@ -132,7 +148,7 @@ export class GridEditor {
     this.go(offset)
   }
 
-  /** Selects a row for the caret, which counts only in a row that was selected here. */
+  /** Selects the row at the caret. The caret only applies within a row that was selected in the grid. */
   #selectRow(row: number): void {
     const { id } = this.shown.document
     const { selected, select } = selectionStore.getState()
@@ -141,7 +157,7 @@ export class GridEditor {
     if (path !== undefined && !isSelected) select(id, path, 'grid')
   }
 
-  /** Lets other parts of the page know which bytes are selected. */
+  /** Publishes the selected range to the rest of the page. */
   #tellRange(): void {
     const range = this.range()
     const { document, row } = this.shown
@@ -154,26 +170,26 @@ export class GridEditor {
     this.go(Math.min(to, this.look().length - 1), from)
   }
 
-  /** Whether what is typed next is text, as after a click on a letter, or hexadecimal digits. */
+  /** Switches between typing text, as after a click in the text column, and typing hex digits. */
   write(isText: boolean): void {
     if (this.writer && this.mode.getState().isText !== isText) this.mode.setState({ isText, low: false })
   }
 
-  /** Moves by hand, which ends what is being written. */
+  /** A move by the user, which ends the current write. */
   #move(offset: number, isExtending: boolean): void {
     const anchor = isExtending ? (this.cursor.getState().anchor ?? this.caret()) : null
     this.leave()
     this.go(Math.min(offset, isExtending ? this.look().length - 1 : offset), anchor)
   }
 
-  /** Ends what is being written, because the caret goes somewhere else. */
+  /** Ends the current write, because the caret moves elsewhere. */
   leave(): void {
     this.writer?.end()
     const { over, low } = this.mode.getState()
     if (over || low) this.mode.setState({ over: null, low: false })
   }
 
-  /** Does what a key means; false where it means nothing here. */
+  /** Returns false for a key that the grid does not handle. */
   key(event: Pick<KeyboardEvent, 'key' | 'altKey' | 'ctrlKey' | 'metaKey' | 'shiftKey'>): boolean {
     const { key, shiftKey } = event
     // With Option or AltGr, other characters are typed.
@@ -186,7 +202,7 @@ export class GridEditor {
     if (view.length > 0) {
       const to = moveCursor(key, Math.min(from, view.length - 1), view, far)
       if (to !== null) {
-        // In front of new bytes at the end there is no byte.
+        // In insert mode the caret can move past the last byte, to append.
         const isBehind = inserts && from >= view.length - 1 && (key === 'ArrowRight' || key === 'End')
         this.#move(isBehind && !shiftKey ? view.length : to, shiftKey)
         return true
@@ -234,13 +250,13 @@ export class GridEditor {
     this.mode.setState({ bar, found: null })
   }
 
-  /** Closes what is open, and the keyboard goes on in the bytes. */
+  /** Closes the bar, and returns the focus to the bytes. */
   close(): void {
     this.open(null)
     this.look().element?.focus({ preventScroll: true })
   }
 
-  /** Selects one of the places that were found. */
+  /** Selects one of the search matches. */
   showMatch(matches: readonly ByteMatch[], shown: number): void {
     this.mode.setState({ found: { matches, shown } })
     const match = matches[shown]
@@ -263,7 +279,7 @@ export class GridEditor {
     return true
   }
 
-  /** Takes back what is being written, then leaves the text, the range, the inserting. */
+  /** Each Escape undoes one thing: the current write, the open bar, text mode, the range, then insert mode. */
   #escape(): boolean {
     const { isText, inserts, bar } = this.mode.getState()
     const start = this.writer?.takeBack()
@@ -278,7 +294,7 @@ export class GridEditor {
     return true
   }
 
-  /** The content of the selected field, then the field, then each structure around it, up to all bytes. */
+  /** Extends the selection: to the field's content, the field, each enclosing structure, and finally all bytes. */
   selectMore(): void {
     const { layout, length } = this.look()
     const now = this.range()
@@ -327,7 +343,7 @@ export class GridEditor {
     return true
   }
 
-  /** Writes bytes at the caret or in the place of the selected ones. */
+  /** Writes bytes at the caret, or over the selected ones. */
   #write(bytes: Uint8Array): boolean {
     if (!this.#canWrite()) return true
     const { length } = this.look()

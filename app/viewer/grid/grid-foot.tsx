@@ -1,4 +1,4 @@
-/** Below the bytes: Find and Go to while they are open, and the words for screen readers. */
+/** Below the bytes: Find and Go to while they are open, and the live region for screen readers. */
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { formatNumber, hexDigits, MOST_MATCHES, type Layout, type SearchForm, hexText } from '../../../codec/index.ts'
@@ -111,7 +111,7 @@ function FindBar({ editor }: { readonly editor: GridEditor }) {
   )
 }
 
-/** Goes to an offset, which the grid writes in hexadecimal, or so many bytes on or back. */
+/** Goes to a hex offset, or by a relative one such as `+10`. */
 function GoBar({ editor }: { readonly editor: GridEditor }) {
   const [text, setText] = useState('')
   const input = useRef<HTMLInputElement>(null)

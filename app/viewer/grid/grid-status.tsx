@@ -1,4 +1,4 @@
-/** At the right end of the legend: how the grid writes bytes now, and what follows them. */
+/** At the right end of the legend: the grid's typing mode, and whether lengths and checksums are updated. */
 import type { ReactNode } from 'react'
 import { createStore, useStore } from 'zustand'
 import { plural } from '../../../codec/index.ts'

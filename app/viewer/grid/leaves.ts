@@ -1,7 +1,9 @@
 /** Finds the leaves of a layout by offset, and walks them in the order of their bytes. */
 import type { Layout } from '../../../codec/index.ts'
 
-/** The first row that starts at `offset` or later: by halving, since rows in pre-order never start before the row above. */
+/**
+ * The first row that starts at `offset` or later. A binary search, since rows in pre-order are sorted by their start.
+ */
 export function firstRowFrom(layout: Layout, offset: number): number {
   let low = 0
   let high = layout.rowCount

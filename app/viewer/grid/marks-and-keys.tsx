@@ -1,4 +1,7 @@
-/** All of a grid that the first paint does not need: its marks, its keys, and what is below the bytes. */
+/**
+ * The parts of a grid that the first paint does not need: its marks, its keyboard handling, and the bars below the
+ * bytes.
+ */
 import { useEffect, useEffectEvent, useLayoutEffect, useState, type RefObject } from 'react'
 import { useStore } from 'zustand'
 import type { StoreApi } from 'zustand/vanilla'
@@ -13,7 +16,7 @@ import { Marks, type MarkArea } from './marks.tsx'
 import { selectByPointer } from './select-by-pointer.ts'
 import './marks-and-keys.css'
 
-/** What a grid gets when this code is there. */
+/** What a grid gets once this code has loaded. */
 export interface GridTools {
   readonly editor: GridEditor
   readonly GridFoot: typeof GridFoot
@@ -24,13 +27,13 @@ interface MarksAndKeysProps extends MarkArea {
   readonly scroller: RefObject<HTMLElement | null>
   /** Bytes that the grid draws. */
   readonly length: number
-  /** The byte at a place of the window, or -1. */
+  /** The byte under the pointer, or -1. */
   readonly offsetAt: (event: MouseEvent) => number
   readonly show: (offset: number) => void
   readonly onReady: (tools: GridTools | null) => void
 }
 
-/** Screen readers say it when the grid gets the keyboard. */
+/** Screen readers read it when the grid gets the focus. */
 const KEYS =
   'Arrow keys go by byte and row, [ and ] by field, Enter goes to the tree. Hexadecimal digits overwrite the bytes. ' +
   'I inserts bytes, T writes text, G goes to an offset, Control F finds, Escape reverts.'
@@ -61,7 +64,7 @@ export function MarksAndKeys({ cursor, scroller, length, offsetAt, show, onReady
     }
     const onPaste = (event: ClipboardEvent): void => {
       const text = event.clipboardData?.getData('text/plain') ?? ''
-      // Before somebody has chosen a place, what is pasted is meant for the page.
+      // Until the user has clicked a byte or selected a field, a paste is meant for the page.
       const isChosen = selectionStore.getState().selected?.document === editor.shown.document.id
       if (text.trim() === '' || (cursor.getState().caret === null && !isChosen)) return
       event.preventDefault()

@@ -13,8 +13,6 @@ import { fieldStart } from './leaves.ts'
 import { runsOfRows } from './runs.ts'
 import type { GridSize } from './use-grid-size.ts'
 
-// Outlines the bytes that the selected length, count or checksum covers, and says so.
-
 // Which bytes a length, a count or a checksum covers.
 
 interface Covered extends Range {
@@ -35,7 +33,7 @@ export function coveredBy(layout: Layout, row: number): Covered | undefined {
     case 'measure':
     case 'compactMeasure':
     case 'prefix':
-      // As many as it states, also where it is wrong. Cut input has fewer.
+      // The declared length, even if it is wrong. Truncated input has fewer bytes.
       return until(Math.min(start + Number(layout.value(row)), layout.bytes.length), (size) => size)
     case 'count':
     case 'compactCount':
@@ -48,7 +46,7 @@ export function coveredBy(layout: Layout, row: number): Covered | undefined {
   }
 }
 
-/** Draws nothing if the selected row covers no other bytes. */
+/** Outlines the bytes that the selected length, count or checksum covers, with a label. */
 function CoveredMark(area: MarkArea) {
   const { layout } = area
   const { id } = useShownBytes().document
@@ -86,7 +84,7 @@ function useNode(layout: Layout, path: string | undefined): { range: Range; name
 
 interface MarksProps extends MarkArea {
   readonly editor: GridEditor
-  /** The byte that keys go on from; null while the keyboard is elsewhere. */
+  /** The offset of the caret; null while the grid does not have the focus. */
   readonly caret: number | null
 }
 

@@ -1,4 +1,4 @@
-/** Where a key takes the byte cursor of the grid. */
+/** Where a key moves the caret of the grid. */
 import { printable } from '../../../codec/index.ts'
 import type { Columns } from './columns.ts'
 
@@ -11,7 +11,7 @@ export interface GridExtent {
   readonly pageRows: () => number
 }
 
-/** The offset that a key leads to from `cursor`, or null for a key that moves nothing. `far` is Ctrl or Command. */
+/** The offset that a key moves to from `cursor`, or null for other keys. `far` is Ctrl or Command. */
 export function moveCursor(
   key: string,
   cursor: number,
@@ -43,7 +43,7 @@ export function moveCursor(
   }
 }
 
-/** How many bytes the character behind an offset has, or the one in front of it; 1 where there is no text. */
+/** The size in bytes of the character after an offset, or before it; 1 if the bytes are not text. */
 export function characterSize(bytes: Uint8Array, at: number, forward: boolean): number {
   const isOne = (size: number): boolean => {
     const some = forward ? bytes.subarray(at, at + size) : bytes.subarray(Math.max(0, at - size), at)

@@ -1,4 +1,6 @@
-/** Cuts the bytes of some grid rows into runs: one a field and half row, so that a row needs a handful of elements, not sixteen. */
+/**
+ * Splits grid rows into runs, one for each field and half row, so that a row needs a few elements instead of sixteen.
+ */
 import { hexDigits, type Layout, type Region } from '../../../codec/index.ts'
 import type { Columns } from './columns.ts'
 import { leafAt, nextLeaf, prefixLength } from './leaves.ts'
@@ -13,7 +15,7 @@ export interface Run {
   readonly shade: 'content' | 'prefix' | 'undecoded'
   /** Whether it is a password or a token. */
   readonly secret: boolean
-  /** Whether the run before it in the bytes is the same field, cut where a row or half row ends. */
+  /** Whether it continues the field of the previous run, which was split at the end of a row or half row. */
   readonly continued: boolean
 }
 
@@ -66,7 +68,7 @@ export function hexOf(bytes: Uint8Array, start: number, end: number): string {
   return text
 }
 
-/** As wide as `hexOf`, and tells nothing. */
+/** As wide as `hexOf`, but reveals nothing. */
 export const maskedHex = (start: number, end: number): string =>
   Array(end - start)
     .fill('\u2022\u2022')

@@ -11,11 +11,9 @@ import {
 import { loadCode } from '../../ui/load-code.ts'
 import { leafAt } from './leaves.ts'
 
-// What a search finds in the bytes of a layout, without numbers that are there by chance.
-
 /**
- * All places of a search text. The bytes of an int32 also are those of an int16, and with zeros before them those of an int64:
- * where a field is a number, only the whole field counts.
+ * All matches of a search text, without numbers that match by chance. The bytes of an int32 also match an int16, and
+ * with leading zeros an int64; so in a numeric field, only the whole field counts.
  */
 export const foundPlaces = (layout: Layout, text: string, form: SearchForm): ByteMatch[] =>
   findBytes(

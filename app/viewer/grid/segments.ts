@@ -8,7 +8,9 @@ export interface Segment {
   readonly region: Region | null
 }
 
-/** The segments of a layout, in order; more than `most` of them are gathered into slices, each of its main region. */
+/**
+ * The segments of a layout, in order. More than `maxSegments` are merged into equal slices, each with its main region.
+ */
 export function segmentsOf(layout: Layout, most = 160): Segment[] {
   const all: Segment[] = []
   const add = (start: number, end: number, region: Region | null, into: Segment[]): void => {

@@ -1,14 +1,14 @@
 /** Selects bytes with the mouse: a drag over them, a click with Shift, and a double click for all of a field. */
 import type { GridEditor } from './grid-editor.ts'
 
-/** Listens in the element of the grid until the signal ends. `offsetAt` gives the byte at a place, or -1. */
+/** Listens on the grid's element until the signal aborts. `offsetAt` gives the byte under the pointer, or -1. */
 export function selectByPointer(
   element: HTMLElement,
   editor: GridEditor,
   offsetAt: (event: MouseEvent) => number,
   signal: AbortSignal,
 ): void {
-  /** The end that stays; -1 while no button is pressed. */
+  /** The anchor of the drag; -1 while no button is pressed. */
   let from = -1
   let isRange = false
   /** Whether the press was in the text column; null if it only extends a range. */
@@ -25,7 +25,7 @@ export function selectByPointer(
       isRange = false
       from = event.pointerType === 'touch' || event.button !== 0 ? -1 : offsetAt(event)
       if (from < 0) return
-      // Text that is marked elsewhere would be copied instead of the bytes.
+      // A text selection elsewhere would be copied instead of the bytes.
       document.getSelection()?.removeAllRanges()
       // The drag goes on beyond the edges, where the grid scrolls.
       element.setPointerCapture(event.pointerId)

@@ -5,7 +5,7 @@ import { segmentsOf } from './segments.ts'
 import type { Stretch } from './strip-scale.ts'
 import './region-strip.css'
 
-/** The least share of the line that a stretch has, so that each is seen. */
+/** The minimum share of the strip for a stretch, so that each is visible. */
 const LEAST = 1 / 400
 
 /** Where each region is on the line, in bytes, and how wide the line is. A short line has fewer stretches. */
@@ -25,7 +25,7 @@ export function useStretches(
   }, [layout, most])
 }
 
-/** For the eye only: what is beside it says the same. */
+/** Hidden from screen readers, since the text beside it has the same information. */
 export function StripPicture({ stretches, width }: ReturnType<typeof useStretches>) {
   return (
     <svg viewBox={`0 0 ${String(width)} 1`} preserveAspectRatio="none" aria-hidden="true">

@@ -1,4 +1,4 @@
-/** The scale of a strip: small stretches are drawn wider than their share, so bytes and places are not proportional. */
+/** The scale of a strip. Small stretches are drawn wider than their share, so x is not proportional to the offset. */
 import type { Segment } from './segments.ts'
 
 /** Bytes of one region, and where they are drawn. */
@@ -7,13 +7,13 @@ export interface Stretch extends Segment {
   readonly width: number
 }
 
-/** The place of the byte at `offset`. */
+/** The x of the byte at `offset`. */
 export function placeOf(stretches: readonly Stretch[], offset: number): number {
   const on = stretches.findLast(({ start }) => start <= offset) ?? stretches[0]
   return on ? on.x + within(offset - on.start, on.end - on.start) * on.width : 0
 }
 
-/** The byte at a place. */
+/** The offset of the byte at `position`. */
 export function offsetAt(stretches: readonly Stretch[], place: number): number {
   const on = stretches.findLast(({ x }) => x <= place) ?? stretches[0]
   return on ? on.start + within(place - on.x, on.width) * (on.end - on.start) : 0

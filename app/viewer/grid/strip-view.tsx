@@ -1,4 +1,4 @@
-/** The strip as a map of the grid: a frame shows which bytes are in view, and a click or a drag goes to others. */
+/** The strip as a minimap of the grid: a frame shows which bytes are in view, and a click or a drag scrolls. */
 import { useEffect, useEffectEvent, useRef, type PointerEvent, type RefObject } from 'react'
 import { offsetAt, placeOf, type Stretch } from './strip-scale.ts'
 import { measureGrid } from './use-grid-size.ts'
@@ -18,7 +18,7 @@ export function StripView({ grid, stretches, width }: StripViewProps) {
   /** From the left edge of the frame to the pointer that drags it. */
   const grip = useRef(0)
 
-  /** The place of the first byte that is in view with the grid scrolled to `top`, and the reverse. */
+  /** Convert between the grid's scroll position and the x of its first visible byte. */
   const placeAtTop = (top: number): number => placeOf(stretches, (top / size.current.rowHeight) * size.current.columns)
   const topAtPlace = (place: number): number =>
     (offsetAt(stretches, place) / size.current.columns) * size.current.rowHeight
@@ -64,7 +64,7 @@ export function StripView({ grid, stretches, width }: StripViewProps) {
       ref={map}
       className="strip-view"
       hidden
-      // The keyboard stays where it is.
+      // The focus stays where it is.
       onMouseDown={(event) => event.preventDefault()}
       onPointerDown={(event) => {
         if (event.button !== 0) return

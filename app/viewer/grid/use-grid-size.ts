@@ -3,7 +3,6 @@ import { useLayoutEffect, useState, type RefObject } from 'react'
 import { shallow } from 'zustand/vanilla/shallow'
 import type { Columns } from './columns.ts'
 
-/** What was measured. */
 export interface GridSize {
   readonly columns: Columns
   /** The rest is in pixels. The width of the offsets. */

@@ -12,7 +12,7 @@ import { StepList } from './node-details.tsx'
 import { MeaningText, useMeaning } from './node-meaning.tsx'
 import type { SideEffect } from './side-effects.ts'
 
-// The encoding of a string or of bytes in two sentences: its length first, then its content.
+// The kinds of length prefix that a string or byte array can have.
 
 const KINDS = {
   int16: { name: 'an int16', nullHex: 'ff ff' },
@@ -29,7 +29,7 @@ function findKind(layout: Layout, row: number): keyof typeof KINDS | undefined {
   return code === 'string' ? 'int16' : code === 'bytes' ? 'int32' : undefined
 }
 
-/** More is not searched for text. */
+/** Longer content is not checked for being text. */
 const MAX_TEXT_BYTES = 4096
 
 /** Hex is in backticks. Undefined for rows without a length of their own, and for those with rows inside. */
@@ -57,7 +57,7 @@ function describeLength(layout: Layout, row: number, isMasked: boolean): string 
 export interface InspectorContent extends InspectedNode {
   /** Whether the node is under the pointer, and not the selected one. */
   readonly isPreview: boolean
-  /** Why the node is selected although nobody chose it. */
+  /** If the page selected the node by itself: the reason. */
   readonly note: string | undefined
   readonly fault: Fault | undefined
   readonly effects: readonly SideEffect[]

@@ -11,7 +11,7 @@ const MAX_THREE_LINES = 180
 
 interface ColumnProps {
   readonly title: ReactNode
-  /** Of its text. A long one begins in the line of the heading, and a very long one gets a wider column. */
+  /** The length of its text. A long text begins in the line of the heading, and a very long one gets a wider column. */
   readonly length?: number
   readonly className?: string
   readonly children: ReactNode
@@ -59,7 +59,7 @@ export function FaultChange({ before, after }: NonNullable<Fault['change']>) {
   )
 }
 
-/** As many fit below the heading. */
+/** This many fit below the heading. */
 const MAX_ALIGNED_EFFECTS = 6
 
 interface SideEffectsProps {

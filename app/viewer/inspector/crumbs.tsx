@@ -18,7 +18,7 @@ interface Crumb {
   readonly path: string
 }
 
-/** From the frame down to the row; what was compressed goes on from the batch that held it. */
+/** From the frame down to the row. For decompressed content, the path continues from its batch. */
 function crumbsOf(layout: Layout, root: string, row: number): Crumb[] {
   const line = layout.lineage(row).filter((at) => at === row || layout.shape(at).name !== 'body')
   const crumbs = line.map((at) => ({ name: crumbName(layout, at), path: layout.path(at) }))
@@ -31,13 +31,13 @@ function crumbsOf(layout: Layout, root: string, row: number): Crumb[] {
 const crumbName = (layout: Layout, row: number): string =>
   layout.shape(row).role === 'element' ? `[${String(layout.indexOf(row))}]` : layout.name(row)
 
-/** The way from the frame down to the node, each part a button. */
+/** The path from the frame down to the node, with a button for each ancestor. */
 export function Crumbs({ bytes, layout, row }: InspectedNode) {
   const crumbs = crumbsOf(layout, bytes.title, row)
   const list = useRef<HTMLOListElement>(null)
   const place = layout.path(row)
   useEffect(() => {
-    // Where one line is all there is, its end says what is selected. An edit does not move it.
+    // If only one line fits, show its end, which names the selection. An edit does not scroll it.
     if (list.current) list.current.scrollLeft = list.current.scrollWidth
   }, [place])
   return (
@@ -50,7 +50,7 @@ export function Crumbs({ bytes, layout, row }: InspectedNode) {
             <button
               type="button"
               onClick={() => {
-                // This button goes with the selection.
+                // This button unmounts when the selection changes.
                 list.current?.focus({ preventScroll: true })
                 selectionStore.getState().select(bytes.document.id, path, 'inspector')
               }}
@@ -80,7 +80,7 @@ export function ShortCrumbs({ bytes, layout, row }: InspectedNode) {
   )
 }
 
-/** With the length before the field. */
+/** The size and offset of a field, including its length prefix. */
 export function NodePlace({ layout, row }: Omit<InspectedNode, 'bytes'>) {
   const start = fieldStart(layout, row)
   return (

@@ -12,7 +12,7 @@ import { lessOne, twosComplement64, unsignedVarint, zigzag } from './derive/vari
 
 export type { Derivation, Step } from './derive/step.ts'
 
-/** The derivation of a row. With `hidden` it gives away nothing of what text and bytes hold. */
+/** The derivation of a row. With `hidden`, it reveals nothing of the content of strings and bytes. */
 export function derivation(layout: Layout, row: number, hidden = false): Derivation {
   const bytes = layout.bytes.subarray(layout.start(row), layout.end(row))
   const subject: Subject = { layout, row, bytes, hidden }
@@ -39,7 +39,7 @@ export function derivation(layout: Layout, row: number, hidden = false): Derivat
   }
 }
 
-/** Numbers, UUIDs and what is one byte. */
+/** Numbers, booleans and UUIDs. */
 function scalar(subject: Subject): Derivation {
   const { bytes } = subject
   switch (subject.layout.shape(subject.row).code) {
@@ -126,7 +126,7 @@ function then(stored: Integer, next: (stored: bigint) => Integer): Integer {
   return { steps: [...stored.steps, ...steps], value }
 }
 
-/** Text or bytes behind a length. */
+/** A string or bytes with a length prefix. */
 function measured(subject: Subject): Derivation {
   const { layout, row, bytes, hidden } = subject
   const { code } = layout.shape(row)
@@ -139,7 +139,7 @@ function measured(subject: Subject): Derivation {
   return { steps: [...steps, ...(opened ?? bytesSteps(inside, hidden))], result: inside }
 }
 
-/** Text or bytes without a length of their own. */
+/** A string or bytes without a length prefix of their own. */
 function unmeasured(subject: Subject): Derivation {
   const { layout, row, bytes, hidden } = subject
   const { code, role } = layout.shape(row)
@@ -158,7 +158,7 @@ function unmeasured(subject: Subject): Derivation {
   return { steps, result: code === 'rawText' ? utf8Decode(bytes) : bytes }
 }
 
-/** What rows below bytes or text make of them; `first` of those are the length. */
+/** The steps for a nested format inside bytes or a string. Its `first` rows are the length, and are skipped. */
 function carried(layout: Layout, row: number, first: number): Step[] | undefined {
   if (layout.isLeaf(row)) return undefined
   const { carries } = layout.shape(row)

@@ -1,7 +1,7 @@
 /** In which versions of its message a field is sent, and how. */
 import type { FieldSchema, MessageSchema, VersionRange } from '../../../codec/index.ts'
 
-/** Neighbouring versions at which a field is written alike. */
+/** Consecutive versions in which a field is encoded the same way. */
 export interface FieldSpan {
   readonly from: number
   readonly to: number
@@ -41,14 +41,14 @@ function at(field: FieldSchema, message: MessageSchema, version: number): Pick<F
   return { look: tagged ? 'tagged' : measured && flexible ? 'flexible' : 'plain', words: parts.join(', ') || 'sent' }
 }
 
-/** What the first versions without the field have in its place is said of all that follow. */
+/** All versions after a field was removed name the field that replaced it, if there is exactly one. */
 function absentWords(field: FieldSchema, message: MessageSchema, version: number): string {
   const end = field.versions?.hi
   const instead = end === undefined || version <= end ? [] : comesInstead(field, message, end + 1)
   return instead.length === 1 ? `replaced by ${instead[0]!}` : 'not sent'
 }
 
-/** Fields beside this one that are sent for the first time where it is not sent any more: what may have come in its place. */
+/** Sibling fields that first appear in the version where this one was removed: its likely replacements. */
 function comesInstead(field: FieldSchema, message: MessageSchema, version: number): readonly string[] {
   return (
     siblingsOf(field, message)

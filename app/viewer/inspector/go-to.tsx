@@ -1,4 +1,4 @@
-/** From the selected row to the one before it, the one after it, and what encloses it: by button, or by key from anywhere. */
+/** Moves the selection to the previous, next or parent field: by button, or by key from anywhere. */
 import { useEffect, useEffectEvent } from 'react'
 import type { Layout } from '../../../codec/index.ts'
 import { nextLeaf, previousLeaf } from '../grid/leaves.ts'
@@ -16,7 +16,7 @@ const PLACES = [
 const select = ({ bytes, layout }: InspectedNode, row: number): void =>
   selectionStore.getState().select(bytes.document.id, layout.path(row), 'inspector')
 
-/** Grid, tree and editors come first where a key is theirs too. */
+/** Grid, tree and editors take precedence if they handle the same key. */
 export function useGoToKeys(node: InspectedNode | undefined): void {
   const onKey = useEffectEvent((event: KeyboardEvent): void => {
     const place = PLACES.find(({ key }) => key === event.key)

@@ -10,7 +10,7 @@ import { Legend } from '../legend.tsx'
 import { Inspector } from './inspector.tsx'
 import './inspector-slot.css'
 
-/** Heights in per cent of the window: from which on all details are shown, and what the button chooses. */
+/** Heights in per cent of the window: the minimum for showing all details, and the height that More sets. */
 const MIN_EXPANDED = 22
 const EXPANDED = 38
 

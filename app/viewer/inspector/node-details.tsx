@@ -9,11 +9,7 @@ import { fieldHistory, spanVersions } from './field-history.ts'
 import { KipText } from '../../text/kip-text.tsx'
 import { schemaLocation } from '../../text/node-place.ts'
 
-// The versions in which a field is sent, and what changed when.
-
-// Which record formats have a row that is not a field of a schema.
-
-/** A sentence about the formats that have such a row; undefined for rows outside of records. */
+/** Which record formats have a row that is not a field of a schema; undefined for rows outside of records. */
 export function recordFormat({ words, role }: NodeShape): string | undefined {
   if (words === undefined || role === 'opaque' || role === 'root') return undefined
   if (words === 'message.timestamp') return 'Message format v1 only, since Kafka 0.10 (KIP-32).'
@@ -22,7 +18,10 @@ export function recordFormat({ words, role }: NodeShape): string | undefined {
   return undefined
 }
 
-/** A line of all versions with the present one, and the stretches that are alike in words; nothing for what is in no schema. */
+/**
+ * A line of all versions with the current one marked, and a description of each span. Nothing for rows outside a
+ * schema.
+ */
 function NodeVersions({ layout, row }: { readonly layout: Layout; readonly row: number }) {
   const { schema, version } = schemaLocation(layout, row)
   const shape = layout.shape(row)

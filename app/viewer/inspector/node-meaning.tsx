@@ -14,7 +14,7 @@ import { useDescriptions } from '../../text/use-words.ts'
 import { describeNode } from '../../text/node-place.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 
-// The same bytes read as types that they are not: often what tells a reader where a client went wrong.
+// Reading the same bytes as other types often shows where a client went wrong.
 
 /** One other way to read the bytes. */
 interface OtherType {
@@ -34,7 +34,7 @@ const SHOWN_AS_TEXT: ReadonlySet<ValueCode> = new Set([
 const FIRST_LIKELY = Date.UTC(2001, 0)
 const LAST_LIKELY = Date.UTC(2101, 0)
 
-/** At most `most` types that a node's first bytes can be read as, without its own type. */
+/** Up to `maxCount` readings of a node's first bytes as types other than its own. */
 export function otherTypes(bytes: Uint8Array, code: ValueCode, most = 4): OtherType[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const size = bytes.length
@@ -136,7 +136,7 @@ export function NodeMeaning({ layout, row, masked }: NodeMeaningProps) {
         : [],
     [layout, row, shape, masked],
   )
-  // A time is said once.
+  // Do not show the same time twice.
   const dated = /\dT\d/.test(value?.name ?? '')
   const silent = description === undefined && value === undefined
   if (silent && others.length === 0) return null

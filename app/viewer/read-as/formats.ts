@@ -30,7 +30,9 @@ const TOPICS = [
   '__remote_log_metadata',
 ]
 
-/** The formats for a row, those that fit first. Trying them takes time, so call it when somebody is about to choose. */
+/**
+ * The formats for a row, those that fit first. Trying them takes time, so call it only when the user opens the list.
+ */
 export const formatGroups = (layout: Layout, row: number): ReadingGroup[] =>
   readableKind(layout, row) === 'records' ? topicGroups() : groupsFor(bytesAt(layout, row))
 
@@ -62,7 +64,7 @@ export function readAsGroups(document: ByteDocument, layout: Layout, row: number
 const bytesAt = (layout: Layout, row: number): Uint8Array =>
   layout.content(row) ?? layout.bytes.subarray(layout.start(row), layout.end(row))
 
-/** Bytes up to which the formats that they look like are offered first: looking at more would stop the page. */
+/** Up to this size, formats that the bytes resemble are offered first. Scanning more would block the page. */
 const MAX_SCANNED_BYTES = 128 * 1024
 /** Bytes up to which every format is tried before it is offered as fitting. */
 const MAX_TRIED_BYTES = 64 * 1024

@@ -15,7 +15,7 @@ interface ReadAsProps {
   readonly stop?: boolean
 }
 
-/** The choice for one row; `Found` takes a choice back, `Bytes` keeps the row closed. */
+/** The choice for one row. `Automatic` resets it, and `Bytes` keeps the row undecoded. */
 export function ReadAs({ layout, document, row, stop = false }: ReadAsProps) {
   const path = layout.path(row)
   const formats = useDocument(document, (state) => state.formats)
@@ -23,7 +23,7 @@ export function ReadAs({ layout, document, row, stop = false }: ReadAsProps) {
   const kind = readableKind(layout, row)
   const [groups, setGroups] = useState<readonly ReadingGroup[]>([])
   if (kind === null) return null
-  // What fits is looked for when somebody is about to choose, not for every row that is passed over.
+  // Formats are tried when the user opens the list, not for every row that is selected.
   const fill = (): void => setGroups(formatGroups(layout, row))
   const known = groups.some(({ formats }) => formats.some(({ name }) => name === chosen))
   return (

@@ -7,7 +7,7 @@ const MAX_OPEN_ELEMENTS = 3
 const MAX_OPEN_SCALARS = 4
 
 const COMPUTED = new Set<Role>(['count', 'compactCount', 'measure', 'compactMeasure', 'prefix', 'marker', 'tagCount'])
-/** Computed rows that are listed all the same. The header count is the row `headers`. */
+/** Computed rows that are listed anyway. The header count is the row `headers`. */
 const LISTED = new Set(['frame.size', 'batch.batchLength', 'batch.recordCount', 'record.headerCount'])
 
 export const isFrameGroup = ({ role, words }: NodeShape): boolean => role === 'group' && words === 'frame'
@@ -54,7 +54,10 @@ export function ownerRow(layout: Layout, row: number): number {
   return shape.role === 'prefix' && row + 1 < layout.subtreeEnd(parent) ? row + 1 : parent
 }
 
-/** Whether a row of the compact tree is open until somebody folds it. `isFirst`: no sibling of its kind is listed before it. */
+/**
+ * Whether a row of the compact tree is open until the user folds it. `isFirst`: no sibling of its kind is listed before
+ * it.
+ */
 export function startsOpen(layout: Layout, row: number, ordinal: number, isFirst: boolean): boolean {
   const shape = layout.shape(row)
   switch (shape.role) {

@@ -6,7 +6,7 @@ import { isOverLimit } from '../../document/opened-rows.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { useTreeCommands } from './tree-commands.ts'
 
-/** What the user can ask for where the codec's own limit is not enough. */
+/** The limit that the user can choose if the codec's default is too low. */
 const MAX_CONTENT_BYTES = 256 << 20
 
 interface CompressedStatusProps {

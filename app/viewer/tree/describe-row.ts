@@ -1,21 +1,20 @@
-/** The words of a row: the meaning of its value, if it has one, and its description. */
+/** The texts of a row: the meaning of its value, if it has one, and its description. */
 import { meaningOf, valueMeaningOf, type Role, type Words } from '../../../codec/index.ts'
 import { holdsApiKey } from '../editors/edit-kind.ts'
 import { whyFixed } from '../editors/why-fixed.ts'
 import { describeNode, headerReasonAt, schemaLocation } from '../../text/node-place.ts'
 import type { FlatTree } from './flat-tree.ts'
 
-/** The words of a row. */
 export interface RowWords {
   /** Empty where the value says it all. */
   readonly meaning: string
-  /** Empty if there is none, or if many rows would have the same words. */
+  /** Empty if there is none, or if many rows would repeat it. */
   readonly about: string
   /** Why it cannot be edited; null if it can. */
   readonly fixed: string | null
 }
 
-/** The words of a row; only its meaning until the descriptions are loaded. */
+/** Until the descriptions are loaded, `about` is mostly empty. */
 export function describeRow(flat: FlatTree, entry: number, words: Words | null): RowWords {
   const layout = flat.layoutOf(entry)
   const row = flat.row(entry)
@@ -39,7 +38,7 @@ function describeAbsent(flat: FlatTree, entry: number, words: Words | null): str
   return words && schema ? (words.field(schema.name, [...names, field.name]) ?? field.schema.about) : undefined
 }
 
-/** Parts that every message has many of; the inspector explains them, in the tree it would be the same words over and over. */
+/** Parts that every message has many of. The inspector explains them; in the tree the text would only repeat. */
 const FAMILIAR = new Set<Role>([
   'root',
   'group',

@@ -1,4 +1,4 @@
-/** Moves an element to another place of its list by the pointer. */
+/** Reorders an element within its list by dragging. */
 import type { PointerEvent } from 'react'
 import { elementPlace } from '../editors/element-edits.ts'
 import type { FlatTree } from './flat-tree.ts'
@@ -8,7 +8,7 @@ import { moveTo } from './tree-edits.ts'
 /** Pixels from an edge of the tree within which it scrolls. */
 const EDGE = 30
 
-/** Begins with a press on the handle of an element, and ends where that is let go. */
+/** Starts with a press on an element's handle, and ends on release. */
 export function dragElement(
   event: PointerEvent<HTMLElement>,
   flat: FlatTree,

@@ -3,7 +3,7 @@ import type { Layout, NodeShape } from '../../../codec/index.ts'
 import { isHeaderGroup } from './compact-rules.ts'
 
 export interface Expansion {
-  /** Whether rows that nobody has touched are open. Undefined leaves that to the tree. */
+  /** The default for rows that the user has not toggled. Undefined leaves it to the tree. */
   readonly open: boolean | undefined
   /** The rows that were opened or closed, by key. */
   readonly chosen: ReadonlyMap<string, boolean>

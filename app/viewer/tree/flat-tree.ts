@@ -117,7 +117,7 @@ export class FlatTree {
   ordinal(entry: number): number {
     return this.#slot(entry, SLOT.ordinal)
   }
-  /** Place among all siblings, from 1. */
+  /** The position among all siblings, from 1. */
   position(entry: number): number {
     return this.#slot(entry, SLOT.position)
   }
@@ -188,7 +188,7 @@ export class FlatTree {
     return -1
   }
 
-  /** Never falls along the list: an absent field sorts like the entry before it. */
+  /** A sort key that never decreases along the list: an absent field sorts like the entry before it. */
   #order(entry: number): number {
     if (entry < 0) return -1
     return this.#has(entry, FLAG.absent)

@@ -1,4 +1,20 @@
-/** Lists the rows of a layout as a tree shows them: every field, or the compact tree with its tables. */
+/**
+ * Lists the rows of a layout as a tree shows them: every field, or the compact tree with its tables.
+ *
+ * One pre-order walk over the layout appends an entry to an Int32Array for each visible row (see flat-tree.ts), and
+ * skips folded subtrees. The compact tree also rearranges the rows (see compact-rules.ts):
+ *
+ *   layout                    compact tree
+ *   size, header              Size and header      merged into one group
+ *   body                                           unwrapped: its children take its place
+ *     Records                 Records
+ *       length                                     omitted, because it is computed
+ *       batch[0]                batch[0]           holds only the fields of the batch header
+ *         records[0]            records[0]         beside its batch, not below it
+ *
+ * Decompressed records are a layout of their own, and are listed at their compressed row, the "host". Tagged fields
+ * that are not sent get an entry too, so that they can be added. Pinned rows, those with a problem, are always listed.
+ */
 import type { Layout } from '../../../codec/index.ts'
 import { absentTagged } from '../editors/absent-tagged.ts'
 import { isFrameGroup, isHeaderCount, isHeaderGroup, isOmitted, isUnwrapped, startsOpen } from './compact-rules.ts'
@@ -21,7 +37,7 @@ export interface FlattenOptions {
 /** Pixels by which each level is indented, as in tree.css. */
 const INDENT = 12
 
-/** A layout, and what is special among its rows. */
+/** The document's layout or a decompressed one, with the rows that must be listed. */
 interface Source {
   readonly layout: Layout
   readonly host: number
@@ -159,7 +175,7 @@ class Lister {
     }
   }
 
-  /** Below a folded row, only the way to pinned rows is listed. */
+  /** Below a folded row, only pinned rows and their ancestors are listed. */
   #listChildren(source: Source, row: number, entry: number, isOpen: boolean): void {
     const { layout } = source
     const [end, shape] = [layout.subtreeEnd(row), layout.shape(row)]

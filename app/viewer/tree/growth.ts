@@ -3,9 +3,7 @@ import { type Layout, type NodeShape, plural } from '../../../codec/index.ts'
 import { isArray, isHeaderCount, isRecords } from './compact-rules.ts'
 import type { FlatTree } from './flat-tree.ts'
 
-// What one element of an array is called in `+ Add partition`: a guess from the field's name, plain enough to read.
-
-/** `TopicData` is topic, `Partitions` partition, `ReplicaNodes` replica node. */
+/** The noun in `Add partition`, guessed from the field's name: `TopicData` is topic, `ReplicaNodes` replica node. */
 export function elementNoun(fieldName: string): string {
   const words = fieldName.replace(/(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])/g, ' ').split(' ')
   if (words.length > 1 && /^(Data|Collection|List|Set)$/.test(words.at(-1) ?? '')) words.pop()

@@ -1,4 +1,7 @@
-/** The object tree of the bytes around, compact or with every field. Its rows are selected, folded and edited in place. */
+/**
+ * The object tree of the displayed bytes, compact or with every field. Its rows are selected, folded and edited in
+ * place.
+ */
 import {
   type MouseEvent,
   type PointerEvent,
@@ -98,7 +101,7 @@ function usePinnedRow(element: RefObject<HTMLElement | null>) {
   return { handlers, restore }
 }
 
-// The rows of a long tree: only those in view are in the page, and all of them on paper.
+// A long tree mounts only the rows in view, and all of them for printing.
 
 /** Pixels of a row, before it is measured. */
 const ROW_HEIGHT = 25
@@ -127,7 +130,7 @@ function LongTree({ entries, row, active, ref }: LongTreeProps) {
   )
 }
 
-/** Rows and cells up to which all are in the page; beyond, the page has only those in view. */
+/** With more rows and cells than this, only those in view are mounted. */
 const MAX_RENDERED_ENTRIES = 400
 
 /** Screen readers read it once when the tree gets the focus. */
@@ -258,7 +261,7 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
             aria-describedby={`tree-${id}-keys`}
             aria-activedescendant={flat.length > 0 ? `tree-${id}-${active}` : undefined}
             onKeyDown={(event) => {
-              // Keys in an editor or a choice of a row are not meant for the tree.
+              // Keys in a row's editor or select are not meant for the tree.
               if (event.target !== event.currentTarget || flat.length === 0) return
               if (treeKey(event, flat, active, commands, typed.current)) event.preventDefault()
             }}

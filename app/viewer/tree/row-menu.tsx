@@ -52,7 +52,7 @@ function menuGroups(flat: FlatTree, entry: number, commands: TreeCommands): Menu
   const item = (label: string, keys: string | undefined, run: () => unknown): MenuItem => ({
     label,
     keys,
-    // The edit selects a row or opens a form, which needs the keyboard back in the tree.
+    // The edit selects a row or opens a form, which needs the focus back in the tree.
     movesFocus: true,
     onSelect: () => void run(),
   })
@@ -104,7 +104,7 @@ function menuGroups(flat: FlatTree, entry: number, commands: TreeCommands): Menu
   ]
 }
 
-/** At the end of the line under the pointer or the keyboard. */
+/** At the end of the hovered or selected line. */
 export function RowActions({ flat, entry }: EntryProps): ReactElement {
   const commands = useTreeCommands()
   const line = flat.lineOf(entry)

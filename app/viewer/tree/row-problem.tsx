@@ -1,9 +1,9 @@
-/** What is wrong with a row, in the words of the codec. */
+/** A row's problem, with the codec's message. */
 import { withRowLabels } from '../../text/row-labels.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { formatProblem, isBroken, type Problem } from '../../../codec/index.ts'
 
-/** Signal red only for what stops or contradicts the reading; what is merely odd stays grey. */
+/** Red only for errors; anything that is merely unusual stays grey. */
 export function RowProblem({ problem, path }: { readonly problem: Problem; readonly path: string }) {
   const sentence = withRowLabels(formatProblem(problem))
   const words = inPlace(sentence, withRowLabels(path))
@@ -25,7 +25,9 @@ export const RowRule = ({ rule }: { readonly rule: string }) => (
   </span>
 )
 
-/** Beside its row a sentence need not say where it is, but a field without a row of its own is named. */
+/**
+ * Removes the location from a message that is shown beside its row. A field without a row of its own keeps its name.
+ */
 function inPlace(sentence: string, path: string): string {
   const said = sentence.replace(/^At 0x[0-9a-f]+(?:, |: )/, '')
   if (path === '') return said.replace(/^the /, 'The ')

@@ -52,7 +52,7 @@ export function useRowContent(flat: FlatTree, entry: number, isSelected: boolean
   const secretsShown = useView((view) => view.secretsShown)
   const kind = editKindOf(flat, entry, isWrong)
   const isMasked = flat.shape(entry).secret === true && !secretsShown
-  // What is typed can become a secret before all of it is there. Its editor stays open then.
+  // A value can become a secret while it is being typed. Its editor stays open then.
   const [typing, setTyping] = useState(false)
   const isEditing = isSelected && kind !== null && kind !== 'null' && (!isMasked || typing)
   if (typing !== (isEditing && !secretsShown)) setTyping(!typing)
@@ -80,7 +80,7 @@ interface RowValueProps {
   readonly meaning: string
 }
 
-/** A click on a value that can be typed in puts the keyboard there. */
+/** A click on an editable value focuses its editor. */
 export function RowValue({ flat, entry, content, isSelected, fixed, meaning }: RowValueProps): ReactElement {
   const commands = useTreeCommands()
   const { shown, kind, isMasked, isEditing } = content
@@ -107,7 +107,7 @@ export function RowValue({ flat, entry, content, isSelected, fixed, meaning }: R
               shape={shape}
               path={path}
               label={label}
-              // Only the field of a text needs all of it as text; bytes are never copied to be drawn.
+              // Only a string's input needs the whole value as text; bytes are never copied for display.
               value={kind === 'line' ? layout.value(row) : (layout.content(row) ?? layout.value(row))}
             />
           ) : (

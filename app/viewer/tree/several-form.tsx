@@ -1,4 +1,4 @@
-/** Adds several elements to a list: so many empty ones, or those of a JSON array. */
+/** Adds several elements to a list: a number of empty ones, or those of a JSON array. */
 import { useEffect, useRef, useState, type KeyboardEvent, type SubmitEvent } from 'react'
 import { formatNumber, rowToKafkaJson, visibleJson } from '../../../codec/index.ts'
 import { listOf } from './growth.ts'
@@ -7,7 +7,7 @@ import { useTreeCommands } from './tree-commands.ts'
 import { FormButtons } from '../editors/form-buttons.tsx'
 import { addSeveral } from './tree-edits.ts'
 
-/** More would be a mistake of typing. */
+/** A larger count is probably a typo. */
 const MAX_COUNT = 10_000
 
 interface SeveralFormProps {

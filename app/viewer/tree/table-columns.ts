@@ -55,7 +55,7 @@ export function planTable(layout: Layout, row: number, width: number): Table | u
   const pixels = (characters: number): number => Math.ceil(characters * CHARACTER + PADDING)
   const widthsWith = (head: (field: ResolvedField) => number): number[] =>
     columns.map((field) => pixels(Math.max(head(field), valueWidth(field))))
-  // Types go first, then names wrap.
+  // If space is short, the types are dropped first, and then the names wrap.
   const choices = [
     widthsWith((field) => field.name.length + 1 + fieldType(field).length * 0.85),
     widthsWith(({ name }) => name.length),

@@ -31,7 +31,7 @@ export function editKindOf(flat: FlatTree, entry: number, isWrong = false): Edit
   return editKind(layout.shape(row), flat.path(entry), isWrong)
 }
 
-/** What commands see of the tree and can change in it; read again for each command. */
+/** The tree as it was last rendered, and the setters that commands use. */
 export interface TreeView {
   readonly flat: FlatTree
   /** The entry that keys go to. */
@@ -48,7 +48,7 @@ export interface TreeView {
 }
 
 export class TreeCommands implements EditorHost {
-  /** The path whose editor is to take the keyboard as soon as it is there. */
+  /** The path whose editor gets the focus as soon as it mounts. */
   #wanted: string | null = null
 
   #view: TreeView | null = null
@@ -60,7 +60,7 @@ export class TreeCommands implements EditorHost {
     this.id = bytes.document.id
   }
 
-  /** Takes in how the tree looks after it was drawn. */
+  /** Called after each render. */
   see(view: TreeView): void {
     this.#view = view
   }
@@ -127,7 +127,7 @@ export class TreeCommands implements EditorHost {
     else this.toggle(entry)
   }
 
-  /** Lets the keyboard into the editor of a row. */
+  /** Moves the focus into the editor of a row. */
   focusEditor(entry: number, scroll = true): void {
     const { flat, element } = this.look()
     const path = flat.path(entry)
@@ -137,18 +137,18 @@ export class TreeCommands implements EditorHost {
     if (input) this.arrive(input, path)
   }
 
-  /** An editor is there: it takes the keyboard if it was waited for, and nothing outside the tree has it meanwhile. */
+  /** An editor has mounted. It gets the focus if that was requested, unless the focus has left the tree meanwhile. */
   arrive(input: HTMLElement | null, path: string): void {
     if (input === null || this.#wanted !== path) return
     this.#wanted = null
     const { activeElement, body } = document
     if (activeElement !== body && !this.look().element?.contains(activeElement)) return
     input.focus()
-    // What is seen whole is replaced by what is typed; in a longer text the reader picks the place.
+    // A short value is selected, so that typing replaces it; in a longer text the user places the caret.
     if (input instanceof HTMLInputElement || (input instanceof HTMLTextAreaElement && input.rows === 1)) input.select()
   }
 
-  /** A field was left: its refusal goes. */
+  /** Ends typing in a field, and clears its refusal. */
   settle(): void {
     this.bytes.document.settle()
   }
@@ -186,13 +186,13 @@ export class TreeCommands implements EditorHost {
     return this.edit({ op: 'set', path, value })
   }
 
-  /** Makes an edit, and then selects a path that it brought. */
+  /** Makes an edit, and then selects `thenSelect` if that path exists. */
   async edit(edit: Edit, thenSelect?: string): Promise<void> {
     const { document } = this.bytes
     await document.edit(edit)
     if (thenSelect === undefined || layoutWith(document.store.getState(), thenSelect).row(thenSelect) < 0) return
     this.look().point(null)
-    // What is new is there to be filled in.
+    // A new element is opened, so that it can be filled in.
     if (edit.op === 'insert' && !/batch\[\d+\]$/.test(thenSelect))
       this.look().changeExpansion((expansion) => withOpen(expansion, [thenSelect], true))
     this.select(thenSelect)
@@ -202,7 +202,7 @@ export class TreeCommands implements EditorHost {
     })
   }
 
-  /** Null on, or off with as little as possible in its place. */
+  /** Sets a field to null, or from null to its smallest value. */
   setNull(entry: number, isNull: boolean): Promise<void> {
     const { flat } = this.look()
     const path = flat.path(entry)
@@ -226,12 +226,12 @@ export class TreeCommands implements EditorHost {
     return this.change((flat) => edits.move(this, flat, flat.lineOf(entry), by))
   }
 
-  /** Takes an element or a tagged field out, or makes a nullable field null. */
+  /** Removes an element or a tagged field, or sets a nullable field to null. */
   remove(entry: number): Promise<void> {
     return this.change((flat) => edits.remove(this, flat, entry))
   }
 
-  /** Keys that are pressed meanwhile are meant for the rows that the change leaves, and wait for them. */
+  /** Keys that are pressed meanwhile are buffered, because they are meant for the rows after the change. */
   private change(make: (flat: FlatTree) => Promise<void>): Promise<void> {
     const done = make(this.look().flat)
     bufferKeys(done)
@@ -239,7 +239,7 @@ export class TreeCommands implements EditorHost {
   }
 }
 
-/** The entry so many lines below this one, or above; in a table, in the same column. */
+/** The entry `by` lines below this one, or above; in a table, in the same column. */
 export function lineBeside(flat: FlatTree, entry: number, by: number): number {
   const start = flat.lineOf(entry)
   let line = start

@@ -13,12 +13,12 @@ import { emptyBatch, valueInsteadOfNull, valueToShow } from '../editors/new-valu
 import type { FlatTree } from './flat-tree.ts'
 import { listOf } from './growth.ts'
 
-/** What makes an edit and then selects a path that it brought. */
+/** Makes an edit, and then selects `thenSelect` if that path exists. */
 export interface EditMaker {
   edit(edit: Edit, thenSelect?: string): Promise<void>
 }
 
-/** Null on, or off with as little as possible in its place. */
+/** Sets a field to null, or from null to its smallest value. */
 export async function setNull(maker: EditMaker, flat: FlatTree, entry: number, isNull: boolean): Promise<void> {
   const path = flat.path(entry)
   const shape = flat.shape(entry)
@@ -70,7 +70,7 @@ export async function duplicate(maker: EditMaker, flat: FlatTree, entry: number)
   if (edit !== null && place !== null) await maker.edit(edit, siblingPath(path, place.index + 1))
 }
 
-/** An element one place up or down. */
+/** Moves an element one position up or down. */
 export async function move(maker: EditMaker, flat: FlatTree, entry: number, by: -1 | 1): Promise<void> {
   const path = flat.path(entry)
   const place = elementPlace(path)
@@ -78,13 +78,13 @@ export async function move(maker: EditMaker, flat: FlatTree, entry: number, by: 
   if (edit !== null && place !== null) await maker.edit(edit, siblingPath(path, place.index + by))
 }
 
-/** An element to another place of its list. */
+/** Moves an element to the index `to` of its list. */
 export async function moveTo(maker: EditMaker, flat: FlatTree, entry: number, to: number): Promise<void> {
   const path = flat.path(entry)
   await maker.edit({ op: 'move', path, to }, siblingPath(path, to))
 }
 
-/** Takes an element or a tagged field out, or makes a nullable field null. */
+/** Removes an element or a tagged field, or sets a nullable field to null. */
 export async function remove(maker: EditMaker, flat: FlatTree, entry: number): Promise<void> {
   if (flat.absent(entry)) return
   const path = flat.path(entry)

@@ -8,14 +8,12 @@ import { rowName } from './row-labels.ts'
 import { lineBeside, type TreeCommands } from './tree-commands.ts'
 import { addSeveral } from './tree-edits.ts'
 
-// Finding a row by the first letters of its name, as trees on the desktop do.
-
-/** How long letters still belong to the word before, in milliseconds. */
+/** After a longer pause, a letter starts a new type-ahead search. */
 const TYPE_AHEAD_PAUSE = 700
 
 /**
- * The next entry whose name begins with what was typed, looking on from `from` and round the end; -1 where there is none.
- * One letter, or the same letter again, goes on to the next such name; a longer word may stay where it is.
+ * The next entry whose name begins with `typed`, searching from `from` and wrapping around; -1 if there is none. A
+ * single or repeated letter moves on to the next match; a longer prefix may stay on the current entry.
  */
 export function typeAhead(typed: string, count: number, from: number, nameOf: (entry: number) => string): number {
   const same = typed === typed.charAt(0).repeat(typed.length)
@@ -28,7 +26,7 @@ export function typeAhead(typed: string, count: number, from: number, nameOf: (e
   return -1
 }
 
-/** Rows that Page Up and Page Down go. */
+/** Lines that Page Up and Page Down move. */
 const PAGE = 20
 
 /** Letters typed so far, and when the last of them came. */
@@ -94,14 +92,14 @@ function actionOf(
   return undefined
 }
 
-/** Adds the elements of a JSON array to the list that the keyboard is in. Other text is left to the page. */
+/** Adds the elements of a JSON array to the active list. Other text is left to the page. */
 export function treePaste(event: ClipboardEvent, flat: FlatTree, active: number, commands: TreeCommands): void {
   const text = event.clipboardData.getData('text/plain').trim()
   if ((event.target as Element).closest('input, textarea') || !/^(\[\s*[[{"\dtfn\]-]|\{\s*["}])/.test(text)) return
   const isList = listOf(flat, active) !== undefined || /\]$/.test(flat.path(active))
   if (!isList) return
   event.preventDefault()
-  // One element without the brackets around it is meant too.
+  // A single element without brackets is accepted too.
   addSeveral(commands, flat, active, text.startsWith('{') ? `[${text}]` : text).catch((error: unknown) => {
     warn(error instanceof Error ? error.message : String(error))
   })
@@ -116,7 +114,7 @@ function openSiblings(flat: FlatTree, entry: number, commands: TreeCommands): vo
   commands.look().changeExpansion((expansion) => withOpen(expansion, keys, true))
 }
 
-/** Does what a key means when the tree itself has the keyboard; true where it meant something. */
+/** Handles a key while the tree itself has the focus. Returns whether it was handled. */
 export function treeKey(
   event: KeyboardEvent,
   flat: FlatTree,

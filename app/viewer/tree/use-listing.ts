@@ -1,4 +1,4 @@
-/** What a tree lists, and which of its entries the selection is. A new selection unfolds the way to its row. */
+/** The entries of a tree, and which of them is selected. A new selection unfolds the ancestors of its row. */
 import { useLayoutEffect, useMemo, useState, type Dispatch, type RefObject, type SetStateAction } from 'react'
 import { bySeverity, type Layout, type Problem } from '../../../codec/index.ts'
 import type { OpenedRow } from '../../document/opened-rows.ts'
@@ -57,7 +57,7 @@ export function useListing(isCompact: boolean, element: RefObject<HTMLElement | 
   }, [problems, faultPath, held])
   const selectedWrong = selection && wrong.includes(selection.path) ? selection.path : undefined
   if (selectedWrong !== held) setHeld(selectedWrong)
-  // A click on a byte selects its field; a link can ask for the byte's own row.
+  // A click on a byte selects its field; a link can request the byte's own row.
   const wanted =
     isCompact && !isPointed && (selection?.from === 'link' || selection?.from === 'tree') ? selection.path : undefined
   const wantedRow = useMemo(

@@ -12,7 +12,7 @@ const EXAMPLE_COUNT = 12
 interface PartitionDialogProps {
   readonly topics: KnownTopics | undefined
   readonly layout: Layout
-  /** Of the key. */
+  /** The row of the key. */
   readonly row: number
   readonly onClose: () => void
 }

@@ -44,7 +44,7 @@ export function ValueNotes() {
   const layout = useDocument(document, (state) => state.layout)
   const opened = useDocument(document, (state) => state.opened)
   const isUnrecognised = useDocument(document, ({ spec }) => spec.format === UNRECOGNISED_FORMAT)
-  // Adding a schema makes the page look at them again.
+  // Adding a schema makes the page decode them again.
   if (isUnrecognised)
     return (
       <SchemaDrop title="A key or value without a schema id needs its schema." onAdd={() => showSchemaDialog([])}>
@@ -82,7 +82,7 @@ export function ValueNotes() {
   )
 }
 
-/** The whole page takes a dropped file. This shows that it does, where the fields would be. */
+/** The whole page accepts a dropped file. This drop zone shows that, where the fields would be. */
 function SchemaDrop({
   title,
   onAdd,

@@ -4,7 +4,7 @@ import { count, type Step } from './step.ts'
 
 interface Checked {
   readonly steps: readonly Step[]
-  /** What was computed; undefined where not all of the bytes are there. */
+  /** The computed checksum; undefined if some bytes are missing. */
   readonly leads: bigint | undefined
 }
 

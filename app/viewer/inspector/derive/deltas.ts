@@ -1,4 +1,4 @@
-/** Numbers that count from another: offsets and times of records from those of their batch. */
+/** Deltas: the offsets and timestamps of records, which are relative to those of their batch. */
 import type { Layout } from '../../../../codec/index.ts'
 import { signed, type Step } from './step.ts'
 

@@ -4,7 +4,7 @@ import { count, type Step, type Subject } from './step.ts'
 import { lessOne, unsignedVarint } from './varints.ts'
 import { wholeNumber } from './numbers.ts'
 
-/** The last step for a number about other rows: what it means for them. */
+/** The last step for a number that describes other rows: what it means for them. */
 export function consequence({ layout, row }: Subject, value: bigint): Step | undefined {
   const { role, words } = layout.shape(row)
   if (words?.startsWith('avro.') === true && role !== 'prefix') return avroStep(layout.shape(row), value)
@@ -55,14 +55,14 @@ function counted(layout: Layout, row: number): string {
   return name === 'recordCount' ? 'record' : name === 'headerCount' ? 'header' : 'element'
 }
 
-/** The row whose bytes a length measures, from behind the length to its own end. */
+/** The row that a length belongs to. It counts from after itself to the end of that row. */
 function measuredBy(layout: Layout, row: number): number {
   const parent = layout.parent(row)
   // The size is in a group of its own and counts the rest of the frame.
   return layout.shape(parent).words === 'frame' ? layout.parent(parent) : parent
 }
 
-/** Bytes that were measured, held against those that are there. */
+/** Compares a declared length with the bytes that are present. */
 function measured(layout: Layout, row: number, value: bigint): Step {
   if (value < 0n) return { about: 'Length', text: '−1 means null.' }
   const owner = measuredBy(layout, row)

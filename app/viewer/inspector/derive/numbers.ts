@@ -8,7 +8,7 @@ interface Whole {
 
 const asUnsigned = (bytes: Uint8Array): bigint => bytes.reduce((sum, byte) => sum * 256n + BigInt(byte), 0n)
 
-/** A whole number with its highest byte first; with a sign where `sign` says that the top bit may be one. */
+/** A fixed-size integer, in two's complement if `sign` is set. */
 export function wholeNumber(bytes: Uint8Array, sign: boolean, written: 'big' | 'little' = 'big'): Whole {
   const order = written === 'big' ? bytes : bytes.toReversed()
   const unsigned = asUnsigned(order)
@@ -30,7 +30,7 @@ export function wholeNumber(bytes: Uint8Array, sign: boolean, written: 'big' | '
   return { steps: [{ about, text: `${first}${weights(order)}${String(value)}.` }], value }
 }
 
-/** `117 × 256 + 48 = `, highest byte first; nothing where one term says it all. */
+/** `117 × 256 + 48 = `, big-endian; empty if one term is enough. */
 function weights(bytes: Uint8Array): string {
   const terms = Array.from(bytes, (byte, i) => [byte, bytes.length - 1 - i] as const)
     .filter(([byte]) => byte !== 0)
@@ -68,7 +68,7 @@ export function realNumber(bytes: Uint8Array, written: 'big' | 'little'): Real {
     const text = `all ones: ${fraction === 0n ? 'infinity, since the fraction is 0' : 'NaN, since the fraction is not 0'}.`
     return { steps: [...steps, { about: 'Exponent', text }], value }
   }
-  // Below the smallest exponent the leading one is left out.
+  // A subnormal number has no implicit leading one.
   const least = exponent === 0
   const scale = (least ? 1 : exponent) - bias
   const mantissa = Number(fraction) / 2 ** fractionBits + (least ? 0 : 1)

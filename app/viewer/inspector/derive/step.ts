@@ -16,18 +16,18 @@ export interface Derivation {
   readonly leads?: bigint | undefined
 }
 
-/** What is to be derived. */
+/** The row to derive. */
 export interface Subject {
   readonly layout: Layout
   readonly row: number
   readonly bytes: Uint8Array
-  /** Whether bytes and text are a secret that nobody has asked to see. */
+  /** Whether its content is a masked secret. */
   readonly hidden: boolean
 }
 
 const WHOLE_HEX = 4
 
-/** All of a few bytes, of more the first and the last. */
+/** All of a few bytes; otherwise the first and the last. */
 export const shortHex = (bytes: Uint8Array): string =>
   bytes.length <= WHOLE_HEX ? hexText(bytes) : `${hexText(bytes.subarray(0, 1))}…${hexText(bytes.subarray(-1))}`
 
@@ -42,7 +42,7 @@ export const count = (n: number | bigint, noun: string): string =>
 /** With the typographic minus. */
 export const signed = (n: number | bigint): string => String(n).replace('-', '−')
 
-/** `2¹⁶`, `256`: a power as it is written by hand; 1 for the power of nothing. */
+/** `2¹⁶`, `256`: a power as it is written by hand; `1` for the exponent 0. */
 export const power = (base: number, exponent: number): string =>
   exponent === 0 ? '1' : exponent === 1 ? String(base) : `${String(base)}${raised(exponent)}`
 
@@ -52,6 +52,6 @@ export const raised = (exponent: number): string =>
 
 const MOST_TERMS = 6
 
-/** Terms of a sum; of many the first and the last. */
+/** The terms of a sum, abbreviated if there are many. */
 export const sumText = (terms: readonly string[]): string =>
   (terms.length <= MOST_TERMS ? terms : [...terms.slice(0, 3), '…', terms.at(-1)]).join(' + ')

@@ -8,7 +8,7 @@ interface Unsigned {
 
 const SHOWN_IN_BITS = 3
 
-/** The number without a sign that the groups of seven bits come to, of which so many bits count. */
+/** Decodes an unsigned varint, and keeps its low `bits` bits. */
 export function unsignedVarint(bytes: Uint8Array, bits: 32 | 64): Unsigned {
   const whole = Array.from(bytes).reduce((sum, byte, i) => sum + (BigInt(byte & 0x7f) << BigInt(7 * i)), 0n)
   const value = BigInt.asUintN(bits, whole)
@@ -34,7 +34,7 @@ function severalBytes(bytes: Uint8Array, value: bigint): Step[] {
   ]
 }
 
-/** From the zigzag form to the number with a sign. */
+/** Decodes zigzag to a signed number. */
 export function zigzag(stored: bigint): Unsigned {
   const odd = (stored & 1n) === 1n
   const value = odd ? -((stored + 1n) / 2n) : stored / 2n
@@ -42,14 +42,14 @@ export function zigzag(stored: bigint): Unsigned {
   return { steps: [{ about: 'Zigzag', text: `${String(stored)} is ${how} = ${signed(value)}.` }], value }
 }
 
-/** From 64 bits in two's complement to the number with a sign. */
+/** Reads 64 bits as a signed number. */
 export function twosComplement64(stored: bigint): Unsigned {
   const value = BigInt.asIntN(64, stored)
   const text = `${String(stored)} − ${power(2, 64)} = ${signed(value)}.`
   return { steps: value < 0n ? [{ about: 'Two’s complement', text }] : [], value }
 }
 
-/** A compact length or count: what is stored less one. */
+/** A compact length or count: the stored value minus one. */
 export function lessOne(stored: bigint, noun: string, nullable: boolean): Step {
   if (stored === 0n) return { about: 'Stored as N+1', text: '0 means null.' }
   return {
