@@ -1,5 +1,5 @@
 /** Stores documents in IndexedDB, with Web Locks that decide which tab may write which document. */
-import type { DocumentStorage } from './kept-documents.ts'
+import type { DocumentStorage } from './stored-documents.ts'
 
 /** Some browsers never finish opening a database in a private window. */
 const OPEN_TIMEOUT_MS = 5000

@@ -1,7 +1,7 @@
 import { act, screen } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { renderApp } from '../testing/render-app.tsx'
-import { flushWrites } from '../ui/keep-now.ts'
+import { flushWrites } from '../ui/flush-writes.ts'
 import { currentEntry, currentUrl, goBack, pushUrl, replaceUrl, resetHistoryWrites } from './browser-history.ts'
 import { navigate } from './router.ts'
 

@@ -3,7 +3,7 @@
  * Chromium ignores them after 200. So a burst is delayed and merged, and a refused write is retried. Meanwhile `currentUrl` and
  * `currentEntry` give what is about to be written, so read them instead of `location` and `history.state`.
  */
-import { onFlushWrites } from '../ui/keep-now.ts'
+import { onFlushWrites } from '../ui/flush-writes.ts'
 
 /** What the browser stores with each entry of its history. */
 export interface HistoryEntry {

@@ -2,7 +2,7 @@
 import { useSyncExternalStore } from 'react'
 import { getApi, type ApiInfo, type Side } from '../../codec/index.ts'
 import type { SendAttempt } from '../document/broker-store.ts'
-import { flushWrites } from '../ui/keep-now.ts'
+import { flushWrites } from '../ui/flush-writes.ts'
 import type { DocumentSource } from '../document/source.ts'
 import { currentEntry, currentUrl, pushUrl, replaceUrl, resetHistoryWrites } from './browser-history.ts'
 import { rootUrl } from './root-url.ts'

@@ -1,5 +1,5 @@
 /** Document storage in memory, for tests. */
-import type { StoredInfo, DocumentStorage } from '../document/kept-documents.ts'
+import type { StoredInfo, DocumentStorage } from '../document/stored-documents.ts'
 
 /** Holds at most `maxDocuments`. Writing another one fails as it does when the browser's quota is exceeded. */
 export function createMemoryStorage(): DocumentStorage & { maxDocuments: number } {

@@ -11,7 +11,7 @@ import {
   printable,
   valueWords,
 } from '../../codec/index.ts'
-import { describeNode, schemaLocation } from './node-place.ts'
+import { describeNode, schemaLocation } from './schema-location.ts'
 
 const metadata = (errorCode: number): Layout => {
   const body = { brokers: [], topics: [{ errorCode, name: 'orders', partitions: [] }] }

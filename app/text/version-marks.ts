@@ -1,6 +1,6 @@
 /** What the version stepper says about each version: its group in the menu, its release, and what it changed. */
 import { bytesDiffer, describeLifetime, getMessage, type ApiInfo } from '../../codec/index.ts'
-import { changesInShort } from './change-words.ts'
+import { changesInShort } from './version-changes.ts'
 
 export interface VersionGroup {
   readonly title: string

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { onFlushWrites } from './keep-now.ts'
+import { onFlushWrites } from './flush-writes.ts'
 import { loadCode, LoadFailure, tryToLoad } from './load-code.ts'
 import { closeMessage, messageStore } from './messages.ts'
 

@@ -3,8 +3,8 @@
  * it, otherwise automatically. Chromium fetches again at each `import()`; Firefox before 155 and Safari remember a
  * failure until the page is reloaded.
  */
-import { discardKeys } from './keep-keys.ts'
-import { flushWrites } from './keep-now.ts'
+import { discardKeys } from './key-buffer.ts'
+import { flushWrites } from './flush-writes.ts'
 import { warn, type MessageAction } from './messages.ts'
 
 /** The delay before an automatic retry. It doubles each time. */

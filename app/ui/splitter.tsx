@@ -7,7 +7,7 @@
  */
 import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react'
 import { createStore, useStore } from 'zustand'
-import { readPreference, writePreference } from './local-memory.ts'
+import { readPreference, writePreference } from './preferences.ts'
 import './splitter.css'
 
 /** CSS lengths by splitter name, relative to the window: `38.5vw`. */

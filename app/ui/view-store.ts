@@ -1,7 +1,7 @@
 /** The user's view settings: theme, folded groups, the open dialog. They are never part of a link. */
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
-import { readPreference, writePreference } from './local-memory.ts'
+import { readPreference, writePreference } from './preferences.ts'
 
 export type ThemeChoice = 'system' | 'light' | 'dark'
 /** The dialogs that any page can open. */

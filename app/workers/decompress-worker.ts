@@ -1,7 +1,7 @@
 /** Decompresses in a worker, so that a large batch or file does not block the page. */
 import { type Endpoint, expose, transfer, wrap } from 'comlink'
 import { decompress, type Decompress, decompressFile, InputError } from '../../codec/index.ts'
-import { readInTimeSlices } from './conversation/turns.ts'
+import { readInTimeSlices } from './conversation/time-slices.ts'
 
 export interface DecompressedFile {
   /** Undefined if it cannot be decompressed. */

@@ -4,7 +4,7 @@ import { createStore, useStore } from 'zustand'
 import type { Filling } from '../../document/examples.ts'
 import { apiHref, editedDocuments, wholeAddress } from '../../routing/router.ts'
 import { useView } from '../../ui/view-store.ts'
-import { useIsHydrated } from '../../ui/use-is-taken-over.ts'
+import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { Twist } from '../../ui/icons.tsx'
 import { groupedApis } from './grouped-apis.ts'
 

@@ -1,7 +1,7 @@
 /** The list of all APIs beside the page. It is pinned from 1680 px, unless the visitor has chosen with "Keep open". */
 import { useLayoutEffect, useRef } from 'react'
 import { Icon } from '../../ui/icons.tsx'
-import { useIsHydrated } from '../../ui/use-is-taken-over.ts'
+import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { useMedia } from '../../ui/use-media.ts'
 import { useView } from '../../ui/view-store.ts'
 import { ApiGroups } from './api-groups.tsx'

@@ -7,7 +7,7 @@ import type { BatchPlace, FilterNames, OffsetStrip } from '../../../codec/index.
 import { schemaStore } from '../../document/schema-store.ts'
 import { warn } from '../../ui/messages.ts'
 import type { ConversationReader } from '../../workers/conversation/conversation-reader.ts'
-import type { TapAddress } from '../../workers/conversation/live-reading.ts'
+import type { TapAddress } from '../../workers/conversation/live-loader.ts'
 import type { ReaderHost } from '../../workers/conversation/reader-host.ts'
 import type { RecordList, RecordLocation, RecordsState } from '../../workers/conversation/record-list.ts'
 import type { SequenceRun, SequenceState } from '../../workers/conversation/sequence-run.ts'

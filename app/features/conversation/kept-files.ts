@@ -1,6 +1,6 @@
 /** The files of conversations: in this tab as references, and small ones in the browser's storage, as other documents. */
 import { formatNumber } from '../../../codec/index.ts'
-import { MAX_DOCUMENT_BYTES } from '../../document/kept-documents.ts'
+import { MAX_DOCUMENT_BYTES } from '../../document/stored-documents.ts'
 import type { ConversationState } from '../../workers/conversation/types.ts'
 import { keptDocuments } from '../recent/site-storage.ts'
 import { takeFiles } from './open-files.ts'

@@ -4,7 +4,7 @@
  */
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { ByteDocument } from '../../document/byte-document.ts'
-import { readPreference, writePreference } from '../../ui/local-memory.ts'
+import { readPreference, writePreference } from '../../ui/preferences.ts'
 
 /** Frames up to this size open side by side, with a row for every field. */
 const MAX_SMALL_BYTES = 64

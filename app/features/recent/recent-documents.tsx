@@ -1,8 +1,8 @@
 /** The documents that this browser keeps, the newest first, to open again or to remove. */
 import { useEffect, useState } from 'react'
 import { formatNumber } from '../../../codec/index.ts'
-import { flushWrites } from '../../ui/keep-now.ts'
-import type { StoredInfo } from '../../document/kept-documents.ts'
+import { flushWrites } from '../../ui/flush-writes.ts'
+import type { StoredInfo } from '../../document/stored-documents.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { keptDocuments } from './site-storage.ts'
 import { forgetEdited, keptHref } from './open-documents.ts'

@@ -1,6 +1,6 @@
 /** The documents that this site keeps in the browser. Several sites can share an origin, so names begin with the site's path. */
 import { acquireLock, createDatabaseStorage } from '../../document/database.ts'
-import { createStoredDocuments } from '../../document/kept-documents.ts'
+import { createStoredDocuments } from '../../document/stored-documents.ts'
 import { rootUrl } from '../../routing/root-url.ts'
 
 const name = `wirescope ${rootUrl.pathname}`

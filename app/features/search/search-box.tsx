@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { Icon } from '../../ui/icons.tsx'
-import { bufferKeys } from '../../ui/keep-keys.ts'
+import { bufferKeys } from '../../ui/key-buffer.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import type SearchCombobox from './search-combobox.tsx'
 import './search.css'

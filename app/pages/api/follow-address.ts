@@ -2,7 +2,7 @@
 import { shallow } from 'zustand/shallow'
 import { isMasked, SIDES, type ApiInfo, type Side } from '../../../codec/index.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
-import { onFlushWrites } from '../../ui/keep-now.ts'
+import { onFlushWrites } from '../../ui/flush-writes.ts'
 import { FILLING_LABELS, frameOf, type Filling } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { type Formats } from '../../document/source.ts'

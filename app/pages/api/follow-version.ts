@@ -11,7 +11,7 @@ import {
 import type { DocumentState } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { RowStep, ShownBytes } from '../../document/shown-bytes.ts'
-import { schemaLocation } from '../../text/node-place.ts'
+import { schemaLocation } from '../../text/schema-location.ts'
 import type { Exchange } from './exchange.ts'
 
 /** A step between two versions. */

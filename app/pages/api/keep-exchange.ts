@@ -1,6 +1,6 @@
 /** Keeps the edits of an API's page: in this tab when the reader goes to another page, and in the browser's storage. */
 import { type ApiInfo, ASTERISK, crc32c, sameBytes, type Side, SIDES, utf8Encode } from '../../../codec/index.ts'
-import { createAutosave, type DocumentSnapshot } from '../../document/keeper.ts'
+import { createAutosave, type DocumentSnapshot } from '../../document/autosave.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { claimDocument, keptDocuments } from '../../features/recent/site-storage.ts'

@@ -12,7 +12,7 @@ import { COMPARE_HREF, replaceAddress, wholeAddress, type Visit } from '../../ro
 import type { SharedLink } from '../../features/share/link-panel.tsx'
 import { ShareDialog } from '../../features/share/share-dialog.tsx'
 import { Button } from '../../ui/button.tsx'
-import { onFlushWrites } from '../../ui/keep-now.ts'
+import { onFlushWrites } from '../../ui/flush-writes.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { CompareInput } from './compare-input.tsx'
 import { Comparison, SLOTS } from './comparison.ts'

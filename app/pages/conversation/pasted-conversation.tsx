@@ -12,7 +12,7 @@ import {
 } from '../../features/conversation/conversation-store.ts'
 import { pasteStore, usePaste } from '../../features/paste/paste-store.ts'
 import { RecordFilter, RecordsView } from '../../features/records/records-view.tsx'
-import { foreignProtocolName } from '../../text/spec-words.ts'
+import { foreignProtocolName } from '../../text/foreign-protocol.ts'
 import type { ShowSource } from '../../features/state/state-value.tsx'
 import { revealRecord } from '../../viewer/values/reveal-record.ts'
 import type { RecordRow } from '../../workers/conversation/record-list.ts'

@@ -1,7 +1,7 @@
 /** The solved exercises and the last answers, stored in this browser. */
 import { useSyncExternalStore } from 'react'
 import { decodeFrame, hasSecrets } from '../../../codec/index.ts'
-import { readPreference, writePreference } from '../../ui/local-memory.ts'
+import { readPreference, writePreference } from '../../ui/preferences.ts'
 
 const KEY = 'exercises'
 const VERSION = 1

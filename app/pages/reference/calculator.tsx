@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import { hexDigits, hexEncode } from '../../../codec/index.ts'
 import type { WireType } from '../../text/reference/wire-types.ts'
-import { useIsHydrated } from '../../ui/use-is-taken-over.ts'
+import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { decodeBytes, encodeText, readHex, type BitGroup } from './convert.ts'
 
 const MAX_SHOWN_BYTES = 32

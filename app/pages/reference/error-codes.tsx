@@ -4,7 +4,7 @@ import { placesOf } from '../../features/search/error-places.ts'
 import type { SearchIndex } from '../../features/search/search-index.ts'
 import { ExplainedIn } from '../../text/explained-in.tsx'
 import { linkKips } from '../../text/kip-links.tsx'
-import { useIsHydrated } from '../../ui/use-is-taken-over.ts'
+import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { Entry } from './entry.tsx'
 import { describeCause } from './error-causes.ts'
 

@@ -3,7 +3,7 @@ import { type MouseEvent, useEffectEvent, useLayoutEffect, useState } from 'reac
 import { currentEntry, currentUrl, pushUrl } from '../../routing/browser-history.ts'
 import { readPresent, writePresent } from '../../routing/router.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
-import { useIsHydrated } from '../../ui/use-is-taken-over.ts'
+import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 
 const STEPS: Readonly<Record<string, number>> = { j: 1, ArrowRight: 1, k: -1, ArrowLeft: -1 }
 /** Presenter remotes send Page Up and Page Down. */

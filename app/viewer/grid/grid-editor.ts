@@ -25,7 +25,7 @@ import {
 } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
-import { bufferKeys } from '../../ui/keep-keys.ts'
+import { bufferKeys } from '../../ui/key-buffer.ts'
 import { LoadFailure } from '../../ui/load-code.ts'
 import { bytesInWorker } from '../../workers/run-job.ts'
 import { say, warn } from '../../ui/messages.ts'

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { decodeFrame, encodeFrame, getMessage, loadWords, type Layout, valueWords } from '../../../codec/index.ts'
 import { derivation } from './derivation.ts'
 import { fieldHistory, spanVersions } from './field-history.ts'
-import { describeNode, schemaLocation } from '../../text/node-place.ts'
+import { describeNode, schemaLocation } from '../../text/schema-location.ts'
 import { otherTypes } from './node-meaning.tsx'
 import { recordFormat } from './node-details.tsx'
 

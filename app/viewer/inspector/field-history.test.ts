@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { decodeMessage, encodeMessage, getMessage, listMessages, sampleValue } from '../../../codec/index.ts'
-import { schemaLocation } from '../../text/node-place.ts'
+import { schemaLocation } from '../../text/schema-location.ts'
 import { fieldHistory } from './field-history.ts'
 
 /** What is said of a length, by the code that the bytes of the field were read with. */

@@ -7,7 +7,7 @@ import { derivation, type Step } from './derivation.ts'
 import { NodeMeaning } from './node-meaning.tsx'
 import { fieldHistory, spanVersions } from './field-history.ts'
 import { KipText } from '../../text/kip-text.tsx'
-import { schemaLocation } from '../../text/node-place.ts'
+import { schemaLocation } from '../../text/schema-location.ts'
 
 /** Which record formats have a row that is not a field of a schema; undefined for rows outside of records. */
 export function recordFormat({ words, role }: NodeShape): string | undefined {

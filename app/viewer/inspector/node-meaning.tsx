@@ -10,8 +10,8 @@ import {
   valueWords,
 } from '../../../codec/index.ts'
 import { KipText } from '../../text/kip-text.tsx'
-import { useDescriptions } from '../../text/use-words.ts'
-import { describeNode } from '../../text/node-place.ts'
+import { useDescriptions } from '../../text/use-descriptions.ts'
+import { describeNode } from '../../text/schema-location.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 
 // Reading the same bytes as other types often shows where a client went wrong.

@@ -2,7 +2,7 @@
 import { meaningOf, valueMeaningOf, type Role, type Words } from '../../../codec/index.ts'
 import { holdsApiKey } from '../editors/edit-kind.ts'
 import { whyFixed } from '../editors/why-fixed.ts'
-import { describeNode, headerReasonAt, schemaLocation } from '../../text/node-place.ts'
+import { describeNode, headerReasonAt, schemaLocation } from '../../text/schema-location.ts'
 import type { FlatTree } from './flat-tree.ts'
 
 export interface RowWords {

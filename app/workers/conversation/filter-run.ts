@@ -10,8 +10,8 @@ import {
   type RecordFrame,
   type StoredConversation,
 } from '../../../codec/index.ts'
-import type { ListAnalysis } from './contents.ts'
-import { pause, TIME_SLICE_MS } from './turns.ts'
+import type { ListAnalysis } from './list-analysis.ts'
+import { pause, TIME_SLICE_MS } from './time-slices.ts'
 
 /** Exchanges whose bytes are read together. */
 const BATCH_SIZE = 500

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { Ints } from '../../../codec/index.ts'
-import { NewestBytes } from './live-reading.ts'
+import { NewestBytes } from './live-loader.ts'
 
 const step = fc.record({
   do: fc.constantFrom('push', 'push', 'push', 'insert', 'remove', 'drop'),

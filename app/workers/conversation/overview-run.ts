@@ -13,7 +13,7 @@ import {
   withTimeRange,
 } from '../../../codec/index.ts'
 import type { ShownList } from './shown-list.ts'
-import { pause, TIME_SLICE_MS } from './turns.ts'
+import { pause, TIME_SLICE_MS } from './time-slices.ts'
 import type { OverviewData } from './types.ts'
 
 const INTERVALS = 120

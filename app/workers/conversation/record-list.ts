@@ -19,8 +19,8 @@ import {
   type RecordPart,
   type StoredConversation,
 } from '../../../codec/index.ts'
-import type { ListAnalysis } from './contents.ts'
-import type { LoaderState } from './reading.ts'
+import type { ListAnalysis } from './list-analysis.ts'
+import type { LoaderState } from './loader.ts'
 import { RecordRun } from './record-run.ts'
 
 export interface RecordsState {

@@ -13,8 +13,8 @@ import {
   type StoredConversation,
   toRecordFrame,
 } from '../../../codec/index.ts'
-import type { ListAnalysis } from './contents.ts'
-import { pause, TIME_SLICE_MS } from './turns.ts'
+import type { ListAnalysis } from './list-analysis.ts'
+import { pause, TIME_SLICE_MS } from './time-slices.ts'
 
 /** What is read from the file at once. */
 const MAX_GROUP = { exchanges: 2000, bytes: 4 << 20 }

@@ -1,6 +1,6 @@
 /** The rows of a list in order: exchanges, and between them idle gaps, rebalances, closes and failed connections. */
 import { type FrameList, Ints, isFirst } from '../../../codec/index.ts'
-import type { ListAnalysis } from './contents.ts'
+import type { ListAnalysis } from './list-analysis.ts'
 import type { FoundRow } from './types.ts'
 
 const ROW_KINDS = ['exchange', 'idle', 'rebalance', 'failure', 'close'] as const

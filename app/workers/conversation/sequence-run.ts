@@ -16,10 +16,10 @@ import {
   timeRangeOf,
   withTimeRange,
 } from '../../../codec/index.ts'
-import type { ListAnalysis } from './contents.ts'
+import type { ListAnalysis } from './list-analysis.ts'
 import { type Followable, followablesOf, stateAt, type StepQuery, type StepState } from './sequence-state.ts'
 import type { ShownList, View } from './shown-list.ts'
-import { pause, TIME_SLICE_MS } from './turns.ts'
+import { pause, TIME_SLICE_MS } from './time-slices.ts'
 
 /** What the user has chosen. */
 export interface SequenceSettings {

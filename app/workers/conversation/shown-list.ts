@@ -10,7 +10,7 @@ import {
   type Filter,
   type StoredConversation,
 } from '../../../codec/index.ts'
-import type { ListAnalysis } from './contents.ts'
+import type { ListAnalysis } from './list-analysis.ts'
 import { FilterRun, type FilterParts } from './filter-run.ts'
 import { SCHEMA_ADVICE } from './record-list.ts'
 import { RowList, type ListRowKind } from './row-list.ts'

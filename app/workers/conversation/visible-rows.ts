@@ -1,6 +1,6 @@
 /** Makes the rows that the page shows: an exchange, or an event between two. */
 import { endpointsOf, formatCount, formatDuration } from '../../../codec/index.ts'
-import type { ListAnalysis } from './contents.ts'
+import type { ListAnalysis } from './list-analysis.ts'
 import { exchangeRow, describeRebalanceRow } from './exchange-row.ts'
 import { idleBefore, type ListRowKind, type RowList } from './row-list.ts'
 import { MINIMAP_MARKS, type BetweenRow, type ConversationRow, type ExchangeRow } from './types.ts'

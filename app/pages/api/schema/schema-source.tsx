@@ -3,7 +3,7 @@ import { type CSSProperties, type KeyboardEvent, useMemo, useRef, useState } fro
 import { type Layout, type MessageSchema, schemaLines, schemaToJson, type Side } from '../../../../codec/index.ts'
 import { selectionStore, useSelection } from '../../../document/selection.ts'
 import { useDocument } from '../../../document/shown-bytes.ts'
-import { useDescriptions } from '../../../text/use-words.ts'
+import { useDescriptions } from '../../../text/use-descriptions.ts'
 import { copyAndSay } from '../../../ui/copy-text.ts'
 import { useExchange, useVersion } from '../exchange.ts'
 

@@ -10,7 +10,7 @@ import {
 } from '../../../../codec/index.ts'
 import { defaultVersion } from '../../../routing/route-of.ts'
 import { apiHref, RELEASES_HREF } from '../../../routing/router.ts'
-import { changeSummary } from '../../../text/change-words.ts'
+import { changeSummary } from '../../../text/version-changes.ts'
 import { linkKips } from '../../../text/kip-links.tsx'
 import { apiReferenceHref } from '../../../text/reference/articles.ts'
 import { describeRelease, describeVersion, groupVersions } from '../../../text/version-marks.ts'

@@ -1,7 +1,7 @@
 /** Loads the frames of a running `wirescope tap` into a conversation. It retains the newest and drops older ones. */
 import { isFirst, loadCodecs, type StoredInput } from '../../../codec/index.ts'
-import { NO_CODECS, type Loader, type LoaderContext, type LoaderState } from './reading.ts'
-import { readInTimeSlices } from './turns.ts'
+import { NO_CODECS, type Loader, type LoaderContext, type LoaderState } from './loader.ts'
+import { readInTimeSlices } from './time-slices.ts'
 import type { TapInfo, TapState } from './types.ts'
 
 /**

@@ -6,7 +6,7 @@ import {
   MAX_DOCUMENT_BYTES,
   applyRetention,
   type StoredInfo,
-} from './kept-documents.ts'
+} from './stored-documents.ts'
 import { createMemoryStorage } from '../testing/memory-storage.ts'
 
 const NOW = Date.UTC(2026, 0, 31)

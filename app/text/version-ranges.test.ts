@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { formatFlexibleRange, formatVersionRange } from './range-words.ts'
+import { formatFlexibleRange, formatVersionRange } from './version-ranges.ts'
 
 describe('formatVersionRange', () => {
   it('names both ends, or the only one', () => {

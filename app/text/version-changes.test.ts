@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { getApi, listApis } from '../../codec/index.ts'
-import { changesInShort, describeChanges } from './change-words.ts'
+import { changesInShort, describeChanges } from './version-changes.ts'
 
 it('says for each side what a version changes', () => {
   expect(describeChanges(getApi('Produce')!, 13)).toEqual([

@@ -1,6 +1,6 @@
 /** Saves one document to browser storage while it changes. */
-import { onFlushWrites } from '../ui/keep-now.ts'
-import type { StoredDocuments, StoredInfo } from './kept-documents.ts'
+import { onFlushWrites } from '../ui/flush-writes.ts'
+import type { StoredDocuments, StoredInfo } from './stored-documents.ts'
 
 /** How long a document has to stay unchanged before it is written. */
 const DEBOUNCE_MS = 500

@@ -1,6 +1,6 @@
 /** The interface between the conversation reader and the loaders that bring frames into it. */
 import type { StoredConversation } from '../../../codec/index.ts'
-import type { ListAnalysis } from './contents.ts'
+import type { ListAnalysis } from './list-analysis.ts'
 import type { ShownList } from './shown-list.ts'
 import type { ConversationState } from './types.ts'
 

@@ -1,7 +1,7 @@
 /** Loads files into a conversation: first lists all frames, then searches their contents. */
 import { captureForm, type Decryption, KeyLog, loadCodecs, orderInputs, readKeys } from '../../../codec/index.ts'
-import { NO_CODECS, type Loader, type LoaderContext, type LoaderState } from './reading.ts'
-import { storedFile } from './turns.ts'
+import { NO_CODECS, type Loader, type LoaderContext, type LoaderState } from './loader.ts'
+import { storedFile } from './time-slices.ts'
 import type { ConversationState } from './types.ts'
 
 const MAGIC_BYTES = 4

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { flushWrites, onFlushWrites } from './keep-now.ts'
+import { flushWrites, onFlushWrites } from './flush-writes.ts'
 
 it('starts every write before it returns, and resolves when all are done, also when one fails', async () => {
   const done: string[] = []

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { flushWrites } from '../ui/keep-now.ts'
-import { createAutosave, type DocumentSnapshot } from './keeper.ts'
-import { createStoredDocuments, type StoredDocuments } from './kept-documents.ts'
+import { flushWrites } from '../ui/flush-writes.ts'
+import { createAutosave, type DocumentSnapshot } from './autosave.ts'
+import { createStoredDocuments, type StoredDocuments } from './stored-documents.ts'
 import { createMemoryStorage } from '../testing/memory-storage.ts'
 
 const draftOf = (content: string): DocumentSnapshot => ({
