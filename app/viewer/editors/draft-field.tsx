@@ -5,7 +5,7 @@ import type { Draft } from './use-draft.ts'
 interface DraftFieldProps {
   readonly draft: Draft
   readonly label: string
-  /** Whether it holds text of any length, in as many lines as that takes. */
+  /** Whether it is a textarea that grows with its text. */
   readonly long?: boolean
   readonly isNull?: boolean
   /** Why it is read-only; undefined if it is editable. */

@@ -13,23 +13,10 @@
  * editor puts the new layout into its own view instead of waiting for `setView`.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import {
-  formatNumber,
-  printable,
-  secretsIn,
-  utf8Encode,
-  type ByteMatch,
-  type Layout,
-  type Range,
-  hexText,
-} from '../../../codec/index.ts'
+import { utf8Encode, type ByteMatch, type Layout, type Range } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
-import { bufferKeys } from '../../ui/key-buffer.ts'
-import { LoadFailure } from '../../ui/load-code.ts'
-import { bytesInWorker } from '../../workers/run-job.ts'
-import { say, warn } from '../../ui/messages.ts'
-import { viewStore } from '../../ui/view-store.ts'
+import { say } from '../../ui/messages.ts'
 import type { ByteWriter } from './byte-writer.ts'
 import type { GridCursor } from './grid-cursor.ts'
 import { leafAt, nextLeaf, prefixLength, previousLeaf } from './leaves.ts'
@@ -193,7 +180,7 @@ export class GridEditor {
   key(event: Pick<KeyboardEvent, 'key' | 'altKey' | 'ctrlKey' | 'metaKey' | 'shiftKey'>): boolean {
     const { key, shiftKey } = event
     // With Option or AltGr, other characters are typed.
-    if (event.altKey && this.mode.getState().isText && /^[^a-z\d\s]$/iu.test(key)) return this.#write(utf8Encode(key))
+    if (event.altKey && this.mode.getState().isText && /^[^a-z\d\s]$/iu.test(key)) return this.writeBytes(utf8Encode(key))
     if (event.altKey) return false
     const far = event.ctrlKey || event.metaKey
     const from = this.caret()
@@ -209,7 +196,7 @@ export class GridEditor {
       }
     }
     if (far) return this.#command(key.toLowerCase())
-    if (isText && /^.$/u.test(key)) return this.#write(utf8Encode(key))
+    if (isText && /^.$/u.test(key)) return this.writeBytes(utf8Encode(key))
     switch (/^.$/u.test(key) ? key.toLowerCase() : key) {
       case '[':
       case ']':
@@ -317,14 +304,15 @@ export class GridEditor {
     this.#tellRange()
   }
 
-  #canWrite(): boolean {
+  /** Shows a message if these bytes are read-only. */
+  canWrite(): boolean {
     if (this.writer) return true
     say('These bytes are compressed in the frame. Edit their fields in the tree')
     return false
   }
 
   #writeDigit(digit: number): boolean {
-    if (!this.#canWrite()) return true
+    if (!this.canWrite()) return true
     const { inserts, low } = this.mode.getState()
     const { layout, length } = this.look()
     const range = this.range()
@@ -344,8 +332,8 @@ export class GridEditor {
   }
 
   /** Writes bytes at the caret, or over the selected ones. */
-  #write(bytes: Uint8Array): boolean {
-    if (!this.#canWrite()) return true
+  writeBytes(bytes: Uint8Array): boolean {
+    if (!this.canWrite()) return true
     const { length } = this.look()
     const { inserts } = this.mode.getState()
     const range = this.range()
@@ -361,7 +349,7 @@ export class GridEditor {
   }
 
   #delete(from: number, forward: boolean): boolean {
-    if (!this.#canWrite()) return true
+    if (!this.canWrite()) return true
     if (this.mode.getState().low && !forward) {
       this.#put(from, from + 1, this.#before, this.#before.length)
       return true
@@ -372,43 +360,5 @@ export class GridEditor {
     this.mode.setState({ over: null })
     this.#put(range.start, range.end, NOTHING)
     return true
-  }
-
-  /** Copies the selected bytes, or those of the selected field. False where the browser should copy what it has marked. */
-  copy(data: DataTransfer): boolean {
-    const { layout } = this.look()
-    const { selected } = selectionStore.getState()
-    const row = selected?.document === this.shown.document.id ? layout.row(selected.path) : -1
-    const range = this.range() ?? (row < 0 ? null : { start: layout.start(row), end: layout.end(row) })
-    if (!range || document.getSelection()?.isCollapsed === false) return false
-    const isSecret = secretsIn(layout, 0).some(({ start, end }) => start < range.end && end > range.start)
-    if (isSecret && !viewStore.getState().secretsShown)
-      say('Not copied: these bytes hold a password or a token. Show it first')
-    else {
-      const bytes = layout.bytes.subarray(range.start, range.end)
-      const text = this.mode.getState().isText ? printable(bytes) : null
-      data.setData('text/plain', text ?? hexText(bytes))
-    }
-    return true
-  }
-
-  /** Reads a text in any form that the paste box reads, and writes its bytes. Where keys are text, the text itself is written. */
-  paste(text: string): void {
-    if (!this.#canWrite()) return
-    this.leave()
-    const { signal } = new AbortController()
-    const isText = this.mode.getState().isText
-    const written = (isText ? Promise.resolve(utf8Encode(text)) : bytesInWorker(text, { signal })).then(
-      (bytes) => {
-        this.#write(bytes)
-        this.leave()
-        say(`${formatNumber(bytes.length)} ${bytes.length === 1 ? 'byte is' : 'bytes are'} written`)
-      },
-      (error: unknown) => {
-        if (!(error instanceof LoadFailure)) warn(error instanceof Error ? error.message : String(error))
-      },
-    )
-    // What is typed meanwhile belongs behind these bytes.
-    bufferKeys(written)
   }
 }

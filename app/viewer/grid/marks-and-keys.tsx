@@ -9,6 +9,7 @@ import { selectionStore, useSelection } from '../../document/selection.ts'
 import { useShownBytes } from '../../document/shown-bytes.ts'
 import { ByteWriter } from './byte-writer.ts'
 import type { GridCursor } from './grid-cursor.ts'
+import { copyFromGrid, pasteIntoGrid } from './grid-clipboard.ts'
 import { GridEditor } from './grid-editor.ts'
 import { GridFoot } from './grid-foot.tsx'
 import { activeGrid } from './grid-status.tsx'
@@ -60,7 +61,7 @@ export function MarksAndKeys({ cursor, scroller, length, offsetAt, show, onReady
     onReady({ editor, GridFoot })
     const { element } = editor.look()
     const onCopy = (event: ClipboardEvent): void => {
-      if (event.clipboardData && editor.copy(event.clipboardData)) event.preventDefault()
+      if (event.clipboardData && copyFromGrid(editor, event.clipboardData)) event.preventDefault()
     }
     const onPaste = (event: ClipboardEvent): void => {
       const text = event.clipboardData?.getData('text/plain') ?? ''
@@ -68,7 +69,7 @@ export function MarksAndKeys({ cursor, scroller, length, offsetAt, show, onReady
       const isChosen = selectionStore.getState().selected?.document === editor.shown.document.id
       if (text.trim() === '' || (cursor.getState().caret === null && !isChosen)) return
       event.preventDefault()
-      editor.paste(text)
+      pasteIntoGrid(editor, text)
     }
     element?.addEventListener('copy', onCopy)
     element?.addEventListener('paste', onPaste)
