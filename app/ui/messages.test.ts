@@ -26,7 +26,7 @@ it('tells readers of screens the same words twice, and shows nothing', () => {
   announce('Undone')
   const before = messageStore.getState().announced
   announce('Undone')
-  expect(messageStore.getState().announced).toEqual({ text: 'Undone', turn: before.count + 1 })
+  expect(messageStore.getState().announced).toEqual({ text: 'Undone', count: before.count + 1 })
   expect(texts()).toEqual([])
 })
 

@@ -15,7 +15,7 @@ function populated(name: string, side: 'request' | 'response', version: number):
 function covers(layout: Layout, path: string): readonly string[] | undefined {
   expect(layout.row(path), path).toBeGreaterThan(0)
   const covered = coveredBy(layout, layout.row(path))
-  return covered && [layout.path(layout.at(covered.start)), layout.path(layout.at(covered.end - 1)), covered.words]
+  return covered && [layout.path(layout.at(covered.start)), layout.path(layout.at(covered.end - 1)), covered.label]
 }
 
 const RECORDS = 'body.TopicData[0].PartitionData[0].Records'

@@ -22,7 +22,7 @@ import { payloadFrames, recordsFrames, type CapturedFrame } from '../../codec/te
 import { caseFiles } from '../../codec/testdata/case-files.ts'
 import { bytesOf, messageVectors, recordSets, unknownTagVectors, type Vector } from '../../codec/testdata/fixtures.ts'
 import { derivation } from '../../app/viewer/inspector/derivation.ts'
-import { realNumber } from '../../app/viewer/inspector/derive/numbers.ts'
+import { floatingPoint } from '../../app/viewer/inspector/derive/numbers.ts'
 
 /** A generator of numbers from 0 to 1, the same for the same seed (Mulberry32). */
 function seeded(seed: number): () => number {
@@ -86,7 +86,7 @@ async function withOpened(layout: Layout): Promise<Layout[]> {
 
 /** The difference between the derivation of a row and the value of the codec, or undefined. */
 function fault(layout: Layout, row: number): string | undefined {
-  const { steps, result, leads } = derivation(layout, row)
+  const { steps, result, computed: leads } = derivation(layout, row)
   const at = `${layout.path(row)} (${layout.shape(row).code})`
   const value = layout.value(row)
   const same =
@@ -194,12 +194,12 @@ describe('floating-point numbers', () => {
   it.each(cases)('%d is computed from sign, exponent and fraction', (value) => {
     const view = new DataView(new ArrayBuffer(8))
     view.setFloat64(0, value)
-    expect(realNumber(new Uint8Array(view.buffer), 'big').value).toBe(value)
+    expect(floatingPoint(new Uint8Array(view.buffer), 'big').value).toBe(value)
     view.setFloat64(0, value, true)
-    expect(realNumber(new Uint8Array(view.buffer), 'little').value).toBe(value)
+    expect(floatingPoint(new Uint8Array(view.buffer), 'little').value).toBe(value)
     const narrow = new DataView(new ArrayBuffer(4))
     narrow.setFloat32(0, value, true)
-    expect(realNumber(new Uint8Array(narrow.buffer), 'little').value).toBe(Math.fround(value))
+    expect(floatingPoint(new Uint8Array(narrow.buffer), 'little').value).toBe(Math.fround(value))
   })
 })
 

@@ -7,7 +7,7 @@ import { Icon } from '../../ui/icons.tsx'
 import { say } from '../../ui/messages.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { viewStore } from '../../ui/view-store.ts'
-import type { Verdict } from '../../viewer/diagnosis/verdict.ts'
+import type { FrameVerdict } from '../../viewer/diagnosis/verdict.ts'
 import './send.css'
 
 /** Forms and the paste box have their own use for the key, and it must not send by habit there. */
@@ -20,7 +20,7 @@ export const sendOrExplain = (onSend: () => void): void =>
 interface SendButtonProps {
   readonly request: ByteDocument
   readonly onSend: () => void
-  readonly verdict: Verdict
+  readonly verdict: FrameVerdict
 }
 
 export function SendButton({ request, onSend, verdict }: SendButtonProps) {

@@ -7,7 +7,7 @@ import { IconButton } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { describeCell } from '../../viewer/fields/describe-cell.ts'
-import { countCells, locate } from '../../viewer/fields/field-lines.ts'
+import { countCells, locateCell } from '../../viewer/fields/field-lines.ts'
 import { FieldsView } from '../../viewer/fields/fields-view.tsx'
 import { FieldDetails } from '../../viewer/fields/figure.tsx'
 import { useFrameFields } from '../../viewer/fields/pane-fields.tsx'
@@ -62,7 +62,7 @@ function Stage({ document, title }: ShownBytes) {
   const { lines, selected = '' } = fields
   const view = useRef<ComponentRef<typeof FieldsView>>(null)
   const layout = useDocument(document, (state) => layoutWith(state, selected))
-  const position = locate(lines, fields.selected)
+  const position = locateCell(lines, fields.selected)
   const line = position && lines[position.line]!
   const number = position ? countCells(lines.slice(0, position.line)) + position.index + 1 : 0
   const count = countCells(lines)

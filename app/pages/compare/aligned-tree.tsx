@@ -81,8 +81,8 @@ export function AlignedTree({ pairs, shown, selected, slot, repaired }: AlignedT
         slot,
         true,
       ),
-    keepKeyboard: (event) => event.preventDefault(),
-    arrive(input) {
+    keepFocus: (event) => event.preventDefault(),
+    onEditorMount(input) {
       if (!input || !wantsFocus.current) return
       wantsFocus.current = false
       input.focus()

@@ -93,8 +93,8 @@ export function bytesHref(...frames: readonly Uint8Array[]): string {
 /** `Produce-v9-request.bin`. */
 export function fileNameOf({ apiKey, version, side }: FrameSpec, part: string): string {
   const api = apiKey === undefined ? undefined : getApi(apiKey)
-  const words = api ? [api.name, version !== undefined && `v${String(version)}`, side, part] : ['kafka', 'bytes', part]
-  return `${words
+  const parts = api ? [api.name, version !== undefined && `v${String(version)}`, side, part] : ['kafka', 'bytes', part]
+  return `${parts
     .filter(Boolean)
     .join('-')
     .replace(/[^\w.-]+/g, '-')

@@ -15,11 +15,11 @@ import { copyOf, fileNameOf, partOfFrame, type CopyForm } from './copy-forms.ts'
 /** Languages that many clients are written in. The CLI has more. */
 const LANGUAGES = LITERAL_LANGUAGES.filter((language) => !['node', 'erlang', 'elixir'].includes(language))
 
-export function CopyMenu(words: MenuLabels) {
+export function CopyMenu(labels: MenuLabels) {
   const [value, onChange] = useState('frame')
   const { groups, subjects: options } = useCopyGroups(value)
   const subject = options.length > 1 ? { title: 'What to copy', value, options, onChange } : undefined
-  return <MenuContent {...words} groups={groups} subject={subject} />
+  return <MenuContent {...labels} groups={groups} subject={subject} />
 }
 
 interface CopyGroups {

@@ -29,7 +29,7 @@ import {
   judgeState,
   listProblems,
   type NextStep,
-  type Verdict,
+  type FrameVerdict,
 } from './verdict.ts'
 import { FixPreview, offsetText } from './fix-preview.tsx'
 import type { JudgedFrame } from './use-verdicts.ts'
@@ -40,12 +40,12 @@ interface ExplanationItemProps {
   readonly explanation: Explanation
   readonly layout: Layout
   /** The sentence above the list, which is not repeated. */
-  readonly said: string | undefined
+  readonly shownText: string | undefined
   readonly onStep: (next: NextStep) => void
 }
 
 /** One explanation of broken bytes: what it means, and the ways to follow it. */
-function ExplanationItem({ explanation, layout, said, onStep }: ExplanationItemProps) {
+function ExplanationItem({ explanation, layout, shownText, onStep }: ExplanationItemProps) {
   const { fix, asIs, problems } = explanation
   const sentence = withRowLabels(formatExplanation(explanation))
   const { bytes } = layout
@@ -53,7 +53,7 @@ function ExplanationItem({ explanation, layout, said, onStep }: ExplanationItemP
     <li>
       <div className="explanation-words">
         <b>{explanationTitle(explanation)}</b>
-        {sentence !== said && <p>{sentence}</p>}
+        {sentence !== shownText && <p>{sentence}</p>}
         <small>
           {specWords(explanation)}
           {problems.length === 0 ? ', decodes to the last byte' : `, ${String(problems.length)} problems remain`}
@@ -79,7 +79,7 @@ function ExplanationItem({ explanation, layout, said, onStep }: ExplanationItemP
 
 const MAX_INNER_PROBLEMS = 10
 
-interface BytePlace {
+interface ByteLocation {
   readonly offset: number
   readonly path: string
 }
@@ -95,11 +95,11 @@ export function DiagnosisPanel({ frame, onClose }: DiagnosisPanelProps) {
   const state = useDocument(shown.document, (now) => now)
   const { layout } = state
   const { fault, fix } = verdict
-  const said = [fault?.cause ?? verdict.note ?? verdict.title, fault?.fix].filter(Boolean).join(' ')
+  const shownText = [fault?.cause ?? verdict.note ?? verdict.title, fault?.fix].filter(Boolean).join(' ')
   const inner = listProblems(state).filter((problem) => !layout.problems.includes(problem))
   const { violations } = judgeState(state, isGuess)
   useFocusAfter('.verdict p')
-  const step = (next: NonNullable<Verdict['fix']>): void => {
+  const step = (next: NonNullable<FrameVerdict['fix']>): void => {
     applyFix(frame, next)
     onClose()
   }
@@ -122,7 +122,7 @@ export function DiagnosisPanel({ frame, onClose }: DiagnosisPanelProps) {
     >
       <div className="diagnosis-line">
         <h3>
-          <KipText text={said} />
+          <KipText text={shownText} />
         </h3>
         <IconButton icon="close" label="Close the details" onClick={onClose} />
       </div>
@@ -135,17 +135,20 @@ export function DiagnosisPanel({ frame, onClose }: DiagnosisPanelProps) {
       {isPending && <p className="diagnosis-verdict">Diagnosing…</p>}
       {violations.map((violation) => (
         <p key={`${violation.code} ${violation.path}`} className="diagnosis-remark">
-          <Place place={{ ...violation, offset: violation.start }} onPlace={({ path }) => select(path)} />
-          {!said.includes(violation.rule) && describeViolation(violation)}
+          <LocationButton
+            target={{ ...violation, offset: violation.start }}
+            onSelectLocation={({ path }) => select(path)}
+          />
+          {!shownText.includes(violation.rule) && describeViolation(violation)}
         </p>
       ))}
       {diagnosis && (
         <>
           <Progress diagnosis={diagnosis} layout={layout} />
           <Findings
-            {...{ diagnosis, layout, said, violations }}
+            {...{ diagnosis, layout, shownText, violations }}
             onStep={step}
-            onPlace={({ path, offset }) => select(findPath(layout, path, offset))}
+            onSelectLocation={({ path, offset }) => select(findPath(layout, path, offset))}
           />
         </>
       )}
@@ -166,22 +169,22 @@ interface FindingsProps {
   readonly diagnosis: WorkerDiagnosis
   readonly layout: Layout
   /** The sentences above, which are not repeated. */
-  readonly said: string
+  readonly shownText: string
   readonly violations: readonly Violation[]
   readonly onStep: (next: NextStep) => void
-  readonly onPlace: (place: BytePlace) => void
+  readonly onSelectLocation: (target: ByteLocation) => void
 }
 
 /** Error locations, remarks and explanations. */
-function Findings({ diagnosis, layout, said, violations, onStep, onPlace }: FindingsProps) {
+function Findings({ diagnosis, layout, shownText, violations, onStep, onSelectLocation }: FindingsProps) {
   const { remarks, explanations, problems, consequences = [] } = diagnosis
   const independent = problems
     .filter((_, i) => !consequences.includes(i))
     .map((problem) => withRowLabels(formatProblem(problem)))
-    .filter((sentence) => !said.includes(sentence))
+    .filter((sentence) => !shownText.includes(sentence))
   return (
     <>
-      <Places diagnosis={diagnosis} onPlace={onPlace} />
+      <ErrorLocations diagnosis={diagnosis} onSelectLocation={onSelectLocation} />
       {consequences.length > 0 && (
         <details className="diagnosis-remark">
           <summary>
@@ -199,8 +202,8 @@ function Findings({ diagnosis, layout, said, violations, onStep, onPlace }: Find
       ))}
       {withoutViolations(remarks, violations).map((remark) => (
         <p key={`${remark.code} ${String(remark.offset)}`} className="diagnosis-remark">
-          <Place place={remark} onPlace={onPlace} />
-          {withRowLabels(formatRemark(remark)) !== said && withRowLabels(formatRemark(remark))}
+          <LocationButton target={remark} onSelectLocation={onSelectLocation} />
+          {withRowLabels(formatRemark(remark)) !== shownText && withRowLabels(formatRemark(remark))}
         </p>
       ))}
       {explanations.length > 0 && (
@@ -212,7 +215,7 @@ function Findings({ diagnosis, layout, said, violations, onStep, onPlace }: Find
                 key={`${explanation.code} ${String(i)}`}
                 explanation={explanation}
                 layout={layout}
-                said={said}
+                shownText={shownText}
                 onStep={onStep}
               />
             ))}
@@ -242,16 +245,16 @@ function Progress({
         Stops at {offsetText(stop)}: the first {formatNumber(stop)} of {total} bytes decode
       </p>
     )
-  const words: Partial<Record<typeof severity, string>> = {
+  const labels: Partial<Record<typeof severity, string>> = {
     error: 'The bytes have an error',
     incomplete: 'Truncated',
     warning: `All ${total} bytes decode, with a warning`,
   }
-  return <p className="diagnosis-verdict">{words[severity] ?? `All ${total} bytes decode`}</p>
+  return <p className="diagnosis-verdict">{labels[severity] ?? `All ${total} bytes decode`}</p>
 }
 
 /** Where decoding fails, and where the mistake is if that is elsewhere. */
-function Places({ diagnosis, onPlace }: Pick<FindingsProps, 'diagnosis' | 'onPlace'>) {
+function ErrorLocations({ diagnosis, onSelectLocation }: Pick<FindingsProps, 'diagnosis' | 'onSelectLocation'>) {
   const { breaksAt, breaksInRecords, rootCause, foreign } = diagnosis
   const stop = breaksAt ?? breaksInRecords
   if (foreign || (!stop && !rootCause)) return null
@@ -262,7 +265,7 @@ function Places({ diagnosis, onPlace }: Pick<FindingsProps, 'diagnosis' | 'onPla
         <div>
           <dt>Likely cause</dt>
           <dd>
-            <Place place={rootCause} onPlace={onPlace} />
+            <LocationButton target={rootCause} onSelectLocation={onSelectLocation} />
           </dd>
         </div>
       )}
@@ -270,7 +273,7 @@ function Places({ diagnosis, onPlace }: Pick<FindingsProps, 'diagnosis' | 'onPla
         <div>
           <dt>First error</dt>
           <dd>
-            <Place place={stop} onPlace={onPlace} />
+            <LocationButton target={stop} onSelectLocation={onSelectLocation} />
           </dd>
         </div>
       )}
@@ -278,15 +281,15 @@ function Places({ diagnosis, onPlace }: Pick<FindingsProps, 'diagnosis' | 'onPla
   )
 }
 
-interface PlaceProps extends Pick<FindingsProps, 'onPlace'> {
-  readonly place: BytePlace
+interface LocationButtonProps extends Pick<FindingsProps, 'onSelectLocation'> {
+  readonly target: ByteLocation
 }
 
 /** An offset and a path, as a button that selects the field there. */
-function Place({ place, onPlace }: PlaceProps) {
+function LocationButton({ target, onSelectLocation }: LocationButtonProps) {
   return (
-    <button type="button" className="diagnosis-place" onClick={() => onPlace(place)}>
-      <code>{offsetText(place.offset)}</code> {withRowLabels(place.path)}
+    <button type="button" className="diagnosis-place" onClick={() => onSelectLocation(target)}>
+      <code>{offsetText(target.offset)}</code> {withRowLabels(target.path)}
     </button>
   )
 }

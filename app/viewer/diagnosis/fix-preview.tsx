@@ -3,9 +3,9 @@ import { hexDigits, secretsIn, type Fix, type Layout, type Range, hexText } from
 import { useView } from '../../ui/view-store.ts'
 
 /** Bytes shown on each side of a change. */
-const AROUND = 3
-const LISTED = 12
-const SHOWN = 16
+const CONTEXT_BYTES = 3
+const MAX_CHANGES = 12
+const MAX_CHANGE_BYTES = 16
 
 interface FixPreviewProps {
   readonly layout: Layout
@@ -21,23 +21,23 @@ export function FixPreview({ layout, fix }: FixPreviewProps) {
   return (
     <div className="fix">
       <ol>
-        {changes.slice(0, LISTED).map(({ start, end, bytes: now, secrets: hidden = [] }) => {
+        {changes.slice(0, MAX_CHANGES).map(({ start, end, bytes: now, secrets: hidden = [] }) => {
           const before = old(start, end)
           const after = hiddenHex(now, secretsShown ? [] : hidden)
           return (
             <li key={`${String(start)} ${String(end)}`}>
               <code className="fix-at">{offsetText(start)}</code>
               <code className="fix-bytes">
-                {start > 0 && <span>{old(Math.max(0, start - AROUND), start)}</span>}
+                {start > 0 && <span>{old(Math.max(0, start - CONTEXT_BYTES), start)}</span>}
                 {end > start && <del aria-label={`old ${before}`}>{before}</del>}
                 {now.length > 0 && <ins aria-label={`new ${after}`}>{after}</ins>}
-                <span>{old(end, Math.min(bytes.length, end + AROUND))}</span>
+                <span>{old(end, Math.min(bytes.length, end + CONTEXT_BYTES))}</span>
               </code>
               <span className="fix-name">{nameAt(layout, start)}</span>
             </li>
           )
         })}
-        {changes.length > LISTED && <li>and {changes.length - LISTED} more changes</li>}
+        {changes.length > MAX_CHANGES && <li>and {changes.length - MAX_CHANGES} more changes</li>}
       </ol>
     </div>
   )
@@ -45,7 +45,7 @@ export function FixPreview({ layout, fix }: FixPreviewProps) {
 
 /** `07 ** 72`: bytes in hexadecimal, without those of secrets. `from` is the offset of the first one. */
 const hiddenHex = (bytes: Uint8Array, secrets: readonly Range[], from = 0): string =>
-  hexText(bytes, SHOWN)
+  hexText(bytes, MAX_CHANGE_BYTES)
     .split(' ')
     .map((pair, i) => (secrets.some(({ start, end }) => from + i >= start && from + i < end) ? '**' : pair))
     .join(' ')

@@ -16,7 +16,7 @@ import {
   judgeState,
   listProblems,
   type NextStep,
-  type Verdict,
+  type FrameVerdict,
   WELL_FORMED,
 } from './verdict.ts'
 
@@ -42,18 +42,18 @@ function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec, expectedCorrela
   useEffect(() => {
     if (bytes === null) return
     const stop = new AbortController()
-    const tell = (state: DiagnosisState): void => {
+    const report = (state: DiagnosisState): void => {
       if (!stop.signal.aborted) setKnown({ ...state, bytes, spec })
     }
-    const ask = (): void =>
+    const request = (): void =>
       void diagnoseInWorker(bytes, spec, stop, expectedCorrelationId).then(
-        (diagnosis) => tell({ diagnosis, failure: null }),
+        (diagnosis) => report({ diagnosis, failure: null }),
         (error: unknown) => {
-          if (!(error instanceof Stopped)) tell({ diagnosis: null, failure: String(error) })
+          if (!(error instanceof Stopped)) report({ diagnosis: null, failure: String(error) })
         },
       )
     // After the page has drawn the bytes: the worker gets a copy of them.
-    const timer = setTimeout(ask)
+    const timer = setTimeout(request)
     return () => {
       clearTimeout(timer)
       stop.abort()
@@ -91,7 +91,7 @@ export interface PaneFrame {
 }
 
 export interface JudgedFrame extends PaneFrame, DiagnosisState {
-  readonly verdict: Verdict
+  readonly verdict: FrameVerdict
   /** Whether the worker is still looking for the cause. */
   readonly isPending: boolean
   readonly hasDetails: boolean
@@ -105,9 +105,9 @@ export function useVerdicts([first, second]: readonly PaneFrame[]): readonly Jud
 }
 
 /** A selector for the verdict on well-formed bytes. An equal verdict is the same object, so typing causes no render. */
-function useRuleVerdict(isUsed: boolean): (state: JudgedState) => Verdict {
+function useRuleVerdict(isUsed: boolean): (state: JudgedState) => FrameVerdict {
   const last = useRef(WELL_FORMED)
-  const describe = ({ title, note, fault }: Verdict): string => [title, note, fault?.path, fault?.fix].join('\n')
+  const describe = ({ title, note, fault }: FrameVerdict): string => [title, note, fault?.path, fault?.fix].join('\n')
   return (state) => {
     const next = isUsed && judgeState(state).violations.length > 0 ? judge(state, { diagnosis: null }) : WELL_FORMED
     if (describe(next) !== describe(last.current)) last.current = next
@@ -130,7 +130,7 @@ function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
   const ofRules = useDocument(document, useRuleVerdict(isUsed))
   const bytes = foreign === undefined && diagnoses !== 'never' ? (state?.bytes ?? null) : null
   const { diagnosis, failure } = useDiagnosis(bytes, state?.spec ?? document.original.spec, frame.expectedCorrelationId)
-  const verdict = useMemo((): Verdict => {
+  const verdict = useMemo((): FrameVerdict => {
     if (foreign !== undefined)
       return { level: 'error', title: 'This is not Kafka.', fault: { path: '', cause: foreign } }
     const found = state ? judge(state, { diagnosis, isGuess, repaired: repairedBytes.get(state.bytes) }) : ofRules

@@ -6,14 +6,17 @@ import { Button } from '../../ui/button.tsx'
 import { Icon } from '../../ui/icons.tsx'
 import { say } from '../../ui/messages.ts'
 import type { JudgedFrame } from './use-verdicts.ts'
-import type { Verdict } from './verdict.ts'
+import type { FrameVerdict } from './verdict.ts'
 import './verdict-slot.css'
 
 /** In place of the sentence, where the slot is too narrow for it. */
 const SHORT_TITLES = { ok: 'Well-formed', warning: 'Warning', error: 'Malformed' } as const
 
 /** Applies a fix, or decodes the frame in another way, as one step of undo. */
-export function applyFix({ shown: { document, fault }, onStep }: JudgedFrame, fix: NonNullable<Verdict['fix']>): void {
+export function applyFix(
+  { shown: { document, fault }, onStep }: JudgedFrame,
+  fix: NonNullable<FrameVerdict['fix']>,
+): void {
   const isSame = 'bytes' in fix && fix.bytes === document.store.getState().bytes
   if (!('bytes' in fix)) {
     for (const edit of fix) void document.edit(edit)

@@ -41,7 +41,7 @@ export interface NextStep {
   readonly spec: FrameSpec
 }
 
-export interface Verdict {
+export interface FrameVerdict {
   readonly level: 'ok' | 'warning' | 'error'
   /** Brokers would not accept the frame, but the user made no mistake. The level is `ok`. */
   readonly isCalm?: true
@@ -69,7 +69,7 @@ export interface Evidence {
   readonly isGuess?: boolean | undefined
 }
 
-export const WELL_FORMED: Verdict = { level: 'ok', title: 'Well-formed' }
+export const WELL_FORMED: FrameVerdict = { level: 'ok', title: 'Well-formed' }
 
 /**
  * The problems of the frame and of its decompressed batches, the most severe first. Keys and values have notes of their
@@ -107,7 +107,7 @@ export function judgeState(state: JudgedState, isGuess = false): LayoutVerdict {
 export const describeViolation = ({ rule, reaction }: Violation): string =>
   reaction ? `${rule} ${formatReaction(reaction)}` : rule
 
-export function judge(state: JudgedState, evidence: Evidence): Verdict {
+export function judge(state: JudgedState, evidence: Evidence): FrameVerdict {
   const { status, violations, malformed } = judgeState(state, evidence.isGuess)
   const ofBytes = judgeBytes(state, evidence)
   // A mistake that only the diagnosis finds, such as a missing size, comes before the rules.
@@ -127,7 +127,7 @@ export function judge(state: JudgedState, evidence: Evidence): Verdict {
   }
 }
 
-function judgeViolations(state: JudgedState, violations: readonly Violation[]): Verdict {
+function judgeViolations(state: JudgedState, violations: readonly Violation[]): FrameVerdict {
   const smallest = findSmallestInstance(state.layout)
   // After an edit of the smallest instance, what the user broke matters more than its placeholders.
   const isOwn = ({ code, path }: Violation): boolean =>
@@ -145,7 +145,7 @@ function judgeViolations(state: JudgedState, violations: readonly Violation[]): 
   return { level: 'warning', title: rule, shortTitle: reaction && 'Rejected', note, fault, fix: fix && [fix] }
 }
 
-const PLACEHOLDERS: Verdict = {
+const PLACEHOLDERS: FrameVerdict = {
   level: 'ok',
   isCalm: true,
   title: 'Well-formed.',
@@ -166,7 +166,7 @@ function findSmallestInstance({ subject: { apiKey = -1, version = 0 } }: Layout)
 }
 
 /** Without the rules of brokers. */
-function judgeBytes(state: JudgedState, { diagnosis, repaired, isGuess }: Evidence): Verdict {
+function judgeBytes(state: JudgedState, { diagnosis, repaired, isGuess }: Evidence): FrameVerdict {
   const problems = listProblems(state).filter(({ severity }) => severity !== 'info')
   const [worst] = problems
   if (worst?.code === 'crc-mismatch' && problems.every(({ code }) => code === worst.code))
@@ -183,7 +183,7 @@ function judgeBytes(state: JudgedState, { diagnosis, repaired, isGuess }: Eviden
 }
 
 /** A wrong checksum needs no diagnosis: the decoder has computed the right one. */
-function judgeChecksums(problems: readonly Problem[]): Verdict {
+function judgeChecksums(problems: readonly Problem[]): FrameVerdict {
   const [first] = problems as [Problem]
   const toBytes = (sum: string | number): Uint8Array => Uint8Array.from([24, 16, 8, 0], (by) => Number(sum) >>> by)
   return {
@@ -203,7 +203,7 @@ function judgeDiagnosis(
   state: JudgedState,
   diagnosis: WorkerDiagnosis,
   worst: Problem | undefined,
-): Verdict | undefined {
+): FrameVerdict | undefined {
   const { finding, rootCause, breaksAt, explanations, severity } = diagnosis
   const problem = rootCause?.problem ?? worst
   // The worker does not look into decompressed batches, and a remark must not hide what is wrong there.
@@ -239,7 +239,7 @@ function showChange(state: JudgedState, { start, end, bytes }: Splice, secrets: 
   return { before: state.bytes.subarray(start, end), after: bytes }
 }
 
-function judgeProblem(state: JudgedState, problem: Problem): Verdict {
+function judgeProblem(state: JudgedState, problem: Problem): FrameVerdict {
   const layout = listLayouts(state).find(({ problems }) => problems.includes(problem)) ?? state.layout
   return {
     level: isBroken(problem.severity) ? 'error' : 'warning',

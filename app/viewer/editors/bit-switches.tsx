@@ -13,7 +13,7 @@ interface BitSwitchesProps {
 export function BitSwitches({ path, label, value, bits }: BitSwitchesProps) {
   const host = useEditorHost()
   return (
-    <span className="two-way is-bits" role="group" aria-label={label} onMouseDown={host.keepKeyboard}>
+    <span className="two-way is-bits" role="group" aria-label={label} onMouseDown={host.keepFocus}>
       {bits.map(({ bit, name, about }) => {
         const mask = 2 ** bit
         return (

@@ -4,7 +4,7 @@ import { type Value, plural } from '../../../codec/index.ts'
 import { Choice, openChoices } from './choice.tsx'
 import { DraftField } from './draft-field.tsx'
 import { useEditorHost } from './editor-host.ts'
-import { formatJson, isJson, restoreWhitespace } from './json-text.ts'
+import { formatJson, isJsonContainer, restoreWhitespace } from './json-text.ts'
 import type { Parsed } from './parse-text.ts'
 import { PartSteps } from './part-steps.tsx'
 import { BYTES_FORMS, bytesOfText, naturalForm, textOfBytes, type BytesForm } from './text-of-bytes.ts'
@@ -20,7 +20,7 @@ interface BytesEditorProps {
 }
 
 /** Characters that fit beside the choice of form in a column of values. */
-const ONE_LINE = 18
+const MAX_INLINE_CHARS = 18
 
 /** The input with its choice of format, and the size in bytes. */
 export function BytesEditor({ path, label, value, isNull = false }: BytesEditorProps) {
@@ -28,8 +28,8 @@ export function BytesEditor({ path, label, value, isNull = false }: BytesEditorP
   const part = usePart(value, (whole) => host.set(path, whole))
   const natural = naturalForm(part.value)
   const text = natural === 'text' && part.value.length === value.length ? textOfBytes('text', value) : ''
-  const [form, setForm] = useState<BytesForm | 'JSON'>(isJson(text) ? 'JSON' : natural)
-  const forms = form === 'JSON' || isJson(text) ? (['JSON', ...BYTES_FORMS] as const) : BYTES_FORMS
+  const [form, setForm] = useState<BytesForm | 'JSON'>(isJsonContainer(text) ? 'JSON' : natural)
+  const forms = form === 'JSON' || isJsonContainer(text) ? (['JSON', ...BYTES_FORMS] as const) : BYTES_FORMS
   const format = (bytes: Value): string => {
     if (!(bytes instanceof Uint8Array)) return ''
     return form === 'JSON' ? formatJson(textOfBytes('text', bytes)) : textOfBytes(form, bytes)
@@ -37,7 +37,8 @@ export function BytesEditor({ path, label, value, isNull = false }: BytesEditorP
   const parse = (typed: string): Parsed => {
     if (form !== 'JSON') return bytesOfText(form, typed)
     // Otherwise the indentation, which only this view has, would end up in the bytes.
-    if (!isJson(typed) && typed.includes('\n')) return { message: 'not valid JSON; switch to text to write it anyway' }
+    if (!isJsonContainer(typed) && typed.includes('\n'))
+      return { message: 'not valid JSON; switch to text to write it anyway' }
     return bytesOfText('text', restoreWhitespace(text, typed))
   }
   const draft = useDraft({
@@ -51,8 +52,8 @@ export function BytesEditor({ path, label, value, isNull = false }: BytesEditorP
   })
   const lossy = (form === 'text' || form === 'JSON') && natural === 'hex' && part.value.length > 0
   // The input moves only when it opens or its format changes, never during typing.
-  const [opened, setOpened] = useState({ form, isWide: draft.text.length > ONE_LINE })
-  if (opened.form !== form) setOpened({ form, isWide: opened.isWide || draft.text.length > ONE_LINE })
+  const [opened, setOpened] = useState({ form, isWide: draft.text.length > MAX_INLINE_CHARS })
+  if (opened.form !== form) setOpened({ form, isWide: opened.isWide || draft.text.length > MAX_INLINE_CHARS })
   return (
     <span className={opened.isWide ? 'editor is-wide' : 'editor'} onKeyDown={openChoices}>
       <DraftField

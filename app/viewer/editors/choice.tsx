@@ -37,7 +37,7 @@ export function Choice<T extends number | bigint | string>(props: ChoiceProps<T>
   return (
     <select
       ref={(select) => {
-        if (first) host.arrive(select, path)
+        if (first) host.onEditorMount(select, path)
       }}
       className="editor-choice"
       data-editor=""

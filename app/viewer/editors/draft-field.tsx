@@ -1,9 +1,9 @@
 /** The input for a value, with a note on its size or a message on why it does not fit. */
 import { useEffect, useId, type ReactNode } from 'react'
-import type { Draft } from './use-draft.ts'
+import type { FieldDraft } from './use-draft.ts'
 
 interface DraftFieldProps {
-  readonly draft: Draft
+  readonly draft: FieldDraft
   readonly label: string
   /** Whether it is a textarea that grows with its text. */
   readonly long?: boolean
@@ -18,7 +18,7 @@ interface DraftFieldProps {
 
 /** Characters per line, and lines before the textarea scrolls. */
 const COLUMNS = 64
-const MOST_LINES = 8
+const MAX_LINES = 8
 
 /** The note's element is always mounted, so that screen readers announce its changes. */
 export function DraftField({ draft, label, long = false, isNull = false, fixed, note, children }: DraftFieldProps) {
@@ -77,7 +77,7 @@ function linesOf(text: string): number {
   let lines = 0
   for (const line of text.split(/\r\n?|\n/)) {
     lines += Math.max(1, Math.ceil(line.length / COLUMNS))
-    if (lines >= MOST_LINES) return MOST_LINES
+    if (lines >= MAX_LINES) return MAX_LINES
   }
   return lines
 }

@@ -23,7 +23,7 @@ export function editKind(shape: NodeShape, path: string, isWrong = false): EditK
   const { code, words } = shape
   if (code === 'none') return null
   if (code === 'bool') return 'bool'
-  const word = contentWord(shape)
+  const word = contentLabel(shape)
   if (word === 'bytes') return 'bytes'
   if (word !== 'text' && word !== 'value') return shape.nullable === true ? 'null' : null
   if (words === 'batch.attributes' || words === 'message.attributes') return 'bits'
@@ -31,7 +31,7 @@ export function editKind(shape: NodeShape, path: string, isWrong = false): EditK
 }
 
 /** What a nullable row holds when it is not null, as the null switch calls it. */
-export const contentWord = ({ code }: NodeShape): string =>
+export const contentLabel = ({ code }: NodeShape): string =>
   /(?:string|text)$/i.test(code)
     ? 'text'
     : (/(?:bytes|array|records|struct)$/i.exec(code)?.[0].toLowerCase() ?? 'value')

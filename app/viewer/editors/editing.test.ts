@@ -10,7 +10,7 @@ import {
   type Value,
 } from '../../../codec/index.ts'
 import { absentTagged } from './absent-tagged.ts'
-import { duplicateElement, elementPlace, moveElement } from './element-edits.ts'
+import { duplicateElement, splitElementPath, moveElement } from './element-edits.ts'
 import { editKind } from './edit-kind.ts'
 import { valueInsteadOfNull, valueToShow } from './new-value.ts'
 import { parseText } from './parse-text.ts'
@@ -84,8 +84,8 @@ function frame(
 
 describe('element edits', () => {
   it('names the list and the place of an element', () => {
-    expect(elementPlace('body.Topics[0].Partitions[12]')).toEqual({ list: 'body.Topics[0].Partitions', index: 12 })
-    expect(elementPlace('body.Topics')).toBeNull()
+    expect(splitElementPath('body.Topics[0].Partitions[12]')).toEqual({ list: 'body.Topics[0].Partitions', index: 12 })
+    expect(splitElementPath('body.Topics')).toBeNull()
   })
 
   it('does not move beyond either end', () => {

@@ -16,9 +16,9 @@ export interface EditorHost {
   /** Moves the focus to the next editor, or with -1 the previous one; false at the end. */
   editNext(from: string, by: 1 | -1): boolean
   /** For the `onMouseDown` of buttons: keeps the focus in the host. */
-  readonly keepKeyboard: (event: MouseEvent) => void
+  readonly keepFocus: (event: MouseEvent) => void
   /** Called when the editor of `path` has mounted. It gets the focus if the host was waiting for it. */
-  arrive(input: HTMLElement | null, path: string): void
+  onEditorMount(input: HTMLElement | null, path: string): void
 }
 
 const Context = createContext<EditorHost | null>(null)

@@ -6,14 +6,14 @@ import type { Edit, Layout } from '../../../codec/index.ts'
 import { rowContent } from './row-content.ts'
 
 /** An element's path, split into its list and its index. */
-export interface ElementPlace {
+export interface ElementPath {
   /** The path that names the array, or the list (`...batch[0].records`, `..._tags`). */
   readonly list: string
   readonly index: number
 }
 
 /** Splits `Topics[1].Partitions[0]` into `Topics[1].Partitions` and 0; null if the path does not end in an index. */
-export function elementPlace(path: string): ElementPlace | null {
+export function splitElementPath(path: string): ElementPath | null {
   const match = /^(.*)\[(\d+)\]$/.exec(path)
   return match === null ? null : { list: match[1]!, index: Number(match[2]) }
 }
@@ -22,16 +22,16 @@ export const removeElement = (path: string): Edit => ({ op: 'remove', path })
 
 /** A copy right after the element. */
 export function duplicateElement(layout: Layout, row: number, path: string): Edit | null {
-  const place = elementPlace(path)
-  if (place === null) return null
-  return { op: 'insert', path: insertPath(place.list), index: place.index + 1, value: rowContent(layout, row) }
+  const element = splitElementPath(path)
+  if (element === null) return null
+  return { op: 'insert', path: insertPath(element.list), index: element.index + 1, value: rowContent(layout, row) }
 }
 
 /** One position up (-1) or down (1); null at either end. */
 export function moveElement(path: string, by: -1 | 1, count: number): Edit | null {
-  const place = elementPlace(path)
-  const to = (place?.index ?? -1) + by
-  return place === null || to < 0 || to >= count ? null : { op: 'move', path, to }
+  const element = splitElementPath(path)
+  const to = (element?.index ?? -1) + by
+  return element === null || to < 0 || to >= count ? null : { op: 'move', path, to }
 }
 
 /** Inserts an element, by default at the end. A batch is given as bytes; the codec creates other elements. */

@@ -4,7 +4,7 @@ import { useEditorHost } from './editor-host.ts'
 import { BitSwitches } from './bit-switches.tsx'
 import { Choice } from './choice.tsx'
 import { BytesEditor } from './bytes-editor.tsx'
-import { contentWord, type EditKind } from './edit-kind.ts'
+import { contentLabel, type EditKind } from './edit-kind.ts'
 import { LineEditor } from './line-editor.tsx'
 import { ListEditor } from './list-editor.tsx'
 import { NullSwitch } from './null-switch.tsx'
@@ -48,7 +48,7 @@ function BoolEditor({ path, label, value }: BoolEditorProps) {
   const host = useEditorHost()
   return (
     <button
-      ref={(button) => host.arrive(button, path)}
+      ref={(button) => host.onEditorMount(button, path)}
       type="button"
       role="switch"
       className="two-way"
@@ -127,7 +127,7 @@ export function FieldEditor({ kind, shape, path, label, value: given, onNull }: 
   return (
     <>
       {shape.nullable === true && onNull && (
-        <NullSwitch label={label} isNull={isNull} word={contentWord(shape)} onChange={onNull} />
+        <NullSwitch label={label} isNull={isNull} word={contentLabel(shape)} onChange={onNull} />
       )}
       {value !== null && value !== undefined && (
         <>

@@ -16,7 +16,7 @@ function tokenize(text: string): { readonly gap: string; readonly token: string 
 }
 
 /** Whether the text is a JSON object or array. */
-export function isJson(text: string): boolean {
+export function isJsonContainer(text: string): boolean {
   try {
     return STARTS_AS_JSON.test(text) && JSON.parse(text) !== null
   } catch {
@@ -26,7 +26,7 @@ export function isJson(text: string): boolean {
 
 /** One member per line. Text that is not JSON stays as it is. */
 export function formatJson(text: string): string {
-  if (!isJson(text)) return text
+  if (!isJsonContainer(text)) return text
   let [formatted, previous, depth] = ['', '', 0]
   for (const { token } of tokenize(text)) {
     const [opened, closes] = [previous === '{' || previous === '[', token === '}' || token === ']']
@@ -40,7 +40,7 @@ export function formatJson(text: string): string {
 
 /** The `edited` text of a formatted view, with the whitespace of the `original`. Text that is not JSON stays as it is. */
 export function restoreWhitespace(original: string, edited: string): string {
-  if (!isJson(edited)) return edited
+  if (!isJsonContainer(edited)) return edited
   const [old, now] = [tokenize(original), tokenize(edited)]
   const added = now.length - old.length
   const firstChange = now.findIndex(({ token }, i) => token !== old[i]?.token)

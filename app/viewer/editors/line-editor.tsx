@@ -66,7 +66,7 @@ interface LineEditorProps {
 
 const TEXTUAL = new Set<NodeShape['code']>(['string', 'compactString', 'rawText'])
 /** Characters of a text that an input shows whole. */
-const ONE_LINE = 24
+const MAX_INLINE_CHARS = 24
 /** What the editor shows of a value; objects have other editors. */
 const asText = (value: Value): string => (typeof value === 'object' ? '' : String(value))
 
@@ -121,7 +121,7 @@ export function LineEditor({ shape, path, label, value, isNull = false }: LineEd
     setLong: textual ? (next) => part.set(next as string).then(() => part.go(part.start)) : undefined,
   })
   // An input drops line breaks. It never changes back from a textarea, because that would lose the focus.
-  const [long, setLong] = useState(textual && part.value.length > ONE_LINE)
+  const [long, setLong] = useState(textual && part.value.length > MAX_INLINE_CHARS)
   if (!long && textual && /[\n\r]/.test(draft.text)) setLong(true)
   return (
     <span className={long ? 'editor is-wide' : 'editor'} onKeyDown={openChoices}>
@@ -157,7 +157,7 @@ export function LineEditor({ shape, path, label, value, isNull = false }: LineEd
             type="button"
             className="editor-button"
             tabIndex={-1}
-            onMouseDown={host.keepKeyboard}
+            onMouseDown={host.keepFocus}
             onClick={() => draft.change(base64UrlEncode(crypto.getRandomValues(new Uint8Array(16))))}
           >
             Random

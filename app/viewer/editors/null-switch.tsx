@@ -24,7 +24,7 @@ export function NullSwitch({ label, isNull, word, onChange }: NullSwitchProps) {
     </button>
   )
   return (
-    <span className="two-way" role="group" aria-label={`${label}: null or ${word}`} onMouseDown={host.keepKeyboard}>
+    <span className="two-way" role="group" aria-label={`${label}: null or ${word}`} onMouseDown={host.keepFocus}>
       {side(isNull, 'null', true)}
       {side(!isNull, word, false)}
     </span>

@@ -23,12 +23,12 @@ const RANGES: Partial<Record<ValueCode, readonly [name: string, lowest: bigint, 
 }
 
 /** Those whose values are bigint. */
-const BIG = new Set<ValueCode>(['int64', 'varlong', 'uvarlong', 'signedVarlong', 'fixed64', 'sfixed64'])
+const BIGINT_CODES = new Set<ValueCode>(['int64', 'varlong', 'uvarlong', 'signedVarlong', 'fixed64', 'sfixed64'])
 
 /** Parses `text` for a row of type `code`. Integers may be hex with 0x; those of 64 bits are bigint. */
 export function parseText(code: ValueCode, text: string): Parsed {
   const range = RANGES[code]
-  if (range !== undefined) return parseWhole(range, text, BIG.has(code))
+  if (range !== undefined) return parseInteger(range, text, BIGINT_CODES.has(code))
   switch (code) {
     case 'bool':
       return /^(true|1)$/i.test(text)
@@ -47,7 +47,7 @@ export function parseText(code: ValueCode, text: string): Parsed {
   }
 }
 
-function parseWhole([name, lowest, highest]: readonly [string, bigint, bigint], text: string, big: boolean): Parsed {
+function parseInteger([name, lowest, highest]: readonly [string, bigint, bigint], text: string, big: boolean): Parsed {
   const holds = `${name} holds ${withMinus(lowest)} to ${withMinus(highest)}`
   const match = /^([-+\u2212]?)(0x[0-9a-f_]+|[0-9_]+)$/i.exec(text.trim())
   if (match === null)

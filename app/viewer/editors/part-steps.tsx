@@ -3,10 +3,10 @@ import { useState } from 'react'
 import { formatNumber } from '../../../codec/index.ts'
 import { useEditorHost } from './editor-host.ts'
 import { parseText } from './parse-text.ts'
-import { PART_SIZE, type Part } from './use-part.ts'
+import { PART_SIZE, type ValuePart } from './use-part.ts'
 
 interface PartStepsProps {
-  readonly part: Omit<Part<unknown>, 'set'>
+  readonly part: Omit<ValuePart<unknown>, 'set'>
   /** What is counted: bytes or characters. */
   readonly unit: string
 }
@@ -17,8 +17,8 @@ export function PartSteps({ part: { start, end, length, go }, unit }: PartStepsP
   const [typed, setTyped] = useState<string | null>(null)
   if (start === 0 && end === length) return null
   const leave = (): void => {
-    const place = parseText('uint32', typed ?? '')
-    if (place.message === undefined) go(Math.min(Number(place.value), length - 1))
+    const offset = parseText('uint32', typed ?? '')
+    if (offset.message === undefined) go(Math.min(Number(offset.value), length - 1))
     setTyped(null)
   }
   const step = (label: string, sign: string, to: number, enabled: boolean) => (

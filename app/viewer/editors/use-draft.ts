@@ -22,19 +22,19 @@ export function withLineEndings(before: string, typed: string): string {
   // With a CR in it, the text does not come from a textarea.
   if (typed.includes('\r') || had.every((ending) => ending === '\n')) return typed
   const shown = before.replace(ENDING, '\n')
-  const most = Math.min(shown.length, typed.length)
+  const maxCommon = Math.min(shown.length, typed.length)
   let start = 0
-  while (start < most && shown[start] === typed[start]) start++
+  while (start < maxCommon && shown[start] === typed[start]) start++
   let end = 0
-  while (end < most - start && shown.at(-1 - end) === typed.at(-1 - end)) end++
+  while (end < maxCommon - start && shown.at(-1 - end) === typed.at(-1 - end)) end++
 
-  const kept = linesIn(typed.slice(0, start))
-  const keptAtEnd = linesIn(typed.slice(typed.length - end))
-  const added = linesIn(typed) - kept - keptAtEnd
+  const linesAtStart = linesIn(typed.slice(0, start))
+  const linesAtEnd = linesIn(typed.slice(typed.length - end))
+  const added = linesIn(typed) - linesAtStart - linesAtEnd
   const endings = [
-    ...had.slice(0, kept),
+    ...had.slice(0, linesAtStart),
     ...Array<string>(added).fill(mostFrequent(had)),
-    ...had.slice(had.length - keptAtEnd),
+    ...had.slice(had.length - linesAtEnd),
   ]
   let line = 0
   return typed.replace(/\n/g, (_, at: number) => {
@@ -68,10 +68,10 @@ interface DraftOptions {
 }
 
 /** What an input needs: its text, its error message, and its handlers. */
-export type Draft = ReturnType<typeof useDraft>
+export type FieldDraft = ReturnType<typeof useDraft>
 
 /** Longer pasted text bypasses the input. */
-const MOST_PASTED = 16_384
+const MAX_PASTED_CHARS = 16_384
 
 type TextField = HTMLInputElement | HTMLTextAreaElement
 
@@ -93,7 +93,7 @@ export function useDraft({ path, label, shown, parse, format, waits, set, setLon
     if (parsed !== null && pending === 0 && (parsed.message !== undefined || format(parsed.value) !== shown))
       setDraft(null)
   }
-  const attach = useCallback((field: HTMLElement | null) => host.arrive(field, path), [host, path])
+  const attach = useCallback((field: HTMLElement | null) => host.onEditorMount(field, path), [host, path])
 
   const parsed = draft === null ? null : parse(draft)
   const waiting = parsed !== null && parsed.message === undefined && waits?.(parsed.value) === true
@@ -101,7 +101,7 @@ export function useDraft({ path, label, shown, parse, format, waits, set, setLon
   const message = parsed?.message ?? refused ?? (draft === null ? undefined : objection)
 
   /** Counts a change as pending, so that the draft survives until the document has applied it. */
-  const follow = (change: Promise<void>): void => {
+  const trackPending = (change: Promise<void>): void => {
     setPending((count) => count + 1)
     void change.finally(() => setPending((count) => count - 1))
   }
@@ -116,18 +116,18 @@ export function useDraft({ path, label, shown, parse, format, waits, set, setLon
     const text = withLineEndings(draft ?? shown, typed)
     setDraft(text)
     const next = parse(text)
-    if (next.message === undefined && waits?.(next.value) !== true) follow(set(next.value))
+    if (next.message === undefined && waits?.(next.value) !== true) trackPending(set(next.value))
   }
-  const takeBack = (): void => {
+  const revert = (): void => {
     open.current = false
     setObjection(message)
-    follow(host.cancel(path))
+    trackPending(host.cancel(path))
   }
   /** Accepts what was typed. Text that is invalid, or waits for Enter, stays in the input but not in the bytes. */
   const leave = (): void => {
     if (!open.current) return
     if (message !== undefined || waiting) {
-      takeBack()
+      revert()
       say(`${label} keeps its old value${message === undefined ? '' : `: ${message}`}`)
       return
     }
@@ -149,7 +149,7 @@ export function useDraft({ path, label, shown, parse, format, waits, set, setLon
     /** Very long text would freeze the page in an input, so it goes straight into the document. */
     onPaste: (event: ClipboardEvent<TextField>) => {
       const pasted = event.clipboardData.getData('text/plain')
-      if (pasted.length <= MOST_PASTED) return
+      if (pasted.length <= MAX_PASTED_CHARS) return
       event.preventDefault()
       const { value, selectionStart, selectionEnd } = event.currentTarget
       const next = parse(value.slice(0, selectionStart ?? 0) + pasted + value.slice(selectionEnd ?? value.length))
@@ -159,7 +159,7 @@ export function useDraft({ path, label, shown, parse, format, waits, set, setLon
       }
       begin()
       setDraft(null)
-      follow(setLong(next.value))
+      trackPending(setLong(next.value))
     },
     onBlur: (event: FocusEvent) => {
       // It is still the active element if the whole window lost the focus.
@@ -169,18 +169,18 @@ export function useDraft({ path, label, shown, parse, format, waits, set, setLon
       if (event.nativeEvent.isComposing) return
       if (event.key === 'Escape') {
         event.preventDefault()
-        if (open.current) takeBack()
+        if (open.current) revert()
         setDraft(null)
         host.leaveEditor()
       } else if (event.key === 'Enter' && !event.shiftKey) {
         event.preventDefault()
         if (message !== undefined) {
-          takeBack()
+          revert()
           return
         }
         if (waiting) {
           open.current = false
-          follow(set(parsed.value))
+          trackPending(set(parsed.value))
         }
         host.leaveEditor()
       } else if (event.key === 'Tab' && host.editNext(path, event.shiftKey ? -1 : 1)) {

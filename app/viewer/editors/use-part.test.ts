@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { utf8Decode, utf8Encode } from '../../../codec/index.ts'
-import { replaced, seam } from './use-part.ts'
+import { replaceRange, safeBoundary } from './use-part.ts'
 
 const texts = fc.string({ unit: fc.constantFrom('a', 'é', '漢', '😀', '\r\n', '\n'), maxLength: 20 })
 
@@ -9,17 +9,17 @@ it('cuts a text inside no character and no line ending, as bytes and as characte
   fc.assert(
     fc.property(texts, fc.nat(60), (text, at) => {
       const bytes = utf8Encode(text)
-      const cut = seam(bytes, at)
+      const cut = safeBoundary(bytes, at)
       const parts = [bytes.subarray(0, cut), bytes.subarray(cut)].map(utf8Decode)
       expect(parts.join('')).toBe(text)
       expect(parts[0]!.endsWith('\r') && parts[1]!.startsWith('\n')).toBe(false)
-      const place = seam(text, at)
+      const place = safeBoundary(text, at)
       expect(utf8Decode(utf8Encode(text.slice(0, place))) + utf8Decode(utf8Encode(text.slice(place)))).toBe(text)
     }),
   )
 })
 
 it('changes only the part that is given, in text and in bytes', () => {
-  expect(replaced('orders', 2, 4, '--')).toBe('or--rs')
-  expect(replaced(Uint8Array.of(1, 2, 3, 4), 1, 3, Uint8Array.of(9))).toEqual(Uint8Array.of(1, 9, 4))
+  expect(replaceRange('orders', 2, 4, '--')).toBe('or--rs')
+  expect(replaceRange(Uint8Array.of(1, 2, 3, 4), 1, 3, Uint8Array.of(9))).toEqual(Uint8Array.of(1, 9, 4))
 })

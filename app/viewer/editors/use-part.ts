@@ -5,7 +5,7 @@ import { spliced } from '../../../codec/index.ts'
 /** Characters or bytes that a field shows at once. */
 export const PART_SIZE = 4096
 
-export interface Part<T> {
+export interface ValuePart<T> {
   readonly value: T
   /** Where the part is in the whole, and how long the whole is. */
   readonly start: number
@@ -18,36 +18,37 @@ export interface Part<T> {
 }
 
 /** The visible part of `whole`, initially its beginning. `set` replaces the whole value. */
-export function usePart<T extends string | Uint8Array>(whole: T, set: (whole: T) => Promise<void>): Part<T> {
+export function usePart<T extends string | Uint8Array>(whole: T, set: (whole: T) => Promise<void>): ValuePart<T> {
   // After an edit, its end is counted from the end of the whole, so that it grows with typing and shrinks with undo.
-  const [place, setPlace] = useState<{ readonly start: number; readonly behind?: number }>({ start: 0 })
+  const [bounds, setBounds] = useState<{ readonly start: number; readonly behind?: number }>({ start: 0 })
   const change = useRef(Promise.resolve())
   const { length } = whole
-  const start = seam(whole, place.start)
-  const end = place.behind === undefined ? seam(whole, start + PART_SIZE) : Math.max(start, length - place.behind)
+  const start = safeBoundary(whole, bounds.start)
+  const end =
+    bounds.behind === undefined ? safeBoundary(whole, start + PART_SIZE) : Math.max(start, length - bounds.behind)
   return {
     value: whole.slice(start, end) as T,
     start,
     end,
     length,
     set(value) {
-      setPlace({ start, behind: length - end })
-      return (change.current = set(replaced(whole, start, end, value)))
+      setBounds({ start, behind: length - end })
+      return (change.current = set(replaceRange(whole, start, end, value)))
     },
-    go: (to) => void change.current.then(() => setPlace({ start: to })),
+    go: (to) => void change.current.then(() => setBounds({ start: to })),
   }
 }
 
 /** The whole with `[start, end)` replaced by `value`. */
-export function replaced<T extends string | Uint8Array>(whole: T, start: number, end: number, value: T): T
-export function replaced(whole: string | Uint8Array, start: number, end: number, value: string | Uint8Array) {
+export function replaceRange<T extends string | Uint8Array>(whole: T, start: number, end: number, value: T): T
+export function replaceRange(whole: string | Uint8Array, start: number, end: number, value: string | Uint8Array) {
   if (typeof whole === 'string' || typeof value === 'string')
     return `${whole.slice(0, start) as string}${value as string}${whole.slice(end) as string}`
   return spliced(whole, [{ start, end, bytes: value }])
 }
 
 /** The nearest offset at or before `at` that does not split a character or a CR LF. */
-export function seam(whole: string | Uint8Array, at: number): number {
+export function safeBoundary(whole: string | Uint8Array, at: number): number {
   if (at <= 0 || at >= whole.length) return Math.min(Math.max(at, 0), whole.length)
   const unit = (i: number): number => (typeof whole === 'string' ? whole.charCodeAt(i) : whole[i]!)
   if (unit(at - 1) === 0x0d && unit(at) === 0x0a) return at - 1

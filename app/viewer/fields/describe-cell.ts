@@ -82,10 +82,10 @@ export function describeCell(line: Line, row: number, showsSecrets = false): Cel
   const path = layout.path(row)
   const { start, end } = rangeOf(line, row)
   const part = line.parts?.get(row)
-  const place = { layout, row, path, start, end }
+  const base = { layout, row, path, start, end }
   if (part && (start !== layout.start(row) || end !== layout.end(row) || !layout.isLeaf(row)))
     return {
-      ...place,
+      ...base,
       name: part.name,
       content: part.content,
       value: part.value,
@@ -97,7 +97,7 @@ export function describeCell(line: Line, row: number, showsSecrets = false): Cel
   const from = contentStart(shape, layout.bytes, start)
   const [value, note] = describeValue(line, row, path, showsSecrets)
   return {
-    ...place,
+    ...base,
     name:
       line.marked && shape.role === 'element' && line.parts?.has(row - 1) === true
         ? `[${layout.indexOf(row)}]`

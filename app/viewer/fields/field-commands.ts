@@ -6,10 +6,10 @@ import { layoutWith } from '../../document/shown-bytes.ts'
 import { bufferKeys } from '../../ui/key-buffer.ts'
 import { say } from '../../ui/messages.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
-import { addElement, elementPlace, removeElement, siblingPath } from '../editors/element-edits.ts'
+import { addElement, splitElementPath, removeElement, siblingPath } from '../editors/element-edits.ts'
 import { valueInsteadOfNull } from '../editors/new-value.ts'
 import { bracketsAround, describeCell, type Cell } from './describe-cell.ts'
-import { locate, neighbour, type Line, type Position } from './field-lines.ts'
+import { locateCell, neighbour, type Line, type Position } from './field-lines.ts'
 
 /** The view as it was last rendered. */
 export interface FieldsState {
@@ -37,7 +37,7 @@ export class FieldCommands implements EditorHost {
   }
 
   #position(): Position | undefined {
-    return locate(this.#state.lines, this.#state.selected)
+    return locateCell(this.#state.lines, this.#state.selected)
   }
 
   #isEditable(cell: Cell): boolean {
@@ -132,9 +132,11 @@ export class FieldCommands implements EditorHost {
     const row = layout.row(path)
     if (row < 0 || isReadOnly) return
     const { field, nullable } = layout.shape(row)
-    const place = elementPlace(path)
-    if (place)
-      bufferKeys(this.edit(removeElement(path), place.index > 0 ? siblingPath(path, place.index - 1) : place.list))
+    const element = splitElementPath(path)
+    if (element)
+      bufferKeys(
+        this.edit(removeElement(path), element.index > 0 ? siblingPath(path, element.index - 1) : element.list),
+      )
     else if (field && field.tag >= 0) bufferKeys(this.edit(removeElement(path)))
     else if (nullable === true) bufferKeys(this.edit({ op: 'null', path }))
   }
@@ -190,7 +192,7 @@ export class FieldCommands implements EditorHost {
 
   editNext(from: string, by: 1 | -1): boolean {
     const { lines } = this.#state
-    for (let at = locate(lines, from); (at &&= neighbour(lines, at, by));) {
+    for (let at = locateCell(lines, from); (at &&= neighbour(lines, at, by));) {
       const cell = this.#cellAt(at)
       if (!this.#isEditable(cell) || cell.kind === 'null' || cell.layout.value(cell.row) === null) continue
       this.select(cell.path, true)
@@ -199,8 +201,8 @@ export class FieldCommands implements EditorHost {
     return false
   }
 
-  keepKeyboard = (event: MouseEvent): void => event.preventDefault()
+  keepFocus = (event: MouseEvent): void => event.preventDefault()
 
   /** Nothing to do: `CellEditor` moves the focus. */
-  arrive(): void {}
+  onEditorMount(): void {}
 }

@@ -15,7 +15,7 @@ import {
 } from '../../../codec/index.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { Icon } from '../../ui/icons.tsx'
-import { elementPlace } from '../editors/element-edits.ts'
+import { splitElementPath } from '../editors/element-edits.ts'
 import { FieldEditor } from '../editors/field-editor.tsx'
 import { TagForm } from '../editors/tag-form.tsx'
 import { type Bracket, bracketsOf, type Cell, describeCell } from './describe-cell.ts'
@@ -267,7 +267,7 @@ function BracketNames({
       {opens.map((bracket) => (
         <Fragment key={bracket.row}>
           <b onClick={click(() => commands.select(layout.path(bracket.row)))}>{bracket.name}</b>{' '}
-          {bracket.row === selectedRow && !isReadOnly && elementPlace(layout.path(bracket.row)) && (
+          {bracket.row === selectedRow && !isReadOnly && splitElementPath(layout.path(bracket.row)) && (
             <button
               type="button"
               className="field-action"

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { decodeFrame, exampleFrame, getApi, listApis, SIDES } from '../../../codec/index.ts'
 import { bracketsOf, describeCell } from './describe-cell.ts'
-import { frameLines, locate } from './field-lines.ts'
+import { frameLines, locateCell } from './field-lines.ts'
 
 it('has a cell for every byte of every example, also of a truncated one, and closes every bracket', () => {
   for (const api of listApis())
@@ -25,6 +25,9 @@ it('has a cell for every byte of every example, also of a truncated one, and clo
 it('finds an element by its first cell', () => {
   const layout = decodeFrame(exampleFrame(getApi('Produce')!, 'request', 9))
   const lines = frameLines({ layout, opened: [] })
-  expect(locate(lines, 'body.TopicData[0].PartitionData[0].Records.batch[0].records[1]')).toEqual({ line: 2, index: 0 })
-  expect(locate(lines, 'body.Nowhere')).toBeUndefined()
+  expect(locateCell(lines, 'body.TopicData[0].PartitionData[0].Records.batch[0].records[1]')).toEqual({
+    line: 2,
+    index: 0,
+  })
+  expect(locateCell(lines, 'body.Nowhere')).toBeUndefined()
 })

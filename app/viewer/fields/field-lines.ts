@@ -125,7 +125,7 @@ export const rangeOf = ({ layout, parts }: Line, row: number): Range =>
   parts?.get(row) ?? { start: layout.start(row), end: layout.end(row) }
 
 /** The cell of a path, or else the one with its first byte. */
-export function locate(lines: readonly Line[], path: string | undefined): Position | undefined {
+export function locateCell(lines: readonly Line[], path: string | undefined): Position | undefined {
   if (path === undefined) return undefined
   const layout = [...new Set(lines.map((line) => line.layout))].find((one) => one.row(path) >= 0)
   if (!layout) return undefined

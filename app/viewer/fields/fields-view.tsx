@@ -19,7 +19,7 @@ import { usePrinting } from '../../ui/use-printing.ts'
 import { EditorHostProvider } from '../editors/editor-host.ts'
 import { FieldCommands } from './field-commands.ts'
 import { FieldLine } from './field-line.tsx'
-import { countCells, locate, rangeOf, type Line } from './field-lines.ts'
+import { countCells, locateCell, rangeOf, type Line } from './field-lines.ts'
 import './fields.css'
 
 /** With more cells, a view that scrolls renders only the lines in sight. */
@@ -71,7 +71,7 @@ export function FieldsView({
   const commands = useMemo(() => new FieldCommands(document), [document])
   const shown = useMemo(() => ({ document, title: label }), [document, label])
   const secretsOf = useMemo(() => (showsSecrets ? () => [] : secretFinder(document)), [document, showsSecrets])
-  const position = useMemo(() => locate(lines, selected), [lines, selected])
+  const position = useMemo(() => locateCell(lines, selected), [lines, selected])
   const isVirtual = !usePrinting() && scrolls && countCells(lines) > MAX_PLAIN_CELLS
   useLayoutEffect(() => {
     commands.update({ lines, selected, element: element.current, isReadOnly, secretsOf, select: onSelect, setEditing })

@@ -4,7 +4,7 @@ import { sameBytes, type FramePart, type FrameSpec, type Layout } from '../../..
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { NodeDetails } from '../inspector/node-details.tsx'
-import { excerptLines, locate, scatteredLines } from './field-lines.ts'
+import { excerptLines, locateCell, scatteredLines } from './field-lines.ts'
 import { FieldsView, type FieldSelection } from './fields-view.tsx'
 import '../inspector/inspector.css'
 import './figure.css'
@@ -43,7 +43,7 @@ export function Excerpt({ layout, parts, marked, ...view }: ExcerptProps) {
     () => (marked ? scatteredLines(layout, parts, marked) : excerptLines(layout, parts, selected)),
     [layout, parts, selected, marked],
   )
-  const row = selected !== undefined && locate(lines, selected) ? layout.row(selected) : -1
+  const row = selected !== undefined && locateCell(lines, selected) ? layout.row(selected) : -1
   return (
     <>
       <FieldsView lines={lines} {...view} />

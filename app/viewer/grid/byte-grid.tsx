@@ -23,7 +23,7 @@ import { type GridTools, MarksAndKeys } from './marks-and-keys.tsx'
 import { fieldStart, leafAt } from './leaves.ts'
 import { textX } from './outline.ts'
 import { StripPicture, useStretches } from './strip-picture.tsx'
-import { StripView } from './strip-view.tsx'
+import { StripViewport } from './strip-view.tsx'
 import { usePrinting } from '../../ui/use-printing.ts'
 import { type GridSize, measureGrid, useGridSize } from './use-grid-size.ts'
 import './byte-grid.css'
@@ -53,17 +53,17 @@ function useDrawnChunks(scroller: RefObject<HTMLElement | null>, count: number, 
   useLayoutEffect(() => {
     const element = scroller.current
     if (height === 0 || element === null) return
-    const look = (): void => {
+    const updateWindow = (): void => {
       const first = Math.max(0, Math.floor(element.scrollTop / height) - 1)
       const end = Math.ceil((element.scrollTop + element.clientHeight) / height) + 1
       setSeen((old) => (old.first === first && old.end === end ? old : { first, end }))
     }
-    look()
-    element.addEventListener('scroll', look, { passive: true })
-    const observer = new ResizeObserver(look)
+    updateWindow()
+    element.addEventListener('scroll', updateWindow, { passive: true })
+    const observer = new ResizeObserver(updateWindow)
     observer.observe(element)
     return () => {
-      element.removeEventListener('scroll', look)
+      element.removeEventListener('scroll', updateWindow)
       observer.disconnect()
     }
   }, [scroller, height])
@@ -80,17 +80,17 @@ function RegionStrip({ grid }: { readonly grid: RefObject<HTMLElement | null> })
     <div className="region-strip" aria-hidden="true">
       <StripPicture {...line} />
 
-      <StripView grid={grid} {...line} />
+      <StripViewport grid={grid} {...line} />
     </div>
   )
 }
 
 /** Browsers cannot draw an element that is higher than about 17 million pixels. */
-const MOST_BYTES = 450_000 * 8
+const MAX_DRAWN_BYTES = 450_000 * 8
 /** If the pointer moves further between press and release, it is a drag and not a click. */
-const STEADY = 4
+const MAX_CLICK_DRIFT_PX = 4
 /** The column heads: the last digit of each offset. */
-const HEADS = Array.from('0123456789ABCDEF', (digit) => <span key={digit}>{digit}</span>)
+const COLUMN_HEADS = Array.from('0123456789ABCDEF', (digit) => <span key={digit}>{digit}</span>)
 /** How a grid is arranged until it is measured. */
 const UNMEASURED: GridSize = {
   columns: 16,
@@ -130,7 +130,7 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
   const measured = useGridSize(scroller)
   const size = measured ?? UNMEASURED
   const { columns, rowHeight } = size
-  const length = Math.min(bytes.length, MOST_BYTES)
+  const length = Math.min(bytes.length, MAX_DRAWN_BYTES)
   const rowCount = Math.ceil(length / columns)
   const chunks = useDrawnChunks(scroller, Math.ceil(length / CHUNK_BYTES), measured)
   const rowsInChunk = CHUNK_BYTES / columns
@@ -158,7 +158,7 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
   )
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Tab') return
-    if (tools?.editor.key(event)) {
+    if (tools?.editor.handleKey(event)) {
       event.preventDefault()
       event.stopPropagation()
     }
@@ -169,12 +169,12 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
   const onClick = (event: React.MouseEvent): void => {
     const { x, y } = pressedAt.current
     // Text can be selected without a drag: by an earlier click, or because the page moved under a still pointer.
-    const isDrag = Math.hypot(event.clientX - x, event.clientY - y) > STEADY
+    const isDrag = Math.hypot(event.clientX - x, event.clientY - y) > MAX_CLICK_DRIFT_PX
     // Rows can move between press and release, when a bar below them opens or closes.
     const offset = isDrag ? offsetAt(event) : pressedAt.current.offset
     const path = pathAt(offset)
     if (path === null || (isDrag && document.getSelection()?.isCollapsed === false)) return
-    tools?.editor.leave()
+    tools?.editor.endWrite()
     cursor.setState({ caret: offset, anchor: null })
     selectionStore.getState().select(id, path, 'grid')
   }
@@ -188,7 +188,7 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
           <i />
         </div>
         <div className="byte-heads" aria-hidden="true">
-          {HEADS}
+          {COLUMN_HEADS}
         </div>
         <div
           ref={scroller}
@@ -265,7 +265,7 @@ function findByte(scroller: Element, clientX: number, clientY: number): number {
 }
 
 /** The box around bytes extends this far below their row. */
-const BELOW = 3
+const BOX_OVERHANG_PX = 3
 
 /** Scrolls a range of bytes into view. */
 function showBytes(
@@ -275,7 +275,7 @@ function showBytes(
   centre = false,
 ): void {
   const [first, last] = [Math.floor(start / columns), Math.ceil(end / columns)]
-  showRows(scroller, first * rowHeight, last * rowHeight + BELOW, centre)
+  showRows(scroller, first * rowHeight, last * rowHeight + BOX_OVERHANG_PX, centre)
 }
 
 /** Scrolls to a selection that was made elsewhere, and to any selection after the grid's geometry has changed. */

@@ -4,7 +4,7 @@ import { hexDigits, type Layout } from '../../../codec/index.ts'
 import { useShownBytes } from '../../document/shown-bytes.ts'
 import { offsetDigits } from './columns.ts'
 import { findLabels, type PlacedLabel, placeLabels } from './labels.ts'
-import { asciiOf, hexOf, maskedHex, type Run, runsOfRows } from './runs.ts'
+import { asciiOf, hexOf, maskedHex, type ByteRun, runsOfRows } from './runs.ts'
 
 // Dims zero bytes and unprintable characters by CSS highlights, which colour stretches of text without elements of their own.
 
@@ -65,7 +65,7 @@ export const ByteRows = memo(function ByteRows({ layout, secretsShown, chunk }: 
   const { isSame } = useShownBytes()
   const { bytes } = layout
   const digits = offsetDigits(bytes.length)
-  const isMasked = (run: Run): boolean => run.secret && !secretsShown
+  const isMasked = (run: ByteRun): boolean => run.secret && !secretsShown
   const firstHalf = chunk * CHUNK_ROWS * 2
   const halves = runsOfRows(layout, 8, firstHalf, firstHalf + CHUNK_ROWS * 2)
   const labels = findLabels(layout, chunk * CHUNK_BYTES, (chunk + 1) * CHUNK_BYTES)
@@ -121,14 +121,14 @@ interface RunLabel {
 }
 
 function runElement(
-  run: Run,
+  run: ByteRun,
   bytes: Uint8Array,
   masked: boolean,
   label: RunLabel | undefined,
   isSame = false,
 ): ReactNode {
   const text = masked ? maskedHex(run.start, run.end) : hexOf(bytes, run.start, run.end)
-  const look = [
+  const classes = [
     'run',
     `run-${run.shade}`,
     label?.isElement && 'run-start',
@@ -141,7 +141,7 @@ function runElement(
     <span
       // Not its offset: an insertion before it would replace the element.
       key="run"
-      className={look.filter(Boolean).join(' ')}
+      className={classes.filter(Boolean).join(' ')}
       data-region={run.region ?? undefined}
       data-label={label?.wide.text}
       data-narrow-label={label?.narrow.text}

@@ -92,11 +92,11 @@ describe('bytes written into a document', () => {
     expect(valueOf(document, 'size')).toBe(0x11)
     type(writer, value + 2, 'I')
     expect(now(document).bytes[crc]).toBe(0x11)
-    expect(writer.store.getState().mended).not.toBeNull()
+    expect(writer.store.getState().repaired).not.toBeNull()
     repair(writer)
     expect(now(document).layout.problems).toEqual([])
     expect(now(document).bytes[value + 2]).toBe('I'.charCodeAt(0))
-    expect(writer.store.getState().mended).toBeNull()
+    expect(writer.store.getState().repaired).toBeNull()
   })
 
   it('tell undo and redo where the caret belongs, also after the writing has ended', () => {
@@ -118,10 +118,10 @@ describe('bytes written into a document', () => {
     const { bytes } = now(document)
     const start = startOf(document, 'header.clientId') + 2
     type(writer, start, 'desk')
-    expect(writer.takeBack()).toBe(start)
+    expect(writer.revert()).toBe(start)
     expect(now(document).bytes).toBe(bytes)
     expect(document.history.store.getState().canUndo).toBe(false)
-    expect(writer.takeBack()).toBeUndefined()
+    expect(writer.revert()).toBeUndefined()
   })
 })
 
@@ -151,7 +151,7 @@ it('after any sequence of writing, undo leads back to the first bytes, and redo 
           if (one === 'undo') document.undo()
           else if (one === 'end') writer.end()
           else if (one === 'mend') repair(writer)
-          else if (one === 'back') writer.takeBack()
+          else if (one === 'back') writer.revert()
           else if (typeof one === 'string') writer.choose(one)
           else {
             const start = Math.min(one.near ? caret : one.at % (length + 1), length)

@@ -25,7 +25,7 @@ export interface Writing extends WriteResult {
 interface WriterState {
   readonly writing: Writing | null
   /** The bytes with overwritten lengths and checksums corrected; null if those are right or cannot be known. */
-  readonly mended: Uint8Array | null
+  readonly repaired: Uint8Array | null
 }
 
 let runs = 0
@@ -34,7 +34,7 @@ let runs = 0
 export const repairedBytes = new WeakMap<Uint8Array, Uint8Array>()
 
 export class ByteWriter {
-  readonly store = createStore<WriterState>(() => ({ writing: null, mended: null }))
+  readonly store = createStore<WriterState>(() => ({ writing: null, repaired: null }))
   /**
    * Called when something else, such as an undo, has changed the bytes; with the caret's offset in them, if it is
    * known.
@@ -43,51 +43,53 @@ export class ByteWriter {
   /** The caret for each state that undo and redo can reach: where the next write began, or the last one ended. */
   readonly #carets = new WeakMap<Uint8Array, number>()
   /** The layout of the repaired bytes before the current write. */
-  #sound: Layout | undefined
+  #repairedLayout: Layout | undefined
 
   constructor(readonly document: ByteDocument) {
     // After an undo, an edit in the tree or a version change, the recorded state no longer applies.
     document.store.subscribe(({ bytes }, before) => {
-      const { writing, mended } = this.store.getState()
+      const { writing, repaired } = this.store.getState()
       if (bytes === before.bytes || bytes === writing?.bytes) return
-      if (writing || mended) this.#forget()
+      if (writing || repaired) this.#forget()
       this.onChanged?.(this.#carets.get(bytes))
     })
   }
 
   #forget(): void {
-    this.#sound = undefined
-    this.store.setState({ writing: null, mended: null })
+    this.#repairedLayout = undefined
+    this.store.setState({ writing: null, repaired: null })
   }
 
   /** Replaces `[start, end)` of the displayed bytes. Returns the offset after the new ones. */
   put(start: number, end: number, bytes: Uint8Array): number {
-    const { writing, mended } = this.store.getState()
+    const { writing, repaired } = this.store.getState()
     const { layout } = this.document.store.getState()
     const change = writing && joined(writing, { start, end, bytes })
-    if (!change) this.#sound = mended && mended.length === layout.bytes.length ? layout.subject.read(mended) : layout
+    if (!change)
+      this.#repairedLayout =
+        repaired && repaired.length === layout.bytes.length ? layout.subject.read(repaired) : layout
     const next: Omit<Writing, keyof WriteResult> =
       writing && change
         ? { ...writing, change }
         : { base: layout, change: { start, end, bytes }, around: 'follow', run: `written ${String(++runs)}` }
     const written = this.#write(next)
     // If this continues a write, earlier bytes of it can precede the new ones.
-    const kept = writing && change ? Math.max(0, start - writing.at) : 0
-    const behind = written.at + kept + bytes.length
-    this.#carets.set(next.base.bytes, next.change.start).set(written.bytes, behind)
-    return behind
+    const precedingBytes = writing && change ? Math.max(0, start - writing.at) : 0
+    const endOffset = written.at + precedingBytes + bytes.length
+    this.#carets.set(next.base.bytes, next.change.start).set(written.bytes, endOffset)
+    return endOffset
   }
 
   #write(next: Omit<Writing, keyof WriteResult>): WriteResult {
     const { base, change, around, run } = next
     const written = writeBytes(base, change, around)
-    const mended = writeBytes(this.#sound ?? base, change, 'mend').bytes
-    if (!sameBytes(mended, written.bytes)) repairedBytes.set(written.bytes, mended)
+    const repaired = writeBytes(this.#repairedLayout ?? base, change, 'mend').bytes
+    if (!sameBytes(repaired, written.bytes)) repairedBytes.set(written.bytes, repaired)
     const path = base.at(change.start)
     // First, so that the document's new bytes are known to be these.
     this.store.setState({
       writing: { ...next, ...written },
-      mended: sameBytes(mended, written.bytes) ? null : mended,
+      repaired: sameBytes(repaired, written.bytes) ? null : repaired,
     })
     this.document.write(written.bytes, run, path < 0 ? undefined : base.path(path))
     return written
@@ -105,7 +107,7 @@ export class ByteWriter {
   }
 
   /** Reverts the current write, and returns its offset; undefined if there is none. */
-  takeBack(): number | undefined {
+  revert(): number | undefined {
     const { writing } = this.store.getState()
     if (!writing) return undefined
     this.#forget()
@@ -121,11 +123,11 @@ function joined({ at, change }: Writing, next: Splice): Splice | undefined {
   const before = Math.max(0, at - next.start)
   // A length before the write has grown, so its bytes have shifted.
   if (before > 0 && at !== change.start) return undefined
-  const kept = change.bytes.subarray(0, Math.max(0, next.start - at))
+  const precedingBytes = change.bytes.subarray(0, Math.max(0, next.start - at))
   const rest = change.bytes.subarray(Math.min(change.bytes.length, Math.max(0, next.end - at)))
   return {
     start: change.start - before,
     end: change.end + Math.max(0, next.end - end),
-    bytes: Uint8Array.from([...kept, ...next.bytes, ...rest]),
+    bytes: Uint8Array.from([...precedingBytes, ...next.bytes, ...rest]),
   }
 }

@@ -4,10 +4,10 @@
 export type Columns = 16 | 8
 
 /** In pixels, as `--gap` in byte-grid.css. */
-const GAP = 5
+const GAP_PX = 5
 
 /** The distance from the left edge of the first cell to that of `column`. */
-export const columnX = (column: number, cell: number): number => column * cell + (column >= 8 ? GAP : 0)
+export const columnX = (column: number, cell: number): number => column * cell + (column >= 8 ? GAP_PX : 0)
 
 /** The width of `count` cells from column `from` on. */
 export const spanWidth = (from: number, count: number, cell: number): number =>
@@ -18,12 +18,13 @@ export const offsetDigits = (length: number): number => Math.max(4, Math.max(0, 
 
 /** The column at `x` pixels from the left edge of the first cell, or -1 outside the cells. The gap belongs to its neighbours. */
 export function columnAt(x: number, columns: Columns, cell: number): number {
-  const column = x < 8 * cell + GAP / 2 ? Math.min(7, Math.floor(x / cell)) : Math.max(8, Math.floor((x - GAP) / cell))
+  const column =
+    x < 8 * cell + GAP_PX / 2 ? Math.min(7, Math.floor(x / cell)) : Math.max(8, Math.floor((x - GAP_PX) / cell))
   return column >= 0 && column < columns ? column : -1
 }
 
 /** A stretch of one row of the grid that a range of bytes covers. */
-export interface Box {
+export interface RowBox {
   /** The row, counted from 0. */
   readonly row: number
   /** Its first column. */
@@ -37,8 +38,8 @@ export interface Box {
 }
 
 /** The boxes that cover the bytes from `start` to `end`, of the rows from `firstRow` to before `lastRow` only. */
-export function boxesOf(start: number, end: number, columns: Columns, firstRow = 0, lastRow = Infinity): Box[] {
-  const boxes: Box[] = []
+export function boxesOf(start: number, end: number, columns: Columns, firstRow = 0, lastRow = Infinity): RowBox[] {
+  const boxes: RowBox[] = []
   const last = Math.min(lastRow - 1, end > start ? Math.floor((end - 1) / columns) : Math.floor(start / columns))
   for (let row = Math.max(firstRow, Math.floor(start / columns)); row <= last; row++) {
     const from = Math.max(start, row * columns)

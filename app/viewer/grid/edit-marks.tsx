@@ -6,7 +6,7 @@ import type { GridEditor } from './grid-editor.ts'
 import type { Writing } from './byte-writer.ts'
 import type { MarkArea } from './marks.tsx'
 import { createStore } from 'zustand/vanilla'
-import { place, placeInText } from './outline.ts'
+import { cellBox, textBox } from './outline.ts'
 
 interface EditMarksProps extends MarkArea {
   readonly editor: GridEditor
@@ -29,7 +29,7 @@ export function EditMarks({ editor, caret, ...area }: EditMarksProps) {
   const inSight = ({ start, end }: Range): boolean => end > firstRow * columns && start < lastRow * columns
   return (
     <>
-      {selected && <Boxes {...area} range={selected} look="mark-range" />}
+      {selected && <Boxes {...area} range={selected} className="mark-range" />}
       {found?.matches.map(
         (match, i) =>
           inSight(match) && (
@@ -37,7 +37,7 @@ export function EditMarks({ editor, caret, ...area }: EditMarksProps) {
               key={`${String(match.start)} ${String(match.end)}`}
               {...area}
               range={match}
-              look={i === found.shown ? 'mark-found is-shown' : 'mark-found'}
+              className={i === found.shown ? 'mark-found is-shown' : 'mark-found'}
             />
           ),
       )}
@@ -47,14 +47,14 @@ export function EditMarks({ editor, caret, ...area }: EditMarksProps) {
   )
 }
 
-function Boxes({ range, look, ...area }: MarkArea & { readonly range: Range; readonly look: string }) {
+function Boxes({ range, className, ...area }: MarkArea & { readonly range: Range; readonly className: string }) {
   return boxesOf(range.start, range.end, area.columns, area.firstRow, area.lastRow).map(({ row, from, count }) => (
-    <div key={row} className={look} style={place(area, row, from, count)} />
+    <div key={row} className={className} style={cellBox(area, row, from, count)} />
   ))
 }
 
 /** More changes than this are another document rather than an edit. */
-const MOST_OLD = 256
+const MAX_OLD_BYTES = 256
 
 /** Each overwritten byte, struck out above the new one. Only shown if the length has not changed. */
 function OldBytes({ writing, ...area }: MarkArea & { readonly writing: Writing }) {
@@ -62,10 +62,14 @@ function OldBytes({ writing, ...area }: MarkArea & { readonly writing: Writing }
   const old = writing.base.bytes
   if (old.length !== layout.bytes.length) return null
   const changed: number[] = []
-  for (let at = firstRow * columns; at < Math.min(old.length, lastRow * columns) && changed.length < MOST_OLD; at++)
+  for (
+    let at = firstRow * columns;
+    at < Math.min(old.length, lastRow * columns) && changed.length < MAX_OLD_BYTES;
+    at++
+  )
     if (old[at] !== layout.bytes[at]) changed.push(at)
   return changed.map((at) => (
-    <s key={at} className="mark-old" style={place(area, Math.floor(at / columns), at % columns, 1)}>
+    <s key={at} className="mark-old" style={cellBox(area, Math.floor(at / columns), at % columns, 1)}>
       {hexDigits(old[at]!, 2)}
     </s>
   ))
@@ -88,9 +92,9 @@ function Caret({ offset, low, isText, inserts, ...area }: CaretProps) {
   const letter = byte !== undefined && byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '·'
   const digits = byte === undefined ? '' : hexDigits(byte, 2)
   const isBetween = inserts && !low
-  const look = isBetween ? 'is-between' : isInText ? '' : isText ? 'is-byte' : low ? 'is-low' : 'is-high'
+  const className = isBetween ? 'is-between' : isInText ? '' : isText ? 'is-byte' : low ? 'is-low' : 'is-high'
   return (
-    <div className={`mark-caret ${look}`} style={(isInText ? placeInText : place)(area, row, column, 1)}>
+    <div className={`mark-caret ${className}`} style={(isInText ? textBox : cellBox)(area, row, column, 1)}>
       {isBetween ? '' : isText ? letter : digits[low ? 1 : 0]}
     </div>
   )

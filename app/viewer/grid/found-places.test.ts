@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { decodeFrame, exampleFrame, getApi, type Layout, type Side } from '../../../codec/index.ts'
-import { foundPlaces } from './search-spaces.ts'
+import { findMatches } from './search-spaces.ts'
 
 const example = (name: string, side: Side, version: number): Layout => {
   const api = getApi(name)!
   return decodeFrame(exampleFrame(api, side, version), { side, apiKey: api.apiKey, version })
 }
 const places = (layout: Layout, text: string): string[] =>
-  foundPlaces(layout, text, 'any').map(({ start, as }) => `${layout.path(layout.at(start))} ${as}`)
+  findMatches(layout, text, 'any').map(({ start, as }) => `${layout.path(layout.at(start))} ${as}`)
 
 describe('a search in the bytes of a message', () => {
   it('finds a number once in each field that has it', () => {
@@ -23,7 +23,7 @@ describe('a search in the bytes of a message', () => {
       'body.AuthBytes.password int16',
     ])
     const cut = decodeFrame(Uint8Array.of(0, 0, 0, 9, 1, 44, 1, 44, 7, 7, 1, 44), { side: 'request' })
-    expect(foundPlaces(cut, '300', 'number')).not.toEqual([])
+    expect(findMatches(cut, '300', 'number')).not.toEqual([])
   })
 
   it('finds texts and hexadecimal digits wherever they are', () => {

@@ -10,7 +10,7 @@ import type { GridEditor } from './grid-editor.ts'
 
 /** Copies the selected bytes, or those of the selected field. False if the browser should copy its own text selection. */
 export function copyFromGrid(editor: GridEditor, data: DataTransfer): boolean {
-  const { layout } = editor.look()
+  const { layout } = editor.getView()
   const { selected } = selectionStore.getState()
   const row = selected?.document === editor.shown.document.id ? layout.row(selected.path) : -1
   const range = editor.range() ?? (row < 0 ? null : { start: layout.start(row), end: layout.end(row) })
@@ -29,13 +29,13 @@ export function copyFromGrid(editor: GridEditor, data: DataTransfer): boolean {
 /** Parses a text in any form that the paste box accepts, and writes its bytes. In text mode, it writes the text itself. */
 export function pasteIntoGrid(editor: GridEditor, text: string): void {
   if (!editor.canWrite()) return
-  editor.leave()
+  editor.endWrite()
   const { signal } = new AbortController()
   const { isText } = editor.mode.getState()
   const written = (isText ? Promise.resolve(utf8Encode(text)) : bytesInWorker(text, { signal })).then(
     (bytes) => {
       editor.writeBytes(bytes)
-      editor.leave()
+      editor.endWrite()
       say(`${formatNumber(bytes.length)} ${bytes.length === 1 ? 'byte is' : 'bytes are'} written`)
     },
     (error: unknown) => {

@@ -75,21 +75,21 @@ export class GridEditor {
       cursor.setState({ caret, anchor: null })
       // If the focus is in the tree, its row stays selected.
       const { selected } = selectionStore.getState()
-      if (selected?.from === 'grid' && !selected.focusTree) this.#goOn(caret)
+      if (selected?.from === 'grid' && !selected.focusTree) this.#goInNewBytes(caret)
     }
   }
 
-  see(view: GridView): void {
+  setView(view: GridView): void {
     this.#view = view
   }
 
-  look(): GridView {
+  getView(): GridView {
     if (this.#view === null) throw new Error('A grid takes keys once it is drawn')
     return this.#view
   }
 
   /** The offset of the caret, or the start of a field that was selected elsewhere meanwhile. */
-  caret({ layout, length }: Drawn = this.look()): number {
+  caret({ layout, length }: Drawn = this.getView()): number {
     const caret = this.cursor.getState().caret ?? -1
     const { selected } = selectionStore.getState()
     const row = selected?.document === this.shown.document.id ? layout.row(selected.path) : -1
@@ -109,7 +109,7 @@ export class GridEditor {
   }
 
   /** The selected bytes; null without a range. */
-  range(drawn: Drawn = this.look()): Range | null {
+  range(drawn: Drawn = this.getView()): Range | null {
     const { anchor } = this.cursor.getState()
     if (anchor === null) return null
     const caret = this.caret(drawn)
@@ -118,20 +118,20 @@ export class GridEditor {
 
   /** Moves the caret, and selects the field that it is in. With `anchor`, the bytes between both are selected. */
   go(offset: number, anchor: number | null = null): void {
-    const { layout, length, show } = this.look()
+    const { layout, length, show } = this.getView()
     const caret = Math.max(0, Math.min(offset, length))
     this.cursor.setState({ caret, anchor })
     this.mode.setState({ low: false })
     show(Math.min(caret, length - 1))
     this.#selectRow(leafAt(layout, Math.min(caret, length - 1)))
-    this.#tellRange()
+    this.#publishRange()
   }
 
   /** Moves the caret in bytes that are not rendered yet, so that the next key already sees them. */
-  #goOn(offset: number): void {
+  #goInNewBytes(offset: number): void {
     const { layout } = this.shown.document.store.getState()
-    const length = Math.min(layout.bytes.length, Math.max(this.look().length, offset + 1))
-    this.see({ ...this.look(), layout, length })
+    const length = Math.min(layout.bytes.length, Math.max(this.getView().length, offset + 1))
+    this.setView({ ...this.getView(), layout, length })
     this.go(offset)
   }
 
@@ -139,13 +139,13 @@ export class GridEditor {
   #selectRow(row: number): void {
     const { id } = this.shown.document
     const { selected, select } = selectionStore.getState()
-    const path = row < 0 ? undefined : this.look().layout.path(row)
+    const path = row < 0 ? undefined : this.getView().layout.path(row)
     const isSelected = selected?.document === id && selected.path === path && selected.from === 'grid'
     if (path !== undefined && !isSelected) select(id, path, 'grid')
   }
 
   /** Publishes the selected range to the rest of the page. */
-  #tellRange(): void {
+  #publishRange(): void {
     const range = this.range()
     const { document, row } = this.shown
     selectionStore.setState({ range: range && { document: document.id, ...(row !== undefined && { row }), ...range } })
@@ -153,38 +153,39 @@ export class GridEditor {
 
   /** Selects the bytes from one to another, both included; the caret is on the second. */
   select(from: number, to: number): void {
-    this.leave()
-    this.go(Math.min(to, this.look().length - 1), from)
+    this.endWrite()
+    this.go(Math.min(to, this.getView().length - 1), from)
   }
 
   /** Switches between typing text, as after a click in the text column, and typing hex digits. */
-  write(isText: boolean): void {
+  setTextMode(isText: boolean): void {
     if (this.writer && this.mode.getState().isText !== isText) this.mode.setState({ isText, low: false })
   }
 
   /** A move by the user, which ends the current write. */
   #move(offset: number, isExtending: boolean): void {
     const anchor = isExtending ? (this.cursor.getState().anchor ?? this.caret()) : null
-    this.leave()
-    this.go(Math.min(offset, isExtending ? this.look().length - 1 : offset), anchor)
+    this.endWrite()
+    this.go(Math.min(offset, isExtending ? this.getView().length - 1 : offset), anchor)
   }
 
   /** Ends the current write, because the caret moves elsewhere. */
-  leave(): void {
+  endWrite(): void {
     this.writer?.end()
     const { over, low } = this.mode.getState()
     if (over || low) this.mode.setState({ over: null, low: false })
   }
 
   /** Returns false for a key that the grid does not handle. */
-  key(event: Pick<KeyboardEvent, 'key' | 'altKey' | 'ctrlKey' | 'metaKey' | 'shiftKey'>): boolean {
+  handleKey(event: Pick<KeyboardEvent, 'key' | 'altKey' | 'ctrlKey' | 'metaKey' | 'shiftKey'>): boolean {
     const { key, shiftKey } = event
     // With Option or AltGr, other characters are typed.
-    if (event.altKey && this.mode.getState().isText && /^[^a-z\d\s]$/iu.test(key)) return this.writeBytes(utf8Encode(key))
+    if (event.altKey && this.mode.getState().isText && /^[^a-z\d\s]$/iu.test(key))
+      return this.writeBytes(utf8Encode(key))
     if (event.altKey) return false
     const far = event.ctrlKey || event.metaKey
     const from = this.caret()
-    const view = this.look()
+    const view = this.getView()
     const { isText, inserts } = this.mode.getState()
     if (view.length > 0) {
       const to = moveCursor(key, Math.min(from, view.length - 1), view, far)
@@ -216,7 +217,7 @@ export class GridEditor {
         if (this.writer) this.mode.setState({ inserts: !inserts, low: false, over: null })
         return this.writer !== undefined
       case 't':
-        this.write(true)
+        this.setTextMode(true)
         return this.writer !== undefined
       case 'g':
         this.open('go')
@@ -240,7 +241,7 @@ export class GridEditor {
   /** Closes the bar, and returns the focus to the bytes. */
   close(): void {
     this.open(null)
-    this.look().element?.focus({ preventScroll: true })
+    this.getView().element?.focus({ preventScroll: true })
   }
 
   /** Selects one of the search matches. */
@@ -248,19 +249,19 @@ export class GridEditor {
     this.mode.setState({ found: { matches, shown } })
     const match = matches[shown]
     if (!match) return
-    this.leave()
+    this.endWrite()
     this.go(match.start, match.end - 1)
   }
 
   #goField(from: number, forward: boolean, isExtending: boolean): void {
-    const { layout } = this.look()
+    const { layout } = this.getView()
     const leaf = leafAt(layout, from)
     const next = forward ? nextLeaf(layout, leaf) : previousLeaf(layout, leaf)
     if (next >= 0) this.#move(forward && isExtending ? layout.end(next) - 1 : layout.start(next), isExtending)
   }
 
   #toTree(from: number): boolean {
-    const { layout, length } = this.look()
+    const { layout, length } = this.getView()
     const row = leafAt(layout, Math.min(from, length - 1))
     if (row >= 0) selectionStore.getState().select(this.shown.document.id, layout.path(row), 'grid', true)
     return true
@@ -269,7 +270,7 @@ export class GridEditor {
   /** Each Escape undoes one thing: the current write, the open bar, text mode, the range, then insert mode. */
   #escape(): boolean {
     const { isText, inserts, bar } = this.mode.getState()
-    const start = this.writer?.takeBack()
+    const start = this.writer?.revert()
     if (start !== undefined) {
       this.mode.setState({ low: false, over: null })
       this.go(start)
@@ -283,7 +284,7 @@ export class GridEditor {
 
   /** Extends the selection: to the field's content, the field, each enclosing structure, and finally all bytes. */
   selectMore(): void {
-    const { layout, length } = this.look()
+    const { layout, length } = this.getView()
     const now = this.range()
     const size = now ? now.end - now.start : 0
     const at = Math.min(now?.start ?? this.caret(), length - 1)
@@ -298,10 +299,10 @@ export class GridEditor {
       start: 0,
       end: length,
     }
-    this.leave()
+    this.endWrite()
     this.#selectRow(next.row)
     this.cursor.setState({ anchor: next.start, caret: Math.min(next.end, length) - 1 })
-    this.#tellRange()
+    this.#publishRange()
   }
 
   /** Shows a message if these bytes are read-only. */
@@ -314,7 +315,7 @@ export class GridEditor {
   #writeDigit(digit: number): boolean {
     if (!this.canWrite()) return true
     const { inserts, low } = this.mode.getState()
-    const { layout, length } = this.look()
+    const { layout, length } = this.getView()
     const range = this.range()
     const at = range?.start ?? this.caret()
     if (!inserts && at >= length) {
@@ -334,7 +335,7 @@ export class GridEditor {
   /** Writes bytes at the caret, or over the selected ones. */
   writeBytes(bytes: Uint8Array): boolean {
     if (!this.canWrite()) return true
-    const { length } = this.look()
+    const { length } = this.getView()
     const { inserts } = this.mode.getState()
     const range = this.range()
     const at = range?.start ?? this.caret()
@@ -345,7 +346,7 @@ export class GridEditor {
 
   /** `back` is how far the caret stays before the end of the new bytes. */
   #put(start: number, end: number, bytes: Uint8Array, back = 0): void {
-    this.#goOn(this.writer!.put(start, end, bytes) - back)
+    this.#goInNewBytes(this.writer!.put(start, end, bytes) - back)
   }
 
   #delete(from: number, forward: boolean): boolean {
@@ -354,9 +355,9 @@ export class GridEditor {
       this.#put(from, from + 1, this.#before, this.#before.length)
       return true
     }
-    const size = this.mode.getState().isText ? characterSize(this.look().layout.bytes, from, forward) : 1
+    const size = this.mode.getState().isText ? characterSize(this.getView().layout.bytes, from, forward) : 1
     const range = this.range() ?? (forward ? { start: from, end: from + size } : { start: from - size, end: from })
-    if (range.start < 0 || range.end > this.look().length) return true
+    if (range.start < 0 || range.end > this.getView().length) return true
     this.mode.setState({ over: null })
     this.#put(range.start, range.end, NOTHING)
     return true

@@ -31,7 +31,7 @@ export function GridFoot({ editor, layout, length }: GridFootProps) {
     const observer = new ResizeObserver(([entry]) => {
       const { height } = entry!.contentRect
       // The bytes have less room now, and the caret can be in the last row.
-      if (height > before && editor.cursor.getState().caret !== null) editor.look().show(editor.caret())
+      if (height > before && editor.cursor.getState().caret !== null) editor.getView().show(editor.caret())
       before = height
     })
     observer.observe(foot.current!)
@@ -119,7 +119,7 @@ function GoBar({ editor }: { readonly editor: GridEditor }) {
   const offset = /^([-+]?)(?:0x)?([0-9a-f]+)$/i.exec(text.trim())
   const size = parseInt(offset?.[2] ?? '', 16)
   const to = offset?.[1] ? editor.caret() + (offset[1] === '-' ? -size : size) : size
-  const isThere = to >= 0 && to < editor.look().length
+  const isThere = to >= 0 && to < editor.getView().length
   return (
     <form
       className="grid-bar"
@@ -128,7 +128,7 @@ function GoBar({ editor }: { readonly editor: GridEditor }) {
         event.preventDefault()
         if (!isThere) return
         editor.close()
-        editor.leave()
+        editor.endWrite()
         editor.go(to)
       }}
     >
@@ -146,7 +146,7 @@ function GoBar({ editor }: { readonly editor: GridEditor }) {
         />
       </label>
       <span role="status">
-        {text !== '' && !isThere && `Offsets are hexadecimal, from 0 to ${(editor.look().length - 1).toString(16)}.`}
+        {text !== '' && !isThere && `Offsets are hexadecimal, from 0 to ${(editor.getView().length - 1).toString(16)}.`}
       </span>
       <Button variant="line" type="submit" disabled={!isThere}>
         Go

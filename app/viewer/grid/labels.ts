@@ -10,7 +10,7 @@ import type { Layout, Region } from '../../../codec/index.ts'
 import type { Columns } from './columns.ts'
 import { firstRowFrom } from './leaves.ts'
 
-export interface Label {
+export interface GridLabel {
   readonly offset: number
   readonly text: string
   /** An element has a tick, and its label wins over that of a region. */
@@ -37,7 +37,7 @@ export function elementName(layout: Layout, row: number): string {
   return `${elementName(layout, parent)}[${layout.indexOf(row, parent)}]`
 }
 
-function labelOf(layout: Layout, row: number): Label | undefined {
+function labelOf(layout: Layout, row: number): GridLabel | undefined {
   const { role, region } = layout.shape(row)
   const offset = layout.start(row)
   if (layout.end(row) === offset || role === 'undecoded') return undefined
@@ -49,8 +49,8 @@ function labelOf(layout: Layout, row: number): Label | undefined {
 }
 
 /** The labels of the bytes from `start` to before `end`, in order. A byte has one at most. */
-export function findLabels(layout: Layout, start: number, end: number): Label[] {
-  const labels: Label[] = []
+export function findLabels(layout: Layout, start: number, end: number): GridLabel[] {
+  const labels: GridLabel[] = []
   for (let row = firstRowFrom(layout, start); row < layout.rowCount && layout.start(row) < end; row++) {
     const label = labelOf(layout, row)
     const last = labels.at(-1)
@@ -80,7 +80,7 @@ export const measureLabel = (text: string): number =>
   Array.from(text).reduce((ems, letter) => ems + measureLetter(letter), PADDING_EMS) / EMS_PER_CELL
 
 /** Places labels in rows of `columns` bytes, so that none leaves the grid or touches another label or a tick. By offset. */
-export function placeLabels(labels: readonly Label[], columns: Columns): Map<number, PlacedLabel> {
+export function placeLabels(labels: readonly GridLabel[], columns: Columns): Map<number, PlacedLabel> {
   const placed = new Map<number, PlacedLabel>()
   const elements = labels.filter(({ isElement }) => isElement)
   const taken = elements.map(({ offset }): readonly [number, number] => [offset, offset])

@@ -48,18 +48,18 @@ export function MarksAndKeys({ cursor, scroller, length, offsetAt, show, onReady
   useLayoutEffect(() => {
     const element = scroller.current
     const pageRows = (): number => Math.max(1, Math.floor((element?.clientHeight ?? 0) / rowHeight) - 1)
-    editor.see({ layout, columns, length, pageRows, show, element })
+    editor.setView({ layout, columns, length, pageRows, show, element })
   }, [editor, scroller, layout, columns, rowHeight, length, show])
   const byteAt = useEffectEvent(offsetAt)
   useEffect(() => {
-    const { element } = editor.look()
+    const { element } = editor.getView()
     const listening = new AbortController()
     if (element) selectByPointer(element, editor, (event) => byteAt(event), listening.signal)
     return () => listening.abort()
   }, [editor])
   useEffect(() => {
     onReady({ editor, GridFoot })
-    const { element } = editor.look()
+    const { element } = editor.getView()
     const onCopy = (event: ClipboardEvent): void => {
       if (event.clipboardData && copyFromGrid(editor, event.clipboardData)) event.preventDefault()
     }

@@ -5,7 +5,7 @@ import { useSelection } from '../../document/selection.ts'
 import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { boxesOf } from './columns.ts'
 import { EditMarks, useWriting } from './edit-marks.tsx'
-import { outlineOf, place, placeInText } from './outline.ts'
+import { outlineOf, cellBox, textBox } from './outline.ts'
 import { OverLabel } from './over-label.tsx'
 import type { GridEditor } from './grid-editor.ts'
 import { elementName } from './labels.ts'
@@ -17,15 +17,15 @@ import type { GridSize } from './use-grid-size.ts'
 
 interface Covered extends Range {
   /** A few words for the label line: `69 bytes`. */
-  readonly words: string
+  readonly label: string
 }
 
 /** The bytes after `row` that it covers; undefined for rows that cover no bytes. */
 export function coveredBy(layout: Layout, row: number): Covered | undefined {
   if (row < 0 || !layout.isLeaf(row)) return undefined
   const start = layout.end(row)
-  const until = (end: number, words: (size: string) => string): Covered | undefined =>
-    end > start ? { start, end, words: words(`${formatNumber(end - start)} bytes`) } : undefined
+  const until = (end: number, label: (size: string) => string): Covered | undefined =>
+    end > start ? { start, end, label: label(`${formatNumber(end - start)} bytes`) } : undefined
   const parentEnd = (): number => layout.end(layout.parent(row))
   switch (layout.shape(row).role) {
     case 'checksum':
@@ -60,7 +60,7 @@ function CoveredMark(area: MarkArea) {
         <path d={path} />
         <path className="ends" d={ends} />
       </svg>
-      <OverLabel {...area} offset={covered.start} text={covered.words} className="mark-covered-words" />
+      <OverLabel {...area} offset={covered.start} text={covered.label} className="mark-covered-words" />
     </>
   )
 }
@@ -155,9 +155,9 @@ function NodeBoxes({ range, name, kind, ...area }: NodeBoxesProps) {
         const open = `${box.continued ? ' continued' : ''}${box.continues ? ' continues' : ''}`
         return (
           <div key={box.row}>
-            <div className={`mark ${kind}${open}`} style={place(area, box.row, box.from, box.count)} />
+            <div className={`mark ${kind}${open}`} style={cellBox(area, box.row, box.from, box.count)} />
             {box.count > 0 && area.hasText && (
-              <div className={`mark-ascii ${kind}`} style={placeInText(area, box.row, box.from, box.count)} />
+              <div className={`mark-ascii ${kind}`} style={textBox(area, box.row, box.from, box.count)} />
             )}
           </div>
         )
@@ -185,7 +185,7 @@ function ChangeMarks(area: MarkArea) {
     [changed, layout, columns, firstRow, lastRow],
   )
   return starts.map((start) => (
-    <div key={start} className="mark-changed" style={place(area, Math.floor(start / columns), start % columns, 0)} />
+    <div key={start} className="mark-changed" style={cellBox(area, Math.floor(start / columns), start % columns, 0)} />
   ))
 }
 
@@ -213,7 +213,7 @@ function StopMark(area: MarkArea) {
   if (row < area.firstRow || row >= area.lastRow) return null
   const flip = column > columns / 2
   return (
-    <div className={`mark-stop${flip ? ' flipped' : ''}`} style={place(area, row, column, 0)}>
+    <div className={`mark-stop${flip ? ' flipped' : ''}`} style={cellBox(area, row, column, 0)}>
       <span>stops at {hexDigits(offset)}</span>
     </div>
   )

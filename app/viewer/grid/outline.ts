@@ -4,7 +4,7 @@ import type { Range } from '../../../codec/index.ts'
 import { columnX, spanWidth } from './columns.ts'
 import type { GridSize } from './use-grid-size.ts'
 
-export interface Outline {
+export interface RangeOutline {
   /** The path of a closed line in pixels from the first byte's row on. */
   readonly path: string
   /** The line before the first byte and the one behind the last. */
@@ -12,7 +12,10 @@ export interface Outline {
 }
 
 /** The outline of a range that is not empty. */
-export function outlineOf({ start, end }: Range, { columns, rowHeight, runHeight, cell, gutter }: GridSize): Outline {
+export function outlineOf(
+  { start, end }: Range,
+  { columns, rowHeight, runHeight, cell, gutter }: GridSize,
+): RangeOutline {
   const left = (column: number): number => gutter + columnX(column, cell)
   const right = (column: number): number => left(column) + cell
   const top = (line: number): number => (line + 1) * rowHeight - runHeight - 1.5
@@ -47,16 +50,16 @@ export function outlineOf({ start, end }: Range, { columns, rowHeight, runHeight
   }
 }
 
-const placeAt = ({ rowHeight, runHeight }: GridSize, row: number, left: number, width: number): CSSProperties =>
+const boxAt = ({ rowHeight, runHeight }: GridSize, row: number, left: number, width: number): CSSProperties =>
   ({ left, '--w': `${width}px`, top: (row + 1) * rowHeight - runHeight }) as CSSProperties
 
 /** The box of `count` cells of a row, from column `from` on. */
-export const place = (size: GridSize, row: number, from: number, count: number): CSSProperties =>
-  placeAt(size, row, size.gutter + columnX(from, size.cell), spanWidth(from, count, size.cell))
+export const cellBox = (size: GridSize, row: number, from: number, count: number): CSSProperties =>
+  boxAt(size, row, size.gutter + columnX(from, size.cell), spanWidth(from, count, size.cell))
 
 /** The same bytes in the text column. */
-export const placeInText = (size: GridSize, row: number, from: number, count: number): CSSProperties =>
-  placeAt(size, row, textX(size) + from * size.ch, count * size.ch)
+export const textBox = (size: GridSize, row: number, from: number, count: number): CSSProperties =>
+  boxAt(size, row, textX(size) + from * size.ch, count * size.ch)
 
 /** In pixels, as in `.byte-row`. */
 const TEXT_GAP = 16

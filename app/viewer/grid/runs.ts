@@ -6,7 +6,7 @@ import type { Columns } from './columns.ts'
 import { leafAt, nextLeaf, prefixLength } from './leaves.ts'
 
 /** Bytes of one field in one row, all drawn alike. */
-export interface Run {
+export interface ByteRun {
   /** Offsets of its first byte and of the byte after its last. */
   readonly start: number
   readonly end: number
@@ -20,14 +20,14 @@ export interface Run {
 }
 
 /** The runs of the grid rows from `firstRow` to before `lastRow`, a list for each row. */
-export function runsOfRows(layout: Layout, columns: Columns, firstRow: number, lastRow: number): Run[][] {
+export function runsOfRows(layout: Layout, columns: Columns, firstRow: number, lastRow: number): ByteRun[][] {
   const length = layout.bytes.length
   const from = firstRow * columns
   const to = Math.min(lastRow * columns, length)
-  const rows: Run[][] = []
+  const rows: ByteRun[][] = []
   for (let row = firstRow; row * columns < to; row++) rows.push([])
 
-  const push = (start: number, end: number, row: number, shade: Run['shade']): void => {
+  const push = (start: number, end: number, row: number, shade: ByteRun['shade']): void => {
     const secret = row >= 0 && layout.shape(row).secret === true
     const region = row < 0 || shade === 'undecoded' ? null : layout.shape(row).region
     for (let at = Math.max(start, from); at < Math.min(end, to);) {

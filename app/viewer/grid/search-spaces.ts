@@ -15,15 +15,15 @@ import { leafAt } from './leaves.ts'
  * All matches of a search text, without numbers that match by chance. The bytes of an int32 also match an int16, and
  * with leading zeros an int64; so in a numeric field, only the whole field counts.
  */
-export const foundPlaces = (layout: Layout, text: string, form: SearchForm): ByteMatch[] =>
+export const findMatches = (layout: Layout, text: string, form: SearchForm): ByteMatch[] =>
   findBytes(
     layout.bytes,
     text,
     form,
-    (match) => match.as.split(' or ').some((as) => !as.includes('int')) || isWhole(layout, match),
+    (match) => match.as.split(' or ').some((as) => !as.includes('int')) || isWholeField(layout, match),
   )
 
-function isWhole(layout: Layout, { start, end }: ByteMatch): boolean {
+function isWholeField(layout: Layout, { start, end }: ByteMatch): boolean {
   const row = leafAt(layout, start)
   if (row < 0) return true
   if (end > layout.end(row)) return false
@@ -95,9 +95,9 @@ export function findInSpaces({ wire, contents }: SearchSpaces, text: string, for
   // lz4 and snappy leave some text readable, which would be found twice.
   const isOwn = ({ start, as }: ByteMatch): boolean =>
     contents.size === 0 || as.includes('hex') || !contents.has(wire.at(start))
-  const matches: SpaceMatch[] = foundPlaces(wire, text, form).filter(isOwn)
+  const matches: SpaceMatch[] = findMatches(wire, text, form).filter(isOwn)
   for (const [holder, content] of contents)
     if (matches.length < MOST_MATCHES)
-      matches.push(...foundPlaces(content, text, form).map((match) => ({ ...match, holder })))
+      matches.push(...findMatches(content, text, form).map((match) => ({ ...match, holder })))
   return matches.slice(0, MOST_MATCHES)
 }

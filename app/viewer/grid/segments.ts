@@ -2,7 +2,7 @@
 import type { Layout, Region } from '../../../codec/index.ts'
 
 /** Bytes of one region; null where nothing was decoded. */
-export interface Segment {
+export interface RegionSegment {
   readonly start: number
   readonly end: number
   readonly region: Region | null
@@ -11,9 +11,9 @@ export interface Segment {
 /**
  * The segments of a layout, in order. More than `maxSegments` are merged into equal slices, each with its main region.
  */
-export function segmentsOf(layout: Layout, most = 160): Segment[] {
-  const all: Segment[] = []
-  const add = (start: number, end: number, region: Region | null, into: Segment[]): void => {
+export function segmentsOf(layout: Layout, maxSegments = 160): RegionSegment[] {
+  const all: RegionSegment[] = []
+  const add = (start: number, end: number, region: Region | null, into: RegionSegment[]): void => {
     const last = into.at(-1)
     if (start >= end) return
     if (last !== undefined && last.region === region) into[into.length - 1] = { start: last.start, end, region }
@@ -28,12 +28,12 @@ export function segmentsOf(layout: Layout, most = 160): Segment[] {
     at = Math.max(at, layout.end(row))
   }
   add(at, layout.bytes.length, null, all)
-  if (all.length <= most) return all
+  if (all.length <= maxSegments) return all
 
-  const slices: Segment[] = []
-  const size = layout.bytes.length / most
+  const slices: RegionSegment[] = []
+  const size = layout.bytes.length / maxSegments
   let next = 0
-  for (let slice = 0; slice < most; slice++) {
+  for (let slice = 0; slice < maxSegments; slice++) {
     const start = Math.round(slice * size)
     const end = Math.round((slice + 1) * size)
     const shares = new Map<Region | null, number>()

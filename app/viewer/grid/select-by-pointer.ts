@@ -51,7 +51,7 @@ export function selectByPointer(
     'click',
     (event) => {
       // Not on the press: the bar of the text mode would move the rows under the pointer.
-      if (from >= 0 && isText !== null) editor.write(isText)
+      if (from >= 0 && isText !== null) editor.setTextMode(isText)
       // What was selected stays selected.
       if (isRange) event.stopPropagation()
       from = -1

@@ -6,23 +6,23 @@ import type { Stretch } from './strip-scale.ts'
 import './region-strip.css'
 
 /** The minimum share of the strip for a stretch, so that each is visible. */
-const LEAST = 1 / 400
+const MIN_SHARE = 1 / 400
 
 /** Where each region is on the line, in bytes, and how wide the line is. A short line has fewer stretches. */
 export function useStretches(
   layout: Layout,
-  most?: number,
+  maxSegments?: number,
 ): { readonly stretches: readonly Stretch[]; readonly width: number } {
   return useMemo(() => {
-    const least = layout.bytes.length * LEAST
+    const minWidth = layout.bytes.length * MIN_SHARE
     let x = 0
-    const stretches = segmentsOf(layout, most).map((segment) => {
-      const width = Math.max(segment.end - segment.start, least)
+    const stretches = segmentsOf(layout, maxSegments).map((segment) => {
+      const width = Math.max(segment.end - segment.start, minWidth)
       x += width
       return { ...segment, x: x - width, width }
     })
     return { stretches, width: x }
-  }, [layout, most])
+  }, [layout, maxSegments])
 }
 
 /** Hidden from screen readers, since the text beside it has the same information. */

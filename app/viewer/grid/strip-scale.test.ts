@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { offsetAt, placeOf, type Stretch } from './strip-scale.ts'
+import { offsetAt, xOfOffset, type Stretch } from './strip-scale.ts'
 
 /** Stretches one after another, of these lengths and widths. */
 function stretchesOf(sizes: readonly (readonly [length: number, width: number])[]): Stretch[] {
@@ -21,8 +21,8 @@ it('finds the byte again at the place where it is drawn, and keeps the order of 
         number,
         number,
       ]
-      expect(offsetAt(stretches, placeOf(stretches, a))).toBeCloseTo(a, 6)
-      expect(placeOf(stretches, a)).toBeLessThanOrEqual(placeOf(stretches, b))
+      expect(offsetAt(stretches, xOfOffset(stretches, a))).toBeCloseTo(a, 6)
+      expect(xOfOffset(stretches, a)).toBeLessThanOrEqual(xOfOffset(stretches, b))
     }),
   )
 })
@@ -32,7 +32,7 @@ it('stays on the strip beyond its ends', () => {
     [4, 10],
     [100, 90],
   ])
-  expect([-5, 500].map((offset) => placeOf(stretches, offset))).toEqual([0, 100])
+  expect([-5, 500].map((offset) => xOfOffset(stretches, offset))).toEqual([0, 100])
   expect([-5, 500].map((place) => offsetAt(stretches, place))).toEqual([0, 104])
-  expect([placeOf([], 3), offsetAt([], 3)]).toEqual([0, 0])
+  expect([xOfOffset([], 3), offsetAt([], 3)]).toEqual([0, 0])
 })

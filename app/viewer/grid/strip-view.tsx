@@ -1,9 +1,9 @@
 /** The strip as a minimap of the grid: a frame shows which bytes are in view, and a click or a drag scrolls. */
 import { useEffect, useEffectEvent, useRef, type PointerEvent, type RefObject } from 'react'
-import { offsetAt, placeOf, type Stretch } from './strip-scale.ts'
+import { offsetAt, xOfOffset, type Stretch } from './strip-scale.ts'
 import { measureGrid } from './use-grid-size.ts'
 
-interface StripViewProps {
+interface StripViewportProps {
   readonly grid: RefObject<HTMLElement | null>
   readonly stretches: readonly Stretch[]
   /** Where the last stretch ends. */
@@ -11,7 +11,7 @@ interface StripViewProps {
 }
 
 /** Scrolling renders nothing, it only moves the frame. For the keyboard, the grid itself scrolls. */
-export function StripView({ grid, stretches, width }: StripViewProps) {
+export function StripViewport({ grid, stretches, width }: StripViewportProps) {
   const map = useRef<HTMLDivElement>(null)
   const frame = useRef<HTMLDivElement>(null)
   const size = useRef({ columns: 16, rowHeight: 30 })
@@ -19,19 +19,19 @@ export function StripView({ grid, stretches, width }: StripViewProps) {
   const grip = useRef(0)
 
   /** Convert between the grid's scroll position and the x of its first visible byte. */
-  const placeAtTop = (top: number): number => placeOf(stretches, (top / size.current.rowHeight) * size.current.columns)
-  const topAtPlace = (place: number): number =>
-    (offsetAt(stretches, place) / size.current.columns) * size.current.rowHeight
+  const xAtScrollTop = (top: number): number =>
+    xOfOffset(stretches, (top / size.current.rowHeight) * size.current.columns)
+  const scrollTopAtX = (x: number): number => (offsetAt(stretches, x) / size.current.columns) * size.current.rowHeight
 
   const draw = useEffectEvent((): void => {
     // The grid can still be observed for a moment after both are gone.
     if (!grid.current || !frame.current) return
     const { scrollTop, clientHeight } = grid.current
-    const left = placeAtTop(scrollTop)
+    const left = xAtScrollTop(scrollTop)
     const { style } = frame.current
     // Rounded, so that an edit which moves nothing visible causes no layout.
     style.setProperty('--left', (left / width).toFixed(4))
-    style.setProperty('--width', ((placeAtTop(scrollTop + clientHeight) - left) / width).toFixed(4))
+    style.setProperty('--width', ((xAtScrollTop(scrollTop + clientHeight) - left) / width).toFixed(4))
   })
   // Not a layout effect: the grid is mounted after the strip.
   useEffect(() => {
@@ -55,7 +55,7 @@ export function StripView({ grid, stretches, width }: StripViewProps) {
     }
   }, [grid, stretches])
 
-  const placeAt = ({ clientX, currentTarget }: PointerEvent): number => {
+  const pointerX = ({ clientX, currentTarget }: PointerEvent): number => {
     const box = currentTarget.getBoundingClientRect()
     return ((clientX - box.left) / box.width) * width
   }
@@ -69,18 +69,18 @@ export function StripView({ grid, stretches, width }: StripViewProps) {
       onPointerDown={(event) => {
         if (event.button !== 0) return
         event.currentTarget.setPointerCapture(event.pointerId)
-        const place = placeAt(event)
+        const x = pointerX(event)
         const scroller = grid.current!
         if (event.target !== frame.current) {
           // The row of these bytes comes to the middle, with whole rows above it.
           const { rowHeight } = size.current
-          scroller.scrollTop = Math.round((topAtPlace(place) - scroller.clientHeight / 2) / rowHeight) * rowHeight
+          scroller.scrollTop = Math.round((scrollTopAtX(x) - scroller.clientHeight / 2) / rowHeight) * rowHeight
         }
-        grip.current = place - placeAtTop(scroller.scrollTop)
+        grip.current = x - xAtScrollTop(scroller.scrollTop)
       }}
       onPointerMove={(event) => {
         if (event.currentTarget.hasPointerCapture(event.pointerId))
-          grid.current!.scrollTop = topAtPlace(placeAt(event) - grip.current)
+          grid.current!.scrollTop = scrollTopAtX(pointerX(event) - grip.current)
       }}
     >
       <div ref={frame} className="strip-frame" />

@@ -3,7 +3,7 @@ import { hexText, labelType, type Layout, printable, secretsIn } from '../../../
 import type { Fault } from '../../document/shown-bytes.ts'
 import { useView } from '../../ui/view-store.ts'
 import { Column, FaultChange, FaultColumns, SideEffectsColumn } from './column.tsx'
-import { type InspectedNode, NodePlace, ShortCrumbs } from './crumbs.tsx'
+import { type InspectedNode, NodeExtent, ShortCrumbs } from './crumbs.tsx'
 import { derivation } from './derivation.ts'
 import { fieldStart, prefixLength, prefixRow } from '../grid/leaves.ts'
 import { unsignedVarint } from './derive/varints.ts'
@@ -14,14 +14,14 @@ import type { SideEffect } from './side-effects.ts'
 
 // The kinds of length prefix that a string or byte array can have.
 
-const KINDS = {
+const LENGTH_KINDS = {
   int16: { name: 'an int16', nullHex: 'ff ff' },
   int32: { name: 'an int32', nullHex: 'ff ff ff ff' },
   compact: { name: 'a varint, stored as N+1', nullHex: '00' },
   zigzag: { name: 'a zigzag varint', nullHex: '01' },
 } as const
 
-function findKind(layout: Layout, row: number): keyof typeof KINDS | undefined {
+function findLengthKind(layout: Layout, row: number): keyof typeof LENGTH_KINDS | undefined {
   const prefix = prefixRow(layout, row)
   const { code } = layout.shape(prefix < 0 ? row : prefix)
   if (prefix >= 0) return code === 'varint' ? 'zigzag' : code === 'int32' ? 'int32' : undefined
@@ -34,10 +34,10 @@ const MAX_TEXT_BYTES = 4096
 
 /** Hex is in backticks. Undefined for rows without a length of their own, and for those with rows inside. */
 function describeLength(layout: Layout, row: number, isMasked: boolean): string | undefined {
-  const kind = layout.isLeaf(row) ? findKind(layout, row) : undefined
+  const kind = layout.isLeaf(row) ? findLengthKind(layout, row) : undefined
   const content = layout.content(row)
   if (kind === undefined || content === undefined) return undefined
-  const { name, nullHex } = KINDS[kind]
+  const { name, nullHex } = LENGTH_KINDS[kind]
   const start = fieldStart(layout, row)
   const prefix = layout.bytes.subarray(
     start,
@@ -67,14 +67,14 @@ export function BriefInspector({ isPreview, note, fault, effects, ...node }: Ins
   const { layout, row } = node
   const secretsShown = useView((view) => view.secretsShown)
   const masked = !secretsShown && secretsIn(layout, row).length > 0
-  const place = (
+  const heading = (
     <>
-      <ShortCrumbs {...node} /> <NodePlace layout={layout} row={row} /> {isPreview && <span>Preview</span>}
+      <ShortCrumbs {...node} /> <NodeExtent layout={layout} row={row} /> {isPreview && <span>Preview</span>}
     </>
   )
   return (
     <div className="inspector inspector-brief" data-open="false" data-region={layout.shape(row).region}>
-      <Column title={place} className="inspector-field">
+      <Column title={heading} className="inspector-field">
         {fault?.change ? <FaultChange {...fault.change} /> : <NodeBytes layout={layout} row={row} isExpanded={false} />}
       </Column>
       {fault ? <FaultColumns fault={fault} /> : <Encoding {...node} masked={masked} />}

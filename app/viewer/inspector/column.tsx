@@ -18,9 +18,9 @@ interface ColumnProps {
 }
 
 export function Column({ title, length = 0, className = '', children }: ColumnProps) {
-  const look = length > MAX_THREE_LINES ? 'is-long is-very-long' : length > MAX_TWO_LINES ? 'is-long' : ''
+  const lengthClass = length > MAX_THREE_LINES ? 'is-long is-very-long' : length > MAX_TWO_LINES ? 'is-long' : ''
   return (
-    <section className={`inspector-column ${look} ${className}`}>
+    <section className={`inspector-column ${lengthClass} ${className}`}>
       <h3>{title}</h3> {children}
     </section>
   )

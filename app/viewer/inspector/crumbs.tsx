@@ -35,11 +35,11 @@ const crumbName = (layout: Layout, row: number): string =>
 export function Crumbs({ bytes, layout, row }: InspectedNode) {
   const crumbs = crumbsOf(layout, bytes.title, row)
   const list = useRef<HTMLOListElement>(null)
-  const place = layout.path(row)
+  const currentPath = layout.path(row)
   useEffect(() => {
     // If only one line fits, show its end, which names the selection. An edit does not scroll it.
     if (list.current) list.current.scrollLeft = list.current.scrollWidth
-  }, [place])
+  }, [currentPath])
   return (
     <ol ref={list} className="crumbs" tabIndex={-1}>
       {crumbs.map(({ name, path }, i) => (
@@ -81,7 +81,7 @@ export function ShortCrumbs({ bytes, layout, row }: InspectedNode) {
 }
 
 /** The size and offset of a field, including its length prefix. */
-export function NodePlace({ layout, row }: Omit<InspectedNode, 'bytes'>) {
+export function NodeExtent({ layout, row }: Omit<InspectedNode, 'bytes'>) {
   const start = fieldStart(layout, row)
   return (
     <span className="node-place">

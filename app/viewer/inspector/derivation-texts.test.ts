@@ -43,7 +43,9 @@ test('the history of a field names the versions that send it, and how', () => {
   expect(names).toEqual(['TopicData', 'Name'])
   const field = layout.shape(layout.row('body.TopicData[0].Name')).field!
   expect(
-    fieldHistory(field.schema, getMessage('ProduceRequest')).map((span) => `${spanVersions(span)}, ${span.words}`),
+    fieldHistory(field.schema, getMessage('ProduceRequest')).map(
+      (span) => `${spanVersions(span)}, ${span.description}`,
+    ),
   ).toEqual(['0 to 8, int16 length', '9 to 12, compact length', '13, replaced by TopicId'])
 })
 

@@ -5,42 +5,42 @@ import { checksumSteps, checksumStored } from './derive/checksum.ts'
 import { bytesSteps, extentStep, textSteps, uuidSteps } from './derive/content.ts'
 import { addedToBase } from './derive/deltas.ts'
 import { consequence, prefixSteps } from './derive/lengths.ts'
-import { boolStep, realNumber, wholeNumber } from './derive/numbers.ts'
+import { boolStep, floatingPoint, fixedInteger } from './derive/numbers.ts'
 import { openedStep, partNoun, partsStep } from './derive/parts.ts'
-import type { Derivation, Step, Subject } from './derive/step.ts'
-import { lessOne, twosComplement64, unsignedVarint, zigzag } from './derive/varints.ts'
+import type { Derivation, DerivationStep, DerivationInput } from './derive/step.ts'
+import { minusOneStep, twosComplement64, unsignedVarint, zigzag } from './derive/varints.ts'
 
-export type { Derivation, Step } from './derive/step.ts'
+export type { Derivation, DerivationStep } from './derive/step.ts'
 
 /** The derivation of a row. With `hidden`, it reveals nothing of the content of strings and bytes. */
 export function derivation(layout: Layout, row: number, hidden = false): Derivation {
   const bytes = layout.bytes.subarray(layout.start(row), layout.end(row))
-  const subject: Subject = { layout, row, bytes, hidden }
+  const subject: DerivationInput = { layout, row, bytes, hidden }
   const { code } = layout.shape(row)
   switch (code) {
     case 'none':
     case 'struct':
-      return structure(subject)
+      return deriveStruct(subject)
     case 'array':
     case 'compactArray':
     case 'records':
     case 'compactRecords':
-      return listed(subject)
+      return deriveList(subject)
     case 'string':
     case 'compactString':
     case 'bytes':
     case 'compactBytes':
-      return measured(subject)
+      return derivePrefixed(subject)
     case 'rawBytes':
     case 'rawText':
-      return unmeasured(subject)
+      return deriveUnprefixed(subject)
     default:
-      return bytes.length === 0 ? { steps: [], result: undefined } : scalar(subject)
+      return bytes.length === 0 ? { steps: [], result: undefined } : deriveScalar(subject)
   }
 }
 
 /** Numbers, booleans and UUIDs. */
-function scalar(subject: Subject): Derivation {
+function deriveScalar(subject: DerivationInput): Derivation {
   const { bytes } = subject
   switch (subject.layout.shape(subject.row).code) {
     case 'bool':
@@ -55,23 +55,23 @@ function scalar(subject: Subject): Derivation {
       return { steps, result: value }
     }
     case 'float64': {
-      const { steps, value } = realNumber(bytes, 'big')
+      const { steps, value } = floatingPoint(bytes, 'big')
       return { steps, result: value }
     }
     case 'float':
     case 'double': {
-      const { steps, value } = realNumber(bytes, 'little')
+      const { steps, value } = floatingPoint(bytes, 'little')
       return { steps, result: value }
     }
     default:
-      return whole(subject)
+      return deriveInteger(subject)
   }
 }
 
 /** Codes whose values are bigint. */
-const BIG = new Set(['int64', 'varlong', 'uvarlong', 'signedVarlong', 'fixed64', 'sfixed64'])
+const BIGINT_CODES = new Set(['int64', 'varlong', 'uvarlong', 'signedVarlong', 'fixed64', 'sfixed64'])
 
-function whole(subject: Subject): Derivation {
+function deriveInteger(subject: DerivationInput): Derivation {
   const { layout, row, bytes } = subject
   const { code, role, words } = layout.shape(row)
   const { steps: read, value } = integer(subject)
@@ -86,19 +86,19 @@ function whole(subject: Subject): Derivation {
   ]
   return {
     steps: [...steps, ...more.filter((step) => step !== undefined)],
-    result: BIG.has(code) ? value : Number(value),
-    leads: sum?.leads ?? checked?.leads,
+    result: BIGINT_CODES.has(code) ? value : Number(value),
+    computed: sum?.computed ?? checked?.computed,
   }
 }
 
-function integer({ layout, row, bytes }: Subject): { steps: readonly Step[]; value: bigint } {
+function integer({ layout, row, bytes }: DerivationInput): { steps: readonly DerivationStep[]; value: bigint } {
   const { code, role } = layout.shape(row)
   switch (code) {
     case 'uvarint': {
       const { steps, value } = unsignedVarint(bytes, 32)
       if (role !== 'compactCount' && role !== 'compactMeasure') return { steps, value }
       return {
-        steps: [...steps, lessOne(value, role === 'compactCount' ? 'element' : 'byte', true)],
+        steps: [...steps, minusOneStep(value, role === 'compactCount' ? 'element' : 'byte', true)],
         value: value - 1n,
       }
     }
@@ -113,9 +113,9 @@ function integer({ layout, row, bytes }: Subject): { steps: readonly Step[]; val
     case 'fixed64':
     case 'sfixed32':
     case 'sfixed64':
-      return wholeNumber(bytes, code.startsWith('s'), 'little')
+      return fixedInteger(bytes, code.startsWith('s'), 'little')
     default:
-      return wholeNumber(bytes, !code.startsWith('u'))
+      return fixedInteger(bytes, !code.startsWith('u'))
   }
 }
 
@@ -127,7 +127,7 @@ function then(stored: Integer, next: (stored: bigint) => Integer): Integer {
 }
 
 /** A string or bytes with a length prefix. */
-function measured(subject: Subject): Derivation {
+function derivePrefixed(subject: DerivationInput): Derivation {
   const { layout, row, bytes, hidden } = subject
   const { code } = layout.shape(row)
   const { steps, content } = prefixSteps(subject)
@@ -135,31 +135,31 @@ function measured(subject: Subject): Derivation {
   const inside = bytes.subarray(content)
   if (code === 'string' || code === 'compactString')
     return { steps: [...steps, ...textSteps(inside, hidden)], result: utf8Decode(inside) }
-  const opened = carried(layout, row, 1)
+  const opened = nestedSteps(layout, row, 1)
   return { steps: [...steps, ...(opened ?? bytesSteps(inside, hidden))], result: inside }
 }
 
 /** A string or bytes without a length prefix of their own. */
-function unmeasured(subject: Subject): Derivation {
+function deriveUnprefixed(subject: DerivationInput): Derivation {
   const { layout, row, bytes, hidden } = subject
   const { code, role } = layout.shape(row)
   if (role === 'nullContent') {
-    const { steps } = bytes.length === 4 ? wholeNumber(bytes, true) : then(unsignedVarint(bytes, 32), zigzag)
+    const { steps } = bytes.length === 4 ? fixedInteger(bytes, true) : then(unsignedVarint(bytes, 32), zigzag)
     return { steps: [...steps, { about: 'Length', text: '−1 means null.' }], result: null }
   }
   const extent = extentStep(subject)
-  const packed = role === 'opaque' ? meaningOf(layout, row) : undefined
+  const compression = role === 'opaque' ? meaningOf(layout, row) : undefined
   const steps = [
     ...(extent ? [extent] : []),
-    ...(packed === undefined ? [] : [{ about: 'Compression', text: `${packed}.` }]),
-    ...(carried(layout, row, 0) ??
-      (code === 'rawText' ? textSteps(bytes, hidden) : packed === undefined ? bytesSteps(bytes, hidden) : [])),
+    ...(compression === undefined ? [] : [{ about: 'Compression', text: `${compression}.` }]),
+    ...(nestedSteps(layout, row, 0) ??
+      (code === 'rawText' ? textSteps(bytes, hidden) : compression === undefined ? bytesSteps(bytes, hidden) : [])),
   ]
   return { steps, result: code === 'rawText' ? utf8Decode(bytes) : bytes }
 }
 
 /** The steps for a nested format inside bytes or a string. Its `first` rows are the length, and are skipped. */
-function carried(layout: Layout, row: number, first: number): Step[] | undefined {
+function nestedSteps(layout: Layout, row: number, first: number): DerivationStep[] | undefined {
   if (layout.isLeaf(row)) return undefined
   const { carries } = layout.shape(row)
   const parts = partsStep(layout, row, 'part', first)
@@ -167,7 +167,7 @@ function carried(layout: Layout, row: number, first: number): Step[] | undefined
 }
 
 /** A count and elements, or a length and record batches. */
-function listed({ layout, row, bytes }: Subject): Derivation {
+function deriveList({ layout, row, bytes }: DerivationInput): Derivation {
   if (layout.isLeaf(row)) return { steps: [], result: undefined }
   if (layout.shape(row).joinElements) return { steps: [partsStep(layout, row)], result: layout.value(row) }
   const lead = derivation(layout, row + 1)
@@ -181,11 +181,11 @@ function listed({ layout, row, bytes }: Subject): Derivation {
 }
 
 /** A struct, or a group that has no value of its own. */
-function structure(subject: Subject): Derivation {
+function deriveStruct(subject: DerivationInput): Derivation {
   const { layout, row, bytes } = subject
   const { nullable = false, code } = layout.shape(row)
   if (code === 'struct' && nullable && layout.isLeaf(row) && bytes.length > 0) {
-    const { steps } = layout.shape(row).field?.tag === -1 ? wholeNumber(bytes, true) : unsignedVarint(bytes, 32)
+    const { steps } = layout.shape(row).field?.tag === -1 ? fixedInteger(bytes, true) : unsignedVarint(bytes, 32)
     return {
       steps: [...steps, { about: 'Marker', text: 'below 1 means a null struct.' }],
       result: null,

@@ -31,7 +31,7 @@ test('the words about a length agree with its bytes, in every field of every mes
         if (seen.has(place)) continue
         seen.add(place)
         const span = schema && fieldHistory(field.schema, schema).find(({ from, to }) => from <= own && own <= to)
-        const said = /\S+ length/.exec(span?.words ?? 'no words')?.[0]
+        const said = /\S+ length/.exec(span?.description ?? 'no words')?.[0]
         if (said !== LENGTHS[code]) wrong.add(`${place}: ${String(said)}, not ${String(LENGTHS[code])}`)
       }
     }

@@ -5,9 +5,9 @@ import type { FieldSchema, MessageSchema, VersionRange } from '../../../codec/in
 export interface FieldSpan {
   readonly from: number
   readonly to: number
-  readonly look: 'absent' | 'plain' | 'flexible' | 'tagged'
+  readonly kind: 'absent' | 'plain' | 'flexible' | 'tagged'
   /** `compact length, may be null`. */
-  readonly words: string
+  readonly description: string
 }
 
 const within = (version: number, range: VersionRange | undefined): boolean =>
@@ -19,16 +19,16 @@ export function fieldHistory(field: FieldSchema, message: MessageSchema): FieldS
   const valid = message.validVersions
   if (valid === null) return spans
   for (let version = valid.lo; version <= valid.hi; version++) {
-    const { look, words } = at(field, message, version)
+    const { kind, description } = encodingAt(field, message, version)
     const last = spans.at(-1)
-    if (last?.look === look && last.words === words) spans[spans.length - 1] = { ...last, to: version }
-    else spans.push({ from: version, to: version, look, words })
+    if (last?.kind === kind && last.description === description) spans[spans.length - 1] = { ...last, to: version }
+    else spans.push({ from: version, to: version, kind, description })
   }
   return spans
 }
 
-function at(field: FieldSchema, message: MessageSchema, version: number): Pick<FieldSpan, 'look' | 'words'> {
-  if (!within(version, field.versions)) return { look: 'absent', words: absentWords(field, message, version) }
+function encodingAt(field: FieldSchema, message: MessageSchema, version: number): Pick<FieldSpan, 'kind' | 'description'> {
+  if (!within(version, field.versions)) return { kind: 'absent', description: describeAbsence(field, message, version) }
   // Null says that the field is never compact, whatever the message is.
   const own = field.flexibleVersions
   const flexible = within(version, own === undefined ? message.flexibleVersions : own)
@@ -38,18 +38,21 @@ function at(field: FieldSchema, message: MessageSchema, version: number): Pick<F
   const measured = /^(string|bytes|records|\[\])/.test(field.type)
   if (measured) parts.push(flexible ? 'compact length' : field.type === 'string' ? 'int16 length' : 'int32 length')
   if (within(version, field.nullableVersions)) parts.push('nullable')
-  return { look: tagged ? 'tagged' : measured && flexible ? 'flexible' : 'plain', words: parts.join(', ') || 'sent' }
+  return {
+    kind: tagged ? 'tagged' : measured && flexible ? 'flexible' : 'plain',
+    description: parts.join(', ') || 'sent',
+  }
 }
 
 /** All versions after a field was removed name the field that replaced it, if there is exactly one. */
-function absentWords(field: FieldSchema, message: MessageSchema, version: number): string {
+function describeAbsence(field: FieldSchema, message: MessageSchema, version: number): string {
   const end = field.versions?.hi
-  const instead = end === undefined || version <= end ? [] : comesInstead(field, message, end + 1)
+  const instead = end === undefined || version <= end ? [] : findReplacements(field, message, end + 1)
   return instead.length === 1 ? `replaced by ${instead[0]!}` : 'not sent'
 }
 
 /** Sibling fields that first appear in the version where this one was removed: its likely replacements. */
-function comesInstead(field: FieldSchema, message: MessageSchema, version: number): readonly string[] {
+function findReplacements(field: FieldSchema, message: MessageSchema, version: number): readonly string[] {
   return (
     siblingsOf(field, message)
       ?.filter((other) => other !== field && other.versions?.lo === version)

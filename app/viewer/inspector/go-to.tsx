@@ -7,7 +7,7 @@ import { Icon } from '../../ui/icons.tsx'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import type { InspectedNode } from './crumbs.tsx'
 
-const PLACES = [
+const MOVES = [
   { label: 'Previous field', icon: 'left', key: '[', find: previousLeaf },
   { label: 'Next field', icon: 'right', key: ']', find: nextLeaf },
   { label: 'Parent field', icon: 'out', key: 'u', find: (layout: Layout, row: number) => layout.parent(row) },
@@ -19,9 +19,9 @@ const select = ({ bytes, layout }: InspectedNode, row: number): void =>
 /** Grid, tree and editors take precedence if they handle the same key. */
 export function useGoToKeys(node: InspectedNode | undefined): void {
   const onKey = useEffectEvent((event: KeyboardEvent): void => {
-    const place = PLACES.find(({ key }) => key === event.key)
-    if (!node || !place || event.defaultPrevented || belongsElsewhere(event)) return
-    const to = place.find(node.layout, node.row)
+    const move = MOVES.find(({ key }) => key === event.key)
+    if (!node || !move || event.defaultPrevented || belongsElsewhere(event)) return
+    const to = move.find(node.layout, node.row)
     if (to < 0) return
     event.preventDefault()
     select(node, to)
@@ -35,10 +35,10 @@ export function useGoToKeys(node: InspectedNode | undefined): void {
 
 /** The three buttons. */
 export function GoTo(node: InspectedNode) {
-  const places = PLACES.map((place) => ({ ...place, to: place.find(node.layout, node.row) }))
+  const moves = MOVES.map((move) => ({ ...move, to: move.find(node.layout, node.row) }))
   return (
     <div className="inspector-steps" role="group" aria-label="Go to">
-      {places.map(({ label, icon, key, to }) => (
+      {moves.map(({ label, icon, key, to }) => (
         <button
           key={key}
           type="button"

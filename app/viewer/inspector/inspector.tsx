@@ -9,7 +9,7 @@ import { readableKind } from '../read-as/readable.ts'
 import { ValueTools } from '../values/value-tools.tsx'
 import { BriefInspector, type InspectorContent } from './brief-inspector.tsx'
 import { FaultColumns, SideEffectsColumn } from './column.tsx'
-import { Crumbs, type InspectedNode, NodePlace } from './crumbs.tsx'
+import { Crumbs, type InspectedNode, NodeExtent } from './crumbs.tsx'
 import { GoTo, useGoToKeys } from './go-to.tsx'
 import { IdleInspector } from './idle-inspector.tsx'
 import { NodeBytes } from './node-bytes.tsx'
@@ -42,10 +42,10 @@ interface InspectorProps {
 }
 
 /** The row of a selection or hover, if one of the shown documents has it. */
-function useNode(shown: readonly ShownBytes[], place: Place | null): InspectedNode | undefined {
-  const bytes = shown.find(({ document }) => document.id === place?.document)
-  const layout = useDocument((bytes ?? shown[0]!).document, (state) => layoutWith(state, place?.path ?? ''))
-  const row = place === null ? -1 : layout.row(place.path)
+function useNode(shown: readonly ShownBytes[], ref: Place | null): InspectedNode | undefined {
+  const bytes = shown.find(({ document }) => document.id === ref?.document)
+  const layout = useDocument((bytes ?? shown[0]!).document, (state) => layoutWith(state, ref?.path ?? ''))
+  const row = ref === null ? -1 : layout.row(ref.path)
   return bytes && row >= 0 ? { bytes, layout, row } : undefined
 }
 
@@ -114,7 +114,7 @@ function FullInspector({
         <Crumbs {...node} />
         <p>
           {type !== '' && <span className="node-type">{type}, </span>}
-          <NodePlace layout={layout} row={row} />
+          <NodeExtent layout={layout} row={row} />
         </p>
         {isPreview && <p className="inspector-tools">Preview</p>}
         <div className="inspector-tools" hidden={isPreview}>

@@ -1,6 +1,6 @@
 /** The first column of the inspector: the field's bytes, length and content apart, and its value. */
 import { hexText, labelValue, MASK, printable, secretsIn, visibleText, type Layout } from '../../../codec/index.ts'
-import { formatJson, isJson } from '../editors/json-text.ts'
+import { formatJson, isJsonContainer } from '../editors/json-text.ts'
 import { fieldStart, prefixLength } from '../grid/leaves.ts'
 import { useView } from '../../ui/view-store.ts'
 
@@ -45,7 +45,9 @@ const MAX_JSON_BYTES = 1 << 18
 
 function formattedJson(bytes: Uint8Array | null | undefined): string | undefined {
   const text = bytes && bytes.length <= MAX_JSON_BYTES ? printable(bytes) : null
-  return text !== null && isJson(text) ? formatJson(text).replace(/.+/g, (line) => visibleText(line)) : undefined
+  return text !== null && isJsonContainer(text)
+    ? formatJson(text).replace(/.+/g, (line) => visibleText(line))
+    : undefined
 }
 
 const LEADS = new Set(['measure', 'compactMeasure', 'count', 'compactCount', 'marker'])

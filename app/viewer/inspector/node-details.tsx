@@ -3,7 +3,7 @@ import { useMemo } from 'react'
 import { type Layout, type NodeShape, secretsIn } from '../../../codec/index.ts'
 import { useView } from '../../ui/view-store.ts'
 import { prefixRow } from '../grid/leaves.ts'
-import { derivation, type Step } from './derivation.ts'
+import { derivation, type DerivationStep } from './derivation.ts'
 import { NodeMeaning } from './node-meaning.tsx'
 import { fieldHistory, spanVersions } from './field-history.ts'
 import { KipText } from '../../text/kip-text.tsx'
@@ -45,7 +45,7 @@ function NodeVersions({ layout, row }: { readonly layout: Layout; readonly row: 
     <section className="node-versions">
       <h3 className="visually-hidden">{own ? 'Versions' : `Versions of ${schema?.name ?? ''}`}</h3>
       <ol className="version-line" aria-hidden="true">
-        {spans.flatMap(({ from, to, look }) =>
+        {spans.flatMap(({ from, to, kind: look }) =>
           Array.from({ length: to - from + 1 }, (_, i) => (
             <li key={from + i} className={`in-${look}${from + i === version ? ' now' : ''}`}>
               {from + i}
@@ -55,9 +55,9 @@ function NodeVersions({ layout, row }: { readonly layout: Layout; readonly row: 
       </ol>
       <ul className="version-spans">
         {spans.map((span) => (
-          <li key={span.from} className={`in-${span.look}`}>
+          <li key={span.from} className={`in-${span.kind}`}>
             <i />
-            {spanVersions(span)}, {span.words}
+            {spanVersions(span)}, {span.description}
           </li>
         ))}
       </ul>
@@ -99,7 +99,7 @@ function Derivation({ layout, row, masked }: NodeProps & { readonly masked: bool
   )
 }
 
-export function StepList({ steps }: { readonly steps: readonly Step[] }) {
+export function StepList({ steps }: { readonly steps: readonly DerivationStep[] }) {
   return (
     <ol>
       {steps.map(({ about, text }, i) => (

@@ -31,21 +31,21 @@ const SHOWN_AS_TEXT: ReadonlySet<ValueCode> = new Set([
   'rawBytes',
   'rawText',
 ])
-const FIRST_LIKELY = Date.UTC(2001, 0)
-const LAST_LIKELY = Date.UTC(2101, 0)
+const MIN_PLAUSIBLE_TIME = Date.UTC(2001, 0)
+const MAX_PLAUSIBLE_TIME = Date.UTC(2101, 0)
 
 /** Up to `maxCount` readings of a node's first bytes as types other than its own. */
-export function otherTypes(bytes: Uint8Array, code: ValueCode, most = 4): OtherType[] {
+export function otherTypes(bytes: Uint8Array, code: ValueCode, maxCount = 4): OtherType[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const size = bytes.length
   const found: OtherType[] = []
   const add = (type: string, text: string): void => {
-    if (found.length < most && type !== code) found.push({ type, text })
+    if (found.length < maxCount && type !== code) found.push({ type, text })
   }
   if (size === 0) return found
   if (size >= 8) {
     const whole = view.getBigInt64(0)
-    if (whole > FIRST_LIKELY && whole < LAST_LIKELY)
+    if (whole > MIN_PLAUSIBLE_TIME && whole < MAX_PLAUSIBLE_TIME)
       found.push({
         type: 'time',
         text: new Date(Number(whole)).toISOString().replace('T', ' ').replace('Z', ' UTC'),
@@ -93,12 +93,12 @@ interface Meaning {
 
 /** Nothing until the descriptions have arrived. */
 export function useMeaning(layout: Layout, row: number, masked: boolean): Meaning {
-  const words = useDescriptions()
+  const descriptions = useDescriptions()
   // The derivation has already spelt out checksums, attributes, compression and deltas.
   const isDerived = /\.(crc|attributes|compressed|\w*[oO]ffsetDelta)$/.test(layout.shape(row).words ?? '')
   return {
-    description: words === null ? undefined : describeNode(layout, row, words),
-    value: words === null || masked || isDerived ? undefined : valueWords(layout, row),
+    description: descriptions === null ? undefined : describeNode(layout, row, descriptions),
+    value: descriptions === null || masked || isDerived ? undefined : valueWords(layout, row),
   }
 }
 

@@ -9,7 +9,7 @@ export interface ReadingGroup {
   readonly formats: readonly Pick<FormatInfo, 'name' | 'label'>[]
 }
 
-const GROUP_WORDS: Readonly<Record<string, string>> = {
+const GROUP_LABELS: Readonly<Record<string, string>> = {
   plain: 'Plain values',
   groups: 'Consumer and share groups',
   security: 'Security',
@@ -85,7 +85,7 @@ function groupsFor(bytes: Uint8Array): ReadingGroup[] {
     if (group) group.push(format)
     else groups.set(format.group, [format])
   }
-  const rest = [...groups].map(([group, formats]) => ({ name: GROUP_WORDS[group] ?? group, formats }))
+  const rest = [...groups].map(([group, formats]) => ({ name: GROUP_LABELS[group] ?? group, formats }))
   return fitting.length === 0 ? rest : [{ name: 'Detect the format', formats: fitting }, ...rest]
 }
 

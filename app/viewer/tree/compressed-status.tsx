@@ -17,7 +17,7 @@ interface CompressedStatusProps {
 export function CompressedStatus({ layout, row }: CompressedStatusProps) {
   const {
     bytes: { document },
-    keepKeyboard,
+    keepFocus,
   } = useTreeCommands()
   const path = layout.path(row)
   const opened = useDocument(document, (state) => state.opened.find((one) => one.path === path))
@@ -28,7 +28,7 @@ export function CompressedStatus({ layout, row }: CompressedStatusProps) {
       type="button"
       className="editor-button"
       onClick={(event) => {
-        keepKeyboard(event)
+        keepFocus(event)
         run()
       }}
     >

@@ -5,7 +5,7 @@ import { whyFixed } from '../editors/why-fixed.ts'
 import { describeNode, headerReasonAt, schemaLocation } from '../../text/schema-location.ts'
 import type { FlatTree } from './flat-tree.ts'
 
-export interface RowWords {
+export interface RowTexts {
   /** Empty where the value says it all. */
   readonly meaning: string
   /** Empty if there is none, or if many rows would repeat it. */
@@ -15,27 +15,29 @@ export interface RowWords {
 }
 
 /** Until the descriptions are loaded, `about` is mostly empty. */
-export function describeRow(flat: FlatTree, entry: number, words: Words | null): RowWords {
+export function describeEntry(flat: FlatTree, entry: number, descriptions: Words | null): RowTexts {
   const layout = flat.layoutOf(entry)
   const row = flat.row(entry)
   const shape = flat.shape(entry)
-  if (flat.absent(entry)) return { meaning: '', about: describeAbsent(flat, entry, words) ?? '', fixed: null }
+  if (flat.absent(entry)) return { meaning: '', about: describeAbsent(flat, entry, descriptions) ?? '', fixed: null }
   // The name of the API is beside its number already.
   const isObvious = valueMeaningOf(layout, row)?.quiet === true && !shape.name.endsWith('ErrorCode')
   const named = shape.region === 'header' || holdsApiKey(shape) || isObvious
   return {
     meaning: shape.carries ?? (named ? undefined : meaningOf(layout, row)) ?? '',
-    about: headerReasonAt(layout, row)?.brief ?? described(flat, entry, words) ?? '',
+    about: headerReasonAt(layout, row)?.brief ?? described(flat, entry, descriptions) ?? '',
     fixed: whyFixed(shape, flat.path(entry)),
   }
 }
 
-function describeAbsent(flat: FlatTree, entry: number, words: Words | null): string | undefined {
+function describeAbsent(flat: FlatTree, entry: number, descriptions: Words | null): string | undefined {
   const [layout, struct, field] = [flat.layoutOf(entry), flat.row(entry), flat.absent(entry)!]
   // Any row of the struct has the names that lead to it.
   const tagCount = layout.children(struct).find((row) => layout.shape(row).role === 'tagCount')!
   const { schema, names } = schemaLocation(layout, tagCount)
-  return words && schema ? (words.field(schema.name, [...names, field.name]) ?? field.schema.about) : undefined
+  return descriptions && schema
+    ? (descriptions.field(schema.name, [...names, field.name]) ?? field.schema.about)
+    : undefined
 }
 
 /** Parts that every message has many of. The inspector explains them; in the tree the text would only repeat. */
@@ -55,12 +57,12 @@ const FAMILIAR = new Set<Role>([
 ])
 
 /** The description of the schema's field, or of the part that the row plays. */
-function described(flat: FlatTree, entry: number, words: Words | null): string | undefined {
+function described(flat: FlatTree, entry: number, descriptions: Words | null): string | undefined {
   const shape = flat.shape(entry)
   if (flat.isCompact && shape.role === 'tagCount' && flat.parent(entry) < 0)
     return 'None is defined here. Each struct still ends with their count.'
-  if (words === null) return undefined
+  if (descriptions === null) return undefined
   if (FAMILIAR.has(shape.role) || shape.words === 'records.length') return undefined
   if (shape.words === undefined && shape.role !== 'field') return undefined
-  return describeNode(flat.layoutOf(entry), flat.row(entry), words)
+  return describeNode(flat.layoutOf(entry), flat.row(entry), descriptions)
 }

@@ -1,12 +1,12 @@
 /** Reorders an element within its list by dragging. */
 import type { PointerEvent } from 'react'
-import { elementPlace } from '../editors/element-edits.ts'
+import { splitElementPath } from '../editors/element-edits.ts'
 import type { FlatTree } from './flat-tree.ts'
 import type { TreeCommands } from './tree-commands.ts'
 import { moveTo } from './tree-edits.ts'
 
 /** Pixels from an edge of the tree within which it scrolls. */
-const EDGE = 30
+const SCROLL_EDGE_PX = 30
 
 /** Starts with a press on an element's handle, and ends on release. */
 export function dragElement(
@@ -15,15 +15,15 @@ export function dragElement(
   entry: number,
   commands: TreeCommands,
 ): void {
-  const place = elementPlace(flat.path(entry))
-  const tree = commands.look().element
-  if (place === null || tree === null || event.button !== 0) return
+  const element = splitElementPath(flat.path(entry))
+  const tree = commands.getView().element
+  if (element === null || tree === null || event.button !== 0) return
   event.preventDefault()
   // The handle stays as long as its row is selected.
   commands.go(entry, false)
   const handle = event.currentTarget
   handle.setPointerCapture(event.pointerId)
-  const { list, index: from } = place
+  const { list, index: from } = element
   let to = from
   let marked: Element | null = null
   const mark = (row: Element | null, edge = ''): void => {
@@ -36,8 +36,8 @@ export function dragElement(
 
   const onMove = ({ clientX, clientY }: globalThis.PointerEvent): void => {
     const box = tree.getBoundingClientRect()
-    if (clientY < box.top + EDGE) tree.scrollTop -= 12
-    else if (clientY > box.bottom - EDGE) tree.scrollTop += 12
+    if (clientY < box.top + SCROLL_EDGE_PX) tree.scrollTop -= 12
+    else if (clientY > box.bottom - SCROLL_EDGE_PX) tree.scrollTop += 12
     const path = document.elementFromPoint(clientX, clientY)?.closest<HTMLElement>('[data-path]')?.dataset['path'] ?? ''
     const over = path.startsWith(`${list}[`) ? parseInt(path.slice(list.length + 1), 10) : NaN
     if (Number.isNaN(over)) return

@@ -18,7 +18,7 @@ export const ALL_OPEN: Expansion = { open: true, chosen: new Map() }
 export const ALL_CLOSED: Expansion = { open: false, chosen: new Map([['', true]]) }
 
 /** The key of a row: its path, unless it adds no segment to that. */
-export const keyOf = ({ name, role, label = '' }: NodeShape, path: string): string =>
+export const rowKey = ({ name, role, label = '' }: NodeShape, path: string): string =>
   name === '' && role === 'group' ? `${path}/${label}` : path
 
 /** The same with the rows of `keys` opened or closed; itself where they already are. */
@@ -44,11 +44,11 @@ export function ancestorKeys(layout: Layout, row: number, isCompact: boolean): s
   const keys = line.slice(0, -1).flatMap((at, i): string[] => {
     const [shape, path] = [layout.shape(at), layout.path(at)]
     const below = layout.shape(line[i + 1]!).role
-    if (!isCompact) return [keyOf(shape, path)]
+    if (!isCompact) return [rowKey(shape, path)]
     // Records are beside their batch, and headers below their count.
     if (below === 'record' || (shape.role === 'batch' && below === 'opaque')) return []
     if (below === 'recordHeader') return [path, `${path}.headerCount`]
-    return isHeaderGroup(shape) ? [FRAME_KEY, path] : [keyOf(shape, path)]
+    return isHeaderGroup(shape) ? [FRAME_KEY, path] : [rowKey(shape, path)]
   })
   const { origin } = layout
   return origin

@@ -1,20 +1,20 @@
 /** The listed rows of a tree, as one flat list over a layout's tape: four-byte numbers, no object per row. */
 import type { Layout, NodeShape, ResolvedField } from '../../../codec/index.ts'
 import { isFrameGroup, ownerRow } from './compact-rules.ts'
-import { keyOf } from './expansion.ts'
-import type { Table } from './table-columns.ts'
+import { rowKey } from './expansion.ts'
+import type { TablePlan } from './table-columns.ts'
 
 /** The integers of an entry. `host` is -1 for the document's own rows. */
 export const SLOT = { row: 0, parent: 1, ordinal: 2, position: 3, host: 4, flags: 5, level: 6 } as const
-export const STRIDE = 7
+export const ENTRY_STRIDE = 7
 
 /** `absent`: a tagged field that is not sent; its row is the struct's, its ordinal the index among the tagged fields. */
 export const FLAG = { open: 1, closed: 2, absent: 4, tableRow: 8, cell: 16 } as const
 
 /** Decompressed layouts by their host: the compressed row that they came from, and are listed under. */
-export type Contents = ReadonlyMap<number, Layout>
+export type DecompressedLayouts = ReadonlyMap<number, Layout>
 
-export interface RowPlace {
+export interface RowLocation {
   readonly layout: Layout
   readonly row: number
   /** -1 for the document's own rows. */
@@ -23,14 +23,14 @@ export interface RowPlace {
 
 export interface FlatTreeParts {
   readonly layout: Layout
-  readonly contents: Contents
+  readonly contents: DecompressedLayouts
   readonly isCompact: boolean
   readonly length: number
   readonly slots: Int32Array
   /** The number of children of each entry, after that of the top level. */
   readonly sizes: Int32Array
   /** By the entry of the array. */
-  readonly tables: ReadonlyMap<number, Table>
+  readonly tables: ReadonlyMap<number, TablePlan>
 }
 
 /** An entry is an index into this list. A table's cells are entries too, after the entry of their element. */
@@ -54,14 +54,14 @@ export class FlatTree {
   }
 
   /** The row of a path, whether it is listed or not. */
-  locate(path: string): RowPlace | undefined {
+  locate(path: string): RowLocation | undefined {
     return locate(this.layout, this.#parts.contents, path)
   }
 
   /** The entry of a path; -1 if it is not listed. */
   find(path: string): number {
-    const place = this.locate(path)
-    return place ? this.entryOf(place.row, place.host) : -1
+    const found = this.locate(path)
+    return found ? this.entryOf(found.row, found.host) : -1
   }
 
   /** The entry of a tape row; -1 if it is not listed. */
@@ -78,7 +78,7 @@ export class FlatTree {
   }
 
   /** The entry that stands for a row: its own, that of the field that it belongs to, or the nearest one above. */
-  nearest({ layout, row, host }: RowPlace): number {
+  nearest({ layout, row, host }: RowLocation): number {
     const own = this.entryOf(row, host)
     if (own >= 0) return own
     const owner = this.isCompact ? ownerRow(layout, row) : row
@@ -134,7 +134,7 @@ export class FlatTree {
     return entry < this.length && this.#has(entry, FLAG.cell)
   }
   /** The table that the entry is an element or a cell of. */
-  table(entry: number): Table | undefined {
+  table(entry: number): TablePlan | undefined {
     const line = this.lineOf(entry)
     return this.#has(line, FLAG.tableRow) ? this.#parts.tables.get(this.parent(line)) : undefined
   }
@@ -167,7 +167,7 @@ export class FlatTree {
   /** Unlike the path, never the same for two entries. */
   key(entry: number): string {
     const path = this.isSizeAndHeader(entry) ? '' : this.path(entry)
-    return this.absent(entry) ? path : keyOf(this.shape(entry), path)
+    return this.absent(entry) ? path : rowKey(this.shape(entry), path)
   }
 
   /** Whether the rows below are listed; undefined for a row that has none. */
@@ -176,7 +176,7 @@ export class FlatTree {
   }
 
   #slot(entry: number, slot: number): number {
-    return this.#parts.slots[entry * STRIDE + slot]!
+    return this.#parts.slots[entry * ENTRY_STRIDE + slot]!
   }
 
   #has(entry: number, flags: number): boolean {
@@ -201,7 +201,7 @@ export class FlatTree {
 const sortKey = (row: number, host: number): number => (host < 0 ? row : host + (row + 1) / 2 ** 28)
 
 /** The row of a path, in a layout or in its decompressed content. */
-export function locate(layout: Layout, contents: Contents, path: string): RowPlace | undefined {
+export function locate(layout: Layout, contents: DecompressedLayouts, path: string): RowLocation | undefined {
   const own = layout.row(path)
   if (own >= 0) return { layout, row: own, host: -1 }
   for (const [host, content] of contents) {

@@ -19,13 +19,13 @@ import type { Layout } from '../../../codec/index.ts'
 import { absentTagged } from '../editors/absent-tagged.ts'
 import { isFrameGroup, isHeaderCount, isHeaderGroup, isOmitted, isUnwrapped, startsOpen } from './compact-rules.ts'
 import { openTest, UNTOUCHED, type Expansion } from './expansion.ts'
-import { FLAG, FlatTree, locate, SLOT, STRIDE, type Contents } from './flat-tree.ts'
-import { cellRows, planTable, type Table } from './table-columns.ts'
+import { FLAG, FlatTree, locate, SLOT, ENTRY_STRIDE, type DecompressedLayouts } from './flat-tree.ts'
+import { cellRows, planTable, type TablePlan } from './table-columns.ts'
 
 export interface FlattenOptions {
   readonly isCompact?: boolean
   readonly expansion?: Expansion
-  readonly contents?: Contents
+  readonly contents?: DecompressedLayouts
   /** Pixels for a table at the top level; 0 for no tables. */
   readonly tableWidth?: number
   /** Paths that are always listed, also below a folded row. */
@@ -35,10 +35,10 @@ export interface FlattenOptions {
 }
 
 /** Pixels by which each level is indented, as in tree.css. */
-const INDENT = 12
+const INDENT_PX = 12
 
 /** The document's layout or a decompressed one, with the rows that must be listed. */
-interface Source {
+interface ListedLayout {
   readonly layout: Layout
   readonly host: number
   readonly pinned: Set<number>
@@ -53,14 +53,14 @@ export function flatten(layout: Layout, options: FlattenOptions = {}): FlatTree 
 }
 
 class Lister {
-  readonly #own: Source
-  readonly #sources = new Map<number, Source>()
-  readonly #contents: Contents
+  readonly #own: ListedLayout
+  readonly #sources = new Map<number, ListedLayout>()
+  readonly #contents: DecompressedLayouts
   readonly #isCompact: boolean
   readonly #tableWidth: number
   readonly #isChosen: (layout: Layout, row: number) => boolean | undefined
-  readonly #tables = new Map<number, Table>()
-  #slots = new Int32Array(256 * STRIDE)
+  readonly #tables = new Map<number, TablePlan>()
+  #slots = new Int32Array(256 * ENTRY_STRIDE)
   #sizes = new Int32Array(257)
   #length = 0
   /** The entry whose first record has been listed. */
@@ -96,21 +96,21 @@ class Lister {
   }
 
   #pin(path: string): void {
-    const place = locate(this.#own.layout, this.#contents, path)
-    if (!place) return
-    const source = this.#sources.get(place.host)!
-    source.pinned.add(place.row)
-    for (const row of place.layout.lineage(place.row)) source.leadsToPinned.add(row)
-    if (place.host >= 0) for (const row of this.#own.layout.lineage(place.host)) this.#own.leadsToPinned.add(row)
+    const found = locate(this.#own.layout, this.#contents, path)
+    if (!found) return
+    const source = this.#sources.get(found.host)!
+    source.pinned.add(found.row)
+    for (const row of found.layout.lineage(found.row)) source.leadsToPinned.add(row)
+    if (found.host >= 0) for (const row of this.#own.layout.lineage(found.host)) this.#own.leadsToPinned.add(row)
   }
 
-  #push({ host }: Source, row: number, parent: number, ordinal: number, flags: number): number {
-    if ((this.#length + 1) * STRIDE > this.#slots.length) {
+  #push({ host }: ListedLayout, row: number, parent: number, ordinal: number, flags: number): number {
+    if ((this.#length + 1) * ENTRY_STRIDE > this.#slots.length) {
       this.#slots = grown(this.#slots)
       this.#sizes = grown(this.#sizes)
     }
     const slots = this.#slots
-    const at = this.#length * STRIDE
+    const at = this.#length * ENTRY_STRIDE
     slots[at + SLOT.row] = row
     slots[at + SLOT.parent] = parent
     slots[at + SLOT.ordinal] = ordinal
@@ -122,7 +122,7 @@ class Lister {
   }
 
   #level(entry: number): number {
-    return entry < 0 ? 0 : this.#slots[entry * STRIDE + SLOT.level]!
+    return entry < 0 ? 0 : this.#slots[entry * ENTRY_STRIDE + SLOT.level]!
   }
 
   #isOpen(layout: Layout, row: number, ordinal: number, isFirst = false): boolean {
@@ -130,7 +130,7 @@ class Lister {
   }
 
   /** Lists a row and what is below it. */
-  #list(source: Source, row: number, parent: number, ordinal: number): void {
+  #list(source: ListedLayout, row: number, parent: number, ordinal: number): void {
     const { layout } = source
     const shape = layout.shape(row)
     if (this.#isCompact && isUnwrapped(layout, row)) {
@@ -148,7 +148,7 @@ class Lister {
     if (isRecord) this.#recordsOf = parent
   }
 
-  #hasChildren(source: Source, row: number): boolean {
+  #hasChildren(source: ListedLayout, row: number): boolean {
     const { layout } = source
     const [end, shape] = [layout.subtreeEnd(row), layout.shape(row)]
     for (let child = row + 1; child < end; child = layout.subtreeEnd(child))
@@ -158,9 +158,9 @@ class Lister {
   }
 
   /** The batch's row has its header; its records are beside it. */
-  #listBatch(source: Source, batch: number, entry: number, isOpen: boolean): void {
+  #listBatch(source: ListedLayout, batch: number, entry: number, isOpen: boolean): void {
     const { layout } = source
-    const parent = this.#slots[entry * STRIDE + SLOT.parent]!
+    const parent = this.#slots[entry * ENTRY_STRIDE + SLOT.parent]!
     const end = layout.subtreeEnd(batch)
     let [records, isHeader] = [0, true]
     for (let child = batch + 1; child < end; child = layout.subtreeEnd(child)) {
@@ -176,7 +176,7 @@ class Lister {
   }
 
   /** Below a folded row, only pinned rows and their ancestors are listed. */
-  #listChildren(source: Source, row: number, entry: number, isOpen: boolean): void {
+  #listChildren(source: ListedLayout, row: number, entry: number, isOpen: boolean): void {
     const { layout } = source
     const [end, shape] = [layout.subtreeEnd(row), layout.shape(row)]
     const table = isOpen ? this.#planTable(layout, row, entry) : undefined
@@ -211,15 +211,15 @@ class Lister {
     listAbsent(Infinity)
   }
 
-  #planTable(layout: Layout, row: number, entry: number): Table | undefined {
+  #planTable(layout: Layout, row: number, entry: number): TablePlan | undefined {
     const table =
-      this.#tableWidth > 0 ? planTable(layout, row, this.#tableWidth - this.#level(entry) * INDENT) : undefined
+      this.#tableWidth > 0 ? planTable(layout, row, this.#tableWidth - this.#level(entry) * INDENT_PX) : undefined
     if (table) this.#tables.set(entry, table)
     return table
   }
 
   /** Lists an element as a line of its table. False if it has something that no cell can show. */
-  #listCells(source: Source, element: number, parent: number, ordinal: number): boolean {
+  #listCells(source: ListedLayout, element: number, parent: number, ordinal: number): boolean {
     const { layout } = source
     const { struct } = layout.shape(element)
     const rows = struct && cellRows(layout, element, struct)

@@ -58,7 +58,7 @@ export function addedNoun(shape: NodeShape): string {
 }
 
 /** `3 records`, `12 records in 4 batches`, as the batches declare them. Undefined for older formats, which declare none. */
-export function countRecords(layout: Layout, row: number): string | undefined {
+export function formatRecordCount(layout: Layout, row: number): string | undefined {
   let [records, batches] = [0, 0]
   for (const batch of layout.children(row).slice(1)) {
     const count = layout.children(batch).find((child) => layout.shape(child).words === 'batch.recordCount')

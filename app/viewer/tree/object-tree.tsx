@@ -168,10 +168,10 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
   const active = Math.max(selected, 0)
   const was = useDocument(bytes.document, (state) => state.was)
   const changed = useDocument(bytes.document, (state) => state.changed)
-  const words = useDescriptions()
+  const descriptions = useDescriptions()
   const marks = useMemo(
-    (): TreeMarks => ({ problems, fault: bytes.fault, wrong, changed, was, stepOf, words }),
-    [problems, bytes.fault, wrong, changed, was, stepOf, words],
+    (): TreeMarks => ({ problems, fault: bytes.fault, wrong, changed, was, stepOf, descriptions }),
+    [problems, bytes.fault, wrong, changed, was, stepOf, descriptions],
   )
   useImperativeHandle(ref, () => ({ expandAll: (open) => setExpansion(open ? ALL_OPEN : ALL_CLOSED) }), [setExpansion])
 
@@ -188,7 +188,7 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
   )
   useLayoutEffect(() => {
     const view = { flat, active, wrong, element: element.current, point, openPopup, scrollTo }
-    commands.see({ ...view, changeExpansion: setExpansion })
+    commands.setView({ ...view, changeExpansion: setExpansion })
   }, [commands, flat, active, wrong, point, setExpansion, scrollTo])
 
   const pin = usePinnedRow(element)
@@ -208,8 +208,8 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
     if (selected >= 0) scrollTo(selected)
   }
   // Rows get their height with the descriptions.
-  const onWords = useEffectEvent(keepInView)
-  useEffect(() => onWords(), [words])
+  const onDescriptions = useEffectEvent(keepInView)
+  useEffect(() => onDescriptions(), [descriptions])
   // Something else in the pane was opened or closed.
   useResized(element, keepInView)
 

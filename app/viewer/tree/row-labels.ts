@@ -73,8 +73,8 @@ export function measureColumns(flat: FlatTree, lines: readonly number[]): { name
     name = Math.max(name, (flat.level(entry) - 1) * INDENT + rowName(flat, entry).length)
     if (!hasWideType(flat, entry)) type = Math.max(type, rowType(flat, entry).length)
   }
-  const roundUp = (widths: readonly number[], least: number): number =>
-    widths.find((one) => one >= least) ?? widths.at(-1)!
+  const roundUp = (widths: readonly number[], minWidth: number): number =>
+    widths.find((one) => one >= minWidth) ?? widths.at(-1)!
   // Sizes in the compact tree grow while one types.
   return { name: roundUp(NAME_WIDTHS, name), type: roundUp(TYPE_WIDTHS, flat.isCompact ? Math.max(type, 12) : type) }
 }

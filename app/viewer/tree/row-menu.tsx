@@ -5,8 +5,8 @@ import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
 import { ContextMenu } from '../../ui/menu.tsx'
 import { Awaited } from '../../ui/overlay.ts'
 import { viewStore } from '../../ui/view-store.ts'
-import { contentWord } from '../editors/edit-kind.ts'
-import { elementPlace } from '../editors/element-edits.ts'
+import { contentLabel } from '../editors/edit-kind.ts'
+import { splitElementPath } from '../editors/element-edits.ts'
 import { TagForm } from '../editors/tag-form.tsx'
 import { readAsGroups } from '../read-as/formats.ts'
 import { rowCopies } from '../copy/copy-row.ts'
@@ -73,13 +73,16 @@ function menuGroups(flat: FlatTree, entry: number, commands: TreeCommands): Menu
     flat.isSizeAndHeader(entry) ? layout.row(path) : row,
     viewStore.getState().secretsShown,
   )
-  const nullKey = isTag || elementPlace(path) ? undefined : 'Del'
+  const nullKey = isTag || splitElementPath(path) ? undefined : 'Del'
   return [
     group(
       [formats, { label: 'Read as', groups: formats }],
       [filter, item('Filter by this value', '=', () => filter?.())],
       [isNullable && !isNull, item('Set to null', nullKey, () => commands.setNull(entry, true))],
-      [isNullable && isNull, item(`Set to empty ${contentWord(shape)}`, 'Enter', () => commands.setNull(entry, false))],
+      [
+        isNullable && isNull,
+        item(`Set to empty ${contentLabel(shape)}`, 'Enter', () => commands.setNull(entry, false)),
+      ],
     ),
     group(
       [list, item(`Add ${list?.noun}`, 'Ins', () => commands.add(entry))],

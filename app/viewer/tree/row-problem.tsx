@@ -6,14 +6,14 @@ import { formatProblem, isBroken, type Problem } from '../../../codec/index.ts'
 /** Red only for errors; anything that is merely unusual stays grey. */
 export function RowProblem({ problem, path }: { readonly problem: Problem; readonly path: string }) {
   const sentence = withRowLabels(formatProblem(problem))
-  const words = inPlace(sentence, withRowLabels(path))
+  const text = withoutLocation(sentence, withRowLabels(path))
   return isBroken(problem.severity) ? (
     <span className="row-problem" title={sentence}>
-      {words}
+      {text}
     </span>
   ) : (
     <span className="row-words">
-      <span title={sentence}>{words}</span>
+      <span title={sentence}>{text}</span>
     </span>
   )
 }
@@ -28,8 +28,8 @@ export const RowRule = ({ rule }: { readonly rule: string }) => (
 /**
  * Removes the location from a message that is shown beside its row. A field without a row of its own keeps its name.
  */
-function inPlace(sentence: string, path: string): string {
-  const said = sentence.replace(/^At 0x[0-9a-f]+(?:, |: )/, '')
-  if (path === '') return said.replace(/^the /, 'The ')
-  return said.startsWith(path) ? said.slice(path.length).replace(/^[. ]/, '') : said
+function withoutLocation(sentence: string, path: string): string {
+  const rest = sentence.replace(/^At 0x[0-9a-f]+(?:, |: )/, '')
+  if (path === '') return rest.replace(/^the /, 'The ')
+  return rest.startsWith(path) ? rest.slice(path.length).replace(/^[. ]/, '') : rest
 }

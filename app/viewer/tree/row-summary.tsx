@@ -12,7 +12,7 @@ const MAX_PARTS = 8
 const MAX_SCALARS = 24
 
 /** A value with its name, or plain text. */
-interface Part {
+interface SummaryPart {
   readonly name?: string
   readonly value?: string
 }
@@ -29,22 +29,22 @@ export function formatScalars(layout: Layout, row: number, showSecrets: boolean)
 }
 
 /** The summary as text, for screen readers. */
-export const summaryText = (parts: readonly Part[]): string =>
+export const summaryText = (parts: readonly SummaryPart[]): string =>
   parts.map(({ name = '', value = '' }) => `${name} ${value}`.trim()).join(' · ')
 
 /** The parts of a folded row's summary. An array of structs has none: its row has their number. */
-export function summarize(flat: FlatTree, entry: number, showSecrets: boolean): Part[] {
+export function summarize(flat: FlatTree, entry: number, showSecrets: boolean): SummaryPart[] {
   const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
   const shape = layout.shape(row)
   const text = (at: number): string =>
     holdsScalars(layout, at) ? formatScalars(layout, at, showSecrets) : labelValue(layout, at, showSecrets).text
-  const named = (rows: readonly number[]): Part[] =>
+  const named = (rows: readonly number[]): SummaryPart[] =>
     rows
       .filter((at) => at >= 0 && text(at) !== '')
       .map((at) => ({ name: layout.name(at), value: `${text(at)}${errorName(layout, at)}` }))
   const keyAndValue = (at: number): number[] =>
     layout.children(at).filter((child) => /^(key|value)$/.test(layout.shape(child).name))
-  const pair = (at: number): Part => ({ value: keyAndValue(at).map(text).join(' = ') })
+  const pair = (at: number): SummaryPart => ({ value: keyAndValue(at).map(text).join(' = ') })
 
   if (flat.isSizeAndHeader(entry))
     return named(['size', 'header.correlationId', 'header.clientId'].map((path) => layout.row(path)))
@@ -71,7 +71,7 @@ function batchField(layout: Layout, batch: number, name: string): number {
   return -1
 }
 
-function summarizeBatch(layout: Layout, batch: number): Part[] {
+function summarizeBatch(layout: Layout, batch: number): SummaryPart[] {
   const field = (name: string): number => batchField(layout, batch, name)
   if (field('recordCount') < 0) return []
   const number = (name: string): bigint => BigInt(layout.value(field(name)) as number | bigint)

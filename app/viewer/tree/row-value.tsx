@@ -11,12 +11,12 @@ import {
 } from '../../../codec/index.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { useView } from '../../ui/view-store.ts'
-import { contentWord, holdsApiKey, type EditKind } from '../editors/edit-kind.ts'
+import { contentLabel, holdsApiKey, type EditKind } from '../editors/edit-kind.ts'
 import { FieldEditor } from '../editors/field-editor.tsx'
 import { NullSwitch } from '../editors/null-switch.tsx'
 import { holdsScalars, isHeaderCount, isRecords } from './compact-rules.ts'
 import type { FlatTree } from './flat-tree.ts'
-import { countRecords } from './growth.ts'
+import { formatRecordCount } from './growth.ts'
 import { rowName } from './row-labels.ts'
 import { formatScalars } from './row-summary.tsx'
 import { editKindOf, stop, useTreeCommands } from './tree-commands.ts'
@@ -42,7 +42,7 @@ function labelEntry(flat: FlatTree, entry: number, showSecrets: boolean, isWrong
   if (!flat.isCompact || isWrong) return shown
   if (isHeaderCount(shape)) return NOTHING
   if (shape.role === 'tagCount' && shown.look === 'idle') return { text: 'none', look: 'idle' }
-  const records = isRecords(shape) && shown.look !== 'null' ? countRecords(layout, row) : undefined
+  const records = isRecords(shape) && shown.look !== 'null' ? formatRecordCount(layout, row) : undefined
   // The inspector explains the encoding.
   return { text: records ?? shown.text, look: shown.look }
 }
@@ -114,7 +114,7 @@ export function RowValue({ flat, entry, content, isSelected, fixed, meaning }: R
             <NullSwitch
               label={label}
               isNull
-              word={contentWord(shape)}
+              word={contentLabel(shape)}
               onChange={() => void commands.setNull(entry, false)}
             />
           )}
@@ -151,7 +151,7 @@ export function AddButton({ what, onAdd }: AddButtonProps): ReactElement {
       onDoubleClick={stop}
       onClick={(event) => {
         event.stopPropagation()
-        commands.keepKeyboard(event)
+        commands.keepFocus(event)
         onAdd()
       }}
     >

@@ -2,7 +2,7 @@
 import { labelType, type Layout, type ResolvedField, type ResolvedStruct } from '../../../codec/index.ts'
 import { knownTagField } from './compact-rules.ts'
 
-export interface Table {
+export interface TablePlan {
   /** The plain fields, then the tagged ones. */
   readonly columns: readonly ResolvedField[]
   /** The value of `grid-template-columns`. */
@@ -11,9 +11,9 @@ export interface Table {
 }
 
 /** In pixels: a character, the padding of a cell, and the column of indexes without its digits. */
-const CHARACTER = 7.5
-const PADDING = 14
-const INDEX = 30
+const CHARACTER_PX = 7.5
+const PADDING_PX = 14
+const INDEX_COLUMN_PX = 30
 
 /** Characters that a value usually needs. */
 const VALUE_WIDTHS: Readonly<Partial<Record<ResolvedField['type']['kind'], number>>> = {
@@ -44,15 +44,15 @@ export function fieldType({ type, compact, nullable }: ResolvedField): string {
 export const nameParts = (name: string): string[] => name.split(/(?<=[a-z0-9_])(?=[A-Z])|(?<=_)(?=[a-z])/)
 
 /** The table of an array of two or more flat structs, if it fits into `width` pixels. */
-export function planTable(layout: Layout, row: number, width: number): Table | undefined {
+export function planTable(layout: Layout, row: number, width: number): TablePlan | undefined {
   const { element } = layout.shape(row)
   if (element?.kind !== 'struct') return undefined
   const count = Number(layout.value(row))
   const columns = [...element.struct.fields, ...element.struct.tagged]
   if (!(count >= 2) || columns.length === 0 || !columns.every(fitsCell)) return undefined
 
-  const index = INDEX + String(count - 1).length * CHARACTER
-  const pixels = (characters: number): number => Math.ceil(characters * CHARACTER + PADDING)
+  const index = INDEX_COLUMN_PX + String(count - 1).length * CHARACTER_PX
+  const pixels = (characters: number): number => Math.ceil(characters * CHARACTER_PX + PADDING_PX)
   const widthsWith = (head: (field: ResolvedField) => number): number[] =>
     columns.map((field) => pixels(Math.max(head(field), valueWidth(field))))
   // If space is short, the types are dropped first, and then the names wrap.
@@ -63,7 +63,7 @@ export function planTable(layout: Layout, row: number, width: number): Table | u
   ]
   const widths = choices.find((choice) => choice.reduce((sum, one) => sum + one, index) <= width)
   if (!widths) return undefined
-  const tracks = widths.map((least, i) => `minmax(${least}px, ${least * (isWordy(columns[i]!) ? 2 : 1)}fr)`)
+  const tracks = widths.map((minWidth, i) => `minmax(${minWidth}px, ${minWidth * (isWordy(columns[i]!) ? 2 : 1)}fr)`)
   return { columns, template: `${index}px ${tracks.join(' ')}`, showsTypes: widths === choices[0] }
 }
 

@@ -2,7 +2,7 @@
 import { memo, type ReactElement } from 'react'
 import { hexDigits, isBroken } from '../../../codec/index.ts'
 import { useSelection } from '../../document/selection.ts'
-import { describeRow } from './describe-row.ts'
+import { describeEntry } from './describe-row.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { rowName, rowType } from './row-labels.ts'
 import { Popup, RowActions } from './row-menu.tsx'
@@ -27,14 +27,14 @@ export const TableLine = memo(function TableLine(props: LineProps) {
   const next = entry + cells.length + 1
   const isFirst = flat.table(entry - 1) !== table
   const isHovered = useSelection(({ hovered }) => hovered?.document === id && hovered.path.startsWith(path))
-  const look = classNames({
+  const className = classNames({
     'tree-row is-table': true,
     'is-first': isFirst,
     'is-last': next >= flat.length || flat.table(next) !== table,
     'is-decompressed': layout !== flat.layout,
   })
   return (
-    <div role="group" className={look} data-region={flat.shape(entry).region} data-entry={entry}>
+    <div role="group" className={className} data-region={flat.shape(entry).region} data-entry={entry}>
       <span className="row-offset" aria-hidden="true">
         {hexDigits(layout.start(flat.row(entry)))}
       </span>
@@ -90,7 +90,7 @@ export function TableHead({ flat, entry, marks }: TableHeadProps): ReactElement 
       <div className="table-cells table-head" aria-hidden="true" style={{ gridTemplateColumns: template }}>
         <span />
         {columns.map((field, column) => (
-          <span key={field.name} title={describeRow(flat, entry + 1 + column, marks.words).about}>
+          <span key={field.name} title={describeEntry(flat, entry + 1 + column, marks.descriptions).about}>
             <Breakable name={field.name} /> {showsTypes && <small>{fieldType(field)}</small>}
             <StepBadge step={stepOfEntry(flat, entry + 1 + column, marks)} />
           </span>
@@ -107,8 +107,8 @@ function TableCell({ flat, entry, marks, active, selected, isExact }: LineProps)
   const isSelected = selected === entry
   const isHovered = useSelection(({ hovered }) => hovered?.document === id && hovered.path === path)
   const content = useRowContent(flat, entry, isSelected && isExact, false)
-  const { meaning } = describeRow(flat, entry, null)
-  const look = classNames({
+  const { meaning } = describeEntry(flat, entry, null)
+  const className = classNames({
     'table-cell': true,
     'is-absent': absent !== undefined,
     'is-hovered': isHovered,
@@ -122,7 +122,7 @@ function TableCell({ flat, entry, marks, active, selected, isExact }: LineProps)
   return (
     <span
       {...itemAttributes(flat, entry, commands, `${name} ${rowType(flat, entry)} ${content.shown.text} ${meaning}`)}
-      className={look}
+      className={className}
       aria-selected={isSelected}
       title={meaning === '' ? undefined : meaning}
       // The whole cell is the box of its value.

@@ -22,7 +22,7 @@ function treeOf(apiKey: number, version: number) {
   const layout = () => document.store.getState().layout
   const draw = () => {
     const flat = flatten(layout(), { expansion: state.expansion })
-    commands.see({
+    commands.setView({
       flat,
       active: 0,
       element: null,

@@ -61,18 +61,18 @@ export class TreeCommands implements EditorHost {
   }
 
   /** Called after each render. */
-  see(view: TreeView): void {
+  setView(view: TreeView): void {
     this.#view = view
   }
 
-  look(): TreeView {
+  getView(): TreeView {
     if (this.#view === null) throw new Error('A tree takes commands once it is drawn')
     return this.#view
   }
 
   /** Makes an entry the active one and, if it has bytes, selects it. */
   go(entry: number, scroll = true): void {
-    const { flat, point, scrollTo } = this.look()
+    const { flat, point, scrollTo } = this.getView()
     if (entry < 0 || entry >= flat.length) return
     this.#wanted = null
     const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
@@ -91,21 +91,21 @@ export class TreeCommands implements EditorHost {
 
   /** Marks the row under the pointer. */
   hover(entry: number): void {
-    const { flat } = this.look()
+    const { flat } = this.getView()
     selectionStore.getState().hover(this.bytes.document.id, flat.absent(entry) ? null : flat.path(entry))
   }
 
   open(kind: RowPopup['kind'], entry: number, left?: number): void {
-    const { flat, openPopup } = this.look()
+    const { flat, openPopup } = this.getView()
     openPopup({ kind, key: flat.key(entry), left })
   }
 
   closePopup(): void {
-    this.look().openPopup(null)
+    this.getView().openPopup(null)
   }
 
   toggle(entry: number, open?: boolean): void {
-    const { flat, changeExpansion } = this.look()
+    const { flat, changeExpansion } = this.getView()
     const now = flat.expanded(entry)
     if (now === undefined || now === open) return
     changeExpansion((expansion) => withOpen(expansion, [flat.key(entry)], !now))
@@ -113,7 +113,7 @@ export class TreeCommands implements EditorHost {
 
   /** Enter: edits what can be edited, adds where adding is offered, opens or closes the rest. */
   activate(entry: number): void {
-    const { flat, wrong } = this.look()
+    const { flat, wrong } = this.getView()
     if (flat.absent(entry)) return void this.add(entry)
     const shape = flat.shape(entry)
     const path = flat.path(entry)
@@ -129,20 +129,20 @@ export class TreeCommands implements EditorHost {
 
   /** Moves the focus into the editor of a row. */
   focusEditor(entry: number, scroll = true): void {
-    const { flat, element } = this.look()
+    const { flat, element } = this.getView()
     const path = flat.path(entry)
     this.go(entry, scroll)
     this.#wanted = path
     const input = element?.querySelector<HTMLElement>(`#tree-${this.id}-${entry} [data-editor]`)
-    if (input) this.arrive(input, path)
+    if (input) this.onEditorMount(input, path)
   }
 
   /** An editor has mounted. It gets the focus if that was requested, unless the focus has left the tree meanwhile. */
-  arrive(input: HTMLElement | null, path: string): void {
+  onEditorMount(input: HTMLElement | null, path: string): void {
     if (input === null || this.#wanted !== path) return
     this.#wanted = null
     const { activeElement, body } = document
-    if (activeElement !== body && !this.look().element?.contains(activeElement)) return
+    if (activeElement !== body && !this.getView().element?.contains(activeElement)) return
     input.focus()
     // A short value is selected, so that typing replaces it; in a longer text the user places the caret.
     if (input instanceof HTMLInputElement || (input instanceof HTMLTextAreaElement && input.rows === 1)) input.select()
@@ -158,20 +158,20 @@ export class TreeCommands implements EditorHost {
   }
 
   leaveEditor(by: 0 | 1 | -1 = 0): void {
-    const { element, active, flat } = this.look()
+    const { element, active, flat } = this.getView()
     this.settle()
     element?.focus({ preventScroll: true })
     if (by !== 0) this.go(lineBeside(flat, active, by))
   }
 
-  keepKeyboard = (event: MouseEvent): void => {
+  keepFocus = (event: MouseEvent): void => {
     event.preventDefault()
-    this.look().element?.focus({ preventScroll: true })
+    this.getView().element?.focus({ preventScroll: true })
   }
 
   /** The next row (or the one before, with -1) that has an editor to type in; false at the end. */
   editNext(from: string, by: 1 | -1): boolean {
-    const { flat } = this.look()
+    const { flat } = this.getView()
     const start = flat.find(from)
     for (let entry = start + by; start >= 0 && entry >= 0 && entry < flat.length; entry += by) {
       const kind = editKindOf(flat, entry)
@@ -191,20 +191,20 @@ export class TreeCommands implements EditorHost {
     const { document } = this.bytes
     await document.edit(edit)
     if (thenSelect === undefined || layoutWith(document.store.getState(), thenSelect).row(thenSelect) < 0) return
-    this.look().point(null)
+    this.getView().point(null)
     // A new element is opened, so that it can be filled in.
     if (edit.op === 'insert' && !/batch\[\d+\]$/.test(thenSelect))
-      this.look().changeExpansion((expansion) => withOpen(expansion, [thenSelect], true))
+      this.getView().changeExpansion((expansion) => withOpen(expansion, [thenSelect], true))
     this.select(thenSelect)
     requestAnimationFrame(() => {
-      const { flat, scrollTo } = this.look()
+      const { flat, scrollTo } = this.getView()
       scrollTo(flat.find(thenSelect))
     })
   }
 
   /** Sets a field to null, or from null to its smallest value. */
   setNull(entry: number, isNull: boolean): Promise<void> {
-    const { flat } = this.look()
+    const { flat } = this.getView()
     const path = flat.path(entry)
     if (!isNull) {
       this.go(entry, false)
@@ -233,7 +233,7 @@ export class TreeCommands implements EditorHost {
 
   /** Keys that are pressed meanwhile are buffered, because they are meant for the rows after the change. */
   private change(make: (flat: FlatTree) => Promise<void>): Promise<void> {
-    const done = make(this.look().flat)
+    const done = make(this.getView().flat)
     bufferKeys(done)
     return done
   }

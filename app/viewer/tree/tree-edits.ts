@@ -4,7 +4,7 @@ import { editKind } from '../editors/edit-kind.ts'
 import {
   addElement,
   duplicateElement,
-  elementPlace,
+  splitElementPath,
   moveElement,
   removeElement,
   siblingPath,
@@ -30,17 +30,17 @@ export async function add(maker: EditMaker, flat: FlatTree, entry: number, chose
   const path = flat.path(entry)
   const absent = flat.absent(entry)
   if (absent) return maker.edit({ op: 'set', path, value: valueToShow(absent) }, path)
-  const place = elementPlace(path)
-  const list = chosenList ?? listOf(flat, entry)?.path ?? place?.list
+  const element = splitElementPath(path)
+  const list = chosenList ?? listOf(flat, entry)?.path ?? element?.list
   if (list === undefined) return
   const layout = flat.layoutOf(entry)
-  if (layout.value(flat.row(entry)) === null && list !== place?.list) {
+  if (layout.value(flat.row(entry)) === null && list !== element?.list) {
     await setNull(maker, flat, entry, false)
     // Records that are no longer null have their first batch.
     if (list !== path) return
   }
   // For an element that is not a list itself, the new element comes right after it.
-  const index = list === place?.list ? place.index + 1 : countOf(layout, list)
+  const index = list === element?.list ? element.index + 1 : countOf(layout, list)
   const value = list.endsWith('.batch') ? await emptyBatch() : undefined
   await maker.edit(addElement(list, value, index), `${list}[${index}]`)
 }
@@ -52,7 +52,7 @@ export async function addSeveral(
   entry: number,
   what: number | string,
 ): Promise<void> {
-  const list = listOf(flat, entry)?.path ?? elementPlace(flat.path(entry))?.list
+  const list = listOf(flat, entry)?.path ?? splitElementPath(flat.path(entry))?.list
   if (list === undefined) return
   const index = countOf(flat.layoutOf(entry), list)
   const values =
@@ -66,16 +66,16 @@ export async function addSeveral(
 export async function duplicate(maker: EditMaker, flat: FlatTree, entry: number): Promise<void> {
   const path = flat.path(entry)
   const edit = duplicateElement(flat.layoutOf(entry), flat.row(entry), path)
-  const place = elementPlace(path)
-  if (edit !== null && place !== null) await maker.edit(edit, siblingPath(path, place.index + 1))
+  const element = splitElementPath(path)
+  if (edit !== null && element !== null) await maker.edit(edit, siblingPath(path, element.index + 1))
 }
 
 /** Moves an element one position up or down. */
 export async function move(maker: EditMaker, flat: FlatTree, entry: number, by: -1 | 1): Promise<void> {
   const path = flat.path(entry)
-  const place = elementPlace(path)
-  const edit = place === null ? null : moveElement(path, by, countOf(flat.layoutOf(entry), place.list))
-  if (edit !== null && place !== null) await maker.edit(edit, siblingPath(path, place.index + by))
+  const element = splitElementPath(path)
+  const edit = element === null ? null : moveElement(path, by, countOf(flat.layoutOf(entry), element.list))
+  if (edit !== null && element !== null) await maker.edit(edit, siblingPath(path, element.index + by))
 }
 
 /** Moves an element to the index `to` of its list. */
@@ -89,10 +89,10 @@ export async function remove(maker: EditMaker, flat: FlatTree, entry: number): P
   if (flat.absent(entry)) return
   const path = flat.path(entry)
   const shape = flat.shape(entry)
-  const place = elementPlace(path)
-  if (place !== null) {
-    const left = countOf(flat.layoutOf(entry), place.list) - 1
-    const next = left === 0 ? place.list : siblingPath(path, Math.min(place.index, left - 1))
+  const element = splitElementPath(path)
+  if (element !== null) {
+    const left = countOf(flat.layoutOf(entry), element.list) - 1
+    const next = left === 0 ? element.list : siblingPath(path, Math.min(element.index, left - 1))
     await maker.edit(removeElement(path), next)
   } else if (shape.field !== undefined && shape.field.tag >= 0) await maker.edit(removeElement(path))
   else if (shape.nullable === true && editKind(shape, path) !== null) await setNull(maker, flat, entry, true)

@@ -16,7 +16,7 @@ export interface TreeMarks {
   /** The path that the last edit set, and the text of its old value. */
   readonly was: { readonly path: string; readonly text: string } | null
   readonly stepOf: ShownBytes['stepOf']
-  readonly words: Words | null
+  readonly descriptions: Words | null
 }
 
 /** The props of a line. Entries are -1 if they are in another line. */

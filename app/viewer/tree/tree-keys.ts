@@ -9,7 +9,7 @@ import { lineBeside, type TreeCommands } from './tree-commands.ts'
 import { addSeveral } from './tree-edits.ts'
 
 /** After a longer pause, a letter starts a new type-ahead search. */
-const TYPE_AHEAD_PAUSE = 700
+const TYPE_AHEAD_PAUSE_MS = 700
 
 /**
  * The next entry whose name begins with `typed`, searching from `from` and wrapping around; -1 if there is none. A
@@ -27,7 +27,7 @@ export function typeAhead(typed: string, count: number, from: number, nameOf: (e
 }
 
 /** Lines that Page Up and Page Down move. */
-const PAGE = 20
+const PAGE_LINES = 20
 
 /** Letters typed so far, and when the last of them came. */
 export interface TypedLetters {
@@ -56,9 +56,9 @@ function actionOf(
     case 'ArrowUp':
       return down(-1)
     case 'PageDown':
-      return down(PAGE)
+      return down(PAGE_LINES)
     case 'PageUp':
-      return down(-PAGE)
+      return down(-PAGE_LINES)
     case 'Home':
       return to(0)
     case 'End':
@@ -111,7 +111,7 @@ function openSiblings(flat: FlatTree, entry: number, commands: TreeCommands): vo
   const keys: string[] = []
   for (let at = 0; at < flat.length; at++)
     if (flat.parent(at) === parent && flat.expanded(at) === false) keys.push(flat.key(at))
-  commands.look().changeExpansion((expansion) => withOpen(expansion, keys, true))
+  commands.getView().changeExpansion((expansion) => withOpen(expansion, keys, true))
 }
 
 /** Handles a key while the tree itself has the focus. Returns whether it was handled. */
@@ -129,7 +129,7 @@ export function treeKey(
   }
   if (event.ctrlKey || event.metaKey || event.altKey || !/^\w$/.test(event.key)) return false
   const now = performance.now()
-  typed.text = now - typed.time < TYPE_AHEAD_PAUSE ? typed.text + event.key : event.key
+  typed.text = now - typed.time < TYPE_AHEAD_PAUSE_MS ? typed.text + event.key : event.key
   typed.time = now
   const found = typeAhead(typed.text, flat.length, active, (entry) => rowName(flat, entry))
   if (found >= 0) commands.go(found)

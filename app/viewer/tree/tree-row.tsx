@@ -8,7 +8,7 @@ import { useView } from '../../ui/view-store.ts'
 import { openInspector } from '../inspector/inspector-slot.tsx'
 import { isFrameGroup } from './compact-rules.ts'
 import { CompressedStatus } from './compressed-status.tsx'
-import { describeRow } from './describe-row.ts'
+import { describeEntry } from './describe-row.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { listOf } from './growth.ts'
 import { hasWideType, rowName, rowSize, rowType } from './row-labels.ts'
@@ -33,7 +33,7 @@ export const TreeRow = memo(function TreeRow({ flat, entry, marks, active, selec
   const isHovered = useSelection(({ hovered }) => hovered?.document === id && hovered.path === path)
   const secretsShown = useView((view) => view.secretsShown)
   const content = useRowContent(flat, entry, isSelected && isExact, marks.wrong.includes(path))
-  const texts = useMemo(() => describeRow(flat, entry, marks.words), [flat, entry, marks.words])
+  const texts = useMemo(() => describeEntry(flat, entry, marks.descriptions), [flat, entry, marks.descriptions])
 
   const [name, type, expanded] = [rowName(flat, entry), rowType(flat, entry), flat.expanded(entry)]
   // The group around the size has the root's path.
@@ -42,14 +42,14 @@ export const TreeRow = memo(function TreeRow({ flat, entry, marks, active, selec
   const summary =
     (expanded === false && !content.isEditing) || isCompactBatch ? summarize(flat, entry, secretsShown) : []
   const hasSummary = summary.length > 0 && !content.isMasked
-  const isPacked = !isAbsent && layout === flat.layout && layout.isLeaf(row) && isCompressed(layout, row)
+  const isCompressedRow = !isAbsent && layout === flat.layout && layout.isLeaf(row) && isCompressed(layout, row)
   const was = marks.was?.path === path ? marks.was.text : undefined
   const step = stepOfEntry(flat, entry, marks)
   const about = (isSelected && content.kind === null && texts.fixed) || texts.about
   const isField = isAbsent || shape.role === 'field'
   // As in the inspector, a key or value includes its length.
   const start = layout.start(row > 0 && layout.shape(row - 1).role === 'prefix' ? row - 1 : row)
-  const look = classNames({
+  const className = classNames({
     'tree-row': true,
     'is-group': expanded !== undefined,
     'is-absent': isAbsent,
@@ -59,11 +59,11 @@ export const TreeRow = memo(function TreeRow({ flat, entry, marks, active, selec
     'is-selected': isSelected,
     'is-active': active === entry,
     'is-changed': isChanged(flat, entry, marks),
-    'is-undecoded': !isPacked && UNDECODED.has(shape.role),
+    'is-undecoded': !isCompressedRow && UNDECODED.has(shape.role),
     'is-error': isBroken(problem?.severity),
     'is-editing': content.isEditing,
     'has-wide-type': hasWideType(flat, entry) && !hasSummary,
-    'has-wide-value': (hasSummary && !isField) || isPacked,
+    'has-wide-value': (hasSummary && !isField) || isCompressedRow,
   })
   return (
     <div
@@ -73,7 +73,7 @@ export const TreeRow = memo(function TreeRow({ flat, entry, marks, active, selec
         commands,
         `${name} ${type} ${content.shown.text} ${hasSummary ? summaryText(summary) : ''}`,
       )}
-      className={look}
+      className={className}
       aria-expanded={expanded}
       aria-selected={isSelected}
       onDoubleClick={() => commands.toggle(entry)}
@@ -107,9 +107,9 @@ export const TreeRow = memo(function TreeRow({ flat, entry, marks, active, selec
             content={content}
             isSelected={isSelected}
             fixed={texts.fixed ?? undefined}
-            meaning={isPacked || (hasSummary && !isField) ? '' : texts.meaning}
+            meaning={isCompressedRow || (hasSummary && !isField) ? '' : texts.meaning}
           />
-          {isPacked && <CompressedStatus layout={layout} row={row} />}
+          {isCompressedRow && <CompressedStatus layout={layout} row={row} />}
           {hasSummary && !isField && <RowSummary flat={flat} entry={entry} />}
           <RowAdd flat={flat} entry={entry} />
           {hasSummary && isField && <RowSummary flat={flat} entry={entry} />}
@@ -119,7 +119,7 @@ export const TreeRow = memo(function TreeRow({ flat, entry, marks, active, selec
         ) : marks.fault?.rule !== undefined && marks.fault.path === path ? (
           <RowRule rule={marks.fault.rule} />
         ) : (
-          <RowWords step={step} about={isPacked || (hasSummary && !isField) ? undefined : about} />
+          <RowDescription step={step} about={isCompressedRow || (hasSummary && !isField) ? undefined : about} />
         )}
         {isSelected && !isAbsent && (
           <span className="row-place">
@@ -158,7 +158,7 @@ const RowTwist = memo(function RowTwist({
   return (
     <span
       className="row-twist"
-      onMouseDown={commands.keepKeyboard}
+      onMouseDown={commands.keepFocus}
       onDoubleClick={stop}
       onClick={(event) => {
         event.stopPropagation()
@@ -187,13 +187,13 @@ export function StepBadge({ step }: { readonly step: RowStep | undefined }): Rea
   return step ? <span className={`row-step is-${step.kind}`}>{step.label}</span> : null
 }
 
-interface RowWordsProps {
+interface RowDescriptionProps {
   readonly step: RowStep | undefined
   /** Undefined where the value takes the room. */
   readonly about: string | undefined
 }
 
-const RowWords = memo(function RowWords({ step, about }: RowWordsProps) {
+const RowDescription = memo(function RowDescription({ step, about }: RowDescriptionProps) {
   if (about === undefined && !step) return null
   return (
     <span className="row-words">

@@ -7,7 +7,7 @@ import { useDocument, useShownBytes, useShownLayout } from '../../document/shown
 import { useView } from '../../ui/view-store.ts'
 import { isUnwrapped, ownerRow } from './compact-rules.ts'
 import { ancestorKeys, UNTOUCHED, withOpen, type Expansion } from './expansion.ts'
-import { locate, type Contents, type FlatTree } from './flat-tree.ts'
+import { locate, type DecompressedLayouts, type FlatTree } from './flat-tree.ts'
 import { flatten } from './flatten.ts'
 
 export interface Listing {
@@ -69,34 +69,34 @@ export function useListing(isCompact: boolean, element: RefObject<HTMLElement | 
     [layout, isCompact, expansion, contents, tableWidth, wrong, wantedRow],
   )
 
-  const place = useMemo(() => (selection ? flat.locate(selection.path) : undefined), [flat, selection])
-  const located = place ? selection : null
+  const found = useMemo(() => (selection ? flat.locate(selection.path) : undefined), [flat, selection])
+  const located = found ? selection : null
   const [seen, setSeen] = useState({ located: null as Selection | null, isCompact })
   if (located !== seen.located || isCompact !== seen.isCompact) {
     setSeen({ located, isCompact })
     if (!isPointed) point(null)
     const start = isCompact === seen.isCompact ? expansion : UNTOUCHED
-    if (!place || isPointed) setExpansion(start)
+    if (!found || isPointed) setExpansion(start)
     else {
-      const row = isCompact && wantedRow === undefined ? ownerRow(place.layout, place.row) : place.row
-      const isListed = isCompact === seen.isCompact && [place.row, row].some((at) => flat.entryOf(at, place.host) >= 0)
-      setExpansion(isListed ? start : withOpen(start, ancestorKeys(place.layout, row, isCompact), true))
+      const row = isCompact && wantedRow === undefined ? ownerRow(found.layout, found.row) : found.row
+      const isListed = isCompact === seen.isCompact && [found.row, row].some((at) => flat.entryOf(at, found.host) >= 0)
+      setExpansion(isListed ? start : withOpen(start, ancestorKeys(found.layout, row, isCompact), true))
     }
   }
 
   const selected = useMemo(() => {
     const entry = isPointed ? flat.entryOfKey(pointed) : -1
-    return entry < 0 && place ? flat.nearest(place) : entry
-  }, [flat, place, pointed, isPointed])
+    return entry < 0 && found ? flat.nearest(found) : entry
+  }, [flat, found, pointed, isPointed])
   const isExact = selected >= 0 && flat.path(selected) === selection?.path
   const maxLength = Math.max(...[layout, ...contents.values()].map(({ bytes }) => bytes.length))
   return { flat, problems, wrong, located, selected, isExact, maxLength, setExpansion, point }
 }
 
-function isOmittedPath(layout: Layout, contents: Contents, path: string | undefined): boolean {
-  const place = path === undefined || path === 'header' ? undefined : locate(layout, contents, path)
+function isOmittedPath(layout: Layout, contents: DecompressedLayouts, path: string | undefined): boolean {
+  const found = path === undefined || path === 'header' ? undefined : locate(layout, contents, path)
   return (
-    place !== undefined && (ownerRow(place.layout, place.row) !== place.row || isUnwrapped(place.layout, place.row))
+    found !== undefined && (ownerRow(found.layout, found.row) !== found.row || isUnwrapped(found.layout, found.row))
   )
 }
 
@@ -114,7 +114,7 @@ function useWidth(element: RefObject<HTMLElement | null>): number {
   return width
 }
 
-function findContents(layout: Layout, opened: readonly OpenedRow[]): Contents {
+function findContents(layout: Layout, opened: readonly OpenedRow[]): DecompressedLayouts {
   const contents = new Map<number, Layout>()
   for (const { path, layout: content } of opened) {
     const row = layout.row(path)

@@ -7,21 +7,21 @@ import type { RecordLocation } from '../../workers/conversation/record-list.ts'
 
 let latest: RecordLocation | undefined
 
-export async function revealRecord(document: ByteDocument, place: RecordLocation): Promise<void> {
-  latest = place
+export async function revealRecord(document: ByteDocument, record: RecordLocation): Promise<void> {
+  latest = record
   const { layout, opened } = document.store.getState()
-  const line = layout.lineage(Math.max(0, layout.at(place.batchStart)))
+  const line = layout.lineage(Math.max(0, layout.at(record.batchStart)))
   const batch = line.find((row) => ['batch', 'message'].includes(layout.shape(row).role))
   if (batch === undefined) return
-  if (place.index < 0) {
+  if (record.index < 0) {
     selectionStore.getState().select(document.id, layout.path(batch), 'link')
     return
   }
   const holder = isCompressed(layout, batch) ? layout.path(layout.subtreeEnd(batch) - 1) : undefined
   if (holder !== undefined && !opened.some((row) => row.path === holder && row.layout)) await document.open(holder)
   const inner = layout.shape(batch).role === 'batch' ? 'records' : holder && 'message'
-  const path = layout.path(batch) + (inner ? `.${inner}[${place.index}]` : '')
+  const path = layout.path(batch) + (inner ? `.${inner}[${record.index}]` : '')
   const payload = `${path}.value.payload`
   const hasPayload = layoutWith(document.store.getState(), payload).row(payload) >= 0
-  if (latest === place) selectionStore.getState().select(document.id, hasPayload ? payload : `${path}.value`, 'link')
+  if (latest === record) selectionStore.getState().select(document.id, hasPayload ? payload : `${path}.value`, 'link')
 }

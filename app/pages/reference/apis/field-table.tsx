@@ -15,7 +15,7 @@ import { apiReferenceHref } from '../../../text/reference/articles.ts'
 import { describeRelease } from '../../../text/version-marks.ts'
 import { fieldHistory, type FieldSpan } from '../../../viewer/inspector/field-history.ts'
 
-const MARKS: Readonly<Record<FieldSpan['look'], string>> = { absent: '', plain: '●', flexible: 'C', tagged: 'T' }
+const MARKS: Readonly<Record<FieldSpan['kind'], string>> = { absent: '', plain: '●', flexible: 'C', tagged: 'T' }
 
 interface FieldRow {
   readonly field: FieldSchema
@@ -32,7 +32,7 @@ function listRows(schema: MessageSchema, fields: readonly FieldSchema[], parent?
     const spans = new Map<number, FieldSpan>()
     for (const span of fieldHistory(field, schema))
       for (let version = span.from; version <= span.to; version++)
-        if (span.look !== 'absent' && (parent?.spans.has(version) ?? true)) spans.set(version, span)
+        if (span.kind !== 'absent' && (parent?.spans.has(version) ?? true)) spans.set(version, span)
     // A struct that two fields share can have fields that are never sent in one of them.
     if (spans.size === 0) return []
     const above = parent ? `${parent.path}${parent.field.type.startsWith('[]') ? '[0]' : ''}` : 'body'
@@ -51,7 +51,7 @@ function formatSpan({ versions: all }: ApiInfo, versions: readonly number[]): st
 /** The release that introduced a field, its tag, where it is nullable, and its default. */
 function listTraits(api: ApiInfo, { field, spans }: FieldRow): string[] {
   const versions = [...spans.keys()]
-  const nullable = versions.filter((version) => spans.get(version)!.words.includes('nullable'))
+  const nullable = versions.filter((version) => spans.get(version)!.description.includes('nullable'))
   const isReleased = describeLifetime(api.apiKey, versions[0]!).startsWith('since')
   const release = describeRelease(api, versions[0]!).replace(/, (removed|back) .*/, '')
   return [
@@ -113,8 +113,8 @@ export function FieldTable({ api, side, words }: FieldTableProps) {
                   </small>
                 </td>
                 {versions.map((column) => (
-                  <td key={column} title={spans.get(column)?.words}>
-                    {MARKS[spans.get(column)?.look ?? 'absent']}
+                  <td key={column} title={spans.get(column)?.description}>
+                    {MARKS[spans.get(column)?.kind ?? 'absent']}
                   </td>
                 ))}
               </tr>

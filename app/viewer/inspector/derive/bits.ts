@@ -1,9 +1,9 @@
 /** Numbers whose bits have a meaning each: attributes, operations, and the tags of Protobuf. */
 import { bitsOf, type Layout } from '../../../../codec/index.ts'
-import { binary, type Step } from './step.ts'
+import { binary, type DerivationStep } from './step.ts'
 
 /** The meaning of each group of bits that is set, lowest first. */
-export function bitSteps(layout: Layout, row: number, bytes: Uint8Array): Step[] {
+export function bitSteps(layout: Layout, row: number, bytes: Uint8Array): DerivationStep[] {
   const bits = bitsOf(layout, row)
   if (!bits) return []
   if (bits.unset !== undefined) return [{ about: 'Sentinel', text: `${bits.unset}.` }]
@@ -29,7 +29,7 @@ const WIRE_TYPES: Readonly<Record<number, string>> = {
 }
 
 /** Field number and wire type of a Protobuf field. */
-export const protobufTagSteps = (tag: bigint): Step[] => [
+export const protobufTagSteps = (tag: bigint): DerivationStep[] => [
   { about: `${String(tag)} >> 3`, text: `field number ${String(tag >> 3n)}.` },
   {
     about: 'Low 3 bits',

@@ -1,15 +1,15 @@
 /** The checksum of a batch or message: which bytes it covers, and the checksum of these bytes. */
 import { hexDigits, meaningOf, type Layout, hexText } from '../../../../codec/index.ts'
-import { count, type Step } from './step.ts'
+import { count, type DerivationStep } from './step.ts'
 
 interface Checked {
-  readonly steps: readonly Step[]
+  readonly steps: readonly DerivationStep[]
   /** The computed checksum; undefined if some bytes are missing. */
-  readonly leads: bigint | undefined
+  readonly computed: bigint | undefined
 }
 
 /** The stored number. Only the digits of a checksum matter. */
-export const checksumStored = (bytes: Uint8Array): Step => ({
+export const checksumStored = (bytes: Uint8Array): DerivationStep => ({
   about: 'Big-endian',
   text: `unsigned 0x${hexText(bytes).replaceAll(' ', '')}.`,
 })
@@ -22,17 +22,17 @@ export function checksumSteps(layout: Layout, row: number, stored: bigint): Chec
   const sum = ofBatch ? 'CRC-32C' : 'CRC-32'
   const fields = ofBatch ? 'attributes to the last record' : 'magic to the value'
   const range = `from ${fields}: ${count(end - from, 'byte')}, ${hexDigits(from)} to ${hexDigits(end - 1)}.`
-  const said = meaningOf(layout, row) ?? ''
-  const other = /0x([0-9a-f]+)$/.exec(said)?.[1]
-  const steps: Step[] = [{ about: sum, text: range }]
-  if (said.endsWith('matches')) {
+  const meaning = meaningOf(layout, row) ?? ''
+  const other = /0x([0-9a-f]+)$/.exec(meaning)?.[1]
+  const steps: DerivationStep[] = [{ about: sum, text: range }]
+  if (meaning.endsWith('matches')) {
     steps.push({ about: 'Matches', text: 'the computed checksum.' })
-    return { steps, leads: stored }
+    return { steps, computed: stored }
   }
   if (other === undefined) {
     steps.push({ about: 'Not checked', text: 'because the batch is truncated.' })
-    return { steps, leads: undefined }
+    return { steps, computed: undefined }
   }
   steps.push({ about: 'Mismatch', text: `with the computed 0x${other}.` })
-  return { steps, leads: BigInt(`0x${other}`) }
+  return { steps, computed: BigInt(`0x${other}`) }
 }

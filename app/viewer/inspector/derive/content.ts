@@ -1,9 +1,9 @@
 /** Text, bytes and UUIDs: with a length before them, or up to the end of what contains them. */
 import { base64UrlEncode, hexDigits, utf8Decode, visibleText, hexText } from '../../../../codec/index.ts'
-import { count, type Step, type Subject } from './step.ts'
+import { count, type DerivationStep, type DerivationInput } from './step.ts'
 
 /** Text in UTF-8; where a character takes several bytes, the first that does. */
-export function textSteps(content: Uint8Array, hidden: boolean): Step[] {
+export function textSteps(content: Uint8Array, hidden: boolean): DerivationStep[] {
   if (content.length === 0) return [{ about: 'Empty', text: 'string.' }]
   if (hidden) return [{ about: count(content.length, 'byte'), text: 'of UTF-8, masked until secrets are shown.' }]
   const at = content.findIndex((byte) => byte >= 0x80)
@@ -21,7 +21,7 @@ export function textSteps(content: Uint8Array, hidden: boolean): Step[] {
 }
 
 /** Bytes as they are. */
-export const bytesSteps = (content: Uint8Array, hidden: boolean): Step[] =>
+export const bytesSteps = (content: Uint8Array, hidden: boolean): DerivationStep[] =>
   content.length === 0
     ? [{ about: 'Empty', text: 'but not null.' }]
     : [
@@ -32,7 +32,7 @@ export const bytesSteps = (content: Uint8Array, hidden: boolean): Step[] =>
       ]
 
 /** Sixteen bytes and the two ways in which they are written. */
-export function uuidSteps(bytes: Uint8Array): { steps: Step[]; value: string } {
+export function uuidSteps(bytes: Uint8Array): { steps: DerivationStep[]; value: string } {
   const hex = hexText(bytes).replaceAll(' ', '')
   const groups = hex.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5')
   const value = base64UrlEncode(bytes)
@@ -46,7 +46,7 @@ export function uuidSteps(bytes: Uint8Array): { steps: Step[]; value: string } {
 }
 
 /** Why a row without a length of its own ends where it does. */
-export function extentStep({ layout, row }: Subject): Step | undefined {
+export function extentStep({ layout, row }: DerivationInput): DerivationStep | undefined {
   const { role, words } = layout.shape(row)
   const before = row > 0 ? layout.shape(row - 1) : undefined
   const size = count(layout.end(row) - layout.start(row), 'byte')

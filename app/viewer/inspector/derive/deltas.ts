@@ -1,10 +1,10 @@
 /** Deltas: the offsets and timestamps of records, which are relative to those of their batch. */
 import type { Layout } from '../../../../codec/index.ts'
-import { signed, type Step } from './step.ts'
+import { signed, type DerivationStep } from './step.ts'
 
 interface Sum {
-  readonly step: Step
-  readonly leads: bigint
+  readonly step: DerivationStep
+  readonly computed: bigint
 }
 
 /** The base that the number at `row` is added to, and the sum; undefined for other numbers. */
@@ -23,20 +23,20 @@ export function addedToBase(layout: Layout, row: number, value: bigint): Sum | u
   }
 }
 
-interface Place {
+interface LayoutRow {
   readonly layout: Layout
   readonly row: number
 }
 
 /** The batch of a record. It can be in the bytes that these were decompressed from. */
-function batchAround(layout: Layout, row: number): Place | undefined {
+function batchAround(layout: Layout, row: number): LayoutRow | undefined {
   const batch = layout.lineage(row).findLast((at) => layout.shape(at).role === 'batch')
   if (batch !== undefined) return { layout, row: batch }
   const { origin } = layout
   return origin && { layout: origin.layout, row: origin.layout.parent(origin.row) }
 }
 
-function numberIn({ layout, row }: Place, name: string): bigint | undefined {
+function numberIn({ layout, row }: LayoutRow, name: string): bigint | undefined {
   const found = layout.children(row).find((child) => layout.shape(child).name === name)
   const value = found === undefined ? undefined : layout.value(found)
   return typeof value === 'number' || typeof value === 'bigint' ? BigInt(value) : undefined
@@ -45,14 +45,14 @@ function numberIn({ layout, row }: Place, name: string): bigint | undefined {
 const plus = (base: bigint, value: bigint): string =>
   value < 0n ? `${signed(base)} − ${String(-value)}` : `${signed(base)} + ${String(value)}`
 
-function offset(batch: Place | undefined, name: string, value: bigint): Sum | undefined {
+function offset(batch: LayoutRow | undefined, name: string, value: bigint): Sum | undefined {
   const base = batch && numberIn(batch, name)
   if (base === undefined) return undefined
-  const leads = base + value
-  return { step: { about: 'Base offset', text: `${plus(base, value)} = offset ${signed(leads)}.` }, leads }
+  const computed = base + value
+  return { step: { about: 'Base offset', text: `${plus(base, value)} = offset ${signed(computed)}.` }, computed }
 }
 
-function time(batch: Place | undefined, value: bigint): Sum | undefined {
+function time(batch: LayoutRow | undefined, value: bigint): Sum | undefined {
   if (batch === undefined) return undefined
   const appended = ((numberIn(batch, 'attributes') ?? 0n) & 8n) !== 0n
   const base = numberIn(batch, appended ? 'maxTimestamp' : 'baseTimestamp')
@@ -64,12 +64,12 @@ function time(batch: Place | undefined, value: bigint): Sum | undefined {
         about: 'LogAppendTime',
         text: `ignores the delta and uses the batch’s maxTimestamp, ${signed(base)}.`,
       },
-      leads: base,
+      computed: base,
     }
-  const leads = base + value
+  const computed = base + value
   return {
-    step: { about: 'Base timestamp', text: `${plus(base, value)} = ${signed(leads)} ms since the epoch.` },
-    leads,
+    step: { about: 'Base timestamp', text: `${plus(base, value)} = ${signed(computed)} ms since the epoch.` },
+    computed,
   }
 }
 
@@ -82,7 +82,7 @@ function wrapped(layout: Layout, value: bigint): Sum | undefined {
   const outer = numberIn(wrapper, 'offset')
   const inner = last === undefined ? undefined : numberIn({ layout, row: last }, 'offset')
   if (numberIn(wrapper, 'magic') !== 1n || outer === undefined || inner === undefined) return undefined
-  const leads = outer - inner + value
-  const text = `has the offset of its last message: ${signed(outer)} − ${signed(inner)} + ${signed(value)} = offset ${signed(leads)}.`
-  return { step: { about: 'Wrapper', text }, leads }
+  const computed = outer - inner + value
+  const text = `has the offset of its last message: ${signed(outer)} − ${signed(inner)} + ${signed(value)} = offset ${signed(computed)}.`
+  return { step: { about: 'Wrapper', text }, computed }
 }

@@ -1,11 +1,11 @@
 /** What a length, a count, a marker or a tag number says about the bytes around it. */
 import { contentStart, type Layout, type NodeShape } from '../../../../codec/index.ts'
-import { count, type Step, type Subject } from './step.ts'
-import { lessOne, unsignedVarint } from './varints.ts'
-import { wholeNumber } from './numbers.ts'
+import { count, type DerivationStep, type DerivationInput } from './step.ts'
+import { minusOneStep, unsignedVarint } from './varints.ts'
+import { fixedInteger } from './numbers.ts'
 
 /** The last step for a number that describes other rows: what it means for them. */
-export function consequence({ layout, row }: Subject, value: bigint): Step | undefined {
+export function consequence({ layout, row }: DerivationInput, value: bigint): DerivationStep | undefined {
   const { role, words } = layout.shape(row)
   if (words?.startsWith('avro.') === true && role !== 'prefix') return avroStep(layout.shape(row), value)
   const about = role === 'marker' ? 'Marker' : role === 'prefix' ? 'Length' : 'Count'
@@ -34,7 +34,7 @@ export function consequence({ layout, row }: Subject, value: bigint): Step | und
   }
 }
 
-function avroStep({ words, names }: NodeShape, value: bigint): Step | undefined {
+function avroStep({ words, names }: NodeShape, value: bigint): DerivationStep | undefined {
   const name = names?.[Number(value)]
   if (name !== undefined)
     return { about: words === 'avro.enum' ? 'Enum index' : 'Union index', text: `${value} selects ${name}.` }
@@ -63,7 +63,7 @@ function measuredBy(layout: Layout, row: number): number {
 }
 
 /** Compares a declared length with the bytes that are present. */
-function measured(layout: Layout, row: number, value: bigint): Step {
+function measured(layout: Layout, row: number, value: bigint): DerivationStep {
   if (value < 0n) return { about: 'Length', text: '−1 means null.' }
   const owner = measuredBy(layout, row)
   const there = BigInt(layout.end(owner) - layout.end(row))
@@ -80,16 +80,16 @@ function tagText(layout: Layout, row: number): string {
 }
 
 /** The length in front of text or bytes, and where the content begins; -1 for null. */
-export function prefixSteps({ layout, row, bytes }: Subject): { steps: Step[]; content: number } {
+export function prefixSteps({ layout, row, bytes }: DerivationInput): { steps: DerivationStep[]; content: number } {
   const shape = layout.shape(row)
   const { code, nullable = false } = shape
   const content = contentStart(shape, bytes, 0)
   const prefix = content < 0 ? bytes : bytes.subarray(0, content)
   if (code === 'compactString' || code === 'compactBytes') {
     const { steps, value } = unsignedVarint(prefix, 32)
-    return { steps: [...steps, lessOne(value, 'byte', nullable)], content }
+    return { steps: [...steps, minusOneStep(value, 'byte', nullable)], content }
   }
-  const { steps, value } = wholeNumber(prefix, true)
+  const { steps, value } = fixedInteger(prefix, true)
   const meant =
     value < 0n
       ? { about: 'Length', text: '−1 means null.' }

@@ -1,15 +1,15 @@
 /** Numbers of a fixed size: the weights of their bytes, two's complement, and the parts of IEEE 754. */
-import { binary, power, raised, signed, sumText, type Step } from './step.ts'
+import { binary, power, raised, signed, sumText, type DerivationStep } from './step.ts'
 
-interface Whole {
-  readonly steps: readonly Step[]
+interface IntegerSteps {
+  readonly steps: readonly DerivationStep[]
   readonly value: bigint
 }
 
 const asUnsigned = (bytes: Uint8Array): bigint => bytes.reduce((sum, byte) => sum * 256n + BigInt(byte), 0n)
 
 /** A fixed-size integer, in two's complement if `sign` is set. */
-export function wholeNumber(bytes: Uint8Array, sign: boolean, written: 'big' | 'little' = 'big'): Whole {
+export function fixedInteger(bytes: Uint8Array, sign: boolean, written: 'big' | 'little' = 'big'): IntegerSteps {
   const order = written === 'big' ? bytes : bytes.toReversed()
   const unsigned = asUnsigned(order)
   const bits = 8 * bytes.length
@@ -34,14 +34,14 @@ export function wholeNumber(bytes: Uint8Array, sign: boolean, written: 'big' | '
 function weights(bytes: Uint8Array): string {
   const terms = Array.from(bytes, (byte, i) => [byte, bytes.length - 1 - i] as const)
     .filter(([byte]) => byte !== 0)
-    .map(([byte, place]) => (place === 0 ? String(byte) : `${String(byte)} × ${power(256, place)}`))
+    .map(([byte, exponent]) => (exponent === 0 ? String(byte) : `${String(byte)} × ${power(256, exponent)}`))
   if (bytes.length === 1) return ''
   if (terms.length === 0) return ''
   return terms.length === 1 && bytes.at(-1) !== 0 ? '' : `${sumText(terms)} = `
 }
 
-interface Real {
-  readonly steps: readonly Step[]
+interface FloatSteps {
+  readonly steps: readonly DerivationStep[]
   readonly value: number
 }
 
@@ -49,14 +49,14 @@ interface Real {
 const FORMS: Readonly<Record<number, readonly [exponent: number, fraction: number]>> = { 4: [8, 23], 8: [11, 52] }
 
 /** A floating-point number of four or eight bytes. */
-export function realNumber(bytes: Uint8Array, written: 'big' | 'little'): Real {
+export function floatingPoint(bytes: Uint8Array, written: 'big' | 'little'): FloatSteps {
   const [exponentBits, fractionBits] = FORMS[bytes.length]!
   const bits = asUnsigned(written === 'big' ? bytes : bytes.toReversed())
   const fraction = bits & ((1n << BigInt(fractionBits)) - 1n)
   const exponent = Number((bits >> BigInt(fractionBits)) & ((1n << BigInt(exponentBits)) - 1n))
   const negative = bits >> BigInt(exponentBits + fractionBits) === 1n
   const bias = 2 ** (exponentBits - 1) - 1
-  const steps: Step[] = [
+  const steps: DerivationStep[] = [
     {
       about: 'IEEE 754',
       text: `${written}-endian.`,
@@ -69,20 +69,20 @@ export function realNumber(bytes: Uint8Array, written: 'big' | 'little'): Real {
     return { steps: [...steps, { about: 'Exponent', text }], value }
   }
   // A subnormal number has no implicit leading one.
-  const least = exponent === 0
-  const scale = (least ? 1 : exponent) - bias
-  const mantissa = Number(fraction) / 2 ** fractionBits + (least ? 0 : 1)
+  const isSubnormal = exponent === 0
+  const scale = (isSubnormal ? 1 : exponent) - bias
+  const mantissa = Number(fraction) / 2 ** fractionBits + (isSubnormal ? 0 : 1)
   const value = (negative ? -1 : 1) * mantissa * 2 ** scale
   return {
     steps: [
       ...steps,
       {
         about: 'Exponent',
-        text: `${String(exponent)}${least ? ' counts as 1' : ''}, minus ${String(bias)}: 2${raised(scale)}.`,
+        text: `${String(exponent)}${isSubnormal ? ' counts as 1' : ''}, minus ${String(bias)}: 2${raised(scale)}.`,
       },
       {
         about: 'Fraction',
-        text: `${least ? '' : '1 + '}${String(fraction)} ÷ ${power(2, fractionBits)} = ${String(mantissa)}.`,
+        text: `${isSubnormal ? '' : '1 + '}${String(fraction)} ÷ ${power(2, fractionBits)} = ${String(mantissa)}.`,
       },
       { about: 'Value', text: `${negative ? '−' : ''}${String(mantissa)} × 2${raised(scale)} = ${realText(value)}.` },
     ],
@@ -93,7 +93,7 @@ export function realNumber(bytes: Uint8Array, written: 'big' | 'little'): Real {
 const realText = (value: number): string => (Object.is(value, -0) ? '−0' : signed(value))
 
 /** One byte for true or false. */
-export const boolStep = (bytes: Uint8Array): Step => ({
+export const boolStep = (bytes: Uint8Array): DerivationStep => ({
   about: 'Boolean',
   text: bytes[0] === 0 ? '0 is false.' : 'Anything but 0 is true.',
 })

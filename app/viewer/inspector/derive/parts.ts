@@ -1,16 +1,16 @@
 /** Rows that consist of others: structs, arrays, record sets, and bytes that were opened. */
 import { isCodec, type Layout } from '../../../../codec/index.ts'
-import { count, type Step } from './step.ts'
+import { count, type DerivationStep } from './step.ts'
 
-const MOST_NAMED = 6
+const MAX_NAMED_PARTS = 6
 
 /** What a row consists of, in order, with the bytes of each part. The `first` parts, which are explained already, are left out. */
-export function partsStep(layout: Layout, row: number, noun = 'part', first = 0): Step {
+export function partsStep(layout: Layout, row: number, noun = 'part', first = 0): DerivationStep {
   const parts = layout.children(row).slice(first)
   const size = count(parts[0] === undefined ? 0 : layout.end(row) - layout.start(parts[0]), 'byte')
   if (parts.length === 0) return { about: size, text: first === 0 ? 'of content.' : 'follow.' }
   const named = parts
-    .slice(0, MOST_NAMED)
+    .slice(0, MAX_NAMED_PARTS)
     .map((part) => `${partName(layout, part)} ${String(layout.end(part) - layout.start(part))}`)
   const rest = parts.length - named.length
   const list = rest > 0 ? `${named.join(', ')}, and ${String(rest)} more` : named.join(', ')
@@ -35,13 +35,13 @@ export function partNoun(layout: Layout, row: number): string {
 }
 
 /** How decompressed bytes were made; undefined for other roots. */
-export function openedStep({ origin, bytes }: Layout): Step | undefined {
+export function openedStep({ origin, bytes }: Layout): DerivationStep | undefined {
   if (!origin) return undefined
   const { layout, row } = origin
-  const packed = layout.end(row) - layout.start(row)
+  const compressedSize = layout.end(row) - layout.start(row)
   const codec = layout.shape(row).type
   return {
     about: isCodec(codec) ? codec : 'opened',
-    text: `${count(packed, 'byte')} decompressed to ${count(bytes.length, 'byte')}; offsets count from the first decompressed byte.`,
+    text: `${count(compressedSize, 'byte')} decompressed to ${count(bytes.length, 'byte')}; offsets count from the first decompressed byte.`,
   }
 }

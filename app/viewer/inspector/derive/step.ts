@@ -2,22 +2,22 @@
 import { type Layout, type Value, hexText } from '../../../../codec/index.ts'
 
 /** One step: the rule that applies, and its result here. */
-export interface Step {
+export interface DerivationStep {
   readonly about: string
   readonly text: string
 }
 
 /** How bytes become a value. */
 export interface Derivation {
-  readonly steps: readonly Step[]
+  readonly steps: readonly DerivationStep[]
   /** The result of the steps, computed only from the bytes; undefined for rows that only group others. */
   readonly result: Value | undefined
   /** The offset or time in ms that a delta leads to, or the checksum that the bytes have. */
-  readonly leads?: bigint | undefined
+  readonly computed?: bigint | undefined
 }
 
 /** The row to derive. */
-export interface Subject {
+export interface DerivationInput {
   readonly layout: Layout
   readonly row: number
   readonly bytes: Uint8Array
@@ -25,11 +25,13 @@ export interface Subject {
   readonly hidden: boolean
 }
 
-const WHOLE_HEX = 4
+const MAX_FULL_HEX_BYTES = 4
 
 /** All of a few bytes; otherwise the first and the last. */
 export const shortHex = (bytes: Uint8Array): string =>
-  bytes.length <= WHOLE_HEX ? hexText(bytes) : `${hexText(bytes.subarray(0, 1))}…${hexText(bytes.subarray(-1))}`
+  bytes.length <= MAX_FULL_HEX_BYTES
+    ? hexText(bytes)
+    : `${hexText(bytes.subarray(0, 1))}…${hexText(bytes.subarray(-1))}`
 
 /** Eight digits a byte. */
 export const binary = (bytes: Uint8Array): string =>
@@ -50,8 +52,8 @@ export const power = (base: number, exponent: number): string =>
 export const raised = (exponent: number): string =>
   Array.from(String(exponent), (sign) => (sign === '-' ? '⁻' : '⁰¹²³⁴⁵⁶⁷⁸⁹'.charAt(Number(sign)))).join('')
 
-const MOST_TERMS = 6
+const MAX_TERMS = 6
 
 /** The terms of a sum, abbreviated if there are many. */
 export const sumText = (terms: readonly string[]): string =>
-  (terms.length <= MOST_TERMS ? terms : [...terms.slice(0, 3), '…', terms.at(-1)]).join(' + ')
+  (terms.length <= MAX_TERMS ? terms : [...terms.slice(0, 3), '…', terms.at(-1)]).join(' + ')

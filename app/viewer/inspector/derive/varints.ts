@@ -1,12 +1,12 @@
 /** Variable-length integers: seven bits a byte, zigzag, two's complement, and lengths that are written plus one. */
-import { binary, count, power, signed, sumText, type Step } from './step.ts'
+import { binary, count, power, signed, sumText, type DerivationStep } from './step.ts'
 
 interface Unsigned {
-  readonly steps: readonly Step[]
+  readonly steps: readonly DerivationStep[]
   readonly value: bigint
 }
 
-const SHOWN_IN_BITS = 3
+const MAX_BINARY_BYTES = 3
 
 /** Decodes an unsigned varint, and keeps its low `bits` bits. */
 export function unsignedVarint(bytes: Uint8Array, bits: 32 | 64): Unsigned {
@@ -17,16 +17,16 @@ export function unsignedVarint(bytes: Uint8Array, bits: 32 | 64): Unsigned {
   return { steps, value }
 }
 
-const oneByte = (bytes: Uint8Array, value: bigint): Step => ({
+const oneByte = (bytes: Uint8Array, value: bigint): DerivationStep => ({
   about: 'Varint',
   text: `${binary(bytes)} = ${String(value)}; a top bit of 0 ends it.`,
 })
 
-function severalBytes(bytes: Uint8Array, value: bigint): Step[] {
+function severalBytes(bytes: Uint8Array, value: bigint): DerivationStep[] {
   const terms = Array.from(bytes, (byte, i) => [byte & 0x7f, i] as const)
     .filter(([group]) => group !== 0)
     .map(([group, i]) => (i === 0 ? String(group) : `${String(group)} × ${power(128, i)}`))
-  const bits = bytes.length <= SHOWN_IN_BITS ? binary(bytes) : `${String(bytes.length)} bytes`
+  const bits = bytes.length <= MAX_BINARY_BYTES ? binary(bytes) : `${String(bytes.length)} bytes`
   const sum = terms.length > 1 ? `${sumText(terms)} = ` : ''
   return [
     { about: 'Varint', text: `${bits}; a top bit of 1 continues it.` },
@@ -50,7 +50,7 @@ export function twosComplement64(stored: bigint): Unsigned {
 }
 
 /** A compact length or count: the stored value minus one. */
-export function lessOne(stored: bigint, noun: string, nullable: boolean): Step {
+export function minusOneStep(stored: bigint, noun: string, nullable: boolean): DerivationStep {
   if (stored === 0n) return { about: 'Stored as N+1', text: '0 means null.' }
   return {
     about: 'Stored as N+1',
