@@ -175,7 +175,7 @@ for (const width of [1440, 390])
     await page.evaluate(() => document.fonts.ready)
     await expect(page.locator('.title-summary')).not.toBeEmpty()
     await expect(page.locator('.version-changes')).toContainText('adds')
-    await expect(row(page, 'request', 'body.MaxWaitMs').locator('.row-words')).not.toBeEmpty()
+    await expect(row(page, 'request', 'body.MaxWaitMs').locator('.row-description')).not.toBeEmpty()
     expect(await places()).toEqual(before)
   })
 

@@ -33,7 +33,7 @@ for (const size of [{ width: 1440, height: 900 }, LAPTOP])
     async ({ page }) => {
       await page.setViewportSize(size)
       await openApi(page, 'Produce', '?values=example')
-      const descriptions = tree(page, 'request').locator('.row-words')
+      const descriptions = tree(page, 'request').locator('.row-description')
       const check = async (): Promise<void> => {
         await expect(row(page, 'request', 'body.Acks')).toContainText('Replicas that must acknowledge')
         const bytes = await hex(page, 'request')
@@ -93,13 +93,13 @@ test('a larger window shows no fewer rows, and the badges of a version step trun
   for (const tab of ['Request', 'Both']) {
     await page.getByRole('tab', { name: tab }).click()
     await expect(tree(page, 'request').locator('.row-step').first()).toBeVisible()
-    expect(await findTruncated(page.locator('.row-label, .row-name, .row-words, .row-step')), tab).toEqual([])
+    expect(await findTruncated(page.locator('.row-label, .row-name, .row-description, .row-step')), tab).toEqual([])
   }
 })
 
 test('OffsetDelete has whole descriptions, and both trees fit the window if they are truncated', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
-  const descriptions = page.locator('.tree-row[data-path]:not([data-path=""], [data-path="body"]) .row-words')
+  const descriptions = page.locator('.tree-row[data-path]:not([data-path=""], [data-path="body"]) .row-description')
   await expect(descriptions.filter({ visible: true })).toHaveCount(21)
   expect(await findTruncated(descriptions)).toEqual([])
   await more(page, 'Whole descriptions')

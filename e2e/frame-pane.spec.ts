@@ -147,7 +147,7 @@ test('the pointer reaches an item of a submenu, in small steps or in one', async
 
 test('the bytes that a length or a checksum covers are outlined', async ({ page }) => {
   await openApi(page, 'Produce', '?v=9&values=example&tree=every')
-  const covered = page.locator('.mark-covered-words')
+  const covered = page.locator('.mark-covered-label')
   await expect(row(page, 'request', 'size')).toContainText('241')
   await row(page, 'request', 'size').click()
   await expect(covered).toHaveText('241 bytes')

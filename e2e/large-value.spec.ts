@@ -27,7 +27,7 @@ const place = (page: Page) => row(page, 'request', VALUE).getByRole('textbox', {
 
 /** The inspector counts the value with its length, which takes three bytes. */
 const expectSize = (page: Page, size: number): Promise<void> =>
-  expect(page.locator('.node-place')).toContainText(`${String(size + 3)} bytes`)
+  expect(page.locator('.node-extent')).toContainText(`${String(size + 3)} bytes`)
 
 test('a click on a large value puts a part of it into the page, and the others are a step away', async ({ page }) => {
   await openLarge(page)

@@ -82,7 +82,7 @@ test('descriptions that could not be loaded come by themselves, without a word',
     .getByRole('link', { name: /\bHeartbeat$/ })
     .first()
     .click()
-  const description = row(page, 'request', 'body.MemberId').locator('.row-words')
+  const description = row(page, 'request', 'body.MemberId').locator('.row-description')
   await expect(description).toBeEmpty()
   await bringBack()
   await page.clock.runFor(60_000)

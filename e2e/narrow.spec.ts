@@ -53,7 +53,7 @@ for (const width of [390, 1440])
     await openApi(page, 'Metadata', '?values=example')
     await row(page, 'request', 'body.Topics[0].Name').click()
     // On a phone the selected row is the inspector.
-    const place = width < 500 ? '.row-place' : '.node-place'
+    const place = width < 500 ? '.row-extent' : '.node-extent'
     for (const part of ['.stepper-now', '.is-selected .editor-input', place])
       await expect(page.locator(part).first(), part).toBeInViewport({ ratio: 1 })
   })

@@ -34,7 +34,9 @@ const cut = (page: Page): Promise<string[]> =>
     return [
       ...all('body').filter((page) => page.scrollWidth > page.clientWidth),
       ...all('.byte-row').filter((bytes) => isCut(bytes, bytes.closest('.byte-grid'))),
-      ...all('.row-field, .row-value, .row-type, .row-words').filter((part) => isCut(part, part.closest('.row-main'))),
+      ...all('.row-field, .row-value, .row-type, .row-description').filter((part) =>
+        isCut(part, part.closest('.row-main')),
+      ),
     ].map(({ tagName, className, textContent }) => `${tagName} ${className} ${textContent.slice(0, 40)}`)
   })
 
@@ -43,7 +45,7 @@ for (const [name, query, count] of SMALL)
     page,
   }) => {
     await openApi(page, name, query)
-    await expect(tree(page, 'request').locator('[data-path^="body."] .row-words').first()).not.toBeEmpty()
+    await expect(tree(page, 'request').locator('[data-path^="body."] .row-description').first()).not.toBeEmpty()
     expect(await sheets(page, 'A4')).toBe(count)
     expect(await sheets(page, 'Letter')).toBe(count)
     await layOut(page)
@@ -96,7 +98,7 @@ test('both frames have their whole descriptions, also behind a tab', { tag: '@ma
     ['request', 'body.Acks', /Replicas that must acknowledge/],
     ['response', 'body.ThrottleTimeMs', /quota/],
   ] as const) {
-    const description = row(page, side, path).locator('.row-words')
+    const description = row(page, side, path).locator('.row-description')
     await expect(description).toBeVisible()
     await expect(description).toHaveText(text)
   }

@@ -24,7 +24,7 @@ test.describe('without scripts', () => {
         ['request', 'body.MaxWaitMs'],
         ['response', 'body.ThrottleTimeMs'],
       ] as const) {
-        const description = row(page, side, path).locator('.row-words')
+        const description = row(page, side, path).locator('.row-description')
         await expect(description).toBeVisible()
         await expect(description).toHaveText(/\w.*\.$/)
       }

@@ -9,7 +9,7 @@
     var theme = localStorage.getItem('wirescope.theme')
     if (theme === 'light' || theme === 'dark') root.setAttribute('data-theme', theme)
     var rail = localStorage.getItem('wirescope.rail')
-    if (rail) root.setAttribute('data-rail', rail)
+    if (rail) root.setAttribute('data-sidebar', rail)
     new URLSearchParams(localStorage.getItem('wirescope.splits.1') || '').forEach((length, name) =>
       root.style.setProperty('--split-' + name, length),
     )

@@ -47,7 +47,7 @@ function createBrowser() {
 
 const contentOf = async (documents: StoredDocuments, id: string) => (await documents.read(id))?.content
 
-describe('a keeper', () => {
+describe('autosave', () => {
   beforeEach(() => vi.useFakeTimers())
   afterEach(() => vi.useRealTimers())
 
@@ -88,7 +88,7 @@ describe('a keeper', () => {
     expect(written).toEqual([true, false])
   })
 
-  it('says that a document is kept only when the storage has its last change', async () => {
+  it('says that a document is stored only when the storage has its last change', async () => {
     const { openTab, written } = createBrowser()
     const tab = openTab('a')
     tab.write('one')

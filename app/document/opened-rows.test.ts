@@ -79,7 +79,7 @@ describe('a compressed row', () => {
     expect(opened(document)).toEqual([])
   })
 
-  it('waits to be asked if little decompresses to much', async () => {
+  it('does not open by itself if few bytes decompress to very many', async () => {
     const bytes = await encodeRecords([{ attributes: GZIP, records: [{ key: null, value: new Uint8Array(5 << 20) }] }])
     const document = createByteDocument({ id: 'one', bytes, spec: { format: 'recordset' } })
     await document.openSmall()

@@ -32,7 +32,7 @@ describe('a document', () => {
     (name) => expect(hasSecrets(name, request(name))).toBe(false),
   )
 
-  it('has secrets in the bytes of a login, also where they are read as plain bytes or are cut off', () => {
+  it('has secrets in the bytes of a login, also where they are read as plain bytes or are truncated', () => {
     const login = request('SaslAuthenticate', { authBytes: PASSWORD })
     expect(hasSecrets('SaslAuthenticate', login)).toBe(true)
     expect(hasSecrets('SaslAuthenticate', login, new Map([['body.AuthBytes', 'bytes']]))).toBe(true)

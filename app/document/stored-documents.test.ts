@@ -15,15 +15,15 @@ const info = (id: string, part: Partial<StoredInfo> = {}): StoredInfo => ({
   ...part,
 })
 
-describe('what is kept', () => {
+describe('retention', () => {
   it('is the newest first, and nothing that is older than 30 days', () => {
     const found = [
       info('old', { changedAt: NOW - RETENTION_MS - 1 }),
       info('month', { changedAt: NOW - RETENTION_MS }),
       info('today'),
     ]
-    const { retained: kept, dropped } = applyRetention(found, NOW)
-    expect(kept.map(({ id }) => id)).toEqual(['today', 'month'])
+    const { retained, dropped } = applyRetention(found, NOW)
+    expect(retained.map(({ id }) => id)).toEqual(['today', 'month'])
     expect(dropped).toEqual(['old'])
   })
 
@@ -43,7 +43,7 @@ describe('what is kept', () => {
   })
 })
 
-describe('kept documents', () => {
+describe('stored documents', () => {
   beforeEach(() => vi.useFakeTimers({ now: NOW }))
   afterEach(() => vi.useRealTimers())
 
@@ -57,12 +57,12 @@ describe('kept documents', () => {
   })
 
   it('leave the storage when they are too old, also when nobody writes', async () => {
-    const shelf = createMemoryStorage()
-    const documents = createStoredDocuments(shelf)
+    const storage = createMemoryStorage()
+    const documents = createStoredDocuments(storage)
     await documents.write(info('a'), 'content')
     vi.setSystemTime(NOW + RETENTION_MS + 1)
     expect(await documents.read('a')).toBeUndefined()
-    expect(await shelf.list()).toEqual([])
+    expect(await storage.list()).toEqual([])
   })
 
   it('do not hold an older state of a document that has become too large', async () => {
@@ -73,11 +73,11 @@ describe('kept documents', () => {
   })
 
   it('make room by removing the older half where the browser has none left', async () => {
-    const shelf = createMemoryStorage()
-    const documents = createStoredDocuments(shelf)
+    const storage = createMemoryStorage()
+    const documents = createStoredDocuments(storage)
     for (const [age, id] of ['newest', 'new', 'old', 'oldest'].entries())
       await documents.write(info(id, { changedAt: NOW - age }), id)
-    shelf.maxDocuments = 4
+    storage.maxDocuments = 4
     expect(await documents.write(info('more', { changedAt: NOW + 1 }), 'more')).toBe(true)
     expect((await documents.list()).map(({ id }) => id)).toEqual(['more', 'newest', 'new'])
   })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { bareSpec, formatWords, specWords } from '../../codec/index.ts'
 
-describe('the words of a format', () => {
+describe('the name of a format', () => {
   it('name API, version and side of a frame, and anything else by what it is', () => {
     expect(specWords({ format: 'size+header+body', side: 'response', apiKey: 3, version: 12 })).toBe(
       'Metadata v12 response',

@@ -1,4 +1,4 @@
-/** What a row says about itself in text: its type, its place in the schema, the meaning of its value. */
+/** What a row says about itself in text: its type, its location in the schema, the meaning of its value. */
 import { expect, it } from 'vitest'
 import {
   decodeAs,
@@ -22,23 +22,23 @@ const TOPIC = 'body.Topics[0]'
 
 it('a row is found in the schema of its own message, header or structure', () => {
   const layout = metadata(0)
-  const placeOf = (path: string, of = layout) => {
+  const locationOf = (path: string, of = layout) => {
     const { schema, version, names } = schemaLocation(of, of.row(path))
     return [schema?.name, version, names]
   }
-  expect(placeOf(`${TOPIC}.Name`)).toEqual(['MetadataResponse', 12, ['Topics', 'Name']])
-  expect(placeOf('header.correlationId')).toEqual(['ResponseHeader', 1, ['CorrelationId']])
-  expect(placeOf('body')).toEqual([undefined, undefined, []])
+  expect(locationOf(`${TOPIC}.Name`)).toEqual(['MetadataResponse', 12, ['Topics', 'Name']])
+  expect(locationOf('header.correlationId')).toEqual(['ResponseHeader', 1, ['CorrelationId']])
+  expect(locationOf('body')).toEqual([undefined, undefined, []])
 })
 
-it('a row is described by the words of its field', async () => {
-  const words = await loadWords()
+it('a row is described by the description of its field', async () => {
+  const descriptions = await loadWords()
   const layout = metadata(0)
-  const about = (path: string): string | undefined => describeNode(layout, layout.row(path), words)
-  expect(about(`${TOPIC}.Name`)).toBe(words.field('MetadataResponse', ['Topics', 'Name']))
+  const about = (path: string): string | undefined => describeNode(layout, layout.row(path), descriptions)
+  expect(about(`${TOPIC}.Name`)).toBe(descriptions.field('MetadataResponse', ['Topics', 'Name']))
   expect(about(`${TOPIC}.Name`)).toMatch(/^\S.+\.$/)
-  expect(about('size')).toBe(words.node(layout.shape(layout.row('size')).words!))
-  expect(about(TOPIC)).toBe(words.field('MetadataResponse', ['Topics']))
+  expect(about('size')).toBe(descriptions.node(layout.shape(layout.row('size')).words!))
+  expect(about(TOPIC)).toBe(descriptions.field('MetadataResponse', ['Topics']))
 })
 
 it('an error code is named, with whether clients try again', () => {
@@ -72,7 +72,7 @@ it('a value is one line in the look of its kind', () => {
   expect(shown(broken.path(rest), broken)).toEqual(['6 bytes', 'count'])
 })
 
-it('bytes are text where all of it can be seen, also when it is cut within a character', () => {
+it('bytes are text where all of it can be seen, also when it is truncated within a character', () => {
   const euro = Uint8Array.of(0x61, 0xe2, 0x82, 0xac)
   expect(printable(euro)).toBe('a€')
   expect(printable(euro.subarray(0, 3))).toBeNull()

@@ -13,12 +13,12 @@ it('says for each side what a version changes', () => {
   expect(describeChanges(getApi('OffsetDelete')!, 0)).toEqual([])
 })
 
-it('has short words for every version of every API', () => {
+it('has a short description for every version of every API', () => {
   for (const api of listApis())
     for (let version = api.versions.lo; version <= api.versions.hi; version++)
-      for (const words of describeChanges(api, version)) {
-        expect(words, `${api.name} v${version}`).toMatch(/^(Request|Response|Request and response): \S.*\S$/)
-        expect(words.length, `${api.name} v${version}: ${words}`).toBeLessThan(420)
+      for (const text of describeChanges(api, version)) {
+        expect(text, `${api.name} v${version}`).toMatch(/^(Request|Response|Request and response): \S.*\S$/)
+        expect(text.length, `${api.name} v${version}: ${text}`).toBeLessThan(420)
       }
 })
 

@@ -15,7 +15,7 @@ export function Button({ icon, variant = 'quiet', className = '', children, ...r
   return (
     <button type="button" className={`button button-${variant} ${className}`} {...rest}>
       {icon && <Icon name={icon} />}
-      <span className="button-words">{children}</span>
+      <span className="button-label">{children}</span>
     </button>
   )
 }

@@ -43,13 +43,13 @@ interface BrokenPageProps {
 /** Shows the error and the ways to continue, the least destructive first. */
 function BrokenPage({ error, home, onAgain }: BrokenPageProps) {
   return (
-    <main id="main" className="broke">
+    <main id="main" className="broken-page">
       <h1>This page stopped working</h1>
       <p>
         Wirescope failed to render this page. Your edits are still here, and nothing has left this browser. The error:
       </p>
       <pre>{error.message}</pre>
-      <div className="broke-acts">
+      <div className="broken-page-actions">
         <Button variant="solid" onClick={onAgain}>
           Try again
         </Button>

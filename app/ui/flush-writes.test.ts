@@ -14,9 +14,9 @@ it('starts every write before it returns, and resolves when all are done, also w
       done.push('written')
     }),
   ]
-  const kept = flushWrites()
+  const flushed = flushWrites()
   expect(done).toEqual(['started'])
-  await kept
+  await flushed
   expect(done).toEqual(['started', 'written'])
   stops.forEach((stop) => stop())
 })

@@ -39,7 +39,7 @@ beforeEach(() => {
 })
 
 describe('tryToLoad', () => {
-  it('loads once more where the server answers', async () => {
+  it('loads once more where the server responds', async () => {
     const load = failing(1)
     expect(await tryToLoad(load)).toBe('loaded')
     expect(load).toHaveBeenCalledTimes(2)
@@ -47,7 +47,7 @@ describe('tryToLoad', () => {
 
   it.each([
     ['the network is gone', undefined, 'away', 1],
-    ['another server answers, as that of a hotel', '<p>Please log in</p>', 'away', 1],
+    ['another server responds, as that of a hotel', '<p>Please log in</p>', 'away', 1],
     ['only the file is missing', `<script type="module" src="../../assets/${START}">`, 'same', 2],
     [
       'only a later script is newer',
@@ -56,8 +56,8 @@ describe('tryToLoad', () => {
       1,
     ],
     ['there is a newer release', '<script type="module" src="../../assets/index-2.js">', 'newer', 1],
-  ])('says so when %s', async (_, answer, site, times) => {
-    html = answer
+  ])('says so when %s', async (_, response, site, times) => {
+    html = response
     const load = failing(Infinity)
     await expect(tryToLoad(load)).rejects.toMatchObject({ site })
     expect(load).toHaveBeenCalledTimes(times)
@@ -69,8 +69,8 @@ describe('tryToLoad', () => {
   })
 })
 
-describe('loadCode for something that the reader asked for', () => {
-  it('goes on when they try again, and asks once for all that needs the same part', async () => {
+describe('loadCode for something that the user requested', () => {
+  it('continues when they retry, and prompts once for all that needs the same part', async () => {
     html = undefined
     const both = Promise.all([loadCode(failing(1), 'The search'), loadCode(failing(1), 'The search')])
     await expect.poll(() => shown()?.text).toBe('The search could not be loaded.')
@@ -106,7 +106,7 @@ describe('loadCode for something that the reader asked for', () => {
   })
 })
 
-it('loads again by itself what nobody asked for, without a word', async () => {
+it('retries silently what the user did not request', async () => {
   vi.useFakeTimers()
   html = undefined
   const loading = loadCode(failing(3))

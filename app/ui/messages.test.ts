@@ -22,7 +22,7 @@ it('shows a warning once that is given twice, as a new message', () => {
   expect(messageStore.getState().open[0]!.id).not.toBe(first!.id)
 })
 
-it('tells readers of screens the same words twice, and shows nothing', () => {
+it('announces the same text to screen readers twice, and shows nothing', () => {
   announce('Undone')
   const before = messageStore.getState().announced
   announce('Undone')

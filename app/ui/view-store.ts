@@ -70,7 +70,7 @@ function createViewStore() {
     setSidebarOpen: (sidebarOpen) => {
       writePreference('rail', sidebarOpen ? 'open' : 'closed')
       set({ sidebarOpen })
-      document.documentElement.dataset['rail'] = sidebarOpen ? 'open' : 'closed'
+      document.documentElement.dataset['sidebar'] = sidebarOpen ? 'open' : 'closed'
     },
     toggleGroup: (id) => {
       const folded = get().foldedGroups

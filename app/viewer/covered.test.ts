@@ -11,7 +11,7 @@ function populated(name: string, side: 'request' | 'response', version: number):
   return decodeFrame(encodeFrame({ ...context, body }), context)
 }
 
-/** The first and the last field of what a row covers, and the words for it. */
+/** The first and the last field of what a row covers, and its label. */
 function covers(layout: Layout, path: string): readonly string[] | undefined {
   expect(layout.row(path), path).toBeGreaterThan(0)
   const covered = coveredBy(layout, layout.row(path))

@@ -22,7 +22,7 @@ describe('readInput', () => {
     expect(frames).toMatchObject([{ spec: { format: 'reading:text' }, foreign: { protocol: 'http-request' } }])
   })
 
-  it('tells the offsets of holes within the frame that has them', async () => {
+  it('reports the offsets of holes within the frame that has them', async () => {
     const { frames } = await read('<Buffer 00 00 00 3c 00 03 00 09 00 00 00 01 00 02 61 62 ... 46 more bytes>')
     expect(frames.flatMap(({ holes }) => holes)).toHaveLength(1)
   })
@@ -52,15 +52,15 @@ describe('readInput', () => {
   })
 
   it('gives a problem without frames for an input without bytes', async () => {
-    const { parsed: answer, frames } = await read('0, 256')
-    expect(isInputProblem(answer)).toBe(true)
+    const { parsed, frames } = await read('0, 256')
+    expect(isInputProblem(parsed)).toBe(true)
     expect(frames).toEqual([])
   })
 })
 
-it('diagnoses without the rows, so that the answer can be sent to the page', () => {
+it('diagnoses without the rows, so that the result can be sent to the page', () => {
   const bytes = hexDecode('0000001300000001000001001200000004000000000000')!
-  const told = diagnoseFrame(bytes, { format: 'size+header+body', side: 'response', apiKey: 18, version: 5 })
-  expect(told).not.toHaveProperty('layout')
-  expect(structuredClone(told).explanations[0]?.fix?.bytes).toEqual(Uint8Array.of(2))
+  const diagnosis = diagnoseFrame(bytes, { format: 'size+header+body', side: 'response', apiKey: 18, version: 5 })
+  expect(diagnosis).not.toHaveProperty('layout')
+  expect(structuredClone(diagnosis).explanations[0]?.fix?.bytes).toEqual(Uint8Array.of(2))
 })

@@ -36,7 +36,7 @@ test('an error code has its name and sentence, and beside it what the field is f
 
 test('an error code of 0 is named too, and keeps its description', async () => {
   await renderApp('api/Heartbeat/?v=4')
-  await waitFor(() => expect(textOf(find('.row-words', row('response', 'body.ErrorCode')))).not.toBe(''))
+  await waitFor(() => expect(textOf(find('.row-description', row('response', 'body.ErrorCode')))).not.toBe(''))
   await waitFor(() => expect(textOf(find('.row-meaning', row('response', 'body.ErrorCode')))).toBe('NONE'))
 })
 

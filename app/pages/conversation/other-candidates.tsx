@@ -21,7 +21,7 @@ export function LeftOut({ paths }: { readonly paths: readonly string[] }) {
           <li key={path}>
             <button
               type="button"
-              className="diagnosis-place"
+              className="diagnosis-location"
               disabled={layout.row(path) < 0}
               onClick={() => selectionStore.getState().select(document.id, path, 'inspector')}
             >

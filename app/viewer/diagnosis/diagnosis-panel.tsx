@@ -51,7 +51,7 @@ function ExplanationItem({ explanation, layout, shownText, onStep }: Explanation
   const { bytes } = layout
   return (
     <li>
-      <div className="explanation-words">
+      <div className="explanation-text">
         <b>{explanationTitle(explanation)}</b>
         {sentence !== shownText && <p>{sentence}</p>}
         <small>
@@ -60,7 +60,7 @@ function ExplanationItem({ explanation, layout, shownText, onStep }: Explanation
           {!asIs && fix ? ' after the fix' : ''}
         </small>
       </div>
-      <div className="explanation-acts">
+      <div className="explanation-actions">
         {asIs && (
           <Button variant="line" onClick={() => onStep({ bytes, spec: bareSpec(explanation) })}>
             Decode this way
@@ -260,7 +260,7 @@ function ErrorLocations({ diagnosis, onSelectLocation }: Pick<FindingsProps, 'di
   if (foreign || (!stop && !rootCause)) return null
   const apart = rootCause && rootCause.offset !== stop?.offset
   return (
-    <dl className="diagnosis-places">
+    <dl className="diagnosis-locations">
       {apart && (
         <div>
           <dt>Likely cause</dt>
@@ -288,7 +288,7 @@ interface LocationButtonProps extends Pick<FindingsProps, 'onSelectLocation'> {
 /** An offset and a path, as a button that selects the field there. */
 function LocationButton({ target, onSelectLocation }: LocationButtonProps) {
   return (
-    <button type="button" className="diagnosis-place" onClick={() => onSelectLocation(target)}>
+    <button type="button" className="diagnosis-location" onClick={() => onSelectLocation(target)}>
       <code>{offsetText(target.offset)}</code> {withRowLabels(target.path)}
     </button>
   )

@@ -83,7 +83,7 @@ function frame(
 }
 
 describe('element edits', () => {
-  it('names the list and the place of an element', () => {
+  it('names the list and the index of an element', () => {
     expect(splitElementPath('body.Topics[0].Partitions[12]')).toEqual({ list: 'body.Topics[0].Partitions', index: 12 })
     expect(splitElementPath('body.Topics')).toBeNull()
   })

@@ -9,12 +9,12 @@ it('cuts a text inside no character and no line ending, as bytes and as characte
   fc.assert(
     fc.property(texts, fc.nat(60), (text, at) => {
       const bytes = utf8Encode(text)
-      const cut = safeBoundary(bytes, at)
-      const parts = [bytes.subarray(0, cut), bytes.subarray(cut)].map(utf8Decode)
+      const boundary = safeBoundary(bytes, at)
+      const parts = [bytes.subarray(0, boundary), bytes.subarray(boundary)].map(utf8Decode)
       expect(parts.join('')).toBe(text)
       expect(parts[0]!.endsWith('\r') && parts[1]!.startsWith('\n')).toBe(false)
-      const place = safeBoundary(text, at)
-      expect(utf8Decode(utf8Encode(text.slice(0, place))) + utf8Decode(utf8Encode(text.slice(place)))).toBe(text)
+      const offset = safeBoundary(text, at)
+      expect(utf8Decode(utf8Encode(text.slice(0, offset))) + utf8Decode(utf8Encode(text.slice(offset)))).toBe(text)
     }),
   )
 })

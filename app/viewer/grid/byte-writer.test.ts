@@ -44,7 +44,7 @@ describe('bytes written into a document', () => {
     expect(valueOf(document, 'header.clientId')).toBe('desk-1')
   })
 
-  it('are a step of their own at another place, and after the writing has ended', () => {
+  it('are a step of their own at another offset, and after the write has ended', () => {
     const { document, writer } = open()
     const start = startOf(document, 'header.clientId') + 2
     type(writer, start, 'd')
@@ -83,7 +83,7 @@ describe('bytes written into a document', () => {
     expect(now(document).layout.problems).toEqual([])
   })
 
-  it('can be a length and a checksum, which stay as they are until they are mended', () => {
+  it('can be a length and a checksum, which stay as they are until they are repaired', () => {
     const { document, writer } = open()
     const batch = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
     const [crc, value] = [startOf(document, `${batch}.crc`), startOf(document, `${batch}.records[0].value`)]
@@ -99,7 +99,7 @@ describe('bytes written into a document', () => {
     expect(writer.store.getState().repaired).toBeNull()
   })
 
-  it('tell undo and redo where the caret belongs, also after the writing has ended', () => {
+  it('restore the caret on undo and redo, also after the write has ended', () => {
     const { document, writer } = open()
     const carets: (number | undefined)[] = []
     writer.onChanged = (caret) => carets.push(caret)
@@ -136,7 +136,7 @@ it('after any sequence of writing, undo leads back to the first bytes, and redo 
         near: fc.boolean(),
       }),
     },
-    { weight: 1, arbitrary: fc.constantFrom('leave', 'follow', 'mend', 'end', 'back', 'undo') },
+    { weight: 1, arbitrary: fc.constantFrom('leave', 'follow', 'repair', 'end', 'back', 'undo') },
   )
   fc.assert(
     fc.property(
@@ -150,7 +150,7 @@ it('after any sequence of writing, undo leads back to the first bytes, and redo 
           const { length } = now(document).bytes
           if (one === 'undo') document.undo()
           else if (one === 'end') writer.end()
-          else if (one === 'mend') repair(writer)
+          else if (one === 'repair') repair(writer)
           else if (one === 'back') writer.revert()
           else if (typeof one === 'string') writer.choose(one)
           else {

@@ -60,7 +60,7 @@ function CoveredMark(area: MarkArea) {
         <path d={path} />
         <path className="ends" d={ends} />
       </svg>
-      <OverLabel {...area} offset={covered.start} text={covered.label} className="mark-covered-words" />
+      <OverLabel {...area} offset={covered.start} text={covered.label} className="mark-covered-label" />
     </>
   )
 }

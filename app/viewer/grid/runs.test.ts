@@ -25,7 +25,7 @@ describe('runs', () => {
     expect(rows[1]!.at(-1)!.shade).toBe('content')
   })
 
-  test('cover every byte once, whichever rows are asked for', () => {
+  test('cover every byte once, whichever rows are requested', () => {
     for (const [name, side] of [
       ['Fetch', 'response'],
       ['Metadata', 'response'],

@@ -12,7 +12,7 @@ function stretchesOf(sizes: readonly (readonly [length: number, width: number])[
   })
 }
 
-it('finds the byte again at the place where it is drawn, and keeps the order of bytes', () => {
+it('finds the byte again at the x where it is drawn, and keeps the order of bytes', () => {
   const size = fc.integer({ min: 1, max: 5000 })
   fc.assert(
     fc.property(fc.array(fc.tuple(size, size), { minLength: 1 }), fc.nat(), fc.nat(), (sizes, one, other) => {
@@ -33,6 +33,6 @@ it('stays on the strip beyond its ends', () => {
     [100, 90],
   ])
   expect([-5, 500].map((offset) => xOfOffset(stretches, offset))).toEqual([0, 100])
-  expect([-5, 500].map((place) => offsetAt(stretches, place))).toEqual([0, 104])
+  expect([-5, 500].map((x) => offsetAt(stretches, x))).toEqual([0, 104])
   expect([xOfOffset([], 3), offsetAt([], 3)]).toEqual([0, 0])
 })

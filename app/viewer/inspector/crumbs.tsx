@@ -84,7 +84,7 @@ export function ShortCrumbs({ bytes, layout, row }: InspectedNode) {
 export function NodeExtent({ layout, row }: Omit<InspectedNode, 'bytes'>) {
   const start = fieldStart(layout, row)
   return (
-    <span className="node-place">
+    <span className="node-extent">
       {plural(layout.end(row) - start, 'byte')} at <code>0x{hexDigits(start)}</code>
     </span>
   )

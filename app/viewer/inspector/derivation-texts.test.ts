@@ -66,12 +66,12 @@ describe('where a row is', () => {
     expect([schema?.name, version, names]).toEqual(['ConsumerProtocolAssignment', 0, ['AssignedPartitions', 'Topic']])
     expect(schemaLocation(sync, sync.row('body.Assignment')).schema?.name).toBe('SyncGroupResponse')
   })
-  test('has words for the meaning of its value, and for what the row is for', async () => {
-    const words = await loadWords()
+  test('has a text for the meaning of its value, and for what the row is for', async () => {
+    const descriptions = await loadWords()
     const row = sync.row('body.ErrorCode')
     expect(valueWords(sync, row)).toMatchObject({ name: 'REBALANCE_IN_PROGRESS' })
-    expect(describeNode(sync, row, words)).toMatch(/\.$/)
-    expect(describeNode(sync, sync.row('body.Assignment.AssignedPartitions[0].Topic'), words)).toMatch(/\.$/)
+    expect(describeNode(sync, row, descriptions)).toMatch(/\.$/)
+    expect(describeNode(sync, sync.row('body.Assignment.AssignedPartitions[0].Topic'), descriptions)).toMatch(/\.$/)
     expect(valueWords(sync, sync.row('body.ThrottleTimeMs'))).toBeUndefined()
   })
   test('in records comes from their format', () => {

@@ -3,7 +3,7 @@ import { decodeMessage, encodeMessage, getMessage, listMessages, sampleValue } f
 import { schemaLocation } from '../../text/schema-location.ts'
 import { fieldHistory } from './field-history.ts'
 
-/** What is said of a length, by the code that the bytes of the field were read with. */
+/** What is described of a length, by the code that the bytes of the field were read with. */
 const LENGTHS: Readonly<Record<string, string>> = {
   string: 'int16 length',
   bytes: 'int32 length',
@@ -15,7 +15,7 @@ const LENGTHS: Readonly<Record<string, string>> = {
   compactArray: 'compact length',
 }
 
-test('the words about a length agree with its bytes, in every field of every message and version', () => {
+test('the description of a length agrees with its bytes, in every field of every message and version', () => {
   const wrong = new Set<string>()
   const seen = new Set<string>()
   for (const { name, validVersions } of listMessages())
@@ -27,12 +27,12 @@ test('the words about a length agree with its bytes, in every field of every mes
         const { field, role, code } = layout.shape(row)
         if (role !== 'field' || field === undefined) continue
         const { schema, version: own = -1, names } = schemaLocation(layout, row)
-        const place = `${String(schema?.name)} v${String(own)} ${names.join('.')}`
-        if (seen.has(place)) continue
-        seen.add(place)
+        const where = `${String(schema?.name)} v${String(own)} ${names.join('.')}`
+        if (seen.has(where)) continue
+        seen.add(where)
         const span = schema && fieldHistory(field.schema, schema).find(({ from, to }) => from <= own && own <= to)
-        const said = /\S+ length/.exec(span?.description ?? 'no words')?.[0]
-        if (said !== LENGTHS[code]) wrong.add(`${place}: ${String(said)}, not ${String(LENGTHS[code])}`)
+        const described = /\S+ length/.exec(span?.description ?? 'no words')?.[0]
+        if (described !== LENGTHS[code]) wrong.add(`${where}: ${String(described)}, not ${String(LENGTHS[code])}`)
       }
     }
   expect([...wrong]).toEqual([])

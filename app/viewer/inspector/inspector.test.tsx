@@ -26,10 +26,10 @@ describe('the inspector', () => {
     ['body.TransactionalId', 'Request / TransactionalId', 'stored as N+1: 00 means null.'],
     ['body.TopicData.length', 'TopicData / length 1 byte at 0x001c', '2 − 1 = 1 element'],
     ['header._tags', 'tagged_fields 1 byte at 0x0014', 'No tagged field follows.'],
-  ])('explains the bytes of %s, with More as its only button', async (path, place, encoding) => {
+  ])('explains the bytes of %s, with More as its only button', async (path, extent, encoding) => {
     await renderApp(PRODUCE)
     select(path)
-    expect(text()).toContain(place)
+    expect(text()).toContain(extent)
     expect(text()).toContain(encoding)
     expect(buttons()).toHaveLength(1)
   })

@@ -56,7 +56,7 @@ test('a group says what it consists of', async () => {
   await waitFor(() => expect(steps().map(textOf).join()).toContain('5 parts: request_api_key 2'))
 })
 
-test('versions tell where a field ends and what is new there', async () => {
+test('versions show where a field ends and what is new there', async () => {
   await openProduce('body.TopicData[0].Name')
   await waitFor(() =>
     expect(findAll('.version-spans li', inspector()).map(textOf)).toEqual([
@@ -67,7 +67,7 @@ test('versions tell where a field ends and what is new there', async () => {
   )
 })
 
-test('a structure inside a bytes field has versions and words of its own', async () => {
+test('a structure inside a bytes field has versions and descriptions of its own', async () => {
   const user = await renderApp('api/SyncGroup/?v=5')
   await fill(user, 'response')
   await user.click(row('response', 'body.Assignment.AssignedPartitions[0].Topic'))

@@ -164,7 +164,7 @@ describe('the compact tree', () => {
 describe.each([{ isCompact: false }, COMPACT])('for all APIs, with %j', (options) => {
   const layouts = listApis().flatMap(({ name }) => SIDES.map((side) => example(name, side)))
 
-  it('each entry has a key of its own, is found again, and knows its place among its siblings', () => {
+  it('each entry has a key of its own, is found again, and knows its position among its siblings', () => {
     for (const layout of layouts) {
       const flat = flatten(layout, { ...options, expansion: ALL_OPEN })
       const all = entries(flat)

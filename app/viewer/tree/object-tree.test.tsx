@@ -38,7 +38,7 @@ describe('the compact tree', () => {
     expect(paths('request')).toContain('header.clientId')
   })
 
-  test('gives a length its own row if a link asks for it', async () => {
+  test('gives a length its own row if a link requests it', async () => {
     await renderApp(`${PRODUCE}&at=body.TopicData.length`)
     await waitFor(() => expect(selected()).toBe('body.TopicData.length'))
   })
@@ -79,7 +79,7 @@ describe('the compact tree', () => {
     expect(document.activeElement).toBe(tree('request'))
   })
 
-  test('offers an absent tagged field, which keeps its place when it is added', async () => {
+  test('offers an absent tagged field, which keeps its position when it is added', async () => {
     const user = await renderApp('api/Produce/?values=example&side=response')
     const before = paths('response')
     expect(row('response', 'body.NodeEndpoints').className).toContain('is-absent')

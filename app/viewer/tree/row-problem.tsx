@@ -12,7 +12,7 @@ export function RowProblem({ problem, path }: { readonly problem: Problem; reado
       {text}
     </span>
   ) : (
-    <span className="row-words">
+    <span className="row-description">
       <span title={sentence}>{text}</span>
     </span>
   )
@@ -20,7 +20,7 @@ export function RowProblem({ problem, path }: { readonly problem: Problem; reado
 
 /** The broker's rule that the row's value breaks. */
 export const RowRule = ({ rule }: { readonly rule: string }) => (
-  <span className="row-words row-rule">
+  <span className="row-description row-rule">
     <Icon name="warning" /> {rule}
   </span>
 )

@@ -33,7 +33,7 @@ export function TreeHead({ flat, marks, selected, tree }: TreeHeadProps): ReactE
         <span className="row-main">
           <span className="row-type">Type</span>
           <span className="row-field">Value</span>
-          <span className="row-words">Description</span>
+          <span className="row-description">Description</span>
         </span>
         {isInTable && (
           <div className="tree-row is-table is-sticky">

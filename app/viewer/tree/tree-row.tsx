@@ -122,7 +122,7 @@ export const TreeRow = memo(function TreeRow({ flat, entry, marks, active, selec
           <RowDescription step={step} about={isCompressedRow || (hasSummary && !isField) ? undefined : about} />
         )}
         {isSelected && !isAbsent && (
-          <span className="row-place">
+          <span className="row-extent">
             {plural(rowSize(flat, entry) + layout.start(row) - start, 'byte')} at 0x{hexDigits(start)}.{' '}
             <button type="button" tabIndex={-1} onClick={openInspector}>
               Encoding
@@ -196,7 +196,7 @@ interface RowDescriptionProps {
 const RowDescription = memo(function RowDescription({ step, about }: RowDescriptionProps) {
   if (about === undefined && !step) return null
   return (
-    <span className="row-words">
+    <span className="row-description">
       <StepBadge step={step} />
       {about}
     </span>

@@ -4,8 +4,8 @@ import { expect, it } from 'vitest'
 import { hexEncode, utf8Encode } from '../../../codec/index.ts'
 import { renderApp } from '../../testing/render-app.tsx'
 
-const expectVerdict = (words: string): Promise<void> =>
-  waitFor(() => expect(screen.getByRole('group', { name: 'Verdict' }).textContent).toContain(words))
+const expectVerdict = (text: string): Promise<void> =>
+  waitFor(() => expect(screen.getByRole('group', { name: 'Verdict' }).textContent).toContain(text))
 const chosenFormat = (): string => screen.getByRole<HTMLSelectElement>('combobox', { name: 'Decode as' }).value
 
 it('offers to decode unrecognised bytes as a key or value', async () => {

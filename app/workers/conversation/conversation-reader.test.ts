@@ -100,7 +100,7 @@ it('keeps what was read when it is stopped, and searches that', async () => {
   const whole = bytesOf('java-client.pcap')
   const page = new Page()
   const file = fileOf('java-client.pcap', whole)
-  // The file comes in ten parts, and in the middle somebody has seen enough.
+  // The file comes in ten parts, and the user stops it in the middle.
   const stream = (): ReadableStream<Uint8Array> => {
     let part = 0
     return new ReadableStream({
@@ -147,7 +147,7 @@ it('reads captures in the order of their time', async () => {
   }
 })
 
-it('says so when the file cannot be read any more, and answers what it knows', async () => {
+it('says so when the file cannot be read any more, and still serves what it has read', async () => {
   const page = await opened(fileOf('kcat-group-sll.pcap'))
   const broken = new Page()
   const file = fileOf('kcat-group-sll.pcap')

@@ -49,9 +49,9 @@ export class ConversationReader {
   readonly sequence: SequenceRun
   readonly #emit: (reply: ConversationReply) => void
   readonly #stored = new StoredConversation()
-  readonly #contents = new ListAnalysis(this.#stored)
-  readonly #visible = new VisibleRows(this.#contents)
-  readonly #participants = new Participants(this.#contents.inspection)
+  readonly #analysis = new ListAnalysis(this.#stored)
+  readonly #visible = new VisibleRows(this.#analysis)
+  readonly #participants = new Participants(this.#analysis.inspection)
   readonly #overview: OverviewRun
   readonly #shown: ShownList
   readonly #parts: LoaderContext
@@ -81,10 +81,10 @@ export class ConversationReader {
   constructor(emit: (reply: ConversationReply) => void) {
     this.#emit = emit
     const progress = (atOnce?: boolean): void => this.#progress(atOnce)
-    const common = { stored: this.#stored, contents: this.#contents, onFailure: this.#failed }
+    const common = { stored: this.#stored, analysis: this.#analysis, onFailure: this.#failed }
     this.#shown = new ShownList({
       ...common,
-      known: () => (['done', 'stopped'].includes(this.#phase) ? Infinity : this.#contents.searched),
+      known: () => (['done', 'stopped'].includes(this.#phase) ? Infinity : this.#analysis.searched),
       isComplete: () => this.#phase !== 'reading' && this.#phase !== 'live',
       more: () => {
         progress()
@@ -93,7 +93,7 @@ export class ConversationReader {
       onFiltered: () => progress(true),
     })
     const isFinal = (): boolean => ['done', 'stopped'].includes(this.#phase) && !this.#shown.isFiltering
-    this.#overview = new OverviewRun(this.#contents.inspection, this.#shown, (overview) => emit({ overview }), isFinal)
+    this.#overview = new OverviewRun(this.#analysis.inspection, this.#shown, (overview) => emit({ overview }), isFinal)
     this.records = new RecordList({
       ...common,
       reading: () => this.#loader?.state,
@@ -121,7 +121,7 @@ export class ConversationReader {
   /** Stops the reader that this one replaces, and continues with its schemas and the rows in view. */
   continueFrom(previous: ConversationReader): void {
     this.#shown.view = previous.#shown.view
-    this.#contents.records.schemas = previous.#contents.records.schemas
+    this.#analysis.records.schemas = previous.#analysis.records.schemas
     this.records.continueFrom(previous.records)
     this.sequence.continueFrom(previous.sequence)
     previous.#shown.setFilter('')
@@ -153,7 +153,7 @@ export class ConversationReader {
 
   /** Shows only exchanges that match. */
   filter(text: string): void {
-    this.#lateNames = this.#contents.topics.namedLate.size
+    this.#lateNames = this.#analysis.topics.namedLate.size
     this.#shown.setFilter(text)
     this.records.restart(this.#shown.filter)
     this.#overview.update(true)
@@ -172,20 +172,20 @@ export class ConversationReader {
     const schemas = await loadSchemas(sources)
     if (this.#loadingSources !== sources) return
     this.#loadingSources = undefined
-    this.#contents.records.schemas = schemas
+    this.#analysis.records.schemas = schemas
     if (this.#shown.filter.terms.length > 0) this.filter(this.#shown.filter.text)
     else this.records.update()
   }
 
   /** Names topic ids that no frame has named. */
   nameTopics(names: ReadonlyMap<string, string>): void {
-    for (const [id, name] of names) this.#contents.notes.model.reader.nameTopic(id, name)
+    for (const [id, name] of names) this.#analysis.notes.model.reader.nameTopic(id, name)
     if (this.#loader) this.filter(this.#shown.filter.text)
   }
 
   /** The offsets of a partition at the end of the conversation. */
   offsetStrip(partition: PartitionRef, options: StripOptions): OffsetStrip | undefined {
-    return finalStrip(this.#contents.notes.model, partition, options)
+    return finalStrip(this.#analysis.notes.model, partition, options)
   }
 
   names(): FilterNames {
@@ -229,11 +229,11 @@ export class ConversationReader {
     const saved = new FactReader(list, new TopicIndex())
     const blob = await exportFrames(
       this.#stored,
-      { format, showSecrets, saved, factsOf: (index) => this.#contents.factsOf(index) },
+      { format, showSecrets, saved, factsOf: (index) => this.#analysis.factsOf(index) },
       exchanges.flatMap((first) => framesOf(list, first)).filter((index) => list.kind(index) !== 'other-bytes'),
       failures.filter(({ failure }) => failure !== undefined),
     )
-    for (const warning of describeLostTopicNames(this.#contents.topics, saved.topics)) this.#emit({ warning })
+    for (const warning of describeLostTopicNames(this.#analysis.topics, saved.topics)) this.#emit({ warning })
     return blob
   }
 
@@ -271,7 +271,7 @@ export class ConversationReader {
       return
     }
     // A topic id has got its name, so exchanges that the filter rejected may match now.
-    if (filter.usesTopics === true && this.#contents.topics.namedLate.size > this.#lateNames)
+    if (filter.usesTopics === true && this.#analysis.topics.namedLate.size > this.#lateNames)
       return this.filter(filter.text)
     clearTimeout(this.#progressTimer)
     this.#progressTimer = undefined
@@ -295,7 +295,7 @@ export class ConversationReader {
   #state(): ConversationState {
     const { rows, all, filter, exchanges, filtered, moved } = this.#shown
     const { list } = this.#stored
-    const { counts, hasSecrets: isSecret, rebalances } = this.#contents
+    const { counts, hasSecrets: isSecret, rebalances } = this.#analysis
     return {
       ...this.#loader!.state,
       ...{ exchanges: exchanges.length, connections: all.connections.size },
@@ -305,7 +305,7 @@ export class ConversationReader {
         remarks: [...this.#remarks],
         coverage: measureCoverage(list),
         hasSecrets: isSecret,
-        unnamedTopics: [...this.#contents.topics.unnamed],
+        unnamedTopics: [...this.#analysis.topics.unnamed],
       },
       // Several exchanges are one rebalance.
       counts: {
@@ -349,7 +349,7 @@ export class ConversationReader {
         // While the user scrolls, the view changes again before its rows are read.
         await pause()
         if (view.from !== this.#shown.view.from) continue
-        await this.#contents.readAhead(wanted)
+        await this.#analysis.readAhead(wanted)
         this.#emit(this.#sentRows())
       }
     } catch (error) {
@@ -362,7 +362,7 @@ export class ConversationReader {
   #unreadInView(): readonly number[] {
     const { rows, view } = this.#shown
     const to = Math.min(view.to, view.from + MAX_PREVIEWS)
-    return rows.firstFrames(view.from, to).filter((first) => !this.#contents.hasFacts(first))
+    return rows.firstFrames(view.from, to).filter((first) => !this.#analysis.hasFacts(first))
   }
 }
 

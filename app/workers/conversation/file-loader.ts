@@ -35,35 +35,35 @@ export class FileLoader implements Loader {
       hasKeys: this.#hasKeys,
       withoutKey: this.#withoutKey,
       secondsLeft: this.#secondsLeft(),
-      searched: length === 0 ? 1 : this.#parts.contents.searched / length,
+      searched: length === 0 ? 1 : this.#parts.analysis.searched / length,
     }
   }
 
   /** Resolves when the analysis is complete. */
   async run(keyLogs: readonly File[] = []): Promise<void> {
-    const { stored, contents, shown, onFailure, progress } = this.#parts
+    const { stored, analysis, shown, onFailure, progress } = this.#parts
     await Promise.all([this.#list(keyLogs), loadCodecs().catch(() => this.#parts.remark(NO_CODECS))])
     this.#withoutKey = stored.list.connections.filter(
       ({ tls }) => tls?.problem === 'no-key' || tls?.problem === 'wrong-key',
     ).length
     if (this.#lacksCiphers && this.#withoutKey > 0) this.#parts.remark(NO_CIPHERS)
     // A reset connection ends a little later.
-    contents.closes.sort((a, b) => a.closed!.time - b.closed!.time)
+    analysis.closes.sort((a, b) => a.closed!.time - b.closed!.time)
     shown.grow()
     this.#phase = 'searching'
     shown.rebuild()
     progress(true)
     await stored
       .readAll((index, bytes, gaps) => {
-        contents.search(index, bytes, gaps)
+        analysis.search(index, bytes, gaps)
         if ((index & 255) === 0) progress()
       })
       .catch(onFailure)
-    contents.takeCompleted()
+    analysis.takeCompleted()
     this.#phase = this.#stop.signal.aborted ? 'stopped' : 'done'
     shown.rebuild()
     // Whether a Produce request without a response expected one, or was lost, is known only now.
-    if (contents.hasOneWay && /unanswered|is:failed/i.test(shown.filter.text)) shown.setFilter(shown.filter.text)
+    if (analysis.hasOneWay && /unanswered|is:failed/i.test(shown.filter.text)) shown.setFilter(shown.filter.text)
     progress(true)
   }
 
@@ -86,7 +86,7 @@ export class FileLoader implements Loader {
         tls: await this.#prepareDecryption(keyLogs),
         onSecrets: () => (this.#hasKeys = true),
         onRemark: remark,
-        onClose: this.#parts.contents.addClose,
+        onClose: this.#parts.analysis.addClose,
         onProgress: (bytes) => {
           this.#bytesRead = bytes
           shown.grow()

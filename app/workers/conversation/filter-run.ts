@@ -18,7 +18,7 @@ const BATCH_SIZE = 500
 
 export interface FilterParts {
   readonly stored: StoredConversation
-  readonly contents: ListAnalysis
+  readonly analysis: ListAnalysis
   readonly exchanges: Ints
   /** Receives the results in list order, except for exchanges that are checked again. */
   readonly put: (exchange: number, isMatch: boolean) => void
@@ -85,20 +85,20 @@ export class FilterRun {
 
   /** Checks exchanges for one time slice. Returns those whose bytes have to be read. */
   #runTimeSlice(): { readonly isSliceOver: boolean; readonly unread: readonly number[] } {
-    const { contents, exchanges, put, known } = this.#parts
+    const { analysis, exchanges, put, known } = this.#parts
     const unread: number[] = []
     const end = performance.now() + TIME_SLICE_MS
     for (const exchange of this.#changed) {
       if (unread.length === BATCH_SIZE) break
       this.#changed.delete(exchange)
-      const isMatch = matchesFilter(this.#factFilter, contents.exchangeAt(exchange))
+      const isMatch = matchesFilter(this.#factFilter, analysis.exchangeAt(exchange))
       if (isMatch && this.#needsBytes) unread.push(exchange)
       else put(exchange, isMatch)
     }
     for (; this.checked < exchanges.length && unread.length < BATCH_SIZE; this.checked++) {
       if ((this.checked & 255) === 255 && performance.now() > end) return { isSliceOver: true, unread }
       const first = exchanges.at(this.checked)
-      const exchange = contents.exchangeAt(first)
+      const exchange = analysis.exchangeAt(first)
       const isKnown = !this.#needsFacts || Math.max(exchange.request, exchange.response) < known()
       if (!isKnown && matchesFilter(this.#listFilter, exchange)) break
       if (!matchesFilter(this.#factFilter, exchange)) continue
@@ -111,7 +111,7 @@ export class FilterRun {
   /** Those of the exchanges whose bytes match too. */
   async #withBytes(exchanges: readonly number[]): Promise<ReadonlySet<number>> {
     if (exchanges.length === 0) return new Set()
-    const { stored, contents } = this.#parts
+    const { stored, analysis } = this.#parts
     const bytes = new Map<number, Uint8Array>()
     const frames = new Map<number, RecordFrame>()
     const wanted = exchanges.flatMap((first) => framesOf(stored.list, first))
@@ -121,11 +121,11 @@ export class FilterRun {
     })
     const matching = exchanges.filter((first) =>
       matchesFilter(this.#filter, {
-        ...contents.exchangeAt(first),
+        ...analysis.exchangeAt(first),
         // A response may have arrived meanwhile.
         bytes: () => framesOf(stored.list, first).flatMap((index) => bytes.get(index) ?? []),
         someRecord: searchRecords(
-          contents.records,
+          analysis.records,
           () => framesOf(stored.list, first).flatMap((index) => frames.get(index) ?? []),
           this.notes,
         ),

@@ -36,7 +36,7 @@ it('a list of numbers has the same as a plain array after any changes', () => {
   )
 })
 
-it('the newest bytes of a stream can be read from any place, and older ones are gone', () => {
+it('the newest bytes of a stream can be read from any offset, and older ones are gone', () => {
   const all = Uint8Array.from({ length: 5_000_000 }, (_, i) => (i * 7919) >> 3)
   const bytes = new NewestBytes()
   for (let at = 0; at < all.length; at += 77_777) bytes.push(all.subarray(at, at + 77_777))

@@ -9,7 +9,7 @@ import { type ConversationReply, type ConversationRow, type ConversationState, t
 afterEach(() => vi.unstubAllGlobals())
 
 const SECRET = 'kettle'
-const ADDRESS = { url: 'http://127.0.0.1:1/live/', secret: SECRET }
+const TAP_ADDRESS = { url: 'http://127.0.0.1:1/live/', secret: SECRET }
 const INFO = { address: '127.0.0.1:9092', brokers: ['kafka-1:9092'], dropped: 0, keep: 256 << 20 }
 
 interface Frame {
@@ -32,16 +32,16 @@ async function framesOf(name: string): Promise<readonly Frame[]> {
   return frames
 }
 
-/** The tap that the page asks, and all that it has sent. */
+/** The tap that the page calls, and all that it has sent. */
 class FakeTap {
   readonly sent: Uint8Array<ArrayBuffer>[] = []
-  readonly asked: string[] = []
+  readonly requests: string[] = []
   writer = new PcapngWriter()
   #stream: ReadableStreamDefaultController<Uint8Array> | undefined
 
   constructor(info: Partial<TapInfo> = {}) {
     vi.stubGlobal('fetch', (url: URL, { method, headers }: RequestInit) => {
-      this.asked.push(`${method!} ${url.pathname}`)
+      this.requests.push(`${method!} ${url.pathname}`)
       if (new Headers(headers).get('X-Wirescope-Secret') !== SECRET)
         return Promise.resolve(new Response(null, { status: 403 }))
       if (method === 'POST') return Promise.resolve(new Response(null, { status: 204 }))
@@ -78,7 +78,7 @@ class Page {
     if ('rows' in reply) this.rows = reply.rows
   })
 
-  /** What the list has for a filter: as it is told, without the bytes that are read for it. */
+  /** What the list has for a filter: as it is reported, without the bytes that are read for it. */
   async listed(filter: string): Promise<readonly string[]> {
     if (this.state!.filter !== filter) this.reader.filter(filter)
     await expect.poll(() => this.state!.filter === filter && !this.state!.isFiltering).toBe(true)
@@ -101,7 +101,7 @@ class Page {
 
 async function connected(tap: FakeTap, filter = ''): Promise<Page> {
   const page = new Page()
-  void page.reader.connect(ADDRESS, filter)
+  void page.reader.connect(TAP_ADDRESS, filter)
   await expect.poll(() => tap.sent.length > 0 && page.state?.tap?.status === 'open').toBe(true)
   return page
 }
@@ -115,7 +115,7 @@ describe.each(['kcat-group-sll.pcap', 'java-client.pcap', 'kafkajs-admin-txn.pca
       const frames = await framesOf(name)
       const tap = new FakeTap()
       const page = await connected(tap)
-      // In parts, so that answers come after the list has shown their requests.
+      // In parts, so that responses come after the list has shown their requests.
       for (let at = 0; at < frames.length; at += 37) {
         tap.frames(frames.slice(at, at + 37))
         const filter = FILTERS[(at / 37) % FILTERS.length]!
@@ -132,7 +132,7 @@ describe.each(['kcat-group-sll.pcap', 'java-client.pcap', 'kafkajs-admin-txn.pca
   },
 )
 
-it('keeps a filtered list right while answers come', async () => {
+it('keeps a filtered list right while responses come', async () => {
   const frames = await framesOf('java-client.pcap')
   for (const filter of ['records', '-error', '<1ms', '"orders" Fetch']) {
     const tap = new FakeTap()
@@ -171,7 +171,7 @@ it('drops the oldest frames, counts only the others, and says how many there wer
     expect({ word, found: found.length }).toEqual({ word, found: counts[word] })
   }
   await page.listed('')
-  // The first row can be a rebalance, or an answer whose request is gone.
+  // The first row can be a rebalance, or a response whose request is gone.
   const shown = page.rows.flatMap((row) => (row.kind === 'exchange' && row.outcome !== 'alone' ? [row.frame] : []))
   for (const frame of [shown[0]!, shown.at(-1)!])
     expect(await page.reader.read(frame)).toMatchObject({ frame, request: { worst: 'none' } })
@@ -237,11 +237,11 @@ it('forgets all frames, here and in the tap, and goes on', async () => {
   const frames = await framesOf('kcat-group-sll.pcap')
   const tap = new FakeTap()
   const page = await connected(tap)
-  // The last request has no answer yet.
+  // The last request has no response yet.
   tap.frames(frames.slice(0, 21))
   await expect.poll(() => page.state!.exchanges).toBeGreaterThan(0)
   await page.reader.clear()
-  expect(tap.asked).toEqual(['GET /live/frames', 'POST /live/clear'])
+  expect(tap.requests).toEqual(['GET /live/frames', 'POST /live/clear'])
   expect(page.state).toMatchObject({ exchanges: 0, rows: 0, counts: { error: 0, records: 0, unanswered: 0 } })
   tap.frames(frames.slice(21))
   await expect.poll(() => page.state!.exchanges).toBeGreaterThan(0)
@@ -263,7 +263,7 @@ it('goes on with what it has when the tap comes back, and has no frame twice', a
     await expect.poll(() => page.state!.tap!.status).toBe('ended')
     const once = page.state!.exchanges
     expect(once).toBeGreaterThan(all / 3)
-    void page.reader.connect(ADDRESS, '')
+    void page.reader.connect(TAP_ADDRESS, '')
     await expect.poll(() => page.state!.tap!.status).toBe('open')
     tap.frames(frames)
     tap.end()
@@ -276,7 +276,7 @@ it('goes on with what it has when the tap comes back, and has no frame twice', a
 it.each([
   ['another secret', () => new FakeTap(), 'refused'],
   [
-    'nothing that answers',
+    'nothing that responds',
     () => vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Failed to fetch'))),
     'away',
   ],
@@ -284,6 +284,6 @@ it.each([
 ])('says what is wrong with %s', async (_, start, status) => {
   start()
   const page = new Page()
-  await page.reader.connect({ ...ADDRESS, secret: 'spoon' }, '')
+  await page.reader.connect({ ...TAP_ADDRESS, secret: 'spoon' }, '')
   expect(page.state).toMatchObject({ phase: 'done', exchanges: 0, tap: { status } })
 })

@@ -88,7 +88,7 @@ export class LiveLoader implements Loader {
 
   constructor(parts: LoaderContext) {
     this.#parts = parts
-    parts.contents.isLive = true
+    parts.analysis.isLive = true
   }
 
   get state(): LoaderState {
@@ -123,7 +123,7 @@ export class LiveLoader implements Loader {
     }
     const known = this.#info
     this.#info = { ...NO_INFO, ...(JSON.parse(info) as TapInfo) }
-    for (const [id, name] of this.#info.topicNames ?? []) this.#parts.contents.notes.model.reader.nameTopic(id, name)
+    for (const [id, name] of this.#info.topicNames ?? []) this.#parts.analysis.notes.model.reader.nameTopic(id, name)
     // The same tap as before, which sends its frames again.
     if (known.since !== undefined && known.since === this.#info.since) this.#forgetAll()
     this.#setStatus('open')
@@ -181,7 +181,7 @@ export class LiveLoader implements Loader {
   }
 
   async #read(stream: AsyncGenerator<Uint8Array>): Promise<void> {
-    const { stored, contents, remark } = this.#parts
+    const { stored, analysis, remark } = this.#parts
     const { list } = stored
     const bytes = this.#bytes
     const start = bytes.size
@@ -212,11 +212,11 @@ export class LiveLoader implements Loader {
         this.#hasUnreported = true
       },
       onClose: (connection) => {
-        contents.addClose(connection)
+        analysis.addClose(connection)
         this.#hasUnreported = true
       },
       sink: (index, frame, gaps) => {
-        contents.search(index, frame, gaps)
+        analysis.search(index, frame, gaps)
         if (this.#isPaused && isFirst(list, index)) this.#waiting++
       },
     })
@@ -234,8 +234,8 @@ export class LiveLoader implements Loader {
   #dropBefore(frame: number, offset: number): void {
     this.#oldest = offset
     this.#bytes.dropBefore(offset)
-    const { stored, contents, shown } = this.#parts
-    contents.dropBefore(frame)
+    const { stored, analysis, shown } = this.#parts
+    analysis.dropBefore(frame)
     stored.list.dropBefore(frame)
     shown.dropBefore(frame)
   }
@@ -247,13 +247,13 @@ export class LiveLoader implements Loader {
 
   /** Reports changes to the page. With `atOnce`, it reports even if nothing has changed. */
   #update(atOnce = false): void {
-    const { contents, shown, stored, progress } = this.#parts
+    const { analysis, shown, stored, progress } = this.#parts
     const { length } = stored.list
     const wasQuiet = this.#recentCounts.every((count) => count === 0)
     if (this.#status === 'open')
       this.#recentCounts = [...this.#recentCounts, length - this.#counted].slice(-RATE_WINDOW)
     this.#counted = length
-    const completed = contents.takeCompleted()
+    const completed = analysis.takeCompleted()
     shown.recheck(completed)
     if (!this.#isPaused) {
       this.#waiting = 0

@@ -20,7 +20,7 @@ export interface Loader {
 /** The conversation that a loader fills. */
 export interface LoaderContext {
   readonly stored: StoredConversation
-  readonly contents: ListAnalysis
+  readonly analysis: ListAnalysis
   readonly shown: ShownList
   /** Adds a remark for the page. */
   readonly remark: (text: string) => void

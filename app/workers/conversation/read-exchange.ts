@@ -30,7 +30,7 @@ export async function readExchange(
   if (first < list.first) return null
   const found = new Map<number, FoundFrame>()
   await stored.readFrames(framesOf(list, first), (index, bytes, gaps) => {
-    const { names, partitionCounts } = visible.contents.topics
+    const { names, partitionCounts } = visible.analysis.topics
     const { partition } = toRecordFrame(list, index, bytes).spec
     found.set(index, { ...foundFrame(list, index, bytes, gaps), topics: { names, partitionCounts, partition } })
   })
@@ -39,7 +39,7 @@ export async function readExchange(
   const { client, broker } = endpointsOf(list.connections[list.connection(first)]!)
   return {
     ...{ frame: first, row: visible.exchangeRow(first) },
-    ...{ client, server: broker, topicNames: visible.contents.notes.topicNames },
+    ...{ client, server: broker, topicNames: visible.analysis.notes.topicNames },
     clock: list.start === 0 ? '' : new Date((list.start + list.time(first)) / 1000).toISOString(),
     ...(requestFrame && { request: requestFrame }),
     ...(responseFrame && { response: responseFrame }),

@@ -73,7 +73,7 @@ export interface RecordRow extends RecordLocation, Readonly<Record<RecordPart, R
 
 interface RecordListParts {
   readonly stored: StoredConversation
-  readonly contents: ListAnalysis
+  readonly analysis: ListAnalysis
   readonly reading: () => LoaderState | undefined
   readonly emit: (records: RecordsState | null) => void
   readonly onFailure: (error: unknown) => void
@@ -135,9 +135,9 @@ export class RecordList {
 
   /** To be called when more frames are known. */
   update(): void {
-    const { stored, contents, onFailure, reading } = this.parts
+    const { stored, analysis, onFailure, reading } = this.parts
     if (!this.#run && !this.#isWanted()) return
-    const run = (this.#run ??= new RecordRun(stored, contents, this.#filter))
+    const run = (this.#run ??= new RecordRun(stored, analysis, this.#filter))
     if (this.#advancing === run) return
     if (run.isStopped || (reading()?.tap?.isPaused === true && run.next > 0)) return this.#emit(run)
     this.#advancing = run
@@ -183,7 +183,7 @@ export class RecordList {
       phase === 'reading' ||
       phase === 'searching' ||
       (this.#advancing === run && (phase !== 'live' || run.next < stored.list.length))
-    const skippedFiles = countSkippedFiles(run.contents.records.schemas)
+    const skippedFiles = countSkippedFiles(run.analysis.records.schemas)
     const inHead = describeCoverage(measureCoverage(stored.list))
     run.dropOld()
     this.#emittedAt = performance.now()

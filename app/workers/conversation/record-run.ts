@@ -38,7 +38,7 @@ export class RecordRun {
 
   constructor(
     readonly stored: StoredConversation,
-    readonly contents: ListAnalysis,
+    readonly analysis: ListAnalysis,
     readonly filter: Filter,
   ) {}
 
@@ -56,9 +56,9 @@ export class RecordRun {
     let seen = 0
     for (let group = this.#nextGroup(); group.length > 0 && !this.isStopped; group = this.#nextGroup())
       for (const [first, frames] of await this.#read(group)) {
-        const matches = createRecordTest({ exchange: this.contents.exchangeAt(first), frames }, this.filter, this.notes)
+        const matches = createRecordTest({ exchange: this.analysis.exchangeAt(first), frames }, this.filter, this.notes)
         let ordinal = 0
-        for (const record of this.contents.records.read(frames, this.notes.addFault)) {
+        for (const record of this.analysis.records.read(frames, this.notes.addFault)) {
           if (++seen % CLOCK_STEP === 0 && performance.now() > sliceEnd) {
             onProgress()
             if (await this.#pause()) return
@@ -92,7 +92,7 @@ export class RecordRun {
       for (const [exchange, frames] of await this.#read(this.#collectGroup(() => pending.shift()))) {
         const rows = wanted.get(exchange)!
         let ordinal = 0
-        for (const record of this.contents.records.read(frames)) {
+        for (const record of this.analysis.records.read(frames)) {
           const row = rows.get(ordinal)
           if (row !== undefined) visit(record, row, exchange)
           if (rows.delete(ordinal++) && rows.size === 0) break
@@ -121,19 +121,19 @@ export class RecordRun {
 
   /** Exchanges in the order in which they completed, as in the CLI. */
   #nextGroup(): number[] {
-    const { contents } = this
-    const { list } = contents
+    const { analysis } = this
+    const { list } = analysis
     const quick = { terms: this.filter.terms.filter(({ needs }) => needs === 'list') }
-    const ended = [...this.#awaited].filter((request) => !contents.isAwaited(request))
+    const ended = [...this.#awaited].filter((request) => !analysis.isAwaited(request))
     this.next = Math.max(this.next, list.first)
     return this.#collectGroup(() => {
-      while (ended.length > 0 || this.next < contents.searched) {
+      while (ended.length > 0 || this.next < analysis.searched) {
         const frame = ended.shift() ?? this.next++
         this.#awaited.delete(frame)
         if (!mayHaveRecords(list, frame) || (!list.isResponse(frame) && list.partner(frame) >= 0)) continue
         const first = isFirst(list, frame) ? frame : list.partner(frame)
-        if (contents.isAwaited(frame)) this.#awaited.add(frame)
-        else if (first >= list.first && matchesFilter(quick, contents.exchangeAt(first))) return first
+        if (analysis.isAwaited(frame)) this.#awaited.add(frame)
+        else if (first >= list.first && matchesFilter(quick, analysis.exchangeAt(first))) return first
       }
       return undefined
     })

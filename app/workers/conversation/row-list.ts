@@ -31,7 +31,7 @@ export class RowList {
   /** The newest exchange; -1 without one. */
   lastFrame = -1
   readonly #list: FrameList
-  readonly #contents: ListAnalysis
+  readonly #analysis: ListAnalysis
   readonly #between: readonly ListRowKind[]
   /** What each row is about: a frame or a connection. A gap or rebalance has the frame after it. */
   readonly #subjects = new Ints()
@@ -43,9 +43,9 @@ export class RowList {
    * `between` lists the other kinds of rows to show. Without `close`, only closes by the broker of the listed
    * connections are shown.
    */
-  constructor(contents: ListAnalysis, between: readonly ListRowKind[]) {
-    this.#list = contents.list
-    this.#contents = contents
+  constructor(analysis: ListAnalysis, between: readonly ListRowKind[]) {
+    this.#list = analysis.list
+    this.#analysis = analysis
     this.#between = between
   }
 
@@ -82,7 +82,7 @@ export class RowList {
     this.lastFrame = frame
     this.addCloses(list.time(frame))
     this.#addFailures(list.time(frame))
-    if (this.#between.includes('rebalance') && this.#contents.notes.rebalances.startingAt(frame))
+    if (this.#between.includes('rebalance') && this.#analysis.notes.rebalances.startingAt(frame))
       this.#push('rebalance', frame)
     this.#push('exchange', frame)
     this.exchanges++
@@ -138,7 +138,7 @@ export class RowList {
   }
 
   addCloses(until: number): void {
-    const { closes } = this.#contents
+    const { closes } = this.#analysis
     for (; this.#closes < closes.length; this.#closes++) {
       const { index, closed } = closes[this.#closes]!
       if (closed!.time >= until) return

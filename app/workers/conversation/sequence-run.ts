@@ -54,7 +54,7 @@ export interface SequenceState {
 
 export interface SequenceParts {
   readonly stored: StoredConversation
-  readonly contents: ListAnalysis
+  readonly analysis: ListAnalysis
   readonly shown: ShownList
   readonly isFinal: () => boolean
   readonly emit: (state: SequenceState) => void
@@ -192,12 +192,12 @@ export class SequenceRun {
 
   /** What can be followed. */
   followables(): Followable[] {
-    return followablesOf(this.parts.contents)
+    return followablesOf(this.parts.analysis)
   }
 
   /** The state after a step. */
   stateAt(query: StepQuery): StepState {
-    return stateAt(this.parts.contents, query)
+    return stateAt(this.parts.analysis, query)
   }
 
   async #settled(): Promise<void> {
@@ -207,14 +207,14 @@ export class SequenceRun {
   async #build(run: number): Promise<void> {
     // A keystroke in the filter comes first.
     await pause()
-    const { contents, shown } = this.parts
+    const { analysis, shown } = this.parts
     if (run !== this.#run || !this.#view) return
     this.#isStale = false
     const isFinal = this.parts.isFinal()
     const { text } = shown.filter
     const scope = JSON.stringify([text, this.#view.follow])
     if (scope !== this.#scope) this.#unfolded = []
-    const sequence = new Sequence(contents, {
+    const sequence = new Sequence(analysis, {
       ...this.#view,
       unfolded: this.#unfolded,
       isFiltered: withTimeRange(text, undefined) !== '',

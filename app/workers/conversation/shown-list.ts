@@ -38,7 +38,7 @@ export interface View {
   readonly isEnd?: boolean
 }
 
-export interface ShownListParts extends Pick<FilterParts, 'stored' | 'contents' | 'known' | 'isComplete' | 'more'> {
+export interface ShownListParts extends Pick<FilterParts, 'stored' | 'analysis' | 'known' | 'isComplete' | 'more'> {
   /** Called when all exchanges were compared with a filter. */
   readonly onFiltered: () => void
   readonly onFailure: (error: unknown) => void
@@ -54,7 +54,7 @@ export class ShownList {
   #found = 0
   readonly #parts: ShownListParts
   readonly #stored: StoredConversation
-  readonly #contents: ListAnalysis
+  readonly #analysis: ListAnalysis
   #all: RowList
   #matches: Matches | undefined
   /** The page begins with the first rows, and requests others later. */
@@ -67,7 +67,7 @@ export class ShownList {
   constructor(parts: ShownListParts) {
     this.#parts = parts
     this.#stored = parts.stored
-    this.#contents = parts.contents
+    this.#analysis = parts.analysis
     this.#all = this.#newRows(ALL_ROW_KINDS)
   }
 
@@ -90,13 +90,13 @@ export class ShownList {
   /** What the filter could not search, a sentence each. */
   get searchNotes(): string[] {
     const { filter } = this
-    const inHead = describeCoverage(measureCoverage(this.#contents.list))
+    const inHead = describeCoverage(measureCoverage(this.#analysis.list))
     return [
       ...describeCoverage(measureCoverage(undefined, this.#matches?.run.notes.counts ?? {})).filter(
         (text) => !inHead.includes(text),
       ),
       ...(this.#matches?.run.notes.format(SCHEMA_ADVICE) ?? []),
-      ...describeUnnamedTopics(filter.usesTopics === true ? [...this.#contents.topics.unnamed] : []),
+      ...describeUnnamedTopics(filter.usesTopics === true ? [...this.#analysis.topics.unnamed] : []),
       ...(this.rows.exchanges === 0 && !this.isFiltering ? describeBareWord(filter) : []),
     ]
   }
@@ -106,7 +106,7 @@ export class ShownList {
   }
   /** Whether there are rebalances that have no row yet. */
   get lacksRebalances(): boolean {
-    return this.#contents.notes.rebalances.all.length > this.#rebalances
+    return this.#analysis.notes.rebalances.all.length > this.#rebalances
   }
 
   get view(): View {
@@ -141,7 +141,7 @@ export class ShownList {
     for (let i = 0; i < this.exchanges.length; i++) all.add(this.exchanges.at(i))
     all.end()
     this.#inPlace(() => (this.#all = all))
-    this.#rebalances = this.#contents.notes.rebalances.all.length
+    this.#rebalances = this.#analysis.notes.rebalances.all.length
   }
 
   /** Checks exchanges again that have just completed. */
@@ -162,7 +162,7 @@ export class ShownList {
   }
 
   #newRows(between: readonly ListRowKind[]): RowList {
-    return new RowList(this.#contents, between)
+    return new RowList(this.#analysis, between)
   }
 
   #findMatches(): Matches {

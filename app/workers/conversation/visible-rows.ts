@@ -13,10 +13,10 @@ const MARKS_BETWEEN: Readonly<Record<Exclude<ListRowKind, 'exchange'>, number>> 
 }
 
 export class VisibleRows {
-  constructor(readonly contents: ListAnalysis) {}
+  constructor(readonly analysis: ListAnalysis) {}
 
   exchangeRow(first: number): ExchangeRow {
-    return exchangeRow(this.contents.exchangeAt(first), this.contents.inspection)
+    return exchangeRow(this.analysis.exchangeAt(first), this.analysis.inspection)
   }
 
   between(rows: RowList, from: number, to: number): ConversationRow[] {
@@ -31,7 +31,7 @@ export class VisibleRows {
     const map = new Uint8Array(lines)
     for (let row = 0; row < rows.length && lines > 0; row++) {
       const kind = rows.kindOf(row)
-      const mark = kind === 'exchange' ? this.contents.markOf(rows.subjectOf(row)) : MARKS_BETWEEN[kind]
+      const mark = kind === 'exchange' ? this.analysis.markOf(rows.subjectOf(row)) : MARKS_BETWEEN[kind]
       const line = Math.floor((row * lines) / rows.length)
       if (mark > map[line]!) map[line] = mark
     }
@@ -39,7 +39,7 @@ export class VisibleRows {
   }
 
   #event(kind: Exclude<ListRowKind, 'exchange'>, subject: number): BetweenRow {
-    const { list, notes } = this.contents
+    const { list, notes } = this.analysis
     if (kind === 'idle') return { kind, title: '', text: `Idle for ${formatDuration(idleBefore(list, subject))}` }
     if (kind === 'rebalance') return { kind, ...describeRebalanceRow(list, notes.rebalances.startingAt(subject)!) }
     const connection = list.connections[subject]!
