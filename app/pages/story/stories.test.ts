@@ -34,6 +34,14 @@ describe.each(STORIES.flatMap(({ id, variants }) => variants.map((one) => [`${id
       expect(texts.filter((text) => /[{}]|undefined|NaN/.test(text))).toEqual([])
     })
 
+    it('has a frame to open for every value of the state', async () => {
+      const { steps, sources } = await resolveStory(name)
+      const named = JSON.stringify(steps.map(({ state }) => state)).matchAll(/"frame":(-?\d+)/g)
+      expect(
+        [...named].filter(([, frame]) => sources[Number(frame)]?.spec.format !== 'size+header+body').map(String),
+      ).toEqual([])
+    })
+
     it.each([791, 890])('hides no held bar behind a label at %i px', async (width) => {
       const { steps, lanes } = await resolveStory(name)
       const rows = shortenRows(steps).flat()
