@@ -14,9 +14,9 @@ import { KNOWN_TOPICS } from '../../nested/field-formats.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 import type { ResolvedMessage } from '../../schema/types.ts'
 import { countRecords } from './count-records.ts'
-import { memberTopics, wanted, WHATS, type What } from './fact-fields.ts'
+import { memberTopics, wanted, type What } from './fact-fields.ts'
 import { newDetails, resetDetails } from './frame-details.ts'
-import { FactTable, NO_FACTS, type FrameFacts } from './frame-facts.ts'
+import { FACT_CODES, FactKey, FactTable, NO_FACTS, type FrameFacts } from './frame-facts.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { lacksSize, partitionOfFile, specOf } from '../../conversation/frame-spec-of.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
@@ -25,15 +25,9 @@ import { ownRecords } from './own-records.ts'
 import { PartitionRow, placeOf } from './partition-rows.ts'
 import { type TopicIndex, topicIndexOf } from './topic-index.ts'
 
-/** Names that are kept of one frame. */
-const MOST = 10_000
-/** Values that are compared one by one before a set is faster. */
-const FEW = 64
 /** Bytes by which a message is recognised when it is sent again: the checksum of a batch is among them. */
 const HASHED = 512
 const UUID_LENGTH = 16
-
-const CODES = Object.fromEntries(WHATS.map((what, code) => [what, code])) as Readonly<Record<What, number>>
 
 /** For the frames of one list, in their order: an earlier frame tells the names of topics, and the client id. */
 export class FactReader {
@@ -53,9 +47,7 @@ export class FactReader {
   readonly #skimmer = new Skimmer<What>(wanted, (what, start, end) => this.#take(what, start, end))
   /** Header and body, by API, version and side. */
   readonly #schemas = new Map<number, readonly [ResolvedMessage, ResolvedMessage]>()
-  /** What the facts are made of. */
-  readonly #key: number[] = []
-  readonly #seen = new Set<number>()
+  readonly #key = new FactKey()
   #bytes: Uint8Array = new Uint8Array(0)
   #last: What | undefined
   #countsRecords = true
@@ -152,7 +144,7 @@ export class FactReader {
   #ofBatches(index: number, bytes: Uint8Array): FrameFacts {
     const { topic, ...spec } = specOf(this.#list, index)
     if (topic !== undefined) this.#topic = this.#idOfText(topic)
-    if (topic !== undefined) this.#add('topic', this.#topic)
+    if (topic !== undefined) this.#key.add('topic', this.#topic)
     const row = (this.#row = new PartitionRow(this.#topic, partitionOfFile(this.#list, index), 0))
     if (topic !== undefined) this.details.rows.push(row)
     this.#takeRecords(0, bytes.length)
@@ -162,7 +154,7 @@ export class FactReader {
 
   #ofPrinted(topic: string | null): FrameFacts {
     this.#records = 1
-    if (topic !== null) this.#add('topic', this.#idOfText(topic))
+    if (topic !== null) this.#key.add('topic', this.#idOfText(topic))
     return this.#facts()
   }
 
@@ -171,8 +163,7 @@ export class FactReader {
     this.#hasEarlyError = false
     this.#countsRecords = true
     this.#bytes = bytes
-    clear(this.#key)
-    if (this.#seen.size > 0) this.#seen.clear()
+    this.#key.clear()
     this.#last = this.#forwarded = this.#row = undefined
     this.#topic = this.#groupIndex = this.#topicIndex = this.#earlyId = -1
     this.#records = this.#truncatedRecords = this.#nextError = 0
@@ -183,18 +174,19 @@ export class FactReader {
     for (const { declaredRecords, stableOffset, highWatermark } of this.details.rows)
       if (declaredRecords === 0 && stableOffset >= 0 && stableOffset < highWatermark)
         openOffsets += highWatermark - stableOffset
-    if (this.#records > 0) this.#add('records', this.#records)
-    if (this.#truncatedRecords > 0) this.#add('truncatedRecords', this.#truncatedRecords)
-    if (openOffsets > 0) this.#add('stableOffset', openOffsets)
-    return this.#table.factsOf(this.#key)
+    if (this.#records > 0) this.#key.add('records', this.#records)
+    if (this.#truncatedRecords > 0) this.#key.add('truncatedRecords', this.#truncatedRecords)
+    if (openOffsets > 0) this.#key.add('stableOffset', openOffsets)
+    return this.#table.factsOf(this.#key.pairs)
   }
 
   #rememberClient(connection: number): void {
     const known = this.#clients[connection]
-    const at = this.#key.indexOf(CODES.client)
+    const { pairs } = this.#key
+    const at = pairs.indexOf(FACT_CODES.client)
     if (at === 0) {
-      if (known !== this.#key[1]) this.#clients[connection] = this.#key[1]!
-    } else if (known !== undefined) this.#key.unshift(CODES.client, known)
+      if (known !== pairs[1]) this.#clients[connection] = pairs[1]!
+    } else if (known !== undefined) pairs.unshift(FACT_CODES.client, known)
   }
 
   /** Takes the bytes of a field. */
@@ -205,18 +197,18 @@ export class FactReader {
       case 'group':
         this.#groupIndex++
         this.#topicIndex = -1
-        if (end > start) this.#add(what, this.#texts.idOf(bytes, start, end))
+        if (end > start) this.#key.add(what, this.#texts.idOf(bytes, start, end))
         break
       case 'client':
       case 'reason':
-        if (end > start) this.#add(what, this.#texts.idOf(bytes, start, end))
+        if (end > start) this.#key.add(what, this.#texts.idOf(bytes, start, end))
         break
       case 'host':
-        this.#push(what, this.#texts.idOf(bytes, start, end))
+        this.#key.push(what, this.#texts.idOf(bytes, start, end))
         break
       case 'node':
       case 'port':
-        this.#push(what, int32At(bytes, start))
+        this.#key.push(what, int32At(bytes, start))
         break
       case 'earlyId':
         this.#earlyId = start
@@ -245,14 +237,14 @@ export class FactReader {
         break
       case 'throttle':
       case 'maxWait':
-        if (int32At(bytes, start) > 0) this.#add(what, int32At(bytes, start))
+        if (int32At(bytes, start) > 0) this.#key.add(what, int32At(bytes, start))
         break
       case 'acks':
         details.acks = (uint16At(bytes, start) << 16) >> 16
-        if (details.acks === 0) this.#add(what, 0)
+        if (details.acks === 0) this.#key.add(what, 0)
         break
       case 'isolation':
-        if (bytes[start] === 1) this.#add(what, 1)
+        if (bytes[start] === 1) this.#key.add(what, 1)
         break
       case 'records':
         if (this.#countsRecords) this.#takeRecords(start, end)
@@ -267,7 +259,7 @@ export class FactReader {
       case 'subscription':
       case 'assignment':
         for (const name of memberTopics(bytes, start, end, what === 'assignment'))
-          this.#add('topic', this.#texts.idOf(bytes, name.start, name.end))
+          this.#key.add('topic', this.#texts.idOf(bytes, name.start, name.end))
         break
       case 'forwarded':
         this.#forwarded = bytes.subarray(start - 4, end)
@@ -298,19 +290,19 @@ export class FactReader {
     const row = this.#row ?? new PartitionRow(this.#topic, -1, 0)
     row.start = start
     row.end = end
-    if (!countRecords(this.#bytes, row)) this.#add('moreRecords', 1)
+    if (!countRecords(this.#bytes, row)) this.#key.add('moreRecords', 1)
     this.#records += row.records
     this.#truncatedRecords += row.declaredRecords - row.records
     if (row.declaredRecords > 0) this.details.recordSets.push(row)
   }
 
   #takeError(what: What, code: number): void {
-    this.#add('error', code)
+    this.#key.add('error', code)
     this.#hasEarlyError = what === 'earlyError'
     if (what === 'nextError') this.#nextError = code
     else if (what !== 'partError') return
     else if (this.#row) this.#row.error ||= code
-    if (this.#topic >= 0) this.#add('failedTopic', this.#topic)
+    if (this.#topic >= 0) this.#key.add('failedTopic', this.#topic)
   }
 
   /** A name, or an id whose name an earlier frame may have told. */
@@ -330,8 +322,8 @@ export class FactReader {
       if (followsName && this.#topic >= 0) this.#name(id, this.#topic)
       else this.#topic = this.#nameOfId.get(id) ?? this.#lookUp(id)
     }
-    if (what !== 'forgotten' && what !== 'forgottenId') this.#add('topic', this.#topic)
-    if (this.#hasEarlyError) this.#add('failedTopic', this.#topic)
+    if (what !== 'forgotten' && what !== 'forgottenId') this.#key.add('topic', this.#topic)
+    if (this.#hasEarlyError) this.#key.add('failedTopic', this.#topic)
     this.#hasEarlyError = false
   }
 
@@ -355,34 +347,7 @@ export class FactReader {
     const bytes = utf8Encode(text)
     return this.#texts.idOf(bytes, 0, bytes.length)
   }
-
-  /** Adds a value that the key does not have yet. */
-  #add(what: What, value: number): void {
-    const key = this.#key
-    const code = CODES[what]
-    if (key.length < FEW) {
-      for (let at = 0; at < key.length; at += 2) if (key[at] === code && key[at + 1] === value) return
-    } else {
-      if (this.#seen.size === 0)
-        for (let at = 0; at < key.length; at += 2) this.#seen.add(mixed(key[at]!, key[at + 1]!))
-      if (this.#seen.has(mixed(code, value))) return
-      this.#seen.add(mixed(code, value))
-    }
-    this.#push(what, value)
-  }
-
-  #push(what: What, value: number): void {
-    if (this.#key.length < 2 * MOST) this.#key.push(CODES[what], value)
-  }
 }
-
-/** Unlike setting the length, this keeps the memory for the next frame. */
-function clear(items: unknown[]): void {
-  while (items.length > 0) items.pop()
-}
-
-/** One number for both. */
-const mixed = (code: number, value: number): number => code * 2 ** 32 + value
 
 function isZero(bytes: Uint8Array, start: number, end: number): boolean {
   for (let at = start; at < end; at++) if (bytes[at] !== 0) return false

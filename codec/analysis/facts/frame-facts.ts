@@ -52,6 +52,49 @@ export const NO_FACTS: FrameFacts = {
 /** The records that a frame was sent with, also if some are truncated. */
 export const countDeclared = ({ records, truncatedRecords = 0 }: FrameFacts): number => records + truncatedRecords
 
+/** Further values of a frame are ignored. */
+const MAX_KEY_PAIRS = 10_000
+/** In a shorter key, a linear search for duplicates is faster than a set. */
+const MIN_LENGTH_FOR_SET = 64
+
+export const FACT_CODES = Object.fromEntries(WHATS.map((what, code) => [what, code])) as Readonly<Record<What, number>>
+
+/** One number for a pair, to put in a set. */
+const packPair = (code: number, value: number): number => code * 2 ** 32 + value
+
+/** The facts of one frame as numbers, which are quick to collect and to compare. It is reused from frame to frame. */
+export class FactKey {
+  /** Flat pairs: the code of a kind, then a number or the id of an interned string. */
+  readonly pairs: number[] = []
+  readonly #seen = new Set<number>()
+
+  /** Adds a pair unless the key has it already. */
+  add(what: What, value: number): void {
+    const { pairs } = this
+    const code = FACT_CODES[what]
+    if (pairs.length < MIN_LENGTH_FOR_SET) {
+      for (let at = 0; at < pairs.length; at += 2) if (pairs[at] === code && pairs[at + 1] === value) return
+    } else {
+      if (this.#seen.size === 0)
+        for (let at = 0; at < pairs.length; at += 2) this.#seen.add(packPair(pairs[at]!, pairs[at + 1]!))
+      if (this.#seen.has(packPair(code, value))) return
+      this.#seen.add(packPair(code, value))
+    }
+    this.push(what, value)
+  }
+
+  /** Adds a pair, even a duplicate. */
+  push(what: What, value: number): void {
+    if (this.pairs.length < 2 * MAX_KEY_PAIRS) this.pairs.push(FACT_CODES[what], value)
+  }
+
+  clear(): void {
+    // Unlike setting the length, this keeps the memory for the next frame.
+    while (this.pairs.length > 0) this.pairs.pop()
+    if (this.#seen.size > 0) this.#seen.clear()
+  }
+}
+
 interface Kept {
   readonly key: readonly number[]
   readonly facts: FrameFacts
