@@ -1,4 +1,11 @@
-/** What is known of all exchanges in a list, for random access: facts, notes, counts, and whether there are secrets. */
+/**
+ * The analysis behind the site's conversation page. Three classes build on each other, and each reads a frame once:
+ *
+ *     ConversationNotes      feeds the ClusterModel, and writes a short note on an exchange ("Retry after ...")
+ *     Inspection             adds findings, each frame's facts and the figures of a summary; enough for the CLI
+ *     ConversationAnalysis   adds the model's history, what each frame changes (for diagrams), filter counts and live
+ * traffic
+ */
 import { ExchangeTracker, isFirst } from './exchanges.ts'
 import { countDeclared, type FrameFacts } from './facts/frame-facts.ts'
 import type { FrameList } from '../conversation/frame-list.ts'
@@ -28,15 +35,18 @@ export class ConversationAnalysis {
   readonly changes: FrameChanges
   readonly #counts = Object.fromEntries(COUNTED.map((name) => [name, 0])) as Record<(typeof COUNTED)[number], number>
   hasSecrets = false
-  /** Whether frames are searched as they come, so that responses can still follow. Otherwise the list is complete. */
+  /** Whether frames are analysed as they arrive, so that responses can still follow. Otherwise the list is complete. */
   isLive = false
   /** Whether there are requests that expect no response. */
   hasOneWay = false
   readonly #tracker: ExchangeTracker
-  /** These two depend on what comes later, so they cannot be counted again when frames are dropped. */
+  /**
+   * The first frames of failed and overdue exchanges. They depend on later frames, so they cannot be recounted when
+   * frames are dropped.
+   */
   readonly #failed = new Set<number>()
   readonly #overdue = new Set<number>()
-  /** Live exchanges that were complete after others had begun. */
+  /** The requests of live exchanges that completed after they were first listed. */
   #completed: number[] = []
 
   constructor(list: FrameList) {
@@ -56,18 +66,18 @@ export class ConversationAnalysis {
     return { ...this.#counts, 'is:failed': this.#failed.size, 'is:no-response': this.#overdue.size }
   }
 
-  /** Frames that were searched, and dropped ones. */
+  /** The number of frames analysed so far, including dropped ones. */
   get searched(): number {
     return this.inspection.length
   }
 
-  /** Those that begin in the list. */
+  /** The number of rebalances that begin in the list. */
   get rebalances(): number {
     const { all } = this.notes.rebalances
     return all.length - all.findLastIndex(({ first }) => first < this.list.first) - 1
   }
 
-  /** Takes the next frame with its bytes. */
+  /** Analyses the next frame of the list. */
   search(index: number, bytes: Uint8Array, gaps: readonly Gap[]): void {
     this.#tracker.take(index, bytes, gaps, this.#canBeAnswered(index))
     this.inspection.takeNoted()
@@ -75,7 +85,10 @@ export class ConversationAnalysis {
     this.hasSecrets ||= frameHasSecrets(this.list, index, bytes, gaps)
   }
 
-  /** Exchanges that are complete since the last call, with a response or because their connection has ended. */
+  /**
+   * Returns the exchanges that have completed since the last call, with a response or because their connection has
+   * ended.
+   */
   takeCompleted(): readonly number[] {
     this.#tracker.end((request) => !this.#canBeAnswered(request) && this.list.partner(request) < 0)
     this.inspection.settle()
@@ -104,7 +117,7 @@ export class ConversationAnalysis {
     return this.inspection.exchangeAt(first, this.isLive ? () => this.isAwaited(first) : undefined)
   }
 
-  /** Undefined until the search has come to the frame. */
+  /** Undefined until the frame has been analysed. */
   factsOf(frame: number): FrameFacts | undefined {
     return this.inspection.factsOf(frame)
   }
@@ -113,7 +126,7 @@ export class ConversationAnalysis {
     return this.isLive && this.list.connections[this.list.connection(request)]!.isOpen === true
   }
 
-  /** Counts a complete exchange; with -1 no longer. */
+  /** Adds a complete exchange to the counts, or removes it if `by` is -1. */
   #count(exchange: Exchange, by: 1 | -1): void {
     const { list } = this
     const counts = this.#counts

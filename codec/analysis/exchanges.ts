@@ -8,7 +8,7 @@ import { ConversationNotes } from './notes.ts'
 
 /** The frames of an exchange. The first of them identifies it: a request, or a response whose request is not there. */
 export interface Sides {
-  /** -1 if it is not there. */
+  /** Either is -1 if that frame is missing. */
   readonly request: number
   readonly response: number
 }
@@ -49,7 +49,7 @@ export class ExchangeTracker {
     this.notes = new ConversationNotes(list)
   }
 
-  /** Takes the next frame of the list. `canBeAnswered` is false if it is known that no response follows. */
+  /** Consumes the next frame of the list. `expectsResponse` is false if it is known that no response follows. */
   readonly take = (index: number, bytes: Uint8Array, gaps?: readonly Gap[], canBeAnswered = true): FrameFacts => {
     const list = this.#list
     const facts = this.#needsNotes

@@ -1,4 +1,7 @@
-/** What deserves attention in a conversation and needs more than one frame to be seen: retries, changes, rebalances. */
+/**
+ * Notes: one-line remarks on an exchange that need more than one frame to be seen, such as retries, leader changes and
+ * rebalances.
+ */
 import { API } from '../catalog/api-keys.ts'
 import type { FrameList } from '../conversation/frame-list.ts'
 
@@ -13,7 +16,7 @@ import { Rebalances } from './model/rebalances.ts'
 import type { RetryCause } from './model/retries.ts'
 import type { SeenFrame } from './model/seen-frame.ts'
 
-/** Filters have the same words. */
+/** Each kind is also a filter word. */
 export const NOTE_KINDS = ['retry', 'rebalance', 'leader', 'coordinator', 'session', 'transaction'] as const
 export type NoteKind = (typeof NOTE_KINDS)[number]
 
@@ -30,18 +33,21 @@ export interface Leader {
   readonly since: number
 }
 
-/** Feeds the model, and words what each exchange has changed in it. */
+/**
+ * Feeds the `ClusterModel`, and describes what each exchange has changed in it. This is the lightest analysis: it
+ * judges nothing. `Inspection` adds findings to it, and `ConversationAnalysis` adds history and live traffic to that.
+ */
 export class ConversationNotes {
   readonly model: ClusterModel
   readonly rebalances: Rebalances
-  /** Of the frame that was taken last. `topicOf` names the topics in them. */
+  /** The details of the latest frame. `topicOf` turns the topic numbers in them into names. */
   readonly details: FrameDetails
   readonly topicOf: (id: number) => string
   /** The name of a topic id if any frame so far has given it; otherwise the text itself. */
   readonly topicName: (text: string) => string
-  /** If the request that was taken last is a retry: what the attempt before it got. */
+  /** If the latest request is a retry: how the previous attempt ended. */
   retryCause: RetryCause | undefined
-  /** The frame that was taken last. */
+  /** The latest frame. */
   frame: SeenFrame | undefined
   readonly #list: FrameList
   readonly #notes = new Map<number, readonly Note[]>()
@@ -72,7 +78,7 @@ export class ConversationNotes {
     return this.model.topics.partitionCounts.get(this.topicOf(topic)) ?? 0
   }
 
-  /** What is noted of an exchange; `frame` is its request, or a response without one. */
+  /** The notes on an exchange; `frame` is its request, or a response without one. */
   of(frame: number): readonly Note[] {
     return frame > this.#newestNoted ? NOTHING : (this.#notes.get(frame) ?? NOTHING)
   }
@@ -82,7 +88,7 @@ export class ConversationNotes {
     if (this.#notes.size > 0) this.#notes.clear()
   }
 
-  /** Takes the next frame of the list, and returns what it is about. */
+  /** Consumes the next frame of the list, and returns its facts. */
   take(index: number, bytes: Uint8Array, gaps?: readonly Gap[]): FrameFacts {
     const { model } = this
     const frame = (this.frame = model.take(index, bytes, gaps))
@@ -141,7 +147,7 @@ export class ConversationNotes {
     if (!notes.some((note) => note.kind === kind)) this.#notes.set(request, [...notes, { kind, text }])
     this.#newestNoted = Math.max(this.#newestNoted, request)
     if (this.#list.first === 0) return
-    // They are about in the order of their frames.
+    // The map is roughly in frame order, so the notes of dropped frames come first.
     for (const oldest of this.#notes.keys()) {
       if (oldest >= this.#list.first) break
       this.#notes.delete(oldest)

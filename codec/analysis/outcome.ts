@@ -10,12 +10,12 @@ import { isRoutineError } from './usual-errors.ts'
 /** A request with its response, or one of them. */
 export interface Exchange {
   readonly list: FrameList
-  /** -1 if it is not there. */
+  /** The indices of its frames; -1 for one that is missing. */
   readonly request: number
   readonly response: number
-  /** What both are about. */
+  /** The facts of its frames, the request's first. */
   readonly facts: () => readonly FrameFacts[]
-  /** What deserves attention. */
+  /** Retries, leader changes and the like. */
   readonly notes: () => readonly Note[]
   /** Whether the response can still come. */
   readonly isAwaited?: () => boolean
@@ -49,7 +49,10 @@ const MIN_TIMEOUT = 5e6
 /** These may wait for records or for other members. */
 const WAITING: readonly number[] = [API.Fetch, API.JoinGroup, API.SyncGroup, API.ShareFetch]
 
-/** Whether a response came late, and whether that is no fault; undefined for a quick one, and without a response. */
+/**
+ * Classifies the latency: `waits` is a long poll within its allowed time. Undefined for a quick response, and without
+ * one.
+ */
 export function waitOf(exchange: Frames & Partial<Pick<Exchange, 'facts'>>): 'waits' | 'late' | 'slow' | undefined {
   const latency = latencyOf(exchange) ?? 0
   if (latency < QUICK) return undefined

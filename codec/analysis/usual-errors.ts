@@ -1,7 +1,7 @@
 /** Errors that healthy clients get. */
 import { API, ERROR } from '../catalog/api-keys.ts'
 
-/** Ordinary steps of the protocol, by API and code, and what clients do then. */
+/** Errors that are ordinary steps of the protocol, by API key and error code, with what the client does next. */
 const USUAL: Readonly<Record<string, string>> = {
   '11 79': 'Routine: the member joins again with the member id that it was given',
   '12 27': 'Routine: the member rejoins the group',

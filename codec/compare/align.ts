@@ -54,7 +54,7 @@ export function alignFrames(a: readonly Layout[], b: readonly Layout[], listsAll
     const [length, before] = [pairs.push(pair) - 1, differences]
     if (left && right && !isLeaf(left) && !isLeaf(right) && hasParts(left) === hasParts(right)) {
       const isReordered = visitChildren(left, right, depth + 1)
-      // Such as the whitespace of JSON.
+      // The bytes can differ although no child does, as with the whitespace of JSON.
       if (isReordered || (!isSame && differences === before)) report(pair, 'reencoded')
     } else {
       if (!left || !right) report(pair, left ? 'removed' : 'added')

@@ -1,4 +1,4 @@
-/** Where a malformed frame departs from a sound one. */
+/** Finds the offset at which a malformed frame departs from a valid one. */
 import { hexDigits } from '../bytes/hex.ts'
 import { int32At } from '../bytes/numbers.ts'
 import type { RootCause } from '../diagnose/diagnosis.ts'

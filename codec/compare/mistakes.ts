@@ -32,7 +32,7 @@ export interface Repair {
 export interface Mistakes {
   readonly mistakes: readonly Mistake[]
   readonly departure: Departure | null
-  /** Only beside a sound frame, and if it leaves fewer differences. */
+  /** Set only if the other frame is valid, and the repair leaves fewer differences. */
   readonly repair: Repair | undefined
 }
 

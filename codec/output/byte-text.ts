@@ -6,7 +6,7 @@ import { LITERAL_LANGUAGES, sourceLiteral } from './source-literal.ts'
 export const BYTE_FORMS = ['hex', 'base64', 'base64url', 'printf', ...LITERAL_LANGUAGES] as const
 export type ByteForm = (typeof BYTE_FORMS)[number]
 
-/** `name` is that of the constant in a literal, in any words. */
+/** `name` names the constant in a literal; it is converted to the language's style. */
 export function bytesToText(bytes: Uint8Array, form: ByteForm, name?: string): string {
   switch (form) {
     case 'hex':

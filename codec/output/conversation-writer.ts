@@ -69,7 +69,7 @@ export class ConversationWriter {
   readonly #exchangeLines: ExchangeLines
   readonly #records: WriterRecords | undefined
   readonly #topics: TopicIndex
-  /** What waits for names, in order. Undefined if nothing does any more. */
+  /** The writes that wait for topic names, in order. Undefined if the writer never waits, or no longer does. */
   #held: (() => void)[] | undefined
   /** How many of the late names came before anything was filtered without them. */
   #timelyNames = 0
@@ -104,7 +104,7 @@ export class ConversationWriter {
     return this.#lines?.lateCloses ?? 0
   }
 
-  /** Takes frames in the order of the list. Without a filter, JSON Lines, pcapng and raw can be given any subset. */
+  /** Consumes frames in the order of the list. Without a filter, JSON Lines, pcapng and raw can be given any subset. */
   readonly take: FrameSink = (index, bytes, gaps) => {
     if (this.#packets && !['message', 'sasl-token'].includes(this.#list.kind(index)))
       throw new NotTrafficError("this is a file from a broker's log directory, not traffic")
@@ -117,7 +117,7 @@ export class ConversationWriter {
     } else this.#writeFrame({ index, bytes, gaps, position })
   }
 
-  /** Takes a connection after its last frame. Its pending requests are unanswered. */
+  /** Ends a connection after its last frame. Its pending requests are unanswered. */
   readonly close = (connection: Connection): void => {
     const list = this.#list
     if (this.#tracker?.hasPending(connection.index) === true) {
@@ -144,12 +144,12 @@ export class ConversationWriter {
     for (const write of held) write()
   }
 
-  /** Takes a failed attempt to connect. Only pcapng can hold it. */
+  /** Writes a failed attempt to connect. Only pcapng can hold it. */
   attempt(connection: Connection): void {
     if (this.#packets) this.#parts.push(this.#packets.attempt(connection, this.#list.start + (connection.time ?? 0)))
   }
 
-  /** Takes a sentence for the reader, at a time of the list. Only pcapng can hold it. */
+  /** Writes a comment, at a time of the list. Only pcapng can hold it. */
   remark(text: string, time: number): void {
     if (this.#packets) this.#parts.push(this.#packets.remark(text, this.#list.start + time))
   }
@@ -173,7 +173,7 @@ export class ConversationWriter {
     this.release()
   }
 
-  /** Of the records that were searched or printed, for `measureCoverage`. */
+  /** The caveats of the records that were searched or printed, for `measureCoverage`. */
   get caveats(): Readonly<CaveatCounts> {
     return this.#records?.notes.counts ?? {}
   }

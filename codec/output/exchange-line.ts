@@ -10,7 +10,7 @@ import { formatNames, formatSize } from '../bytes/quantities.ts'
 
 export type LinePaint = (ink: 'dim' | 'bold' | 'error', text: string) => string
 
-/** Texts that are cached before all are dropped. */
+/** A cache with this many entries is cleared. */
 const MAX_CACHED = 1 << 12
 
 function cache<Key>(texts: Map<Key, string>, key: Key, text: string): string {
@@ -89,7 +89,7 @@ interface Description {
   readonly lateNames: number
 }
 
-/** Frames that are about the same share their facts, so a large capture has few different pairs. */
+/** Frames with equal facts share one object, so a large capture has few different pairs. */
 const descriptions = new WeakMap<FrameFacts, WeakMap<FrameFacts, Description>>()
 
 function describe(first: FrameFacts, second: FrameFacts, index: TopicIndex): Description {

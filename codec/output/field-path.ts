@@ -1,4 +1,4 @@
-/** Finds the field of a row in its message's schema. The catalog's words and meanings use these names. */
+/** Finds the field of a row in its message's schema. The catalog's descriptions and meanings use these names. */
 import type { Layout } from '../layout/layout.ts'
 import { messageOfShape } from '../layout/shape.ts'
 

@@ -11,7 +11,7 @@ import { summarizeRow } from './row-summary.ts'
 
 export interface ShownValue {
   readonly text: string
-  /** `count` is what is only counted, `idle` a zero that says there is nothing. */
+  /** The style: `count` is a size or count in place of the content, and `idle` a zero that means "none". */
   readonly look: 'plain' | 'null' | 'count' | 'idle' | 'none'
 }
 
@@ -21,7 +21,7 @@ const MOST_BYTES = 16
 
 const NONE: ShownValue = { text: '', look: 'none' }
 
-/** The value of a row; a secret is masked unless it is asked for. */
+/** The value of a row; a secret is masked unless `showSecrets` is set. */
 export function formatValue(layout: Layout, row: number, showSecrets = false): ShownValue {
   const shape = layout.shape(row)
   if (shape.secret === true && !showSecrets && layout.end(row) > layout.start(row)) return { text: MASK, look: 'plain' }
@@ -49,7 +49,7 @@ export function formatValue(layout: Layout, row: number, showSecrets = false): S
 export const isOpened = (layout: Layout, row: number): boolean =>
   layout.shape(row).carries !== undefined && !layout.isLeaf(row)
 
-/** The look of a value that is neither text nor bytes. */
+/** Formats a value that is neither a string nor bytes. */
 function showValue({ code, role }: NodeShape, value: Value | undefined): ShownValue {
   if (value === null) return { text: 'null', look: 'null' }
   if (value === undefined || typeof value === 'object') return NONE

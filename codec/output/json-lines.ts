@@ -16,7 +16,7 @@ import { maskHex } from '../layout/secrets.ts'
 import { otherPeer } from '../net/byte-stream.ts'
 import { plural } from '../bytes/quantities.ts'
 
-/** What is named where other frames have their API. */
+/** The `apiName` of frames that are not messages. */
 const NAMES: Readonly<Record<Exclude<FrameKind, 'message'>, string>> = {
   'sasl-token': 'SaslRawToken',
   'record-batch': 'RecordBatch',
@@ -33,7 +33,7 @@ const NAMES: Readonly<Record<Exclude<FrameKind, 'message'>, string>> = {
 export interface FramePosition {
   /** The number of the frame among the complete ones of its connection; null if it is truncated. */
   readonly n: number | null
-  /** The same of its request. */
+  /** The `n` of its request. */
   readonly request: number | null | undefined
   /** The latest client id of the connection. */
   readonly clientId: string
@@ -74,7 +74,7 @@ export class JsonLines {
     this.#list = list
   }
 
-  /** Takes frames in order. Those in between count too, so a frame has the same `n` in every selection. */
+  /** Call it with frames in order. Skipped frames count too, so a frame has the same `n` in every selection. */
   locate(index: number, bytes: Uint8Array): FramePosition {
     const list = this.#list
     for (let frame = Math.max(this.#next, list.first); frame < index; frame++) this.#count(frame)

@@ -1,6 +1,6 @@
 /**
- * A layout as a tree in plain text: name, type, value, [offset, size], and the description of each row if the words are
- * loaded.
+ * A layout as a tree in plain text: name, type, value, [offset, size], and each row's description if descriptions are
+ * given.
  */
 import { hexDigits } from '../bytes/hex.ts'
 import { visibleText } from '../bytes/visible-text.ts'
@@ -10,7 +10,7 @@ import { formatProblem } from '../layout/format-problem.ts'
 import { fieldPathOf } from './field-path.ts'
 import { lengthText, typeText, valueText } from './value-text.ts'
 
-/** One line for each row from `top` on, then one for each problem. Without words there are no descriptions. */
+/** One line for each row from `top` on, then one for each problem. `words` supplies the descriptions. */
 export function layoutToText(layout: Layout, words?: Words, top = 0): string {
   const lines: string[] = []
   const walk = (row: number, own: string, below: string): void => {

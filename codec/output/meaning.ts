@@ -14,9 +14,7 @@ import { isXerial, XERIAL_HEADER } from '../records/compression/xerial.ts'
 import { formatBinarySize, formatDate, formatExactDuration, formatLongNumber } from '../bytes/quantities.ts'
 import { bitsOf, entryOf, knownMeaningOf } from './value-meaning.ts'
 
-// Describes how bytes are compressed, as far as their first bytes show it.
-
-/** The variant of a stream in words, if its codec has several. */
+/** Describes the variant of a compressed stream from its first bytes, if its codec has several. */
 const FORMS: Partial<Record<Codec, (bytes: Uint8Array) => string>> = {
   snappy: (bytes) => {
     if (bytes.length < XERIAL_HEADER || !isXerial(bytes))
@@ -159,7 +157,7 @@ function deltaWords(layout: Layout, row: number, delta: bigint): string | undefi
     : formatDate(stamp + delta)
 }
 
-/** What the header of a batch says about the deltas in its records. */
+/** The values of a batch header that the deltas in its records refer to. */
 interface BatchFacts {
   /** The rows of the batch. */
   readonly from: number
@@ -172,7 +170,7 @@ interface BatchFacts {
   readonly stamp?: bigint | undefined
 }
 
-/** The last batch in each layout: all records of a batch are mostly asked for one after another. */
+/** Caches the last batch of each layout: the records of a batch are mostly described one after another. */
 const lastBatches = new WeakMap<Layout, BatchFacts>()
 
 function batchAround(layout: Layout, row: number): BatchFacts {

@@ -7,7 +7,7 @@ export interface SchemaLine {
   readonly text: string
   /** Schema names from the message down; null for lines that belong to no field. */
   readonly path: readonly string[] | null
-  /** Whether the field exists at the version asked for. */
+  /** Whether the field exists at the requested version. */
   readonly present: boolean
 }
 

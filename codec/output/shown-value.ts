@@ -1,4 +1,4 @@
-/** The value of a row for a person: also texts in records, and secrets if they are asked for. */
+/** The value of a row for the CLI's output: with the text of record keys and values, and with secrets on request. */
 import { hexEncode } from '../bytes/hex.ts'
 import type { Range } from '../bytes/range.ts'
 import { quotedText } from '../bytes/visible-text.ts'

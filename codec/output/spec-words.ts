@@ -1,4 +1,4 @@
-/** What a frame is called, by how its bytes are read. */
+/** Names a frame by its spec: `Metadata v12 response`, `Record set`. */
 import { getApi } from '../catalog/apis.ts'
 import { listFormats } from '../frame/choose-format.ts'
 import type { Format, FrameSpec } from '../frame/frame-spec.ts'

@@ -19,7 +19,7 @@ export function valueText(layout: Layout, row: number): string {
   if (shape.code === 'none') return ''
   const summary = summarizeRow(layout, row)
   if (summary !== undefined) return summary
-  // Bytes are only looked at, so they are not copied.
+  // Bytes are only read, so they are not copied.
   const value = BYTES_CODES.has(shape.code) ? layout.content(row) : layout.value(row)
   switch (shape.code) {
     case 'struct':

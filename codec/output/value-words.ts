@@ -6,11 +6,11 @@ import { meaningsOf, valueMeaningOf } from './value-meaning.ts'
 export interface ValueWords {
   /** `NOT_LEADER_OR_FOLLOWER`, `30 s`, `offset 12`. */
   readonly name: string
-  /** Sentences on it. */
+  /** Its description; empty without one. */
   readonly about: string
 }
 
-/** The words for a row's value, or undefined. */
+/** The name and description of a row's value, or undefined. */
 export function valueWords(layout: Layout, row: number): ValueWords | undefined {
   const entry = valueMeaningOf(layout, row)
   if (entry?.quiet === true) return undefined

@@ -53,7 +53,7 @@ export class WriterRecords {
     return searchRecords(this.reader, () => frames.map(this.#toRecordFrame), this.notes)
   }
 
-  /** An indented line for each record. With `isSearched`, the filter has counted what is wrong with them. */
+  /** An indented line for each record. With `isSearched`, the filter has already counted their problems. */
   format(frames: readonly Frame[], isSearched: boolean): string {
     const notes = isSearched ? undefined : this.notes
     return Array.from(this.reader.read(frames.map(this.#toRecordFrame), notes?.addFault), (record) => {

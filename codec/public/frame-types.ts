@@ -1,4 +1,4 @@
-/** Tells users' compilers what the value of a frame is. The functions themselves are unchanged. */
+/** Gives `decodeFrame` and `valueOf` more precise types for users. The functions themselves are unchanged. */
 import type { FrameContext } from '../frame/decode-frame.ts'
 import { valueOf as untypedValueOf } from '../frame/value-of.ts'
 import { decodeFrame as untypedDecodeFrame } from '../frame/decode.ts'

@@ -1,4 +1,4 @@
-/** Quick looks at record batches, without making rows: counts and fingerprints. */
+/** Counts and fingerprints record batches from their bytes, without decoding them into a layout. */
 import { hashOf } from '../../conversation/names.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { BATCH_HEADER, MESSAGE_HEAD } from '../../records/value.ts'
@@ -28,7 +28,6 @@ export function countRecords(bytes: Uint8Array, row: PartitionRow): boolean {
   return isExact
 }
 
-/** Bytes of the first record that a hash covers. */
 const MAX_HASHED = 512
 
 /** A hash of the first record of an uncompressed batch, without its timestamp. */

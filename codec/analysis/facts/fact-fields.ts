@@ -1,20 +1,20 @@
-/** Which fields say what a frame is about, by what the schemas say of them. */
+/** Selects the fields that `FactReader` reads, by their names, types and entity types in the schemas. */
 import { int32At, uint16At } from '../../bytes/numbers.ts'
 import type { Range } from '../../bytes/range.ts'
 import type { FieldSelector } from '../../message/skim.ts'
 import type { ResolvedField } from '../../schema/types.ts'
 
-/** What a field tells. */
+/** The meanings that a selected field can have. `FactReader` has a case for each. */
 export const WHATS = [
   ...(['client', 'topic', 'topicId', 'group', 'error', 'records', 'throttle', 'acks', 'maxWait', 'isolation'] as const),
   ...(['reason', 'node', 'host', 'port', 'partition', 'leader', 'highWatermark', 'stableOffset'] as const),
   ...(['session', 'epoch', 'forgotten', 'forgottenId', 'forgottenPartition'] as const),
   ...(['subscription', 'assignment', 'keyType', 'forwarded', 'cluster'] as const),
-  // The error of a part of a response, after or before the name of its topic; and that topic.
+  // The error code of one array element, after (`partError`) or before (`earlyError`) its topic name; and that topic.
   ...(['partError', 'earlyError', 'failedTopic'] as const),
   // For the rows of partitions. `nextError` comes before the index of its partition.
   ...(['nextError', 'offset', 'logStartOffset', 'leaderEpoch', 'replica', 'isr', 'replicaId', 'minBytes'] as const),
-  // A topic id after or before its name, and what a count of records leaves out.
+  // A topic id after (`namedId`) or before (`earlyId`) its name, and the records that a count leaves out.
   ...(['namedId', 'earlyId', 'moreRecords', 'truncatedRecords'] as const),
 ]
 export type What = (typeof WHATS)[number]

@@ -1,4 +1,14 @@
-/** Reads what frames are about without making rows: a list has millions of them. */
+/**
+ * Reads what each frame is about: its client, topics, groups, errors and record count. A list can have millions of
+ * frames, so no layout is built. A `Skimmer` walks the bytes by the schema, and reports only the fields that
+ * `fact-fields.ts` selects. Each field goes to one of two results:
+ *
+ *     bytes --Skimmer--> #readField --+--> FactKey --FactTable--> FrameFacts   shared by all frames with the same key
+ *                                     +--> FrameDetails and PartitionRows      valid until the next frame
+ *
+ * Fields arrive flat, in wire order, so the reader tracks the current group, topic and partition itself. Strings are
+ * interned: inside the reader and in the details, a topic is a number, which `topicOf` turns into its name.
+ */
 import { base64UrlEncode } from '../../bytes/base64.ts'
 import { int32At, uint16At } from '../../bytes/numbers.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
@@ -29,9 +39,9 @@ import { type TopicIndex, topicIndexOf } from './topic-index.ts'
 const HASHED = 512
 const UUID_LENGTH = 16
 
-/** For the frames of one list, in their order: an earlier frame tells the names of topics, and the client id. */
+/** Give it the frames of one list in order: earlier frames supply topic names and omitted client ids. */
 export class FactReader {
-  /** Of the frame that was read last. */
+  /** The details of the latest frame. */
   readonly details = newDetails()
   readonly topics: TopicIndex
   /** Called when a topic id gets a name. `previous` is the number that the id has had so far, if any. */
@@ -45,19 +55,19 @@ export class FactReader {
   readonly #clients: number[] = []
   readonly #table = new FactTable((id) => this.#texts.textOf(id))
   readonly #skimmer = new Skimmer<What>(wanted, (what, start, end) => this.#take(what, start, end))
-  /** Header and body, by API, version and side. */
+  /** The schemas of header and body, by API, version and side. */
   readonly #schemas = new Map<number, readonly [ResolvedMessage, ResolvedMessage]>()
   readonly #key = new FactKey()
   #bytes: Uint8Array = new Uint8Array(0)
   #last: What | undefined
   #countsRecords = true
-  /** Where a topic id is whose name comes next. */
+  /** The offset of a topic id whose name comes next, or -1. */
   #earlyId = -1
   #hasEarlyError = false
   #topic = -1
   #row: PartitionRow | undefined
   #nextError = 0
-  /** Indices in the arrays of the message. */
+  /** The indices of the current group, topic and partition in their arrays. */
   #groupIndex = -1
   #topicIndex = -1
   #rowIndex = 0
@@ -71,10 +81,10 @@ export class FactReader {
     this.topics = topics
   }
 
-  /** The name of a topic in the details. */
+  /** The name for a topic's number in the details. */
   readonly topicOf = (id: number): string => (id < 0 ? '' : this.#texts.textOf(id))
 
-  /** The opposite. */
+  /** The number for a topic's name. */
   idOfTopic(text: string): number {
     return this.#idOfText(text)
   }
@@ -116,13 +126,13 @@ export class FactReader {
     return this.#list.apiKey(index) > API.Fetch
   }
 
-  /** Takes a name that the user gives, unless a frame has given one. */
+  /** Names a topic id as the user says, unless a frame has named it. */
   nameTopic(id: string, name: string): void {
     if (this.topics.names.has(id)) return
     this.#name(this.#topicIds.idOf(uuidBytes(id)!, 0, UUID_LENGTH), this.#idOfText(name))
   }
 
-  /** `header` is where the header begins, or -1 without one. Returns where the body begins; 0 if that is not known. */
+  /** `header` is the header's offset, or -1 without one. Returns the body's offset; 0 if that is not known. */
   #skim(bytes: Uint8Array, header: number, end: number, side: Side, apiKey: number, version: number): number {
     const id = (apiKey << 16) | (version << 1) | (side === 'request' ? 0 : 1)
     let schemas = this.#schemas.get(id)
@@ -140,7 +150,7 @@ export class FactReader {
     return Math.max(0, start)
   }
 
-  /** A part of a file of a broker. What is in its records is only read for topics that Kafka itself writes. */
+  /** Batches of a log segment. Their records are decoded only for Kafka's internal topics. */
   #ofBatches(index: number, bytes: Uint8Array): FrameFacts {
     const { topic, ...spec } = specOf(this.#list, index)
     if (topic !== undefined) this.#topic = this.#idOfText(topic)
@@ -189,7 +199,7 @@ export class FactReader {
     } else if (known !== undefined) pairs.unshift(FACT_CODES.client, known)
   }
 
-  /** Takes the bytes of a field. */
+  /** Called by the skimmer for each selected field, with the range of its value. */
   #take(what: What, start: number, end: number): void {
     const bytes = this.#bytes
     const { details } = this
@@ -305,7 +315,7 @@ export class FactReader {
     if (this.#topic >= 0) this.#key.add('failedTopic', this.#topic)
   }
 
-  /** A name, or an id whose name an earlier frame may have told. */
+  /** Reads a topic name, or a topic id that an earlier frame may have named. */
   #takeTopic(what: 'topic' | 'topicId' | 'namedId' | 'forgotten' | 'forgottenId', start: number, end: number): void {
     const bytes = this.#bytes
     const followsName = what === 'namedId' && this.#last === 'topic'
@@ -336,7 +346,7 @@ export class FactReader {
     this.topics.name(this.#topicIds.textOf(id), this.topicOf(topic))
   }
 
-  /** A name that was known beforehand; otherwise the id itself, until a frame tells the name. */
+  /** Resolves a topic id to a name that is already known; otherwise to the id's own text, until a frame names it. */
   #lookUp(id: number): number {
     const name = this.#idOfText(this.topics.use(this.#topicIds.textOf(id)))
     this.#nameOfId.set(id, name)

@@ -1,4 +1,7 @@
-/** What differs from frame to frame, so that it is not part of the facts. */
+/**
+ * The values that change with every frame, such as offsets and epochs. In `FrameFacts` they would keep frames from
+ * sharing one object.
+ */
 import type { PartitionRow } from './partition-rows.ts'
 
 /** The batches of one partition in a frame. */
@@ -7,14 +10,14 @@ export type RecordSet = Pick<PartitionRow, 'topic' | 'partition' | 'start' | 'en
 export interface FrameDetails {
   /** Of a Fetch request or response; 0 without a session. */
   sessionId: number
-  /** -1 where nothing is said. */
+  /** -1 if the frame has none. */
   sessionEpoch: number
   /** Of a Fetch request. The replica id is -1 for a consumer. */
   replicaId: number
   minBytes: number
   /** Of a Produce request. */
   acks: number
-  /** A new array for each frame, so it can be kept. */
+  /** A new array for each frame, so callers can retain it. */
   rows: PartitionRow[]
   /** Topic and partition, one pair after another, that a Fetch request removes from its session. */
   readonly forgotten: number[]

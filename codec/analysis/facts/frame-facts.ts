@@ -1,4 +1,7 @@
-/** What a frame is about, and how that is kept for millions of frames. */
+/**
+ * The facts of a frame (client, topics, groups, errors), and the table through which millions of frames share a few
+ * such objects.
+ */
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import { WHATS, type What } from './fact-fields.ts'
 
@@ -9,15 +12,15 @@ export interface FrameError {
   readonly name: string
 }
 
-/** Frames that are about the same have the same object. */
+/** What a frame is about. Frames with equal facts share one object. */
 export interface FrameFacts {
-  /** Also where the request leaves it out, because the client has said it before (KIP-1313). */
+  /** Also set if the request omits it because the client has sent it before (KIP-1313). */
   readonly clientId: string | undefined
   /** Without repetition. A topic that has no name when its frame is read is its id. */
   readonly topics: readonly string[]
   readonly groups: readonly string[]
   readonly errors: readonly FrameError[]
-  /** The topics that the errors are of, if they are not of the whole response. */
+  /** The topics that have an error, unless the errors concern the whole response. */
   readonly failedTopics?: readonly string[] | undefined
   /** Records in whole batches, without control records. */
   readonly records: number
@@ -25,9 +28,9 @@ export interface FrameFacts {
   readonly hasMoreRecords?: boolean
   /** The records that the headers of truncated batches declare. */
   readonly truncatedRecords?: number
-  /** What the records of Kafka's own topics say. */
+  /** A one-line summary of each record of Kafka's internal topics. */
   readonly contents: readonly string[]
-  /** Why a client joins or leaves a group, in its own words. */
+  /** The reasons that a client gives for joining or leaving a group. */
   readonly reasons: readonly string[]
   /** Brokers that a response names: `2 at kafka-2:9092`. */
   readonly brokers: readonly string[]
@@ -35,15 +38,15 @@ export interface FrameFacts {
   readonly throttle: number
   /** How long the client lets the broker wait for records or for other members, in milliseconds; 0 for other requests. */
   readonly maxWait: number
-  /** Whether a consumer asks only for records of finished transactions. */
+  /** Whether a Fetch or ListOffsets request has the isolation level read_committed. */
   readonly isReadCommitted: boolean
   /** Offsets behind the first open transaction, in partitions that gave no records. */
   readonly openOffsets: number
-  /** Whether it is a Produce request with acks=0, which brokers do not answer. */
+  /** Whether it is a Produce request with acks=0, which gets no response. */
   readonly isOneWay: boolean
 }
 
-/** Of a frame that nobody can read. */
+/** The facts of a frame that cannot be read. */
 export const NO_FACTS: FrameFacts = {
   ...{ clientId: undefined, topics: [], groups: [], errors: [], records: 0, contents: [], reasons: [], brokers: [] },
   ...{ throttle: 0, maxWait: 0, isReadCommitted: false, openOffsets: 0, isOneWay: false },
@@ -98,14 +101,14 @@ export class FactKey {
 interface Kept {
   readonly key: readonly number[]
   readonly facts: FrameFacts
-  /** Others with the same hash. */
+  /** The next entry with the same hash. */
   readonly before: Kept | undefined
 }
 
-/** Different facts that are kept. From then on, frames get objects of their own. */
+/** Beyond this many different facts, frames get objects of their own. */
 const MOST_KEPT = 1 << 18
 
-/** Makes facts of what was read, once for all frames that say the same. */
+/** Builds the facts for a key, once for all frames with that key. */
 export class FactTable {
   readonly #byHash = new Map<number, Kept>()
   readonly #textOf: (id: number) => string
@@ -115,7 +118,7 @@ export class FactTable {
     this.#textOf = textOf
   }
 
-  /** `key` has pairs: the index of a what, and its number or the id of its text. */
+  /** `key` is the `pairs` of a `FactKey`. */
   factsOf(key: readonly number[]): FrameFacts {
     let hash = key.length
     for (const value of key) hash = Math.imul(hash ^ value, 0x01000193)

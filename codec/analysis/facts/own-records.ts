@@ -1,14 +1,17 @@
-/** What the records of Kafka's own topics say, in one line each: `OffsetCommitKey group=shop topic=orders partition=0`. */
+/**
+ * Summarises the records of Kafka's internal topics, one line each: `OffsetCommitKey group=shop topic=orders
+ * partition=0`.
+ */
 import type { Layout } from '../../layout/layout.ts'
 import { MASK } from '../../layout/secrets.ts'
 
 const MOST_RECORDS = 100
 /** Fields that are shown of a key and of a value. */
 const MOST_FIELDS = 4
-/** They only say how the rest is read. */
+/** These fields only say how to decode the rest, so they are not shown. */
 const QUIET = /^(recordType|version|frameVersion|apiKey|apiVersion)$/
 
-/** Of a layout whose keys and values are opened. Passwords and tokens are masked. */
+/** The layout's keys and values must be decoded already. Passwords and tokens are masked. */
 export function ownRecords(layout: Layout): string[] {
   const lines: string[] = []
   for (let row = 0; row < layout.rowCount && lines.length < MOST_RECORDS; row++) {

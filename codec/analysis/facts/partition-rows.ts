@@ -16,18 +16,18 @@ export class PartitionRow {
   leaderEpoch = -1
   replicas: number[] | undefined = undefined
   isr: number[] | undefined = undefined
-  /** Its batches in the frame, and the records in the whole ones. */
+  /** The byte range of its batches in the frame, and the number of records in the complete ones. */
   start = 0
   end = 0
   records = 0
-  /** With those that the header of a truncated batch declares. */
+  /** Also counts the records that the header of a truncated batch declares. */
   declaredRecords = 0
 
   constructor(
-    /** As `FactReader.topicOf` takes it. */
+    /** The topic's number, which `FactReader.topicOf` turns into its name. */
     readonly topic: number,
     readonly partition: number,
-    /** Its position in the frame: see `placeOf`. */
+    /** Its position in the arrays of the message: see `packRowPosition`. */
     readonly place: number,
   ) {}
 

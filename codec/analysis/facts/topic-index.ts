@@ -18,7 +18,7 @@ export class TopicIndex {
   /** The name of a topic id if it is known by now; otherwise the text itself. */
   readonly nameOf = (text: string): string => this.names.get(text) ?? text
 
-  /** The same for an id that a frame uses. */
+  /** Like `nameOf`, for an id that a frame uses. Remembers the id if it has no name yet. */
   use(id: string): string {
     if (!this.names.has(id)) this.unnamed.add(id)
     return this.nameOf(id)
@@ -29,7 +29,7 @@ export class TopicIndex {
     if (this.unnamed.delete(id)) this.namedLate.add(id)
   }
 
-  /** Without repetition. The array itself if no name has come late. */
+  /** Replaces topic ids by their names, without duplicates. Returns the same array if no id was named late. */
   resolve(topics: readonly string[]): readonly string[] {
     return this.namedLate.size === 0 ? topics : [...new Set(topics.map(this.nameOf))]
   }

@@ -56,7 +56,10 @@ export function knownFields(): ReadonlyMap<string, KnownField> {
 
 export const isKnownField = (path: string): boolean => knownFields().has(normalise(path).split('.').at(-1)!)
 
-/** Matches if any field with this name in either frame compares so. A string is a problem. */
+/**
+ * Terms that match if any field with this name, in either frame, passes the comparison. Returns an error message for an
+ * invalid one.
+ */
 export function fieldTerms(path: string, operator: Operator, text: string, isQuoted: boolean): FilterTerm[] | string {
   const names = normalise(path).split('.')
   const number = /^-?\d+$|^0x[\da-f]+$/i.test(text)
@@ -131,7 +134,7 @@ function someRow(layout: Layout, names: readonly string[], test: (layout: Layout
   return false
 }
 
-/** A value as a filter has it. */
+/** Quotes a value if the filter syntax needs it. */
 export const quoteFilterValue = (value: string): string =>
   /^[\w.:/@[\]-]+$/.test(value) && value !== 'null' ? value : `"${value.replaceAll('"', '""')}"`
 

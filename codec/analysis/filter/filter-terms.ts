@@ -1,4 +1,7 @@
-/** The terms of the filter language, except those on fields. A string in place of a term is a problem. */
+/**
+ * The terms of the filter language, except those on fields. For invalid text, the functions return an error message in
+ * place of a term.
+ */
 import { listApis } from '../../catalog/apis.ts'
 import { endpointsOf } from '../../net/byte-stream.ts'
 import { API, apiName } from '../../catalog/api-keys.ts'
@@ -11,20 +14,20 @@ import { type Exchange, firstFrameOf, hasFailed, lacksResponse, latencyOf, waitO
 import { RECORD_KEYS, recordContains } from '../records/record-terms.ts'
 
 export interface FilterTerm {
-  /** What has to be read for it: the list knows the rest at once. */
+  /** The data that the term needs, from cheapest to dearest. The list's own columns are available at once. */
   readonly needs: 'list' | 'facts' | 'bytes'
   readonly matches: (exchange: Exchange) => boolean
   /** A bare word, which among exchanges searches only names. */
   readonly word?: string
 }
 
-/** Microseconds and bytes of each unit. */
+/** Units, in microseconds and in bytes. */
 const TIMES: Readonly<Record<string, number>> = { us: 1, µs: 1, ms: 1e3, s: 1e6, min: 60e6 }
 const SIZES: Readonly<Record<string, number>> = { b: 1, kb: 1e3, mb: 1e6, kib: 2 ** 10, mib: 2 ** 20 }
 
 const ofList = (matches: FilterTerm['matches']): FilterTerm => ({ needs: 'list', matches })
 
-/** Most exchanges share their facts with others, so each is looked at once, until a topic id gets its name. */
+/** Most exchanges share their facts with others, so the result is cached for each, until a topic id gets its name. */
 function ofFacts(matches: (facts: FrameFacts, topics: readonly string[]) => boolean): FilterTerm {
   let known = new WeakMap<FrameFacts, boolean>()
   let lateNames = 0
@@ -66,7 +69,7 @@ const apisContaining = (text: string): Set<number> =>
 export const clientIdOf = (exchange: Exchange): string =>
   exchange.facts()[0]?.clientId ?? connectionOf(exchange).clientId ?? ''
 
-/** Not for parts of files, and not for Produce requests with acks=0, as far as that is known. */
+/** False for the batches of log segments, and for Produce requests that are known to have acks=0. */
 const isUnanswered = ({ list, request, response, facts, isAwaited }: Exchange): boolean =>
   request >= 0 &&
   response < 0 &&
@@ -97,7 +100,7 @@ function measure(name: keyof typeof MEASURES, operator: Operator, text: string):
   return ofList((exchange) => of(exchange).some((value) => compare(value, operator, limit)))
 }
 
-/** The names that `=` compares whole, where `:` looks for a part. */
+/** The properties that are names. `=` compares the whole name, and `:` searches for a part of it. */
 const NAMES: Readonly<Record<string, (exchange: Exchange) => readonly string[]>> = {
   api: (exchange) => [apiName(apiKeyOf(exchange)), String(apiKeyOf(exchange))],
   broker: (exchange) => [endpointsOf(connectionOf(exchange)).broker],
@@ -136,7 +139,7 @@ const WORDS: Readonly<Record<string, () => FilterTerm>> = {
 
 export const FILTER_WORDS: readonly string[] = /* @__PURE__ */ Object.keys(WORDS).concat(NOTE_KINDS)
 
-/** What can follow `is:`. As bare words they would change the meaning of a search. */
+/** The values of `is:`. As bare words they would change the meaning of a search. */
 export const STATES: Readonly<Record<string, FilterTerm['matches']>> = {
   failed: hasFailed,
   'no-response': lacksResponse,
@@ -162,7 +165,7 @@ export function word(text: string): FilterTerm | string {
       has([clientId, ...topics, ...groups, ...contents, ...reasons, ...brokers], text) ||
       errors.some(({ code, name }) => String(code) === text || has([name], text)),
   )
-  // Also the beginning of an API's name, while somebody types it.
+  // A part of an API's name matches too, so that results appear during typing.
   const apis = apisContaining(text)
   const inRecord = recordContains(text)
   return {
@@ -175,7 +178,7 @@ export function word(text: string): FilterTerm | string {
   }
 }
 
-/** What can be before a colon. */
+/** The keys of `key:value` terms. */
 const KEYS: Readonly<Record<string, (value: string, isQuoted?: boolean) => FilterTerm | string>> = {
   api: (value) => {
     const apis = /^\d+$/.test(value) ? new Set([Number(value)]) : apisContaining(value)

@@ -4,7 +4,7 @@ import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import { knownFields, quoteFilterValue } from './filter-fields.ts'
 import { FILTER_KEYS, FILTER_WORDS, STATES } from './filter-terms.ts'
 
-/** In parentheses if it has alternatives outside any. */
+/** Puts the text in parentheses if it has a top-level `||`. */
 function grouped(text: string): string {
   let depth = 0
   for (const [token] of text.matchAll(/"[^"]*"|\|\||[()]/g)) {
@@ -53,7 +53,7 @@ export type FilterNames = Readonly<Record<string, readonly string[]>>
 
 const MAX_COMPLETIONS = 8
 
-/** What can complete the term at the end of `typed`, best first. */
+/** Completions for the term at the end of `typed`, best first. */
 export function completeFilter(typed: string, names: FilterNames): Completion[] {
   const part = typed
     .split(/[\s(|&]/)

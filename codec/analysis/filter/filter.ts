@@ -13,7 +13,7 @@ export interface Filter {
   readonly terms: readonly FilterTerm[]
   /** Why a part of the text is invalid, as a sentence. */
   readonly problem?: string
-  /** What was probably meant by a part that is valid. */
+  /** A hint on a part that is valid, but probably not what the user meant. */
   readonly hint?: string
   /** Whether it depends on the names of topics. */
   readonly usesTopics?: boolean
@@ -37,7 +37,10 @@ const costOf = (terms: readonly FilterTerm[]): FilterTerm['needs'] =>
 const not = (terms: readonly FilterTerm[]): FilterTerm[] =>
   terms.length === 0 ? [] : [{ needs: costOf(terms), matches: (exchange) => !matchesAll(terms, exchange) }]
 
-/** Each method returns terms that all have to match. What is still being typed gives none. */
+/**
+ * A recursive-descent parser. Each method returns terms that all have to match. An unfinished term yields none, because
+ * the user may still be typing.
+ */
 class Parser {
   problem: string | undefined
   hint: string | undefined
@@ -75,7 +78,7 @@ class Parser {
     return next !== '' && next !== '||' && !(this.#depth > 0 && next.startsWith(')'))
   }
 
-  /** Terms, an API key, or a problem. */
+  /** Returns terms, an API key, or an error message. */
   #term(): FilterTerm[] | number | string {
     if (this.#eat(/\(/y)) return this.#group()
     const start = this.#at

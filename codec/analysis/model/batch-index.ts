@@ -28,7 +28,7 @@ export const COLUMNS = 9
 export const MAX_BLOCK_ROWS = 256
 
 export class BatchIndex {
-  /** None is empty. */
+  /** Each holds up to `MAX_BLOCK_ROWS` rows, and none is empty. */
   blocks: number[][] = []
   size = 0
   #oldestFrame = Infinity

@@ -72,18 +72,18 @@ const NODE_APIS: ReadonlySet<number> = new Set([
 export class Brokers {
   /** The time of the latest Metadata response. */
   lastMetadata = -Infinity
-  /** When Metadata has stopped listing a broker, and when it had last listed it. The latest ones. */
+  /** The latest brokers that Metadata stopped listing: when it did, and when it last listed them. */
   readonly delistings: { readonly node: number; readonly time: number; readonly listed: number }[] = []
-  /** Those that any Metadata response has listed. It never lists a node that is only a controller. */
+  /** The nodes that any Metadata response has listed. It never lists a node that is only a controller. */
   readonly everListed = new Map<number, true>()
-  /** Those of the latest Metadata response, by cluster id. */
+  /** The nodes of the latest Metadata response, by cluster id. */
   readonly #listed = new Map<string | undefined, readonly number[]>()
   /** By normalised address. */
   readonly #advertised = new Map<string, { readonly node: number; readonly by: Listener }>()
   readonly #lastFacts = new Map<Listener, FrameFacts>()
   /** The host of each node that fetches. */
   readonly #followers = new Map<number, string>()
-  /** The nodes that were asked for a vote, or told who has won. */
+  /** The nodes that have received a request for a vote, or the result of an election. */
   readonly #voters = new Map<number, true>()
   #firstClusterId: string | undefined
 

@@ -13,7 +13,7 @@ export interface Failure {
   readonly subject: FailureSubject
   /** Pauses in which the client did not try are left out. */
   start: number
-  /** Of the latest attempt that failed. */
+  /** The time of the latest failed attempt. */
   end: number
   attempts: number
   repairedAt: number | undefined
@@ -23,9 +23,11 @@ export interface Failure {
 const MAX_BACKOFF = 5e6
 
 export class Failures {
-  /** Those of the last response, with their codes. A code is undefined where the response has it outside of a partition. */
+  /**
+   * The failures in the latest response, with their codes. A code is undefined if it does not belong to a partition.
+   */
   latest: { readonly failure: Failure; readonly code: number | undefined }[] = []
-  /** Those that are not repaired, by client and API key. */
+  /** The failures without a later success, by client and API key. */
   readonly #open = new WeakMap<Client, Map<FailureSubject, Failure>[]>()
 
   constructor(

@@ -5,13 +5,16 @@ import type { FrameList } from '../../conversation/frame-list.ts'
 import { setBounded, ShortLivedMap } from '../../conversation/bounded-collections.ts'
 
 interface Session {
-  /** The partitions of each topic, by the numbers of the reader. */
+  /** The partitions of each topic, by the topic's number in the `FactReader`. */
   readonly topics: Map<number, Set<number>>
-  /** Behind an open transaction, as the last response with partitions said. */
+  /** The offsets held back by an open transaction, according to the last response that had partitions. */
   openOffsets: number
-  /** The last facts without and with the topics of the session: most requests of a session are about the same. */
+  /**
+   * Caches the last request's facts, as read and with all topics of the session. Most requests of a session have the
+   * same.
+   */
   last?: Whole | undefined
-  /** The same for responses, and what is still behind an open transaction. */
+  /** Caches the last response's facts, as read and with `openOffsets`. */
   lastAnswer?: Whole | undefined
 }
 
@@ -26,15 +29,15 @@ const FINAL_EPOCH = -1
 const FIRST_EPOCH = 0
 
 export class FetchSessions {
-  /** Set if the frame that was taken last begins or ends a session. */
+  /** Set if the latest frame begins or ends a session. */
   event: { readonly sessionId: number; readonly isEnd: boolean } | undefined
   readonly #list: FrameList
   readonly #reader: FactReader
-  /** By connection: its latest session, and the name of that. */
+  /** By connection: its latest session id, and that session's key in `#sessions`. */
   readonly #latest: { readonly sessionId: number; readonly name: string }[] = []
   /** By broker and session. */
   readonly #sessions = new Map<string, Session>()
-  /** What was asked for when no session had a number yet, by request. */
+  /** By request: new sessions that wait for the response with their id. */
   readonly #new = new ShortLivedMap<Session>()
   readonly #wholeFacts = new WeakMap<FrameFacts, Map<string, FrameFacts>>()
 
@@ -43,7 +46,10 @@ export class FetchSessions {
     this.#reader = reader
   }
 
-  /** Takes a Fetch request or response that the reader has just read. Returns its facts, with all topics of its session. */
+  /**
+   * Consumes a Fetch request or response that the reader has just read. Returns its facts, with all topics of its
+   * session.
+   */
   take(index: number, request: number, facts: FrameFacts): FrameFacts {
     this.event = undefined
     const { sessionId, sessionEpoch } = this.#reader.details
@@ -76,7 +82,7 @@ export class FetchSessions {
     return session.last.whole
   }
 
-  /** A response within a session leaves out partitions of which there is nothing new. */
+  /** A response within a session omits the partitions that have not changed. */
   #answered(session: Session | undefined, facts: FrameFacts): FrameFacts {
     if (!session) return facts
     if (this.#reader.details.rows.length > 0) session.openOffsets = facts.openOffsets

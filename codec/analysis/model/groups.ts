@@ -19,7 +19,7 @@ export interface GroupHistory {
   readonly group: string
   readonly protocol: GroupProtocol
   readonly assignments: readonly Assignment[]
-  /** Older assignments beyond the limit. */
+  /** The number of older assignments that were dropped at the limit. */
   readonly omitted: number
 }
 
@@ -51,7 +51,7 @@ const MAX_ASSIGNMENTS = 2000
 
 export class Groups {
   readonly all = new Map<string, Group>()
-  /** By group, topic and partition: the member that has got it last. */
+  /** By group, topic and partition: the member that it was last assigned to. */
   readonly #owners = new WeakMap<Group, Map<string, Member>>()
 
   takeRequest(frame: SeenFrame): void {
@@ -166,7 +166,7 @@ export class Groups {
     if (isChanged || assignment) reconcile(frame, group, this.#owners.get(group), 'MemberEpoch')
   }
 
-  /** Without a field, it follows from the success of the leader's request. */
+  /** If `field` is undefined, the assignment is inferred from the success of the leader's SyncGroup. */
   #assign(
     frame: SeenFrame,
     group: Group,

@@ -6,7 +6,7 @@ import { LagShare, LagTrend, type Reader } from './readers.ts'
 
 export class Lags {
   readonly #trends = new Map<Topic, Map<Client, LagTrend>>()
-  /** Those that the current response has changed. */
+  /** The trends that the current response has changed. */
   readonly #changed = new Map<LagTrend, FieldRef>()
 
   constructor(private readonly kind: 'fetchLag' | 'commitLag') {}
@@ -23,7 +23,7 @@ export class Lags {
     this.#changed.set(share.trend, source)
   }
 
-  /** Ends a response. */
+  /** Call it after each response, to record one sample for each changed trend. */
   flush(time: number): void {
     if (this.#changed.size === 0) return
     for (const [trend, source] of this.#changed) trend.record(time, source)

@@ -31,7 +31,7 @@ export class Logs {
   /** By the name of a partition: its high watermark in a checkpoint file; null if those of two brokers differ. */
   readonly #checkpoints = new Map<string, Observed<number> | null>()
   readonly #files = new WeakMap<Session, { partition: Partition; end: number; frame: number }>()
-  /** By producer id: what its open transaction has stored. */
+  /** By producer id: the batches of its open transaction. */
   readonly #undecided = new Map<number, { readonly index: BatchIndex; readonly offset: number }[]>()
   readonly #batches = new BatchCursor()
   readonly #scanner = new FrameScanner()

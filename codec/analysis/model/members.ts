@@ -26,7 +26,7 @@ export interface Assignment {
 
 export type GroupProtocol = NonNullable<Client['groupProtocol']>
 
-/** The coordinator's names. */
+/** The states as Kafka's group coordinator names them. */
 export type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Reconciling' | 'Stable'
 
 /** How a membership ended: by its own request, by an error code for it, or because the group went on without it. */
@@ -34,7 +34,7 @@ export interface Departure {
   readonly how: 'left' | 'expelled' | 'dropped'
   readonly frame: number
   readonly time: number
-  /** In the words of the client. */
+  /** The reason that the client gave. */
   readonly reason?: string | undefined
 }
 
@@ -73,17 +73,17 @@ export class Member {
 export class Group {
   protocol: GroupProtocol = 'classic'
   readonly state = new Observed<GroupState>()
-  /** Or the highest epoch of a member. */
+  /** The generation of a classic group; otherwise the highest epoch of a member. */
   readonly generation = new Observed<number>()
   readonly assignor = new Observed<string>()
   /** The member id. */
   readonly leader = new Observed<string>()
-  /** Those that are in it now, by member id. */
+  /** The current members, by member id. */
   readonly current = new Map<string, Member>()
-  /** The latest ones, in the order in which they were first seen. */
+  /** Current and recent members, in the order in which they were first seen. */
   readonly members: Member[] = []
   assignments: Assignment[] = []
-  /** Older assignments beyond the limit. */
+  /** The number of older assignments that were dropped at the limit. */
   omitted = 0
 
   constructor(readonly name: string) {}

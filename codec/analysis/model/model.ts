@@ -1,5 +1,6 @@
 /**
- * The model of the cluster over time. One pass over the frames, in their order, fills it. Notes, findings and tables read it.
+ * The model of the cluster over time. One pass over the frames, in their order, fills it. Notes, findings and tables
+ * read it.
  *
  *     frame --FactReader--> facts and rows --+--> parties, brokers     who talks to whom
  *                                            +--> partitions           leaders and offsets
@@ -8,7 +9,13 @@
  *                                            +--> failures, waits      what went wrong, and for how long
  *                                            +--> states               with history: logs, producers, quorum, shares
  *
- * Its memory follows the number of subjects. With `keepHistory`, each `Observed` value can also be asked for at an earlier frame.
+ * `take` wraps a frame in a `SeenFrame`, and passes that to each part that its API concerns. The order of these calls
+ * matters: a later part reads what an earlier one has just updated. Most changes follow from a response, so a summary
+ * of each request is held until then (`SeenFrame.asked`).
+ *
+ * There are three levels of detail. By default the model follows only what notes need; `followAll` adds what findings
+ * need; and after `keepHistory`, each `Observed` value can also be read as it was at an earlier frame. Without history,
+ * memory grows with the number of clients, partitions and groups, not with the number of frames.
  */
 import { API } from '../../catalog/api-keys.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
@@ -48,7 +55,7 @@ export class ClusterModel {
   readonly failures: Failures
   readonly waits: Waits
   readonly fetchSessions: FetchSessions
-  /** If the request that was taken last is a retry: what the attempt before it got. */
+  /** If the latest request is a retry: how the previous attempt ended. */
   retryCause: RetryCause | undefined
   /** Only where history is kept. */
   states: StateHistory | undefined
@@ -82,7 +89,7 @@ export class ClusterModel {
     this.states = new StateHistory(this.partitions, this.transactions, this.brokers)
   }
 
-  /** Takes the next frame of the list. */
+  /** Consumes the next frame of the list. */
   take(index: number, bytes: Uint8Array, gaps?: readonly Gap[]): SeenFrame {
     const { list, reader } = this
     const { details } = reader
@@ -107,7 +114,7 @@ export class ClusterModel {
     this.retryCause = undefined
     if (this.failures.latest.length > 0) this.failures.latest = []
     if (this.partitions.announced.length > 0) this.partitions.announced = []
-    // The fields of a malformed frame are other bytes.
+    // The field values of a malformed frame cannot be trusted.
     if (details.isMalformed) details.rows = []
     if (!isMessage(frame)) {
       if (this.#followsAll && list.kind(index) === 'record-batch') this.reads.takeBatches(frame)

@@ -17,7 +17,7 @@ export interface Moment {
 export interface FieldRef {
   readonly frame: number
   readonly field: string
-  /** `PartitionRow.place`; -1 for the body. */
+  /** The packed position of the partition's row (`PartitionRow.place`); -1 for a field of the body. */
   readonly place: number
 }
 
@@ -30,7 +30,9 @@ export interface Sighting<Value> extends FieldRef {
 
 type Place = Pick<PartitionRow, 'place'>
 
-/** Frame, value, field and place, in one flat array: a capture can have millions. */
+/**
+ * Earlier values are stored as frame, value, field and position in one flat array, because a capture can have millions.
+ */
 const STRIDE = 4
 
 /** The lowest bit says whether the value is inferred. */
@@ -39,24 +41,24 @@ const packPlace = (row: Place | undefined, isInferred: boolean): number =>
 
 export class Observed<Value> {
   value: Value | undefined = undefined
-  /** Since when it has this value; -1 and 0 while unknown. */
+  /** The frame and time at which it got this value; -1 and 0 while unknown. */
   frame = -1
   time = 0
   #field = ''
   #place = 0
   #earlier: unknown[] | undefined
 
-  /** The value is that of the field. Returns whether it has changed. */
+  /** Sets a value that the field itself holds. Returns whether it has changed. */
   set(value: Value, at: Moment, field: string, row?: Place): boolean {
     return value !== this.value && this.#change(value, at, field, packPlace(row, false))
   }
 
-  /** The value follows from the field. */
+  /** Sets a value that only follows from the field. Returns whether it has changed. */
   infer(value: Value, at: Moment, field: string, row?: Place): boolean {
     return value !== this.value && this.#change(value, at, field, packPlace(row, true))
   }
 
-  /** The field has the value that was only inferred so far. Its `time` stays. */
+  /** Records that a field now holds the value that was only inferred so far. Its `time` stays. */
   confirm({ index, history }: Moment, field: string, row?: Place): void {
     if (this.#place % 2 === 0) return
     this.#change(this.value!, { index, time: this.time, history }, field, packPlace(row, false))
@@ -69,7 +71,7 @@ export class Observed<Value> {
     return count === 0 ? undefined : toSighting(this.#earlier!, (count - 1) * STRIDE)
   }
 
-  /** Takes over the values of another, which has turned out to be the same thing. */
+  /** Merges in the values of another, which has turned out to be the same thing. */
   absorb(other: Observed<Value>, history: History | undefined): void {
     if (other.frame < 0) return
     const [newer, older] = other.frame > this.frame ? [other, this] : [this, other]
@@ -86,7 +88,7 @@ export class Observed<Value> {
     this.#place = newer.#place
   }
 
-  /** Forgets what no frame from this one on can ask for. Returns whether earlier values remain. */
+  /** Forgets the values that were replaced by this frame or before it. Returns whether earlier values remain. */
   dropBefore(frame: number): boolean {
     if (this.frame <= frame) this.#earlier = undefined
     else this.#earlier?.splice(0, Math.max(0, this.#countUpTo(frame) - 1) * STRIDE)
@@ -135,7 +137,7 @@ function toSighting<Value>(log: readonly unknown[], at: number): Sighting<Value>
   }
 }
 
-/** The values that have earlier ones. */
+/** Lists the values that store earlier ones, so that live traffic can drop the oldest. */
 export class History {
   /** The latest frame that has changed a value. */
   lastChange = -1

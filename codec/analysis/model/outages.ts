@@ -21,10 +21,10 @@ export interface Outage {
   /** The connections that it closed, and the attempts that failed. */
   readonly closed: readonly Session[]
   readonly refused: readonly Session[]
-  /** Of the partitions in use that it led: those that got another leader or none, and those that did not. */
+  /** The partitions in use that it led: those that got another leader or none, and those that did not. */
   readonly moved: readonly LeaderChange[]
   readonly stuck: readonly Partition[]
-  /** Those that were left without a leader, in use or not. */
+  /** The partitions that were left without a leader, in use or not. */
   readonly offline: readonly Partition[]
   /** Set if it has only closed its connections, which a proxy or an idle timeout can do too. */
   readonly isDoubtful: boolean
@@ -136,7 +136,7 @@ function describe(model: ClusterModel, { after, before, closed, refused: failed 
     served.some(isFollowing) ? lastRefusal(Math.min(before, start + MAX_SHUTDOWN)) : start,
     delisting && delisting.listed > start ? lastRefusal(delisting.time) : start,
     ...moved.map(({ confirmed, time }) => (confirmed > start ? time : lastRefusal(time))),
-    // Other clients can keep trying a broker whose partitions nobody has asked about since.
+    // Other clients can keep trying a broker whose partitions no Metadata response has listed since.
     ...stuck.map(({ leaderConfirmed }) =>
       model.brokers.lastMetadata > start && leaderConfirmed <= start
         ? start

@@ -13,7 +13,7 @@ import type { SeenFrame } from './seen-frame.ts'
 /** An address that clients connect to. */
 export interface Listener {
   readonly address: string
-  /** The same, normalised. */
+  /** The address after `normaliseAddress`. */
   readonly normal: string
   /** As far as successful traffic shows it. */
   security?: 'plaintext' | 'sasl'
@@ -75,7 +75,7 @@ export class Client {
   }
 }
 
-/** A habit of Kafka's, for roles whose requests carry no node id. */
+/** The client ids that brokers give themselves, for roles whose requests carry no node id. */
 const BROKER_CLIENT_ID =
   /^(?:broker-(\d+)-(?:fetcher-\d+|txn-marker-sender)|(?:raft|AddPartitionsManager|Persister)-client-(\d+))$/
 
@@ -87,7 +87,7 @@ export class Session {
   /** The oldest request without a response, apart from acks=0. */
   pending = -1
   lastRequest = -1
-  /** The newest Produce request with acks=0, unless a later request was answered. */
+  /** The newest Produce request with acks=0, unless a later request got a response. */
   unconfirmed = -1
   /** Whether it has a SASL handshake, and a response to anything but that and ApiVersions. */
   hasSasl = false
@@ -96,7 +96,7 @@ export class Session {
   isExplained = false
   /** The response to its latest long poll. */
   lastPoll = -1
-  /** Times, as for a listener. */
+  /** The times of its first and latest response; Infinity and -Infinity without one. */
   firstResponse = Infinity
   lastResponse = -Infinity
   /** From when the broker can serve its next request: after the latest response and its throttle time (KIP-219). */
@@ -150,7 +150,7 @@ export class Parties {
 
   constructor(private readonly list: FrameList) {}
 
-  /** Of all connections, also those without frames. */
+  /** The sessions of all connections, also of those without frames. */
   get sessions(): Session[] {
     return this.list.connections.map((_, index) => this.sessionOf(index))
   }
@@ -177,7 +177,7 @@ export class Parties {
     return client
   }
 
-  /** Takes a frame of any kind. */
+  /** Counts a frame of any kind, and returns its session. */
   take(index: number): Session {
     const session = this.sessionOf(this.list.connection(index))
     if (session.first < 0) {

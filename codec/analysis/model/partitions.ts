@@ -12,7 +12,7 @@ import type { Progress, Reader } from './readers.ts'
 import type { SeenFrame } from './seen-frame.ts'
 
 export interface Topic {
-  /** As in the rows of frames. */
+  /** Its number in the `FactReader`, as in `PartitionRow.topic`. */
   readonly id: number
   /** The topic id as text, until a frame names it. */
   readonly name: string
@@ -38,7 +38,7 @@ export class Partition {
   leaderConfirmed = -Infinity
   readonly isr = new Observed<readonly number[]>()
   replicas: readonly number[] | undefined
-  /** Each of these is the offset after a record, except the first. */
+  /** The log start offset is that of the first record. The next three are each the offset after a record. */
   readonly logStartOffset = new Observed<number>()
   readonly logEndOffset = new Observed<number>()
   readonly highWatermark = new Observed<number>()
@@ -66,7 +66,10 @@ export class Partition {
   fileTimestamp = -1
   /** Records that captured Produce requests have stored. */
   stored = 0
-  /** Only where history is kept: its batches, its leader epochs, and the high watermark that each follower was told. */
+  /**
+   * Only where history is kept: its batches, its leader epochs, and the high watermark that each follower has last
+   * received.
+   */
   batches: BatchIndex | undefined
   leaderEpochs: Observed<number> | undefined
   followerWatermarks: Map<number, Observed<number>> | undefined
@@ -103,9 +106,9 @@ const LATEST = -1
 const EARLIEST = -2
 
 export class Partitions {
-  /** The latest ones. */
+  /** The latest changes, up to a limit. */
   readonly leaderChanges: LeaderChange[] = []
-  /** Those that the last response announced. */
+  /** The changes that the latest response announced. */
   announced: LeaderChange[] = []
   history: History | undefined
   readonly #topics = new Map<number, Topic>()

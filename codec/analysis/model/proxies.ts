@@ -11,7 +11,7 @@ export class Proxies {
   /** A proxy, and the listener that it forwards to. */
   readonly targets = new Map<Listener, Listener>()
 
-  /** By connection: where its requests had arrived just before. */
+  /** By connection: the listener that had received the same request just before. */
   readonly #before: (Listener | undefined)[] = []
 
   takeRequest({ list, index, apiKey, session, details: { bodyHash } }: SeenFrame): void {

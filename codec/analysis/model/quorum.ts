@@ -6,13 +6,13 @@ import { Observed } from './observed.ts'
 import { NO_LEADER } from './partitions.ts'
 import type { SeenFrame } from './seen-frame.ts'
 
-/** Kafka's names. */
+/** The roles as Kafka names them. */
 export type VoterRole = 'Unattached' | 'Prospective' | 'Candidate' | 'Leader' | 'Follower' | 'Resigned'
 
 export class Voter {
   readonly role = new Observed<VoterRole>()
   readonly epoch = new Observed<number>()
-  /** Who has granted its latest vote or pre-vote, itself included. */
+  /** The voters that have granted its latest vote or pre-vote, itself included. */
   readonly votes = new Observed<readonly number[]>()
 }
 

@@ -64,14 +64,14 @@ export class LagShare {
  * A partition that joins late brings its lag along, which is no growth.
  */
 export class LagTrend extends Samples<LagSample> {
-  /** Add it to the lag of a sample. */
+  /** The sum of each partition's first lag. Add it to a sample's lag to get the absolute lag. */
   base = 0
   partitions = 0
   #lag = 0
   #delivered = 0
   #arrived = 0
 
-  /** `reader` is the first of them. */
+  /** `reader` is the client's first reader on the topic. */
   constructor(readonly reader: Reader) {
     super()
   }
@@ -113,10 +113,10 @@ export class Progress {
 }
 
 export class Reader {
-  /** The next offset that it needs: that of its latest Fetch request, or the one after the batches that this has got. */
+  /** The next offset that it needs: that of its latest Fetch request, or the one after the batches in the response. */
   readonly position = new Observed<number>()
   isReadCommitted = false
-  /** As its fetches show it, and as its commits do. */
+  /** Its lag according to its fetches, and according to its commits. */
   fetchLag: LagShare | undefined
   commitLag: LagShare | undefined
   /** Its most repeated rewind, its longest wait, and its first skips. */
@@ -127,7 +127,7 @@ export class Reader {
   outOfRange: number | undefined
   /** The latest Fetch request that named the partition; -1 without one. */
   lastFetch = -1
-  /** The latest response that told it its group's committed offset. */
+  /** The latest OffsetFetch response that gave it its group's committed offset. */
   lastLookup = -1
 
   constructor(

@@ -16,7 +16,7 @@ import type { Writes } from './writes.ts'
 interface Cursor {
   readonly reader: Reader
   offset: number
-  /** As in `Progress`. */
+  /** The offset after the last whole batch that was received on this connection; -1 if unknown. */
   delivered: number
   /** The request that has last named the partition, until its response comes. */
   awaited: number
@@ -27,7 +27,7 @@ interface Fetcher {
   readonly cursors: Map<Partition, Cursor>
   /** Within a fetch session, a response leaves out partitions in which nothing has changed. */
   readonly heldBack: Set<Cursor>
-  /** Those that have asked for the last known end. If a response leaves one out, it has no lag. */
+  /** The cursors that fetch from the last known end. If a response omits one, it has no lag. */
   readonly caughtUp: Set<Cursor>
   lastResponse: number
 }
@@ -150,7 +150,7 @@ export class Reads {
       const group = (facts.groups.length > 0 ? facts : asked?.facts)?.groups[groupIndexOf(row)]
       if (group === undefined || row.error !== 0) continue
       const partition = this.partitions.of(row)
-      // Admin tools ask too, but never fetch.
+      // Admin tools send OffsetFetch too, but never fetch.
       const reader = this.readerIn(group, party, partition)
       reader.lastLookup = frame.index
       reader.progress.committed.set(row.offset, frame, 'CommittedOffset', row)
@@ -190,7 +190,7 @@ export class Reads {
     return fetcher
   }
 
-  /** A follower asks for the offset after its last record. */
+  /** A follower fetches from the offset after its last record. */
   #takeFollower(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
     const followers = (partition.followers ??= new Map<number, Observed<number>>())
     const { replicaId } = frame.details
@@ -206,7 +206,7 @@ export class Reads {
     if (!known) fetcher.cursors.set(partition, cursor)
     const { reader } = cursor
     const { progress } = reader
-    // A new connection that has not asked for the group's offset can be another program with the same client id.
+    // A new connection that has not looked up the group's offset can be another program with the same client id.
     const isShared = progress.group !== undefined && (known !== undefined || reader.lastLookup > reader.lastFetch)
     if (cursor.awaited > fetcher.lastResponse) cursor.delivered = progress.delivered = -1
     // Members hand a partition on, and what one has received counts for all.
@@ -241,7 +241,7 @@ export class Reads {
       return
     }
     const { progress, isReadCommitted } = reader
-    // Within a fetch session, a request that leaves a partition out asks for the same offset again.
+    // Within a fetch session, a request that omits a partition fetches the same offset again.
     if (delivered > offset && cursor.delivered > offset && cursor.awaited < frame.request)
       addRewind(frame, row, reader, cursor.delivered, false, offset)
     if (delivered > cursor.delivered) cursor.delivered = delivered

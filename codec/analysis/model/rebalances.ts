@@ -15,21 +15,21 @@ export interface Rebalance {
   isFinished: boolean
   /** Clients that took part, by their connection. */
   readonly members: Set<number>
-  /** Why it began, in the words of a client. */
+  /** Why it began, as a client gave the reason. */
   readonly reason: string | undefined
 }
 
 interface Group {
   readonly name: string
   rebalance?: Rebalance
-  /** JoinGroup and SyncGroup requests without an answer. */
+  /** The numbers of JoinGroup and SyncGroup requests without a response. */
   joining: number
   syncing: number
   /** Why a member left since the last rebalance. */
   left: string | undefined
 }
 
-/** After this time without a word from any member, an unfinished rebalance is over, in microseconds. */
+/** After this time without a frame from any member, an unfinished rebalance is over. */
 const GIVEN_UP = 10_000_000
 
 export class Rebalances {
@@ -38,7 +38,7 @@ export class Rebalances {
   readonly #list: FrameList
   readonly #groups = new Map<string, Group>()
   readonly #byFirst = new Map<number, Rebalance>()
-  /** The group of each request that waits for its answer. */
+  /** The group of each request that waits for its response. */
   readonly #asked = new ShortLivedMap<Group>()
 
   constructor(list: FrameList) {
@@ -49,12 +49,12 @@ export class Rebalances {
     return this.#groups.get(group)?.rebalance
   }
 
-  /** The one that begins with this frame. */
+  /** The rebalance that begins with this frame. */
   startingAt(frame: number): Rebalance | undefined {
     return this.#byFirst.get(frame)
   }
 
-  /** Takes the next frame of the list, and says what it has to do with a rebalance. */
+  /** Consumes the next frame of the list. Returns the text of a note if the frame belongs to a rebalance. */
   take(index: number, facts: FrameFacts, bytes?: Uint8Array): string | undefined {
     const list = this.#list
     const apiKey = list.apiKey(index)

@@ -20,7 +20,7 @@ import type { SeenFrame } from './seen-frame.ts'
 import type { TransactionState } from './transactions.ts'
 
 const TRANSACTION_TOPIC = '__transaction_state'
-/** By their codes. */
+/** Transaction states, indexed by their codes. */
 const STATES = [
   ...(['Empty', 'Ongoing', 'PrepareCommit', 'PrepareAbort', 'CompleteCommit', 'CompleteAbort'] as const),
   ...(['Dead', 'PrepareEpochFence'] as const),
@@ -56,7 +56,7 @@ interface ChangeFields {
   readonly isr: readonly number[] | null
 }
 
-/** Of keys and values. */
+/** The fields of the keys and values that are decoded here. */
 type Fields = TransactionFields & ChangeFields & { readonly transactionalId: string }
 
 function decode(bytes: Uint8Array | null, format: NestedFormat | undefined): Fields | undefined {
@@ -74,7 +74,7 @@ export class Replicated {
 
   constructor(private readonly known: Partitions) {}
 
-  /** Takes a row of a Fetch response, and returns what its records have changed. */
+  /** Consumes a row of a Fetch response, and returns the transactions and partitions that its records have changed. */
   take(frame: SeenFrame, log: Partition, row: PartitionRow): (LoggedTransaction | Partition)[] {
     const topic = log.topic.name
     if (topic !== TRANSACTION_TOPIC && topic !== METADATA_TOPIC) return []

@@ -7,17 +7,17 @@ import type { FrameError } from '../facts/frame-facts.ts'
 import { usualError } from '../usual-errors.ts'
 import type { SeenFrame } from './seen-frame.ts'
 
-/** What the earlier attempt got. */
+/** How the previous attempt ended. */
 export type RetryCause = FrameError | 'no response'
 
-/** They repeat whatever the response is. */
+/** Heartbeats repeat after any response, so they are never retries. */
 const HEARTBEATS: readonly number[] = [
   API.Heartbeat,
   API.ConsumerGroupHeartbeat,
   API.ShareGroupHeartbeat,
   API.StreamsGroupHeartbeat,
 ]
-/** An equal request on another connection within this time can come from another client, in microseconds. */
+/** An equal request on another connection within this time can come from another client. */
 const SOON = 1_000_000
 
 export const mix = (hash: number, value: number): number => Math.imul(hash ^ (hash >>> 15) ^ value, 0x9e3779b1)
@@ -38,7 +38,7 @@ export class Retries {
   readonly #open = new ShortLivedMap<number>()
   readonly #failed = new Map<number, FrameError>()
 
-  /** If the request is a retry, returns what the earlier attempt got. */
+  /** If the request is a retry, returns how the previous attempt ended. */
   takeRequest({ list, index, apiKey, session, details, asked }: SeenFrame): RetryCause | undefined {
     if (HEARTBEATS.includes(apiKey)) return undefined
     const id = (asked!.id = mix(mix(session.party.hash, details.bodyHash), apiKey))

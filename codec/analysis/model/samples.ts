@@ -3,7 +3,7 @@
 const MAX_SAMPLES = 64
 
 export class Samples<Item> {
-  /** All items that were added. */
+  /** The number of items that were added, sampled or not. */
   count = 0
   #items: Item[] = []
   #last: Item | undefined

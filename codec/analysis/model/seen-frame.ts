@@ -7,16 +7,16 @@ import type { Moment } from './observed.ts'
 import type { Session } from './parties.ts'
 import type { Write } from './writes.ts'
 
-/** What is kept of a request until its response comes. */
+/** What the model retains of a request until its response comes. */
 export interface Asked {
   readonly facts: FrameFacts
   readonly rows: readonly PartitionRow[]
   readonly acks: number
   readonly replicaId: number
   readonly minBytes: number
-  /** Whether FindCoordinator asks for a group or a transaction. */
+  /** The KeyType of a FindCoordinator request: 0 for a group, 1 for a transaction. */
   readonly keyType: number
-  /** Finds it again when it is retried. */
+  /** A hash of client, API and body, by which a retry is recognised. */
   id: number | undefined
   writes: readonly Write[] | undefined
   /** The decoded fields, for the APIs of groups and transactions. */
@@ -31,6 +31,6 @@ export interface SeenFrame extends ListedFrame, Moment {
   readonly session: Session
   /** The frame itself, or the request of a response; -1 if that is missing. */
   readonly request: number
-  /** Of that request. */
+  /** The summary of that request. */
   readonly asked: Asked | undefined
 }

@@ -5,7 +5,7 @@ import { Observed } from './observed.ts'
 import type { Partition, Partitions } from './partitions.ts'
 import type { SeenFrame } from './seen-frame.ts'
 
-/** By their codes. */
+/** Both lists are indexed by the codes on the wire. */
 const RECORD_STATES = ['available', 'acquired', 'acknowledged', 'archiving', 'archived'] as const
 const ACKNOWLEDGEMENTS = ['gap', 'accept', 'release', 'reject', 'renew'] as const
 export type RecordState = (typeof RECORD_STATES)[number]
@@ -22,7 +22,7 @@ const RESULTS: Readonly<Record<Acknowledgement, RecordState>> = {
 /** What one field says of a range of offsets. */
 export interface ShareEvent {
   readonly frame: number
-  /** In the body. */
+  /** Its path below the body. */
   readonly field: string
   readonly first: number
   readonly last: number

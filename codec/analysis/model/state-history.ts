@@ -1,6 +1,6 @@
 /**
- * The parts of the model that only the state after a step needs, and the subjects of each frame. They run where history is
- * kept, after the others have taken the frame.
+ * The parts of the model that only the state panel needs, and the subjects that each frame concerns. They run only
+ * where history is kept, after the other parts have seen the frame.
  */
 import { API } from '../../catalog/api-keys.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
@@ -21,7 +21,7 @@ import { type Markers, type Transaction, TRANSACTION_APIS, type Transactions } f
 /** A string is the name of a group. */
 export type Subject = string | Partition | Producer | Transaction | LoggedTransaction | Quorum | SharePartition
 
-/** Of one frame. Those that it has changed come first. */
+/** Limits for the subjects of one frame. The partitions that it has changed come first. */
 const MAX_PARTITIONS = 8
 const MAX_SUBJECTS = 24
 const OFFSET_APIS: ReadonlySet<number> = new Set([API.OffsetCommit, API.OffsetFetch, API.TxnOffsetCommit])
@@ -32,7 +32,7 @@ export class StateHistory {
   readonly producers = new Producers()
   readonly quorum = new Quorum()
   readonly #shares: Shares
-  /** Pairs, in the order of the frames. */
+  /** Parallel arrays, in frame order: `#frames[i]` concerns `#subjects[i]`. */
   readonly #frames: number[] = []
   readonly #subjects: Subject[] = []
   #frame = -1
@@ -52,7 +52,7 @@ export class StateHistory {
     return this.#subjects.slice(this.#countUpTo(frame - 1), this.#countUpTo(frame))
   }
 
-  /** The distinct ones among the last `count` up to a frame, newest first. */
+  /** The distinct subjects among the last `count` up to a frame, newest first. */
   recentSubjects(frame: number, count: number): Subject[] {
     const end = this.#countUpTo(frame)
     return [...new Set(this.#subjects.slice(Math.max(0, end - count), end).reverse())]

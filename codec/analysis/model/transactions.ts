@@ -16,15 +16,15 @@ export const TRANSACTION_APIS: ReadonlySet<number> = new Set([
   API.TxnOffsetCommit,
 ])
 
-/** The coordinator's names. */
+/** The states as Kafka's transaction coordinator names them. */
 export type TransactionState = 'Empty' | 'Ongoing' | `${'Prepare' | 'Complete'}${'Commit' | 'Abort'}`
 
-/** A successful InitProducerId. */
+/** An InitProducerId request for a transactional id. */
 export interface Claim {
   readonly session: Session
   readonly frame: number
   readonly time: number
-  /** Whether the producer only asked for a new epoch of its own (KIP-360). */
+  /** Whether the producer only requested a new epoch for its own id (KIP-360). */
   readonly isBump: boolean
 }
 
@@ -32,11 +32,11 @@ export class Transaction {
   readonly producerId = new Observed<number>()
   readonly epoch = new Observed<number>()
   readonly state = new Observed<TransactionState>()
-  /** Those that the current or latest transaction has written to. */
+  /** The partitions that the current or latest transaction has written to. */
   readonly partitions = new Observed<readonly Partition[]>()
   /** The connection that has last written or claimed the id. */
   session: Session | undefined
-  /** The latest ones, and the latest request for one: the coordinator fences the old producer before it responds. */
+  /** The latest claims, counted from their request: the coordinator fences the old producer before it responds. */
   claims: Claim[] = []
   timeoutMs: number | undefined
   /** When the current or latest transaction began. */
@@ -47,7 +47,7 @@ export class Transaction {
   constructor(readonly id: string) {}
 }
 
-/** Of a WriteTxnMarkers request. */
+/** The fields of a WriteTxnMarkers request. */
 export interface Markers {
   readonly markers: readonly {
     readonly producerId: bigint

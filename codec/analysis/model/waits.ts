@@ -34,7 +34,7 @@ const PROMPT_APIS: ReadonlySet<number> = new Set([
 const ACKS_ALL = -1
 
 export class Waits {
-  /** The latest ones. */
+  /** The latest waits that ended with a response. */
   readonly #answered: Wait[] = []
 
   constructor(

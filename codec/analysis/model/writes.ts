@@ -17,7 +17,7 @@ export interface Write {
   readonly request: number
   readonly time: number
   readonly place: number
-  /** Of its first batch in the request. */
+  /** The byte offset of its first batch in the request. */
   readonly start: number
   readonly records: number
   /** -1 without idempotence. */
@@ -25,7 +25,10 @@ export interface Write {
   readonly epoch: number
   readonly sequence: number
   readonly crc: number
-  /** Finds it again when it is resent. That of a compressed batch cannot cover its content, which changes with its timestamps. */
+  /**
+   * A hash by which a resend is recognised. For a compressed batch it cannot cover the content, which changes with the
+   * timestamps.
+   */
   readonly id: number
   readonly isCompressed: boolean
   /** The partition's log end offset, less the records that captured requests had stored by then; NaN if unknown. */
@@ -41,7 +44,7 @@ export interface Write {
 
 /** A batch that was sent more than once. */
 export interface Resend {
-  /** The first ones, and the latest. */
+  /** The first `MAX_ATTEMPTS` attempts, and the latest. */
   readonly attempts: Write[]
   /** Offsets before the stored attempt that no captured write accounts for; NaN if unknown. */
   unaccounted: number
@@ -68,7 +71,7 @@ export const isDeduplicated = (a: Write, b: Write): boolean =>
 const MAX_ATTEMPTS = 100
 
 export class Writes {
-  /** The latest ones. */
+  /** The latest resends, up to a limit. */
   readonly resends: Resend[] = []
   /** By id: the newest attempts that are not stored. */
   readonly #unsettled = new ShortLivedMap<Write>()
@@ -78,7 +81,10 @@ export class Writes {
 
   constructor(private readonly partitions: Partitions) {}
 
-  /** If a batch of the request is a retry, returns what its earlier attempt got. A proxy's copy is no attempt of the client. */
+  /**
+   * If a batch of the request is a retry, returns how its previous attempt ended. A proxy's copy is no attempt of the
+   * client.
+   */
   takeRequest(frame: SeenFrame, isCopy: boolean): RetryCause | undefined {
     const writes: Write[] = []
     let cause: RetryCause | undefined

@@ -39,7 +39,7 @@ export interface BatchContext {
   /** The error with which the broker responded to produced records. After some errors they can be stored all the same. */
   readonly error: string | undefined
   readonly outcome: 'rejected' | 'unknown' | undefined
-  /** Of control records and of Kafka's own topics. */
+  /** The formats of key and value, for control records and Kafka's internal topics. */
   readonly formats: RecordFormats | undefined
   readonly isSecretTopic: boolean
   readonly showSecrets: boolean

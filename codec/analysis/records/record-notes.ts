@@ -28,7 +28,7 @@ export class RecordNotes {
     this.counts[fault] = (this.counts[fault] ?? 0) + 1
   }
 
-  /** Takes a record whose key and value were searched or shown. */
+  /** Counts the problems of a record whose key and value were searched or shown. */
   addDecoded(record: ListedRecord): void {
     if (!record.isLiteral('key')) this.#addPart(record, 'key', record.key)
     if (!record.isLiteral('value')) this.#addPart(record, 'value', record.value)
@@ -56,7 +56,7 @@ export class RecordNotes {
   }
 }
 
-/** No sentence, or one. */
+/** A warning about topic ids without a name; empty if there are none. */
 export const describeUnnamedTopics = (ids: readonly string[], advice = ''): string[] =>
   ids.length === 0
     ? []
@@ -64,7 +64,7 @@ export const describeUnnamedTopics = (ids: readonly string[], advice = ''): stri
         `Topic ids without a name: ${nameSome(ids)}. No earlier Metadata response names them, so topic: finds them only by id. ${advice}`.trimEnd(),
       ]
 
-/** No sentence, or a warning if the frames that `saved` has learned lack names that `all` knows. */
+/** A warning if the frames that `saved` has learned lack names that `all` knows; otherwise empty. */
 export function describeLostTopicNames(all: TopicIndex, saved: TopicIndex): string[] {
   const names = [...saved.unnamed].flatMap((id) => all.names.get(id) ?? [])
   return names.length === 0
@@ -74,7 +74,7 @@ export function describeLostTopicNames(all: TopicIndex, saved: TopicIndex): stri
       ]
 }
 
-/** No sentence, or a hint for a search that found no exchange. */
+/** A hint for a search that found no exchange; empty if the filter has no bare word. */
 export const describeBareWord = ({ terms }: Filter): string[] =>
   terms
     .flatMap(({ word }) => word ?? [])

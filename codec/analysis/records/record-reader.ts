@@ -97,7 +97,7 @@ export class RecordReader {
     this.topics = options.topics ?? new TopicIndex()
   }
 
-  /** Learns how transactions end. Takes any frame of the conversation, also a second time. */
+  /** Learns how transactions end. Accepts any frame of the conversation, also a second time. */
   learn(frame: RecordFrame): void {
     // Only brokers write markers.
     if (isProduced(frame)) return

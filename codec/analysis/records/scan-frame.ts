@@ -18,7 +18,7 @@ export interface PartitionData {
   readonly topic: TopicRef
   readonly partition: number | null
   records?: Uint8Array
-  /** Of a Produce response. */
+  /** These three are set for a Produce response. */
   errorCode?: number
   baseOffset?: Long
   appendTime?: Long

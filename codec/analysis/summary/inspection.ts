@@ -1,4 +1,9 @@
-/** Follows the frames of a conversation and keeps what its summary is made of: facts, findings and loads, beside the model. */
+/**
+ * Runs the rules for findings over a conversation, and stores what a summary needs: each frame's facts, record loads
+ * and client profiles. It builds on `ConversationNotes`, which only feeds the model and judges nothing. The CLI's
+ * summary uses it directly; the site wraps it in `ConversationAnalysis`, which adds history, filter counts and live
+ * traffic.
+ */
 import type { Decompressors } from '../../records/decompress.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { FindingLog } from '../findings/finding-log.ts'
@@ -62,19 +67,19 @@ export class Inspection {
     this.#batchHooks = this.#rules.flatMap(({ batch }) => batch ?? [])
   }
 
-  /** Frames that were taken, including dropped ones. */
+  /** The number of frames consumed, including dropped ones. */
   get length(): number {
     return this.#length
   }
 
-  /** Takes the next frame, and does not keep its notes. */
+  /** Consumes the next frame, and discards its notes. */
   readonly take: FrameSink = (index, bytes, gaps) => {
     this.notes.take(index, bytes, gaps)
     this.takeNoted()
     this.notes.clear()
   }
 
-  /** The same for the frame that the notes have just taken. */
+  /** For a caller that feeds the notes itself: inspects their latest frame. */
   takeNoted(): void {
     const frame = this.notes.frame!
     const { index, facts } = frame
@@ -91,7 +96,7 @@ export class Inspection {
     }
   }
 
-  /** Shows the rules the connections that have ended. Call it when all frames of the list were taken. */
+  /** Passes the connections that have ended to the rules. Call it when all frames of the list were consumed. */
   settle(): void {
     const { connections } = this.list
     while (this.#nextConnection < connections.length) this.#open.push(this.#nextConnection++)
@@ -104,7 +109,7 @@ export class Inspection {
     for (const session of ended) if (session.last < 0 || session.last >= this.list.first) this.#end(session)
   }
 
-  /** Undefined until the frame was taken. */
+  /** Undefined until the frame was consumed. */
   factsOf(frame: number): FrameFacts | undefined {
     return frame < this.#dropped ? undefined : this.#facts[frame >> BLOCK_BITS]?.[frame % BLOCK_SIZE]
   }
@@ -155,7 +160,7 @@ export class Inspection {
       this.queued.set(request, list.time(session.lastPoll) - list.time(request))
     if (waitOf({ list, request, response: index }) === 'waits') session.lastPoll = index
     for (const hook of this.#hooksFor(frame.apiKey).response) hook(frame)
-    // The error codes of a malformed response are other bytes.
+    // The error codes of a malformed response cannot be trusted.
     if (!this.notes.details.isMalformed)
       for (const error of frame.facts.errors) {
         this.profiles.takeError(session, error.name)

@@ -8,7 +8,7 @@ import { Ints } from '../../conversation/ints.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
 
 export interface RecordLoad {
-  /** As `ConversationNotes.topicOf` takes it. */
+  /** The topic's number, which `ConversationNotes.topicOf` turns into its name. */
   readonly topic: number
   batches: number
   records: number
@@ -34,10 +34,10 @@ interface Sample {
 
 /** Decompressing everything would take many times as long as the rest. After this many bytes, only a sample is. */
 const MAX_EXACT_BYTES = 16 << 20
-/** What a call costs, in bytes. */
+/** The overhead of one call of a decompressor, counted as this many bytes. */
 const CALL_COST = 2048
 const SAMPLE_EVERY = 128
-/** Frame, topic, and the four sums. */
+/** Each load is stored as frame, topic, and the four sums. */
 const WORDS = 6
 const NONE: readonly RecordLoad[] = []
 
@@ -49,7 +49,7 @@ export class RecordLoads {
 
   constructor(readonly decompressors?: Decompressors) {}
 
-  /** Takes frames in order. `onBatch` gets the batches that are uncompressed or in the sample. */
+  /** Add frames in order. `onBatch` gets the batches that are uncompressed or in the sample. */
   take(
     frame: number,
     bytes: Uint8Array,

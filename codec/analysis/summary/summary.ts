@@ -43,7 +43,7 @@ export interface Summary extends TrafficTables {
 
 const toSeconds = (micros: number): number => Math.round(micros) / 1e6
 
-/** Call it when the inspection has taken all frames. */
+/** Call it when the inspection has consumed all frames. */
 export function summarise(inspection: Inspection): Summary {
   const { list, model } = inspection
   inspection.settle()

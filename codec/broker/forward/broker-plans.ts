@@ -62,7 +62,7 @@ export function isKnown(apiKey: number, version: number): boolean {
   return versions !== undefined && version >= versions.lo && version <= versions.hi
 }
 
-/** For a version that is known. */
+/** The catalog must have this version. */
 export function responsePlan(apiKey: number, version: number): ResponsePlan {
   const api = getApi(apiKey)!
   const message = resolveMessage(messageOf(api, 'response'), version)

@@ -2,7 +2,7 @@
 import { FIXED_SIZES } from '../../message/plan.ts'
 import type { ResolvedField, ResolvedStruct, ResolvedType } from '../../schema/types.ts'
 
-/** What is in a field, or in an array when all of its elements were read. */
+/** A field that has been read. An array is reported after its elements. */
 export interface ReadField {
   readonly field: ResolvedField
   /** The array or struct around it. */
@@ -14,7 +14,7 @@ export interface ReadField {
   readonly value: number
 }
 
-/** Where a tagged field begins, with its number, where its size is, and where its value begins and ends. */
+/** The offsets of a tagged field's tag, its size, and the start and end of its value. */
 export interface ReadTag {
   readonly start: number
   readonly size: number
@@ -32,7 +32,7 @@ export interface FieldVisitor {
 type Reading<Result = void> = Generator<undefined, Result, undefined>
 
 const BROKEN = new Error('These bytes are something else.')
-/** Bytes of the longest varint of 32 bits. */
+/** For a varint of 32 bits. */
 const MOST_VARINT = 5
 
 export class FieldReader {
@@ -40,10 +40,13 @@ export class FieldReader {
   readonly #reading: Reading
   #bytes: Uint8Array = new Uint8Array(0)
   #at = 0
-  /** Where the current bytes begin. */
+  /** The number of bytes before the current piece. */
   #before = 0
   #isDone = false
-  /** Where the last struct that was read has its tagged fields: at the end, that is the outermost. -1 if it cannot have any. */
+  /**
+   * The offset of the tagged fields of the last struct that was read, which in the end is the outermost. -1 if it is
+   * not flexible.
+   */
   tagsStart = -1
 
   /** Reads structs that follow each other. */
@@ -52,12 +55,15 @@ export class FieldReader {
     this.#reading = this.#all(structs)
   }
 
-  /** Whether all was read. It stays false for bytes that are something else. */
+  /** Whether all structs were read. It stays false if the bytes do not fit the schema. */
   get isDone(): boolean {
     return this.#isDone
   }
 
-  /** Reads on, and returns where it stopped: at the end of these bytes, or before it if all is read. */
+  /**
+   * Reads the next piece, and returns the offset at which it stopped: the piece's end, or earlier if the last struct
+   * ends there.
+   */
   read(bytes: Uint8Array): number {
     this.#bytes = bytes
     this.#at = 0
@@ -76,7 +82,7 @@ export class FieldReader {
       for (const struct of structs) yield* this.#struct(struct, undefined)
     } catch (error) {
       if (error !== BROKEN) throw error
-      // It passes over all that follows, and is never done.
+      // After malformed bytes, the reader skips all further input and is never done.
       for (;;) yield* this.#more()
     }
   }

@@ -28,7 +28,9 @@ export class FramePieces {
     this.#headLength = headLength
   }
 
-  /** The next bytes and the pieces in them. What is behind the last piece comes with the next bytes. */
+  /**
+   * Returns the bytes and the pieces in them. An incomplete head after the last piece is buffered until the next call.
+   */
   add(data: Uint8Array): { readonly bytes: Uint8Array; readonly pieces: readonly FramePiece[] } {
     const bytes = this.#rest.length > 0 ? concat([this.#rest, data]) : data
     const pieces: FramePiece[] = []
@@ -52,7 +54,7 @@ export class FramePieces {
     return { bytes, pieces }
   }
 
-  /** The start of a frame that did not come. */
+  /** The buffered start of a frame whose head never became complete. */
   end(): Uint8Array {
     return this.#rest
   }

@@ -28,7 +28,7 @@ export interface NamedBrokers {
   /** Tagged fields and arrays with brokers in them, inner ones first. */
   readonly tags: readonly ReadTag[]
   readonly arrays: readonly Range[]
-  /** Where the number of tagged fields of the message is; -1 if it cannot have any. */
+  /** The offset of the message's count of tagged fields; -1 if it is not flexible. */
   readonly tagsStart: number
 }
 
@@ -101,9 +101,9 @@ function addressSplices({ brokers, tags }: NamedBrokers, addresses: readonly Bro
 }
 
 /**
- * The same without a change of the length, for a frame whose size is sent already. A tagged field that nobody knows fills what
- * is left. Where the new addresses need more room, the brokers are left out: these responses name them only to save the
- * client a Metadata request.
+ * Like `withAddresses`, but keeps the length, for a frame whose size was sent already. An unknown tagged field pads the
+ * rest. If the new addresses need more room, the brokers are removed: these responses name them only to save the client
+ * a Metadata request.
  */
 export function withAddressesInPlace(
   bytes: Uint8Array,
@@ -122,7 +122,7 @@ function withoutBrokers(bytes: Uint8Array, named: NamedBrokers): Uint8Array {
   return filled(bytes, named, removed, -named.tags.length) ?? bytes
 }
 
-/** Makes the changes and fills the rest of the old length; undefined if that is not possible. */
+/** Applies the splices and pads to the old length; undefined if that is not possible. */
 function filled(
   bytes: Uint8Array,
   { tagsStart }: NamedBrokers,
@@ -138,7 +138,7 @@ function filled(
   return filler && concat([spliced(bytes, [...splices, newCount]), filler])
 }
 
-/** A tagged field of this length. Two numbers, of one and two bytes, give every length from 2 on. */
+/** A tagged field of exactly this length. With tags of one and of two bytes, every length from 2 on is possible. */
 function fillerOf(length: number): Uint8Array | undefined {
   for (const tag of [127, 128].map(uvarintBytes))
     for (let size = 1; size <= 4; size++) {

@@ -1,4 +1,4 @@
-/** What a client sends on its way to a broker: remembers which requests get an answer. */
+/** Forwards the bytes from a client to a broker, and remembers which requests expect a response. */
 import { int32At, uint16At } from '../../bytes/numbers.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
@@ -33,8 +33,9 @@ export class RequestStream {
   }
 
   /**
-   * The bytes that can go on. They are those of `data`, which can be changed: an ApiVersions request newer than the catalog
-   * gets a version that no broker knows. So the broker names its versions in the oldest form, and the client asks again.
+   * Returns the bytes to forward. It can change `data` in place: an ApiVersions request newer than the catalog gets a
+   * version that no broker knows. The broker then lists its versions in a v0 response, and the client retries with an
+   * older version.
    */
   push(data: Uint8Array): Uint8Array {
     const { bytes, pieces } = this.#frames.add(data)
@@ -51,7 +52,7 @@ export class RequestStream {
     return bytes.subarray(0, pieces.at(-1)?.end ?? 0)
   }
 
-  /** What is left when the client sends no more. */
+  /** The bytes that are still buffered when the client has finished. */
   end(): Uint8Array {
     return this.#frames.end()
   }
@@ -68,7 +69,7 @@ export class RequestStream {
     if (apiKey === PRODUCE && isKnown(apiKey, version)) this.#acks = this.#acksOf(request)
   }
 
-  /** With acks=0, the broker does not answer. */
+  /** With acks=0, the broker does not respond. */
   #acksOf(request: WaitingRequest): FieldReader {
     return new FieldReader(upToAcks(request.version), {
       field: ({ field, value }) => {

@@ -1,4 +1,18 @@
-/** What a broker sends on its way to a client: brokers get the addresses at which the client reaches them. */
+/**
+ * Forwards the bytes from a broker to a client, and rewrites the brokers' addresses in them, so that the client keeps
+ * connecting through the tap. Most responses name no broker, and pass through as they arrive. One that can name brokers
+ * (Metadata, FindCoordinator, Fetch and others) is buffered, and split by its `ResponsePlan`:
+ *
+ *     | size | header | fields up to the last records | remaining fields |
+ *            |<---------------- front --------------->|<----- tail ----->|
+ *
+ * Only the tail has addresses. When it is complete, they are replaced and the size is corrected. A large front, such as
+ * that of a Fetch response, is not buffered to its end. Its size has then been sent, so the tail must keep its length
+ * (`withAddressesInPlace`).
+ *
+ * An address can only be found at a version that the catalog knows. So ApiVersions responses are rewritten too: for the
+ * APIs that name brokers, they offer no newer version.
+ */
 import { int32At } from '../../bytes/numbers.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
@@ -10,14 +24,12 @@ import { type Broker, type BrokerAddress, findBrokers, withAddresses, withAddres
 import { RequestStream, type WaitingRequest } from './request-stream.ts'
 import { PendingRequests } from '../../frame/pairing.ts'
 
-// Limits what brokers offer to versions whose brokers' addresses can be rewritten.
-
-/** UNSUPPORTED_VERSION: the answer to an ApiVersions request of a version that the broker does not know. It has the oldest form. */
+/** The error for an ApiVersions request of a version that the broker does not know. That response is always v0. */
 const UNSUPPORTED = 35
 
 /**
- * The body of an ApiVersions response with known versions only, for the APIs that name brokers. Undefined if the bytes are
- * something else.
+ * The body of an ApiVersions response, limited to known versions of the APIs that name brokers. Undefined if it is
+ * malformed.
  */
 function withKnownVersions(body: Uint8Array, version: number): Uint8Array | undefined {
   for (const form of [version, 0]) {
@@ -36,10 +48,10 @@ function limitedIn(body: Uint8Array, version: number): Uint8Array | undefined {
     field: (read) => {
       if (read.field.name === 'ErrorCode') isRefusal = read.value === UNSUPPORTED
       if (key?.field.name === 'ApiKey' && lowest && read.field.name === 'MaxVersion') {
-        // After a refusal, the client asks again with the version that it finds here.
+        // After a refusal, the client retries with the version that it finds here.
         const isLimited = apisNamingBrokers().has(key.value) || (isRefusal && key.value === API.ApiVersions)
         const newest = isLimited ? (getApi(key.value)?.versions.hi ?? read.value) : read.value
-        // Where all that the broker offers is newer, its oldest version is left.
+        // If the broker supports only newer versions, its oldest one remains.
         const offered = Math.min(read.value, Math.max(lowest.value, newest))
         limited[read.start] = offered >> 8
         limited[read.start + 1] = offered & 0xff
@@ -50,20 +62,20 @@ function limitedIn(body: Uint8Array, version: number): Uint8Array | undefined {
   return reader.read(body) === body.length && reader.isDone ? limited : undefined
 }
 
-/** So much is held of a response with records. Then its records go on as they come, and its size cannot change any more. */
+/** Beyond this, the records of a response are forwarded as they arrive, and its size can no longer change. */
 const MOST_HELD = 1 << 20
-/** A longer last part is not changed. The Metadata of a million partitions fits. */
+/** A longer tail is not changed. The Metadata of a million partitions fits. */
 const MOST_TAIL = 1 << 27
 const SIZE_LENGTH = 4
 
-/** A response that names brokers, held until it is known what it says of them. */
+/** Buffers a response that can name brokers until its tail is complete. */
 class HeldResponse {
   readonly #front: FieldReader
   readonly #held: Uint8Array[] = []
   readonly #tail: Uint8Array[] = []
   #length = 0
   #tailLength = 0
-  /** Whether the start of the response has gone on, with its size. */
+  /** Whether the start of the response, with its size, has been forwarded. */
   #hasGone = false
 
   constructor({ front }: ResponsePlan) {
@@ -74,7 +86,7 @@ class HeldResponse {
     return this.#hasGone
   }
 
-  /** Takes the next bytes, first those with the whole size, and returns what can go on. */
+  /** Adds the next piece, and returns the bytes to forward now. The first piece must contain the whole size. */
   take(piece: Uint8Array): Uint8Array[] {
     const from = this.#length === 0 ? SIZE_LENGTH : 0
     const tailStart = this.#front.isDone ? 0 : from + this.#front.read(piece.subarray(from))
@@ -87,13 +99,13 @@ class HeldResponse {
     return [...this.#held.splice(0), ...(this.#tailLength > MOST_TAIL ? this.#tail.splice(0) : [])]
   }
 
-  /** The last part, when all bytes are here; undefined if they are something else. */
+  /** Call it after the last piece. Undefined if the front is malformed or the tail too long. */
   tail(): Uint8Array | undefined {
     if (!this.#front.isDone || this.#tailLength > MOST_TAIL) return undefined
     return this.#tail.length === 1 ? this.#tail[0] : concat(this.#tail)
   }
 
-  /** What is held, as it came or with another last part. */
+  /** The buffered bytes: unchanged, or with this tail and a corrected size. */
   finish(tail?: Uint8Array): Uint8Array[] {
     if (!tail) return [...this.#held, ...this.#tail]
     const grown = tail.length - this.#tailLength
@@ -108,14 +120,14 @@ class HeldResponse {
 export interface ResponseOptions {
   /** Where the client reaches a broker. */
   readonly addressOf: (broker: Broker) => Promise<BrokerAddress>
-  /** Gets the name and version of an API that names brokers where the response could not be read, so that it went on unchanged. */
+  /** Called when a response of an API that names brokers could not be read, and so was forwarded unchanged. */
   readonly onUnread: (api: string, version: number) => void
 }
 
 /** The size and the correlation id. */
 const HEAD = 8
 
-/** Work that waits for addresses only where it needs some, because most responses name no brokers. */
+/** A generator that yields only if it needs addresses. Most responses name no brokers, and so stay synchronous. */
 type Work<Result> = Generator<Promise<BrokerAddress[]>, Result, BrokerAddress[]>
 
 async function finished<Result>(work: Work<Result>, first: Promise<BrokerAddress[]>): Promise<Result> {
@@ -136,7 +148,9 @@ export class ResponseStream {
     this.#options = options
   }
 
-  /** The bytes that can go on: at once, or when the addresses of brokers are known. Until then, do not call it again. */
+  /**
+   * Returns the bytes to forward: at once, or when the brokers' addresses are known. Until then, do not call it again.
+   */
   push(data: Uint8Array): Uint8Array[] | Promise<Uint8Array[]> {
     const work = this.#ready(data)
     const step = work.next()
@@ -154,7 +168,7 @@ export class ResponseStream {
       const begun = held.take(bytes.subarray(start, end))
       const changed = isLast ? yield* this.#changed(held) : undefined
       if (isLast) this.#held = undefined
-      // Most responses do not change, and go on with the bytes around them.
+      // Most responses do not change, and are forwarded in one piece with the bytes around them.
       if (isFirst && isLast && !changed) continue
       if (from < start) ready.push(bytes.subarray(from, start))
       ready.push(...begun, ...(isLast ? held.finish(changed) : []))
@@ -165,7 +179,7 @@ export class ResponseStream {
     return ready
   }
 
-  /** What is left when the broker sends no more. */
+  /** The bytes that are still buffered when the broker has finished. */
   end(): Uint8Array[] {
     return [...(this.#held?.finish() ?? []), this.#frames.end()]
   }
@@ -184,7 +198,7 @@ export class ResponseStream {
     else if (apisNamingBrokers().has(apiKey) && !isKnown(apiKey, version)) this.#tellUnread(request)
   }
 
-  /** The last part of a response if it has to change. */
+  /** The new tail of a response; undefined if it needs no change. */
   *#changed(held: HeldResponse): Work<Uint8Array | undefined> {
     const request = this.#request!
     const tail = held.tail()

@@ -29,7 +29,7 @@ function findResults(layout: Layout, row: number, outer: readonly RowReader[]): 
   return code === 0 && inner.length === 0 && reader.value('MatchingAcls') === undefined ? [{ code, elements }] : inner
 }
 
-/** `orders-2`, `billing`, or for a result without a name its place in the request. */
+/** `orders-2`, `billing`, or for a result without a name its position in the array. */
 function nameResult({ elements }: Result): string {
   const names = elements.flatMap((one) => one.text(...NAME_FIELDS) ?? one.topic() ?? [])
   const { layout, row } = elements.at(-1)!

@@ -1,4 +1,4 @@
-/** Reads the fields of a message by name, as far as they were decoded, and words them for a sentence. */
+/** Reads the fields of a message by name, as far as they were decoded, and formats them for a sentence. */
 import { formatNumber } from '../../bytes/quantities.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import type { Layout } from '../../layout/layout.ts'
@@ -14,7 +14,7 @@ export function shortenList(items: readonly string[], max = MAX_NAMES): string {
   return items.slice(0, max).join(', ') + (rest > 0 ? ` and ${formatNumber(rest)} more` : '')
 }
 
-/** A struct or an array element. Of several names, each method takes those that this version has. */
+/** A struct or an array element. Each method accepts several field names, and uses those that this version has. */
 export class RowReader {
   constructor(
     readonly layout: Layout,

@@ -1,4 +1,6 @@
-/** What `wirescope serve --broker` tells the page about a cluster and about a request that it sent. Only types. */
+/**
+ * The types of what `wirescope serve --broker` reports to the page about a cluster, and about a request that it sent.
+ */
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 
 export interface ClusterNode {
@@ -19,7 +21,7 @@ export interface Cluster {
   readonly allowsWrites: boolean
   /** The chosen node; undefined for the given broker. */
   readonly nodeId?: number | undefined
-  /** Of the chosen node. Empty while they are unknown. */
+  /** The APIs of the chosen node. Empty while they are unknown. */
   readonly apis: readonly SupportedApi[]
   readonly nodes: readonly ClusterNode[]
   /** Brokers before Kafka 2.8 have no topic ids. */

@@ -1,7 +1,7 @@
 /** The colours of pictures: those of the page, in both of its themes. */
 import type { Region } from '../../layout/shape.ts'
 
-/** With `both`, the reader's system chooses: for a README that some read in the dark. */
+/** With `both`, the viewer's colour scheme chooses, as a README needs it. */
 export const THEMES = ['light', 'dark', 'both'] as const
 export type Theme = (typeof THEMES)[number]
 

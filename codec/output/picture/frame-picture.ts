@@ -13,15 +13,13 @@ import { drawFields } from './draw-fields.ts'
 import { type Area, type Picture, type Shape, textLines, textWidth } from './shapes.ts'
 import { type ShownPart, shownParts } from './shown-parts.ts'
 
-// Fits a picture to a 16:9 slide.
-
 type Drawing = Pick<Picture, 'width' | 'height' | 'shapes'>
 
 const ASPECT = 9 / 16
 const MIN_LAYOUT_WIDTH = 480
 const BISECTIONS = 8
 
-/** The narrowest layout that fits has the largest type once it is scaled to the slide. */
+/** Fits a drawing to a 16:9 slide. The narrowest layout that fits has the largest type once it is scaled. */
 function fitSlide(draw: (width: number) => Drawing, width = 1920): Drawing {
   let drawing = draw(MIN_LAYOUT_WIDTH)
   let tooNarrow = MIN_LAYOUT_WIDTH
@@ -60,7 +58,7 @@ export interface PictureOptions {
   readonly range?: Range
   /** A sentence below the picture. */
   readonly caption?: string
-  /** In pixels; at least `LEAST_WIDTH`. Without it a picture of few fields is narrower than one of many. The height follows. */
+  /** In pixels; at least 320. Without it a picture of few fields is narrower than one of many. The height follows. */
   readonly width?: number
   /** Scales the picture to fill a 16:9 slide, by default 1920 pixels wide. */
   readonly slide?: boolean

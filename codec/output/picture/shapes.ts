@@ -7,7 +7,7 @@ export interface Picture {
   /** What the picture shows, in words. */
   readonly title: string
   readonly shapes: readonly Shape[]
-  /** For each fill, the one for readers who prefer the dark; undefined if all see the same. */
+  /** For each fill, its replacement under a dark colour scheme; undefined for a picture with one theme. */
   readonly darkFills?: ReadonlyMap<string, string>
 }
 
@@ -57,7 +57,7 @@ export const FONTS = {
   mono: "'JetBrains Mono Variable', 'JetBrains Mono', Menlo, Consolas, 'DejaVu Sans Mono', monospace",
 }
 
-/** The width of a character in parts of the size, for the widest typeface that a system may take instead of ours: DejaVu Sans. */
+/** The width of a character in em, for the widest typeface that a system may use instead of ours: DejaVu Sans. */
 const WIDTHS: readonly (readonly [characters: RegExp, width: number])[] = [
   [/[ijl|!'.,:; I]/, 0.35],
   [/[frtJ()[\]{}"/\\-]/, 0.5],
@@ -70,7 +70,7 @@ const BOLD = 1.1
 /** The width of a byte in monospaced type; other characters can come from a wider typeface. */
 export const MONO = 0.602
 
-/** The most room that a text needs. */
+/** An upper bound for the width of a text. */
 export function textWidth(text: string, { font, size, isBold }: Pick<Text, 'font' | 'size' | 'isBold'>): number {
   let width = 0
   for (const character of text) {
@@ -93,7 +93,7 @@ export function fittingText(text: string, width: number, look: Pick<Text, 'font'
   return fitting === '' ? '' : `${fitting.trimEnd()}…`
 }
 
-/** The text in lines of at most this width. Words that are too long for a line are cut. */
+/** Wraps the text to this width. Words that are too long for a line are truncated. */
 export function textLines(text: string, width: number, look: Pick<Text, 'font' | 'size' | 'isBold'>): string[] {
   const lines: string[] = []
   for (const word of text.split(/\s+/)) {

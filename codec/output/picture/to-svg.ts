@@ -1,4 +1,7 @@
-/** A picture as SVG. Its texts are texts. Only one for both themes has a style sheet, which strict pages refuse inside them. */
+/**
+ * A picture as SVG, with real text elements. Only a picture for both themes has a style sheet, which a strict CSP
+ * refuses inline.
+ */
 import { FONTS, type Picture, type Shape } from './shapes.ts'
 
 export function pictureToSvg({ width, height, title, shapes, darkFills }: Picture): string {
