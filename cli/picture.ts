@@ -5,7 +5,7 @@ import {
   findSecrets,
   framePicture,
   type Layout,
-  LEAST_WIDTH,
+  MIN_PICTURE_WIDTH,
   MAX_PICTURE_WIDTH,
   PICTURE_LOOKS,
   pictureToSvg,
@@ -86,7 +86,7 @@ ${columns([
     '--caption TEXT',
     'the text below the picture, instead of the name and size of what it shows;\nan empty string omits it',
   ],
-  ['--width N', `in pixels, from ${LEAST_WIDTH} to ${MAX_PICTURE_WIDTH}; the height follows`],
+  ['--width N', `in pixels, from ${MIN_PICTURE_WIDTH} to ${MAX_PICTURE_WIDTH}; the height follows`],
   ['--slide', 'fill a 16:9 slide, by default 1920 pixels wide'],
   ['--legend', 'name the colours'],
   ['--brackets', 'bracket headers, structs, batches and records'],
@@ -134,7 +134,7 @@ async function picture(args: Arguments, io: Io): Promise<number> {
   const number = integerOption(args, 'frame', 1, Number.MAX_SAFE_INTEGER)
   const look = choiceOption(args, 'look', PICTURE_LOOKS) ?? 'fields'
   const theme = choiceOption(args, 'theme', THEMES) ?? 'light'
-  const width = integerOption(args, 'width', LEAST_WIDTH, MAX_PICTURE_WIDTH)
+  const width = integerOption(args, 'width', MIN_PICTURE_WIDTH, MAX_PICTURE_WIDTH)
   const showSecrets = flagOption(args, 'show-secrets')
   const [at, to] = [textOption(args, 'at'), textOption(args, 'to')]
   if (to !== undefined && at === undefined) throw new UsageError('--to needs --at, the first field of the picture')

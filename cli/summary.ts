@@ -89,7 +89,7 @@ export async function inspectInputs(args: Arguments, io: Io): Promise<Inspection
   const inspection = new Inspection(list, undefined, NODE_DECOMPRESSORS)
   await loadCodecs()
   await readInputs(await resolveInputs(inputOptions(args), io), list, io, {
-    sink: inspection.take,
+    sink: inspection.add,
     progress: new ProgressLine(io),
   })
   return inspection

@@ -11,7 +11,7 @@ import {
   FONTS,
   framePicture,
   getApi,
-  LEAST_WIDTH,
+  MIN_PICTURE_WIDTH,
   PICTURE_LOOKS,
   pictureToSvg,
 } from '../codec/index.ts'
@@ -76,7 +76,7 @@ async function sizeAsImage(page: Page, file: string): Promise<readonly number[]>
   })
 }
 
-const SIZES = [{ theme: 'light' }, { theme: 'dark', width: LEAST_WIDTH }, { theme: 'dark', width: 1200 }] as const
+const SIZES = [{ theme: 'light' }, { theme: 'dark', width: MIN_PICTURE_WIDTH }, { theme: 'dark', width: 1200 }] as const
 
 for (const [name, layoutOf] of someOf(Object.entries(FRAMES)))
   test(`a picture of ${name} has each text in its place`, async ({ page }, testInfo) => {

@@ -43,7 +43,7 @@ export class MermaidDiagram {
   /** Rejects with UsageError if it is too long. */
   async print(filterText: string, io: Io): Promise<void> {
     const analysis = this.#analysis
-    analysis.takeCompleted()
+    analysis.drainCompleted()
     const options = { isFiltered: withTimeRange(filterText, undefined) !== '', timeRange: timeRangeOf(filterText) }
     const sequence = buildSequence(
       analysis,

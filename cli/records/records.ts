@@ -105,7 +105,7 @@ async function records(args: Arguments, io: Io): Promise<number> {
   const follow = afterEach(() => print(scan.drain(maxHeld)))
   let hasLostRecords = false
   const isWhole = await whileOutputIsOpen(async () => {
-    await readInputs(inputs, list, io, { sink: scan.take, onClose: scan.end, progress, follow })
+    await readInputs(inputs, list, io, { sink: scan.add, onClose: scan.end, progress, follow })
     hasLostRecords = reader.hasLostRecords
     scan.end()
     await print(scan.drain())

@@ -17,7 +17,7 @@ import { FrameChanges } from './sequence/changes.ts'
 import { Inspection } from './summary/inspection.ts'
 
 /** The filter terms whose matches are counted. */
-export const COUNTED = [
+export const COUNTED_TERMS = [
   'is:failed',
   'is:no-response',
   'error',
@@ -33,7 +33,10 @@ export class ConversationAnalysis {
   readonly notes: ConversationNotes
   readonly inspection: Inspection
   readonly changes: FrameChanges
-  readonly #counts = Object.fromEntries(COUNTED.map((name) => [name, 0])) as Record<(typeof COUNTED)[number], number>
+  readonly #counts = Object.fromEntries(COUNTED_TERMS.map((name) => [name, 0])) as Record<
+    (typeof COUNTED_TERMS)[number],
+    number
+  >
   hasSecrets = false
   /** Whether frames are analysed as they arrive, so that responses can still follow. Otherwise the list is complete. */
   isLive = false
@@ -62,7 +65,7 @@ export class ConversationAnalysis {
     this.changes = new FrameChanges(this.notes.model)
   }
 
-  get counts(): Readonly<Record<(typeof COUNTED)[number], number>> {
+  get counts(): Readonly<Record<(typeof COUNTED_TERMS)[number], number>> {
     return { ...this.#counts, 'is:failed': this.#failed.size, 'is:no-response': this.#overdue.size }
   }
 
@@ -79,8 +82,8 @@ export class ConversationAnalysis {
 
   /** Analyses the next frame of the list. */
   search(index: number, bytes: Uint8Array, gaps: readonly Gap[]): void {
-    this.#tracker.take(index, bytes, gaps, this.#canBeAnswered(index))
-    this.inspection.takeNoted()
+    this.#tracker.take(index, bytes, gaps, this.#expectsResponse(index))
+    this.inspection.inspectLatest()
     this.changes.take(this.notes.frame!)
     this.hasSecrets ||= frameHasSecrets(this.list, index, bytes, gaps)
   }
@@ -89,8 +92,8 @@ export class ConversationAnalysis {
    * Returns the exchanges that have completed since the last call, with a response or because their connection has
    * ended.
    */
-  takeCompleted(): readonly number[] {
-    this.#tracker.end((request) => !this.#canBeAnswered(request) && this.list.partner(request) < 0)
+  drainCompleted(): readonly number[] {
+    this.#tracker.end((request) => !this.#expectsResponse(request) && this.list.partner(request) < 0)
     this.inspection.settle()
     const lost = [...this.inspection.lost].filter((request) => !this.#failed.has(request))
     for (const request of lost) this.#failed.add(request)
@@ -122,7 +125,7 @@ export class ConversationAnalysis {
     return this.inspection.factsOf(frame)
   }
 
-  #canBeAnswered(request: number): boolean {
+  #expectsResponse(request: number): boolean {
     return this.isLive && this.list.connections[this.list.connection(request)]!.isOpen === true
   }
 

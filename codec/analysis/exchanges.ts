@@ -50,7 +50,7 @@ export class ExchangeTracker {
   }
 
   /** Consumes the next frame of the list. `expectsResponse` is false if it is known that no response follows. */
-  readonly take = (index: number, bytes: Uint8Array, gaps?: readonly Gap[], canBeAnswered = true): FrameFacts => {
+  readonly take = (index: number, bytes: Uint8Array, gaps?: readonly Gap[], expectsResponse = true): FrameFacts => {
     const list = this.#list
     const facts = this.#needsNotes
       ? this.notes.take(index, bytes, gaps)
@@ -59,7 +59,7 @@ export class ExchangeTracker {
     if (list.isResponse(index)) {
       const request = this.#remove(partner)
       this.#complete(request ? partner : -1, index, request ? [request, facts] : [facts])
-    } else if (partner < 0 && (!canBeAnswered || facts.isOneWay || list.kind(index) !== 'message'))
+    } else if (partner < 0 && (!expectsResponse || facts.isOneWay || list.kind(index) !== 'message'))
       this.#complete(index, -1, [facts])
     else {
       const connection = list.connection(index)

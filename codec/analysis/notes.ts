@@ -25,7 +25,7 @@ export interface Note {
   readonly text: string
 }
 
-const NOTHING: readonly Note[] = []
+const NO_NOTES: readonly Note[] = []
 
 export interface Leader {
   readonly node: number
@@ -80,7 +80,7 @@ export class ConversationNotes {
 
   /** The notes on an exchange; `frame` is its request, or a response without one. */
   of(frame: number): readonly Note[] {
-    return frame > this.#newestNoted ? NOTHING : (this.#notes.get(frame) ?? NOTHING)
+    return frame > this.#newestNoted ? NO_NOTES : (this.#notes.get(frame) ?? NO_NOTES)
   }
 
   /** Discards the notes so far, for callers that never look back. */

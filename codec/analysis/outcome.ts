@@ -38,16 +38,16 @@ export const latencyOf = ({ list, request, response }: Frames): number | undefin
   request < 0 || response < 0 ? undefined : list.time(response) - list.time(request)
 
 // Times are in microseconds.
-const QUICK = 10_000
-const SLOW = 100_000
+const MIN_LATE_MICROS = 10_000
+const MIN_SLOW_MICROS = 100_000
 /** How far a long poll can overrun its maximum wait before it is slow. */
-const LENIENCE = 500_000
+const POLL_GRACE_MICROS = 500_000
 /** The default of request.timeout.ms. */
-const REQUEST_TIMEOUT = 30e6
+const REQUEST_TIMEOUT_MICROS = 30e6
 /** A client that closes sooner has not given up on the response, but is shutting down. */
-const MIN_TIMEOUT = 5e6
+const MIN_TIMEOUT_MICROS = 5e6
 /** These may wait for records or for other members. */
-const WAITING: readonly number[] = [API.Fetch, API.JoinGroup, API.SyncGroup, API.ShareFetch]
+const LONG_POLL_APIS: readonly number[] = [API.Fetch, API.JoinGroup, API.SyncGroup, API.ShareFetch]
 
 /**
  * Classifies the latency: `waits` is a long poll within its allowed time. Undefined for a quick response, and without
@@ -55,10 +55,11 @@ const WAITING: readonly number[] = [API.Fetch, API.JoinGroup, API.SyncGroup, API
  */
 export function waitOf(exchange: Frames & Partial<Pick<Exchange, 'facts'>>): 'waits' | 'late' | 'slow' | undefined {
   const latency = latencyOf(exchange) ?? 0
-  if (latency < QUICK) return undefined
-  if (!WAITING.includes(exchange.list.apiKey(exchange.request))) return latency < SLOW ? 'late' : 'slow'
+  if (latency < MIN_LATE_MICROS) return undefined
+  if (!LONG_POLL_APIS.includes(exchange.list.apiKey(exchange.request)))
+    return latency < MIN_SLOW_MICROS ? 'late' : 'slow'
   const allowed = exchange.facts?.()[0]?.maxWait ?? 0
-  return allowed > 0 && latency > allowed * 1000 + LENIENCE ? 'slow' : 'waits'
+  return allowed > 0 && latency > allowed * 1000 + POLL_GRACE_MICROS ? 'slow' : 'waits'
 }
 
 /** Whether a "response" is a TLS record, whose first bytes read as a size of some 350 MB. */
@@ -77,9 +78,9 @@ export const OUTCOME_LABELS = {
   'capture-ended': 'capture ended',
   unanswered: 'no response',
 } as const
-export type Outcome = keyof typeof OUTCOME_LABELS
+export type ExchangeOutcome = keyof typeof OUTCOME_LABELS
 
-export function outcomeOf(exchange: Exchange): Outcome {
+export function outcomeOf(exchange: Exchange): ExchangeOutcome {
   const { list, request, response } = exchange
   if (response >= 0 && isTlsAlert(list, response)) return 'tls-alert'
   if (request < 0 || list.kind(request) !== 'message') return 'alone'
@@ -90,8 +91,8 @@ export function outcomeOf(exchange: Exchange): Outcome {
   const { closed } = list.connections[list.connection(request)]!
   if (closed?.by === 'broker') return 'broker-closed'
   const overdue = (closed?.time ?? list.endTime) - list.time(request) - (facts?.maxWait ?? 0) * 1000
-  if (closed) return overdue < MIN_TIMEOUT ? 'client-closed' : 'unanswered'
-  return list.hasTimes && overdue < REQUEST_TIMEOUT ? 'capture-ended' : 'unanswered'
+  if (closed) return overdue < MIN_TIMEOUT_MICROS ? 'client-closed' : 'unanswered'
+  return list.hasTimes && overdue < REQUEST_TIMEOUT_MICROS ? 'capture-ended' : 'unanswered'
 }
 
 /** Whether it has an error code that is not routine, or the broker refused it without one. */

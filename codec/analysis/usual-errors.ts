@@ -2,7 +2,7 @@
 import { API, ERROR } from '../catalog/api-keys.ts'
 
 /** Errors that are ordinary steps of the protocol, by API key and error code, with what the client does next. */
-const USUAL: Readonly<Record<string, string>> = {
+const USUAL_ERRORS: Readonly<Record<string, string>> = {
   '11 79': 'Routine: the member joins again with the member id that it was given',
   '12 27': 'Routine: the member rejoins the group',
   '18 35': 'Routine: the client retries with an older version',
@@ -10,10 +10,10 @@ const USUAL: Readonly<Record<string, string>> = {
 
 /** A sentence about such an error; undefined for others. */
 export const usualError = (apiKey: number, code: number): string | undefined =>
-  USUAL[`${String(apiKey)} ${String(code)}`]
+  USUAL_ERRORS[`${String(apiKey)} ${String(code)}`]
 
 /** "Not yet": clients retry these by themselves, and they matter only if they persist. */
-const TRANSIENT: ReadonlySet<number> = new Set([
+const TRANSIENT_ERRORS: ReadonlySet<number> = new Set([
   ERROR.LEADER_NOT_AVAILABLE,
   ERROR.COORDINATOR_LOAD_IN_PROGRESS,
   ERROR.COORDINATOR_NOT_AVAILABLE,
@@ -27,7 +27,7 @@ const TRANSIENT: ReadonlySet<number> = new Set([
   ERROR.STALE_MEMBER_EPOCH,
 ])
 
-export const isTransientError = (code: number): boolean => TRANSIENT.has(code)
+export const isTransientError = (code: number): boolean => TRANSIENT_ERRORS.has(code)
 
 /** Many applications create their topics at every start. */
 export const isRoutineError = (apiKey: number, code: number): boolean =>
@@ -35,7 +35,7 @@ export const isRoutineError = (apiKey: number, code: number): boolean =>
   usualError(apiKey, code) !== undefined ||
   (apiKey === API.CreateTopics && code === ERROR.TOPIC_ALREADY_EXISTS)
 
-const MEMBERSHIP: readonly (number | undefined)[] = [
+const MEMBERSHIP_ERRORS: readonly (number | undefined)[] = [
   ERROR.ILLEGAL_GENERATION,
   ERROR.UNKNOWN_MEMBER_ID,
   ERROR.REBALANCE_IN_PROGRESS,
@@ -44,4 +44,4 @@ const MEMBERSHIP: readonly (number | undefined)[] = [
 ]
 
 /** Whether it says that the group has gone on without the sender. */
-export const isMembershipError = (code: number | undefined): boolean => MEMBERSHIP.includes(code)
+export const isMembershipError = (code: number | undefined): boolean => MEMBERSHIP_ERRORS.includes(code)

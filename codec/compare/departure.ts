@@ -21,17 +21,17 @@ export function findDeparture(a: Layout, b: Layout, rootCause: RootCause | undef
   const [broken, sound] = findError(a) ? [a, b] : [b, a]
   const error = findError(broken)
   if (!error || findError(sound)) return null
-  const place = (error.code === 'crc-mismatch'
+  const location = (error.code === 'crc-mismatch'
     ? undefined
     : (findSlip(broken, sound) ?? findRootCause(broken, sound, rootCause))) ?? {
     offset: error.start,
     path: error.path,
   }
-  return { side: broken === a ? 'a' : 'b', offset: place.offset, path: place.path }
+  return { side: broken === a ? 'a' : 'b', offset: location.offset, path: location.path }
 }
 
 /** Bytes that one wrongly encoded field can add, drop or replace. */
-const MAX_SLIP = 8
+const MAX_SLIP_BYTES = 8
 
 /** The first differing byte from which the frames are equal again, apart from a few bytes. Earlier differences are just values. */
 function findSlip(broken: Layout, sound: Layout): Omit<Departure, 'side'> | undefined {
@@ -49,7 +49,8 @@ function findSlip(broken: Layout, sound: Layout): Omit<Departure, 'side'> | unde
     // A slip changes the length of the rest, or starts at a length; anything else is another value.
     const isShifted = broken.bytes.length - start !== sound.bytes.length - sound.start(row)
     const hasLength = isComputed(expected.shape) || broken.end(row) - start !== bytesOf(expected).length
-    if (at >= 0 && rest <= MAX_SLIP && (isShifted || hasLength)) return { offset: start + at, path: sound.path(row) }
+    if (at >= 0 && rest <= MAX_SLIP_BYTES && (isShifted || hasLength))
+      return { offset: start + at, path: sound.path(row) }
     if (broken.shape(row).name !== name) break
   }
   return undefined

@@ -69,7 +69,7 @@ export class FrameTree {
 
 /** Rows from a batch's lastOffsetDelta to its recordCount. */
 const RECORD_COUNT_DISTANCE = 6
-const COMPUTED = new Set([
+const COMPUTED_ROLES = new Set([
   'count',
   'compactCount',
   'measure',
@@ -80,7 +80,7 @@ const COMPUTED = new Set([
   'tagCount',
 ])
 
-export const isComputed = ({ role }: NodeShape): boolean => COMPUTED.has(role)
+export const isComputed = ({ role }: NodeShape): boolean => COMPUTED_ROLES.has(role)
 
 /** Negative timestamps are sentinels, and that of a ListOffsets request is the query itself. */
 const isClockReading = ({ layout, row, shape }: Node): boolean =>

@@ -53,7 +53,7 @@ interface Frame {
 }
 
 /** Text is encoded in pieces of this length, before the garbage collector has to move its many parts. */
-const MAX_TEXT = 1 << 14
+const MAX_TEXT_LENGTH = 1 << 14
 
 export class ConversationWriter {
   readonly format: ConversationFormat
@@ -85,7 +85,7 @@ export class ConversationWriter {
     this.#options = options
     this.#exchangeLines = new ExchangeLines(options.paint)
     if (format === 'text' || terms.length > 0)
-      this.#tracker = new ExchangeTracker(list, (exchange) => this.#takeExchange(exchange))
+      this.#tracker = new ExchangeTracker(list, (exchange) => this.#handleExchange(exchange))
     this.#topics = topicIndexOf(list)
     if (options.waitsForNames === true && (format === 'text' || options.filter?.usesTopics === true)) this.#held = []
     if (format !== 'text' || options.schemas || options.onMatch || terms.some(({ needs }) => needs === 'bytes'))
@@ -211,7 +211,7 @@ export class ConversationWriter {
       this.#parts.push(this.#packets.close(connection, this.#list.start + connection.closed.time))
   }
 
-  #takeExchange(exchange: Exchange): void {
+  #handleExchange(exchange: Exchange): void {
     if (this.#holds()) this.#held!.push(() => this.#writeExchange(exchange))
     else this.#writeExchange(exchange)
   }
@@ -232,7 +232,7 @@ export class ConversationWriter {
     else for (const [side, frame] of frames!.entries()) this.#writeFrame(frame, exchange.facts()[side])
     if (this.format === 'text' && schemas)
       this.#text += this.#records!.format(frames!, filter?.terms.some(({ needs }) => needs === 'bytes') === true)
-    if (this.#text.length > MAX_TEXT) this.#encodeText()
+    if (this.#text.length > MAX_TEXT_LENGTH) this.#encodeText()
   }
 
   #encodeText(): void {

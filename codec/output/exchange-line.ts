@@ -11,10 +11,10 @@ import { formatNames, formatSize } from '../bytes/quantities.ts'
 export type LinePaint = (ink: 'dim' | 'bold' | 'error', text: string) => string
 
 /** A cache with this many entries is cleared. */
-const MAX_CACHED = 1 << 12
+const MAX_CACHE_ENTRIES = 1 << 12
 
 function cache<Key>(texts: Map<Key, string>, key: Key, text: string): string {
-  if (texts.size >= MAX_CACHED) texts.clear()
+  if (texts.size >= MAX_CACHE_ENTRIES) texts.clear()
   texts.set(key, text)
   return text
 }
@@ -49,17 +49,17 @@ export class ExchangeLines {
       kind === 'message'
         ? `${sizeText(exchange, request)} → ${sizeText(exchange, response)}`
         : sizeText(exchange, first)
-    const answer = latencyText(exchange)
+    const latency = latencyText(exchange)
     const client = clientIdOf(exchange)
     let line = list.hasTimes ? `${paint('dim', toFixed(list.time(first), 1e6, 6).padStart(11))}  ` : ''
     line += this.#peers.get(connection) ?? cache(this.#peers, connection, peersText(list.connections[connection]!))
     if (client !== '')
       line += this.#clients.get(client) ?? cache(this.#clients, client, column(visibleText(client).padEnd(14)))
     line += this.#names.get(api) ?? cache(this.#names, api, column(paint('bold', nameOf(exchange).padEnd(24))))
-    line += `${sizes.padEnd(17)}  ${answer.padStart(9)}${subject}`
+    line += `${sizes.padEnd(17)}  ${latency.padStart(9)}${subject}`
     if (errors !== '') line += `  ${paint('error', errors)}`
     for (let i = 0; i < notes.length; i++) line += (i === 0 ? '  ' : '; ') + visibleText(notes[i]!.text)
-    return answer === '' ? line.trimEnd() : line
+    return latency === '' ? line.trimEnd() : line
   }
 }
 

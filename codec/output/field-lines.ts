@@ -20,9 +20,9 @@ export interface FieldLineOptions {
   readonly paint?: (ink: Region | 'dim', text: string) => string
 }
 
-const BYTES_A_LINE = 16
+const BYTES_PER_LINE = 16
 /** The width of the bytes in a full line. */
-const WIDTH = BYTES_A_LINE * 3 - 1
+const BYTES_WIDTH = BYTES_PER_LINE * 3 - 1
 
 interface Field {
   readonly start: number
@@ -65,11 +65,11 @@ function* fieldsOf(layout: Layout, options: FieldLineOptions): Iterable<Field> {
 export function* fieldLines(layout: Layout, options: FieldLineOptions = {}): Iterable<string> {
   const { paint = (_: Region | 'dim', text: string): string => text } = options
   for (const { start, region, pairs, path, type, value, length } of fieldsOf(layout, options)) {
-    const told = `${value === '' ? '' : ` = ${value}`}${length === undefined ? '' : paint('dim', ` (${length})`)}`
-    for (let at = 0; at < pairs.length; at += BYTES_A_LINE) {
-      const bytes = pairs.slice(at, at + BYTES_A_LINE).join(' ')
-      const said = `${' '.repeat(WIDTH - bytes.length)}  ${path} ${paint('dim', type)}${told}`
-      yield `${paint('dim', hexDigits(start + at))}  ${paint(region, bytes)}${at === 0 ? said : ''}`
+    const valuePart = `${value === '' ? '' : ` = ${value}`}${length === undefined ? '' : paint('dim', ` (${length})`)}`
+    for (let at = 0; at < pairs.length; at += BYTES_PER_LINE) {
+      const bytes = pairs.slice(at, at + BYTES_PER_LINE).join(' ')
+      const annotation = `${' '.repeat(BYTES_WIDTH - bytes.length)}  ${path} ${paint('dim', type)}${valuePart}`
+      yield `${paint('dim', hexDigits(start + at))}  ${paint(region, bytes)}${at === 0 ? annotation : ''}`
     }
   }
 }

@@ -16,10 +16,10 @@ export interface ShownValue {
 }
 
 /** Characters and bytes that a row shows before it says how many there are in all. */
-const MOST_CHARACTERS = 160
-const MOST_BYTES = 16
+const MAX_CHARACTERS = 160
+const MAX_HEX_BYTES = 16
 
-const NONE: ShownValue = { text: '', look: 'none' }
+const NO_VALUE: ShownValue = { text: '', look: 'none' }
 
 /** The value of a row; a secret is masked unless `showSecrets` is set. */
 export function formatValue(layout: Layout, row: number, showSecrets = false): ShownValue {
@@ -39,7 +39,7 @@ export function formatValue(layout: Layout, row: number, showSecrets = false): S
     case 'compactString':
     case 'rawText':
       // A character takes at most four bytes.
-      return { text: quotedText(utf8Decode(content.subarray(0, MOST_CHARACTERS * 4)), MOST_CHARACTERS), look: 'plain' }
+      return { text: quotedText(utf8Decode(content.subarray(0, MAX_CHARACTERS * 4)), MAX_CHARACTERS), look: 'plain' }
     default:
       return { text: bytesText(content), look: content.length === 0 ? 'count' : 'plain' }
   }
@@ -52,7 +52,7 @@ export const isOpened = (layout: Layout, row: number): boolean =>
 /** Formats a value that is neither a string nor bytes. */
 function showValue({ code, role }: NodeShape, value: Value | undefined): ShownValue {
   if (value === null) return { text: 'null', look: 'null' }
-  if (value === undefined || typeof value === 'object') return NONE
+  if (value === undefined || typeof value === 'object') return NO_VALUE
   if (code === 'array' || code === 'compactArray') return { text: plural(Number(value), 'element'), look: 'count' }
   if (role === 'tagCount' && Number(value) === 0) return { text: '0', look: 'idle' }
   if (role === 'checksum') return { text: `0x${hexDigits(Number(value), 8)}`, look: 'plain' }
@@ -62,10 +62,10 @@ function showValue({ code, role }: NodeShape, value: Value | undefined): ShownVa
 /** Text where the bytes are printable UTF-8, otherwise hex. */
 export function bytesText(bytes: Uint8Array): string {
   if (bytes.length === 0) return '0 bytes'
-  const text = printable(bytes.subarray(0, MOST_CHARACTERS * 3), bytes.length > MOST_CHARACTERS * 3)
-  if (text !== null) return quotedText(text, MOST_CHARACTERS)
-  const hex = hexText(bytes, MOST_BYTES)
-  return bytes.length > MOST_BYTES ? `${hex} ${plural(bytes.length, 'byte')}` : hex
+  const text = printable(bytes.subarray(0, MAX_CHARACTERS * 3), bytes.length > MAX_CHARACTERS * 3)
+  if (text !== null) return quotedText(text, MAX_CHARACTERS)
+  const hex = hexText(bytes, MAX_HEX_BYTES)
+  return bytes.length > MAX_HEX_BYTES ? `${hex} ${plural(bytes.length, 'byte')}` : hex
 }
 
 /** `07 6f 72`, at most `limit` bytes before an ellipsis. */
@@ -73,9 +73,9 @@ export const hexText = (bytes: Uint8Array, limit = Infinity): string =>
   hexEncode(bytes.subarray(0, limit), ' ') + (bytes.length > limit ? ' …' : '')
 
 /** The bytes as text, or null where they are not UTF-8 or hold control characters. */
-export function printable(bytes: Uint8Array, cut = false): string | null {
+export function printable(bytes: Uint8Array, isTruncated = false): string | null {
   try {
-    const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes, { stream: cut })
+    const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes, { stream: isTruncated })
     return /[\p{Cc}\p{Co}\p{Cn}\uFEFF]/u.test(text.replace(/[\n\r\t]/g, '')) ? null : text
   } catch {
     return null

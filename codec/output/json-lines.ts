@@ -17,7 +17,7 @@ import { otherPeer } from '../net/byte-stream.ts'
 import { plural } from '../bytes/quantities.ts'
 
 /** The `apiName` of frames that are not messages. */
-const NAMES: Readonly<Record<Exclude<FrameKind, 'message'>, string>> = {
+const KIND_NAMES: Readonly<Record<Exclude<FrameKind, 'message'>, string>> = {
   'sasl-token': 'SaslRawToken',
   'record-batch': 'RecordBatch',
   'offset-index': 'OffsetIndex',
@@ -46,7 +46,7 @@ interface Line {
 }
 
 /** Characters that may queue up behind a held line. */
-const MAX_QUEUED = 1 << 25
+const MAX_QUEUED_CHARACTERS = 1 << 25
 
 const toSeconds = (microseconds: number): number => Math.round(microseconds) / 1e6
 
@@ -109,7 +109,7 @@ export class JsonLines {
       dir: !isTraffic ? null : isResponse ? 'response' : 'request',
       n,
       apiKey,
-      apiName: !isMessage ? NAMES[kind] : apiKey === null ? 'Unpaired' : (getApi(apiKey)?.name ?? null),
+      apiName: !isMessage ? KIND_NAMES[kind] : apiKey === null ? 'Unpaired' : (getApi(apiKey)?.name ?? null),
       version: isKnown ? list.version(index) : null,
       correlationId: isMessage ? list.correlationId(index) : null,
       request,
@@ -161,7 +161,7 @@ export class JsonLines {
     let text = ''
     let count = 0
     for (const line of this.#queue) {
-      if (line.isHeld && this.#queued <= MAX_QUEUED) break
+      if (line.isHeld && this.#queued <= MAX_QUEUED_CHARACTERS) break
       text += `${line.json}\n`
       this.#queued -= line.json.length
       line.json = ''

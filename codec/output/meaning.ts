@@ -15,7 +15,7 @@ import { formatBinarySize, formatDate, formatExactDuration, formatLongNumber } f
 import { bitsOf, entryOf, knownMeaningOf } from './value-meaning.ts'
 
 /** Describes the variant of a compressed stream from its first bytes, if its codec has several. */
-const FORMS: Partial<Record<Codec, (bytes: Uint8Array) => string>> = {
+const STREAM_VARIANTS: Partial<Record<Codec, (bytes: Uint8Array) => string>> = {
   snappy: (bytes) => {
     if (bytes.length < XERIAL_HEADER || !isXerial(bytes))
       return 'one raw block, without the xerial header that the Java client writes'
@@ -28,10 +28,10 @@ const FORMS: Partial<Record<Codec, (bytes: Uint8Array) => string>> = {
  * `gzip; the CRC covers these compressed bytes`, with the variant of the stream in between. Undefined for bytes that
  * are not compressed.
  */
-function packingWords(layout: Layout, row: number): string | undefined {
+function describeCompression(layout: Layout, row: number): string | undefined {
   const { type, words } = layout.shape(row)
   if (words !== 'opaque.compressed' && words !== 'message.wrapped') return undefined
-  const form = FORMS[type as Codec]?.(layout.bytes.subarray(layout.start(row), layout.end(row)))
+  const form = STREAM_VARIANTS[type as Codec]?.(layout.bytes.subarray(layout.start(row), layout.end(row)))
   return `${type}${form === undefined ? '' : `, ${form}`}; the CRC covers these compressed bytes`
 }
 
@@ -50,21 +50,21 @@ export function meaningOfValue(layout: Layout, row: number, value: Value): strin
   const { words, label, role, meaning, names } = layout.shape(row)
   if (meaning ?? names) return meaning?.(value) ?? names?.[Number(value)]
   if (label === 'request_api_key') return getApi(Number(value))?.name
-  if (role === 'opaque') return packingWords(layout, row)
+  if (role === 'opaque') return describeCompression(layout, row)
   switch (words) {
     case 'batch.attributes':
     case 'message.attributes':
-      return attributeWords(Number(value), words === 'message.attributes' ? magicOf(layout, row) : 2)
+      return describeAttributes(Number(value), words === 'message.attributes' ? magicOf(layout, row) : 2)
     case 'batch.crc':
-      return crcWords(layout, row, 'CRC-32C', layout.end(row), CRC_START - 4, 'batchLength')
+      return describeCrc(layout, row, 'CRC-32C', layout.end(row), CRC_START - 4, 'batchLength')
     case 'message.crc':
-      return crcWords(layout, row, 'CRC-32 from magic to value', layout.end(row), MAGIC_OFFSET - 4, 'messageSize')
+      return describeCrc(layout, row, 'CRC-32 from magic to value', layout.end(row), MAGIC_OFFSET - 4, 'messageSize')
     case 'message.magic':
       return value === 0 ? 'message set without timestamps' : 'message set'
     case 'message.offset':
       return wrappedOffset(layout, value as bigint)
     case 'batch.baseTimestamp':
-      return horizonWords(layout, row, value as bigint)
+      return describeBaseTimestamp(layout, row, value as bigint)
     case 'batch.maxTimestamp':
     case 'suffix.windowStart':
     case 'suffix.windowEnd':
@@ -76,17 +76,17 @@ export function meaningOfValue(layout: Layout, row: number, value: Value): strin
     }
     case 'record.offsetDelta':
     case 'record.timestampDelta':
-      return deltaWords(layout, row, BigInt(value as number))
+      return describeDelta(layout, row, BigInt(value as number))
     case 'value.recordType':
-      return keyTypeWords(messageOfShape(layout.shape(layout.parent(row)))?.schema.name)
+      return describeKeyType(messageOfShape(layout.shape(layout.parent(row)))?.schema.name)
     case 'value.apiKey':
       return messageOfShape(layout.shape(layout.parent(row)))?.schema.name
     default:
-      return tableWords(layout, row, value)
+      return describeByTable(layout, row, value)
   }
 }
 
-function tableWords(layout: Layout, row: number, value: Value): string | undefined {
+function describeByTable(layout: Layout, row: number, value: Value): string | undefined {
   const { is, table } = knownMeaningOf(layout, row) ?? {}
   const name = table && entryOf(table, value)?.name
   if (name !== undefined) return name === value ? undefined : name
@@ -101,14 +101,14 @@ function tableWords(layout: Layout, row: number, value: Value): string | undefin
     case 'offset':
       return formatLongNumber(BigInt(value))
     case 'bits':
-      return bitWords(layout, row)
+      return describeBits(layout, row)
     default:
       return undefined
   }
 }
 
 /** The names of the bits that are set. */
-function bitWords(layout: Layout, row: number): string | undefined {
+function describeBits(layout: Layout, row: number): string | undefined {
   const bits = bitsOf(layout, row)
   if (!bits || bits.unset !== undefined) return bits?.unset
   const names = bits.groups.filter(({ value }) => value !== 0).map(({ name, valueName }) => valueName ?? name)
@@ -119,13 +119,13 @@ function bitWords(layout: Layout, row: number): string | undefined {
 /**
  * The first number in the keys of `__consumer_offsets` is a record type, but people often think that it is a version.
  */
-const keyTypeWords = (name: string | undefined): string | undefined =>
+const describeKeyType = (name: string | undefined): string | undefined =>
   name !== undefined && /^(Legacy)?OffsetCommitKey$|^GroupMetadataKey$/.test(name)
     ? `${name}: 0 and 1 are offset commits, 2 is group metadata`
     : name
 
 /** With a delete horizon (KIP-534), the base timestamp is the time after which tombstones can be removed. */
-function horizonWords(layout: Layout, row: number, stamp: bigint): string | undefined {
+function describeBaseTimestamp(layout: Layout, row: number, stamp: bigint): string | undefined {
   const attributes = siblingValue(layout, layout.parent(row), 'attributes') ?? 0n
   return (attributes & 64n) === 0n ? formatDate(stamp) : `delete horizon, ${formatDate(stamp) ?? stamp}`
 }
@@ -146,7 +146,7 @@ function wrappedOffset(layout: Layout, offset: bigint): string | undefined {
   return `offset ${outer - lastOffset + offset}`
 }
 
-function deltaWords(layout: Layout, row: number, delta: bigint): string | undefined {
+function describeDelta(layout: Layout, row: number, delta: bigint): string | undefined {
   const { baseOffset, appended, stamp } = batchAround(layout, row)
   if (layout.shape(row).name === 'offsetDelta')
     return baseOffset === undefined ? undefined : `offset ${baseOffset + delta}`
@@ -158,7 +158,7 @@ function deltaWords(layout: Layout, row: number, delta: bigint): string | undefi
 }
 
 /** The values of a batch header that the deltas in its records refer to. */
-interface BatchFacts {
+interface BatchBases {
   /** The rows of the batch. */
   readonly from: number
   readonly end: number
@@ -171,9 +171,9 @@ interface BatchFacts {
 }
 
 /** Caches the last batch of each layout: the records of a batch are mostly described one after another. */
-const lastBatches = new WeakMap<Layout, BatchFacts>()
+const lastBatches = new WeakMap<Layout, BatchBases>()
 
-function batchAround(layout: Layout, row: number): BatchFacts {
+function batchAround(layout: Layout, row: number): BatchBases {
   const last = lastBatches.get(layout)
   const depth = layout.depth(row)
   if (last && row >= last.from && row < last.end && depth === last.depth) return last
@@ -186,9 +186,9 @@ function batchAround(layout: Layout, row: number): BatchFacts {
     baseOffset: siblingValue(outer, batch, 'baseOffset'),
     stamp: siblingValue(outer, batch, appended ? 'maxTimestamp' : 'baseTimestamp'),
   }
-  const facts = { from, end, depth, appended, ...numbers }
-  if (isInside || layout.origin) lastBatches.set(layout, facts)
-  return facts
+  const bases = { from, end, depth, appended, ...numbers }
+  if (isInside || layout.origin) lastBatches.set(layout, bases)
+  return bases
 }
 
 /** The batch of a record. The record can be in the decompressed content of the batch. */
@@ -210,7 +210,7 @@ function siblingValue(layout: Layout, parent: number, name: string): bigint | un
 const magicOf = (layout: Layout, row: number): number => Number(siblingValue(layout, layout.parent(row), 'magic') ?? 0n)
 
 /** Bits of a batch's attributes (KIP-32, KIP-98, KIP-534); for messages the magic decides which bits exist. */
-function attributeWords(attributes: number, magic: number): string {
+function describeAttributes(attributes: number, magic: number): string {
   const codec = attributes & 7
   const known = magic === 2 ? 0x7f : magic === 1 ? 0x0f : 0x07
   const bit = (mask: number, words: string): string[] => ((attributes & mask & known) !== 0 ? [words] : [])
@@ -225,7 +225,7 @@ function attributeWords(attributes: number, magic: number): string {
 }
 
 /** `before`: the number of bytes in the batch or message before its checksum. */
-function crcWords(
+function describeCrc(
   layout: Layout,
   row: number,
   name: string,

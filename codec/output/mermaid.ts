@@ -36,14 +36,14 @@ function arrowsOf(row: SequenceRow, laneCount: number): string[] {
   if (row.kind === 'fold') return row.isOpen ? [] : [`Note over p0,p${laneCount - 1}: ${escape(row.title)}`]
   const { kind, from, to, client } = row
   const [request, response] = [labelText(row.request), labelText(row.response)]
-  const say = (...parts: readonly (string | undefined)[]): string => escape(parts.filter(Boolean).join(' '))
+  const joinEscaped = (...parts: readonly (string | undefined)[]): string => escape(parts.filter(Boolean).join(' '))
   const title = client === undefined ? arrowTitle(row) : `(${shortName(client, MAX_NAME_LETTERS)}) ${arrowTitle(row)}`
-  if (kind === 'close') return [`p${from}-xp${to}: ${say(title, request && `(${request})`)}`]
-  if (kind === 'response') return [`p${from}-->>p${to}: ${say(title, response, request)}`]
+  if (kind === 'close') return [`p${from}-xp${to}: ${joinEscaped(title, request && `(${request})`)}`]
+  if (kind === 'response') return [`p${from}-->>p${to}: ${joinEscaped(title, response, request)}`]
   // Without a response, its label says why.
-  const isAnswered = kind === 'exchange' && (row.response?.frame ?? -1) >= 0
+  const hasResponse = kind === 'exchange' && (row.response?.frame ?? -1) >= 0
   return [
-    `p${from}->>p${to}: ${say(title, request, !isAnswered && response !== '' ? `(${response})` : '')}`,
-    ...(isAnswered ? [`p${to}-->>p${from}: ${say(response || 'no error')}`] : []),
+    `p${from}->>p${to}: ${joinEscaped(title, request, !hasResponse && response !== '' ? `(${response})` : '')}`,
+    ...(hasResponse ? [`p${to}-->>p${from}: ${joinEscaped(response || 'no error')}`] : []),
   ]
 }

@@ -18,7 +18,7 @@ function bytesToText(bytes: Uint8Array | null): string {
 export function describePrinted({ record, part }: PrintedPart): string {
   const { topic, partition, offset, timestamp, key, value, headers, caveats } = record
   const hasTextKey = part === 'value' && decodeHeaderValue(key)?.format === 'text'
-  const facts = [
+  const details = [
     topic === null
       ? partition !== null && `partition ${partition}`
       : visibleText(topic) + (partition === null ? '' : `[${partition}]`),
@@ -28,12 +28,12 @@ export function describePrinted({ record, part }: PrintedPart): string {
     ...(part === 'value' || !value ? headers : []).map(
       (header) => `header ${visibleText(header.key)}=${bytesToText(header.value)}`,
     ),
-  ].filter((fact) => fact !== false)
+  ].filter((detail) => detail !== false)
   const sizeOf = (name: PrintedPart['part']): string =>
     record[name] ? plural(record[name].length, 'byte') : caveats[name] ? 'not printed' : 'null'
-  const place = facts.length === 0 ? '' : ` of ${facts.join(', ')}`
+  const origin = details.length === 0 ? '' : ` of ${details.join(', ')}`
   const absent = part === 'key' && !value ? `; the value is ${sizeOf('value')}` : ''
-  return `${part === 'key' ? 'Key' : 'Value'}${place}: ${sizeOf(part)}${absent}`
+  return `${part === 'key' ? 'Key' : 'Value'}${origin}: ${sizeOf(part)}${absent}`
 }
 
 const longToJson = (value: number | bigint | null) => (typeof value === 'bigint' ? String(value) : value)

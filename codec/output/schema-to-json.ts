@@ -40,7 +40,7 @@ export function schemaLines(
       const path = [...(parent ?? []), field.name]
       const here = present && inRange(field.versions, version)
       const end = i < fields.length - 1 ? ',' : ''
-      const head = pairs(fieldFacts(field, about?.(path)))
+      const head = pairs(fieldProperties(field, about?.(path)))
       if (!field.fields) return put(depth + 1, `{ ${head} }${end}`, path, here)
       put(depth + 1, `{ ${head},`, path, here)
       putFields('fields', field.fields, depth + 2, path, here, '')
@@ -49,7 +49,7 @@ export function schemaLines(
     put(depth, `]${comma}`, parent, present)
   }
   put(0, '{', null, true)
-  for (const [key, value] of messageFacts(schema)) put(1, `${JSON.stringify(key)}: ${inline(value)},`, null, true)
+  for (const [key, value] of messageProperties(schema)) put(1, `${JSON.stringify(key)}: ${inline(value)},`, null, true)
   const structs = schema.commonStructs
   putFields('fields', schema.fields, 1, null, true, structs.length > 0 ? ',' : '')
   if (structs.length > 0) {
@@ -74,16 +74,16 @@ export function schemaLines(
   return lines
 }
 
-type Fact = readonly [key: string, value: unknown]
+type Property = readonly [key: string, value: unknown]
 
 const versions = (range: VersionRange): string => formatVersions(range)
 const inline = (value: unknown): string =>
   Array.isArray(value) ? `[${value.map((entry) => JSON.stringify(entry)).join(', ')}]` : JSON.stringify(value)
-const pairs = (facts: readonly Fact[]): string =>
-  facts.map(([key, value]) => `${JSON.stringify(key)}: ${inline(value)}`).join(', ')
-const when = (condition: boolean, key: string, value: unknown): Fact[] => (condition ? [[key, value]] : [])
+const pairs = (properties: readonly Property[]): string =>
+  properties.map(([key, value]) => `${JSON.stringify(key)}: ${inline(value)}`).join(', ')
+const when = (condition: boolean, key: string, value: unknown): Property[] => (condition ? [[key, value]] : [])
 
-function messageFacts(schema: MessageSchema): Fact[] {
+function messageProperties(schema: MessageSchema): Property[] {
   return [
     ...when(schema.apiKey !== undefined, 'apiKey', schema.apiKey),
     ['type', schema.type],
@@ -96,7 +96,7 @@ function messageFacts(schema: MessageSchema): Fact[] {
   ]
 }
 
-function fieldFacts(field: FieldSchema, about: string | undefined): Fact[] {
+function fieldProperties(field: FieldSchema, about: string | undefined): Property[] {
   return [
     ['name', field.name],
     ['type', field.type],

@@ -113,7 +113,7 @@ const FORMS: Readonly<Record<LiteralLanguage, LiteralForm>> = {
 /** The usual name of the language. */
 export const literalLabel = (language: LiteralLanguage): string => FORMS[language].label
 
-const BYTES_A_LINE = 16
+const BYTES_PER_LINE = 16
 
 /**
  * A declaration of a constant with these bytes, 16 in each line. `name` can be any words; they are written in the style
@@ -121,22 +121,22 @@ const BYTES_A_LINE = 16
  */
 export function sourceLiteral(bytes: Uint8Array, language: LiteralLanguage, name = 'frame'): string {
   const form = FORMS[language]
-  if (language === 'java' && bytes.length > MOST_IN_JAVA) return javaText(bytes, form.name(wordsOf(name)))
+  if (language === 'java' && bytes.length > MAX_JAVA_ARRAY_BYTES) return javaText(bytes, form.name(wordsOf(name)))
   const open = form.open(form.name(wordsOf(name)), bytes.length)
   if (bytes.length === 0) return open + form.close
   const texts = Array.from(bytes, form.byte)
-  const width = texts.reduce((most, text) => Math.max(most, text.length), 0)
+  const width = texts.reduce((max, text) => Math.max(max, text.length), 0)
   const lines: string[] = []
-  for (let at = 0; at < texts.length; at += BYTES_A_LINE) {
-    const line = texts.slice(at, at + BYTES_A_LINE).map((text) => text.padStart(width))
-    const last = at + BYTES_A_LINE >= texts.length
+  for (let at = 0; at < texts.length; at += BYTES_PER_LINE) {
+    const line = texts.slice(at, at + BYTES_PER_LINE).map((text) => text.padStart(width))
+    const last = at + BYTES_PER_LINE >= texts.length
     lines.push(`  ${line.join(', ')}${last && !form.trailingComma ? '' : ','}`)
   }
   return [open, ...lines, form.close].join('\n')
 }
 
 /** Java compiles each element of an array to up to seven bytes of code, and a method has at most 65,535. */
-const MOST_IN_JAVA = 8192
+const MAX_JAVA_ARRAY_BYTES = 8192
 
 /** The bytes in base64, because the length of a text costs no code. */
 function javaText(bytes: Uint8Array, name: string): string {

@@ -11,7 +11,7 @@ import { summarizeRow } from './row-summary.ts'
 import { valueMeaningOf } from './value-meaning.ts'
 
 /** Content longer than this is not shown, only its size. */
-const MOST_BYTES = 32
+const MAX_HEX_BYTES = 32
 
 /** Empty for groups; `26`, `47 (OffsetDelete)`, `"orders"`, `1 element`, `null`, `struct`, `3 bytes: 01 02 03`. */
 export function valueText(layout: Layout, row: number): string {
@@ -63,8 +63,8 @@ const byteCount = (count: number): string => (count === 1 ? '1 byte' : `${count}
 function bytesText(bytes: Uint8Array): string {
   const count = byteCount(bytes.length)
   if (bytes.length === 0) return count
-  return bytes.length > MOST_BYTES
-    ? `${count}: ${hexEncode(bytes.subarray(0, MOST_BYTES), ' ')} ...`
+  return bytes.length > MAX_HEX_BYTES
+    ? `${count}: ${hexEncode(bytes.subarray(0, MAX_HEX_BYTES), ' ')} ...`
     : `${count}: ${hexEncode(bytes, ' ')}`
 }
 

@@ -127,7 +127,12 @@ export { lengthText, typeText, valueText } from '../output/value-text.ts'
 export type { FramePart } from '../output/picture/frame-parts.ts'
 export { frameParts } from '../output/picture/frame-parts.ts'
 export type { PictureLook, PictureOptions } from '../output/picture/frame-picture.ts'
-export { captionFor, framePicture, LEAST_WIDTH, PICTURE_LOOKS } from '../output/picture/frame-picture.ts'
+export {
+  captionFor,
+  framePicture,
+  MIN_PICTURE_WIDTH as LEAST_WIDTH,
+  PICTURE_LOOKS,
+} from '../output/picture/frame-picture.ts'
 export type { Theme } from '../output/picture/colours.ts'
 export { THEMES } from '../output/picture/colours.ts'
 export type { Picture } from '../output/picture/shapes.ts'

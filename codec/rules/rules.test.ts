@@ -24,7 +24,7 @@ const REQUEST = { format: 'size+header+body', side: 'request' } as const
 const CLUSTER: Cluster = {
   topicId: 'CCCCCCCCCCCCCCCCCCCCCA',
   name: 'billing',
-  ask: (api, version) =>
+  request: (api, version) =>
     Promise.resolve(sampleValue(getMessage(getApi(api)!.response), version, 'example') as StructValue),
 }
 

@@ -56,10 +56,10 @@ const STEPS_BESIDES = 200
 export function expectSoundFormat(format: NestedFormat, like: readonly Uint8Array[]): void {
   const damaged = fc
     .tuple(fc.constantFrom(...like), fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 3 }), fc.nat(), fc.nat(3))
-    .map(([bytes, changes, cut, kind]) => {
+    .map(([bytes, changes, length, kind]) => {
       const changed = bytes.slice()
       if (changed.length > 0) for (const [at, byte] of changes) changed[at % changed.length] = byte
-      return kind === 0 ? changed.subarray(0, cut % (changed.length + 1)) : changed
+      return kind === 0 ? changed.subarray(0, length % (changed.length + 1)) : changed
     })
   const anyBytes = fc.oneof(fc.uint8Array({ maxLength: 60 }), damaged)
   fc.assert(

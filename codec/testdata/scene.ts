@@ -35,7 +35,7 @@ export class Scene {
         size: bytes.length,
       })
       if (isResponse) list.pair(request, index)
-      this.inspection.take(index, bytes, [])
+      this.inspection.add(index, bytes, [])
       return index
     }
     /** Returns the function that responds. */

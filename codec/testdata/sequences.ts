@@ -24,7 +24,7 @@ export async function analyseCapture(bytes: Uint8Array) {
     frames[index] = frame.slice()
     analysis.search(index, frame, gaps)
   })
-  analysis.takeCompleted()
+  analysis.drainCompleted()
   const draw = (options?: SequenceOptions, exchanges?: Iterable<number>) => {
     const sequence = buildSequence(analysis, options, exchanges)
     const lanes = sequence.lanes.shown

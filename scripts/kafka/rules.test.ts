@@ -64,13 +64,13 @@ async function send(socket: Socket, api: string, version: number, frame: Uint8Ar
 async function withCluster<T>(run: (cluster: Cluster, socket: Socket) => Promise<T>): Promise<T> {
   const [host, port] = kafka.addresses[0]!.split(':')
   const socket = connect({ port: Number(port), host, noDelay: true }).on('error', () => socket.destroy())
-  const ask: Cluster['ask'] = async (api, version, body) => {
+  const ask: Cluster['request'] = async (api, version, body) => {
     const response = await send(socket, api, version, await encodeRequest(api, version, body), [TRANSIENT, NOT_YET])
     if (!response || listErrors(response).length > 0) throw new Error(`${api} failed: ${listErrors(response).join()}`)
     return response
   }
   try {
-    return await run({ topicId, name: `case-${names++}`, ask }, socket)
+    return await run({ topicId, name: `case-${names++}`, request: ask }, socket)
   } finally {
     socket.destroy()
   }
@@ -95,7 +95,7 @@ const observe = ({ api, version, encode }: RuleCase, isBroken: boolean) =>
 
 beforeAll(async () => {
   kafka = await startKafka()
-  await withCluster(async ({ ask }) => {
+  await withCluster(async ({ request: ask }) => {
     const topics = [
       { name: TOPIC, numPartitions: 2, replicationFactor: 1, configs: [{ name: 'retention.ms', value: '-1' }] },
     ]

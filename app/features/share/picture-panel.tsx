@@ -1,6 +1,12 @@
 /** A picture of a frame or a part of it, as SVG or PNG. */
 import { useMemo, useState } from 'react'
-import { frameParts, framePicture, LEAST_WIDTH, MAX_PICTURE_WIDTH, type PictureLook } from '../../../codec/index.ts'
+import {
+  frameParts,
+  framePicture,
+  MIN_PICTURE_WIDTH,
+  MAX_PICTURE_WIDTH,
+  type PictureLook,
+} from '../../../codec/index.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
 import { Segmented } from '../../ui/segmented.tsx'
 import { useView } from '../../ui/view-store.ts'
@@ -82,7 +88,7 @@ export function PicturePanel({ subject }: { readonly subject: Shared }) {
           Width{' '}
           <input
             type="number"
-            min={LEAST_WIDTH}
+            min={MIN_PICTURE_WIDTH}
             max={MAX_PICTURE_WIDTH}
             placeholder="auto"
             value={width}

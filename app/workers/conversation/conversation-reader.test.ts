@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
-import { COUNTED, FrameList, readConversation } from '../../../codec/index.ts'
+import { COUNTED_TERMS, FrameList, readConversation } from '../../../codec/index.ts'
 import { chunksOf } from '../../../codec/testdata/traffic/found-frames.ts'
 import { ConversationReader } from './conversation-reader.ts'
 import { MINIMAP_MARKS, type ConversationReply, type ConversationRow, type ConversationState } from './types.ts'
@@ -50,7 +50,7 @@ describe.each(['kcat-group-sll.pcap', 'java-client.pcap', 'kafkajs-admin-txn.pca
       const page = await opened(fileOf(name))
       const { counts, exchanges } = page.state
       expect(page.state).toMatchObject({ phase: 'done', searched: 1 })
-      for (const word of COUNTED) {
+      for (const word of COUNTED_TERMS) {
         const rows = await page.filtered(word)
         const found =
           word === 'rebalance' ? rows.filter(({ kind }) => kind === 'rebalance').length : framesIn(rows).length

@@ -59,7 +59,7 @@ export class FileLoader implements Loader {
         if ((index & 255) === 0) progress()
       })
       .catch(onFailure)
-    analysis.takeCompleted()
+    analysis.drainCompleted()
     this.#phase = this.#stop.signal.aborted ? 'stopped' : 'done'
     shown.rebuild()
     // Whether a Produce request without a response expected one, or was lost, is known only now.

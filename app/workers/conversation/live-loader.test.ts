@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { COUNTED, FrameList, PcapngWriter, readConversation, type Connection } from '../../../codec/index.ts'
+import { COUNTED_TERMS, FrameList, PcapngWriter, readConversation, type Connection } from '../../../codec/index.ts'
 import { chunksOf } from '../../../codec/testdata/traffic/found-frames.ts'
 import { ConversationReader } from './conversation-reader.ts'
 import { type ConversationReply, type ConversationRow, type ConversationState, type TapInfo } from './types.ts'
@@ -106,7 +106,7 @@ async function connected(tap: FakeTap, filter = ''): Promise<Page> {
   return page
 }
 
-const FILTERS = ['', ...COUNTED, '-error', '"orders"', 'Fetch', '>100ms', '-records -slow']
+const FILTERS = ['', ...COUNTED_TERMS, '-error', '"orders"', 'Fetch', '>100ms', '-records -slow']
 
 describe.each(['kcat-group-sll.pcap', 'java-client.pcap', 'kafkajs-admin-txn.pcap', 'consumer/rebalance-loop.pcap'])(
   'the frames of %s, as they come',
@@ -166,7 +166,7 @@ it('drops the oldest frames, counts only the others, and says how many there wer
   expect(state!.dropped).toBeGreaterThan((rounds * frames.length) / 2)
   expect(exchanges).toBeGreaterThan(0)
   expect(exchanges).toBeLessThan((rounds * frames.length) / 4)
-  for (const word of COUNTED) {
+  for (const word of COUNTED_TERMS) {
     const found = (await page.listed(word)).filter((row) => row.startsWith('rebalance') === (word === 'rebalance'))
     expect({ word, found: found.length }).toEqual({ word, found: counts[word] })
   }

@@ -253,7 +253,7 @@ export class LiveLoader implements Loader {
     if (this.#status === 'open')
       this.#recentCounts = [...this.#recentCounts, length - this.#counted].slice(-RATE_WINDOW)
     this.#counted = length
-    const completed = analysis.takeCompleted()
+    const completed = analysis.drainCompleted()
     shown.recheck(completed)
     if (!this.#isPaused) {
       this.#waiting = 0

@@ -4,12 +4,12 @@ import type {
   ClientProfile,
   PartitionFigures,
   PartitionRef,
-  COUNTED,
+  COUNTED_TERMS,
   Coverage,
   Finding,
   FrameError,
   GroupHistory,
-  Outcome,
+  ExchangeOutcome,
   TimeScale,
   TrafficFigures,
   TrafficTables,
@@ -19,7 +19,7 @@ import type { RecordsState } from './record-list.ts'
 import type { SequenceState } from './sequence-run.ts'
 
 /** The filters whose matches are always counted. */
-export type Counted = (typeof COUNTED)[number]
+export type Counted = (typeof COUNTED_TERMS)[number]
 
 export interface ConversationState {
   /** First the frames are listed, then their contents are searched. */
@@ -152,7 +152,7 @@ export interface ExchangeRow {
   readonly isRebalance: boolean
   /** Whether all its errors are usual steps of the protocol. */
   readonly isUsual: boolean
-  readonly outcome: Outcome
+  readonly outcome: ExchangeOutcome
   /** Microseconds. */
   readonly latency: number | undefined
   readonly wait: 'waits' | 'queued' | 'late' | 'slow' | undefined

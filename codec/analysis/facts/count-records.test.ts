@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { concat } from '../../bytes/byte-arrays.ts'
 import { encodeRecords, loadCodecs } from '../../index.ts'
 import { listBatches, listRecords } from '../../records/walk-records.ts'
-import { countRecords } from './count-records.ts'
+import { countRowRecords } from './count-records.ts'
 import { PartitionRow } from './partition-rows.ts'
 
 await loadCodecs()
@@ -14,7 +14,7 @@ const GZIP = 1
 function count(bytes: Uint8Array): { readonly records: number; readonly isExact: boolean } {
   const row = new PartitionRow(0, 0, 0)
   row.end = bytes.length
-  const isExact = countRecords(bytes, row)
+  const isExact = countRowRecords(bytes, row)
   return { records: row.records, isExact }
 }
 

@@ -11,7 +11,7 @@ const batches = new BatchCursor()
  * Counts the records in the batches of a row. Control records and truncated batches do not count: a broker ends a Fetch response
  * at the size limit, and the consumer fetches that batch again. False if the count is only a minimum.
  */
-export function countRecords(bytes: Uint8Array, row: PartitionRow): boolean {
+export function countRowRecords(bytes: Uint8Array, row: PartitionRow): boolean {
   const { start, end } = row
   let isExact = true
   for (batches.open(bytes, start, end); batches.next();) {
@@ -28,12 +28,12 @@ export function countRecords(bytes: Uint8Array, row: PartitionRow): boolean {
   return isExact
 }
 
-const MAX_HASHED = 512
+const MAX_HASHED_BYTES = 512
 
 /** A hash of the first record of an uncompressed batch, without its timestamp. */
 export function hashFirstRecord({ bytes, start, size, magic }: BatchCursor): number {
   const end = Math.min(start + size, bytes.length)
-  const hash = (from: number, to: number): number => hashOf(bytes, from, Math.min(to, end, from + MAX_HASHED))
+  const hash = (from: number, to: number): number => hashOf(bytes, from, Math.min(to, end, from + MAX_HASHED_BYTES))
   const messageHead = MESSAGE_HEAD[magic]
   if (messageHead !== undefined) return hash(start + messageHead, end)
   const record = findKeyStart(bytes, start + BATCH_HEADER)

@@ -5,7 +5,7 @@ import type { FieldSelector } from '../../message/skim.ts'
 import type { ResolvedField } from '../../schema/types.ts'
 
 /** The meanings that a selected field can have. `FactReader` has a case for each. */
-export const WHATS = [
+export const FACT_KINDS = [
   ...(['client', 'topic', 'topicId', 'group', 'error', 'records', 'throttle', 'acks', 'maxWait', 'isolation'] as const),
   ...(['reason', 'node', 'host', 'port', 'partition', 'leader', 'highWatermark', 'stableOffset'] as const),
   ...(['session', 'epoch', 'forgotten', 'forgottenId', 'forgottenPartition'] as const),
@@ -17,9 +17,9 @@ export const WHATS = [
   // A topic id after (`namedId`) or before (`earlyId`) its name, and the records that a count leaves out.
   ...(['namedId', 'earlyId', 'moreRecords', 'truncatedRecords'] as const),
 ]
-export type What = (typeof WHATS)[number]
+export type FactKind = (typeof FACT_KINDS)[number]
 
-type Fields = Readonly<Record<string, What>>
+type Fields = Readonly<Record<string, FactKind>>
 
 const PARTITION: Fields = { PartitionIndex: 'partition' }
 const LEADER: Fields = { LeaderId: 'leader', LeaderEpoch: 'leaderEpoch' }
@@ -71,7 +71,7 @@ const FIELDS: Readonly<Record<string, Fields>> = {
   EnvelopeRequest: { RequestData: 'forwarded' },
 }
 
-export const wanted: FieldSelector<What> = ({ name, type, schema }, message, parent) => {
+export const selectFactField: FieldSelector<FactKind> = ({ name, type, schema }, message, parent) => {
   const { kind } = type
   if (message.schema.type === 'header') return name === 'ClientId' ? 'client' : undefined
   if (parent?.name === 'ForgottenTopicsData')
@@ -94,7 +94,7 @@ export const wanted: FieldSelector<What> = ({ name, type, schema }, message, par
 }
 
 /** A name belongs to an id only if it is a single string beside it. */
-function topicIdIn(parent: ResolvedField | undefined, name: string): What {
+function topicIdIn(parent: ResolvedField | undefined, name: string): FactKind {
   const type = parent?.type.kind === 'array' ? parent.type.element : parent?.type
   const fields = type?.kind === 'struct' ? type.struct.fields : []
   const topic = fields.findIndex((field) => field.type.kind === 'string' && field.schema.entityType === 'topicName')
@@ -103,7 +103,7 @@ function topicIdIn(parent: ResolvedField | undefined, name: string): What {
   return topic === id + 1 && !fields[topic]!.nullable ? 'earlyId' : 'topicId'
 }
 
-function errorIn(parent: ResolvedField | undefined, name: string): What {
+function errorIn(parent: ResolvedField | undefined, name: string): FactKind {
   const fields = parent?.schema.fields ?? []
   if (name === fields[0]?.name && fields[1]?.name === 'PartitionIndex') return 'nextError'
   const topic = fields.findIndex(({ entityType }) => entityType === 'topicName')

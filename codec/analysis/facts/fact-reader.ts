@@ -23,20 +23,20 @@ import { Skimmer } from '../../message/skim.ts'
 import { KNOWN_TOPICS } from '../../nested/field-formats.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 import type { ResolvedMessage } from '../../schema/types.ts'
-import { countRecords } from './count-records.ts'
-import { memberTopics, wanted, type What } from './fact-fields.ts'
+import { countRowRecords } from './count-records.ts'
+import { memberTopics, selectFactField, type FactKind } from './fact-fields.ts'
 import { newDetails, resetDetails } from './frame-details.ts'
 import { FACT_CODES, FactKey, FactTable, NO_FACTS, type FrameFacts } from './frame-facts.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { lacksSize, partitionOfFile, specOf } from '../../conversation/frame-spec-of.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
 import { hashOf, Names } from '../../conversation/names.ts'
-import { ownRecords } from './own-records.ts'
-import { PartitionRow, placeOf } from './partition-rows.ts'
+import { summariseInternalRecords } from './own-records.ts'
+import { PartitionRow, packRowPosition } from './partition-rows.ts'
 import { type TopicIndex, topicIndexOf } from './topic-index.ts'
 
 /** Bytes by which a message is recognised when it is sent again: the checksum of a batch is among them. */
-const HASHED = 512
+const MAX_HASHED_BYTES = 512
 const UUID_LENGTH = 16
 
 /** Give it the frames of one list in order: earlier frames supply topic names and omitted client ids. */
@@ -54,12 +54,12 @@ export class FactReader {
   readonly #named = new Set<number>()
   readonly #clients: number[] = []
   readonly #table = new FactTable((id) => this.#texts.textOf(id))
-  readonly #skimmer = new Skimmer<What>(wanted, (what, start, end) => this.#take(what, start, end))
+  readonly #skimmer = new Skimmer<FactKind>(selectFactField, (kind, start, end) => this.#readField(kind, start, end))
   /** The schemas of header and body, by API, version and side. */
   readonly #schemas = new Map<number, readonly [ResolvedMessage, ResolvedMessage]>()
   readonly #key = new FactKey()
   #bytes: Uint8Array = new Uint8Array(0)
-  #last: What | undefined
+  #lastKind: FactKind | undefined
   #countsRecords = true
   /** The offset of a topic id whose name comes next, or -1. */
   #earlyId = -1
@@ -94,14 +94,14 @@ export class FactReader {
     const list = this.#list
     const end = gaps[0]?.at ?? bytes.length
     this.#reset(bytes)
-    if (list.kind(index) === 'record-batch') return this.#ofBatches(index, bytes.subarray(0, end))
-    if (list.kind(index) === 'printed-record') return this.#ofPrinted(list.printed.get(index)?.record.topic ?? null)
+    if (list.kind(index) === 'record-batch') return this.#readBatches(index, bytes.subarray(0, end))
+    if (list.kind(index) === 'printed-record') return this.#readPrinted(list.printed.get(index)?.record.topic ?? null)
     const spec = specOf(list, index, bytes)
     const { side = 'request', apiKey, version = 0 } = spec
     if (apiKey === undefined) return NO_FACTS
     const start = this.#skim(bytes, lacksSize(list, index, bytes) ? 0 : 4, end, side, apiKey, version)
     if (side === 'request') {
-      this.details.bodyHash = hashOf(bytes, start, Math.min(end, start + HASHED)) ^ (end - start)
+      this.details.bodyHash = hashOf(bytes, start, Math.min(end, start + MAX_HASHED_BYTES)) ^ (end - start)
       this.#rememberClient(list.connection(index))
     }
     if (this.#forwarded) {
@@ -109,7 +109,7 @@ export class FactReader {
       this.#skim(inner, 4, inner.length, 'request', uint16At(inner, 4), uint16At(inner, 6))
     }
     this.details.isMalformed &&= list.isComplete(index) && int32At(bytes, 0) + 4 === end
-    return this.#facts()
+    return this.#finishFacts()
   }
 
   /** Reads only the topics of a frame, which need not be in the list. */
@@ -129,7 +129,7 @@ export class FactReader {
   /** Names a topic id as the user says, unless a frame has named it. */
   nameTopic(id: string, name: string): void {
     if (this.topics.names.has(id)) return
-    this.#name(this.#topicIds.idOf(uuidBytes(id)!, 0, UUID_LENGTH), this.#idOfText(name))
+    this.#setTopicName(this.#topicIds.idOf(uuidBytes(id)!, 0, UUID_LENGTH), this.#idOfText(name))
   }
 
   /** `header` is the header's offset, or -1 without one. Returns the body's offset; 0 if that is not known. */
@@ -151,21 +151,24 @@ export class FactReader {
   }
 
   /** Batches of a log segment. Their records are decoded only for Kafka's internal topics. */
-  #ofBatches(index: number, bytes: Uint8Array): FrameFacts {
+  #readBatches(index: number, bytes: Uint8Array): FrameFacts {
     const { topic, ...spec } = specOf(this.#list, index)
     if (topic !== undefined) this.#topic = this.#idOfText(topic)
     if (topic !== undefined) this.#key.add('topic', this.#topic)
     const row = (this.#row = new PartitionRow(this.#topic, partitionOfFile(this.#list, index), 0))
     if (topic !== undefined) this.details.rows.push(row)
-    this.#takeRecords(0, bytes.length)
-    if (topic === undefined || !KNOWN_TOPICS.includes(topic)) return this.#facts()
-    return { ...this.#facts(), contents: ownRecords(readAs(decodeAs(bytes, spec), '', `topic:${topic}`)) }
+    this.#readRecords(0, bytes.length)
+    if (topic === undefined || !KNOWN_TOPICS.includes(topic)) return this.#finishFacts()
+    return {
+      ...this.#finishFacts(),
+      contents: summariseInternalRecords(readAs(decodeAs(bytes, spec), '', `topic:${topic}`)),
+    }
   }
 
-  #ofPrinted(topic: string | null): FrameFacts {
+  #readPrinted(topic: string | null): FrameFacts {
     this.#records = 1
     if (topic !== null) this.#key.add('topic', this.#idOfText(topic))
-    return this.#facts()
+    return this.#finishFacts()
   }
 
   #reset(bytes: Uint8Array): void {
@@ -174,12 +177,12 @@ export class FactReader {
     this.#countsRecords = true
     this.#bytes = bytes
     this.#key.clear()
-    this.#last = this.#forwarded = this.#row = undefined
+    this.#lastKind = this.#forwarded = this.#row = undefined
     this.#topic = this.#groupIndex = this.#topicIndex = this.#earlyId = -1
     this.#records = this.#truncatedRecords = this.#nextError = 0
   }
 
-  #facts(): FrameFacts {
+  #finishFacts(): FrameFacts {
     let openOffsets = 0
     for (const { declaredRecords, stableOffset, highWatermark } of this.details.rows)
       if (declaredRecords === 0 && stableOffset >= 0 && stableOffset < highWatermark)
@@ -200,25 +203,25 @@ export class FactReader {
   }
 
   /** Called by the skimmer for each selected field, with the range of its value. */
-  #take(what: What, start: number, end: number): void {
+  #readField(kind: FactKind, start: number, end: number): void {
     const bytes = this.#bytes
     const { details } = this
-    switch (what) {
+    switch (kind) {
       case 'group':
         this.#groupIndex++
         this.#topicIndex = -1
-        if (end > start) this.#key.add(what, this.#texts.idOf(bytes, start, end))
+        if (end > start) this.#key.add(kind, this.#texts.idOf(bytes, start, end))
         break
       case 'client':
       case 'reason':
-        if (end > start) this.#key.add(what, this.#texts.idOf(bytes, start, end))
+        if (end > start) this.#key.add(kind, this.#texts.idOf(bytes, start, end))
         break
       case 'host':
-        this.#key.push(what, this.#texts.idOf(bytes, start, end))
+        this.#key.push(kind, this.#texts.idOf(bytes, start, end))
         break
       case 'node':
       case 'port':
-        this.#key.push(what, int32At(bytes, start))
+        this.#key.push(kind, int32At(bytes, start))
         break
       case 'earlyId':
         this.#earlyId = start
@@ -228,12 +231,12 @@ export class FactReader {
       case 'namedId':
       case 'forgotten':
       case 'forgottenId':
-        this.#takeTopic(what, start, end)
+        this.#readTopic(kind, start, end)
         // An empty name names nothing.
-        if (what === 'topic' && end === start) this.#topic = -1
-        if (what !== 'topic' || this.#earlyId < 0) break
-        this.#last = what
-        this.#takeTopic('namedId', this.#earlyId, this.#earlyId + UUID_LENGTH)
+        if (kind === 'topic' && end === start) this.#topic = -1
+        if (kind !== 'topic' || this.#earlyId < 0) break
+        this.#lastKind = kind
+        this.#readTopic('namedId', this.#earlyId, this.#earlyId + UUID_LENGTH)
         this.#earlyId = -1
         break
       case 'cluster':
@@ -243,32 +246,32 @@ export class FactReader {
       case 'partError':
       case 'earlyError':
       case 'nextError':
-        if (uint16At(bytes, start) !== 0) this.#takeError(what, (uint16At(bytes, start) << 16) >> 16)
+        if (uint16At(bytes, start) !== 0) this.#readError(kind, (uint16At(bytes, start) << 16) >> 16)
         break
       case 'throttle':
       case 'maxWait':
-        if (int32At(bytes, start) > 0) this.#key.add(what, int32At(bytes, start))
+        if (int32At(bytes, start) > 0) this.#key.add(kind, int32At(bytes, start))
         break
       case 'acks':
         details.acks = (uint16At(bytes, start) << 16) >> 16
-        if (details.acks === 0) this.#key.add(what, 0)
+        if (details.acks === 0) this.#key.add(kind, 0)
         break
       case 'isolation':
-        if (bytes[start] === 1) this.#key.add(what, 1)
+        if (bytes[start] === 1) this.#key.add(kind, 1)
         break
       case 'records':
-        if (this.#countsRecords) this.#takeRecords(start, end)
+        if (this.#countsRecords) this.#readRecords(start, end)
         break
       case 'partition': {
-        const place = placeOf(Math.max(0, this.#groupIndex), Math.max(0, this.#topicIndex), this.#rowIndex++)
-        details.rows.push((this.#row = new PartitionRow(this.#topic, int32At(bytes, start), place)))
+        const position = packRowPosition(Math.max(0, this.#groupIndex), Math.max(0, this.#topicIndex), this.#rowIndex++)
+        details.rows.push((this.#row = new PartitionRow(this.#topic, int32At(bytes, start), position)))
         this.#row.error = this.#nextError
         this.#nextError = 0
         break
       }
       case 'subscription':
       case 'assignment':
-        for (const name of memberTopics(bytes, start, end, what === 'assignment'))
+        for (const name of memberTopics(bytes, start, end, kind === 'assignment'))
           this.#key.add('topic', this.#texts.idOf(bytes, name.start, name.end))
         break
       case 'forwarded':
@@ -279,7 +282,7 @@ export class FactReader {
         break
       case 'replicaId':
       case 'minBytes':
-        details[what] = int32At(bytes, start)
+        details[kind] = int32At(bytes, start)
         break
       case 'keyType':
         details.keyType = bytes[start]!
@@ -291,53 +294,53 @@ export class FactReader {
         details.sessionEpoch = int32At(bytes, start)
         break
       default:
-        this.#row?.read(what, bytes, start)
+        this.#row?.read(kind, bytes, start)
     }
-    this.#last = what
+    this.#lastKind = kind
   }
 
-  #takeRecords(start: number, end: number): void {
+  #readRecords(start: number, end: number): void {
     const row = this.#row ?? new PartitionRow(this.#topic, -1, 0)
     row.start = start
     row.end = end
-    if (!countRecords(this.#bytes, row)) this.#key.add('moreRecords', 1)
+    if (!countRowRecords(this.#bytes, row)) this.#key.add('moreRecords', 1)
     this.#records += row.records
     this.#truncatedRecords += row.declaredRecords - row.records
     if (row.declaredRecords > 0) this.details.recordSets.push(row)
   }
 
-  #takeError(what: What, code: number): void {
+  #readError(kind: FactKind, code: number): void {
     this.#key.add('error', code)
-    this.#hasEarlyError = what === 'earlyError'
-    if (what === 'nextError') this.#nextError = code
-    else if (what !== 'partError') return
+    this.#hasEarlyError = kind === 'earlyError'
+    if (kind === 'nextError') this.#nextError = code
+    else if (kind !== 'partError') return
     else if (this.#row) this.#row.error ||= code
     if (this.#topic >= 0) this.#key.add('failedTopic', this.#topic)
   }
 
   /** Reads a topic name, or a topic id that an earlier frame may have named. */
-  #takeTopic(what: 'topic' | 'topicId' | 'namedId' | 'forgotten' | 'forgottenId', start: number, end: number): void {
+  #readTopic(kind: 'topic' | 'topicId' | 'namedId' | 'forgotten' | 'forgottenId', start: number, end: number): void {
     const bytes = this.#bytes
-    const followsName = what === 'namedId' && this.#last === 'topic'
+    const followsName = kind === 'namedId' && this.#lastKind === 'topic'
     if (!followsName) {
       this.#topicIndex++
       this.#rowIndex = 0
       this.#row = undefined
     }
     if (end === start) return
-    if (what === 'topic' || what === 'forgotten') this.#topic = this.#texts.idOf(bytes, start, end)
+    if (kind === 'topic' || kind === 'forgotten') this.#topic = this.#texts.idOf(bytes, start, end)
     else {
       if (isZero(bytes, start, end)) return
       const id = this.#topicIds.idOf(bytes, start, end)
-      if (followsName && this.#topic >= 0) this.#name(id, this.#topic)
-      else this.#topic = this.#nameOfId.get(id) ?? this.#lookUp(id)
+      if (followsName && this.#topic >= 0) this.#setTopicName(id, this.#topic)
+      else this.#topic = this.#nameOfId.get(id) ?? this.#resolveTopicId(id)
     }
-    if (what !== 'forgotten' && what !== 'forgottenId') this.#key.add('topic', this.#topic)
+    if (kind !== 'forgotten' && kind !== 'forgottenId') this.#key.add('topic', this.#topic)
     if (this.#hasEarlyError) this.#key.add('failedTopic', this.#topic)
     this.#hasEarlyError = false
   }
 
-  #name(id: number, topic: number): void {
+  #setTopicName(id: number, topic: number): void {
     const previous = this.#nameOfId.get(id)
     if (previous === topic && this.#named.has(id)) return
     this.#named.add(id)
@@ -347,7 +350,7 @@ export class FactReader {
   }
 
   /** Resolves a topic id to a name that is already known; otherwise to the id's own text, until a frame names it. */
-  #lookUp(id: number): number {
+  #resolveTopicId(id: number): number {
     const name = this.#idOfText(this.topics.use(this.#topicIds.textOf(id)))
     this.#nameOfId.set(id, name)
     return name

@@ -3,7 +3,7 @@
  * such objects.
  */
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
-import { WHATS, type What } from './fact-fields.ts'
+import { FACT_KINDS, type FactKind } from './fact-fields.ts'
 
 /** An error code that is not 0. */
 export interface FrameError {
@@ -60,7 +60,9 @@ const MAX_KEY_PAIRS = 10_000
 /** In a shorter key, a linear search for duplicates is faster than a set. */
 const MIN_LENGTH_FOR_SET = 64
 
-export const FACT_CODES = Object.fromEntries(WHATS.map((what, code) => [what, code])) as Readonly<Record<What, number>>
+export const FACT_CODES = Object.fromEntries(FACT_KINDS.map((kind, code) => [kind, code])) as Readonly<
+  Record<FactKind, number>
+>
 
 /** One number for a pair, to put in a set. */
 const packPair = (code: number, value: number): number => code * 2 ** 32 + value
@@ -72,9 +74,9 @@ export class FactKey {
   readonly #seen = new Set<number>()
 
   /** Adds a pair unless the key has it already. */
-  add(what: What, value: number): void {
+  add(kind: FactKind, value: number): void {
     const { pairs } = this
-    const code = FACT_CODES[what]
+    const code = FACT_CODES[kind]
     if (pairs.length < MIN_LENGTH_FOR_SET) {
       for (let at = 0; at < pairs.length; at += 2) if (pairs[at] === code && pairs[at + 1] === value) return
     } else {
@@ -83,12 +85,12 @@ export class FactKey {
       if (this.#seen.has(packPair(code, value))) return
       this.#seen.add(packPair(code, value))
     }
-    this.push(what, value)
+    this.push(kind, value)
   }
 
   /** Adds a pair, even a duplicate. */
-  push(what: What, value: number): void {
-    if (this.pairs.length < 2 * MAX_KEY_PAIRS) this.pairs.push(FACT_CODES[what], value)
+  push(kind: FactKind, value: number): void {
+    if (this.pairs.length < 2 * MAX_KEY_PAIRS) this.pairs.push(FACT_CODES[kind], value)
   }
 
   clear(): void {
@@ -98,19 +100,19 @@ export class FactKey {
   }
 }
 
-interface Kept {
+interface TableEntry {
   readonly key: readonly number[]
   readonly facts: FrameFacts
   /** The next entry with the same hash. */
-  readonly before: Kept | undefined
+  readonly next: TableEntry | undefined
 }
 
 /** Beyond this many different facts, frames get objects of their own. */
-const MOST_KEPT = 1 << 18
+const MAX_TABLE_ENTRIES = 1 << 18
 
 /** Builds the facts for a key, once for all frames with that key. */
 export class FactTable {
-  readonly #byHash = new Map<number, Kept>()
+  readonly #byHash = new Map<number, TableEntry>()
   readonly #textOf: (id: number) => string
   #count = 0
 
@@ -123,23 +125,23 @@ export class FactTable {
     let hash = key.length
     for (const value of key) hash = Math.imul(hash ^ value, 0x01000193)
     const newest = this.#byHash.get(hash)
-    for (let kept = newest; kept; kept = kept.before) if (isSame(kept.key, key)) return kept.facts
+    for (let entry = newest; entry; entry = entry.next) if (isSame(entry.key, key)) return entry.facts
     const facts = this.#make(key)
-    if (this.#count++ < MOST_KEPT) this.#byHash.set(hash, { key: [...key], facts, before: newest })
+    if (this.#count++ < MAX_TABLE_ENTRIES) this.#byHash.set(hash, { key: [...key], facts, next: newest })
     return facts
   }
 
   #make(key: readonly number[]): FrameFacts {
-    const values = new Map<What, number[]>()
+    const values = new Map<FactKind, number[]>()
     for (let at = 0; at < key.length; at += 2) {
-      const what = WHATS[key[at]!]!
-      const known = values.get(what)
+      const kind = FACT_KINDS[key[at]!]!
+      const known = values.get(kind)
       if (known) known.push(key[at + 1]!)
-      else values.set(what, [key[at + 1]!])
+      else values.set(kind, [key[at + 1]!])
     }
-    const numbers = (what: What): readonly number[] => values.get(what) ?? []
-    const texts = (what: What): string[] => numbers(what).map((id) => this.#textOf(id))
-    const number = (what: What): number => numbers(what)[0] ?? 0
+    const numbers = (kind: FactKind): readonly number[] => values.get(kind) ?? []
+    const texts = (kind: FactKind): string[] => numbers(kind).map((id) => this.#textOf(id))
+    const number = (kind: FactKind): number => numbers(kind)[0] ?? 0
     const [hosts, ports] = [texts('host'), numbers('port')]
     return {
       clientId: texts('client')[0],

@@ -5,16 +5,16 @@
 import type { Layout } from '../../layout/layout.ts'
 import { MASK } from '../../layout/secrets.ts'
 
-const MOST_RECORDS = 100
+const MAX_RECORDS = 100
 /** Fields that are shown of a key and of a value. */
-const MOST_FIELDS = 4
+const MAX_FIELDS = 4
 /** These fields only say how to decode the rest, so they are not shown. */
-const QUIET = /^(recordType|version|frameVersion|apiKey|apiVersion)$/
+const HIDDEN_FIELDS = /^(recordType|version|frameVersion|apiKey|apiVersion)$/
 
 /** The layout's keys and values must be decoded already. Passwords and tokens are masked. */
-export function ownRecords(layout: Layout): string[] {
+export function summariseInternalRecords(layout: Layout): string[] {
   const lines: string[] = []
-  for (let row = 0; row < layout.rowCount && lines.length < MOST_RECORDS; row++) {
+  for (let row = 0; row < layout.rowCount && lines.length < MAX_RECORDS; row++) {
     if (layout.shape(row).role !== 'record') continue
     const parts = layout.children(row).flatMap((part) => {
       const { carries } = layout.shape(part)
@@ -29,11 +29,11 @@ function fieldsOf(layout: Layout, part: number): string {
   const fields: string[] = []
   for (const row of layout.children(part)) {
     const { name, role, code, secret } = layout.shape(row)
-    if (role !== 'field' || QUIET.test(name) || !layout.isLeaf(row) || code === 'none') continue
+    if (role !== 'field' || HIDDEN_FIELDS.test(name) || !layout.isLeaf(row) || code === 'none') continue
     const value = layout.value(row)
     const isSimple = typeof value === 'string' || typeof value === 'number' || typeof value === 'bigint'
     if (isSimple && value !== '') fields.push(`${name}=${secret === true ? MASK : String(value)}`)
-    if (fields.length === MOST_FIELDS) break
+    if (fields.length === MAX_FIELDS) break
   }
   return fields.join(' ')
 }

@@ -1,7 +1,7 @@
 /** What a frame says about each partition that it names, in one shape for all APIs. */
 import { int32At, int64At } from '../../bytes/numbers.ts'
 import { API } from '../../catalog/api-keys.ts'
-import type { What } from './fact-fields.ts'
+import type { FactKind } from './fact-fields.ts'
 
 /** Numbers are -1 where the frame does not have them. */
 export class PartitionRow {
@@ -31,15 +31,15 @@ export class PartitionRow {
     readonly place: number,
   ) {}
 
-  read(what: What, bytes: Uint8Array, at: number): void {
-    if (what === 'offset') this.offset = int64At(bytes, at)
-    else if (what === 'highWatermark') this.highWatermark = int64At(bytes, at)
-    else if (what === 'stableOffset') this.stableOffset = int64At(bytes, at)
-    else if (what === 'logStartOffset') this.logStartOffset = int64At(bytes, at)
-    else if (what === 'leader') this.leader = int32At(bytes, at)
-    else if (what === 'leaderEpoch') this.leaderEpoch = int32At(bytes, at)
-    else if (what === 'replica') (this.replicas ??= []).push(int32At(bytes, at))
-    else if (what === 'isr') (this.isr ??= []).push(int32At(bytes, at))
+  read(kind: FactKind, bytes: Uint8Array, at: number): void {
+    if (kind === 'offset') this.offset = int64At(bytes, at)
+    else if (kind === 'highWatermark') this.highWatermark = int64At(bytes, at)
+    else if (kind === 'stableOffset') this.stableOffset = int64At(bytes, at)
+    else if (kind === 'logStartOffset') this.logStartOffset = int64At(bytes, at)
+    else if (kind === 'leader') this.leader = int32At(bytes, at)
+    else if (kind === 'leaderEpoch') this.leaderEpoch = int32At(bytes, at)
+    else if (kind === 'replica') (this.replicas ??= []).push(int32At(bytes, at))
+    else if (kind === 'isr') (this.isr ??= []).push(int32At(bytes, at))
   }
 }
 
@@ -47,7 +47,7 @@ const MAX_PARTITIONS = 2 ** 20
 const MAX_TOPICS = 2 ** 20
 
 /** The indices of a row's group, topic and partition in their arrays, as one number. */
-export const placeOf = (group: number, topic: number, partition: number): number =>
+export const packRowPosition = (group: number, topic: number, partition: number): number =>
   (group * MAX_TOPICS + topic) * MAX_PARTITIONS + partition
 
 const USUAL_ARRAYS = ['Topics', 'Partitions'] as const

@@ -22,13 +22,13 @@ export interface FilterTerm {
 }
 
 /** Units, in microseconds and in bytes. */
-const TIMES: Readonly<Record<string, number>> = { us: 1, µs: 1, ms: 1e3, s: 1e6, min: 60e6 }
-const SIZES: Readonly<Record<string, number>> = { b: 1, kb: 1e3, mb: 1e6, kib: 2 ** 10, mib: 2 ** 20 }
+const TIME_UNITS: Readonly<Record<string, number>> = { us: 1, µs: 1, ms: 1e3, s: 1e6, min: 60e6 }
+const SIZE_UNITS: Readonly<Record<string, number>> = { b: 1, kb: 1e3, mb: 1e6, kib: 2 ** 10, mib: 2 ** 20 }
 
-const ofList = (matches: FilterTerm['matches']): FilterTerm => ({ needs: 'list', matches })
+const listTerm = (matches: FilterTerm['matches']): FilterTerm => ({ needs: 'list', matches })
 
 /** Most exchanges share their facts with others, so the result is cached for each, until a topic id gets its name. */
-function ofFacts(matches: (facts: FrameFacts, topics: readonly string[]) => boolean): FilterTerm {
+function factsTerm(matches: (facts: FrameFacts, topics: readonly string[]) => boolean): FilterTerm {
   let known = new WeakMap<FrameFacts, boolean>()
   let lateNames = 0
   return {
@@ -49,7 +49,8 @@ function ofFacts(matches: (facts: FrameFacts, topics: readonly string[]) => bool
 function orTopicId(value: string, term: FilterTerm): FilterTerm {
   const id = parseTopicId(value)
   if (id === undefined) return term
-  const hasId = (exchange: Exchange): boolean => NAMES.topic!(exchange).includes(topicIndexOf(exchange.list).nameOf(id))
+  const hasId = (exchange: Exchange): boolean =>
+    NAME_PROPERTIES.topic!(exchange).includes(topicIndexOf(exchange.list).nameOf(id))
   return { needs: 'facts', matches: (exchange) => term.matches(exchange) || hasId(exchange) }
 }
 
@@ -60,10 +61,10 @@ const apiKeyOf = (exchange: Exchange): number => exchange.list.apiKey(firstFrame
 const connectionOf = (exchange: Exchange): Connection =>
   exchange.list.connections[exchange.list.connection(firstFrameOf(exchange))]!
 
-export const apiTerm = (apis: ReadonlySet<number>): FilterTerm => ofList((exchange) => apis.has(apiKeyOf(exchange)))
+export const apiTerm = (apis: ReadonlySet<number>): FilterTerm => listTerm((exchange) => apis.has(apiKeyOf(exchange)))
 
 const apisContaining = (text: string): Set<number> =>
-  new Set(listApis().flatMap(({ apiKey, name }) => (has([name], text) ? [apiKey] : [])))
+  new Set(listApis().flatMap(({ apiKey, name }) => (someContains([name], text) ? [apiKey] : [])))
 
 /** Empty if the client has none. */
 export const clientIdOf = (exchange: Exchange): string =>
@@ -77,31 +78,31 @@ const isUnanswered = ({ list, request, response, facts, isAwaited }: Exchange): 
   isAwaited?.() !== true &&
   !(list.apiKey(request) === API.Produce && facts().some(({ isOneWay }) => isOneWay))
 
-const has = (names: readonly string[], part: string): boolean =>
+const someContains = (names: readonly string[], part: string): boolean =>
   names.some((name) => name.toLowerCase().includes(part.toLowerCase()))
 
 /** The quantities of an exchange, and their units. */
 const MEASURES = {
-  latency: { units: TIMES, example: 'ms', of: (exchange: Exchange) => [latencyOf(exchange) ?? []].flat() },
+  latency: { units: TIME_UNITS, example: 'ms', of: (exchange: Exchange) => [latencyOf(exchange) ?? []].flat() },
   size: {
-    units: SIZES,
+    units: SIZE_UNITS,
     example: 'kB',
     of: (exchange: Exchange) => framesOf(exchange).map((frame) => exchange.list.size(frame)),
   },
-  time: { units: TIMES, example: 's', of: (exchange: Exchange) => [exchange.list.time(firstFrameOf(exchange))] },
+  time: { units: TIME_UNITS, example: 's', of: (exchange: Exchange) => [exchange.list.time(firstFrameOf(exchange))] },
 }
 
-function measure(name: keyof typeof MEASURES, operator: Operator, text: string): FilterTerm | undefined {
+function measureTerm(name: keyof typeof MEASURES, operator: Operator, text: string): FilterTerm | undefined {
   const { units, of } = MEASURES[name]
   const [, amount, unit = ''] = /^(-?\d+(?:\.\d+)?)(\D+)$/.exec(text.toLowerCase()) ?? []
   if (!Object.hasOwn(units, unit)) return undefined
   // 1.001 * 1e6 is not exact.
   const limit = Number((Number(amount) * units[unit]!).toPrecision(15))
-  return ofList((exchange) => of(exchange).some((value) => compare(value, operator, limit)))
+  return listTerm((exchange) => of(exchange).some((value) => compare(value, operator, limit)))
 }
 
 /** The properties that are names. `=` compares the whole name, and `:` searches for a part of it. */
-const NAMES: Readonly<Record<string, (exchange: Exchange) => readonly string[]>> = {
+const NAME_PROPERTIES: Readonly<Record<string, (exchange: Exchange) => readonly string[]>> = {
   api: (exchange) => [apiName(apiKeyOf(exchange)), String(apiKeyOf(exchange))],
   broker: (exchange) => [endpointsOf(connectionOf(exchange)).broker],
   client: (exchange) => [clientIdOf(exchange)],
@@ -110,14 +111,15 @@ const NAMES: Readonly<Record<string, (exchange: Exchange) => readonly string[]>>
 }
 
 /** Properties are in lower case, because `Topic` and `Size` are also fields. */
-export const isProperty = (name: string): boolean => Object.hasOwn(MEASURES, name) || Object.hasOwn(NAMES, name)
+export const isProperty = (name: string): boolean =>
+  Object.hasOwn(MEASURES, name) || Object.hasOwn(NAME_PROPERTIES, name)
 
-export function property(name: string, operator: Operator, value: string): FilterTerm | string {
-  const namesOf = NAMES[name]
+export function propertyTerm(name: string, operator: Operator, value: string): FilterTerm | string {
+  const namesOf = NAME_PROPERTIES[name]
   if (!namesOf) {
     const measured = name as keyof typeof MEASURES
     return (
-      measure(measured, operator, value) ??
+      measureTerm(measured, operator, value) ??
       `${name} needs a unit, such as ${name}${operator}100${MEASURES[measured].example}.`
     )
   }
@@ -127,20 +129,20 @@ export function property(name: string, operator: Operator, value: string): Filte
   return { needs: 'facts', matches: (exchange) => matches(exchange) === (operator === '=') }
 }
 
-const WORDS: Readonly<Record<string, () => FilterTerm>> = {
-  error: () => ofFacts(({ errors }) => errors.length > 0),
-  records: () => ofFacts((facts) => countDeclared(facts) > 0),
-  throttled: () => ofFacts(({ throttle }) => throttle > 0),
+const WORD_TERMS: Readonly<Record<string, () => FilterTerm>> = {
+  error: () => factsTerm(({ errors }) => errors.length > 0),
+  records: () => factsTerm((facts) => countDeclared(facts) > 0),
+  throttled: () => factsTerm(({ throttle }) => throttle > 0),
   waiting: () => ({ needs: 'facts', matches: (exchange) => waitOf(exchange) === 'waits' }),
   slow: () => ({ needs: 'facts', matches: (exchange) => waitOf(exchange) === 'slow' }),
-  unanswered: () => ofList(isUnanswered),
-  incomplete: () => ofList((exchange) => framesOf(exchange).some((frame) => !exchange.list.isComplete(frame))),
+  unanswered: () => listTerm(isUnanswered),
+  incomplete: () => listTerm((exchange) => framesOf(exchange).some((frame) => !exchange.list.isComplete(frame))),
 }
 
-export const FILTER_WORDS: readonly string[] = /* @__PURE__ */ Object.keys(WORDS).concat(NOTE_KINDS)
+export const FILTER_WORDS: readonly string[] = /* @__PURE__ */ Object.keys(WORD_TERMS).concat(NOTE_KINDS)
 
 /** The values of `is:`. As bare words they would change the meaning of a search. */
-export const STATES: Readonly<Record<string, FilterTerm['matches']>> = {
+export const STATE_TERMS: Readonly<Record<string, FilterTerm['matches']>> = {
   failed: hasFailed,
   'no-response': lacksResponse,
 }
@@ -149,21 +151,21 @@ export function word(text: string): FilterTerm | string {
   const [, operator, amount] = /^([<>]=?)(\d.*)$/.exec(text) ?? []
   if (amount !== undefined)
     return (
-      measure('latency', operator as Operator, amount) ??
-      measure('size', operator as Operator, amount) ??
+      measureTerm('latency', operator as Operator, amount) ??
+      measureTerm('size', operator as Operator, amount) ??
       `${text} needs a unit, such as ${text.replace(/[^<>=\d.].*$/, '')}ms or 10kB.`
     )
   const version = /^v(\d+)$/i.exec(text)?.[1]
   if (version !== undefined)
-    return ofList(({ list, request, response }) => list.version(Math.max(request, response)) === Number(version))
-  if (Object.hasOwn(WORDS, text.toLowerCase())) return WORDS[text.toLowerCase()]!()
+    return listTerm(({ list, request, response }) => list.version(Math.max(request, response)) === Number(version))
+  if (Object.hasOwn(WORD_TERMS, text.toLowerCase())) return WORD_TERMS[text.toLowerCase()]!()
   const kind = NOTE_KINDS.find((name) => name === text.toLowerCase())
   if (kind !== undefined)
     return { needs: 'facts', matches: (exchange) => exchange.notes().some((note) => note.kind === kind) }
-  const isName = ofFacts(
+  const isName = factsTerm(
     ({ clientId = '', groups, contents, reasons, brokers, errors }, topics) =>
-      has([clientId, ...topics, ...groups, ...contents, ...reasons, ...brokers], text) ||
-      errors.some(({ code, name }) => String(code) === text || has([name], text)),
+      someContains([clientId, ...topics, ...groups, ...contents, ...reasons, ...brokers], text) ||
+      errors.some(({ code, name }) => String(code) === text || someContains([name], text)),
   )
   // A part of an API's name matches too, so that results appear during typing.
   const apis = apisContaining(text)
@@ -179,35 +181,35 @@ export function word(text: string): FilterTerm | string {
 }
 
 /** The keys of `key:value` terms. */
-const KEYS: Readonly<Record<string, (value: string, isQuoted?: boolean) => FilterTerm | string>> = {
+const KEYED_TERMS: Readonly<Record<string, (value: string, isQuoted?: boolean) => FilterTerm | string>> = {
   api: (value) => {
     const apis = /^\d+$/.test(value) ? new Set([Number(value)]) : apisContaining(value)
     return apis.size > 0 ? apiTerm(apis) : `There is no API "${value}".`
   },
-  broker: (value) => ofList((exchange) => has(NAMES.broker!(exchange), value)),
+  broker: (value) => listTerm((exchange) => someContains(NAME_PROPERTIES.broker!(exchange), value)),
   is: (value) =>
-    Object.hasOwn(STATES, value)
-      ? { needs: 'facts', matches: STATES[value]! }
+    Object.hasOwn(STATE_TERMS, value)
+      ? { needs: 'facts', matches: STATE_TERMS[value]! }
       : `There is no filter "is:${value}"; there are is:failed and is:no-response.`,
   topic: (value) =>
     orTopicId(
       value,
-      ofFacts((_, topics) => has(topics, value)),
+      factsTerm((_, topics) => someContains(topics, value)),
     ),
-  group: (value) => ofFacts(({ groups }) => has(groups, value)),
-  client: (value) => ofFacts(({ clientId = '' }) => has([clientId], value)),
+  group: (value) => factsTerm(({ groups }) => someContains(groups, value)),
+  client: (value) => factsTerm(({ clientId = '' }) => someContains([clientId], value)),
   error: (value) =>
-    ofFacts(({ errors }) => errors.some(({ code, name }) => String(code) === value || has([name], value))),
-  connection: (value) => ofList((exchange) => String(exchange.list.connection(framesOf(exchange)[0]!)) === value),
-  id: (value) => ofList((exchange) => String(exchange.list.correlationId(framesOf(exchange)[0]!)) === value),
+    factsTerm(({ errors }) => errors.some(({ code, name }) => String(code) === value || someContains([name], value))),
+  connection: (value) => listTerm((exchange) => String(exchange.list.connection(framesOf(exchange)[0]!)) === value),
+  id: (value) => listTerm((exchange) => String(exchange.list.correlationId(framesOf(exchange)[0]!)) === value),
   ...RECORD_KEYS,
 }
 
-export const FILTER_KEYS: readonly string[] = /* @__PURE__ */ Object.keys(KEYS)
+export const FILTER_KEYS: readonly string[] = /* @__PURE__ */ Object.keys(KEYED_TERMS)
 
-export const isFilterKey = (key: string): boolean => Object.hasOwn(KEYS, key)
+export const isFilterKey = (key: string): boolean => Object.hasOwn(KEYED_TERMS, key)
 
-export const keyed = (key: string, value: string, isQuoted?: boolean): FilterTerm | string =>
+export const keyedTerm = (key: string, value: string, isQuoted?: boolean): FilterTerm | string =>
   isFilterKey(key)
-    ? KEYS[key]!(value, isQuoted)
+    ? KEYED_TERMS[key]!(value, isQuoted)
     : `There is no filter "${key}:"; there are ${FILTER_KEYS.map((name) => `${name}:`).join(', ')}.`

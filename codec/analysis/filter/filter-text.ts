@@ -2,10 +2,10 @@
 import { listApis } from '../../catalog/apis.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import { knownFields, quoteFilterValue } from './filter-fields.ts'
-import { FILTER_KEYS, FILTER_WORDS, STATES } from './filter-terms.ts'
+import { FILTER_KEYS, FILTER_WORDS, STATE_TERMS } from './filter-terms.ts'
 
 /** Puts the text in parentheses if it has a top-level `||`. */
-function grouped(text: string): string {
+function parenthesise(text: string): string {
   let depth = 0
   for (const [token] of text.matchAll(/"[^"]*"|\|\||[()]/g)) {
     if (token === '||' && depth === 0) return `(${text})`
@@ -36,7 +36,7 @@ export function withTimeRange(filter: string, range: TimeRange | undefined): str
 
 /** The filter that matches what both match. */
 export function narrowFilter(filter: string, term: string): string {
-  const [first, second] = [grouped(filter.trim()), grouped(term)]
+  const [first, second] = [parenthesise(filter.trim()), parenthesise(term)]
   if (first === '') return term
   return ` ${first} `.includes(` ${second} `) ? filter : `${first} ${second}`
 }
@@ -84,7 +84,7 @@ function listValues(prefix: string, names: FilterNames): FilterNames {
   const all: FilterNames = {
     ...names,
     api: listTerms().API!,
-    is: Object.keys(STATES),
+    is: Object.keys(STATE_TERMS),
     error: errors.slice(1),
     errorcode: errors,
   }

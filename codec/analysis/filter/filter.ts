@@ -1,9 +1,9 @@
 /** The filter language of page and CLI: `Fetch error latency>100ms (topic:orders || Acks=0) "kettle"`. */
 import { getApi } from '../../catalog/apis.ts'
 import { fieldTerms, isKnownField, type Operator } from './filter-fields.ts'
-import { apiTerm, type FilterTerm, isFilterKey, isProperty, keyed, property, word } from './filter-terms.ts'
+import { apiTerm, type FilterTerm, isFilterKey, isProperty, keyedTerm, propertyTerm, word } from './filter-terms.ts'
 import type { Exchange } from '../outcome.ts'
-import { containing } from '../records/record-terms.ts'
+import { containsTerm } from '../records/record-terms.ts'
 
 export type { Exchange, FilterTerm }
 export { latencyOf, waitOf } from '../outcome.ts'
@@ -86,10 +86,10 @@ class Parser {
     if (name !== undefined) return this.#comparison(name, (operator === '==' ? '=' : operator) as Operator, start)
     const key = this.#eat(/([a-z]+):/iy)?.[1]?.toLowerCase()
     const { value, isQuoted } = this.#value()
-    if (key === undefined) return isQuoted ? [containing(value)] : this.#word(value)
+    if (key === undefined) return isQuoted ? [containsTerm(value)] : this.#word(value)
     if (value === '' && !isQuoted) return isFilterKey(key) ? [] : this.#word(`${key}:`)
     const api = key === 'api' ? getApi(/^\d+$/.test(value) ? Number(value) : value) : undefined
-    return api?.apiKey ?? asTerms(keyed(key, value, isQuoted))
+    return api?.apiKey ?? asTerms(keyedTerm(key, value, isQuoted))
   }
 
   #group(): FilterTerm[] | string {
@@ -111,7 +111,7 @@ class Parser {
     const { value, isQuoted } = this.#value()
     if (value === '' && !isQuoted) return []
     const terms = isProperty(name)
-      ? asTerms(property(name, operator, value))
+      ? asTerms(propertyTerm(name, operator, value))
       : fieldTerms(name, operator, value, isQuoted)
     if (!isProperty(name) && !isKnownField(name)) this.hint ??= `No Kafka schema has a field "${name}".`
     if (typeof terms === 'string' || operator !== '=') return terms

@@ -7,7 +7,7 @@ import { findOutages, type Outage } from '../model/outages.ts'
 import type { Session } from '../model/parties.ts'
 import { type LeaderChange, NO_LEADER } from '../model/partitions.ts'
 import { isRetriable } from '../model/retries.ts'
-import { MIN_WAIT, type Wait } from '../model/waits.ts'
+import { MIN_WAIT_MICROS, type Wait } from '../model/waits.ts'
 import type { Finding, Found } from './finding-log.ts'
 import {
   formatTimes,
@@ -144,7 +144,7 @@ function stallsOf(waits: readonly Wait[]): { start: number; end: number }[] {
   const stalls: { start: number; end: number }[] = []
   for (const { start, end } of waits) {
     const last = stalls.at(-1)
-    if (last && start <= last.end + MIN_WAIT / 10) last.end = Math.max(last.end, end)
+    if (last && start <= last.end + MIN_WAIT_MICROS / 10) last.end = Math.max(last.end, end)
     else stalls.push({ start, end })
   }
   return stalls
@@ -174,7 +174,7 @@ function judgeWaits(model: ClusterModel, waits: readonly Wait[]) {
       frames: waits.map(({ request }) => request),
       explains: (other: Finding, session: Session): boolean =>
         // Waits that end together have one cause.
-        (isLong || (other.code === 'slow-replication' && Math.abs(other.end - end) < MIN_WAIT / 2)) &&
+        (isLong || (other.code === 'slow-replication' && Math.abs(other.end - end) < MIN_WAIT_MICROS / 2)) &&
         isWithin(other, start, end + NEAR) &&
         (isSymptom(other) ||
           (other.code === 'closed-by-broker' &&

@@ -6,7 +6,7 @@ import { decodeListedFrame } from '../../conversation/message-body.ts'
 import { findField, pathOf } from '../../layout/find-field.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
 import { type Advertised, advertisedIn, mayBeAt, normaliseAddress } from '../model/brokers.ts'
-import { SYN_TIMEOUT } from '../model/outages.ts'
+import { SYN_TIMEOUT_MICROS } from '../model/outages.ts'
 import { HANDSHAKE_APIS, type Session } from '../model/parties.ts'
 import { capitalise, formatDuration, formatSize } from '../../bytes/quantities.ts'
 import { titleOf } from './requests.ts'
@@ -97,7 +97,7 @@ export const advertisedListenerUnreachable: Rule = ({ list, model: { parties }, 
     },
     end(attempt) {
       const { failure: reason, time = 0 } = attempt.connection
-      if (reason === undefined || (reason === 'unanswered' && list.endTime - time < SYN_TIMEOUT)) return
+      if (reason === undefined || (reason === 'unanswered' && list.endTime - time < SYN_TIMEOUT_MICROS)) return
       // An address that has worked is right.
       const source = attempt.listener.firstResponse < time ? undefined : findSource(attempt)
       // A broker restarts, or `localhost` is tried over IPv6 first.

@@ -2,7 +2,7 @@
 import { quotedText } from '../../bytes/visible-text.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { formatDuration, formatNames } from '../../bytes/quantities.ts'
-import type { Group, Member } from '../model/members.ts'
+import type { Group, GroupMember } from '../model/members.ts'
 import type { Client, Session } from '../model/parties.ts'
 import type { Rebalance } from '../model/rebalances.ts'
 import { isMembershipError } from '../usual-errors.ts'
@@ -32,11 +32,11 @@ export const pollIntervalExceeded: Rule = ({ model }) => ({
       const latestJoins = new Map(
         group.members.flatMap((one) => (one.joined ? [[one.joined.session, one] as const] : [])),
       )
-      const saysSo = ({ departure }: Member): boolean => /poll.(?:timeout|interval)/i.test(departure?.reason ?? '')
+      const saysSo = ({ departure }: GroupMember): boolean => /poll.(?:timeout|interval)/i.test(departure?.reason ?? '')
       // Other clients give no reason, but join again without a restart.
-      const intervalOf = (one: Member): number =>
+      const intervalOf = (one: GroupMember): number =>
         one.pollIntervalMs ?? latestJoins.get(one.session!)?.pollIntervalMs ?? 0
-      const isLikely = (one: Member): boolean =>
+      const isLikely = (one: GroupMember): boolean =>
         one.departure!.reason === undefined &&
         intervalOf(one) > 0 &&
         one.departure!.time - (one.lastJoin ?? 0) >= intervalOf(one) * 1000 &&
@@ -70,7 +70,7 @@ const MIN_SESSION_TIMEOUT = 6e6
 export const sessionTimedOut: Rule = ({ model }) => ({
   review: () =>
     [...model.groups.all.values()].flatMap((group) => {
-      const silenceOf = ({ departure, lastAccepted = Infinity }: Member): number => departure!.time - lastAccepted
+      const silenceOf = ({ departure, lastAccepted = Infinity }: GroupMember): number => departure!.time - lastAccepted
       const silent = group.members.filter(
         (one) =>
           one.departure?.how === 'expelled' &&
@@ -100,13 +100,13 @@ export const sessionTimedOut: Rule = ({ model }) => ({
 
 /** A member that has ended, with the members before it that it had replaced. */
 interface Ending {
-  readonly member: Member
+  readonly member: GroupMember
   readonly time: number
   readonly hasVanished: boolean
 }
 
 /** A member that dies sends nothing, but its connection closes, or the group goes on without it. */
-function endingOf(member: Member): Ending | undefined {
+function endingOf(member: GroupMember): Ending | undefined {
   const { departure, session, lastAccepted } = member
   if (departure && departure.how !== 'dropped') return { member, time: departure.time, hasVanished: false }
   const closed = session?.connection.closed
@@ -123,7 +123,7 @@ function longestChain({ members }: Group): readonly Ending[] {
   const endings = members
     .flatMap((one) => (one.instanceId === undefined ? (endingOf(one) ?? []) : []))
     .sort((a, b) => a.time - b.time)
-  const chains = new Map<Member, readonly Ending[]>()
+  const chains = new Map<GroupMember, readonly Ending[]>()
   const unreplaced: Ending[] = []
   let longest: readonly Ending[] = []
   let next = 0

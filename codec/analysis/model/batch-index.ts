@@ -54,13 +54,15 @@ export class BatchIndex {
   /** Forgets the batches of earlier frames. */
   dropBefore(frame: number): true {
     if (frame <= this.#oldestFrame) return true
-    const isKept = (_: number, at: number, block: number[]): boolean =>
+    const isRetained = (_: number, at: number, block: number[]): boolean =>
       block[at - (at % COLUMNS) + COLUMN.frame]! >= frame
     const hasOld = (block: number[]): boolean => {
       for (let at = COLUMN.frame; at < block.length; at += COLUMNS) if (block[at]! < frame) return true
       return false
     }
-    this.blocks = this.blocks.map((block) => (hasOld(block) ? block.filter(isKept) : block)).filter((one) => one.length)
+    this.blocks = this.blocks
+      .map((block) => (hasOld(block) ? block.filter(isRetained) : block))
+      .filter((one) => one.length)
     this.size = this.blocks.reduce((sum, block) => sum + block.length / COLUMNS, 0)
     this.#oldestFrame = this.size === 0 ? Infinity : frame
     return true
@@ -72,7 +74,7 @@ export class BatchIndex {
     const block = this.blocks[index]
     const at = block ? findRow(block, offset) : 0
     const previous = at - COLUMNS
-    if (block?.[previous] === offset && IDENTITY.every((column) => block[previous + column] === row[column])) {
+    if (block?.[previous] === offset && IDENTITY_COLUMNS.every((column) => block[previous + column] === row[column])) {
       block[previous + COLUMN.ending] = Math.max(block[previous + COLUMN.ending]!, row[COLUMN.ending]!)
       return
     }
@@ -99,7 +101,7 @@ export class BatchIndex {
   }
 }
 
-const IDENTITY = [COLUMN.span, COLUMN.records, COLUMN.producerId]
+const IDENTITY_COLUMNS = [COLUMN.span, COLUMN.records, COLUMN.producerId]
 
 /** The position after the last row that begins at or before an offset. */
 function findRow(block: readonly number[], offset: number): number {

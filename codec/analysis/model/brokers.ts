@@ -13,7 +13,7 @@ export interface Advertised {
   readonly address: string
 }
 
-export interface Broker {
+export interface BrokerIdentity {
   readonly id: number | null
   /** Equal for the listeners of one broker. */
   readonly key: string
@@ -114,7 +114,7 @@ export class Brokers {
   takeResponse(frame: SeenFrame): void {
     const { apiKey, facts, session, time } = frame
     const { listener } = session
-    if (facts.brokers.length > 0 && this.#lastFacts.get(listener) !== facts) this.#takeBrokers(frame)
+    if (facts.brokers.length > 0 && this.#lastFacts.get(listener) !== facts) this.#learnBrokers(frame)
     if (apiKey === API.Metadata) this.lastMetadata = time
     if (apiKey !== API.DescribeQuorum && apiKey !== API.DescribeCluster) return
     const { nodes = [], brokers = [] } = bodyOf<NodeFields>(frame)
@@ -133,7 +133,7 @@ export class Brokers {
   }
 
   /** A listener that never names itself belongs to the only known broker on its host. */
-  brokerAt(listener: Listener): Broker {
+  brokerAt(listener: Listener): BrokerIdentity {
     const own = this.#identify(listener) ?? (listener.proxy && this.#identify(listener.proxy))
     if (own) return own
     const host = hostOf(listener.normal)
@@ -160,7 +160,7 @@ export class Brokers {
     return id !== null && this.isOnlyController(id) ? `controller ${id}` : this.nameOf(listener)
   }
 
-  #identify(listener: Pick<Listener, 'normal' | 'node' | 'clusterId'>): Broker | undefined {
+  #identify(listener: Pick<Listener, 'normal' | 'node' | 'clusterId'>): BrokerIdentity | undefined {
     const id = this.nodeAt(listener)
     const { clusterId = this.#firstClusterId } = this.#advertised.get(listener.normal)?.by ?? listener
     return id === undefined ? undefined : { id, key: `${clusterId ?? ''} ${id}` }
@@ -172,7 +172,7 @@ export class Brokers {
       setBounded(this.#advertised, normaliseAddress(`${host}:${port}`), { node, by })
   }
 
-  #takeBrokers({ session: { listener }, facts, apiKey, details, time }: SeenFrame): void {
+  #learnBrokers({ session: { listener }, facts, apiKey, details, time }: SeenFrame): void {
     const all = advertisedIn(facts)
     for (const { node, address } of all) setBounded(this.#advertised, normaliseAddress(address), { node, by: listener })
     if (apiKey !== API.Metadata) return

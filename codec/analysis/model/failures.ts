@@ -20,7 +20,7 @@ export interface Failure {
 }
 
 /** No client backs off for this long. */
-const MAX_BACKOFF = 5e6
+const MAX_BACKOFF_MICROS = 5e6
 
 export class Failures {
   /**
@@ -51,7 +51,7 @@ export class Failures {
       const start = frame.request < 0 ? time : frame.list.time(frame.request)
       const failure = open.get(subject) ?? { subject, start, end: time, attempts: 0, repairedAt: undefined }
       if (failure.attempts++ === 0) setBounded(open, subject, failure)
-      else if (start - failure.end > MAX_BACKOFF) failure.start += start - failure.end
+      else if (start - failure.end > MAX_BACKOFF_MICROS) failure.start += start - failure.end
       failure.end = time
       this.latest.push({ failure, code })
     }

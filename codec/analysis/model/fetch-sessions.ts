@@ -4,7 +4,7 @@ import type { FrameFacts } from '../facts/frame-facts.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { setBounded, ShortLivedMap } from '../../conversation/bounded-collections.ts'
 
-interface Session {
+interface FetchSession {
   /** The partitions of each topic, by the topic's number in the `FactReader`. */
   readonly topics: Map<number, Set<number>>
   /** The offsets held back by an open transaction, according to the last response that had partitions. */
@@ -13,12 +13,12 @@ interface Session {
    * Caches the last request's facts, as read and with all topics of the session. Most requests of a session have the
    * same.
    */
-  last?: Whole | undefined
+  last?: CompletedFacts | undefined
   /** Caches the last response's facts, as read and with `openOffsets`. */
-  lastAnswer?: Whole | undefined
+  lastResponse?: CompletedFacts | undefined
 }
 
-interface Whole {
+interface CompletedFacts {
   readonly read: FrameFacts
   readonly whole: FrameFacts
 }
@@ -36,9 +36,9 @@ export class FetchSessions {
   /** By connection: its latest session id, and that session's key in `#sessions`. */
   readonly #latest: { readonly sessionId: number; readonly name: string }[] = []
   /** By broker and session. */
-  readonly #sessions = new Map<string, Session>()
+  readonly #sessions = new Map<string, FetchSession>()
   /** By request: new sessions that wait for the response with their id. */
-  readonly #new = new ShortLivedMap<Session>()
+  readonly #unconfirmed = new ShortLivedMap<FetchSession>()
   readonly #wholeFacts = new WeakMap<FrameFacts, Map<string, FrameFacts>>()
 
   constructor(list: FrameList, reader: FactReader) {
@@ -55,9 +55,9 @@ export class FetchSessions {
     const { sessionId, sessionEpoch } = this.#reader.details
     const name = this.#nameOf(index, sessionId)
     if (index !== request) {
-      const begun = this.#new.get(request)
-      this.#new.delete(request)
-      if (!begun) return this.#answered(this.#sessions.get(name), facts)
+      const begun = this.#unconfirmed.get(request)
+      this.#unconfirmed.delete(request)
+      if (!begun) return this.#completeResponse(this.#sessions.get(name), facts)
       if (sessionId === 0) return facts
       setBounded(this.#sessions, name, begun)
       begun.openOffsets = facts.openOffsets
@@ -70,27 +70,27 @@ export class FetchSessions {
       return facts
     }
     if (sessionEpoch === FIRST_EPOCH) {
-      const session: Session = { topics: new Map(), openOffsets: 0 }
-      this.#change(session)
-      this.#new.set(request, session)
+      const session: FetchSession = { topics: new Map(), openOffsets: 0 }
+      this.#updatePartitions(session)
+      this.#unconfirmed.set(request, session)
       return facts
     }
     const session = this.#sessions.get(name)
     if (!session) return facts
-    this.#change(session)
+    this.#updatePartitions(session)
     if (session.last?.read !== facts) session.last = { read: facts, whole: this.#withTopics(facts, session) }
     return session.last.whole
   }
 
   /** A response within a session omits the partitions that have not changed. */
-  #answered(session: Session | undefined, facts: FrameFacts): FrameFacts {
+  #completeResponse(session: FetchSession | undefined, facts: FrameFacts): FrameFacts {
     if (!session) return facts
     if (this.#reader.details.rows.length > 0) session.openOffsets = facts.openOffsets
     const { openOffsets } = session
     if (openOffsets === facts.openOffsets) return facts
-    if (session.lastAnswer?.read !== facts || session.lastAnswer.whole.openOffsets !== openOffsets)
-      session.lastAnswer = { read: facts, whole: { ...facts, openOffsets } }
-    return session.lastAnswer.whole
+    if (session.lastResponse?.read !== facts || session.lastResponse.whole.openOffsets !== openOffsets)
+      session.lastResponse = { read: facts, whole: { ...facts, openOffsets } }
+    return session.lastResponse.whole
   }
 
   #nameOf(index: number, sessionId: number): string {
@@ -106,7 +106,7 @@ export class FetchSessions {
   }
 
   /** Adds and removes the partitions that the request names. */
-  #change(session: Session): void {
+  #updatePartitions(session: FetchSession): void {
     const { topics } = session
     const { rows, forgotten } = this.#reader.details
     for (const { topic, partition } of rows) {
@@ -122,7 +122,7 @@ export class FetchSessions {
     if (rows.length + forgotten.length > 0) session.last = undefined
   }
 
-  #withTopics(facts: FrameFacts, { topics }: Session): FrameFacts {
+  #withTopics(facts: FrameFacts, { topics }: FetchSession): FrameFacts {
     // Every request that moves an offset comes here, and the analysis keeps each frame's facts.
     const key = [...topics.keys()].join()
     const byTopics = this.#wholeFacts.get(facts) ?? new Map<string, FrameFacts>()

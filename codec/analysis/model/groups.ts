@@ -6,11 +6,11 @@ import {
   assignedByIds,
   type AssignedTopic,
   type Assignment,
-  type Departure,
+  type MemberDeparture,
   Group,
   type GroupProtocol,
   isSameAssignment,
-  Member,
+  GroupMember,
   parseAssignment,
 } from './members.ts'
 import type { SeenFrame } from './seen-frame.ts'
@@ -52,7 +52,7 @@ const MAX_ASSIGNMENTS = 2000
 export class Groups {
   readonly all = new Map<string, Group>()
   /** By group, topic and partition: the member that it was last assigned to. */
-  readonly #owners = new WeakMap<Group, Map<string, Member>>()
+  readonly #owners = new WeakMap<Group, Map<string, GroupMember>>()
 
   takeRequest(frame: SeenFrame): void {
     const { apiKey, facts, session } = frame
@@ -105,9 +105,9 @@ export class Groups {
     const member = isNew ? join(frame, group, id, sent, 'MemberId') : memberOf(group, id)
     member.session = session
     member.lastAccepted = frame.time
-    if (apiKey === API.JoinGroup) takeJoined(frame, group, member, body)
-    else if (apiKey === API.SyncGroup) this.#takeSynced(frame, group, member, sent, body)
-    else if (apiKey !== API.Heartbeat) this.#takeHeartbeat(frame, group, member, body)
+    if (apiKey === API.JoinGroup) handleJoinResponse(frame, group, member, body)
+    else if (apiKey === API.SyncGroup) this.#handleSyncResponse(frame, group, member, sent, body)
+    else if (apiKey !== API.Heartbeat) this.#handleHeartbeatResponse(frame, group, member, body)
     else if (member.status.value === undefined) {
       member.status.infer('member', frame, 'ErrorCode')
       member.epoch.infer(sent.generationId ?? -1, frame, 'ErrorCode')
@@ -136,7 +136,7 @@ export class Groups {
       group.assignments = group.assignments.filter(({ frame, to }) => frame >= first || to === null)
   }
 
-  #takeSynced(frame: SeenFrame, group: Group, member: Member, sent: Fields, { assignment }: Fields): void {
+  #handleSyncResponse(frame: SeenFrame, group: Group, member: GroupMember, sent: Fields, { assignment }: Fields): void {
     const { generationId = -1, assignments = [] } = sent
     member.status.infer('member', frame, 'ErrorCode')
     if (generationId >= (group.generation.value ?? -1) && group.state.value !== 'PreparingRebalance')
@@ -157,7 +157,12 @@ export class Groups {
     }
   }
 
-  #takeHeartbeat(frame: SeenFrame, group: Group, member: Member, { memberEpoch = 0, assignment }: Fields): void {
+  #handleHeartbeatResponse(
+    frame: SeenFrame,
+    group: Group,
+    member: GroupMember,
+    { memberEpoch = 0, assignment }: Fields,
+  ): void {
     const isChanged = member.epoch.set(memberEpoch, frame, 'MemberEpoch')
     member.status.infer('member', frame, 'MemberEpoch')
     if (memberEpoch > (group.generation.value ?? -1)) group.generation.infer(memberEpoch, frame, 'MemberEpoch')
@@ -170,14 +175,14 @@ export class Groups {
   #assign(
     frame: SeenFrame,
     group: Group,
-    member: Member,
+    member: GroupMember,
     topics: readonly AssignedTopic[],
     field: string | undefined,
     source = frame.index,
   ): void {
     if (isSameAssignment(member.period?.topics, topics)) return
     // A member that crashes sends nothing, but its partitions go to others. Only share groups share them.
-    if (group.protocol !== 'share') this.#takeOver(frame, group, member, topics, field ?? 'ErrorCode')
+    if (group.protocol !== 'share') this.#transferOwnership(frame, group, member, topics, field ?? 'ErrorCode')
     endPeriod(member, frame.time)
     if (field === undefined) member.assignment.infer(topics, frame, 'ErrorCode')
     else member.assignment.set(topics, frame, field)
@@ -187,8 +192,14 @@ export class Groups {
     group.omitted++
   }
 
-  #takeOver(frame: SeenFrame, group: Group, member: Member, topics: readonly AssignedTopic[], field: string): void {
-    const owners = this.#owners.get(group) ?? new Map<string, Member>()
+  #transferOwnership(
+    frame: SeenFrame,
+    group: Group,
+    member: GroupMember,
+    topics: readonly AssignedTopic[],
+    field: string,
+  ): void {
+    const owners = this.#owners.get(group) ?? new Map<string, GroupMember>()
     this.#owners.set(group, owners)
     for (const { topic, partitions } of topics)
       for (const partition of partitions) {
@@ -208,16 +219,16 @@ export class Groups {
   }
 }
 
-function memberOf(group: Group, id: string): Member {
+function memberOf(group: Group, id: string): GroupMember {
   let member = group.current.get(id)
   if (member) return member
-  setBounded(group.current, id, (member = new Member(id)))
+  setBounded(group.current, id, (member = new GroupMember(id)))
   pushBounded(group.members, member)
   return member
 }
 
 /** `frame` is the request, or its response if only that has the member id. */
-function join(frame: SeenFrame, group: Group, id: string, sent: Fields, field: string): Member {
+function join(frame: SeenFrame, group: Group, id: string, sent: Fields, field: string): GroupMember {
   const { session, request, list } = frame
   const member = memberOf(group, id)
   const time = list.time(request)
@@ -233,7 +244,7 @@ function join(frame: SeenFrame, group: Group, id: string, sent: Fields, field: s
   return member
 }
 
-function takeJoined(frame: SeenFrame, group: Group, member: Member, body: Fields): void {
+function handleJoinResponse(frame: SeenFrame, group: Group, member: GroupMember, body: Fields): void {
   const { generationId = -1, protocolName, leader = '', members = [] } = body
   member.epoch.set(generationId, frame, 'GenerationId')
   member.status.infer('member', frame, 'GenerationId')
@@ -250,10 +261,10 @@ function takeJoined(frame: SeenFrame, group: Group, member: Member, body: Fields
 function reconcile(
   frame: SeenFrame,
   group: Group,
-  owners: ReadonlyMap<string, Member> | undefined,
+  owners: ReadonlyMap<string, GroupMember> | undefined,
   field: string,
 ): void {
-  const isSettled = ({ epoch, assignment, owned }: Member): boolean =>
+  const isSettled = ({ epoch, assignment, owned }: GroupMember): boolean =>
     epoch.value === group.generation.value &&
     (group.protocol !== 'consumer' || !assignment.value || isSameAssignment(owned.value ?? [], assignment.value))
   let isStable = true
@@ -262,7 +273,7 @@ function reconcile(
 }
 
 /** KIP-848: a member has released a partition, and one without any has yet to get it. */
-function isHandingOver(group: Group, owners: ReadonlyMap<string, Member> | undefined): boolean {
+function isHandingOver(group: Group, owners: ReadonlyMap<string, GroupMember> | undefined): boolean {
   const assignments = [...group.current.values()].map(({ assignment }) => assignment.value)
   if (!owners || !assignments.some((topics) => topics?.length === 0)) return false
   const assigned = assignments.flatMap((topics) => topics ?? [])
@@ -271,12 +282,12 @@ function isHandingOver(group: Group, owners: ReadonlyMap<string, Member> | undef
   return known.length > assigned.reduce((sum, { partitions }) => sum + partitions.length, 0)
 }
 
-function endPeriod(member: Member, time: number): void {
+function endPeriod(member: GroupMember, time: number): void {
   if (member.period) member.period.to = time
   member.period = undefined
 }
 
-function drop(frame: SeenFrame, group: Group, member: Member, field: string, departure?: Departure): void {
+function drop(frame: SeenFrame, group: Group, member: GroupMember, field: string, departure?: MemberDeparture): void {
   member.departure = departure ?? { how: 'dropped', frame: frame.index, time: frame.time }
   member.status.infer('gone', frame, field)
   endPeriod(member, frame.time)
@@ -286,9 +297,9 @@ function drop(frame: SeenFrame, group: Group, member: Member, field: string, dep
 function depart(
   frame: SeenFrame,
   group: Group,
-  member: Member,
+  member: GroupMember,
   field: string,
-  how: Departure['how'],
+  how: MemberDeparture['how'],
   reason?: string,
 ): void {
   drop(frame, group, member, field, { how, frame: frame.index, time: frame.time, reason })

@@ -62,7 +62,7 @@ export class Logs {
     for (const [i, row] of details.rows.entries()) {
       if (row.start === row.end) continue
       const partition = this.partitions.of(row)
-      this.#takeBatches(frame, partition, row, Infinity)
+      this.#indexBatches(frame, partition, row, Infinity)
       if (asked?.facts.isReadCommitted !== true || !this.#hasTransactions(bytes, row)) continue
       scanned ??= this.#scanner.scan(bytes, specOf(list, index, bytes))
       // As a consumer does: a producer's records are aborted from the listed offset up to its next marker.
@@ -91,7 +91,7 @@ export class Logs {
     this.#files.set(session, file)
     row ??= Object.assign(new PartitionRow(-1, -1, 0), { end: bytes.length })
     // After bytes that could not be read, a gap proves nothing.
-    file.end = this.#takeBatches(frame, file.partition, row, file.frame === index - 1 ? file.end : Infinity)
+    file.end = this.#indexBatches(frame, file.partition, row, file.frame === index - 1 ? file.end : Infinity)
     file.frame = index
     // The model knows no partition for a segment without its folder.
     if (file.partition.index < 0 && file.end < Infinity) file.partition.logEndOffset.infer(file.end, frame, '')
@@ -120,7 +120,7 @@ export class Logs {
   }
 
   /** `end` is the offset after the batch that came directly before, or Infinity. Returns the same for the next. */
-  #takeBatches(seen: SeenFrame, partition: Partition, row: PartitionRow, end: number): number {
+  #indexBatches(seen: SeenFrame, partition: Partition, row: PartitionRow, end: number): number {
     const { index: frame, apiKey } = seen
     let isEmpty = true
     for (const batch = this.#batches.open(seen.bytes, row.start, row.end); batch.next();) {

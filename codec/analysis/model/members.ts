@@ -30,7 +30,7 @@ export type GroupProtocol = NonNullable<Client['groupProtocol']>
 export type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Reconciling' | 'Stable'
 
 /** How a membership ended: by its own request, by an error code for it, or because the group went on without it. */
-export interface Departure {
+export interface MemberDeparture {
   readonly how: 'left' | 'expelled' | 'dropped'
   readonly frame: number
   readonly time: number
@@ -39,7 +39,7 @@ export interface Departure {
 }
 
 /** One stay in a group. A client that joins again after it has left is a new member. */
-export class Member {
+export class GroupMember {
   readonly status = new Observed<'joining' | 'member' | 'gone'>()
   /** Its generation, or its epoch (KIP-848). */
   readonly epoch = new Observed<number>()
@@ -55,7 +55,7 @@ export class Member {
   /** The times of its latest request to join, and of the latest response that accepted it. */
   lastJoin: number | undefined
   lastAccepted: number | undefined
-  departure: Departure | undefined
+  departure: MemberDeparture | undefined
   /** For a static member (KIP-345). */
   instanceId: string | undefined
   sessionTimeoutMs: number | undefined
@@ -79,9 +79,9 @@ export class Group {
   /** The member id. */
   readonly leader = new Observed<string>()
   /** The current members, by member id. */
-  readonly current = new Map<string, Member>()
+  readonly current = new Map<string, GroupMember>()
   /** Current and recent members, in the order in which they were first seen. */
-  readonly members: Member[] = []
+  readonly members: GroupMember[] = []
   assignments: Assignment[] = []
   /** The number of older assignments that were dropped at the limit. */
   omitted = 0

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { type Body, Scene } from '../../testdata/scene.ts'
-import { fieldPath, History, Observed } from './observed.ts'
+import { fieldPath, ValueHistory, Observed } from './observed.ts'
 import { Samples } from './samples.ts'
 
 const ID = 'b3JkZXJzb3JkZXJzMTIzNA'
@@ -63,7 +63,7 @@ it('ignores metadata of an older leader epoch', () => {
 
 it('keeps the values from a frame on when it drops the earlier ones', () => {
   const property = fc.property(fc.array(fc.nat(3), { minLength: 1 }), fc.nat(12), (values, first) => {
-    const history = new History()
+    const history = new ValueHistory()
     const observed = new Observed<number>()
     for (const [index, value] of values.entries()) observed.set(value, { index, time: index, history }, 'Field')
     history.dropBefore(first)

@@ -29,13 +29,13 @@ import { Brokers } from './brokers.ts'
 import { Failures } from './failures.ts'
 import { FetchSessions } from './fetch-sessions.ts'
 import { GROUP_PROTOCOLS, Groups } from './groups.ts'
-import { History } from './observed.ts'
+import { ValueHistory } from './observed.ts'
 import { Parties } from './parties.ts'
 import { Partitions } from './partitions.ts'
 import { Proxies } from './proxies.ts'
 import { Reads } from './reads.ts'
 import { Retries, type RetryCause } from './retries.ts'
-import type { Asked, SeenFrame } from './seen-frame.ts'
+import type { RequestSummary, SeenFrame } from './seen-frame.ts'
 import { StateHistory } from './state-history.ts'
 import { TRANSACTION_APIS, Transactions } from './transactions.ts'
 import { Waits } from './waits.ts'
@@ -60,9 +60,9 @@ export class ClusterModel {
   /** Only where history is kept. */
   states: StateHistory | undefined
   readonly #retries = new Retries()
-  readonly #asked = new ShortLivedMap<Asked>()
+  readonly #pendingRequests = new ShortLivedMap<RequestSummary>()
   #followsAll = false
-  #history: History | undefined
+  #history: ValueHistory | undefined
 
   constructor(readonly list: FrameList) {
     this.reader = new FactReader(list)
@@ -73,7 +73,7 @@ export class ClusterModel {
     this.writes = new Writes(this.partitions)
     this.reads = new Reads(this.partitions, this.writes)
     this.failures = new Failures(this.partitions, this.topics)
-    this.waits = new Waits(list, this.parties, (request) => this.#asked.get(request))
+    this.waits = new Waits(list, this.parties, (request) => this.#pendingRequests.get(request))
     this.fetchSessions = new FetchSessions(list, this.reader)
   }
 
@@ -85,7 +85,7 @@ export class ClusterModel {
   /** Call it before the first frame too. It costs about 32 bytes for each change. */
   keepHistory(): void {
     this.followAll()
-    this.partitions.history = this.#history = new History()
+    this.partitions.history = this.#history = new ValueHistory()
     this.states = new StateHistory(this.partitions, this.transactions, this.brokers)
   }
 
@@ -109,20 +109,20 @@ export class ClusterModel {
       details,
       session: this.parties.take(index),
       request,
-      asked: isResponse ? this.#asked.get(request) : this.#remember(facts),
+      asked: isResponse ? this.#pendingRequests.get(request) : this.#summariseRequest(facts),
     }
     this.retryCause = undefined
     if (this.failures.latest.length > 0) this.failures.latest = []
     if (this.partitions.announced.length > 0) this.partitions.announced = []
     // The field values of a malformed frame cannot be trusted.
     if (details.isMalformed) details.rows = []
-    if (!isMessage(frame)) {
+    if (!isKnownMessage(frame)) {
       if (this.#followsAll && list.kind(index) === 'record-batch') this.reads.takeBatches(frame)
       this.states?.takeStored(frame)
       return frame
     }
-    if (isResponse) this.#takeResponse(frame)
-    else this.#takeRequest(frame)
+    if (isResponse) this.#handleResponse(frame)
+    else this.#handleRequest(frame)
     this.states?.takeMessage(frame)
     return frame
   }
@@ -133,14 +133,14 @@ export class ClusterModel {
     this.groups.dropBefore(frame)
   }
 
-  #remember(facts: FrameFacts): Asked {
+  #summariseRequest(facts: FrameFacts): RequestSummary {
     const { rows, acks, replicaId, minBytes, keyType } = this.reader.details
     return { facts, rows, acks, replicaId, minBytes, keyType, id: undefined, writes: undefined, body: undefined }
   }
 
-  #takeRequest(frame: SeenFrame): void {
+  #handleRequest(frame: SeenFrame): void {
     const { apiKey, index, facts, asked } = frame
-    if (!facts.isOneWay) this.#asked.set(index, asked!)
+    if (!facts.isOneWay) this.#pendingRequests.set(index, asked!)
     this.parties.takeRequest(frame)
     this.proxies.takeRequest(frame)
     const isCopy = this.proxies.targets.size > 0 && this.proxies.behind(frame.session) !== undefined
@@ -154,9 +154,9 @@ export class ClusterModel {
     else if (apiKey in GROUP_PROTOCOLS) this.groups.takeRequest(frame)
   }
 
-  #takeResponse(frame: SeenFrame): void {
+  #handleResponse(frame: SeenFrame): void {
     const { apiKey } = frame
-    this.#asked.delete(frame.request)
+    this.#pendingRequests.delete(frame.request)
     if (this.#followsAll) this.waits.takeResponse(frame)
     this.parties.takeResponse(frame)
     this.brokers.takeResponse(frame)
@@ -177,5 +177,5 @@ export class ClusterModel {
 }
 
 /** Whether it is a request, or a response whose API is known. */
-export const isMessage = ({ list, index, request, apiKey }: SeenFrame): boolean =>
+export const isKnownMessage = ({ list, index, request, apiKey }: SeenFrame): boolean =>
   list.kind(index) === 'message' && (request >= 0 || apiKey >= 0) && !isTlsAlert(list, index)

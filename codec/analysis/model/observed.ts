@@ -1,6 +1,6 @@
 /**
  * A value of the model. A capture shows messages, not memory, so a value is unknown until a field has it, and remembers that
- * field. Where a `History` is kept, it also remembers its earlier values.
+ * field. Where a `ValueHistory` is kept, it also remembers its earlier values.
  */
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { type PartitionRow, rowPath } from '../facts/partition-rows.ts'
@@ -10,7 +10,7 @@ export interface Moment {
   readonly index: number
   /** Microseconds since the start of the list. */
   readonly time: number
-  readonly history: History | undefined
+  readonly history: ValueHistory | undefined
 }
 
 /** A field: by its name in the body, or in the row of a partition. */
@@ -28,15 +28,15 @@ export interface Sighting<Value> extends FieldRef {
   readonly isInferred: boolean
 }
 
-type Place = Pick<PartitionRow, 'place'>
+type RowPosition = Pick<PartitionRow, 'place'>
 
 /**
  * Earlier values are stored as frame, value, field and position in one flat array, because a capture can have millions.
  */
-const STRIDE = 4
+const ENTRY_LENGTH = 4
 
 /** The lowest bit says whether the value is inferred. */
-const packPlace = (row: Place | undefined, isInferred: boolean): number =>
+const packPosition = (row: RowPosition | undefined, isInferred: boolean): number =>
   2 * (row ? row.place + 1 : 0) + Number(isInferred)
 
 export class Observed<Value> {
@@ -45,39 +45,41 @@ export class Observed<Value> {
   frame = -1
   time = 0
   #field = ''
-  #place = 0
+  #position = 0
   #earlier: unknown[] | undefined
 
   /** Sets a value that the field itself holds. Returns whether it has changed. */
-  set(value: Value, at: Moment, field: string, row?: Place): boolean {
-    return value !== this.value && this.#change(value, at, field, packPlace(row, false))
+  set(value: Value, at: Moment, field: string, row?: RowPosition): boolean {
+    return value !== this.value && this.#change(value, at, field, packPosition(row, false))
   }
 
   /** Sets a value that only follows from the field. Returns whether it has changed. */
-  infer(value: Value, at: Moment, field: string, row?: Place): boolean {
-    return value !== this.value && this.#change(value, at, field, packPlace(row, true))
+  infer(value: Value, at: Moment, field: string, row?: RowPosition): boolean {
+    return value !== this.value && this.#change(value, at, field, packPosition(row, true))
   }
 
   /** Records that a field now holds the value that was only inferred so far. Its `time` stays. */
-  confirm({ index, history }: Moment, field: string, row?: Place): void {
-    if (this.#place % 2 === 0) return
-    this.#change(this.value!, { index, time: this.time, history }, field, packPlace(row, false))
+  confirm({ index, history }: Moment, field: string, row?: RowPosition): void {
+    if (this.#position % 2 === 0) return
+    this.#change(this.value!, { index, time: this.time, history }, field, packPosition(row, false))
   }
 
   /** As it was after a frame; by default the latest. Undefined if it was unknown then, or no history is kept. */
   at(frame = Infinity): Sighting<Value> | undefined {
     if (this.frame >= 0 && this.frame <= frame) return toSighting(this.#entry(), 0)
     const count = this.#countUpTo(frame)
-    return count === 0 ? undefined : toSighting(this.#earlier!, (count - 1) * STRIDE)
+    return count === 0 ? undefined : toSighting(this.#earlier!, (count - 1) * ENTRY_LENGTH)
   }
 
   /** Merges in the values of another, which has turned out to be the same thing. */
-  absorb(other: Observed<Value>, history: History | undefined): void {
+  absorb(other: Observed<Value>, history: ValueHistory | undefined): void {
     if (other.frame < 0) return
     const [newer, older] = other.frame > this.frame ? [other, this] : [this, other]
     if (history) {
       const flat = [...(newer.#earlier ?? []), ...(older.#earlier ?? []), ...(older.frame < 0 ? [] : older.#entry())]
-      const entries = Array.from({ length: flat.length / STRIDE }, (_, i) => flat.slice(i * STRIDE, (i + 1) * STRIDE))
+      const entries = Array.from({ length: flat.length / ENTRY_LENGTH }, (_, i) =>
+        flat.slice(i * ENTRY_LENGTH, (i + 1) * ENTRY_LENGTH),
+      )
       if (!this.#earlier) history.add(this)
       this.#earlier = entries.sort((a, b) => (a[0] as number) - (b[0] as number)).flat()
     }
@@ -85,13 +87,13 @@ export class Observed<Value> {
     this.frame = newer.frame
     this.time = newer.time
     this.#field = newer.#field
-    this.#place = newer.#place
+    this.#position = newer.#position
   }
 
   /** Forgets the values that were replaced by this frame or before it. Returns whether earlier values remain. */
   dropBefore(frame: number): boolean {
     if (this.frame <= frame) this.#earlier = undefined
-    else this.#earlier?.splice(0, Math.max(0, this.#countUpTo(frame) - 1) * STRIDE)
+    else this.#earlier?.splice(0, Math.max(0, this.#countUpTo(frame) - 1) * ENTRY_LENGTH)
     return this.#earlier !== undefined
   }
 
@@ -99,27 +101,27 @@ export class Observed<Value> {
     if (history) history.lastChange = index
     if (history && this.frame >= 0 && this.frame < index) {
       if (!this.#earlier) history.add(this)
-      ;(this.#earlier ??= []).push(this.frame, this.value, this.#field, this.#place)
+      ;(this.#earlier ??= []).push(this.frame, this.value, this.#field, this.#position)
     }
     this.value = value
     this.frame = index
     this.time = time
     this.#field = field
-    this.#place = place
+    this.#position = place
     return true
   }
 
   #entry(): unknown[] {
-    return [this.frame, this.value, this.#field, this.#place]
+    return [this.frame, this.value, this.#field, this.#position]
   }
 
   /** How many earlier values began at or before a frame. */
   #countUpTo(frame: number): number {
     const earlier = this.#earlier ?? []
     let low = 0
-    for (let high = earlier.length / STRIDE; low < high;) {
+    for (let high = earlier.length / ENTRY_LENGTH; low < high;) {
       const middle = (low + high) >> 1
-      if ((earlier[middle * STRIDE] as number) <= frame) low = middle + 1
+      if ((earlier[middle * ENTRY_LENGTH] as number) <= frame) low = middle + 1
       else high = middle
     }
     return low
@@ -138,7 +140,7 @@ function toSighting<Value>(log: readonly unknown[], at: number): Sighting<Value>
 }
 
 /** Lists the values that store earlier ones, so that live traffic can drop the oldest. */
-export class History {
+export class ValueHistory {
   /** The latest frame that has changed a value. */
   lastChange = -1
   #values: Pick<Observed<unknown>, 'dropBefore'>[] = []

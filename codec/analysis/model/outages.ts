@@ -33,11 +33,11 @@ export interface Outage {
 }
 
 /** TCP repeats a SYN after this time (RFC 6298). */
-export const SYN_TIMEOUT = 1e6
+export const SYN_TIMEOUT_MICROS = 1e6
 /** A partition without a success in this time before an outage was idle. */
-const IN_USE = 5e6
+const MAX_IDLE_MICROS = 5e6
 /** A broker that shuts down hands its partitions over within this time before it closes its connections. */
-const MAX_SHUTDOWN = 30e6
+const MAX_SHUTDOWN_MICROS = 30e6
 
 export function findOutages(model: ClusterModel): Outage[] {
   const { list, parties, brokers } = model
@@ -53,11 +53,11 @@ export function findOutages(model: ClusterModel): Outage[] {
     const gaps = gapsOf(sessions)
     for (const session of sessions) {
       const { failure, closed, time = 0 } = session.connection
-      const hasFailed = failure === 'refused' || (failure === 'unanswered' && list.endTime - time >= SYN_TIMEOUT)
+      const hasFailed = failure === 'refused' || (failure === 'unanswered' && list.endTime - time >= SYN_TIMEOUT_MICROS)
       if (hasFailed) gapAt(gaps, time)?.refused.push(session)
       else if (closed?.by === 'broker') gapAt(gaps, closed.time)?.closed.push(session)
     }
-    return gaps.flatMap((gap) => describe(model, gap) ?? [])
+    return gaps.flatMap((gap) => toOutage(model, gap) ?? [])
   })
 }
 
@@ -92,7 +92,7 @@ function gapAt(gaps: readonly Gap[], time: number): Gap | undefined {
 
 const openedAt = ({ connection }: Session): number => connection.time ?? 0
 
-function describe(model: ClusterModel, { after, before, closed, refused: failed }: Gap): Outage | undefined {
+function toOutage(model: ClusterModel, { after, before, closed, refused: failed }: Gap): Outage | undefined {
   // Another listener of the same broker can have a wrong address.
   const refused = failed.filter((one) => after === -Infinity || one.listener.firstResponse < openedAt(one))
   // A capture can begin so late that it has only the end of a connection.
@@ -107,7 +107,7 @@ function describe(model: ClusterModel, { after, before, closed, refused: failed 
     served.reduce((min, one) => Math.min(min, one.connection.closed!.time), Infinity),
     refused[0] ? openedAt(refused[0]) : Infinity,
   )
-  const isNear = ({ time }: { time: number }): boolean => time > start - MAX_SHUTDOWN && time < before
+  const isNear = ({ time }: { time: number }): boolean => time > start - MAX_SHUTDOWN_MICROS && time < before
   // A capture that begins mid-stream may not show who has led a partition that goes offline.
   const changes = model.partitions.leaderChanges.filter(
     (one) =>
@@ -122,7 +122,7 @@ function describe(model: ClusterModel, { after, before, closed, refused: failed 
   const isDoubtful = refused.length === 0 && !isConfirmed
   if (isDoubtful && before < Infinity) return undefined
   const isInUse = ({ lastUsed, topic }: Partition): boolean =>
-    lastUsed > start - IN_USE && topic.name !== METADATA_TOPIC
+    lastUsed > start - MAX_IDLE_MICROS && topic.name !== METADATA_TOPIC
   const moved = changes.filter(({ partition, hasResigned, time }) => time > start && !hasResigned && isInUse(partition))
   const stuck = [...model.partitions].filter(
     (one) => one.leader.value === node && one.leader.time < start && one.resigned !== node && isInUse(one),
@@ -133,7 +133,7 @@ function describe(model: ClusterModel, { after, before, closed, refused: failed 
     one.party.node !== undefined && one.party.id.includes('-fetcher-') && model.parties.oldestPending(one) >= 0
   // A broker that shuts down hands its partitions over first, so that no Metadata response names it afterwards.
   const delay = [
-    served.some(isFollowing) ? lastRefusal(Math.min(before, start + MAX_SHUTDOWN)) : start,
+    served.some(isFollowing) ? lastRefusal(Math.min(before, start + MAX_SHUTDOWN_MICROS)) : start,
     delisting && delisting.listed > start ? lastRefusal(delisting.time) : start,
     ...moved.map(({ confirmed, time }) => (confirmed > start ? time : lastRefusal(time))),
     // Other clients can keep trying a broker whose partitions no Metadata response has listed since.

@@ -7,7 +7,7 @@ import { bodyOf } from '../../conversation/message-body.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
 import { endpointsOf, hostOf } from '../../net/byte-stream.ts'
 import { normaliseAddress } from './brokers.ts'
-import { mix } from './retries.ts'
+import { mixHash } from './retries.ts'
 import type { SeenFrame } from './seen-frame.ts'
 
 /** An address that clients connect to. */
@@ -64,7 +64,7 @@ export class Client {
     readonly host: string,
   ) {
     for (const text of [id, host])
-      for (let at = 0; at < text.length; at++) this.hash = mix(this.hash, text.charCodeAt(at))
+      for (let at = 0; at < text.length; at++) this.hash = mixHash(this.hash, text.charCodeAt(at))
     const node = BROKER_CLIENT_ID.exec(id)?.slice(1).find(Boolean)
     if (node !== undefined) this.node = Number(node)
   }
@@ -198,7 +198,7 @@ export class Parties {
       if (session.pending < 0) session.pending = index
     }
     if (apiKey === API.SaslHandshake || apiKey === API.SaslAuthenticate) session.hasSasl = true
-    if (apiKey === API.ApiVersions) this.#takeSoftware(frame)
+    if (apiKey === API.ApiVersions) this.#learnSoftware(frame)
   }
 
   takeResponse(frame: SeenFrame): void {
@@ -215,7 +215,7 @@ export class Parties {
     if (request > session.unconfirmed) session.unconfirmed = -1
     if (facts.errors.length === 0) session.party.lastSuccess[apiKey] = time
     else if (facts.errors[0]!.code === ERROR.ILLEGAL_SASL_STATE) return
-    if (HANDSHAKE_APIS.includes(apiKey)) this.#takeHandshake(frame)
+    if (HANDSHAKE_APIS.includes(apiKey)) this.#handleHandshake(frame)
     else if (!session.hasWorked) {
       session.hasWorked = true
       if (!session.hasSasl && this.list.apiKey(session.first) === API.ApiVersions) listener.security ??= 'plaintext'
@@ -230,7 +230,7 @@ export class Parties {
     return -1
   }
 
-  #takeHandshake(frame: SeenFrame): void {
+  #handleHandshake(frame: SeenFrame): void {
     const { session, apiKey, facts, index, time } = frame
     const { listener } = session
     if (apiKey === API.SaslHandshake) listener.security = 'sasl'
@@ -243,7 +243,7 @@ export class Parties {
     }
   }
 
-  #takeSoftware(frame: SeenFrame): void {
+  #learnSoftware(frame: SeenFrame): void {
     const { bodyHash } = frame.details
     if (!this.#softwareByHash.has(bodyHash)) {
       const body = bodyOf<Record<'clientSoftwareName' | 'clientSoftwareVersion', string>>(frame)

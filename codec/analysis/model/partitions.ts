@@ -6,9 +6,9 @@ import type { PartitionRow } from '../facts/partition-rows.ts'
 import { METADATA_TOPIC } from '../facts/topic-index.ts'
 import type { BatchIndex } from './batch-index.ts'
 import type { Brokers } from './brokers.ts'
-import { type FieldRef, type History, Observed } from './observed.ts'
+import { type FieldRef, type ValueHistory, Observed } from './observed.ts'
 import type { Client } from './parties.ts'
-import type { Progress, Reader } from './readers.ts'
+import type { GroupProgress, Reader } from './readers.ts'
 import type { SeenFrame } from './seen-frame.ts'
 
 export interface Topic {
@@ -58,7 +58,7 @@ export class Partition {
   /** Its consumers. A client has several if it has been in several groups. */
   readers: Map<Client, Reader[]> | undefined
   /** By group. */
-  groups: Map<string, Progress> | undefined
+  groups: Map<string, GroupProgress> | undefined
   /** By producer id, in the batches before `scannedOffset`. */
   openTransactions: Map<number, OpenTransaction> | undefined
   scannedOffset = 0
@@ -102,15 +102,15 @@ export interface LeaderChange {
 
 const OFFSETS = ['logStartOffset', 'logEndOffset', 'highWatermark', 'lastStableOffset'] as const
 /** Timestamps of a ListOffsets request. */
-const LATEST = -1
-const EARLIEST = -2
+const LATEST_TIMESTAMP = -1
+const EARLIEST_TIMESTAMP = -2
 
 export class Partitions {
   /** The latest changes, up to a limit. */
   readonly leaderChanges: LeaderChange[] = []
   /** The changes that the latest response announced. */
   announced: LeaderChange[] = []
-  history: History | undefined
+  history: ValueHistory | undefined
   readonly #topics = new Map<number, Topic>()
   /** By topic: the number of its topic id. */
   readonly #ids = new Map<number, number>()
@@ -119,7 +119,7 @@ export class Partitions {
     private readonly reader: FactReader,
     private readonly brokers: Brokers,
   ) {
-    reader.onNamed = (topic, previous, id) => this.#takeName(topic, previous, id)
+    reader.onNamed = (topic, previous, id) => this.#handleTopicName(topic, previous, id)
   }
 
   get topics(): Topic[] {
@@ -152,13 +152,13 @@ export class Partitions {
     for (let i = 0; i < details.rows.length; i++) {
       const row = details.rows[i]!
       const partition = this.of(row)
-      if (apiKey === API.Produce || apiKey === API.Fetch) this.#takeUse(frame, partition, row)
-      else if (apiKey === API.ListOffsets) takeListed(frame, partition, row, asked?.rows[i])
-      else if (row.leader !== undefined) this.#takeMetadata(frame, partition, row)
+      if (apiKey === API.Produce || apiKey === API.Fetch) this.#handleProduceOrFetch(frame, partition, row)
+      else if (apiKey === API.ListOffsets) handleListOffsets(frame, partition, row, asked?.rows[i])
+      else if (row.leader !== undefined) this.#handleMetadata(frame, partition, row)
     }
   }
 
-  #takeMetadata(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
+  #handleMetadata(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
     const { partitionCounts } = this.reader.topics
     const { name } = partition.topic
     const isAltered = frame.apiKey === API.AlterPartition
@@ -174,7 +174,7 @@ export class Partitions {
       partition.isr.set(isr, frame, isAltered ? 'Isr' : 'IsrNodes', row)
   }
 
-  #takeUse(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
+  #handleProduceOrFetch(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
     const { listener } = frame.session
     const { leader = NO_LEADER, leaderEpoch, error } = row
     if (error === ERROR.NOT_LEADER_OR_FOLLOWER) partition.resigned = this.brokers.nodeAt(listener)
@@ -218,7 +218,7 @@ export class Partitions {
     return topic
   }
 
-  #takeName(name: number, previous: number | undefined, id: number): void {
+  #handleTopicName(name: number, previous: number | undefined, id: number): void {
     const topic = this.#topicOf(name)
     // A topic that was deleted and created again has a new id, and starts over.
     if ((this.#ids.get(name) ?? id) !== id) topic.partitions.clear()
@@ -257,10 +257,15 @@ export class Partitions {
   }
 }
 
-function takeListed(frame: SeenFrame, partition: Partition, row: PartitionRow, asked: PartitionRow | undefined): void {
+function handleListOffsets(
+  frame: SeenFrame,
+  partition: Partition,
+  row: PartitionRow,
+  asked: PartitionRow | undefined,
+): void {
   if (row.error !== 0 || row.offset < 0 || asked?.topic !== row.topic || asked.partition !== row.partition) return
-  if (asked.offset === EARLIEST) partition.logStartOffset.set(row.offset, frame, 'Offset', row)
-  if (asked.offset !== LATEST) return
+  if (asked.offset === EARLIEST_TIMESTAMP) partition.logStartOffset.set(row.offset, frame, 'Offset', row)
+  if (asked.offset !== LATEST_TIMESTAMP) return
   const end = frame.asked!.facts.isReadCommitted ? partition.lastStableOffset : partition.highWatermark
   end.set(row.offset, frame, 'Offset', row)
 }

@@ -36,12 +36,12 @@ export class Producers {
   takeEpoch(frame: SeenFrame): Producer | undefined {
     const { producerId = -1n, producerEpoch = -1 } = bodyOf<{ producerId: bigint; producerEpoch: number }>(frame)
     if (producerId < 0n || frame.facts.errors.length > 0) return undefined
-    return this.#take(frame, Number(producerId), producerEpoch, 'ProducerId', 'ProducerEpoch')
+    return this.#updateProducer(frame, Number(producerId), producerEpoch, 'ProducerId', 'ProducerEpoch')
   }
 
   takeSent(frame: SeenFrame, write: Write): Producer {
     const { producerId, epoch, sequence, partition } = write
-    const producer = this.#take(
+    const producer = this.#updateProducer(
       frame,
       producerId,
       epoch,
@@ -75,7 +75,14 @@ export class Producers {
     return producer
   }
 
-  #take(frame: SeenFrame, id: number, epoch: number, idField: string, epochField: string, row?: Write): Producer {
+  #updateProducer(
+    frame: SeenFrame,
+    id: number,
+    epoch: number,
+    idField: string,
+    epochField: string,
+    row?: Write,
+  ): Producer {
     let producer = this.all.get(id)
     if (!producer) setBounded(this.all, id, (producer = new Producer()))
     producer.id.set(id, frame, idField, row)

@@ -5,7 +5,7 @@ import type { SeenFrame } from './seen-frame.ts'
 
 /** Clients send these to several brokers at once, and many start each connection with the correlation id 0 or 1. */
 const COMMON_APIS: readonly number[] = [...HANDSHAKE_APIS, API.Metadata, API.FindCoordinator]
-const FIRST_TELLING_ID = 2
+const MIN_DISTINCTIVE_ID = 2
 
 export class Proxies {
   /** A proxy, and the listener that it forwards to. */
@@ -25,7 +25,7 @@ export class Proxies {
     const correlationId = list.correlationId(index)
     if (list.apiKey(latestRequest) !== apiKey || list.correlationId(latestRequest) !== correlationId) return
     this.#before[session.connection.index] = front.listener
-    if (COMMON_APIS.includes(apiKey) && (index !== session.first || correlationId < FIRST_TELLING_ID)) return
+    if (COMMON_APIS.includes(apiKey) && (index !== session.first || correlationId < MIN_DISTINCTIVE_ID)) return
 
     this.targets.set(front.listener, listener)
     listener.proxy ??= front.listener

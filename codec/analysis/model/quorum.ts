@@ -40,7 +40,7 @@ export const QUORUM_APIS: ReadonlySet<number> = new Set([
 ])
 
 /** These messages have one partition. */
-const ROW = { place: 0 }
+const ONLY_ROW = { place: 0 }
 const rowOf = (body: Partial<QuorumFields> | undefined) => body?.topics?.[0]?.partitions[0] ?? {}
 
 export class Quorum {
@@ -60,16 +60,16 @@ export class Quorum {
     if (replicaId !== undefined) {
       const role = preVote === true ? 'Prospective' : 'Candidate'
       const { role: known, epoch } = this.#voterOf(replicaId)
-      this.#takeLeader(frame, replicaEpoch, NO_LEADER, 'ReplicaEpoch')
+      this.#updateLeader(frame, replicaEpoch, NO_LEADER, 'ReplicaEpoch')
       // Requests to slow voters are still on their way when the election is over.
       if (epoch.value === replicaEpoch && (known.value === role || preVote !== true)) return
-      const voter = this.#takeRole(frame, replicaId, role, replicaEpoch, 'ReplicaEpoch')
-      voter?.votes.infer([replicaId], frame, 'ReplicaId', ROW)
+      const voter = this.#updateRole(frame, replicaId, role, replicaEpoch, 'ReplicaEpoch')
+      voter?.votes.infer([replicaId], frame, 'ReplicaId', ONLY_ROW)
     } else if (leaderId !== undefined) {
-      this.#takeLeader(frame, leaderEpoch, leaderId, 'LeaderEpoch')
+      this.#updateLeader(frame, leaderEpoch, leaderId, 'LeaderEpoch')
       if (frame.apiKey !== API.EndQuorumEpoch) return
-      this.#takeRole(frame, leaderId, 'Resigned', leaderEpoch, 'LeaderEpoch')
-      if (leaderEpoch === this.epoch.value) this.leader.infer(NO_LEADER, frame, 'LeaderId', ROW)
+      this.#updateRole(frame, leaderId, 'Resigned', leaderEpoch, 'LeaderEpoch')
+      if (leaderEpoch === this.epoch.value) this.leader.infer(NO_LEADER, frame, 'LeaderId', ONLY_ROW)
     }
   }
 
@@ -79,22 +79,22 @@ export class Quorum {
     const { errorCode, voteGranted, leaderId = NO_LEADER, leaderEpoch = -1, currentVoters = [] } = rowOf(bodyOf(frame))
     const { replicaId = -1, replicaEpoch, preVote } = rowOf(sent)
     if (leaderEpoch < 0 || (frame.apiKey === API.DescribeQuorum && errorCode !== 0)) return
-    this.#takeLeader(frame, leaderEpoch, leaderId, 'LeaderEpoch')
+    this.#updateLeader(frame, leaderEpoch, leaderId, 'LeaderEpoch')
     for (const voter of currentVoters) this.#voterOf(voter.replicaId)
     const id = (sent?.voterId ?? -1) >= 0 ? sent!.voterId : node
     if (id === undefined || frame.apiKey === API.DescribeQuorum) return
     // Without a leader, a voter can be in any of several roles.
     const isNewEpoch = leaderEpoch > (this.#voterOf(id).epoch.value ?? -1)
     if (leaderId === NO_LEADER && isNewEpoch && voteGranted === true && preVote !== true)
-      this.#takeRole(frame, id, 'Unattached', leaderEpoch, 'LeaderEpoch')
+      this.#updateRole(frame, id, 'Unattached', leaderEpoch, 'LeaderEpoch')
     else if (leaderId !== NO_LEADER && leaderId !== id && (isNewEpoch || frame.apiKey === API.BeginQuorumEpoch))
-      this.#takeRole(frame, id, 'Follower', leaderEpoch, 'LeaderEpoch')
+      this.#updateRole(frame, id, 'Follower', leaderEpoch, 'LeaderEpoch')
     const candidate = this.voters.get(replicaId)
     if (voteGranted !== true || !candidate || candidate.epoch.value !== replicaEpoch) return
     const votes = candidate.votes.value ?? []
     const isSameRound = (candidate.role.value === 'Prospective') === (preVote === true)
     if (isSameRound && votes.length > 0 && !votes.includes(id))
-      candidate.votes.infer([...votes, id], frame, 'VoteGranted', ROW)
+      candidate.votes.infer([...votes, id], frame, 'VoteGranted', ONLY_ROW)
   }
 
   /** A Fetch response for the metadata log. Returns whether anything has changed. */
@@ -102,11 +102,11 @@ export class Quorum {
     const { leader = NO_LEADER, leaderEpoch, error } = row
     const id = frame.asked?.replicaId ?? -1
     if (leaderEpoch < 0) return false
-    this.#takeLeader(frame, leaderEpoch, leader, 'CurrentLeader.LeaderEpoch', row)
+    this.#updateLeader(frame, leaderEpoch, leader, 'CurrentLeader.LeaderEpoch', row)
     // Brokers fetch too, as observers. A response can be older than the voter's candidacy.
     const voter = this.voters.get(id)
     if (voter && error === 0 && voter.role.frame < frame.request)
-      this.#takeRole(frame, id, 'Follower', leaderEpoch, 'CurrentLeader.LeaderEpoch', row)
+      this.#updateRole(frame, id, 'Follower', leaderEpoch, 'CurrentLeader.LeaderEpoch', row)
     return [this.epoch, this.leader, voter?.role].some((value) => value?.frame === frame.index)
   }
 
@@ -115,18 +115,25 @@ export class Quorum {
     return this.voters.get(id)!
   }
 
-  #takeLeader(frame: SeenFrame, epoch: number, leader: number, field: string, row = ROW): void {
+  #updateLeader(frame: SeenFrame, epoch: number, leader: number, field: string, row = ONLY_ROW): void {
     if (epoch < (this.epoch.value ?? -1)) return
     if (this.epoch.set(epoch, frame, field, row) && leader === NO_LEADER) this.leader.infer(leader, frame, field, row)
     if (leader === NO_LEADER) return
     const { role, epoch: known } = this.#voterOf(leader)
     if (role.value === 'Resigned' && known.value === epoch) return
     this.leader.set(leader, frame, field.replace(/Epoch$/, 'Id'), row)
-    this.#takeRole(frame, leader, 'Leader', epoch, field, row)
+    this.#updateRole(frame, leader, 'Leader', epoch, field, row)
   }
 
   /** Returns the voter, unless it has a later epoch. */
-  #takeRole(frame: SeenFrame, id: number, role: VoterRole, epoch: number, field: string, row = ROW): Voter | undefined {
+  #updateRole(
+    frame: SeenFrame,
+    id: number,
+    role: VoterRole,
+    epoch: number,
+    field: string,
+    row = ONLY_ROW,
+  ): Voter | undefined {
     const voter = this.#voterOf(id)
     if (epoch < (voter.epoch.value ?? -1)) return undefined
     const isNewEpoch = voter.epoch.set(epoch, frame, field, row)

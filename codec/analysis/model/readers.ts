@@ -24,7 +24,7 @@ export interface Rewind extends Span {
 }
 
 /** A fetch that starts after the offset at which the previous one ended. */
-export interface Skip extends Span {
+export interface OffsetSkip extends Span {
   readonly from: number
   readonly to: number
   /** After OFFSET_OUT_OF_RANGE; at a start without a committed offset, or beyond it; or for no visible reason. */
@@ -98,7 +98,7 @@ export class LagTrend extends Samples<LagSample> {
 }
 
 /** How far a group, or a consumer without one, has come. */
-export class Progress {
+export class GroupProgress {
   /** -1 if the broker has said that there is none. */
   readonly committed = new Observed<number>()
   /** When a captured commit has last succeeded. */
@@ -122,7 +122,7 @@ export class Reader {
   /** Its most repeated rewind, its longest wait, and its first skips. */
   rewind: Rewind | undefined
   heldBack: HeldBack | undefined
-  skips: Skip[] | undefined
+  skips: OffsetSkip[] | undefined
   /** The offset that got OFFSET_OUT_OF_RANGE, until it fetches another. */
   outOfRange: number | undefined
   /** The latest Fetch request that named the partition; -1 without one. */
@@ -133,6 +133,6 @@ export class Reader {
   constructor(
     readonly client: Client,
     public partition: Partition,
-    public progress: Progress,
+    public progress: GroupProgress,
   ) {}
 }

@@ -7,7 +7,7 @@ import { Lags } from './lags.ts'
 import { type FieldRef, Observed } from './observed.ts'
 import type { Client, Session } from './parties.ts'
 import type { Partition, Partitions } from './partitions.ts'
-import { type HeldBack, Progress, Reader, type Skip } from './readers.ts'
+import { type HeldBack, GroupProgress, Reader, type OffsetSkip } from './readers.ts'
 import { Samples } from './samples.ts'
 import type { SeenFrame } from './seen-frame.ts'
 import type { Writes } from './writes.ts'
@@ -45,7 +45,7 @@ export class Reads {
   readonly commitLags = new Lags('commitLag')
   readonly #fetchers = new WeakMap<Session, Fetcher>()
   /** By transactional id: offsets that hold only once the transaction commits. */
-  readonly #pendingCommits = new Map<string, Map<Progress, number>>()
+  readonly #pendingCommits = new Map<string, Map<GroupProgress, number>>()
   readonly #batches = new BatchCursor()
 
   constructor(
@@ -60,11 +60,11 @@ export class Reads {
   takeFetchRequest(frame: SeenFrame): void {
     const { rows, replicaId, forgotten } = frame.details
     if (replicaId >= 0) {
-      for (const row of rows) this.#takeFollower(frame, this.partitions.of(row), row)
+      for (const row of rows) this.#updateFollower(frame, this.partitions.of(row), row)
       return
     }
     const fetcher = this.#fetcherOf(frame.session)
-    for (const row of rows) if (row.offset >= 0) this.#takePosition(frame, fetcher, row)
+    for (const row of rows) if (row.offset >= 0) this.#updatePosition(frame, fetcher, row)
     for (let at = 0; at < forgotten.length; at += 2) {
       const cursor = fetcher.cursors.get(this.partitions.find(forgotten[at]!, forgotten[at + 1]!)!)
       if (cursor) fetcher.heldBack.delete(cursor)
@@ -76,9 +76,9 @@ export class Reads {
     const isWhole = frame.list.isComplete(frame.index)
     for (const row of frame.details.rows) {
       const partition = this.partitions.of(row)
-      const delivered = this.#takeBatches(frame, partition, row)
+      const delivered = this.#scanBatches(frame, partition, row)
       const cursor = frame.asked && fetcher?.cursors.get(partition)
-      if (cursor) this.#takeResult(frame, fetcher!, cursor, row, delivered)
+      if (cursor) this.#handleFetchResult(frame, fetcher!, cursor, row, delivered)
     }
     if (!fetcher) return
     for (const { reader } of isWhole ? fetcher.caughtUp : []) {
@@ -98,7 +98,7 @@ export class Reads {
   takeBatches(frame: SeenFrame): void {
     for (const row of frame.details.rows) {
       const partition = this.partitions.of(row)
-      const end = this.#takeBatches(frame, partition, row)
+      const end = this.#scanBatches(frame, partition, row)
       if (frame.apiKey >= 0 || end < 0) continue
       const first = this.#batches.open(frame.bytes, row.start, row.end)
       if (first.next()) partition.fileTimestamp = Math.max(partition.fileTimestamp, first.maxTimestamp, 0)
@@ -175,7 +175,7 @@ export class Reads {
     return reader
   }
 
-  #pendingOf(id: string): Map<Progress, number> {
+  #pendingOf(id: string): Map<GroupProgress, number> {
     if (!this.#pendingCommits.has(id)) setBounded(this.#pendingCommits, id, new Map())
     return this.#pendingCommits.get(id)!
   }
@@ -191,14 +191,14 @@ export class Reads {
   }
 
   /** A follower fetches from the offset after its last record. */
-  #takeFollower(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
+  #updateFollower(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
     const followers = (partition.followers ??= new Map<number, Observed<number>>())
     const { replicaId } = frame.details
     if (!followers.has(replicaId)) followers.set(replicaId, new Observed())
     followers.get(replicaId)!.set(row.offset, frame, 'FetchOffset', row)
   }
 
-  #takePosition(frame: SeenFrame, fetcher: Fetcher, row: PartitionRow): void {
+  #updatePosition(frame: SeenFrame, fetcher: Fetcher, row: PartitionRow): void {
     const partition = this.partitions.of(row)
     const { session } = frame
     const known = fetcher.cursors.get(partition)
@@ -233,7 +233,7 @@ export class Reads {
     reader.position.set(row.offset, frame, 'FetchOffset', row)
   }
 
-  #takeResult(frame: SeenFrame, fetcher: Fetcher, cursor: Cursor, row: PartitionRow, delivered: number): void {
+  #handleFetchResult(frame: SeenFrame, fetcher: Fetcher, cursor: Cursor, row: PartitionRow, delivered: number): void {
     const { reader, offset } = cursor
     if (row.error === ERROR.OFFSET_OUT_OF_RANGE) reader.outOfRange = offset
     if (row.error !== 0 || row.highWatermark < 0) {
@@ -274,7 +274,7 @@ export class Reads {
   }
 
   /** Returns the offset after the last whole batch, or -1. */
-  #takeBatches(frame: SeenFrame, partition: Partition, row: PartitionRow): number {
+  #scanBatches(frame: SeenFrame, partition: Partition, row: PartitionRow): number {
     let end = -1
     partition.fetched += row.records
     for (const batch = this.#batches.open(frame.bytes, row.start, row.end); batch.next() && !batch.isTruncated;) {
@@ -313,15 +313,15 @@ function readersOf(partition: Partition, client: Client): Reader[] {
   return all.get(client)!
 }
 
-function progressOf(partition: Partition, group: string): Progress {
-  const all = (partition.groups ??= new Map<string, Progress>())
-  if (!all.has(group)) all.set(group, new Progress(group))
+function progressOf(partition: Partition, group: string): GroupProgress {
+  const all = (partition.groups ??= new Map<string, GroupProgress>())
+  if (!all.has(group)) all.set(group, new GroupProgress(group))
   return all.get(group)!
 }
 
 function newCursor(client: Client, partition: Partition): Cursor {
   const readers = readersOf(partition, client)
-  if (readers.length === 0) readers.push(new Reader(client, partition, new Progress(undefined)))
+  if (readers.length === 0) readers.push(new Reader(client, partition, new GroupProgress(undefined)))
   return { reader: readers.at(-1)!, offset: -1, delivered: -1, awaited: -1, heldBack: undefined }
 }
 
@@ -330,7 +330,13 @@ function keepLongest({ reader, heldBack }: Cursor): void {
   if (heldBack && heldBack.end - heldBack.start > end - start) reader.heldBack = heldBack
 }
 
-function addSkip(frame: SeenFrame, row: PartitionRow, reader: Reader, from: number, reason: Skip['reason']): void {
+function addSkip(
+  frame: SeenFrame,
+  row: PartitionRow,
+  reader: Reader,
+  from: number,
+  reason: OffsetSkip['reason'],
+): void {
   const skips = (reader.skips ??= [])
   const source = fieldOf(frame, row, 'FetchOffset')
   if (skips.length < MAX_SKIPS) skips.push({ start: frame.time, end: frame.time, source, from, to: row.offset, reason })

@@ -30,7 +30,7 @@ interface Group {
 }
 
 /** After this time without a frame from any member, an unfinished rebalance is over. */
-const GIVEN_UP = 10_000_000
+const MAX_SILENCE_MICROS = 10_000_000
 
 export class Rebalances {
   /** In the order in which they began, without those of dropped frames. */
@@ -39,7 +39,7 @@ export class Rebalances {
   readonly #groups = new Map<string, Group>()
   readonly #byFirst = new Map<number, Rebalance>()
   /** The group of each request that waits for its response. */
-  readonly #asked = new ShortLivedMap<Group>()
+  readonly #groupByRequest = new ShortLivedMap<Group>()
 
   constructor(list: FrameList) {
     this.#list = list
@@ -59,10 +59,10 @@ export class Rebalances {
     const list = this.#list
     const apiKey = list.apiKey(index)
     if (bytes && (apiKey === API.ConsumerGroupHeartbeat || apiKey === API.ShareGroupHeartbeat))
-      return this.#takeHeartbeat(index, facts, bodyOf<GroupHeartbeat>({ list, index, bytes }))
+      return this.#handleHeartbeat(index, facts, bodyOf<GroupHeartbeat>({ list, index, bytes }))
     if (apiKey !== API.JoinGroup && apiKey !== API.SyncGroup && apiKey !== API.LeaveGroup) return undefined
     if (list.isResponse(index)) {
-      this.#takeResponse(index, apiKey, facts)
+      this.#handleResponse(index, apiKey, facts)
       return undefined
     }
     const [name] = facts.groups
@@ -73,7 +73,7 @@ export class Rebalances {
     if (!group.rebalance) return undefined
     if (apiKey === API.SyncGroup) group.syncing++
     else group.joining++
-    this.#asked.set(index, group)
+    this.#groupByRequest.set(index, group)
     return this.#include(group.rebalance, index)
   }
 
@@ -106,7 +106,7 @@ export class Rebalances {
   }
 
   /** Members join, get an assignment, acknowledge it and leave, all through heartbeats. */
-  #takeHeartbeat(
+  #handleHeartbeat(
     index: number,
     facts: FrameFacts,
     { memberEpoch = 1, topicPartitions, assignment }: Partial<GroupHeartbeat>,
@@ -114,14 +114,16 @@ export class Rebalances {
     const list = this.#list
     const isRequest = !list.isResponse(index)
     const request = isRequest ? index : list.partner(index)
-    const group = isRequest ? this.#groupNamed(facts.groups[0] ?? '') : this.#asked.get(request)
+    const group = isRequest ? this.#groupNamed(facts.groups[0] ?? '') : this.#groupByRequest.get(request)
     if (!group) return undefined
     if (isRequest && memberEpoch < 0) return leave(group)
-    if (isRequest) this.#asked.set(index, group)
-    else this.#asked.delete(request)
+    if (isRequest) this.#groupByRequest.set(index, group)
+    else this.#groupByRequest.delete(request)
     const { rebalance, left } = group
     const isRecent =
-      rebalance !== undefined && left === undefined && list.time(index) - list.time(rebalance.last) <= GIVEN_UP
+      rebalance !== undefined &&
+      left === undefined &&
+      list.time(index) - list.time(rebalance.last) <= MAX_SILENCE_MICROS
     const isJoin = isRequest && memberEpoch === 0
     if (!isJoin && !assignment && !(topicPartitions && isRecent)) return undefined
     if (!isRecent || (isJoin && rebalance.isFinished))
@@ -133,14 +135,14 @@ export class Rebalances {
   /** Whether the next member that joins begins another rebalance. Members that wait for others can do so for minutes. */
   #isOver({ rebalance, joining, syncing }: Group, time: number): boolean {
     if (!rebalance || (rebalance.isFinished && syncing === 0)) return true
-    return joining === 0 && time - this.#list.time(rebalance.last) > GIVEN_UP
+    return joining === 0 && time - this.#list.time(rebalance.last) > MAX_SILENCE_MICROS
   }
 
-  #takeResponse(index: number, apiKey: number, { errors }: FrameFacts): void {
+  #handleResponse(index: number, apiKey: number, { errors }: FrameFacts): void {
     const request = this.#list.partner(index)
-    const group = this.#asked.get(request)
+    const group = this.#groupByRequest.get(request)
     if (!group?.rebalance) return
-    this.#asked.delete(request)
+    this.#groupByRequest.delete(request)
     group.rebalance.last = index
     if (apiKey === API.JoinGroup) group.joining = Math.max(0, group.joining - 1)
     else {

@@ -89,15 +89,15 @@ export class Replicated {
         const field = `Records.batch[${b}].records[${r}].value`
         changed.push(
           topic === METADATA_TOPIC
-            ? this.#takeChange(frame, record, field, row)
-            : this.#takeTransaction(frame, record, field, row),
+            ? this.#applyPartitionChange(frame, record, field, row)
+            : this.#applyTransactionRecord(frame, record, field, row),
         )
       }
     }
     return changed.filter((subject) => subject !== undefined)
   }
 
-  #takeTransaction(frame: SeenFrame, { key, value }: PlainRecord, field: string, row: PartitionRow) {
+  #applyTransactionRecord(frame: SeenFrame, { key, value }: PlainRecord, field: string, row: PartitionRow) {
     const formats = topicFormats(TRANSACTION_TOPIC)!
     const id = decode(key, formats.key)?.transactionalId
     const fields = id === undefined ? undefined : decode(value, formats.value(uint16At(key!, 0)))
@@ -114,7 +114,7 @@ export class Replicated {
     return logged
   }
 
-  #takeChange(frame: SeenFrame, { value }: PlainRecord, field: string, row: PartitionRow) {
+  #applyPartitionChange(frame: SeenFrame, { value }: PlainRecord, field: string, row: PartitionRow) {
     if (value?.[1] !== PARTITION_CHANGE_RECORD) return undefined
     const change = decode(value, topicFormats(METADATA_TOPIC)!.value(-1))
     const partition = change && this.known.named(change.topicId, change.partitionId)

@@ -11,16 +11,16 @@ import type { SeenFrame } from './seen-frame.ts'
 export type RetryCause = FrameError | 'no response'
 
 /** Heartbeats repeat after any response, so they are never retries. */
-const HEARTBEATS: readonly number[] = [
+const HEARTBEAT_APIS: readonly number[] = [
   API.Heartbeat,
   API.ConsumerGroupHeartbeat,
   API.ShareGroupHeartbeat,
   API.StreamsGroupHeartbeat,
 ]
 /** An equal request on another connection within this time can come from another client. */
-const SOON = 1_000_000
+const MIN_RETRY_DELAY_MICROS = 1_000_000
 
-export const mix = (hash: number, value: number): number => Math.imul(hash ^ (hash >>> 15) ^ value, 0x9e3779b1)
+export const mixHash = (hash: number, value: number): number => Math.imul(hash ^ (hash >>> 15) ^ value, 0x9e3779b1)
 
 export const isRetriable = (code: number): boolean => MEANINGS.table('errors')?.values[String(code)]?.retriable === true
 
@@ -30,7 +30,10 @@ export function isAbandoned(list: FrameList, earlier: number, request: number): 
   const connection = list.connection(earlier)
   if (connection === list.connection(request)) return false
   const time = list.time(request)
-  return time - list.time(earlier) > SOON || (list.connections[connection]!.closed?.time ?? Infinity) <= time
+  return (
+    time - list.time(earlier) > MIN_RETRY_DELAY_MICROS ||
+    (list.connections[connection]!.closed?.time ?? Infinity) <= time
+  )
 }
 
 export class Retries {
@@ -40,8 +43,8 @@ export class Retries {
 
   /** If the request is a retry, returns how the previous attempt ended. */
   takeRequest({ list, index, apiKey, session, details, asked }: SeenFrame): RetryCause | undefined {
-    if (HEARTBEATS.includes(apiKey)) return undefined
-    const id = (asked!.id = mix(mix(session.party.hash, details.bodyHash), apiKey))
+    if (HEARTBEAT_APIS.includes(apiKey)) return undefined
+    const id = (asked!.id = mixHash(mixHash(session.party.hash, details.bodyHash), apiKey))
     const earlier = this.#open.get(id)
     const error = this.#failed.size > 0 ? this.#failed.get(id) : undefined
     this.#open.set(id, index)

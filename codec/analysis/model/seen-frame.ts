@@ -8,7 +8,7 @@ import type { Session } from './parties.ts'
 import type { Write } from './writes.ts'
 
 /** What the model retains of a request until its response comes. */
-export interface Asked {
+export interface RequestSummary {
   readonly facts: FrameFacts
   readonly rows: readonly PartitionRow[]
   readonly acks: number
@@ -32,5 +32,5 @@ export interface SeenFrame extends ListedFrame, Moment {
   /** The frame itself, or the request of a response; -1 if that is missing. */
   readonly request: number
   /** The summary of that request. */
-  readonly asked: Asked | undefined
+  readonly asked: RequestSummary | undefined
 }

@@ -107,11 +107,11 @@ export class Shares {
   }
 
   takeResponse(frame: SeenFrame): SharePartition[] {
-    const { groupId, rows: asked = [] } = (frame.asked?.body ?? {}) as { groupId?: string | null; rows?: Row[] }
+    const { groupId, rows: requested = [] } = (frame.asked?.body ?? {}) as { groupId?: string | null; rows?: Row[] }
     const isEmpty = frame.apiKey === API.ShareFetch && frame.details.rows.length === 0
     if (typeof groupId !== 'string' || frame.apiKey === API.WriteShareGroupState || isEmpty) return []
     const rows = this.#rowsOf(frame, groupId, 'Responses', bodyOf<{ responses: Topics }>(frame).responses)
-    const sent = new Map(asked.map((row) => [row.share, row]))
+    const sent = new Map(requested.map((row) => [row.share, row]))
     for (const { share, path, errorCode, acknowledgeErrorCode, acquiredRecords = [] } of rows) {
       const request = (acknowledgeErrorCode ?? errorCode) === 0 ? sent.get(share) : undefined
       const field = `${path}.${acknowledgeErrorCode === undefined ? 'ErrorCode' : 'AcknowledgeErrorCode'}`

@@ -19,7 +19,7 @@ import { SHARE_APIS, type SharePartition, Shares } from './shares.ts'
 import { type Markers, type Transaction, TRANSACTION_APIS, type Transactions } from './transactions.ts'
 
 /** A string is the name of a group. */
-export type Subject = string | Partition | Producer | Transaction | LoggedTransaction | Quorum | SharePartition
+export type StateSubject = string | Partition | Producer | Transaction | LoggedTransaction | Quorum | SharePartition
 
 /** Limits for the subjects of one frame. The partitions that it has changed come first. */
 const MAX_PARTITIONS = 8
@@ -34,7 +34,7 @@ export class StateHistory {
   readonly #shares: Shares
   /** Parallel arrays, in frame order: `#frames[i]` concerns `#subjects[i]`. */
   readonly #frames: number[] = []
-  readonly #subjects: Subject[] = []
+  readonly #subjects: StateSubject[] = []
   #frame = -1
   #frameStart = 0
 
@@ -48,12 +48,12 @@ export class StateHistory {
     this.#shares = new Shares(partitions)
   }
 
-  subjectsOf(frame: number): Subject[] {
+  subjectsOf(frame: number): StateSubject[] {
     return this.#subjects.slice(this.#countUpTo(frame - 1), this.#countUpTo(frame))
   }
 
   /** The distinct subjects among the last `count` up to a frame, newest first. */
-  recentSubjects(frame: number, count: number): Subject[] {
+  recentSubjects(frame: number, count: number): StateSubject[] {
     const end = this.#countUpTo(frame)
     return [...new Set(this.#subjects.slice(Math.max(0, end - count), end).reverse())]
   }
@@ -77,24 +77,24 @@ export class StateHistory {
     const names = asked?.facts.groups ?? []
     this.#frame = index
     this.#frameStart = this.#subjects.length
-    if (apiKey in GROUP_PROTOCOLS) this.#note(names[0])
-    else if (OFFSET_APIS.has(apiKey)) this.#note(names.at(-1))
-    if (apiKey === API.Produce) this.#takeProduce(frame)
-    else if (TRANSACTION_APIS.has(apiKey)) this.#takeTransaction(frame)
+    if (apiKey in GROUP_PROTOCOLS) this.#addSubject(names[0])
+    else if (OFFSET_APIS.has(apiKey)) this.#addSubject(names.at(-1))
+    if (apiKey === API.Produce) this.#handleProduce(frame)
+    else if (TRANSACTION_APIS.has(apiKey)) this.#handleTransaction(frame)
     else if (QUORUM_APIS.has(apiKey)) {
       if (isResponse) this.quorum.takeResponse(frame, this.brokers.nodeAt(session.listener))
       else this.quorum.takeRequest(frame)
-      this.#note(this.quorum)
+      this.#addSubject(this.quorum)
     } else if (SHARE_APIS.has(apiKey))
       for (const share of isResponse ? this.#shares.takeResponse(frame) : this.#shares.takeRequest(frame))
-        this.#note(share)
+        this.#addSubject(share)
     const isFetch = apiKey === API.Fetch || apiKey === API.ShareFetch
     if (isFetch && isResponse) this.logs.takeFetched(frame)
-    this.#takeRows(frame)
-    if (isFetch && !isResponse) this.#note(session.party.group)
+    this.#handleRows(frame)
+    if (isFetch && !isResponse) this.#addSubject(session.party.group)
   }
 
-  #takeRows(frame: SeenFrame): void {
+  #handleRows(frame: SeenFrame): void {
     const { apiKey, index, request, details } = frame
     const isResponse = index !== request
     let unchanged: Partition[] | undefined
@@ -106,65 +106,65 @@ export class StateHistory {
         const field = apiKey === API.Produce || apiKey === API.Fetch ? 'CurrentLeader.LeaderEpoch' : 'LeaderEpoch'
         ;(partition.leaderEpochs ??= new Observed()).set(row.leaderEpoch, frame, field, row)
       }
-      if (isResponse && apiKey === API.Fetch) this.#takeFetched(frame, partition, row)
+      if (isResponse && apiKey === API.Fetch) this.#handleFetchedRow(frame, partition, row)
       const { leader, isr, highWatermark, lastStableOffset } = partition
       const latest = Math.max(leader.frame, isr.frame, highWatermark.frame, lastStableOffset.frame)
       if (latest === index || row.records > 0 || row.error !== 0) {
-        if (count++ < MAX_PARTITIONS) this.#note(partition)
+        if (count++ < MAX_PARTITIONS) this.#addSubject(partition)
       } else if ((unchanged ??= []).length < MAX_PARTITIONS) unchanged.push(partition)
     }
-    for (const partition of unchanged ?? []) if (count++ < MAX_PARTITIONS) this.#note(partition)
+    for (const partition of unchanged ?? []) if (count++ < MAX_PARTITIONS) this.#addSubject(partition)
   }
 
-  #takeFetched(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
+  #handleFetchedRow(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
     const node = frame.asked?.replicaId ?? -1
     if (node >= 0 && row.error === 0 && row.highWatermark >= 0) {
       const all = (partition.followerWatermarks ??= new Map<number, Observed<number>>())
       if (!all.has(node)) all.set(node, new Observed())
       all.get(node)!.set(row.highWatermark, frame, 'HighWatermark', row)
     }
-    if (partition.topic.name === METADATA_TOPIC && this.quorum.takeFetched(frame, row)) this.#note(this.quorum)
-    if (row.records > 0) for (const subject of this.replicated.take(frame, partition, row)) this.#note(subject)
+    if (partition.topic.name === METADATA_TOPIC && this.quorum.takeFetched(frame, row)) this.#addSubject(this.quorum)
+    if (row.records > 0) for (const subject of this.replicated.take(frame, partition, row)) this.#addSubject(subject)
   }
 
-  #takeProduce(frame: SeenFrame): void {
+  #handleProduce(frame: SeenFrame): void {
     const { asked, index, request, details } = frame
     const writes = asked?.writes ?? []
     const results = writes.length > 1 ? new Map(details.rows.map((row) => [this.partitions.of(row), row])) : undefined
     for (const write of writes) {
       const row = results ? results.get(write.partition) : details.rows[0]
-      if (index === request) this.#note(write.producerId < 0 ? undefined : this.producers.takeSent(frame, write))
+      if (index === request) this.#addSubject(write.producerId < 0 ? undefined : this.producers.takeSent(frame, write))
       else if (row) {
-        this.#note(this.producers.takeResult(frame, write, row))
+        this.#addSubject(this.producers.takeResult(frame, write, row))
         if (write.outcome === 'stored') this.logs.takeStored(frame, write, row.offset)
       }
     }
   }
 
-  #takeTransaction(frame: SeenFrame): void {
+  #handleTransaction(frame: SeenFrame): void {
     const { apiKey, asked, index, request, facts } = frame
     const isDone = index !== request && facts.errors.length === 0
     const { markers = [], producerId = -1n, committed } = (asked?.body ?? {}) as Partial<Markers & Ending>
     const names = asked?.facts.groups ?? []
     for (const name of apiKey === API.AddPartitionsToTxn ? names : names.slice(0, 1))
-      this.#note(this.transactions.all.get(name))
+      this.#addSubject(this.transactions.all.get(name))
     for (const marker of markers) {
       const transaction = this.transactions.byProducerId.get(Number(marker.producerId))
-      this.#note(transaction)
+      this.#addSubject(transaction)
       // The producer may have begun its next transaction by now.
       if (isDone && transaction?.state.value !== 'Ongoing')
         this.logs.endTransaction(index, Number(marker.producerId), !marker.transactionResult)
       for (const { name, partitionIndexes } of marker.topics)
-        for (const partition of partitionIndexes) this.#note(this.partitions.named(name, partition))
+        for (const partition of partitionIndexes) this.#addSubject(this.partitions.named(name, partition))
     }
     if (!isDone || (apiKey !== API.EndTxn && apiKey !== API.InitProducerId)) return
     // A new epoch aborts the open transaction.
     const ended = apiKey === API.EndTxn ? producerId : (bodyOf<Ending>(frame).producerId ?? -1n)
     this.logs.endTransaction(index, Number(ended), committed !== true)
-    this.#note(this.producers.takeEpoch(frame))
+    this.#addSubject(this.producers.takeEpoch(frame))
   }
 
-  #note(subject: Subject | undefined): void {
+  #addSubject(subject: StateSubject | undefined): void {
     const subjects = this.#subjects
     if (subject === undefined || subjects.length - this.#frameStart >= MAX_SUBJECTS) return
     if (subjects.includes(subject, this.#frameStart)) return

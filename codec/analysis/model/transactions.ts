@@ -97,13 +97,13 @@ export class Transactions {
 
   takeResponse(frame: SeenFrame): void {
     const { apiKey, asked, facts } = frame
-    if (apiKey === API.WriteTxnMarkers && facts.errors.length === 0) this.#takeMarkers(frame)
+    if (apiKey === API.WriteTxnMarkers && facts.errors.length === 0) this.#handleMarkers(frame)
     const id = asked?.facts.groups[0]
     if (id === undefined) return
     const transaction = this.#named(id)
-    if (apiKey === API.Produce) this.#takeWrites(frame, transaction)
+    if (apiKey === API.Produce) this.#handleWrites(frame, transaction)
     else if (facts.errors.length > 0) return
-    else if (apiKey === API.InitProducerId || apiKey === API.EndTxn) this.#takeEpoch(frame, transaction)
+    else if (apiKey === API.InitProducerId || apiKey === API.EndTxn) this.#handleEpoch(frame, transaction)
     else begin(frame, transaction, apiKey === API.AddOffsetsToTxn ? 'ErrorCode' : 'ThrottleTimeMs')
   }
 
@@ -113,7 +113,7 @@ export class Transactions {
     return transaction
   }
 
-  #takeWrites(frame: SeenFrame, transaction: Transaction): void {
+  #handleWrites(frame: SeenFrame, transaction: Transaction): void {
     for (const { outcome, partition, producerId, epoch } of frame.asked!.writes ?? []) {
       if (outcome !== 'stored') continue
       begin(frame, transaction, 'Responses')
@@ -127,7 +127,7 @@ export class Transactions {
     }
   }
 
-  #takeEpoch(frame: SeenFrame, transaction: Transaction): void {
+  #handleEpoch(frame: SeenFrame, transaction: Transaction): void {
     const { producerId = -1n, producerEpoch = -1 } = bodyOf<ProducerFields>(frame)
     const { committed, transactionTimeoutMs } = (frame.asked!.body ?? {}) as Partial<ProducerFields>
     transaction.session = frame.session
@@ -145,7 +145,7 @@ export class Transactions {
       transaction.state.infer(committed === true ? 'PrepareCommit' : 'PrepareAbort', frame, 'ErrorCode')
   }
 
-  #takeMarkers(frame: SeenFrame): void {
+  #handleMarkers(frame: SeenFrame): void {
     const { markers = [] }: Partial<ProducerFields> = frame.asked?.body ?? {}
     for (const { producerId, transactionResult, topics } of markers) {
       const transaction = this.byProducerId.get(Number(producerId))

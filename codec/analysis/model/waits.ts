@@ -3,7 +3,7 @@ import { API } from '../../catalog/api-keys.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { pushBounded } from '../../conversation/bounded-collections.ts'
 import type { Parties, Session } from './parties.ts'
-import type { Asked, SeenFrame } from './seen-frame.ts'
+import type { RequestSummary, SeenFrame } from './seen-frame.ts'
 
 /** Times are in microseconds. */
 export interface Wait {
@@ -19,9 +19,9 @@ export interface Wait {
 }
 
 /** Shorter waits are not kept. */
-export const MIN_WAIT = 1e6
+export const MIN_WAIT_MICROS = 1e6
 /** A client would have closed the connection by then, so the capture has lost sight of it. */
-const MAX_OPEN_WAIT = 120e6
+const MAX_OPEN_WAIT_MICROS = 120e6
 /** A healthy broker serves these at once. ApiVersions is not among them: a broker that is starting accepts connections early. */
 const PROMPT_APIS: ReadonlySet<number> = new Set([
   API.Produce,
@@ -35,21 +35,21 @@ const ACKS_ALL = -1
 
 export class Waits {
   /** The latest waits that ended with a response. */
-  readonly #answered: Wait[] = []
+  readonly #finished: Wait[] = []
 
   constructor(
     private readonly list: FrameList,
     private readonly parties: Parties,
-    private readonly askedIn: (request: number) => Asked | undefined,
+    private readonly askedIn: (request: number) => RequestSummary | undefined,
   ) {}
 
   /** Call it before the session has seen the response. */
   takeResponse({ session, request, asked, time, index }: SeenFrame): void {
-    if (!asked || time - this.list.time(request) < MIN_WAIT) return
+    if (!asked || time - this.list.time(request) < MIN_WAIT_MICROS) return
     // A response that lacks a packet has the time at which its connection ended.
     if (!this.list.isComplete(index)) return
     const wait = this.#measure(session, request, asked, time, true)
-    if (wait) pushBounded(this.#answered, wait)
+    if (wait) pushBounded(this.#finished, wait)
   }
 
   /** Also the requests that are still waiting, or were when their connection ended. */
@@ -60,12 +60,18 @@ export class Waits {
       const request = skipped ? -1 : parties.oldestPending(session)
       const asked = request < 0 ? undefined : this.askedIn(request)
       const wait = asked && this.#measure(session, request, asked, closed?.time ?? list.endTime, false)
-      return wait && wait.end - wait.start < MAX_OPEN_WAIT ? wait : []
+      return wait && wait.end - wait.start < MAX_OPEN_WAIT_MICROS ? wait : []
     })
-    return [...this.#answered, ...unanswered].sort((a, b) => a.start - b.start)
+    return [...this.#finished, ...unanswered].sort((a, b) => a.start - b.start)
   }
 
-  #measure(session: Session, request: number, asked: Asked, end: number, isAnswered: boolean): Wait | undefined {
+  #measure(
+    session: Session,
+    request: number,
+    asked: RequestSummary,
+    end: number,
+    isAnswered: boolean,
+  ): Wait | undefined {
     const apiKey = this.list.apiKey(request)
     // Without an earlier response, the broker may be starting, or the capture may have only one direction.
     const isMidStream = isAnswered && session.connection.time === this.list.time(session.first)
@@ -74,6 +80,8 @@ export class Waits {
     // A coordinator responds to a heartbeat only after its earlier writes are replicated.
     const isReplicated =
       apiKey === API.Produce ? asked.acks === ACKS_ALL : apiKey === API.OffsetCommit || apiKey === API.Heartbeat
-    return end - start < MIN_WAIT ? undefined : { session, request, apiKey, start, end, isReplicated, isAnswered }
+    return end - start < MIN_WAIT_MICROS
+      ? undefined
+      : { session, request, apiKey, start, end, isReplicated, isAnswered }
   }
 }

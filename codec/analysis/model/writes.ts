@@ -7,7 +7,7 @@ import type { FrameError } from '../facts/frame-facts.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
 import type { Session } from './parties.ts'
 import type { Partition, Partitions } from './partitions.ts'
-import { isAbandoned, isRetriable, mix, type RetryCause } from './retries.ts'
+import { isAbandoned, isRetriable, mixHash, type RetryCause } from './retries.ts'
 import type { SeenFrame } from './seen-frame.ts'
 
 /** One attempt to write the batches of one partition. */
@@ -168,7 +168,7 @@ export class Writes {
   #describe({ session, index, time }: SeenFrame, partition: Partition, row: PartitionRow): Write {
     const batch = this.#batches
     const { producerId, isCompressed, baseSequence } = batch
-    const content = isCompressed ? mix(batch.count, baseSequence) : hashFirstRecord(batch)
+    const content = isCompressed ? mixHash(batch.count, baseSequence) : hashFirstRecord(batch)
     return {
       partition,
       session,
@@ -181,7 +181,7 @@ export class Writes {
       epoch: batch.producerEpoch,
       sequence: baseSequence,
       crc: batch.crc,
-      id: mix(mix(mix(session.party.hash, partition.topic.id), partition.index), content),
+      id: mixHash(mixHash(mixHash(session.party.hash, partition.topic.id), partition.index), content),
       isCompressed,
       endBefore: (partition.logEndOffset.value ?? NaN) - partition.stored,
       outcome: 'unknown',

@@ -25,7 +25,7 @@ import { isOutcomeUnknown } from '../model/writes.ts'
 import { hasWrongCrc } from './batch-checksums.ts'
 import { type BatchContext, ListedRecord } from './listed-record.ts'
 import { FrameScanner, messageNameOf, type PartitionData, type ScannedFrame } from './scan-frame.ts'
-import { Transactions } from './transactions.ts'
+import { TransactionEndings } from './transactions.ts'
 
 export interface RecordFrame {
   /** Its index in the conversation. */
@@ -72,7 +72,7 @@ export interface RecordReaderOptions {
   readonly topics?: TopicIndex | undefined
 }
 
-interface BatchPlace extends Pick<
+interface BatchLocation extends Pick<
   BatchContext,
   'frame' | 'start' | 'partition' | 'caveats' | 'hasWrongCrc' | 'isTruncated'
 > {
@@ -89,7 +89,7 @@ export class RecordReader {
   schemas: Schemas
   readonly topics: TopicIndex
   readonly #scanner = new FrameScanner()
-  readonly #transactions = new Transactions()
+  readonly #transactions = new TransactionEndings()
   readonly #framedParts = new Map<string | undefined, Set<RecordPart>>()
 
   constructor(readonly options: RecordReaderOptions = {}) {
@@ -150,9 +150,9 @@ export class RecordReader {
   #readPrinted(frame: number, record: PrintedRecord): ListedRecord {
     const { topic, partition, offset, timestamp, caveats } = record
     this.hasLostRecords ||= caveats.key === 'reference' || caveats.value === 'reference'
-    const place = { frame, start: 0, name: topic ?? undefined, id: undefined, partition, caveats }
+    const location = { frame, start: 0, name: topic ?? undefined, id: undefined, partition, caveats }
     return new ListedRecord(
-      this.#createContext({ ...place, hasWrongCrc: false, isTruncated: false }, false, false, 0),
+      this.#createContext({ ...location, hasWrongCrc: false, isTruncated: false }, false, false, 0),
       0,
       record,
       offset,
@@ -193,17 +193,17 @@ export class RecordReader {
     const { id, name = this.topics.names.get(id ?? '') } = data.topic
     const start = batch.bytes.byteOffset - frame.bytes.byteOffset
     const isAborted = this.#isAborted(frame, data, batch, offset) === true
-    const place = { frame: frame.index, start, name, id, partition: data.partition, caveats: undefined }
+    const location = { frame: frame.index, start, name, id, partition: data.partition, caveats: undefined }
     return this.#createContext(
-      { ...place, hasWrongCrc: hasWrongCrc(batch, name ?? id), isTruncated: batch.isTruncated },
+      { ...location, hasWrongCrc: hasWrongCrc(batch, name ?? id), isTruncated: batch.isTruncated },
       batch.isControl,
       isAborted,
       errorCode,
     )
   }
 
-  #createContext(place: BatchPlace, isControl: boolean, isAborted: boolean, errorCode: number): BatchContext {
-    const { frame, start, name, id, partition, caveats } = place
+  #createContext(location: BatchLocation, isControl: boolean, isAborted: boolean, errorCode: number): BatchContext {
+    const { frame, start, name, id, partition, caveats } = location
     const framedParts = this.#framedParts.get(name ?? id) ?? new Set()
     setBounded(this.#framedParts, name ?? id, framedParts)
     return {
@@ -214,8 +214,8 @@ export class RecordReader {
       partition,
       isControl,
       isAborted,
-      hasWrongCrc: place.hasWrongCrc,
-      isTruncated: place.isTruncated,
+      hasWrongCrc: location.hasWrongCrc,
+      isTruncated: location.isTruncated,
       error: errorCode === 0 ? undefined : errorName(errorCode),
       outcome: errorCode === 0 ? undefined : isOutcomeUnknown(errorCode) ? 'unknown' : 'rejected',
       formats: isControl ? recordFormats('control') : topicFormats(name),

@@ -71,7 +71,7 @@ export class RecordScan {
     )
   }
 
-  readonly take: FrameSink = (index, bytes, gaps) => {
+  readonly add: FrameSink = (index, bytes, gaps) => {
     const isWanted = mayHaveRecords(this.list, index)
     const frame = toRecordFrame(this.list, index, isWanted ? bytes.slice() : bytes, gaps)
     this.reader.learn(frame)

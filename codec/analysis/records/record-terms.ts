@@ -41,7 +41,7 @@ function someRecord(exchange: Exchange, test: RecordTest, decodes: boolean): boo
   )
 }
 
-const ofRecords = (test: RecordTest, decodes = false): FilterTerm => ({
+const recordsTerm = (test: RecordTest, decodes = false): FilterTerm => ({
   needs: 'bytes',
   matches: (exchange) => someRecord(exchange, test, decodes),
 })
@@ -84,7 +84,7 @@ export function recordContains(text: string): RecordTest {
 }
 
 /** A string in the frames, or in their records after decompression and decoding. */
-export function containing(text: string): FilterTerm {
+export function containsTerm(text: string): FilterTerm {
   const hasText = createByteSearch(utf8Encode(text))
   const inRecord = recordContains(text)
   return {
@@ -110,7 +110,7 @@ function numberTerm(name: keyof typeof NUMBERS, text: string): FilterTerm | stri
       last === undefined ? compare(value, (operator ?? '=') as Operator, from) : value >= from && value <= to,
     )
   }
-  return ofRecords((record) => {
+  return recordsTerm((record) => {
     const value = NUMBERS[name](record)
     return value !== null && tests.some((test) => test(value))
   })
@@ -118,15 +118,15 @@ function numberTerm(name: keyof typeof NUMBERS, text: string): FilterTerm | stri
 
 /** With `=` the whole decoded text is compared, and `null` means a missing key or value. */
 function partTerm(part: RecordPart, text: string, isQuoted: boolean): FilterTerm {
-  if (!isQuoted && text === 'null') return ofRecords((record) => record.raw[part] === null && !record.isUnknown(part))
+  if (!isQuoted && text === 'null') return recordsTerm((record) => record.raw[part] === null && !record.isUnknown(part))
   const whole = !isQuoted && text.startsWith('=') ? text.slice(1) : undefined
-  return ofRecords(whole === undefined ? partContains(part, text) : (record) => record[part]?.text === whole, true)
+  return recordsTerm(whole === undefined ? partContains(part, text) : (record) => record[part]?.text === whole, true)
 }
 
 export const RECORD_KEYS = {
   key: (text: string, isQuoted = false) => partTerm('key', text, isQuoted),
   value: (text: string, isQuoted = false) => partTerm('value', text, isQuoted),
-  header: (text: string) => ofRecords(hasHeader(text)),
+  header: (text: string) => recordsTerm(hasHeader(text)),
   partition: (text: string) => numberTerm('partition', text),
   offset: (text: string) => numberTerm('offset', text),
 }

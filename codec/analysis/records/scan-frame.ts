@@ -34,15 +34,15 @@ export interface ScannedFrame {
   isComplete: boolean
 }
 
-const TOPIC = ['Name', 'Topic', 'TopicId']
-const FETCHED = [...TOPIC, 'PartitionIndex', 'Records']
+const TOPIC_FIELDS = ['Name', 'Topic', 'TopicId']
+const FETCH_FIELDS = [...TOPIC_FIELDS, 'PartitionIndex', 'Records']
 
-const WANTED: Readonly<Record<string, readonly string[]>> = {
-  ProduceRequest: [...TOPIC, 'Index', 'Records'],
-  ProduceResponse: [...TOPIC, 'Index', 'ErrorCode', 'BaseOffset', 'LogAppendTimeMs'],
-  FetchResponse: [...FETCHED, 'ProducerId', 'FirstOffset'],
-  ShareFetchResponse: FETCHED,
-  FetchSnapshotResponse: [...TOPIC, 'Index', 'UnalignedRecords'],
+const FIELDS_BY_MESSAGE: Readonly<Record<string, readonly string[]>> = {
+  ProduceRequest: [...TOPIC_FIELDS, 'Index', 'Records'],
+  ProduceResponse: [...TOPIC_FIELDS, 'Index', 'ErrorCode', 'BaseOffset', 'LogAppendTimeMs'],
+  FetchResponse: [...FETCH_FIELDS, 'ProducerId', 'FirstOffset'],
+  ShareFetchResponse: FETCH_FIELDS,
+  FetchSnapshotResponse: [...TOPIC_FIELDS, 'Index', 'UnalignedRecords'],
   EndTxnRequest: ['ProducerId', 'Committed'],
 }
 
@@ -50,8 +50,8 @@ export const messageNameOf = ({ apiKey, side = 'request' }: FrameSpec): string =
 
 export class FrameScanner {
   readonly #skimmer = new Skimmer<string>(
-    ({ name }, { schema }) => (WANTED[schema.name]?.includes(name) === true ? name : undefined),
-    (field, start, end) => this.#take(field, start, end),
+    ({ name }, { schema }) => (FIELDS_BY_MESSAGE[schema.name]?.includes(name) === true ? name : undefined),
+    (field, start, end) => this.#readField(field, start, end),
   )
   #bytes: Uint8Array = new Uint8Array(0)
   #frame: ScannedFrame = { partitions: [], isComplete: true }
@@ -61,7 +61,7 @@ export class FrameScanner {
   /** Undefined for messages that have nothing of interest. A newer version is read as the latest known one. */
   scan(bytes: Uint8Array, spec: FrameSpec): ScannedFrame | undefined {
     const { apiKey = -1, side = 'request', version: sent = 0 } = spec
-    if (!WANTED[messageNameOf(spec)] || sent < 0) return undefined
+    if (!FIELDS_BY_MESSAGE[messageNameOf(spec)] || sent < 0) return undefined
     const api = getApi(apiKey)!
     const version = Math.min(sent, api.versions.hi)
     const frame: ScannedFrame = (this.#frame = { partitions: [], isComplete: false })
@@ -74,7 +74,7 @@ export class FrameScanner {
     return frame
   }
 
-  #take(field: string, start: number, end: number): void {
+  #readField(field: string, start: number, end: number): void {
     const bytes = this.#bytes
     const { partitions } = this.#frame
     const partition = partitions.at(-1)
@@ -84,10 +84,10 @@ export class FrameScanner {
       partitions.push({ topic: this.#topic, partition: int32At(bytes, start) })
     else if (field === 'ProducerId') this.#producerId = longAt(bytes, start)
     else if (field === 'Committed') this.#frame.ending = { producerId: this.#producerId, isAborted: bytes[start] === 0 }
-    else if (partition) this.#takeOfPartition(partition, field, bytes.subarray(start, end))
+    else if (partition) this.#readPartitionField(partition, field, bytes.subarray(start, end))
   }
 
-  #takeOfPartition(partition: PartitionData, field: string, bytes: Uint8Array): void {
+  #readPartitionField(partition: PartitionData, field: string, bytes: Uint8Array): void {
     if (field === 'ErrorCode') partition.errorCode = (uint16At(bytes, 0) << 16) >> 16
     else if (field === 'BaseOffset') partition.baseOffset = longAt(bytes, 0)
     else if (field === 'LogAppendTimeMs') partition.appendTime = longAt(bytes, 0)

@@ -36,7 +36,7 @@ function search(endings: readonly Ending[], at: Long): number {
 const keyOf = ({ topic, partition }: PartitionData, producerId: Long): string =>
   `${topic.name ?? topic.id ?? ''} ${partition ?? ''} ${producerId}`
 
-export class Transactions {
+export class TransactionEndings {
   /** In order; markers by partition and producer, requests by producer. */
   readonly #endings = new Map<string, Ending[]>()
 
@@ -66,8 +66,8 @@ export class Transactions {
 
   dropBefore(first: number): void {
     for (const [key, endings] of this.#endings) {
-      const kept = endings.filter(({ frame }) => frame >= first)
-      if (kept.length > 0) this.#endings.set(key, kept)
+      const retained = endings.filter(({ frame }) => frame >= first)
+      if (retained.length > 0) this.#endings.set(key, retained)
       else this.#endings.delete(key)
     }
   }

@@ -11,10 +11,10 @@ import { BATCH_HEADER } from '../../records/value.ts'
 import { forEachKey } from '../../records/walk-records.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
 import { GROUP_PROTOCOLS } from '../model/groups.ts'
-import { type ClusterModel, isMessage } from '../model/model.ts'
+import { type ClusterModel, isKnownMessage } from '../model/model.ts'
 import { type Client } from '../model/parties.ts'
 import type { Partition } from '../model/partitions.ts'
-import { mix } from '../model/retries.ts'
+import { mixHash } from '../model/retries.ts'
 import type { SeenFrame } from '../model/seen-frame.ts'
 import type { FoldKind } from './diagram.ts'
 import { Memberships } from './memberships.ts'
@@ -98,7 +98,7 @@ export class FrameChanges {
     if (this.#flags.length === 0) this.#first = frame.index
     const start = this.#mentions.length
     this.#starts.push(start + this.#droppedMentions)
-    const flags = isMessage(frame) ? this.#judge(frame) : 0
+    const flags = isKnownMessage(frame) ? this.#judge(frame) : 0
     const isSound = frame.facts.errors.length === 0 && !frame.details.isMalformed && frame.list.isComplete(frame.index)
     this.#flags.push((isSound ? flags : flags & ~QUIET) | ((this.#mentions.length - start) << FLAG_BITS))
   }
@@ -167,7 +167,7 @@ export class FrameChanges {
     let hash = frame.facts.brokers.length
     // Brokers list topics in any order.
     for (const { topic, partition, leader = -1, isr } of frame.details.rows)
-      hash = (hash + mix(mix(mix(topic + 1, partition), leader), isr?.length ?? 0)) | 0
+      hash = (hash + mixHash(mixHash(mixHash(topic + 1, partition), leader), isr?.length ?? 0)) | 0
     return this.#isRepeated(frame, hash)
   }
 

@@ -2,7 +2,7 @@
 import { visibleText } from '../../bytes/visible-text.ts'
 import { API } from '../../catalog/api-keys.ts'
 import type { ConversationAnalysis } from '../analysis.ts'
-import type { Broker } from '../model/brokers.ts'
+import type { BrokerIdentity } from '../model/brokers.ts'
 import type { Client, Listener, Session } from '../model/parties.ts'
 import type { Lane } from './diagram.ts'
 import type { Instance } from './memberships.ts'
@@ -53,7 +53,7 @@ export class Lanes {
   readonly #clients: (Party | undefined)[] = []
   readonly #brokers: (Party | undefined)[] = []
   readonly #links = new Map<string, number>()
-  readonly #brokerAt = new Map<Listener, Broker>()
+  readonly #brokerAt = new Map<Listener, BrokerIdentity>()
   readonly #instances = new Map<Client, Instance[][]>()
   readonly #onlyClientAt = new Map<string, Client | undefined>()
 
@@ -144,7 +144,7 @@ export class Lanes {
     )
   }
 
-  #broker({ id, key }: Broker, address: string): Party {
+  #broker({ id, key }: BrokerIdentity, address: string): Party {
     const { states, brokers } = this.analysis.notes.model
     const isOnlyController = id !== null && brokers.isOnlyController(id, states?.quorum.voters.has(id))
     const name = id === null ? address || 'Broker' : `${isOnlyController ? 'Controller' : 'Broker'} ${id}`

@@ -1,7 +1,7 @@
 /** Tells apart group members that share a client id and a host. Each consumer has connections of its own. */
 import { API } from '../../catalog/api-keys.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
-import type { Member } from '../model/members.ts'
+import type { GroupMember } from '../model/members.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Client, Session } from '../model/parties.ts'
 import type { SeenFrame } from '../model/seen-frame.ts'
@@ -37,7 +37,7 @@ export class Memberships {
     if (frame.apiKey === API.ShareFetch)
       return this.#take(index, session, facts.groups[0] ?? '', bodyOf<{ memberId: string }>(frame).memberId)
     const { name } = model.partitions.of(row).topic
-    const owns = (member: Member | undefined): boolean =>
+    const owns = (member: GroupMember | undefined): boolean =>
       member?.assignment.value?.some(
         ({ topic, partitions }) => model.topics.nameOf(topic) === name && partitions.includes(row.partition),
       ) === true

@@ -1,5 +1,5 @@
 /** A group after a step: its state, who owns what, and its committed offsets. */
-import type { AssignedTopic, Group, GroupProtocol, GroupState, Member } from '../model/members.ts'
+import type { AssignedTopic, Group, GroupProtocol, GroupState, GroupMember } from '../model/members.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Sighting } from '../model/observed.ts'
 import type { Partition } from '../model/partitions.ts'
@@ -53,7 +53,7 @@ export function describeGroup(
 ): GroupView | undefined {
   const group = model.groups.all.get(name)
   const present = (group?.members ?? []).filter((member) => isPresent(step, member))
-  const isChanged = ({ status, epoch, assignment, owned }: Member): boolean =>
+  const isChanged = ({ status, epoch, assignment, owned }: GroupMember): boolean =>
     [status, epoch, assignment, owned].some((value) => step.has(value.at(step.last)?.frame ?? -1))
   const first = new Set([...present.filter(isChanged), ...present].slice(0, 2 * MAX_MEMBERS))
   const shown = new Set([...first].slice(0, MAX_MEMBERS))
@@ -88,12 +88,18 @@ export function describeGroup(
   }
 }
 
-function isPresent(step: Step, { status, assignment }: Member): boolean {
+function isPresent(step: Step, { status, assignment }: GroupMember): boolean {
   const now = status.at(step.last)
   return now ? now.value !== 'gone' || step.has(now.frame) : assignment.at(step.last) !== undefined
 }
 
-function describeMember(model: ClusterModel, step: Step, group: Group, member: Member, all: Member[]): MemberView {
+function describeMember(
+  model: ClusterModel,
+  step: Step,
+  group: Group,
+  member: GroupMember,
+  all: GroupMember[],
+): MemberView {
   const { id, client } = member
   const named = (topics: readonly AssignedTopic[]): AssignedTopic[] =>
     topics.map(({ topic, partitions }) => ({ topic: model.topics.nameOf(topic), partitions }))
@@ -118,7 +124,7 @@ function findLast<Value>(timeline: Timeline<Value>, frame: number, value: Value)
 }
 
 /** With an eager assignor, a member has given up all its partitions when it sends JoinGroup (KIP-429). */
-const withEagerRevokes = (group: Group, { assignment, status }: Member): Timeline<readonly AssignedTopic[]> => ({
+const withEagerRevokes = (group: Group, { assignment, status }: GroupMember): Timeline<readonly AssignedTopic[]> => ({
   at(frame) {
     const assigned = assignment.at(frame)
     if (group.protocol !== 'classic' || !EAGER_ASSIGNORS.has(group.assignor.at(frame)?.value)) return assigned

@@ -7,7 +7,7 @@ import { Partition } from '../model/partitions.ts'
 import { Producer } from '../model/producers.ts'
 import { Quorum, type VoterRole } from '../model/quorum.ts'
 import { SharePartition } from '../model/shares.ts'
-import type { Subject } from '../model/state-history.ts'
+import type { StateSubject } from '../model/state-history.ts'
 import { type Followed, parseFollowed } from '../sequence/diagram.ts'
 import { describeGroup, type GroupView } from './group-state.ts'
 import {
@@ -125,7 +125,7 @@ export function sectionAfter(
 ): StateSection | undefined {
   const step = new Step(model.list, frames, options.after)
   const followed = parseFollowed(name)
-  const isNamed = (one: Subject): boolean =>
+  const isNamed = (one: StateSubject): boolean =>
     one instanceof Producer
       ? name === `producer:${one.client.at(step.last)?.value}`
       : one instanceof SharePartition
@@ -138,7 +138,7 @@ export function sectionAfter(
   return subject === undefined ? undefined : describe(model, step, subject, [])[1]
 }
 
-function findSubject(model: ClusterModel, { kind, name }: Followed): Subject | undefined {
+function findSubject(model: ClusterModel, { kind, name }: Followed): StateSubject | undefined {
   if (kind === 'group') return name
   if (kind === 'transaction') return model.transactions.all.get(name)
   const [, topic, index] = (kind === 'partition' && /^(.*)-(\d+)$/s.exec(name)) || []
@@ -148,7 +148,7 @@ function findSubject(model: ClusterModel, { kind, name }: Followed): Subject | u
 const isActive = (state: string | undefined): boolean => state !== undefined && state !== 'Empty'
 const isOfUsers = ({ topic }: Partition): boolean => !topic.name.startsWith('__')
 
-const partitionsOf = (subjects: readonly Subject[]): Partition[] => [
+const partitionsOf = (subjects: readonly StateSubject[]): Partition[] => [
   ...new Set(subjects.flatMap((one) => (one instanceof Partition ? (one.mergedInto ?? one) : []))),
 ]
 
@@ -156,7 +156,7 @@ const partitionsOf = (subjects: readonly Subject[]): Partition[] => [
 function describe(
   model: ClusterModel,
   step: Step,
-  subject: Subject,
+  subject: StateSubject,
   partitions: Partition[],
 ): [unknown, StateSection?] {
   if (subject instanceof Partition) return [subject]

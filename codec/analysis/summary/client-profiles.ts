@@ -64,7 +64,7 @@ export class ClientProfiles {
   readonly #tallies = new Map<string, Tally>()
   readonly #batches = new BatchCursor()
 
-  takeRequest(frame: SeenFrame): void {
+  addRequest(frame: SeenFrame): void {
     const { list, index, apiKey, bytes, session, facts, details } = frame
     const tally = this.#tallyOf(session, facts.clientId)
     const key = (apiKey << 16) | (list.version(index) & 0xffff)
@@ -82,7 +82,7 @@ export class ClientProfiles {
     }
   }
 
-  takeError(session: Session, name: string): void {
+  addError(session: Session, name: string): void {
     const { errors } = this.#tallyOf(session)
     errors.set(name, (errors.get(name) ?? 0) + 1)
   }

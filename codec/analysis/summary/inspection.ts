@@ -17,7 +17,7 @@ import { ConversationNotes } from '../notes.ts'
 import { type Exchange, waitOf } from '../outcome.ts'
 import { countWrongCrcs } from '../records/batch-checksums.ts'
 import { ClientProfiles } from './client-profiles.ts'
-import { type ClusterModel, isMessage } from '../model/model.ts'
+import { type ClusterModel, isKnownMessage } from '../model/model.ts'
 import type { Session } from '../model/parties.ts'
 import { type OpenedBatch, RecordLoads } from './record-loads.ts'
 
@@ -73,25 +73,25 @@ export class Inspection {
   }
 
   /** Consumes the next frame, and discards its notes. */
-  readonly take: FrameSink = (index, bytes, gaps) => {
+  readonly add: FrameSink = (index, bytes, gaps) => {
     this.notes.take(index, bytes, gaps)
-    this.takeNoted()
+    this.inspectLatest()
     this.notes.clear()
   }
 
   /** For a caller that feeds the notes itself: inspects their latest frame. */
-  takeNoted(): void {
+  inspectLatest(): void {
     const frame = this.notes.frame!
     const { index, facts } = frame
     const block = (this.#facts[index >> BLOCK_BITS] ??= new Array<FrameFacts>(BLOCK_SIZE))
     block[index % BLOCK_SIZE] = facts
     this.#length = index + 1
     learnSecrets(this.list, index, frame.bytes)
-    if (facts.records > 0) this.#takeRecords(frame)
-    if (!isMessage(frame)) return
-    if (index !== frame.request) this.#takeResponse(frame)
+    if (facts.records > 0) this.#inspectRecords(frame)
+    if (!isKnownMessage(frame)) return
+    if (index !== frame.request) this.#inspectResponse(frame)
     else {
-      this.profiles.takeRequest(frame)
+      this.profiles.addRequest(frame)
       for (const hook of this.#hooksFor(frame.apiKey).request) hook(frame)
     }
   }
@@ -143,7 +143,7 @@ export class Inspection {
       for (const key of byFrame.keys()) if (key < frame) byFrame.delete(key)
   }
 
-  #takeRecords(frame: SeenFrame): void {
+  #inspectRecords(frame: SeenFrame): void {
     const onBatch = (batch: OpenedBatch): void => {
       for (const hook of this.#batchHooks) hook(frame, batch)
     }
@@ -151,10 +151,10 @@ export class Inspection {
     if (this.list.isComplete(index))
       this.list.addCaveat('wrong-crc', countWrongCrcs(bytes, this.notes.details.recordSets, this.notes.topicOf))
     const client = session.connection.clientId ?? ''
-    this.loads.take(index, bytes, this.notes.details.recordSets, client, apiKey === API.Produce ? onBatch : undefined)
+    this.loads.add(index, bytes, this.notes.details.recordSets, client, apiKey === API.Produce ? onBatch : undefined)
   }
 
-  #takeResponse(frame: SeenFrame): void {
+  #inspectResponse(frame: SeenFrame): void {
     const { list, session, request, index } = frame
     if (request >= 0 && session.lastPoll > request)
       this.queued.set(request, list.time(session.lastPoll) - list.time(request))
@@ -163,7 +163,7 @@ export class Inspection {
     // The error codes of a malformed response cannot be trusted.
     if (!this.notes.details.isMalformed)
       for (const error of frame.facts.errors) {
-        this.profiles.takeError(session, error.name)
+        this.profiles.addError(session, error.name)
         this.#rules.some((rule) => rule.error?.(frame, error))
       }
   }

@@ -1,7 +1,7 @@
 /** The last values that the model has seen of each partition, and of its consumers. */
 import type { ClusterModel } from '../model/model.ts'
 import { NO_LEADER, type Partition } from '../model/partitions.ts'
-import type { Progress, Reader } from '../model/readers.ts'
+import type { GroupProgress, Reader } from '../model/readers.ts'
 
 /** docs/json-output.md describes these. Programs depend on the names. */
 export interface ConsumerFigures {
@@ -51,7 +51,7 @@ export function listPartitions({ partitions }: ClusterModel, topics?: ReadonlySe
 
 /** A group has one row, with the member that has fetched or committed last. */
 function listConsumers(partition: Partition): ConsumerFigures[] {
-  const latest = new Map<Progress, Reader | undefined>()
+  const latest = new Map<GroupProgress, Reader | undefined>()
   for (const progress of partition.groups?.values() ?? [])
     if ((progress.committed.value ?? -1) >= 0) latest.set(progress, progress.committer)
   for (const readers of partition.readers?.values() ?? [])

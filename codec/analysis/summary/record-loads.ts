@@ -35,14 +35,14 @@ interface Sample {
 /** Decompressing everything would take many times as long as the rest. After this many bytes, only a sample is. */
 const MAX_EXACT_BYTES = 16 << 20
 /** The overhead of one call of a decompressor, counted as this many bytes. */
-const CALL_COST = 2048
+const CALL_COST_BYTES = 2048
 const SAMPLE_EVERY = 128
 /** Each load is stored as frame, topic, and the four sums. */
-const WORDS = 6
-const NONE: readonly RecordLoad[] = []
+const INTS_PER_LOAD = 6
+const NO_LOADS: readonly RecordLoad[] = []
 
 export class RecordLoads {
-  readonly #words = new Ints()
+  readonly #ints = new Ints()
   readonly #samples = new Map<string, Sample>()
   readonly #batches = new BatchCursor()
   #decompressed = 0
@@ -50,7 +50,7 @@ export class RecordLoads {
   constructor(readonly decompressors?: Decompressors) {}
 
   /** Add frames in order. `onBatch` gets the batches that are uncompressed or in the sample. */
-  take(
+  add(
     frame: number,
     bytes: Uint8Array,
     sets: readonly RecordSet[],
@@ -64,36 +64,36 @@ export class RecordLoads {
       this.#addSet(loads.at(-1)!, bytes, set, client, onBatch)
     }
     for (const { topic, batches, records, bytes: size, uncompressedBytes } of loads)
-      for (const word of [frame, topic, batches, records, size, uncompressedBytes])
-        this.#words.push(Math.min(Math.round(word), 2 ** 31 - 1))
+      for (const value of [frame, topic, batches, records, size, uncompressedBytes])
+        this.#ints.push(Math.min(Math.round(value), 2 ** 31 - 1))
   }
 
   of(frame: number): readonly RecordLoad[] {
-    const words = this.#words
+    const ints = this.#ints
     let loads: RecordLoad[] | undefined
-    for (let at = this.#find(frame); at < words.length && words.at(at) === frame; at += WORDS)
+    for (let at = this.#find(frame); at < ints.length && ints.at(at) === frame; at += INTS_PER_LOAD)
       (loads ??= []).push({
-        topic: words.at(at + 1),
-        batches: words.at(at + 2),
-        records: words.at(at + 3),
-        bytes: words.at(at + 4),
-        uncompressedBytes: words.at(at + 5),
+        topic: ints.at(at + 1),
+        batches: ints.at(at + 2),
+        records: ints.at(at + 3),
+        bytes: ints.at(at + 4),
+        uncompressedBytes: ints.at(at + 5),
       })
-    return loads ?? NONE
+    return loads ?? NO_LOADS
   }
 
   dropBefore(frame: number): void {
-    this.#words.drop(this.#find(frame))
+    this.#ints.drop(this.#find(frame))
   }
 
   #find(frame: number): number {
     let low = 0
-    for (let high = this.#words.length / WORDS; low < high;) {
+    for (let high = this.#ints.length / INTS_PER_LOAD; low < high;) {
       const middle = (low + high) >> 1
-      if (this.#words.at(middle * WORDS) < frame) low = middle + 1
+      if (this.#ints.at(middle * INTS_PER_LOAD) < frame) low = middle + 1
       else high = middle
     }
-    return low * WORDS
+    return low * INTS_PER_LOAD
   }
 
   #addSet(
@@ -135,7 +135,7 @@ export class RecordLoads {
       codec && isWanted
         ? decompressContent(codec, batch.subarray(BATCH_HEADER), { decompressors: this.decompressors })
         : undefined
-    if (result) this.#decompressed += CALL_COST + result.bytes.length
+    if (result) this.#decompressed += CALL_COST_BYTES + result.bytes.length
     if (!result || result.problem) return { ratio: sample.uncompressedBytes / sample.bytes }
     const size = BATCH_HEADER + result.bytes.length
     sample.bytes += batch.length

@@ -7,7 +7,7 @@ import type { Listener, Session } from '../model/parties.ts'
 import type { Inspection } from './inspection.ts'
 import type { RecordLoad } from './record-loads.ts'
 
-const MAX_EXACT = 2048
+const MAX_EXACT_VALUES = 2048
 /** Each bucket is 1 % wider than the one before. The last begins at seven hours. */
 const BUCKETS_PER_E = 100
 const BUCKETS = 2400
@@ -23,7 +23,7 @@ export class Latencies {
   add(micros: number): void {
     this.#count++
     if (this.#buckets) this.#buckets[bucketOf(micros)]!++
-    else if (this.#values.push(micros) > MAX_EXACT) {
+    else if (this.#values.push(micros) > MAX_EXACT_VALUES) {
       this.#buckets = new Uint32Array(BUCKETS)
       for (const value of this.#values.splice(0)) this.#buckets[bucketOf(value)]!++
     }

@@ -47,7 +47,7 @@ const plans = new Map<number, ResponsePlan | undefined>()
 
 /** Undefined if the response names no brokers at this version, or if the version is not known. */
 export function brokerPlan(apiKey: number, version: number): ResponsePlan | undefined {
-  if (!isKnown(apiKey, version)) return undefined
+  if (!isKnownVersion(apiKey, version)) return undefined
   const id = (apiKey << 16) | version
   if (!plans.has(id)) {
     const plan = responsePlan(apiKey, version)
@@ -57,7 +57,7 @@ export function brokerPlan(apiKey: number, version: number): ResponsePlan | unde
 }
 
 /** Whether the catalog has this version of an API. */
-export function isKnown(apiKey: number, version: number): boolean {
+export function isKnownVersion(apiKey: number, version: number): boolean {
   const versions = getApi(apiKey)?.versions
   return versions !== undefined && version >= versions.lo && version <= versions.hi
 }
@@ -66,12 +66,12 @@ export function isKnown(apiKey: number, version: number): boolean {
 export function responsePlan(apiKey: number, version: number): ResponsePlan {
   const api = getApi(apiKey)!
   const message = resolveMessage(messageOf(api, 'response'), version)
-  const [before, tail] = divided(message, message.fields.findLastIndex(({ type }) => hasRecords(type)) + 1)
+  const [before, tail] = splitStruct(message, message.fields.findLastIndex(({ type }) => hasRecords(type)) + 1)
   return { front: [resolveHeader('response', headerVersionOf(api, 'response', version)), before], tail }
 }
 
 /** The first fields of a struct, and the rest of it. */
-export function divided(struct: ResolvedStruct, count: number): readonly [ResolvedStruct, ResolvedStruct] {
+export function splitStruct(struct: ResolvedStruct, count: number): readonly [ResolvedStruct, ResolvedStruct] {
   const { name, fields } = struct
   return [
     { name, fields: fields.slice(0, count), tagged: [], flexible: false },

@@ -31,9 +31,9 @@ export interface FieldVisitor {
 /** A generator that stops where the bytes end, and goes on with the next ones. */
 type Reading<Result = void> = Generator<undefined, Result, undefined>
 
-const BROKEN = new Error('These bytes are something else.')
+const MALFORMED = new Error('These bytes are something else.')
 /** For a varint of 32 bits. */
-const MOST_VARINT = 5
+const MAX_VARINT_BYTES = 5
 
 export class FieldReader {
   readonly #visitor: FieldVisitor
@@ -81,9 +81,9 @@ export class FieldReader {
     try {
       for (const struct of structs) yield* this.#struct(struct, undefined)
     } catch (error) {
-      if (error !== BROKEN) throw error
+      if (error !== MALFORMED) throw error
       // After malformed bytes, the reader skips all further input and is never done.
-      for (;;) yield* this.#more()
+      for (;;) yield* this.#awaitBytes()
     }
   }
 
@@ -98,7 +98,7 @@ export class FieldReader {
     let value = 0
     if (fixed !== undefined) {
       if (fixed <= 4) value = yield* this.#number(fixed)
-      else yield* this.#pass(fixed)
+      else yield* this.#skip(fixed)
     } else if (type.kind === 'struct') {
       // A marker before it says whether it is null: an int8, or in a tagged field a varint.
       if (nullable && (yield* this.#number(1)) < (field.tag < 0 ? 0 : 1)) return
@@ -106,18 +106,18 @@ export class FieldReader {
     } else {
       value = yield* this.#length(field, type)
       if (type.kind === 'array') yield* this.#elements(field, type.element, value)
-      else yield* this.#pass(value)
+      else yield* this.#skip(value)
     }
     this.#visitor.field({ field, parent, start, end: this.#position, value })
   }
 
   *#elements(field: ResolvedField, type: ResolvedType, count: number): Reading {
     const fixed = FIXED_SIZES[type.kind]
-    if (fixed !== undefined) return yield* this.#pass(fixed * count)
+    if (fixed !== undefined) return yield* this.#skip(fixed * count)
     for (let i = 0; i < count; i++) {
       const before = this.#position
       if (type.kind === 'struct') yield* this.#struct(type.struct, field)
-      else yield* this.#pass(yield* this.#length(field, type))
+      else yield* this.#skip(yield* this.#length(field, type))
       // There can be any number of elements without bytes.
       if (this.#position === before) return
     }
@@ -134,8 +134,8 @@ export class FieldReader {
       const end = content + length
       const field = known.find((one) => one.tag === tag)
       if (field) yield* this.#value(field, field.type, field.nullable, parent)
-      if (this.#position > end) throw BROKEN
-      yield* this.#pass(end - this.#position)
+      if (this.#position > end) throw MALFORMED
+      yield* this.#skip(end - this.#position)
       if (field) this.#visitor.tagged?.({ start, size, content, end })
     }
     this.tagsStart = tagsStart
@@ -146,16 +146,16 @@ export class FieldReader {
     return compact ? (yield* this.#varint()) - 1 : yield* this.#number(kind === 'string' ? 2 : 4)
   }
 
-  *#pass(length: number): Reading {
+  *#skip(length: number): Reading {
     let left = length
     while (left > this.#bytes.length - this.#at) {
       left -= this.#bytes.length - this.#at
-      yield* this.#more()
+      yield* this.#awaitBytes()
     }
     if (left > 0) this.#at += left
   }
 
-  *#more(): Reading {
+  *#awaitBytes(): Reading {
     this.#at = this.#bytes.length
     yield
   }
@@ -170,16 +170,16 @@ export class FieldReader {
 
   *#varint(): Reading<number> {
     let value = 0
-    for (let i = 0; i < MOST_VARINT; i++) {
+    for (let i = 0; i < MAX_VARINT_BYTES; i++) {
       const byte = yield* this.#byte()
       value += (byte & 0x7f) * 2 ** (7 * i)
       if (byte < 0x80) return value
     }
-    throw BROKEN
+    throw MALFORMED
   }
 
   *#byte(): Reading<number> {
-    while (this.#at >= this.#bytes.length) yield* this.#more()
+    while (this.#at >= this.#bytes.length) yield* this.#awaitBytes()
     return this.#bytes[this.#at++]!
   }
 }

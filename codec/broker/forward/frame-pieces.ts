@@ -13,7 +13,7 @@ export interface FramePiece {
 
 const SIZE_LENGTH = 4
 /** A larger frame means that this is another protocol. */
-const MOST_BYTES = 1 << 30
+const MAX_FRAME_BYTES = 1 << 30
 
 export class FramePieces {
   readonly #headLength: number
@@ -21,7 +21,7 @@ export class FramePieces {
   #rest: Uint8Array = new Uint8Array(0)
   /** Bytes of the current frame that are still to come. */
   #left = 0
-  #isOther = false
+  #isOtherProtocol = false
 
   /** `headLength` counts the size too. */
   constructor(headLength: number) {
@@ -38,17 +38,17 @@ export class FramePieces {
     while (at < bytes.length) {
       const start = at
       const isFirst = this.#left === 0
-      if (isFirst && !this.#isOther) {
+      if (isFirst && !this.#isOtherProtocol) {
         if (bytes.length - at < SIZE_LENGTH) break
         const size = int32At(bytes, at)
-        this.#isOther = size < 0 || size > MOST_BYTES
-        if (!this.#isOther && bytes.length - at < Math.min(this.#headLength, SIZE_LENGTH + size)) break
+        this.#isOtherProtocol = size < 0 || size > MAX_FRAME_BYTES
+        if (!this.#isOtherProtocol && bytes.length - at < Math.min(this.#headLength, SIZE_LENGTH + size)) break
         this.#left = SIZE_LENGTH + size
       }
-      if (this.#isOther) this.#left = Infinity
+      if (this.#isOtherProtocol) this.#left = Infinity
       at = Math.min(bytes.length, start + this.#left)
       this.#left -= at - start
-      pieces.push({ start, end: at, isFirst: isFirst && !this.#isOther, isLast: this.#left === 0 })
+      pieces.push({ start, end: at, isFirst: isFirst && !this.#isOtherProtocol, isLast: this.#left === 0 })
     }
     this.#rest = bytes.slice(at)
     return { bytes, pieces }

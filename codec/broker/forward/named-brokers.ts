@@ -33,9 +33,9 @@ export interface NamedBrokers {
 }
 
 /** The value of DescribeCluster's EndpointType for a list of controllers. */
-const CONTROLLERS = 2
+const CONTROLLER_ENDPOINTS = 2
 /** The id of a broker that does not exist. */
-const NONE = -1
+const NO_NODE_ID = -1
 
 /** Undefined if the bytes are not exactly this struct. Brokers without a host or an id are left out, because a client cannot connect to them. */
 export function findBrokers(bytes: Uint8Array, struct: ResolvedStruct): NamedBrokers | undefined {
@@ -49,13 +49,13 @@ export function findBrokers(bytes: Uint8Array, struct: ResolvedStruct): NamedBro
   const reader = new FieldReader([struct], {
     field: (read) => {
       const { field, start, end, value } = read
-      if (field.name === 'EndpointType') areControllers = value === CONTROLLERS
+      if (field.name === 'EndpointType') areControllers = value === CONTROLLER_ENDPOINTS
       if (field.type.kind === 'array' && field.tag < 0 && hasBrokers(start)) arrays.push({ start, end })
       if (
         id &&
         host &&
         isBroker(id.field, host.field, field) &&
-        id.value !== NONE &&
+        id.value !== NO_NODE_ID &&
         host.value > 0 &&
         !areControllers
       ) {
@@ -111,7 +111,7 @@ export function withAddressesInPlace(
   addresses: readonly BrokerAddress[],
 ): Uint8Array {
   const splices = addressSplices(named, addresses)
-  return filled(bytes, named, splices, 0) ?? withoutBrokers(bytes, named)
+  return spliceAndPad(bytes, named, splices, 0) ?? withoutBrokers(bytes, named)
 }
 
 function withoutBrokers(bytes: Uint8Array, named: NamedBrokers): Uint8Array {
@@ -119,11 +119,11 @@ function withoutBrokers(bytes: Uint8Array, named: NamedBrokers): Uint8Array {
     ...named.tags.map(({ start, end }) => ({ start, end, bytes: new Uint8Array(0) })),
     ...named.arrays.map(({ start, end }) => ({ start, end, bytes: uvarintBytes(1) })),
   ]
-  return filled(bytes, named, removed, -named.tags.length) ?? bytes
+  return spliceAndPad(bytes, named, removed, -named.tags.length) ?? bytes
 }
 
 /** Applies the splices and pads to the old length; undefined if that is not possible. */
-function filled(
+function spliceAndPad(
   bytes: Uint8Array,
   { tagsStart }: NamedBrokers,
   splices: readonly Splice[],
@@ -134,12 +134,12 @@ function filled(
   const count = uvarintAt(bytes, tagsStart) + moreTags + 1
   const countEnd = varintEnd(bytes, tagsStart, bytes.length, 5)
   const newCount = { start: tagsStart, end: countEnd, bytes: uvarintBytes(count) }
-  const filler = fillerOf(room - growth([newCount]))
+  const filler = paddingField(room - growth([newCount]))
   return filler && concat([spliced(bytes, [...splices, newCount]), filler])
 }
 
 /** A tagged field of exactly this length. With tags of one and of two bytes, every length from 2 on is possible. */
-function fillerOf(length: number): Uint8Array | undefined {
+function paddingField(length: number): Uint8Array | undefined {
   for (const tag of [127, 128].map(uvarintBytes))
     for (let size = 1; size <= 4; size++) {
       const content = length - tag.length - size

@@ -5,7 +5,7 @@ import { getApi } from '../../catalog/apis.ts'
 import { headerVersionOf, messageOf, resolveHeader } from '../../frame/header.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 import type { ResolvedStruct } from '../../schema/types.ts'
-import { divided, isKnown } from './broker-plans.ts'
+import { splitStruct, isKnownVersion } from './broker-plans.ts'
 import { FieldReader } from './field-reader.ts'
 import { FramePieces } from './frame-pieces.ts'
 import type { PendingRequests } from '../../frame/pairing.ts'
@@ -17,13 +17,13 @@ export interface WaitingRequest {
 }
 
 /** The size, API key, version and correlation id. */
-const HEAD = 12
+const HEAD_BYTES = 12
 const PRODUCE = 0
 /** A version that no broker knows. */
 const UNKNOWN_VERSION = 0x7fff
 
 export class RequestStream {
-  readonly #frames = new FramePieces(HEAD)
+  readonly #frames = new FramePieces(HEAD_BYTES)
   readonly #waiting: PendingRequests<WaitingRequest>
   /** Reads a Produce request up to its field Acks. */
   #acks: FieldReader | undefined
@@ -43,7 +43,7 @@ export class RequestStream {
       let from = start
       if (isFirst) {
         this.#acks = undefined
-        if (end - start < HEAD) continue
+        if (end - start < HEAD_BYTES) continue
         this.#begin(bytes, start)
         from += 4
       }
@@ -66,7 +66,7 @@ export class RequestStream {
       bytes[at + 6] = UNKNOWN_VERSION >> 8
       bytes[at + 7] = UNKNOWN_VERSION & 0xff
     }
-    if (apiKey === PRODUCE && isKnown(apiKey, version)) this.#acks = this.#acksOf(request)
+    if (apiKey === PRODUCE && isKnownVersion(apiKey, version)) this.#acks = this.#acksOf(request)
   }
 
   /** With acks=0, the broker does not respond. */
@@ -87,7 +87,7 @@ function upToAcks(version: number): readonly ResolvedStruct[] {
     const api = getApi(PRODUCE)!
     const message = resolveMessage(messageOf(api, 'request'), version)
     const count = message.fields.findIndex(({ name }) => name === 'Acks') + 1
-    start = [resolveHeader('request', headerVersionOf(api, 'request', version)), divided(message, count)[0]]
+    start = [resolveHeader('request', headerVersionOf(api, 'request', version)), splitStruct(message, count)[0]]
     starts.set(version, start)
   }
   return start

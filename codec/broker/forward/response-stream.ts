@@ -16,7 +16,7 @@
 import { int32At } from '../../bytes/numbers.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
-import { apisNamingBrokers, brokerPlan, isKnown, responsePlan, type ResponsePlan } from './broker-plans.ts'
+import { apisNamingBrokers, brokerPlan, isKnownVersion, responsePlan, type ResponsePlan } from './broker-plans.ts'
 import { FramePieces } from './frame-pieces.ts'
 import { concat } from '../../bytes/byte-arrays.ts'
 import { FieldReader, type ReadField } from './field-reader.ts'
@@ -25,7 +25,7 @@ import { RequestStream, type WaitingRequest } from './request-stream.ts'
 import { PendingRequests } from '../../frame/pairing.ts'
 
 /** The error for an ApiVersions request of a version that the broker does not know. That response is always v0. */
-const UNSUPPORTED = 35
+const UNSUPPORTED_VERSION = 35
 
 /**
  * The body of an ApiVersions response, limited to known versions of the APIs that name brokers. Undefined if it is
@@ -33,20 +33,20 @@ const UNSUPPORTED = 35
  */
 function withKnownVersions(body: Uint8Array, version: number): Uint8Array | undefined {
   for (const form of [version, 0]) {
-    const limited = isKnown(API.ApiVersions, form) ? limitedIn(body, form) : undefined
+    const limited = isKnownVersion(API.ApiVersions, form) ? limitVersions(body, form) : undefined
     if (limited) return limited
   }
   return undefined
 }
 
-function limitedIn(body: Uint8Array, version: number): Uint8Array | undefined {
+function limitVersions(body: Uint8Array, version: number): Uint8Array | undefined {
   const limited = body.slice()
   let isRefusal = false
   /** The last two fields. */
   let [key, lowest]: (ReadField | undefined)[] = []
   const reader = new FieldReader([responsePlan(API.ApiVersions, version).tail], {
     field: (read) => {
-      if (read.field.name === 'ErrorCode') isRefusal = read.value === UNSUPPORTED
+      if (read.field.name === 'ErrorCode') isRefusal = read.value === UNSUPPORTED_VERSION
       if (key?.field.name === 'ApiKey' && lowest && read.field.name === 'MaxVersion') {
         // After a refusal, the client retries with the version that it finds here.
         const isLimited = apisNamingBrokers().has(key.value) || (isRefusal && key.value === API.ApiVersions)
@@ -63,54 +63,54 @@ function limitedIn(body: Uint8Array, version: number): Uint8Array | undefined {
 }
 
 /** Beyond this, the records of a response are forwarded as they arrive, and its size can no longer change. */
-const MOST_HELD = 1 << 20
+const MAX_BUFFERED_BYTES = 1 << 20
 /** A longer tail is not changed. The Metadata of a million partitions fits. */
-const MOST_TAIL = 1 << 27
+const MAX_TAIL_BYTES = 1 << 27
 const SIZE_LENGTH = 4
 
 /** Buffers a response that can name brokers until its tail is complete. */
-class HeldResponse {
+class BufferedResponse {
   readonly #front: FieldReader
-  readonly #held: Uint8Array[] = []
+  readonly #buffered: Uint8Array[] = []
   readonly #tail: Uint8Array[] = []
   #length = 0
   #tailLength = 0
   /** Whether the start of the response, with its size, has been forwarded. */
-  #hasGone = false
+  #isSizeSent = false
 
   constructor({ front }: ResponsePlan) {
     this.#front = new FieldReader(front, { field: () => undefined })
   }
 
-  get hasGone(): boolean {
-    return this.#hasGone
+  get isSizeSent(): boolean {
+    return this.#isSizeSent
   }
 
   /** Adds the next piece, and returns the bytes to forward now. The first piece must contain the whole size. */
-  take(piece: Uint8Array): Uint8Array[] {
+  add(piece: Uint8Array): Uint8Array[] {
     const from = this.#length === 0 ? SIZE_LENGTH : 0
     const tailStart = this.#front.isDone ? 0 : from + this.#front.read(piece.subarray(from))
-    if (tailStart > 0) this.#held.push(piece.subarray(0, tailStart))
+    if (tailStart > 0) this.#buffered.push(piece.subarray(0, tailStart))
     if (tailStart < piece.length) this.#tail.push(piece.subarray(tailStart))
     this.#length += piece.length
     this.#tailLength += piece.length - tailStart
-    this.#hasGone ||= (!this.#front.isDone && this.#length > MOST_HELD) || this.#tailLength > MOST_TAIL
-    if (!this.#hasGone) return []
-    return [...this.#held.splice(0), ...(this.#tailLength > MOST_TAIL ? this.#tail.splice(0) : [])]
+    this.#isSizeSent ||= (!this.#front.isDone && this.#length > MAX_BUFFERED_BYTES) || this.#tailLength > MAX_TAIL_BYTES
+    if (!this.#isSizeSent) return []
+    return [...this.#buffered.splice(0), ...(this.#tailLength > MAX_TAIL_BYTES ? this.#tail.splice(0) : [])]
   }
 
   /** Call it after the last piece. Undefined if the front is malformed or the tail too long. */
   tail(): Uint8Array | undefined {
-    if (!this.#front.isDone || this.#tailLength > MOST_TAIL) return undefined
+    if (!this.#front.isDone || this.#tailLength > MAX_TAIL_BYTES) return undefined
     return this.#tail.length === 1 ? this.#tail[0] : concat(this.#tail)
   }
 
   /** The buffered bytes: unchanged, or with this tail and a corrected size. */
   finish(tail?: Uint8Array): Uint8Array[] {
-    if (!tail) return [...this.#held, ...this.#tail]
+    if (!tail) return [...this.#buffered, ...this.#tail]
     const grown = tail.length - this.#tailLength
-    const [first, ...rest] = this.#held
-    if (!first || grown === 0) return [...this.#held, tail]
+    const [first, ...rest] = this.#buffered
+    if (!first || grown === 0) return [...this.#buffered, tail]
     const size = new Uint8Array(SIZE_LENGTH)
     new DataView(size.buffer).setInt32(0, int32At(first, 0) + grown)
     return [concat([size, first.subarray(SIZE_LENGTH)]), ...rest, tail]
@@ -125,23 +125,23 @@ export interface ResponseOptions {
 }
 
 /** The size and the correlation id. */
-const HEAD = 8
+const HEAD_BYTES = 8
 
 /** A generator that yields only if it needs addresses. Most responses name no brokers, and so stay synchronous. */
 type Work<Result> = Generator<Promise<BrokerAddress[]>, Result, BrokerAddress[]>
 
-async function finished<Result>(work: Work<Result>, first: Promise<BrokerAddress[]>): Promise<Result> {
+async function runToEnd<Result>(work: Work<Result>, first: Promise<BrokerAddress[]>): Promise<Result> {
   let step = work.next(await first)
   while (!step.done) step = work.next(await step.value)
   return step.value
 }
 
 export class ResponseStream {
-  readonly #frames = new FramePieces(HEAD)
+  readonly #frames = new FramePieces(HEAD_BYTES)
   readonly #waiting: PendingRequests<WaitingRequest>
   readonly #options: ResponseOptions
   #request: WaitingRequest | undefined
-  #held: HeldResponse | undefined
+  #buffered: BufferedResponse | undefined
 
   constructor(waiting: PendingRequests<WaitingRequest>, options: ResponseOptions) {
     this.#waiting = waiting
@@ -152,26 +152,26 @@ export class ResponseStream {
    * Returns the bytes to forward: at once, or when the brokers' addresses are known. Until then, do not call it again.
    */
   push(data: Uint8Array): Uint8Array[] | Promise<Uint8Array[]> {
-    const work = this.#ready(data)
+    const work = this.#forward(data)
     const step = work.next()
-    return step.done ? step.value : finished(work, step.value)
+    return step.done ? step.value : runToEnd(work, step.value)
   }
 
-  *#ready(data: Uint8Array): Work<Uint8Array[]> {
+  *#forward(data: Uint8Array): Work<Uint8Array[]> {
     const { bytes, pieces } = this.#frames.add(data)
     const ready: Uint8Array[] = []
     let from = 0
     for (const { start, end, isFirst, isLast } of pieces) {
       if (isFirst) this.#begin(bytes, start, end)
-      const held = this.#held
-      if (!held) continue
-      const begun = held.take(bytes.subarray(start, end))
-      const changed = isLast ? yield* this.#changed(held) : undefined
-      if (isLast) this.#held = undefined
+      const buffered = this.#buffered
+      if (!buffered) continue
+      const begun = buffered.add(bytes.subarray(start, end))
+      const changed = isLast ? yield* this.#rewriteTail(buffered) : undefined
+      if (isLast) this.#buffered = undefined
       // Most responses do not change, and are forwarded in one piece with the bytes around them.
       if (isFirst && isLast && !changed) continue
       if (from < start) ready.push(bytes.subarray(from, start))
-      ready.push(...begun, ...(isLast ? held.finish(changed) : []))
+      ready.push(...begun, ...(isLast ? buffered.finish(changed) : []))
       from = end
     }
     const last = pieces.at(-1)?.end ?? 0
@@ -181,36 +181,36 @@ export class ResponseStream {
 
   /** The bytes that are still buffered when the broker has finished. */
   end(): Uint8Array[] {
-    return [...(this.#held?.finish() ?? []), this.#frames.end()]
+    return [...(this.#buffered?.finish() ?? []), this.#frames.end()]
   }
 
   #begin(bytes: Uint8Array, start: number, end: number): void {
-    this.#held = undefined
-    const request = end - start < HEAD ? undefined : this.#waiting.take(int32At(bytes, start + 4))
+    this.#buffered = undefined
+    const request = end - start < HEAD_BYTES ? undefined : this.#waiting.take(int32At(bytes, start + 4))
     if (!request) return
     const { apiKey, version } = request
     this.#request = request
     const plan =
       apiKey === API.ApiVersions
-        ? responsePlan(apiKey, isKnown(apiKey, version) ? version : 0)
+        ? responsePlan(apiKey, isKnownVersion(apiKey, version) ? version : 0)
         : brokerPlan(apiKey, version)
-    if (plan) this.#held = new HeldResponse(plan)
-    else if (apisNamingBrokers().has(apiKey) && !isKnown(apiKey, version)) this.#tellUnread(request)
+    if (plan) this.#buffered = new BufferedResponse(plan)
+    else if (apisNamingBrokers().has(apiKey) && !isKnownVersion(apiKey, version)) this.#reportUnread(request)
   }
 
   /** The new tail of a response; undefined if it needs no change. */
-  *#changed(held: HeldResponse): Work<Uint8Array | undefined> {
+  *#rewriteTail(buffered: BufferedResponse): Work<Uint8Array | undefined> {
     const request = this.#request!
-    const tail = held.tail()
+    const tail = buffered.tail()
     if (request.apiKey === API.ApiVersions) return tail && withKnownVersions(tail, request.version)
     const named = tail && findBrokers(tail, brokerPlan(request.apiKey, request.version)!.tail)
-    if (!named) this.#tellUnread(request)
+    if (!named) this.#reportUnread(request)
     if (!named || named.brokers.length === 0) return undefined
     const addresses = yield Promise.all(named.brokers.map((broker) => this.#options.addressOf(broker)))
-    return (held.hasGone ? withAddressesInPlace : withAddresses)(tail, named, addresses)
+    return (buffered.isSizeSent ? withAddressesInPlace : withAddresses)(tail, named, addresses)
   }
 
-  #tellUnread({ apiKey, version }: WaitingRequest): void {
+  #reportUnread({ apiKey, version }: WaitingRequest): void {
     this.#options.onUnread(getApi(apiKey)!.name, version)
   }
 }

@@ -287,7 +287,7 @@ it('does not take a decrypted listener for a plaintext one', async () => {
   const moved = dropped.map((one) => ({ ...one, time, from: move(one.from), to: move(one.to) }))
   const { stored, list } = await read(toFile([...moved, ...PRODUCER]))
   const inspection = new Inspection(list)
-  await stored.readAll(inspection.take)
+  await stored.readAll(inspection.add)
   expect(inspection.length).toBe(10)
   expect(summarise(inspection).findings).toEqual([])
 })

@@ -1,13 +1,17 @@
 /** Where headers, structs, batches and records begin and end among the fields of a picture. */
 import type { Layout } from '../../layout/layout.ts'
 import type { Region } from '../../layout/shape.ts'
-import type { Box } from './shapes.ts'
+import type { PictureBox } from './shapes.ts'
 import type { ShownPart } from './shown-parts.ts'
 
 export const BRACKET = { pitch: 9, arm: 6, stroke: 1.5, labelHeight: 16 }
 
 /** One bracket for each fill, at the left or right edge of a box. */
-export function drawBrackets(edge: 'left' | 'right', fills: readonly string[], box: Omit<Box, 'fill'>): Box[] {
+export function drawBrackets(
+  edge: 'left' | 'right',
+  fills: readonly string[],
+  box: Omit<PictureBox, 'fill'>,
+): PictureBox[] {
   const { pitch, arm, stroke } = BRACKET
   const { y, height } = box
   return fills.flatMap((fill, i) => {

@@ -3,7 +3,7 @@ import type { Range } from '../../bytes/range.ts'
 import { plural } from '../../bytes/quantities.ts'
 import { drawBrackets } from './brackets.ts'
 import { type Colours, coloursOf } from './colours.ts'
-import { fittingText, textWidth, type Area, type Box, type Shape } from './shapes.ts'
+import { fittingText, textWidth, type Area, type PictureBox, type PictureShape } from './shapes.ts'
 import type { ShownPart } from './shown-parts.ts'
 
 const NAME = { font: 'sans', size: 13, isBold: true } as const
@@ -21,7 +21,7 @@ const PADDING = 8
 const LABEL_HEIGHT = 13
 const PANEL = { minWidth: 540, gap: 20 }
 /** Longer fields are drawn without their middle. */
-const MOST_BYTES = 20
+const MAX_FIELD_BYTES = 20
 
 /** A byte in its column, or a quarter of the row that says how many are left out. */
 interface Cell {
@@ -39,7 +39,7 @@ interface Piece extends Range {
 }
 
 /** Draws the parts from the top of the area on; returns where they end. */
-export function drawDiagram(parts: readonly ShownPart[], colours: Colours, area: Area, shapes: Shape[]): number {
+export function drawDiagram(parts: readonly ShownPart[], colours: Colours, area: Area, shapes: PictureShape[]): number {
   const cells: Cell[] = []
   for (const part of parts) cells.push(...cellsOf(part, cells.length % COLUMNS))
   const count = area.hasPanels ? Math.max(1, Math.floor((area.width + PANEL.gap) / (PANEL.minWidth + PANEL.gap))) : 1
@@ -53,7 +53,7 @@ export function drawDiagram(parts: readonly ShownPart[], colours: Colours, area:
   return bottom
 }
 
-type CellBox = Omit<Box, 'fill'>
+type CellBox = Omit<PictureBox, 'fill'>
 
 /** A row in which a structure begins has an extra line for its name. */
 function placeCells(cells: readonly Cell[], area: Area, rowHeight: number): CellBox[] {
@@ -67,7 +67,7 @@ function placeCells(cells: readonly Cell[], area: Area, rowHeight: number): Cell
   return boxes
 }
 
-function drawPanel(cells: readonly Cell[], colours: Colours, area: Area, shapes: Shape[]): number {
+function drawPanel(cells: readonly Cell[], colours: Colours, area: Area, shapes: PictureShape[]): number {
   const { rowHeight, padding } = area.isDense ? DENSE : { rowHeight: ROW_HEIGHT, padding: PADDING }
   const boxes = placeCells(cells, area, rowHeight)
   const hasRoom = textWidth('31 ', BIT) <= area.width / BITS
@@ -87,11 +87,11 @@ function drawPanel(cells: readonly Cell[], colours: Colours, area: Area, shapes:
   for (const { part, start, end } of widestPieces(cells)) {
     const { x, y, width, height } = boxes[start]!
     const room = (end - start) * width - 2 * padding
-    const place = { x: x + padding, y: y + height - padding - 19 }
+    const origin = { x: x + padding, y: y + height - padding - 19 }
     const name = fittingText(part.name, room, NAME)
     const value = fittingValue(part.value, room - textWidth(`${name} `, NAME))
     const more = { text: value, fill: colours.dim }
-    shapes.push({ text: name, ...NAME, ...place, fill: coloursOf(colours, part).text, ...(value !== '' && { more }) })
+    shapes.push({ text: name, ...NAME, ...origin, fill: coloursOf(colours, part).text, ...(value !== '' && { more }) })
   }
   shapes.push(...cells.flatMap((cell, at) => drawNesting(cell, boxes[at]!, padding, colours.ink)))
   drawEdges(cells, boxes, colours.ink, shapes)
@@ -99,7 +99,7 @@ function drawPanel(cells: readonly Cell[], colours: Colours, area: Area, shapes:
 }
 
 /** Structures begin and end within rows, so their brackets stand beside their first and last byte. */
-function drawNesting({ part, isFirst, isLast }: Cell, box: CellBox, padding: number, fill: string): Shape[] {
+function drawNesting({ part, isFirst, isLast }: Cell, box: CellBox, padding: number, fill: string): PictureShape[] {
   if (!part.brackets) return []
   const { label, opens, closes } = part.brackets
   const line = { x: box.x + padding, y: box.y + box.height - padding - 13, width: box.width - 2 * padding, height: 15 }
@@ -135,7 +135,7 @@ function cellsOf(part: ShownPart, column: number): Cell[] {
       isFirst: from + i === start,
       isLast: from + i === end - 1,
     }))
-  if (end - start <= MOST_BYTES) return cellsFor(start, end)
+  if (end - start <= MAX_FIELD_BYTES) return cellsFor(start, end)
   const from = start + 2 * COLUMNS - column
   const to = end - COLUMNS - ((end - from) % COLUMNS)
   const text = `… ${plural(to - from, 'byte')} …`
@@ -164,7 +164,7 @@ function widestPieces(cells: readonly Cell[]): Piece[] {
 }
 
 /** Draws a line wherever two fields meet, and around all. */
-function drawEdges(cells: readonly Cell[], boxes: readonly CellBox[], fill: string, shapes: Shape[]): void {
+function drawEdges(cells: readonly Cell[], boxes: readonly CellBox[], fill: string, shapes: PictureShape[]): void {
   const isSame = (a: number, b: number): boolean => cells[a] !== undefined && cells[a].part === cells[b]?.part
   for (const [at, { x, y, width, height }] of boxes.entries()) {
     if (at % COLUMNS === 0 || !isSame(at, at - 1)) shapes.push({ x, y, width: 1, height, fill })

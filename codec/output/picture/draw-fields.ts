@@ -1,7 +1,7 @@
 /** The figure: each field is a column of its name, its bytes and its value. The columns wrap like words. */
 import { BRACKET, drawBrackets } from './brackets.ts'
 import { type Colours, coloursOf, type RegionColours } from './colours.ts'
-import { fittingText, MONO, textWidth, type Area, type Shape, type Text } from './shapes.ts'
+import { fittingText, MONO, textWidth, type Area, type PictureShape, type Text } from './shapes.ts'
 import type { ShownPart } from './shown-parts.ts'
 
 const NAME = { font: 'sans', size: 13, isBold: true } as const
@@ -17,11 +17,11 @@ const NAME_HEIGHT = 19
 const VALUE_HEIGHT = 20
 const GAP = { x: 8, y: 18 }
 /** Lines of bytes that a field has; the rest is left out. */
-const MOST_LINES = 4
+const MAX_BYTE_LINES = 4
 const DENSE = { maxBytes: 8, gap: 4 }
 
 /** Draws the parts from the top of the area on; returns where they end. */
-export function drawFields(parts: readonly ShownPart[], colours: Colours, area: Area, shapes: Shape[]): number {
+export function drawFields(parts: readonly ShownPart[], colours: Colours, area: Area, shapes: PictureShape[]): number {
   const { left, top, width, isDense = false } = area
   const lines: (Column & { readonly x: number })[][] = []
   let [x, labelEnd] = [left, left]
@@ -58,7 +58,7 @@ function measureColumn(part: ShownPart, { width, isDense = false }: Area) {
   const room = Math.max(width - bracketsWidth, 2 * PITCH)
   const bytesInLine = Math.floor((room - 2 * PADDING) / PITCH)
   const isShort = isDense && part.isHighlighted !== true
-  const bytes = byteLines(part, bytesInLine, isShort ? DENSE.maxBytes : bytesInLine * MOST_LINES)
+  const bytes = byteLines(part, bytesInLine, isShort ? DENSE.maxBytes : bytesInLine * MAX_BYTE_LINES)
   const name = fittingText(part.name, room, NAME)
   const value = fittingText(isShort ? shorten(part.value) : part.value, room, VALUE)
   const own = Math.max(bytes[0]!.pairs.length * PITCH + 2 * PADDING, textWidth(name, NAME), textWidth(value, VALUE))
@@ -66,12 +66,18 @@ function measureColumn(part: ShownPart, { width, isDense = false }: Area) {
 }
 
 /** Returns where the column ends. */
-function drawColumn(column: Column, left: number, y: number, colours: Colours, shapes: Shape[]): number {
+function drawColumn(column: Column, left: number, y: number, colours: Colours, shapes: PictureShape[]): number {
   const { part, bytes, name, value, label, opens, closes, width } = column
   const inks = coloursOf(colours, part)
   const x = left + opens.length * BRACKET.pitch
-  const text = (words: string, look: Pick<Text, 'font' | 'size'>, baseline: number, fill: string, from = x): void => {
-    if (words !== '') shapes.push({ text: words, ...look, x: from, y: baseline, fill })
+  const text = (
+    content: string,
+    style: Pick<Text, 'font' | 'size'>,
+    baseline: number,
+    fill: string,
+    from = x,
+  ): void => {
+    if (content !== '') shapes.push({ text: content, ...style, x: from, y: baseline, fill })
   }
   text(label, NAME, y - 4, colours.ink, left)
   text(name, NAME, y + 13, inks.text)
@@ -100,9 +106,9 @@ interface ByteLine {
 
 /** The bytes of a part in lines. */
 function byteLines({ start, content, end, pairs }: ShownPart, bytesInLine: number, maxBytes: number): ByteLine[] {
-  const most = start + maxBytes
-  const shown = pairs(start, Math.min(end, most))
-  const all = end > most ? [...shown.slice(0, -1), ' …'] : shown
+  const maxEnd = start + maxBytes
+  const shown = pairs(start, Math.min(end, maxEnd))
+  const all = end > maxEnd ? [...shown.slice(0, -1), ' …'] : shown
   return Array.from({ length: Math.ceil(all.length / bytesInLine) }, (_, line) => {
     const own = all.slice(line * bytesInLine, (line + 1) * bytesInLine)
     return { pairs: own, lengths: Math.min(Math.max(0, content - start - line * bytesInLine), own.length) }
@@ -115,7 +121,7 @@ function drawBytes(
   { x, y }: { readonly x: number; readonly y: number },
   { tint, prefix }: RegionColours,
   ink: string,
-  shapes: Shape[],
+  shapes: PictureShape[],
 ): number {
   const widthOf = (count: number): number => count * PITCH + 2 * PADDING
   for (const [line, { pairs, lengths }] of lines.entries()) {

@@ -24,9 +24,9 @@ export interface FramePart extends Range {
 }
 
 /** Elements of a list that are shown; the rest is one part. */
-const MOST_ELEMENTS = 3
+const MAX_ELEMENTS = 3
 /** Longer meanings are left out, apart from the name that they begin with. */
-const MOST_LETTERS = 30
+const MAX_MEANING_LENGTH = 30
 const NAME = /^[A-Z_]{3,}/
 const DATE = /^(\d{4}-\d\d-\d\d)T(.*)Z$/
 
@@ -52,8 +52,8 @@ export function frameParts(
     }
     const children = layout.children(row).filter(isInside)
     const first = children.findIndex((child) => isIndexed(layout.shape(child)) && layout.shape(child).role !== 'tag')
-    const isLong = first >= 0 && children.length - first > MOST_ELEMENTS + 1
-    const shown = isLong ? first + MOST_ELEMENTS : children.length
+    const isLong = first >= 0 && children.length - first > MAX_ELEMENTS + 1
+    const shown = isLong ? first + MAX_ELEMENTS : children.length
     const hasFields = (child: number): boolean => isIndexed(layout.shape(child)) && !layout.isLeaf(child)
     const areSeveral = children.filter(hasFields).length > 1
     const elementOf = (child: number): number | undefined => (areSeveral && hasFields(child) ? child : element)
@@ -136,6 +136,6 @@ function valueOf(layout: Layout, row: number, showSecrets: boolean): string {
   const date = DATE.exec(meaning)
   // A timestamp delta holds only a difference, so a date alone would contradict its bytes.
   if (date) return label.encoding === undefined ? `${date[1]!} ${date[2]!}` : `${text}, ${date[2]!}`
-  const words = meaning.length > MOST_LETTERS ? (NAME.exec(meaning)?.[0] ?? '') : meaning
-  return words === '' || text.includes(words) ? text : `${text}, ${words}`
+  const shortMeaning = meaning.length > MAX_MEANING_LENGTH ? (NAME.exec(meaning)?.[0] ?? '') : meaning
+  return shortMeaning === '' || text.includes(shortMeaning) ? text : `${text}, ${shortMeaning}`
 }

@@ -10,7 +10,7 @@ import { addBrackets } from './brackets.ts'
 import { COLOURS, type Colours, darkColours, type Theme } from './colours.ts'
 import { drawDiagram } from './draw-diagram.ts'
 import { drawFields } from './draw-fields.ts'
-import { type Area, type Picture, type Shape, textLines, textWidth } from './shapes.ts'
+import { type Area, type Picture, type PictureShape, textLines, textWidth } from './shapes.ts'
 import { type ShownPart, shownParts } from './shown-parts.ts'
 
 type Drawing = Pick<Picture, 'width' | 'height' | 'shapes'>
@@ -33,7 +33,7 @@ function fitSlide(draw: (width: number) => Drawing, width = 1920): Drawing {
   const scale = width / drawing.width
   const height = Math.round(width * ASPECT)
   const top = (height - drawing.height * scale) / 2
-  const shapes = drawing.shapes.map((shape): Shape => {
+  const shapes = drawing.shapes.map((shape): PictureShape => {
     const origin = { x: shape.x * scale, y: top + shape.y * scale }
     if (!('text' in shape)) return { ...shape, ...origin, width: shape.width * scale, height: shape.height * scale }
     const { size, textLength } = shape
@@ -75,11 +75,11 @@ export interface PictureOptions {
   readonly secrets?: readonly Range[]
 }
 
-export const LEAST_WIDTH = 320
+export const MIN_PICTURE_WIDTH = 320
 export const MAX_PICTURE_WIDTH = 4000
 /** A slide with more fields is drawn densely. */
 const MAX_ROOMY_PARTS = 24
-const WIDTH = 760
+const DEFAULT_WIDTH = 760
 const MARGIN = 20
 const CAPTION = { font: 'sans', size: 14 } as const
 const CAPTION_LINE = 20
@@ -95,7 +95,7 @@ export function framePicture(layout: Layout, options: PictureOptions = {}): Pict
     parts = parts.map((part) => ({ ...part, isHighlighted: part.start < highlight.end && part.end > highlight.start }))
   const title = visibleText(caption.trim())
   const draw = (width?: number): Drawing => drawContent(parts, colours, title, { ...options, width })
-  const wanted = options.width === undefined ? undefined : Math.max(LEAST_WIDTH, options.width)
+  const wanted = options.width === undefined ? undefined : Math.max(MIN_PICTURE_WIDTH, options.width)
   const { width, height, shapes } = options.slide ? fitSlide(draw, wanted) : draw(wanted)
   const paper = { x: 0, y: 0, width, height, fill: colours.paper }
   const visible = options.transparent ? shapes.filter(({ fill }) => fill !== colours.paper) : [paper, ...shapes]
@@ -104,7 +104,7 @@ export function framePicture(layout: Layout, options: PictureOptions = {}): Pict
 
 function drawContent(parts: readonly ShownPart[], colours: Colours, title: string, options: PictureOptions): Drawing {
   const { look = 'fields', slide = false } = options
-  let width = options.width ?? WIDTH
+  let width = options.width ?? DEFAULT_WIDTH
   const area = {
     left: MARGIN,
     top: MARGIN,
@@ -112,11 +112,11 @@ function drawContent(parts: readonly ShownPart[], colours: Colours, title: strin
     isDense: slide && parts.length > MAX_ROOMY_PARTS,
     hasPanels: slide,
   }
-  const shapes: Shape[] = []
+  const shapes: PictureShape[] = []
   let bottom = (look === 'fields' ? drawFields : drawDiagram)(parts, colours, area, shapes)
   if (options.width === undefined && look === 'fields') {
     const needed = Math.max(textWidth(title, CAPTION), ...shapes.map((shape) => rightOf(shape) - MARGIN))
-    width = Math.ceil(Math.min(width, Math.max(LEAST_WIDTH, needed + 2 * MARGIN)))
+    width = Math.ceil(Math.min(width, Math.max(MIN_PICTURE_WIDTH, needed + 2 * MARGIN)))
     area.width = width - 2 * MARGIN
   }
   if (options.legend ?? slide) bottom = drawLegend(parts, colours, { ...area, top: bottom + 10 }, shapes)
@@ -134,7 +134,7 @@ function drawContent(parts: readonly ShownPart[], colours: Colours, title: strin
 const LEGEND_LINE = 2
 
 /** Returns where the legend ends. */
-function drawLegend(parts: readonly ShownPart[], colours: Colours, area: Area, shapes: Shape[]): number {
+function drawLegend(parts: readonly ShownPart[], colours: Colours, area: Area, shapes: PictureShape[]): number {
   let [x, y] = [area.left, area.top]
   for (const region of new Set(parts.map((part) => part.region))) {
     const text = REGION_NAMES[region]
@@ -158,7 +158,7 @@ function drawLegend(parts: readonly ShownPart[], colours: Colours, area: Area, s
 }
 
 /** The right edge of a shape that is not centred. */
-const rightOf = (shape: Shape): number =>
+const rightOf = (shape: PictureShape): number =>
   'text' in shape ? (shape.isCentred === true ? 0 : shape.x + textWidth(shape.text, shape)) : shape.x + shape.width
 
 /** `Produce v9 request, 245 bytes`, or `Produce v9 request: Acks, 2 of 245 bytes`. */

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { decodeAs, decodeFrame, exampleFrame, getApi, type Layout } from '../../index.ts'
 import { COLOURS } from './colours.ts'
-import { framePicture, LEAST_WIDTH, PICTURE_LOOKS } from './frame-picture.ts'
+import { framePicture, MIN_PICTURE_WIDTH, PICTURE_LOOKS } from './frame-picture.ts'
 import { textWidth, type Picture, type Text } from './shapes.ts'
 import { pictureToSvg } from './to-svg.ts'
 
@@ -71,7 +71,7 @@ describe.each(PICTURE_LOOKS)('a picture of %s', (look) => {
         (bytes, apiKey, width, caption) => {
           const layout = decodeAs(bytes, { format: 'size+header+body', side: 'request', apiKey, version: 0 })
           const picture = framePicture(layout, { look, width, caption })
-          expect(picture.width).toBeGreaterThanOrEqual(LEAST_WIDTH)
+          expect(picture.width).toBeGreaterThanOrEqual(MIN_PICTURE_WIDTH)
           for (const shape of picture.shapes) {
             const half = 'text' in shape && shape.isCentred === true ? 0.5 : 0
             const own = 'text' in shape ? textWidth(shape.text, shape) : shape.width
@@ -98,7 +98,7 @@ it('is as wide as its fields need, unless a width is asked for', () => {
   const layout = example('Produce', 9)
   const row = layout.row('body.Acks')
   const range = { start: layout.start(row), end: layout.end(row) }
-  expect(framePicture(layout, { range }).width).toBe(LEAST_WIDTH)
+  expect(framePicture(layout, { range }).width).toBe(MIN_PICTURE_WIDTH)
   expect(framePicture(layout, { range, width: 500 }).width).toBe(500)
 })
 

@@ -9,7 +9,15 @@ import {
   type Lane,
 } from '../../analysis/sequence/diagram.ts'
 import { COLOURS, type Colours, darkColours, type Theme } from './colours.ts'
-import { type Box, fittingText, type Picture, type Shape, type Text, textLines, textWidth } from './shapes.ts'
+import {
+  type PictureBox,
+  fittingText,
+  type Picture,
+  type PictureShape,
+  type Text,
+  textLines,
+  textWidth,
+} from './shapes.ts'
 
 export interface SequencePictureOptions {
   readonly theme?: Theme
@@ -48,11 +56,11 @@ const titleOf = (row: ArrowRow): string =>
   row.client === undefined ? arrowTitle(row) : `${row.client}: ${arrowTitle(row)}`
 
 /** A response that shares its request's arrow follows that after a sign. */
-function wordsOf({ kind, request, response }: ArrowRow): string {
-  const [asked, answered] = [labelText(request), labelText(response)]
+function valuesText({ kind, request, response }: ArrowRow): string {
+  const [requestText, responseText] = [labelText(request), labelText(response)]
   return kind === 'response'
-    ? [answered, asked].filter(Boolean).join(', ')
-    : `${asked}${answered && ` → ${answered}`}`.trim()
+    ? [responseText, requestText].filter(Boolean).join(', ')
+    : `${requestText}${responseText && ` → ${responseText}`}`.trim()
 }
 
 export function sequencePicture(
@@ -63,7 +71,7 @@ export function sequencePicture(
   const widths = rows.map((row) =>
     row.kind === 'fold'
       ? textWidth(row.title, LABEL)
-      : textWidth(titleOf(row), NAME) + textWidth(` ${wordsOf(row)}`, LABEL),
+      : textWidth(titleOf(row), NAME) + textWidth(` ${valuesText(row)}`, LABEL),
   )
   const labelWidth = clamp(Math.max(0, ...widths), MIN_GAP, MAX_GAP)
   const pitches = lanes.map(({ name }) => clamp(textWidth(name, NAME) + 8, MIN_PITCH, MAX_PITCH))
@@ -77,9 +85,9 @@ export function sequencePicture(
   const bottom = top + rows.length * ROW_HEIGHT
   const captionLines = caption.trim() === '' ? [] : textLines(visibleText(caption), width - 2 * MARGIN, LABEL)
   const height = bottom + captionLines.length * CAPTION_LINE + MARGIN
-  const shapes: Shape[] = [
+  const shapes: PictureShape[] = [
     { x: 0, y: 0, width, height, fill: colours.paper },
-    ...lanes.flatMap(({ name, kind }, lane): Shape[] => [
+    ...lanes.flatMap(({ name, kind }, lane): PictureShape[] => [
       {
         x: x[lane]!,
         y: top - 6,
@@ -96,9 +104,9 @@ export function sequencePicture(
         isCentred: true,
       },
     ]),
-    ...rows.flatMap((row, i): Shape[] => {
+    ...rows.flatMap((row, i): PictureShape[] => {
       const y = top + (i + 1) * ROW_HEIGHT - ARROW_BOTTOM
-      const bars = row.bars.map(({ lane, slot, part }): Box => {
+      const bars = row.bars.map(({ lane, slot, part }): PictureBox => {
         const [from, to] = [part === 'start' ? y : y + ARROW_BOTTOM - ROW_HEIGHT, part === 'end' ? y : y + ARROW_BOTTOM]
         const fill = colours.regions.request.prefix
         return { x: x[lane]! - BAR_WIDTH / 2 + slot * BAR_PITCH, y: from, width: BAR_WIDTH, height: to - from, fill }
@@ -121,9 +129,13 @@ export function sequencePicture(
   return { width, height, title, shapes, ...(theme === 'both' && { darkFills: darkColours() }) }
 }
 
-function drawFold({ colours, x, labelStart, labelWidth }: Sheet, { title, counts }: FoldRow, y: number): Shape[] {
+function drawFold(
+  { colours, x, labelStart, labelWidth }: Sheet,
+  { title, counts }: FoldRow,
+  y: number,
+): PictureShape[] {
   return [
-    ...counts.flatMap((count, lane): Shape[] =>
+    ...counts.flatMap((count, lane): PictureShape[] =>
       count === 0
         ? []
         : [
@@ -135,7 +147,7 @@ function drawFold({ colours, x, labelStart, labelWidth }: Sheet, { title, counts
   ]
 }
 
-function drawArrow({ colours, x, lanes, labelStart, labelWidth }: Sheet, row: ArrowRow, y: number): Shape[] {
+function drawArrow({ colours, x, lanes, labelStart, labelWidth }: Sheet, row: ArrowRow, y: number): PictureShape[] {
   const { kind, from, to, isFailed } = row
   const isResponse = kind === 'response'
   const region = isFailed
@@ -153,7 +165,7 @@ function drawArrow({ colours, x, lanes, labelStart, labelWidth }: Sheet, row: Ar
   const dashes = Array.from({ length: Math.ceil(length / 8) }, (_, i) => `M${min + 8 * i} ${y}h5v1h-5z`).join('')
   const cross = `M${stop - 5} ${y - 4}l1 -1l9 10l-1 1zM${stop + 4} ${y - 5}l1 1l-9 10l-1 -1z`
   const title = fittingText(titleOf(row), labelWidth, NAME)
-  const words = fittingText(wordsOf(row), labelWidth - textWidth(title, NAME), LABEL)
+  const values = fittingText(valuesText(row), labelWidth - textWidth(title, NAME), LABEL)
   // An arrow between brokers is far from its label.
   const isAmongBrokers = lanes[from]!.kind === 'broker' && lanes[to]!.kind === 'broker'
   const leader = { x: labelStart, y, width: min - TIP - labelStart, height: 1, fill: colours.regions.frame.prefix }
@@ -178,7 +190,7 @@ function drawArrow({ colours, x, lanes, labelStart, labelWidth }: Sheet, row: Ar
       y: y - 5,
       fill: isResponse ? colours.dim : colours.ink,
       isBold: !isResponse,
-      ...(words !== '' && { more: { text: words, fill: region.text } }),
+      ...(values !== '' && { more: { text: values, fill: region.text } }),
     },
   ]
 }

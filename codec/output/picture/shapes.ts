@@ -6,12 +6,12 @@ export interface Picture {
   readonly height: number
   /** What the picture shows, in words. */
   readonly title: string
-  readonly shapes: readonly Shape[]
+  readonly shapes: readonly PictureShape[]
   /** For each fill, its replacement under a dark colour scheme; undefined for a picture with one theme. */
   readonly darkFills?: ReadonlyMap<string, string>
 }
 
-export type Shape = Box | Text
+export type PictureShape = PictureBox | Text
 
 /** Where fields are drawn; they take the height that they need. */
 export interface Area {
@@ -24,7 +24,7 @@ export interface Area {
   readonly hasPanels?: boolean
 }
 
-export interface Box {
+export interface PictureBox {
   readonly x: number
   readonly y: number
   readonly width: number
@@ -81,12 +81,12 @@ export function textWidth(text: string, { font, size, isBold }: Pick<Text, 'font
 }
 
 /** The text, or as much of it as fits, with an ellipsis. */
-export function fittingText(text: string, width: number, look: Pick<Text, 'font' | 'size' | 'isBold'>): string {
-  if (textWidth(text, look) <= width) return text
-  let room = width - textWidth('…', look)
+export function fittingText(text: string, width: number, style: Pick<Text, 'font' | 'size' | 'isBold'>): string {
+  if (textWidth(text, style) <= width) return text
+  let room = width - textWidth('…', style)
   let fitting = ''
   for (const letter of text) {
-    room -= textWidth(letter, look)
+    room -= textWidth(letter, style)
     if (room < 0) break
     fitting += letter
   }
@@ -94,12 +94,12 @@ export function fittingText(text: string, width: number, look: Pick<Text, 'font'
 }
 
 /** Wraps the text to this width. Words that are too long for a line are truncated. */
-export function textLines(text: string, width: number, look: Pick<Text, 'font' | 'size' | 'isBold'>): string[] {
+export function textLines(text: string, width: number, style: Pick<Text, 'font' | 'size' | 'isBold'>): string[] {
   const lines: string[] = []
   for (const word of text.split(/\s+/)) {
     const longer = `${lines.at(-1) ?? ''} ${word}`.trimStart()
-    if (lines.length > 0 && textWidth(longer, look) <= width) lines[lines.length - 1] = longer
-    else lines.push(fittingText(word, width, look))
+    if (lines.length > 0 && textWidth(longer, style) <= width) lines[lines.length - 1] = longer
+    else lines.push(fittingText(word, width, style))
   }
   return lines
 }

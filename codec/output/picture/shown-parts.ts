@@ -7,7 +7,7 @@ import { plural } from '../../bytes/quantities.ts'
 import { frameParts, type FramePart } from './frame-parts.ts'
 
 /** Fields of a picture; the rest is one part. */
-const MOST_PARTS = 120
+const MAX_PARTS = 120
 
 export interface ShownPart extends FramePart {
   /** Two characters for each byte in a range of the frame. */
@@ -27,12 +27,12 @@ export function shownParts(
 ): ShownPart[] {
   const pairs = (start: number, end: number): string[] => hexPairs(layout.bytes, showSecrets ? [] : secrets, start, end)
   const parts = frameParts(layout, range, showSecrets).map((part) => ({ ...part, pairs }))
-  const next = parts[MOST_PARTS]
+  const next = parts[MAX_PARTS]
   if (!next) return parts
-  const [count, end] = [parts.length - MOST_PARTS, parts.at(-1)!.end]
+  const [count, end] = [parts.length - MAX_PARTS, parts.at(-1)!.end]
   const value = plural(end - next.start, 'byte')
   return [
-    ...parts.slice(0, MOST_PARTS),
+    ...parts.slice(0, MAX_PARTS),
     { ...next, name: `${String(count)} more fields`, content: next.start, end, value },
   ]
 }

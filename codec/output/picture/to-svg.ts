@@ -2,7 +2,7 @@
  * A picture as SVG, with real text elements. Only a picture for both themes has a style sheet, which a strict CSP
  * refuses inline.
  */
-import { FONTS, type Picture, type Shape } from './shapes.ts'
+import { FONTS, type Picture, type PictureShape } from './shapes.ts'
 
 export function pictureToSvg({ width, height, title, shapes, darkFills }: Picture): string {
   const size = `width="${String(width)}" height="${String(height)}" viewBox="0 0 ${String(width)} ${String(height)}"`
@@ -15,7 +15,7 @@ export function pictureToSvg({ width, height, title, shapes, darkFills }: Pictur
   ].join('\n')
 }
 
-function darkStyle(shapes: readonly Shape[], darkFills: ReadonlyMap<string, string>): string {
+function darkStyle(shapes: readonly PictureShape[], darkFills: ReadonlyMap<string, string>): string {
   const fills = new Set(
     shapes.flatMap((shape) => ('text' in shape && shape.more ? [shape.fill, shape.more.fill] : [shape.fill])),
   )
@@ -23,7 +23,7 @@ function darkStyle(shapes: readonly Shape[], darkFills: ReadonlyMap<string, stri
   return `<style>@media (prefers-color-scheme:dark){${rules.join('')}}</style>`
 }
 
-function shapeText(shape: Shape): string {
+function shapeText(shape: PictureShape): string {
   const [x, y] = [number(shape.x), number(shape.y)]
   if (!('text' in shape) && shape.path !== undefined)
     return `<path d="${shape.path}" fill="${shape.fill}" shape-rendering="auto"/>`

@@ -14,7 +14,7 @@ export interface Cluster {
   /** For a group, topic, user or transactional id that nobody has used. */
   readonly name: string
   /** Resolves to the response's body. */
-  readonly ask: (api: string, version: number, body: Body) => Promise<StructValue>
+  readonly request: (api: string, version: number, body: Body) => Promise<StructValue>
 }
 
 export const TOPIC = 'orders'
@@ -86,7 +86,7 @@ const credential = (name: string): Body => {
 
 /** Sends the sound request of another API. */
 async function prepare(cluster: Cluster, api: string, version: number, more: Body = {}): Promise<StructValue> {
-  return cluster.ask(api, version, { ...(await SOUND_REQUESTS[api]!(cluster, version)), ...more })
+  return cluster.request(api, version, { ...(await SOUND_REQUESTS[api]!(cluster, version)), ...more })
 }
 
 async function joinGroup(cluster: Cluster): Promise<Body> {
@@ -102,7 +102,7 @@ async function initProducer(cluster: Cluster): Promise<Body> {
 
 async function beginTransaction(cluster: Cluster): Promise<Body> {
   const producer = await initProducer(cluster)
-  await cluster.ask('AddOffsetsToTxn', 3, producer)
+  await cluster.request('AddOffsetsToTxn', 3, producer)
   return producer
 }
 
@@ -123,11 +123,11 @@ async function acquireRecords(cluster: Cluster): Promise<Body> {
   const starts = [
     { topicName: TOPIC, partitions: [0, 1].map((partitionIndex) => ({ partitionIndex, startOffset: 0 })) },
   ]
-  await cluster.ask('AlterShareGroupOffsets', 0, { groupId, topics: starts })
+  await cluster.request('AlterShareGroupOffsets', 0, { groupId, topics: starts })
   const limits = { maxWaitMs: 20, minBytes: 1, maxBytes: 1000, maxRecords: 2, batchSize: 2 }
   for (let epoch = 0; epoch < MAX_FETCHES; epoch++) {
     const session = { groupId, memberId, ...limits, shareSessionEpoch: epoch }
-    const response = await cluster.ask('ShareFetch', 2, { ...session, topics: topics(cluster) })
+    const response = await cluster.request('ShareFetch', 2, { ...session, topics: topics(cluster) })
     if (valueAt(response, 'responses.0.partitions.0.acquiredRecords.0') === undefined) continue
     const acknowledgementBatches = [{ firstOffset: 0, lastOffset: 1, acknowledgeTypes: [1] }]
     return { ...session, shareSessionEpoch: epoch + 1, topics: topics(cluster, { acknowledgementBatches }) }
@@ -228,8 +228,8 @@ export const SOUND_REQUESTS: Readonly<Record<string, (cluster: Cluster, version:
     entries: [{ entity: [{ entityType: 'user', entityName: 'a' }], ops: [{ key: 'producer_byte_rate', value: 1000 }] }],
     validateOnly: true,
   }),
-  AlterUserScramCredentials: async ({ ask, name }) => {
-    await ask('AlterUserScramCredentials', 0, { upsertions: [credential(name)] })
+  AlterUserScramCredentials: async ({ request, name }) => {
+    await request('AlterUserScramCredentials', 0, { upsertions: [credential(name)] })
     return { deletions: [credential(name)], upsertions: [credential(`${name}-new`)] }
   },
   DescribeUserScramCredentials: async (cluster) => {

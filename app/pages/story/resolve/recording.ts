@@ -49,7 +49,7 @@ export class Recording {
       frames[index] = frame.slice()
       analysis.search(index, frame, gaps)
     })
-    analysis.takeCompleted()
+    analysis.drainCompleted()
     return new Recording(analysis, frames)
   }
 
