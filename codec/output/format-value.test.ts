@@ -28,7 +28,7 @@ it('shows no character that cannot be seen, whatever a frame holds', () => {
   )
 })
 
-it('tells a character from the letters of its escape, and does not cut one in two', () => {
+it('tells a character from the letters of its escape, and does not split one', () => {
   const shown = (text: string): string => {
     const layout = frameWith(text)
     return formatValue(layout, layout.row('header.clientId')).text

@@ -33,15 +33,15 @@ const FETCH = { bytes: fetchRequest, apiKey: 1, version: 13 }
 const METADATA = { bytes: metadata, isResponse: true, apiKey: 3, version: 12 }
 
 describe('the facts of a frame', () => {
-  it('have the id of a topic until an earlier frame has told its name', () => {
+  it('have the id of a topic until an earlier frame has named it', () => {
     expect(notesOf([FETCH])[0]).toMatchObject({ clientId: 'shop-1', topics: [ID] })
-    const answer = { ...FETCH, bytes: fetchResponse, isResponse: true }
-    const [told, , failed] = notesOf([METADATA, FETCH, answer])
-    expect(told!.topics).toEqual(['orders'])
+    const response = { ...FETCH, bytes: fetchResponse, isResponse: true }
+    const [named, , failed] = notesOf([METADATA, FETCH, response])
+    expect(named!.topics).toEqual(['orders'])
     expect(failed).toMatchObject({ topics: ['orders'], errors: [{ code: 6, name: 'NOT_LEADER_OR_FOLLOWER' }] })
   })
 
-  it('say that a Produce request with acks=0 has no answer', () => {
+  it('say that a Produce request with acks=0 has no response', () => {
     for (const acks of [0, 1, -1]) {
       const bytes = encodeFrame({ side: 'request', apiKey: 0, version: 9, body: { acks, topicData: [] } })
       expect(notesOf([{ bytes, apiKey: 0, version: 9 }])[0]!.isOneWay).toBe(acks === 0)

@@ -36,15 +36,15 @@ const commit = (offset: number): Call => [
 /** The offsets that it asks for, and the high watermarks that it gets, by partition. */
 function fetch(
   sessionEpoch: number,
-  asked: Record<number, number>,
-  told: Record<number, number>,
+  fetchOffsets: Record<number, number>,
+  highWatermarks: Record<number, number>,
   forgotten?: number,
 ): Call {
-  const partitions = Object.entries(asked).map(([index, offset]) => ({
+  const partitions = Object.entries(fetchOffsets).map(([index, offset]) => ({
     partition: Number(index),
     fetchOffset: BigInt(offset),
   }))
-  const results = Object.entries(told).map(([index, end]) => ({
+  const results = Object.entries(highWatermarks).map(([index, end]) => ({
     partitionIndex: Number(index),
     highWatermark: BigInt(end),
     lastStableOffset: BigInt(end),

@@ -27,18 +27,18 @@ const portOf = (nodeId: number): number => 20_000 + (Math.abs(nodeId) % 10_000)
 function connection() {
   const waiting = new PendingRequests<WaitingRequest>()
   const unread: string[] = []
-  const asked: Broker[] = []
+  const resolved: Broker[] = []
   const responses = new ResponseStream(waiting, {
     addressOf: (broker) => {
-      asked.push(broker)
+      resolved.push(broker)
       return Promise.resolve({ host: HOST, port: portOf(broker.nodeId) })
     },
     onUnread: (api, version) => unread.push(`${api} v${String(version)}`),
   })
-  return { requests: new RequestStream(waiting), responses, unread, asked }
+  return { requests: new RequestStream(waiting), responses, unread, asked: resolved }
 }
 
-/** The answer with its id, and what a client needs to have sent to get it. */
+/** The response with its id, and what a client needs to have sent to get it. */
 function exchange(apiKey: number, version: number, correlationId: number, body: Value) {
   const request = Buffer.alloc(14)
   request.writeInt32BE(10)
@@ -51,9 +51,9 @@ function exchange(apiKey: number, version: number, correlationId: number, body: 
 
 /** Sends the bytes in pieces that end at these places, and gives what goes on. */
 async function through(stream: ResponseStream, bytes: Uint8Array, cuts: readonly number[]): Promise<Uint8Array> {
-  const places = [...new Set([0, ...cuts.map((cut) => cut % (bytes.length + 1)), bytes.length])].sort((a, b) => a - b)
+  const offsets = [...new Set([0, ...cuts.map((cut) => cut % (bytes.length + 1)), bytes.length])].sort((a, b) => a - b)
   const out: Uint8Array[] = []
-  for (const [i, start] of places.entries()) out.push(...(await stream.push(bytes.slice(start, places[i + 1]))))
+  for (const [i, start] of offsets.entries()) out.push(...(await stream.push(bytes.slice(start, offsets[i + 1]))))
   return concat([...out, ...stream.end()])
 }
 
@@ -110,12 +110,12 @@ describe('a response', () => {
     const change = fc.tuple(fc.nat(), fc.integer({ min: 1, max: 255 }))
     await fc.assert(
       fc.asyncProperty(anyNaming, change, anyCuts, async ([{ apiKey, version }, body], [place, flip], cuts) => {
-        const { requests, responses, unread, asked } = connection()
+        const { requests, responses, unread, asked: resolved } = connection()
         const { request, response } = exchange(apiKey, version, 1, body)
         requests.push(request)
         if (response.length > 8) response[8 + (place % (response.length - 8))]! ^= flip
         const received = await through(responses, response, cuts)
-        if (unread.length > 0 || asked.length === 0) expect(Buffer.from(received).equals(response)).toBe(true)
+        if (unread.length > 0 || resolved.length === 0) expect(Buffer.from(received).equals(response)).toBe(true)
       }),
       { numRuns: runs(2000) },
     )
@@ -203,14 +203,14 @@ describe('a Fetch response of several megabytes', () => {
 
 describe('the versions that a broker offers', () => {
   const offer = [0, 1, 3, 18, 19, 999].map((apiKey) => ({ apiKey, minVersion: 0, maxVersion: 100 }))
-  const offered = async (version: number, answered: number, body: StructValue) => {
+  const offered = async (version: number, responseVersion: number, body: StructValue) => {
     const { requests, responses } = connection()
     const { request } = exchange(18, 0, 1, body)
     request.writeInt16BE(version, 6)
     const sent = Buffer.from(requests.push(request))
-    const { response } = exchange(18, answered, 1, body)
+    const { response } = exchange(18, responseVersion, 1, body)
     const received = decodeFrame(await through(responses, response, [9, 20]), {
-      ...{ side: 'response', apiKey: 18, version: answered },
+      ...{ side: 'response', apiKey: 18, version: responseVersion },
     })
     const { apiKeys } = (valueOf(received) as { body: StructValue }).body
     const most = (apiKeys as { apiKey: number; maxVersion: number }[]).map((key) => [key.apiKey, key.maxVersion])
@@ -232,7 +232,7 @@ describe('the versions that a broker offers', () => {
     expect((await offered(4, 4, { errorCode: 0, apiKeys })).most).toEqual({ 1: 90 })
   })
 
-  it('are asked for again in a version that we know', async () => {
+  it('are requested again in a version that we know', async () => {
     const { sent, most } = await offered(newest('ApiVersions') + 1, 0, { errorCode: 35, apiKeys: offer })
     expect(sent).toBe(32767)
     expect(most[18]).toBe(newest('ApiVersions'))

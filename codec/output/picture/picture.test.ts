@@ -28,7 +28,7 @@ describe.each(PICTURE_LOOKS)('a picture of %s', (look) => {
     for (const word of ['ClientSoftwareName', '"apache-kafka-java"', 'correlation_id']) expect(words).toContain(word)
   })
 
-  it('shows only the bytes that are asked for', () => {
+  it('shows only the requested bytes', () => {
     const layout = example('Produce', 9)
     const row = layout.row('body.Acks')
     const picture = framePicture(layout, { look, range: { start: layout.start(row), end: layout.end(row) } })
@@ -53,7 +53,7 @@ describe.each(PICTURE_LOOKS)('a picture of %s', (look) => {
     expect(textsOf(picture).flatMap(({ text, more }) => [text, more?.text])).toContain(value)
   })
 
-  it('hides a password unless it is asked for', () => {
+  it('hides a password unless secrets are shown', () => {
     const layout = example('SaslAuthenticate', 2)
     const shown = hexOf(framePicture(layout, { look, showSecrets: true }))
     const hidden = hexOf(framePicture(layout, { look }))
@@ -94,7 +94,7 @@ it('begins a line with each element of a list, and with what follows the list', 
   expect(new Set(starts.map(({ y }) => y)).size).toBe(5)
 })
 
-it('is as wide as its fields need, unless a width is asked for', () => {
+it('is as wide as its fields need, unless a width is given', () => {
   const layout = example('Produce', 9)
   const row = layout.row('body.Acks')
   const range = { start: layout.start(row), end: layout.end(row) }

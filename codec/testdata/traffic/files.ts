@@ -14,7 +14,7 @@ export interface PcapForm {
   readonly isNano?: boolean
   /** Whether it is the old form with eight more bytes in front of each packet. */
   readonly isOld?: boolean
-  /** The bytes that are kept of each packet. */
+  /** The number of bytes captured of each packet. */
   readonly snapLength?: number
 }
 

@@ -10,7 +10,7 @@ export interface Network {
   readonly isIpv6?: boolean
   /** Extension headers between IPv6 and TCP. */
   readonly extensions?: readonly number[]
-  /** The most bytes of an IPv4 packet behind its header, a multiple of 8. Longer ones become fragments. */
+  /** The maximum size of an IPv4 packet after its header, a multiple of 8. Longer ones become fragments. */
   readonly fragment?: number
   /** Whether the header of IPv4 has options. */
   readonly hasOptions?: boolean
