@@ -46,7 +46,7 @@ const AXES = {
 interface SplitterProps {
   readonly name: string
   readonly label: string
-  /** Of the border itself: a vertical one changes a width. */
+  /** The orientation of the border itself: a vertical one changes a width. */
   readonly orientation: keyof typeof AXES
   /** The element that it resizes: a sibling, or the parent whose leading edge it is. */
   readonly resizes?: 'previousElementSibling' | 'nextElementSibling' | 'parentElement'

@@ -101,7 +101,6 @@ export function LineEditor({ shape, path, label, value, isNull = false }: LineEd
   const host = useEditorHost()
   const layout = useDocument(useShownBytes().document, (state) => layoutWith(state, path))
   const row = layout.row(path)
-  // An edit or undo can remove the row before this editor unmounts.
   const ready = row >= 0
   const topics = useBroker(({ cluster }) => cluster?.topics)
   const ownTopics = ready ? topicChoices(topics, entityTypeOf(layout, row)) : undefined

@@ -45,9 +45,9 @@ function NodeVersions({ layout, row }: { readonly layout: Layout; readonly row: 
     <section className="node-versions">
       <h3 className="visually-hidden">{own ? 'Versions' : `Versions of ${schema?.name ?? ''}`}</h3>
       <ol className="version-line" aria-hidden="true">
-        {spans.flatMap(({ from, to, kind: look }) =>
+        {spans.flatMap(({ from, to, kind }) =>
           Array.from({ length: to - from + 1 }, (_, i) => (
-            <li key={from + i} className={`in-${look}${from + i === version ? ' now' : ''}`}>
+            <li key={from + i} className={`in-${kind}${from + i === version ? ' now' : ''}`}>
               {from + i}
             </li>
           )),

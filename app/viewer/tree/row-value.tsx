@@ -96,7 +96,7 @@ export function RowValue({ flat, entry, content, isSelected, fixed, meaning }: R
     commands.focusEditor(entry, false)
   }
   const hasSwitch = kind === 'null' && isSelected && shown.look === 'null'
-  const look = isTypable ? ' is-typable' : fixed === undefined || shown.look === 'idle' ? '' : ' is-computed'
+  const editClass = isTypable ? ' is-typable' : fixed === undefined || shown.look === 'idle' ? '' : ' is-computed'
   return (
     <>
       {(isEditing || hasSwitch) && (
@@ -121,7 +121,7 @@ export function RowValue({ flat, entry, content, isSelected, fixed, meaning }: R
         </span>
       )}
       {shown.look !== 'none' && !isEditing && !hasSwitch && (
-        <span className={`row-value is-${shown.look}${look}`} title={fixed} onClick={isTypable ? edit : undefined}>
+        <span className={`row-value is-${shown.look}${editClass}`} title={fixed} onClick={isTypable ? edit : undefined}>
           <span>{shown.text}</span>
           {isTypable && !flat.isCell(entry) && hasChoices(layout, row) && <Icon name="down" size={12} />}
         </span>

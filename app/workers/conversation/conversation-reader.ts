@@ -5,7 +5,7 @@
  *   FileLoader or LiveLoader -> StoredConversation -> ListAnalysis -> ShownList -> overview, records, sequence
  *   (brings in the frames)      (index of frames)     (their facts)   (filter)     (one job for each tab)
  *
- * Files take two passes: `loader` lists the frames, then `searching` decodes their contents. Live traffic does both
+ * Files take two passes: `reading` lists the frames, then `searching` decodes their contents. Live traffic does both
  * for each frame as it arrives. All work runs in time slices, so that calls from the page get through in between.
  * Every part reports to `#progress`, which is throttled. It emits the state and the rows in view, resumes a filter
  * that waits for more frames, and updates the tabs. Rows in view that the search has not reached are read ahead.

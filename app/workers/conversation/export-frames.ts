@@ -10,7 +10,7 @@ import {
 } from '../../../codec/index.ts'
 import type { ExportForm } from './types.ts'
 
-/** Frames that are read before their bytes go to the file. */
+/** Frames that are read at once, before they are written. */
 const BATCH_SIZE = 2000
 
 /** Frames are written in the order of the list. Failed connection attempts are written only to captures. */

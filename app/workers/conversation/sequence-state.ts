@@ -9,7 +9,7 @@ import {
 } from '../../../codec/index.ts'
 
 export interface Followable extends Followed {
-  /** Of a finding: what happened. */
+  /** For a finding: what happened. */
   readonly title?: string
 }
 

@@ -113,7 +113,7 @@ export interface OverviewData {
   readonly findings: readonly Finding[]
   readonly omittedFindings: number
   readonly tables: TrafficTables
-  /** Of the whole conversation, whatever the filter. */
+  /** They cover the whole conversation, whatever the filter. */
   readonly profiles: readonly ClientProfile[]
   /** Their last values, whatever the filter; only of topics that it matches. */
   readonly partitions: readonly PartitionFigures[]
