@@ -1,4 +1,4 @@
-/** The frame around every page: skip link, top bar, the page that the address names, dialogs, and the live region. */
+/** The shell around every page: skip link, top bar, the page for the current URL, dialogs, and the live region. */
 import { Suspense, useEffect, useLayoutEffect } from 'react'
 import { loadWords } from '../codec/index.ts'
 import { lazyPart } from './ui/lazy-part.tsx'
@@ -19,7 +19,7 @@ const closeDialog = (): void => viewStore.getState().openDialog(null)
 /** Safari has no `requestIdleCallback`. */
 const PRELOAD_DELAY_MS = 200
 
-/** Loads what a paste needs, once the page has loaded or a text box gets the focus. Returns the way to cancel. */
+/** Loads what a paste needs, once the page has loaded or a text box gets the focus. Returns a cleanup function. */
 function preparePaste(): () => void {
   const stop = new AbortController()
   const { signal } = stop
@@ -38,11 +38,10 @@ function preparePaste(): () => void {
 }
 
 interface AppProps {
-  /** Called when the page takes input. */
+  /** Called once the page is interactive. */
   readonly onDrawn?: () => void
 }
 
-/** The whole site. */
 export function App({ onDrawn }: AppProps) {
   const visit = useVisit()
   const dialog = useView((view) => view.dialog)
@@ -91,7 +90,7 @@ export function App({ onDrawn }: AppProps) {
   )
 }
 
-/** Reports that the page takes input. React takes over the HTML of the page later than that of the frame around it. */
+/** Reports that the page is interactive. React hydrates the page inside Suspense later than the shell around it. */
 function Drawn({ onDrawn }: AppProps) {
   useLayoutEffect(() => onDrawn?.(), [onDrawn])
   return null

@@ -1,4 +1,4 @@
-/** Starts the page: takes over the HTML that the build wrote, or draws what the address names instead. */
+/** The entry point: hydrates the prerendered HTML, or renders from scratch if the URL asks for other content. */
 import { StrictMode } from 'react'
 import { createRoot, hydrateRoot } from 'react-dom/client'
 import { startSchemas } from './features/schemas/start-schemas.ts'
@@ -16,7 +16,7 @@ import './theme/fonts.css'
 import './theme/tokens.css'
 import './theme/base.css'
 
-/** How long after its load a page counts as at rest, in milliseconds: what it loads late comes first. */
+/** The service worker is registered this long after the page has loaded, so that lazy chunks download first. */
 const REST = 4000
 
 // 404.html names this script at several depths. With two slashes in the path, more than one of them exists.
@@ -24,12 +24,12 @@ if (!('hasStarted' in document)) start()
 
 function start(): void {
   Object.assign(document, { hasStarted: true })
-  // The reader has seen and closed the message about these.
+  // The user has already seen and closed the message about a LoadFailure.
   addEventListener('unhandledrejection', (event) => {
     if (event.reason instanceof LoadFailure) event.preventDefault()
   })
 
-  // The reader may close the tab, or not return to it.
+  // The user may close the tab, or not return to it.
   const onLeave = (): void => void flushWrites()
   window.addEventListener('pagehide', onLeave)
   document.addEventListener('visibilitychange', onLeave)
@@ -37,7 +37,7 @@ function start(): void {
   const place = document.getElementById('root')
   if (!place) throw new Error('The page has no element to draw into.')
 
-  // All links begin at the root of the site. The page for wrong addresses does not know how deep it is.
+  // All links are relative to the site's root. 404.html has no <base>, because it does not know its own depth.
   if (!document.querySelector('base')) {
     const base = document.createElement('base')
     base.href = rootUrl.href
@@ -56,14 +56,14 @@ function start(): void {
   if (import.meta.env.PROD && document.querySelector('link[rel="manifest"]'))
     addEventListener('load', () => setTimeout(() => void registerServiceWorker(), REST))
 
-  // What is clicked and pressed in the HTML takes effect as soon as React has taken it over (public/before-paint.js).
+  // Replays the click and the keys that public/before-paint.js recorded before hydration.
   const { clicked, pressed = [] } = document as { clicked?: MouseEvent; pressed?: KeyboardEvent[] }
   document.onclick = document.onkeydown = null
   let onDrawn = (): void => undefined
   const drawn = new Promise<void>((resolve) => (onDrawn = resolve))
   bufferKeys(drawn)
   for (const key of pressed.reverse()) bufferKeys(drawn, key)
-  // Until then, Escape takes that click back.
+  // Until then, Escape cancels that click.
   let isCancelled = false
   const cancel = ({ key }: KeyboardEvent): void => void (isCancelled ||= key === 'Escape')
   addEventListener('keydown', cancel, true)

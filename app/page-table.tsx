@@ -10,7 +10,7 @@ interface PageProps {
   readonly visit: Visit
 }
 
-/** Shows one frame in the page of somebody else. */
+/** Shows one frame inside another site's page. */
 export const Embed = lazyPart(async () => (await import('./pages/embed/embed.tsx')).loadEmbed(), 'This frame', asPage)
 
 export const PAGES: Readonly<Record<Visit['route']['page'], ComponentType<PageProps> & Partial<LazyPart<PageProps>>>> =

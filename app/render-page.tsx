@@ -29,7 +29,7 @@ export interface RenderedApi extends RenderedPage {
   readonly isSmall: boolean
 }
 
-// A page reads its address for what this HTML does not have: a version, edited bytes.
+// Pages read `location` for what the prerendered HTML lacks, such as a version or edited bytes.
 Object.assign(globalThis, { location: new URL('http://localhost/') })
 
 /** A page whose route has no parameters. */

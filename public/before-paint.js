@@ -1,5 +1,6 @@
-// Marks the document before the first paint with what this reader has chosen and what the HTML cannot know; style sheets
-// read the marks. The page's own code takes over from there.
+// Runs before the first paint. It sets attributes on <html> for what the prerendered HTML cannot know, the user's
+// stored preferences and the URL, and style sheets read them. It also records clicks and keys until the page is
+// hydrated.
 ;(function () {
   var root = document.documentElement
   // Only the page of an API has this attribute: whether its HTML shows Both with every field.
@@ -45,13 +46,13 @@
       ).then(() => root.removeAttribute('data-defer-fonts')),
     )
   } else document.querySelectorAll('link[as="font"]').forEach((link) => (link.rel = 'preload'))
-  // The page's code repeats the last click that came before it, and the keys that no field took. Escape can be meant
-  // for what was clicked.
+  // main.tsx replays the last click before hydration, and the keys that no field handled. Escape can be meant for what
+  // was clicked.
   document.pressed = []
   document.onclick = (event) => (document.clicked = event)
   document.onkeydown = (event) =>
     (event.target.matches('body, [role=tree]') || event.key === 'Escape') && document.pressed.push(event)
-  // The address names something else than the HTML shows: another version, edited bytes, pasted ones, a frame without the site.
+  // `data-other` marks a URL that does not match the HTML: another version, edited or pasted bytes, or an embed.
   var version = /[?&]v=([^&]*)/.exec(location.search)
   var embed = /[?&]embed\b/.test(location.search)
   if (embed) root.setAttribute('data-embed', '')

@@ -40,7 +40,7 @@ const isFinal = (address) => address.includes('assets/')
 
 const inTime = (response) => Promise.race([response, new Promise((_, reject) => setTimeout(reject, TIMEOUT_MS))])
 
-/** A page without content, which draws what its address names. */
+/** The cached empty page, whose scripts render any URL. */
 async function anyPage() {
   const found = await caches.match(site + page)
   if (!found) return Response.error()

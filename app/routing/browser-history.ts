@@ -9,7 +9,7 @@ import { onFlushWrites } from '../ui/flush-writes.ts'
 export interface HistoryEntry {
   /** How far the page was scrolled when it was left. */
   readonly scrollY?: number
-  /** The id of what is open there. */
+  /** The id of the document that is open in this entry. */
   readonly document?: string
 }
 

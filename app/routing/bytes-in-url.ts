@@ -1,12 +1,13 @@
-/** What an address has as bytes, and their form; null where that has to be recognised. */
+/** The bytes that a URL carries as text. `form` is null if the input format has to be detected. */
 export interface BytesInAddress {
   readonly form: 'hex' | 'base64' | null
   readonly text: string
 }
 
 /**
- * Reads the bytes that any program can write into an address: after `#hex=` or `#base64=`, or in the query as `?paste&hex=`.
- * `part` is the fragment or the query. In a fragment with another name, the bytes are looked for in all of its text.
+ * Finds plain bytes in a URL, which any program can write: after `#hex=` or `#base64=`, or in the query as
+ * `?paste&hex=`. `part` is the fragment or the query. A fragment with another name is returned whole, for format
+ * detection.
  */
 export function bytesInAddress(part: string): BytesInAddress | undefined {
   const [, form, text] = /^(?:#|\?paste&)(hex|base64)(?:(?<=64)url)?=(.*)$/is.exec(part) ?? []

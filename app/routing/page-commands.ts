@@ -1,10 +1,10 @@
-/** What the keys and buttons of the shell do on the page that is shown. */
+/** The commands that the current page registers for the shell's shortcuts and buttons. */
 import { useLayoutEffect } from 'react'
 
 export interface PageCommands {
-  /** Takes back the last step, or with `true` the last undo; says whether there was one. */
+  /** Undoes the last step, or redoes it with `true`. Returns whether there was one. */
   readonly undo?: (redo: boolean) => boolean
-  /** Goes so many versions up or down. */
+  /** Steps `by` versions up or down. */
   readonly stepVersion?: (by: number) => void
   /** Switches between one side and both. */
   readonly toggleBoth?: () => void
@@ -17,7 +17,7 @@ const offered = new Set<PageCommands>()
 /** The commands of the page that is shown now, and of its parts. */
 export const pageCommands = (): PageCommands => Object.assign({}, ...offered) as PageCommands
 
-/** Offers commands for as long as the calling component is shown. */
+/** Registers commands while the calling component is mounted. */
 export function usePageCommands(commands: PageCommands): void {
   useLayoutEffect(() => {
     offered.add(commands)

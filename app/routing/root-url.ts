@@ -1,4 +1,4 @@
-/** Where the site begins, whatever folder of whatever host it is served from. */
+/** The URL of the site's root, whichever host and folder it is served from. */
 
 // The built entry is one folder below the root (assets/); in development this file is two folders below it.
 const up = import.meta.env.DEV ? '../../' : '../'

@@ -1,10 +1,10 @@
-/** What an address means, apart from the browser that holds it. */
+/** Parses a URL into a route. It does not touch the browser's location or history. */
 import type { ApiInfo } from '../../codec/index.ts'
 import { STORY_IDS } from '../text/story-ids.ts'
 import { bytesInAddress } from './bytes-in-url.ts'
 import { rootUrl } from './root-url.ts'
 
-/** A page of the site: the front page, what was pasted, one API, or an address that means nothing to us. */
+/** A page of the site with its parameters. `unknown` is for a URL that matches no page. */
 export type Route =
   | { readonly page: 'front' | 'paste' | 'compare' | 'releases' }
   | { readonly page: 'api'; readonly name: string }
@@ -12,14 +12,14 @@ export type Route =
   | { readonly page: 'story'; readonly story: string; readonly variant: string | undefined }
   | { readonly page: 'unknown'; readonly wanted: string }
 
-/** The version that a page opens at when the address has none: the newest that is stable. */
+/** The version that a page opens at when the URL has none: the newest that is stable. */
 export const defaultVersion = (api: Pick<ApiInfo, 'versions' | 'latestVersionUnstable'>): number =>
   api.latestVersionUnstable && api.versions.hi > api.versions.lo ? api.versions.hi - 1 : api.versions.hi
 
-/** Whether the query of an API's page asks for the example in place of the smallest instance. */
+/** Whether the query of an API's page requests the example instead of the smallest instance. */
 export const asksForExample = (query: string): boolean => /[?&]values=example\b/.test(query)
 
-/** Reads a route from an address under `root`. */
+/** Reads a route from a URL under `root`. */
 export function routeOf(url: URL, root: URL = rootUrl): Route {
   const path = url.pathname.startsWith(root.pathname) ? url.pathname.slice(root.pathname.length) : url.pathname
   const parts = path.split('/').filter((part) => part !== '' && part !== 'index.html')

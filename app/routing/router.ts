@@ -1,4 +1,14 @@
-/** Which page the address names, and how one moves to another without loading the site again. */
+/**
+ * The client-side router. Each arrival at a page (a load, a link, `navigate`, Back or Forward) makes a new Visit, and
+ * app.tsx mounts a new page for it:
+ *
+ *   link, navigate() -> pushUrl() -+
+ *   Back, Forward ----> popstate --+-> startVisit() -> Visit { route, document, handover } -> useVisit()
+ *
+ * The route is parsed from the URL. `document` is an id in the history entry. Pages store their edits under it, so Back
+ * and reload find them again. `handover` passes frames to the next page in memory, without encoding them in the URL.
+ * A page writes its own state into the URL with `replacePageUrl`, which does not start a visit.
+ */
 import { useSyncExternalStore } from 'react'
 import { getApi, type ApiInfo, type Side } from '../../codec/index.ts'
 import type { SendAttempt } from '../document/broker-store.ts'
@@ -8,7 +18,7 @@ import { currentEntry, currentUrl, pushUrl, replaceUrl, resetHistoryWrites } fro
 import { rootUrl } from './root-url.ts'
 import { asksForExample, routeOf, type Route } from './route-of.ts'
 
-/** Frames that the next page shows instead of what its address says. */
+/** Frames that the next page shows instead of those in its URL. */
 export type Handover = Partial<Readonly<Record<Side | 'a' | 'b', DocumentSource>>> & {
   /** How the request was sent, if the response is a broker's. */
   readonly attempt?: SendAttempt | undefined
@@ -20,39 +30,38 @@ export type Handover = Partial<Readonly<Record<Side | 'a' | 'b', DocumentSource>
 export interface Visit {
   /** Grows with every visit. */
   readonly id: number
-  /** Names what is open there. It belongs to the entry of the browser's history: back, forward and reload give it again. */
+  /** The id of the open document. It is stored in the history entry, so it survives Back, Forward and reload. */
   readonly document: string
-  /** Whether the history entry was there before: something may be kept of it. */
+  /** Whether the document existed before this visit, so that the storage may have its edits. */
   readonly isReturn: boolean
   readonly route: Exclude<Route, { page: 'api' }> | { readonly page: 'api'; readonly api: ApiInfo }
   readonly handover: Handover
 }
 
-/** The address of an API's page from the root of the site, which every page has as its `<base>`; `search` begins with a question mark. */
+/** The URL of an API's page from the root of the site, which every page has as its `<base>`; `search` begins with a question mark. */
 export const apiHref = (name: string, search = ''): string => `api/${encodeURIComponent(name)}/${search}`
 
-/** The address of the illustrated connection, or of a chapter behind it. */
+/** The URL of the illustrated connection, or of a chapter behind it. */
 export const lessonHref = (chapter?: string): string => (chapter === undefined ? 'learn/' : `learn/${chapter}/`)
 
-/** The address of the front page. */
 export const FRONT_HREF = './'
 
-/** The address of what was pasted; the bytes are not in it. */
+/** The paste page. The bytes are not in this URL. */
 export const PASTE_HREF = './?paste'
 
 export const COMPARE_HREF = 'compare/'
 export const RELEASES_HREF = 'releases/'
 
-/** An address of this site with its host. */
+/** Resolves a link against the site's root. */
 export const wholeAddress = (href: string): string => new URL(href, rootUrl).href
 
-/** An API by what an address may call it: its name, a former name, or its key. */
+/** A URL can give an API by its name, a former name, or its key. */
 const apiCalled = (name: string): ApiInfo | undefined => getApi(/^\d+$/.test(name) ? Number(name) : name)
 
 const listeners = new Set<() => void>()
 let current: Visit = { id: 0, document: '', isReturn: false, route: { page: 'front' }, handover: {} }
 
-/** Begins with the page of the browser's address; the build gives the page that it writes. */
+/** Sets the first visit: from the browser's URL, or from `built` when prerendering. */
 export function beginVisits(built?: Pick<Visit, 'document' | 'route'>): Visit {
   // The browser itself follows a link that is clicked before the page's code is there.
   const isLink = (): boolean => document.referrer.startsWith(rootUrl.href)
@@ -60,10 +69,10 @@ export function beginVisits(built?: Pick<Visit, 'document' | 'route'>): Visit {
   return current
 }
 
-/** Where a tab notes which documents hold edits. */
+/** The sessionStorage key of `editedDocuments`. */
 export const EDITED_KEY = 'wirescope.edited'
 
-/** The documents of this tab that hold edits, by the address of their page without query and fragment. */
+/** The documents of this tab that hold edits, by the URL of their page without query and fragment. */
 export const editedDocuments = recallEdited()
 
 function recallEdited(): Map<string, string> {
@@ -75,8 +84,8 @@ function recallEdited(): Map<string, string> {
 }
 
 /**
- * The document of the current history entry. Where it has none, it gets that of this tab's edits if the reader came by a
- * link to nothing but their page, and a new one otherwise.
+ * The document id from `?document=` or from the current history entry. Without one, a plain link to a page reopens this
+ * tab's edits of that page, and anything else gets a new id.
  */
 function documentNow(isLink: boolean): Pick<Visit, 'document' | 'isReturn'> {
   const [, search, asked] = /^(.*?)(?:[?&]document=([\w-]+))?$/.exec(currentUrl().search)!
@@ -95,7 +104,7 @@ export function newId(): string {
   return `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 10)}`
 }
 
-/** The route of the address. An API that the address calls by its key or by a former name gets the address of its name. */
+/** The route of the current URL. A URL that gives an API by its key or a former name is rewritten to its name. */
 function routeNow(): Visit['route'] {
   const route = routeOf(new URL(currentUrl().href))
   if (route.page === 'reference' && route.chapter?.startsWith('apis/')) {
@@ -123,7 +132,7 @@ export const pageLoaders = new Map<string, (() => Promise<unknown>) | undefined>
 /** What features do on navigation. `page-table.tsx` sets them, because the router is the layer below. */
 export const navigationHooks: {
   onFrontPage?: () => void
-  /** May take its part out of a URL that the browser has changed. The page waits for the promise. */
+  /** May remove its own part from a URL that the browser has changed. The page waits for the promise. */
   prepareUrl?: () => Promise<void> | undefined
 } = {}
 
@@ -131,7 +140,7 @@ export const navigationHooks: {
 export const loadPage = (page: Visit['route']['page']): Promise<unknown> =>
   pageLoaders.get(page)?.() ?? Promise.resolve()
 
-/** Goes to an address of this site, and hands frames to the page there. */
+/** Goes to a URL of this site, and hands frames to the page there. */
 export function navigate(to: string, handover?: Handover): void {
   const href = handover ? wholeAddress(to) : withValues(wholeAddress(to))
   void flushWrites()
@@ -141,7 +150,7 @@ export function navigate(to: string, handover?: Handover): void {
   scrollTo(0, 0)
 }
 
-/** The address with the choice between smallest instance and example, which goes along from one API to the next. */
+/** Carries `values=example` from one API's page to the next. */
 function withValues(href: string): string {
   const isApi = routeOf(new URL(href)).page === 'api'
   if (
@@ -154,7 +163,7 @@ function withValues(href: string): string {
   return `${href}${href.includes('?') ? '&' : '?'}values=example`
 }
 
-/** Writes the state of a page into its address; does nothing if another page is shown by now. */
+/** Writes the state of a page into its URL; does nothing if another page is shown by now. */
 export function replaceAddress(visit: Visit, search: string, hash: string): void {
   if (visit === current) replaceUrl({ search: withPresent(search, readPresent()), hash })
 }
@@ -180,7 +189,7 @@ function rememberScroll(): void {
   replaceUrl({}, { scrollY })
 }
 
-/** Follows plain clicks on links of this site and the browser's back and forward buttons. Returns the way to stop. */
+/** Follows plain clicks on links of this site and the browser's back and forward buttons. Returns a cleanup function. */
 export function followLinks(): () => void {
   const onClick = (event: MouseEvent): void => {
     if (
@@ -232,7 +241,7 @@ const subscribe = (listener: () => void): (() => void) => {
   return () => listeners.delete(listener)
 }
 
-/** The page that the address names now, and the frames that were handed to it. */
+/** The page that the URL names now, and the frames that were handed to it. */
 export const useVisit = (): Visit =>
   useSyncExternalStore(
     subscribe,

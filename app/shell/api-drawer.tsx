@@ -11,7 +11,7 @@ interface ApiDrawerProps {
   readonly onClose: () => void
 }
 
-/** Open as long as it is mounted; following a link closes it. */
+/** Open while it is mounted; following a link closes it. */
 export function ApiDrawer({ current, onClose }: ApiDrawerProps) {
   const isNarrow = useMedia(NARROW)
   return (

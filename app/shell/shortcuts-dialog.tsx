@@ -32,10 +32,10 @@ const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: str
   { keys: ['?'], does: 'Show this list' },
 ]
 
-// Apple's keyboards have another key for the same work.
+// Apple keyboards use Command instead of Ctrl.
 const APPLE = /Mac|iPhone|iPad/.test(navigator.userAgent)
 
-/** Open as long as it is mounted. */
+/** Open while it is mounted. */
 export function ShortcutsDialog({ onClose }: { onClose: () => void }) {
   return (
     <Dialog title="Keyboard shortcuts" onClose={onClose}>

@@ -6,7 +6,7 @@ import { pageCommands } from '../routing/page-commands.ts'
 import { showPasteBox } from '../features/paste/show-paste-box.ts'
 import { takePastes } from '../features/paste/take-pastes.ts'
 
-/** Listens for the page's keys. Returns the way to stop. */
+/** Listens for the page's keys. Returns a cleanup function. */
 export function listenForShortcuts(): () => void {
   const onKey = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || isOverlayOpen()) return
@@ -19,7 +19,7 @@ export function listenForShortcuts(): () => void {
     else if (event.key === '.') pageCommands().stepVersion?.(1)
     else if (event.key === 'm') pageCommands().toggleBoth?.()
     else {
-      // Other parts of the page close with it too.
+      // No preventDefault: other parts of the page also close on Escape.
       if (event.key === 'Escape') pageCommands().restoreBoth?.()
       return
     }
@@ -31,7 +31,7 @@ export function listenForShortcuts(): () => void {
   return () => stop.abort()
 }
 
-/** Whether keys belong to a field of text, so that its own undo and its letters are left to it. */
+/** Whether the target is a text field, which handles letters and undo itself. */
 function isTyping(target: EventTarget | null): boolean {
   if (!(target instanceof HTMLElement)) return false
   if (target.isContentEditable || target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement)

@@ -15,7 +15,7 @@ interface SiteDialogProps {
   readonly onClose: () => void
 }
 
-/** Open as long as it is mounted. */
+/** Open while it is mounted. */
 export function SiteDialog({ name, current, onClose }: SiteDialogProps) {
   switch (name) {
     case 'apis':

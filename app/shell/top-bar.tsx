@@ -1,4 +1,4 @@
-/** The bar at the head of every page: the way home, the site's sections, the search, sharing and the theme. */
+/** The bar at the top of every page: the home link, the site's sections, search, Share and the theme. */
 import { Button, IconButton } from '../ui/button.tsx'
 import { useView } from '../ui/view-store.ts'
 import { FRONT_HREF } from '../routing/router.ts'

@@ -1,4 +1,4 @@
-/** What axe has to say of a page. */
+/** Checks a page's accessibility with axe. */
 import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import AxeBuilder from '@axe-core/playwright'
@@ -6,12 +6,12 @@ import type { Page } from '@playwright/test'
 
 const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
-/** What it finds, a line each, with all rules or only with `rules`. */
+/** One line for each violation, of all rules or only of `rules`. */
 export async function findings(page: Page, rules?: readonly string[]): Promise<string[]> {
   return (await violationsOf(page, rules)).map(line)
 }
 
-/** What is serious or critical. */
+/** Only the serious and critical violations. */
 export async function graveFindings(page: Page): Promise<string[]> {
   const violations = await violationsOf(page)
   return violations.filter(({ impact }) => impact === 'serious' || impact === 'critical').map(line)

@@ -122,7 +122,7 @@ function systemBrowsers(env, platform) {
   const folders = [...(env['PATH'] ?? '').split(delimiter), '/usr/bin', '/opt/google/chrome'].filter(
     (path) => path !== '',
   )
-  // The one without windows needs half the processor time.
+  // The headless shell needs half the CPU time.
   const names = [
     'chromium-headless-shell',
     'chromium',

@@ -1,4 +1,4 @@
-/** What the specs read of the documents that the site keeps in the browser's database. */
+/** Reads the documents that the site stores in IndexedDB. */
 import { expect, type Page } from '@playwright/test'
 
 /** Each document of the database as one line: what its list says, then all bytes and texts of its content. */

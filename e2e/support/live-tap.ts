@@ -52,7 +52,7 @@ export class LiveTap {
     this.#frames = frames
   }
 
-  /** What the command prints. */
+  /** The URL that the CLI prints. */
   get page(): string {
     return `${this.origin}?live#secret=${this.secret}`
   }
@@ -87,7 +87,7 @@ export class LiveTap {
       .length
   }
 
-  /** Sends so many more frames; after its last one, the capture begins again with new connections. */
+  /** Sends `count` more frames. After its last frame, the capture begins again with new connections. */
   send(count: number): void {
     for (let i = 0; i < count; i++, this.#sent++)
       for (const [response, writer] of this.#readers) response.write(this.#block(writer, this.#sent))
@@ -97,7 +97,7 @@ export class LiveTap {
     for (const [response, writer] of this.#readers) response.write(writer.remark(text, Date.now() * 1000))
   }
 
-  /** The command ends. */
+  /** Acts as if the CLI had exited. */
   async end(): Promise<void> {
     for (const response of this.#readers.keys()) response.end()
     this.#readers.clear()

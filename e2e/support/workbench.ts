@@ -1,9 +1,9 @@
-/** What the specs do on the page of an API: read bytes as a reader sees them, find rows, edit them. */
+/** Helpers for the editor, the page of an API: read the bytes as they are shown, find rows, and edit them. */
 import { expect, type Locator, type Page } from '@playwright/test'
 
 export type Side = 'request' | 'response'
 
-/** Opens an API's page and waits until its bytes are there, and take input: what comes earlier takes effect a moment later. */
+/** Opens an API's page and waits until it is hydrated. Earlier input would take effect only a moment later. */
 export async function openApi(page: Page, name: string, query = ''): Promise<void> {
   await page.goto(`api/${name}/${query}`)
   await expect(page.getByRole('heading', { level: 1, name })).toBeVisible()

@@ -1,7 +1,6 @@
 /**
- * Copies the built site into the package, where `wirescope tap` serves it: what its pages load, and one page for all addresses,
- * which draws what the address names. The pages of all APIs as HTML are for search engines and first visits, and would be most
- * of the package.
+ * Copies the built site into the package, where the CLI serves it: the assets, and one empty page that renders any URL.
+ * The prerendered pages are only for search engines and first visits, and would be most of the package.
  */
 // @ts-check
 import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
@@ -18,7 +17,7 @@ for (const file of FILES) await cp(join(FROM, file), join(TO, file), { recursive
 const page = await readFile(join(FROM, 'offline.html'), 'utf8')
 const served = page
   .replace('<base href="./"', '<base href="/"')
-  // With it, the browser would keep the site and show it again when another version of the command serves it.
+  // With a manifest, the browser would cache the site and show it again when another version of the CLI serves it.
   .replace(/<link rel="manifest"[^>]*>/, '')
   .replace(/<link rel="apple-touch-icon"[^>]*>/, '')
 await writeFile(join(TO, 'index.html'), served)

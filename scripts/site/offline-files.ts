@@ -1,9 +1,9 @@
-/** Tells the service worker (public/offline.js) which files the site needs without a network. */
+/** Prepends the list of files to cache to the service worker (public/offline.js). */
 import { createHash } from 'node:crypto'
 import { readdir, readFile } from 'node:fs/promises'
 import { join, sep } from 'node:path'
 
-/** The page that is shown for every address without a network. */
+/** The page that is shown for every URL without a network. */
 export const OFFLINE_PAGE = 'offline.html'
 
 /** Files outside `assets/` that a page loads. */

@@ -1,4 +1,4 @@
-/** Writes the HTML of all pages, with what React would draw, from the built front page. */
+/** Prerenders all pages with React, using the built front page as the template. */
 import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -17,9 +17,9 @@ import { OFFLINE_PAGE, offlineWorker } from './offline-files.ts'
 export interface PageParts {
   readonly title: string
   readonly description: string
-  /** The page's address from the root of the site. Pages without one have no place in search engines. */
+  /** The page's path from the root of the site. Pages without one get no canonical link or link preview. */
   readonly path?: string
-  /** The way from the page's folder to the root of the site: `../../`. Without it, the page does not know how deep it is. */
+  /** The relative path from the page's folder to the root of the site: `../../`. 404.html has none. */
   readonly base?: string
   /** Style sheets of the page's route, from the root of the site. */
   readonly styles?: readonly string[]
@@ -36,7 +36,7 @@ export function pageFrom(template: string, { title, description, path, base, ...
   const styles = (parts.styles ?? [])
     .filter((file) => !template.includes(file))
     .map((file) => `<link rel="stylesheet" crossorigin href="./${file}">`)
-  // First, because it decides what all other addresses mean.
+  // First, because it decides what all other URLs mean.
   const first = base === undefined ? '' : `\n    <base href="${base}" />`
   return (
     template
@@ -57,8 +57,8 @@ export function pageFrom(template: string, { title, description, path, base, ...
 }
 
 /**
- * The page that a host serves for every unknown address, at any depth. The page does not know its depth, so it requests
- * its files at each depth that a mistyped address is likely to have; only one of them exists.
+ * The page that a host serves for every unknown URL, at any depth. The page does not know its depth, so it requests
+ * its files at each depth that a mistyped URL is likely to have; only one of them exists.
  */
 export function pageForWrongAddress(template: string, parts: PageParts): string {
   const anyDepth = (element: string): string =>
@@ -90,7 +90,7 @@ const linkPreview = (title: string, description: string, path: string): string =
 const escapeHtml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;')
 
-/** Where the site will be. Previews of links and the sitemap need whole addresses; nothing else does. */
+/** Where the site will be hosted. Only link previews and the sitemap need absolute URLs. */
 const SITE_URL = (process.env.SITE_URL ?? 'http://localhost:4180').replace(/\/*$/, '/')
 
 interface Api {

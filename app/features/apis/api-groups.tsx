@@ -1,4 +1,4 @@
-/** Groups of APIs that fold, as the rail and the drawer show them. */
+/** The collapsible groups of APIs in the sidebar and the drawer. */
 import { useEffect } from 'react'
 import { createStore, useStore } from 'zustand'
 import type { Filling } from '../../document/examples.ts'

@@ -1,4 +1,4 @@
-/** The APIs by what they are for, in the catalog's order of groups, by key inside a group. */
+/** The APIs grouped by purpose, in the catalog's order of groups, and by API key inside a group. */
 import { getApi, GROUPS, listApis, type ApiInfo } from '../../../codec/index.ts'
 
 export interface ApiGroup {

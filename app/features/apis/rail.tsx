@@ -1,4 +1,4 @@
-/** The list of all APIs beside the page. It is pinned from 1680 px, unless the visitor has chosen with "Keep open". */
+/** The sidebar with all APIs. It is pinned from 1680 px, unless the user has chosen otherwise with "Keep open". */
 import { useLayoutEffect, useRef } from 'react'
 import { Icon } from '../../ui/icons.tsx'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'

@@ -1,4 +1,4 @@
-/** "Compare with" for the frame around: the ways to the compare page. */
+/** The "Compare with" menu of a frame, and the functions that open the compare page. */
 import { createStore, useStore } from 'zustand'
 import { changeVersion, exampleFrame, getApi, specWords, type VersionChange } from '../../../codec/index.ts'
 import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'

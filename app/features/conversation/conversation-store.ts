@@ -1,4 +1,7 @@
-/** The conversation of a capture, of another file with many frames, or of live traffic: what the worker has told of it, and what is selected. */
+/**
+ * The page's side of a conversation (a capture, another file with many frames, or live traffic). A worker holds the
+ * frames. This store has what the worker reports, such as the rows in view, and the user's filter, tab and selection.
+ */
 import type { Remote } from 'comlink'
 import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
@@ -33,7 +36,7 @@ export interface OpenConversation {
   readonly sequence: SequenceState | null
   /** What the sequence follows, such as `group:shop`; empty for everything. */
   readonly follow: string
-  /** The side of an exchange at which the sequence stands. It holds while that exchange is selected. */
+  /** The frame at which the sequence diagram stands. It is valid while its exchange is selected. */
   readonly step: { readonly exchange: number; readonly frame: number } | null
   /** The names that the user has given to topic ids. */
   readonly topicNames: ReadonlyMap<string, string>
@@ -46,20 +49,20 @@ export interface OpenConversation {
   /** Empty for live traffic and for a paste. */
   readonly files: readonly File[]
   readonly isLive: boolean
-  /** Null until the worker says something. */
+  /** Null until the worker's first report. */
   readonly state: ConversationState | null
   /** Why the files cannot be read, as a sentence. */
   readonly failure: string
-  /** As it was written; the state has the one that the list is made for. */
+  /** The filter as typed. `state.filter` is the one that the worker has applied. */
   readonly filter: string
-  /** Rows from `from` on; those in view and some around them. */
+  /** The index of the first of `rows`, which are the rows in view and a few around them. */
   readonly from: number
   readonly rows: readonly ConversationRow[]
-  /** For each line of the map what the gravest exchange there is. */
+  /** For each line of the minimap, the mark of its most severe exchange. */
   readonly map: Uint8Array
   /** The frame that the selected exchange begins with. */
   readonly selected: number | null
-  /** The selected exchange, and while it is being read the one before. */
+  /** The selected exchange, or the previous one while that is being read. */
   readonly exchange: ReadExchange | null
   /** A row that has to come into view; a new object each time. */
   readonly wanted: FoundRow | null
@@ -130,7 +133,7 @@ export class Conversation {
     })
   }
 
-  /** Takes the frames of a paste. Those of an earlier one are replaced in the same worker, and the filter stays. */
+  /** Opens the frames of a paste. They replace those of an earlier paste in the same worker, and the filter stays. */
   openPaste(frames: readonly FoundFrame[]): void {
     if (!this.#isOpen || this.#client?.isClosed === true) this.#begin({}, null)
     this.#seen.clear()
@@ -205,7 +208,7 @@ export class Conversation {
     this.store.setState({ follow, tab: 'sequence' })
   }
 
-  /** Lets a tab whose rows are not exchanges take the steps. */
+  /** Lets a tab whose rows are not exchanges handle `step` itself. */
   takeSteps(step: ((by: number) => void) | undefined): void {
     this.#stepWith = step
   }
@@ -229,7 +232,7 @@ export class Conversation {
     return this.#call((reader) => reader.names())
   }
 
-  /** Moves the selection by so many exchanges; without a selection, the first step leads to the first one. */
+  /** Moves the selection `by` exchanges. Without a selection, the first step leads to the first exchange. */
   step(by: number): void {
     if (this.#stepWith) return this.#stepWith(by)
     const move = async (): Promise<void> => {
@@ -260,12 +263,12 @@ export class Conversation {
     this.#send((reader) => reader.filter(applied))
   }
 
-  /** Asks for these rows now and whenever they change; with `isEnd`, for as many of the newest. */
+  /** Subscribes to a range of rows; with `isEnd`, to the same number of the newest rows. */
   look(from: number, to: number, isEnd = false): void {
     this.#send((reader) => reader.setView(from, to, isEnd))
   }
 
-  /** Asks for a map of the whole list with so many lines. */
+  /** Subscribes to a minimap of the whole list with this many lines. */
   map(lines: number): void {
     this.#send((reader) => reader.map(lines))
   }
@@ -279,7 +282,7 @@ export class Conversation {
     this.#send((reader) => reader.stop())
   }
 
-  /** Forgets the frames of a tap, here and there. */
+  /** Discards the live frames, in the page and in the tap. */
   clear(): void {
     this.deselect()
     this.#seen.clear()
@@ -368,6 +371,6 @@ export const ConversationProvider = Context.Provider
 /** The conversation around the calling component. */
 export const useConversation = (): Conversation => useContext(Context)
 
-/** A part of its state. */
+/** Selects from the state of that conversation. */
 export const useConversationState = <T>(pick: (state: OpenConversation) => T): T =>
   useStore(useConversation().store, pick)

@@ -1,4 +1,4 @@
-/** The files of conversations: in this tab as references, and small ones in the browser's storage, as other documents. */
+/** Remembers the files of each conversation: as references in this tab, and small ones as stored documents too. */
 import { formatNumber } from '../../../codec/index.ts'
 import { MAX_DOCUMENT_BYTES } from '../../document/stored-documents.ts'
 import type { ConversationState } from '../../workers/conversation/types.ts'
@@ -8,7 +8,7 @@ import { bundledCapturePath, captureHref } from './samples.ts'
 
 const opened = new Map<string, readonly File[]>()
 
-/** The files of a document: those that came with it, or that it had before. */
+/** The files of a document: those just opened, those that this tab remembers, or the stored ones. */
 export async function filesOf(document: string): Promise<readonly File[] | undefined> {
   const files = takeFiles() ?? opened.get(document) ?? (await readKept(document))
   if (files) opened.set(document, files)
@@ -22,7 +22,7 @@ async function readKept(document: string): Promise<readonly File[] | undefined> 
 
 export const rememberFiles = (document: string, files: readonly File[]): void => void opened.set(document, files)
 
-/** Keeps the files of a document that was searched and has no passwords, tokens or TLS keys. */
+/** Stores the files of a document once they are fully analysed, unless they hold passwords, tokens or TLS keys. */
 export function keepFiles(
   document: string,
   { name, size, exchanges, hasSecrets, hasKeys, phase }: ConversationState,

@@ -1,4 +1,4 @@
-/** Brings files to the page of conversations. */
+/** Opens files on the conversation page, and reads the tab, filter and selection of that page from the URL. */
 import { storedKind } from '../../../codec/index.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { navigate } from '../../routing/router.ts'
@@ -8,7 +8,7 @@ import { captureHref, sampleCalled } from './samples.ts'
 /** Files that the next visit shows. */
 let coming: readonly File[] | undefined
 
-/** The files that were brought, once. */
+/** Returns the pending files and clears them. */
 export function takeFiles(): readonly File[] | undefined {
   const files = coming
   coming = undefined
@@ -31,13 +31,12 @@ export function addressedView(search = new URLSearchParams(currentUrl().search))
   return { tab, follow, filter: search.get('filter') ?? '', selected: Number.isNaN(frame) ? null : frame }
 }
 
-/** Shows files on the page of conversations. */
 export function openFiles(files: readonly File[], chosen?: CaptureTab): void {
   const { name } = files[0]!
   // Log segments begin with their offset strip. Old URLs without a tab still show the list.
   const hasSegments = storedKind(name) !== undefined && files.some((file) => /\d{20}\.log/.test(file.name))
   const tab = chosen ?? (hasSegments ? 'overview' : undefined)
-  // The address can wait for this very file, with a filter and a selected exchange.
+  // The URL may already name this file, with a filter and a selected exchange.
   const isAwaited = new URLSearchParams(currentUrl().search).get('capture') === name
   // The worker reads while the page is being drawn.
   captureConversation.open(

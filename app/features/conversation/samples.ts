@@ -2,7 +2,7 @@
 import { STORY_IDS } from '../../text/story-ids.ts'
 
 export interface Sample {
-  /** Of the file, and in the address. */
+  /** The file's name without its extension, and the value of `?capture=`. */
   readonly name: string
   readonly title: string
   readonly why: string
@@ -36,13 +36,13 @@ export const SAMPLES: readonly Sample[] = [
 
 export const sampleCalled = (name: string): Sample | undefined => SAMPLES.find((sample) => sample.name === name)
 
-/** The address of a conversation by the name of its file. */
+/** The URL of a conversation by the name of its file. */
 export const captureHref = (name: string): string => `./?capture=${encodeURIComponent(name)}`
 
 /** The recording of a story, on the Sequence tab. */
 export const storyCaptureHref = (recording: string): string => `${captureHref(`story-${recording}`)}&tab=sequence`
 
-/** Where the site has the capture of this name, if it may be one of its own. */
+/** The path of a capture that comes with the site; undefined for any other name. */
 export function bundledCapturePath(name: string): string | undefined {
   if (sampleCalled(name)) return `captures/samples/${name}.pcap`
   const recording = /^story-([a-z\d-]+)$/.exec(name)?.[1]

@@ -1,6 +1,6 @@
 /**
- * The token of `wirescope tap` or `serve`. The URL that the CLI prints has it in the fragment. It leaves the address at once, so
- * that nobody copies it along, and stays in this tab for a reload.
+ * The token of `wirescope tap` or `serve`. The CLI prints a URL with the token in its fragment. It is removed from the
+ * URL at once, so that nobody shares it by accident, and is stored in this tab for a reload.
  */
 import { currentUrl, replaceUrl } from '../../routing/browser-history.ts'
 import { rootUrl } from '../../routing/root-url.ts'
@@ -14,7 +14,7 @@ export function tapSecret(): string {
     if (found !== null) sessionStorage.setItem(KEY, found)
     known = found ?? sessionStorage.getItem(KEY) ?? known
   } catch {
-    // Forbidden: the secret lasts until the page is loaded again.
+    // Without storage, the token lasts until a reload.
     known = found ?? known
   }
   if (found !== null) replaceUrl({ hash: '' })

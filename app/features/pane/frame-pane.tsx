@@ -113,7 +113,7 @@ export function FramePane(props: FramePaneProps) {
     // Details needs the heading's room too.
     if (!showsDetails && matchMedia(NARROW).matches) element.current?.scrollIntoView()
   }
-  // The bar of a phone has no room for it.
+  // On a phone the bar has no room for the badge.
   const isBadgeBelow = useMedia(NARROW) && send !== undefined
   const isHydrated = useIsHydrated()
 

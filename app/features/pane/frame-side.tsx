@@ -56,7 +56,7 @@ export function FrameSide({ frame, panel, showsFields, hasTree, onClosePanel, re
     expandAll: (open) => tree.current?.expandAll(open),
     isDecompressed: () => content !== undefined,
     showDecompressed: (isShown) => showContent(isShown ? findNearestContent(document) : undefined),
-    // The style sheet decides it, by the room that there is.
+    // The style sheet decides this from the available width.
     hasText: () => (element.current?.querySelector('.ascii')?.clientWidth ?? 0) > 0,
   }))
   const headId = `head-${document.id}`

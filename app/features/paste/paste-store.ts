@@ -15,7 +15,7 @@ export interface Pasted {
   readonly text: string
   /** Binary data that is too large to be shown as text, in place of a text. */
   readonly file: File | null
-  /** The form that was chosen by hand; null leaves it to the text. */
+  /** The input format that the user chose; null to detect it. */
   readonly form: InputForm | null
   readonly status: 'empty' | 'reading' | 'read' | 'stopped' | 'failed'
   /** Why reading failed, as a sentence. */
@@ -29,27 +29,26 @@ export interface Pasted {
 export interface PasteState extends Pasted {
   /** What is being done while reading. */
   readonly step: string
-  /** Whether it is not kept, because it holds a password or a token. */
+  /** Whether it holds a password or a token, and so is not stored. */
   readonly hasSecrets: boolean
   /** Whether the bytes of a frame differ from those in the text. */
   readonly isEdited: boolean
   /** Whether the user is typing in another page's box, and goes on in that of the paste page. */
   readonly isTyping: boolean
-  /** Takes a text and reads it. One that `isNew` does not keep the chosen form and frame of the text before. */
+  /** Sets the text and reads it. With `isNew`, the chosen input format and frame are reset. */
   readonly setText: (text: string, isNew?: boolean) => void
-  /** Takes binary data, and reads it at once. */
+  /** Sets binary data, and reads it at once. */
   readonly setFile: (file: File) => void
-  /** Reads the text as another form; null lets it be recognised again. */
+  /** Reads the text in another input format; null detects it again. */
   readonly chooseForm: (form: InputForm | null) => void
-  /** Gives up reading. */
   readonly cancel: () => void
   /** Shows another frame. */
   readonly select: (index: number) => void
   /** Shows one frame that comes from elsewhere in the page, with no text. */
   readonly show: (frame: FoundFrame) => void
-  /** Goes back to what was pasted before. What was not read to its end is read again. */
+  /** Restores an earlier paste. If its reading was unfinished, it starts again. */
   readonly restore: (pasted: Pasted) => void
-  /** Reads a waiting text at once. When nothing is being read any more, resolves to whether there is a frame to show. */
+  /** Skips the debounce. Resolves when reading has ended, to whether there is a frame to show. */
   readonly settled: () => Promise<boolean>
 }
 
@@ -79,7 +78,7 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
   let running: { stop: AbortController; done: Promise<void> } | undefined
   /** Whether a read is running that ends sooner than a new worker would start. */
   let isBriefRead = false
-  /** Of the last text with frames. While it stays the same, so does the selection. */
+  /** The frame count of the last text that had frames. While it stays the same, so does the selection. */
   let frameCount = 0
 
   const read = (): Promise<void> => {
@@ -190,5 +189,4 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
   }
 })
 
-/** A part of what was pasted. */
 export const usePaste = <T>(pick: (state: PasteState) => T): T => useStore(pasteStore, pick)

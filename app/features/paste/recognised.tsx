@@ -1,4 +1,7 @@
-/** What a pasted text was recognised as: its form to overrule, what was skipped, the token that does not fit, and what a text without bytes says. */
+/**
+ * What was recognised in a pasted text: its input format, which can be overridden, the skipped parts, errors and
+ * remarks.
+ */
 import { useEffect, useState } from 'react'
 import {
   describeCaveats,
@@ -21,7 +24,7 @@ import { usePaste } from './paste-store.ts'
 import { PASTE_FIELD } from './show-paste-box.ts'
 import { countPrintedRecords, type InputResult, type RecognisedInput } from '../../workers/paste-types.ts'
 
-/** How many skipped parts are listed. A log can have thousands. */
+/** A log can have thousands of skipped parts. */
 const LISTED = 100
 
 /** Progress appears only after this time, so that it does not flash at each keystroke. */
@@ -101,7 +104,7 @@ function amount(
   return `${formatCount(bytes, 'byte')}, ${formatCount(frames.length, 'frame')}${sides > 1 ? ', both directions' : ''}`
 }
 
-/** The form that the text is read as. Other forms that fit come first in the list. */
+/** The choice of input format. Other formats that fit come first in the list. */
 function FormChoice({ answer }: { readonly answer: RecognisedInput | InputProblem }) {
   const form = usePaste((state) => state.form)
   const choose = usePaste((state) => state.chooseForm)
@@ -157,7 +160,7 @@ function Problem({ problem }: { readonly problem: InputProblem }) {
   )
 }
 
-/** What a text without bytes says, missing bytes, and records that a request log leaves out. */
+/** Remarks on a text without bytes, on missing bytes, and on records that a request log omits. */
 function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly found: InputResult }) {
   const all = answer.chunks.flatMap((chunk) => chunk.holes)
   const holes = all.filter(({ isReplaced }) => !isReplaced)

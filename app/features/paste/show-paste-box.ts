@@ -1,10 +1,12 @@
-/** The way to the paste box from anywhere; separate from the box, because the first paint needs only this. */
+/**
+ * Focuses or opens the paste box from anywhere. It is separate from the box, because the first paint needs only this.
+ */
 import { viewStore } from '../../ui/view-store.ts'
 
-/** The field of the paste box. */
+/** The id of the paste box's text area. */
 export const PASTE_FIELD = 'paste-text'
 
-/** Moves the keyboard to the box in the page, or opens one over the page. React may not have taken over the one in the page yet. */
+/** Focuses the box in the page, which may not be hydrated yet, or opens one in a dialog. */
 export function showPasteBox(): void {
   const field = document.getElementById(PASTE_FIELD)
   if (field) field.focus()

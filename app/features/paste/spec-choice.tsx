@@ -1,4 +1,4 @@
-/** How a frame is read, chosen by hand: its format, and for a frame also side, API, version and header version. */
+/** "Decode as": the user's choice of format, and for a frame also of side, API, version and header version. */
 import type { ReactNode } from 'react'
 import {
   bareSpec,
@@ -128,7 +128,7 @@ const valueOf = (name: string, now: Format): Format => (now === `value:${name}` 
 const inRange = ({ lo, hi }: { readonly lo: number; readonly hi: number }, version = hi): number =>
   Math.min(Math.max(version, lo), hi)
 
-/** API and version, the version brought into the range of the API. */
+/** A spec for this API, with the version clamped to its range. */
 function withApi(side: Side, apiKey = 18, version?: number): Omit<FrameSpec, 'format'> {
   const api = getApi(apiKey)
   if (!api) return { side, apiKey, ...(version !== undefined && { version }) }

@@ -22,7 +22,7 @@ import type { openFiles } from '../conversation/open-files.ts'
 import { takeSchemaFiles } from '../schemas/take-schemas.ts'
 import type { PasteState } from './paste-store.ts'
 
-/** Larger files are refused, except those that are read where they are. */
+/** Larger files are refused, except those that are streamed as conversations. */
 const MOST_BYTES = 64 << 20
 /** Bytes by which a file is recognised. */
 const HEAD = 1 << 16
@@ -37,7 +37,7 @@ interface FileTarget extends Pick<PasteState, 'setText' | 'setFile'> {
   readonly maxAsText: number
 }
 
-/** Resolves to whether the box has got them. */
+/** Resolves to whether the content went into the paste box. */
 export async function takeFiles(from: readonly File[], open: typeof openFiles, box: FileTarget): Promise<boolean> {
   try {
     const files: File[] = []

@@ -1,4 +1,4 @@
-/** Takes what is pasted outside a field, or dropped anywhere, and shows it. */
+/** Handles a paste outside any field, and a drop anywhere on the page. */
 import { tryToLoad } from '../../ui/load-code.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
@@ -9,9 +9,10 @@ import { navigate, PASTE_HREF } from '../../routing/router.ts'
 import { pasteStore } from './paste-store.ts'
 import { take } from './take.ts'
 
-// The files of a drop. A folder, such as a broker's log directory, gives the files in it.
-
-/** Must be called during the drop event: the browser empties `transfer` afterwards. */
+/**
+ * The dropped files, with the contents of folders such as a broker's log directory. Must be called during the drop
+ * event: the browser empties `transfer` afterwards.
+ */
 async function listDroppedFiles(transfer: DataTransfer): Promise<File[]> {
   const entries = [...transfer.items].flatMap((item) => item.webkitGetAsEntry() ?? [])
   return entries.some(({ isDirectory }) => isDirectory) ? listFiles(entries) : [...transfer.files]
@@ -42,7 +43,7 @@ async function openFile(entry: FileSystemFileEntry): Promise<File> {
   return new File([file], entry.fullPath.slice(1))
 }
 
-/** Listens until `signal` is given; `isTyping` tells whether a paste belongs to a field. */
+/** Listens until `signal` aborts. `isTyping` says whether a paste belongs to a text field. */
 export function takePastes(isTyping: (target: EventTarget | null) => boolean, signal: AbortSignal): void {
   const onPaste = (event: ClipboardEvent): void => {
     if (event.defaultPrevented || isTyping(event.target) || isOverlayOpen()) return

@@ -1,4 +1,4 @@
-/** Gives what was pasted, dropped or chosen to the paste box. */
+/** Routes pasted, dropped or chosen input to the paste box, the schemas or the conversation page. */
 import { hexText, looksLikeSchema } from '../../../codec/index.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
@@ -11,7 +11,7 @@ const MOST_AS_TEXT = 1 << 20
 
 type PasteTarget = Pick<ReturnType<typeof pasteStore.getState>, 'setText' | 'setFile'>
 
-/** Has the bytes of frames read in place of the text that they came from: one line of hexadecimal for each. */
+/** Replaces the pasted text with the bytes of these frames, one line of hex for each. */
 export function takeFrames(frames: readonly Uint8Array[]): void {
   const { setText, setFile } = pasteStore.getState()
   const size = frames.reduce((sum, bytes) => sum + bytes.length, 0)
@@ -26,8 +26,8 @@ export function takeFrames(frames: readonly Uint8Array[]): void {
 }
 
 /**
- * Has a text, or the content of files, read at once. Captures, files of a broker, and several files at once are opened on the
- * page of conversations, by `open`. False if they were; otherwise the paste box has them.
+ * Starts reading a text or files. Schemas and key logs are added to this tab. Captures, log segments and several files
+ * at once go to `open`. Anything else goes to `box`, and only then does it resolve to true.
  */
 export async function take(
   from: string | readonly File[],

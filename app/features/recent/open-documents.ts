@@ -2,11 +2,11 @@
 import { currentEntry, replaceUrl } from '../../routing/browser-history.ts'
 import { EDITED_KEY, editedDocuments, newId, wholeAddress } from '../../routing/router.ts'
 
-/** The address that shows a kept document, from that of its page. The id leaves it again when the page is there. */
+/** The URL that opens a stored document. The router removes the id from it on arrival. */
 export const keptHref = (href: string, document: string): string =>
   `${href}${href.includes('?') ? '&' : '?'}document=${document}`
 
-/** Whether a document is what the browser's current history entry shows, so that the address is its own. */
+/** Whether the current history entry, and so the URL, belongs to this document. */
 export const isShown = (document: string): boolean => currentEntry()?.document === document
 
 /** Gives a document another id, because the old one belongs to another tab. Returns the id. */
@@ -16,7 +16,7 @@ export function renameDocument(document: string): string {
   return id
 }
 
-/** Notes whether a document holds edits: a link to nothing but its page then leads to them. */
+/** Records whether a document has edits, so that a plain link to its page reopens them. */
 export function noteEdited(page: string, document: string, isEdited: boolean): void {
   const href = wholeAddress(page)
   if ((editedDocuments.get(href) === document) === isEdited) return
@@ -35,6 +35,6 @@ function remember(): void {
   try {
     sessionStorage.setItem(EDITED_KEY, JSON.stringify([...editedDocuments]))
   } catch {
-    // Forbidden or full: the notes last until the page is loaded again.
+    // If the storage is blocked or full, the map lasts until a reload.
   }
 }

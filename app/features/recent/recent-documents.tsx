@@ -1,4 +1,4 @@
-/** The documents that this browser keeps, the newest first, to open again or to remove. */
+/** The list of documents stored in this browser, newest first, to reopen or remove. */
 import { useEffect, useState } from 'react'
 import { formatNumber } from '../../../codec/index.ts'
 import { flushWrites } from '../../ui/flush-writes.ts'
@@ -7,8 +7,6 @@ import { Button, IconButton } from '../../ui/button.tsx'
 import { keptDocuments } from './site-storage.ts'
 import { forgetEdited, keptHref } from './open-documents.ts'
 import './recent-documents.css'
-
-// How long ago something was, in words.
 
 const UNITS = [
   ['day', 24 * 60 * 60 * 1000],
@@ -23,10 +21,9 @@ function sinceWords(milliseconds: number): string {
   return new Intl.RelativeTimeFormat('en').format(-Math.floor(milliseconds / length), unit)
 }
 
-/** How many are listed at first. */
 const FIRST = 5
 
-/** The list with its heading. Draws nothing if nothing is kept. */
+/** Renders nothing if no document is stored. */
 export function RecentDocuments() {
   const [kept, setKept] = useState<readonly StoredInfo[]>([])
   const [isWhole, setWhole] = useState(false)

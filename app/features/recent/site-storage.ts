@@ -1,4 +1,6 @@
-/** The documents that this site keeps in the browser. Several sites can share an origin, so names begin with the site's path. */
+/**
+ * The site's stored documents. Several sites can share an origin, so database and lock names include the site's path.
+ */
 import { acquireLock, createDatabaseStorage } from '../../document/database.ts'
 import { createStoredDocuments } from '../../document/stored-documents.ts'
 import { rootUrl } from '../../routing/root-url.ts'
@@ -7,5 +9,5 @@ const name = `wirescope ${rootUrl.pathname}`
 
 export const keptDocuments = createStoredDocuments(createDatabaseStorage(name))
 
-/** Whether only this tab may write a document, from now until it is closed or loaded again. */
+/** Resolves to whether this tab got the write lock of a document. It holds the lock until it is closed or reloaded. */
 export const claimDocument = (id: string): Promise<boolean> => acquireLock(`${name} ${id}`)

@@ -18,7 +18,7 @@ import {
   writeSchemaSet,
 } from './stored-schemas.ts'
 
-/** How often a tap is asked for schemas that its registry has supplied since. */
+/** How often a tap is polled for new schemas from its registry. */
 const POLL_MS = 2000
 
 let own = readSchemaSet('localStorage')
@@ -129,7 +129,7 @@ export function borrowFromLink(fragment: string): Promise<void> {
   return borrow({ ...(set ?? EMPTY_SET), origin: 'link' })
 }
 
-/** Takes the schemas of `wirescope serve` or `tap`. If that is not running, the page says so when it asks for frames. */
+/** Borrows the schemas of `wirescope serve` or `tap`. If that is not running, the request for frames reports it. */
 export async function borrowFromCli(previous = ''): Promise<void> {
   const json = await fetchFromCli('schemas')
     .then((response) => response.text())

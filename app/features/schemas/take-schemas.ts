@@ -1,4 +1,4 @@
-/** Takes the schemas among dropped files and pasted text. */
+/** Finds the schemas among dropped files and pasted text, adds them, and reports the result. */
 import {
   formatSchemaProblem,
   formatSchemaProblems,

@@ -1,4 +1,4 @@
-/** Where an error code occurs: APIs that answer with it, and the field of the response that then has it. */
+/** Where an error code occurs: the APIs that return it, and the response field that carries it. */
 import { apiHelp, listApis, type ApiInfo } from '../../../codec/index.ts'
 import { defaultVersion } from '../../routing/route-of.ts'
 import { exampleHref } from './ideas.ts'
@@ -62,7 +62,7 @@ const MORE: Readonly<Record<string, string>> = {
     'CORRUPT_MESSAGE REQUEST_TIMED_OUT MESSAGE_TOO_LARGE RECORD_LIST_TOO_LARGE NOT_ENOUGH_REPLICAS_AFTER_APPEND INVALID_REQUIRED_ACKS',
 }
 
-/** Errors about the thing that a field is beside, where a response has such a field. `API ERROR` is matched. */
+/** Errors that belong to a specific field, if the response has it. `error` is matched against "API ERROR_NAME". */
 const BESIDE: readonly (readonly [error: RegExp, field: RegExp])[] = [
   [/TOPIC/, /\.Topics\[0\]\.\w+$/],
   [/MEMBER_ID|INSTANCE_ID/, /\.Members\[0\]\.\w+$/],
@@ -82,7 +82,7 @@ export interface ErrorPlace {
   readonly href: string
 }
 
-/** APIs that answer with an error, by its name. */
+/** The APIs that return the error with this name. */
 export const placesOf = (error: string, fields: readonly Field[]): ErrorPlace[] =>
   listApis().flatMap((api) => {
     const usual = apiHelp(api.apiKey).errors.find(({ name }) => name === error)

@@ -1,10 +1,10 @@
-/** Types and ideas of the protocol: what they are in a sentence, and a place where one can see them. */
+/** Types and concepts of the protocol for the search: a sentence about each, and an example field that shows it. */
 import type { Side } from '../../../codec/index.ts'
 import { apiHref } from '../../routing/router.ts'
 
 export interface Idea {
   readonly name: string
-  /** Other words for it. */
+  /** Other search terms for it. */
   readonly terms: string
   readonly about: string
   readonly api: string
@@ -13,10 +13,10 @@ export interface Idea {
   readonly path: string
 }
 
-/** The message in which most ideas can be seen. */
+/** The message that shows most concepts. */
 export const PRODUCE = { api: 'Produce', version: 9 } as const
 const PARTITION = 'body.TopicData[0].PartitionData[0]'
-/** Its records, and the first of them. */
+/** The paths of its first batch and first record. */
 export const BATCH = `${PARTITION}.Records.batch[0]`
 export const RECORD = `${BATCH}.records[0]`
 

@@ -1,4 +1,4 @@
-/** Ideas about records: how they are stored, and how producers send each of them once. */
+/** Concepts of the record format and of idempotent producers, for the search. */
 import { BATCH, PRODUCE, RECORD, type Idea } from './ideas.ts'
 
 export const RECORD_IDEAS: readonly Idea[] = [

@@ -1,4 +1,4 @@
-/** Everything that the search finds: APIs, fields, error codes, types and ideas, and Kafka Improvement Proposals. */
+/** Searches and ranks APIs, fields, error codes, concepts, lessons, pages, settings and KIPs. */
 import { formatVersions, getApi, hexEncode, listApis, plural, type ApiInfo } from '../../../codec/index.ts'
 import { CONNECTION_HREF, LESSONS, CONNECTION_LESSON } from '../../text/lessons.ts'
 import { apiReferenceHref } from '../../text/reference/articles.ts'
@@ -20,7 +20,7 @@ export interface Match {
   readonly name: string
   /** The letters of the name that were typed. */
   readonly letters: readonly number[]
-  /** A few words behind it. */
+  /** A short description, shown after the name. */
   readonly about: string
   readonly href: string
 }
@@ -37,7 +37,6 @@ export const KINDS: Readonly<Record<Match['kind'], string>> = {
   bytes: 'Bytes',
 }
 
-/** How many of a kind are listed; a longer word leads to fewer. */
 const MOST: Readonly<Record<Match['kind'], number>> = {
   api: 100,
   error: 8,
@@ -53,8 +52,8 @@ const MOST: Readonly<Record<Match['kind'], number>> = {
 const RETIRED_PENALTY = 10
 
 /**
- * Everything that fits, the kind with the best match first. Without an index only APIs are found. Where nothing fits, what fits
- * the name that was probably meant.
+ * All matches, the kind with the best match first. Without an index only APIs are found. If nothing matches, it
+ * corrects one typo and searches again.
  */
 export function searchAll(typed: string, index: SearchIndex | null): Match[] {
   const found = matchesFor(typed, index)
@@ -104,20 +103,20 @@ function matchesFor(typed: string, index: SearchIndex | null): Match[] {
 }
 
 /**
- * Most people look for an API: a word of its name counts as much as the whole name of a field or an error. Only ideas are so few
- * that their names come first.
+ * Orders the kinds. Most people look for an API, so a word of its name counts as much as the whole name of a field or
+ * an error. Only the exact name of a concept comes before it, because there are few of those.
  */
 const nearness = ({ kind, rank }: Ranked): number =>
   kind === 'api' ? Math.max(0, rank - 5) : kind === 'idea' && rank === 0 ? -1 : rank
 
 interface Ranked extends Match {
-  /** 0 is what was typed, and more is further away. */
+  /** 0 is an exact match; higher is worse. */
   readonly rank: number
 }
 
 const squeezed = (name: string): string => name.replace(/[\s_-]+/g, '').toLowerCase()
 
-/** The beginning of a name that differs from what was typed in one place: `fecth` means fetch. */
+/** The prefix of a name that is one typo away from the query: `fecth` gives `fetch`. */
 function nameMeant(typed: string, { errors, fields }: SearchIndex): string | undefined {
   const wanted = squeezed(typed)
   if (wanted.length < 4) return undefined
@@ -135,7 +134,7 @@ function nameMeant(typed: string, { errors, fields }: SearchIndex): string | und
   return undefined
 }
 
-/** The rank of a name for each of these words, or undefined. */
+/** Ranks a name and its search terms against the query; undefined if they do not match. */
 function rankOf(query: string, name: string, terms: string): Pick<Ranked, 'rank' | 'letters'> | undefined {
   const wanted = query.trim().toLowerCase()
   const fit = fitName(squeezed(query), name)
@@ -181,7 +180,7 @@ function errorsFor(query: string, { errors }: SearchIndex): Ranked[] {
   })
 }
 
-/** Ideas by their names and other words for them, also by the plural of these. */
+/** Concepts by their names and search terms, also in the plural. */
 function ideasFor(query: string): Ranked[] {
   return [...IDEAS, ...RECORD_IDEAS].flatMap((idea): Ranked[] => {
     const fit = rankWithPlural(query, idea.name, idea.terms)
@@ -202,7 +201,7 @@ function pagesFor(query: string): Ranked[] {
 const settingsFor = (query: string): Ranked[] =>
   searchSettings(query).map((setting) => ({ kind: 'page', href: `reference/settings/#${setting.name}`, ...setting }))
 
-/** The words that ask for an API's reference, and the section that each leads to. */
+/** The search words that lead to an API's reference, and the section for each. */
 const REFERENCE_WORDS: Readonly<Record<string, string | undefined>> = {
   reference: undefined,
   fields: 'request',
@@ -239,7 +238,7 @@ function bytesFor(query: string): Ranked[] {
   ]
 }
 
-/** With the words that find each, and how far behind others that fit as well it comes. */
+/** Lessons, stories and story steps. `penalty` is added to the rank of a match. */
 const TAUGHT: readonly (Pick<Match, 'name' | 'about' | 'href'> & {
   readonly terms: string
   readonly behind: number
@@ -297,7 +296,7 @@ function fieldAndApi(words: readonly string[], field: string, api: string): Retu
   return fit && fit.rank < 6 ? fit : null
 }
 
-/** Proposals by number, and those that changed a message also by the words about them. */
+/** KIPs by number, and those that changed a message also by their description. */
 function kipsFor(query: string, { words }: SearchIndex): Ranked[] {
   const [, isNamed, digits] = /^(kip)?[\s-]*(\d+)$/i.exec(query.trim()) ?? []
   const number = Number(digits)

@@ -6,7 +6,7 @@ export interface ApiMatch {
   readonly api: ApiInfo
   /** Indexes into the name. */
   readonly letters: readonly number[]
-  /** 0 is the name or key itself, and more is further away. */
+  /** 0 is an exact match of name or key; higher is worse. */
   readonly rank: number
 }
 

@@ -25,10 +25,10 @@ export function SearchBox({ id }: SearchBoxProps) {
   const input = useRef<HTMLInputElement>(null)
   const enter = async (): Promise<void> => {
     const loaded = (await load('The search')).default
-    // The focus does not return to a field that the reader has left meanwhile.
+    // The focus does not return to a field that the user has left meanwhile.
     if (document.activeElement === input.current) flushSync(() => setCombobox(() => loaded))
   }
-  // It may have been entered before the page took input.
+  // The field may have got the focus before hydration.
   useLayoutEffect(() => {
     if (document.activeElement !== input.current) return
     setText(input.current!.value)

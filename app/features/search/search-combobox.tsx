@@ -16,7 +16,7 @@ interface SearchComboboxProps {
   readonly startText: string
 }
 
-/** What the field says of its list while that is empty, also if an entry was highlighted before. */
+/** The ARIA state while the list is empty, even if an entry was highlighted before. */
 const NO_LIST = { 'aria-activedescendant': undefined, 'aria-expanded': false } as const
 
 /** The field with its list; takes the focus when it appears, because a focused field is what it replaces. */
@@ -95,7 +95,7 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
       </div>
       <ul
         {...combobox.getMenuProps({ 'aria-label': 'What was found' })}
-        // Browsers stop at what scrolls, but this list goes when the field is left.
+        // Browsers make scrollable elements tab stops, but this list closes when the field loses the focus.
         tabIndex={-1}
         className="search-list"
         hidden={!combobox.isOpen || matches.length === 0}

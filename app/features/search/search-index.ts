@@ -1,4 +1,6 @@
-/** What the search looks through, apart from the names of the APIs: all fields of their messages, error codes, and words. */
+/**
+ * The part of the search index that loads lazily: the fields of all messages, the error codes, and the descriptions.
+ */
 import {
   getMessage,
   listApis,
@@ -31,7 +33,7 @@ export interface SearchIndex {
 
 let loading: Promise<SearchIndex> | undefined
 
-/** Loads what is more than the names of the APIs, once. Rejects where a part cannot be loaded, and may then be called again. */
+/** Builds the index once. If loading fails it rejects, and can be called again. */
 export function loadIndex(): Promise<SearchIndex> {
   loading ??= makeIndex().catch((error: unknown) => {
     loading = undefined
@@ -57,7 +59,7 @@ async function makeIndex(): Promise<SearchIndex> {
 
 const isOld = ({ api, version }: Field): boolean => version !== defaultVersion(api)
 
-/** The fields at the newest version that they and all around them have. */
+/** Lists fields recursively, each at the version nearest to the API's default that has the field and its parents. */
 function fieldsOf(
   api: ApiInfo,
   side: Side,

@@ -5,7 +5,7 @@ import { listDescribedSettings } from '../../text/reference/settings.ts'
 export interface SettingMatch {
   readonly name: string
   readonly about: string
-  /** 0 is the setting itself, and more is further away. */
+  /** 0 is an exact match; higher is worse. */
   readonly rank: number
   readonly letters: readonly number[]
 }

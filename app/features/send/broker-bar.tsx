@@ -1,4 +1,4 @@
-/** Where a request goes, and what came of sending it. Nothing on the static site. */
+/** The choice of broker node and the status of the last send. It renders nothing on the static site. */
 import { type PropsWithChildren, type ReactNode, useRef } from 'react'
 import { apiName, formatRange, sameBytes, visibleText, type Cluster, type FrameSpec } from '../../../codec/index.ts'
 import { useBroker } from '../../document/broker-store.ts'

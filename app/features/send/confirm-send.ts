@@ -7,7 +7,7 @@ import { viewStore } from '../../ui/view-store.ts'
 export function confirmSend(bytes: Uint8Array): Promise<boolean> {
   const { cluster } = brokerStore.getState()
   const names = new Map(cluster?.topics.map(({ topicId = '', name }) => [topicId, name]))
-  // What the CLI will refuse needs no question.
+  // A request that the CLI will refuse needs no confirmation.
   if (findSendRefusal(bytes, true) !== undefined) return Promise.resolve(true)
   const rejection = findRejection(bytes)
   const harmless = rejection === undefined ? undefined : { action: 'Send this request', targets: [] }

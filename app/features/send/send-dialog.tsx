@@ -1,4 +1,4 @@
-/** What Send shows: its question before a destructive request, or the command to run where the page has no broker. */
+/** The dialogs of Send: the confirmation of a destructive request, or the command to run if the page has no broker. */
 import { type Confirmation, useBroker } from '../../document/broker-store.ts'
 import { Dialog } from '../../ui/dialog.tsx'
 import { CopiedLine } from '../../ui/copied-line.tsx'
@@ -17,7 +17,7 @@ function ConfirmDialog({ action, targets, doubt, rejection, respond: answer }: C
     <Dialog title={`${action}?`} onClose={() => answer(false)}>
       <div
         className="send-confirmation"
-        // The keys that asked must not answer.
+        // The keystroke that opened the dialog must not also press its button.
         onKeyDownCapture={(event) => {
           if (event.key === 'Enter' && (event.repeat || event.ctrlKey || event.metaKey)) event.preventDefault()
         }}

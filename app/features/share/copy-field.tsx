@@ -1,4 +1,4 @@
-/** An address to copy, or a text that has one: how long it is, and whether a password is in it. */
+/** A URL or embed code to copy, with its length and a warning if it contains a secret. */
 import { useRef, useState } from 'react'
 import { formatNumber } from '../../../codec/index.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
@@ -6,14 +6,14 @@ import { Button } from '../../ui/button.tsx'
 import { copyText } from '../../ui/copy-text.ts'
 import type { Shared } from './shared-frame.ts'
 
-/** Chat programs, mail and some servers cut or refuse longer links. */
+/** Chat programs, mail and some servers truncate or reject longer links. */
 export const MOST_CHARACTERS = 8000
 
 interface CopyFieldProps {
   /** `Link`: names the field, and the button that copies it. */
   readonly label: string
   readonly text: string
-  /** The frames whose bytes are in the address, if it has any. */
+  /** The frames whose bytes are in the URL, if it has any. */
   readonly frames: readonly Pick<Shared, 'state'>[]
   readonly showSecrets: boolean
   readonly rows?: number

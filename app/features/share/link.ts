@@ -1,5 +1,5 @@
 /**
- * The address of a page: API in the path; version, ready-made values, side, selection, open compressed rows (`open=PATH`) and formats chosen
+ * The URL of a page: API in the path; version, ready-made values, side, selection, open compressed rows (`open=PATH`) and formats chosen
  * by hand (`as=PATH~FORMAT`) in the query, both with `response~` before a path in the response; edited bytes in the fragment.
  * `tab=both`, `tree=every|compact` and `view=fields` say how the pane shows the frames.
  */
@@ -25,7 +25,7 @@ export interface LinkState extends EditedSides {
   readonly formats?: readonly ChosenFormat[]
 }
 
-/** A row, by what outlives edits. */
+/** A row by its side and path, which survive edits. */
 export interface NodeAddress {
   readonly side: Side
   readonly path: string
@@ -43,17 +43,17 @@ export interface BrokenLink {
   readonly version?: number
 }
 
-/** The query and fragment of an address; `omitted` says what is too large to be in it. */
+/** The query and fragment of a URL; `omitted` says what is too large to be in it. */
 export interface LinkParts {
   readonly search: string
   readonly hash: string
   readonly omitted?: string
 }
 
-/** The most opened rows and the most formats that a link can have: more than anybody chooses by hand. */
+/** The limit for both the `open` and the `as` parameters of a link. It is more than anybody chooses by hand. */
 const MOST_ADDRESSES = 100
 
-/** Percent-encoded for a query, what addresses may hold as they are left readable. */
+/** Percent-encodes a query value, but leaves brackets and colons readable. */
 const queryText = (text: string): string =>
   encodeURIComponent(text).replaceAll('%5B', '[').replaceAll('%5D', ']').replaceAll('%3A', ':')
 
@@ -99,7 +99,7 @@ export function encodeLink(state: LinkState, limit?: number): LinkParts {
     : { search, hash: `#${fragment}` }
 }
 
-/** Reads an address; whatever is in it, the answer is a state or a sentence. */
+/** Parses a URL. It never throws: bad input gives a BrokenLink. */
 export function decodeLink(location: {
   readonly pathname: string
   readonly search: string

@@ -1,4 +1,4 @@
-/** Takes frames to the page of their API, where they can be edited beside their partner and shared by a link. */
+/** Opens frames in the editor, where they can be edited beside their partner and shared by a link. */
 import { getApi, headerVersionOf, type FrameSpec, type Side } from '../../../codec/index.ts'
 import type { SendAttempt } from '../../document/broker-store.ts'
 import { sourceOfResponse, type DocumentSource } from '../../document/source.ts'
@@ -9,7 +9,7 @@ export interface WholeFrame extends DocumentSource {
   readonly spec: FrameSpec & { readonly side: Side; readonly apiKey: number; readonly version: number }
 }
 
-/** Whether a frame is one: with its size, of a known API and version, and with the header that goes with them. */
+/** Whether a frame has its size prefix, a known API and version, and the header version that goes with them. */
 export function isWhole(frame: DocumentSource): frame is WholeFrame {
   const { format, side, apiKey, version, headerVersion } = frame.spec
   const api = apiKey === undefined ? undefined : getApi(apiKey)

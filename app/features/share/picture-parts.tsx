@@ -1,11 +1,9 @@
-/** The parts of Share that every picture has: its theme, its preview, and the ways to take it along. */
+/** What all shared pictures have in common: the theme, the preview, PNG rendering, and the Copy and Save buttons. */
 import { FONTS, type Picture, pictureToSvg, type Theme, utf8Encode } from '../../../codec/index.ts'
 import { Button } from '../../ui/button.tsx'
 import { say, warn } from '../../ui/messages.ts'
 import { save } from '../../ui/save-bytes.ts'
 import { viewStore } from '../../ui/view-store.ts'
-
-// Draws a picture on a canvas, with the typefaces that the page has loaded.
 
 /** Pixels of the file for each pixel of the picture, so that it is sharp on slides and in print. */
 const SCALE = 2
@@ -20,7 +18,7 @@ const measurePng = ({ width, height }: Picture): readonly [width: number, height
   Math.floor(height * scaleFor(height)),
 ]
 
-/** The picture as PNG. Rejects with an Error whose message is a sentence for the reader. */
+/** Draws the picture on a canvas, with the fonts that the page has loaded. Rejects with a message for the user. */
 async function pictureToPng(picture: Picture): Promise<Blob> {
   const { height, shapes } = picture
   const canvas = document.createElement('canvas')

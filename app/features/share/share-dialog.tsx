@@ -25,7 +25,7 @@ const WAYS = [
   { value: 'present', label: 'Present' },
 ] as const
 
-/** Open as long as it is mounted. If the URL has `present`, it is the presentation. */
+/** Open while it is mounted. If the URL has `present`, it is the presentation. */
 export function ShareDialog({ shown, link, onClose }: ShareDialogProps) {
   const [presented, setPresented] = useState(readPresent)
   const present = (frame: number): void => {

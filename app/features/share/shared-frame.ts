@@ -54,7 +54,7 @@ export function sharedIn(shown: readonly ShownBytes[]): Shared[] {
 }
 
 /**
- * The address that shows the frame or its part alone, without the site around it; undefined if the frame is too large for
+ * The URL that shows the frame or its part alone, without the site around it; undefined if the frame is too large for
  * one. Selected bytes are named by a field that has some of them, and by their offsets.
  */
 export function embedHref({ state, layout, part }: Shared, showSecrets: boolean): string | undefined {

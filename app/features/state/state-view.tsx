@@ -29,7 +29,7 @@ const FIRST_PARTITIONS = 3
 interface StateViewProps extends Pick<StripViewProps, 'onRange'> {
   readonly state: ModelState
   readonly onShow: ShowSource
-  /** Asks for the strip of another partition. */
+  /** Requests the strip of another partition. */
   readonly onPartition: (partition: PartitionRef) => void
 }
 

@@ -1,10 +1,14 @@
-/** What the state panel and the strips share: asking the worker again as it reads on, the cells that fit, and opened folds. */
+/**
+ * Hooks of the state panel and the strips: a query that repeats as the worker reads on, the cell count, and open folds.
+ */
 import { type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
 import type { OffsetRange } from '../../../codec/index.ts'
 import { useConversationState } from '../conversation/conversation-store.ts'
 import { countCells } from './strip-view.tsx'
 
-/** The latest result stays until the next one is there. `key` changes whenever `ask` would ask for something else. */
+/**
+ * The latest result stays until the next one arrives. `key` must change whenever `query` would request something else.
+ */
 export function useStateQuery<Result>(key: string, ask: () => Promise<Result>): Result | undefined {
   const progress = useConversationState(({ state }) => state && `${state.phase} ${state.searched} ${state.exchanges}`)
   const files = useConversationState((open) => open.files)

@@ -17,9 +17,7 @@ import { ExchangePane, useSides } from './pane.tsx'
 import { TitleBlock } from './title-block.tsx'
 import './api-page.css'
 
-// The one sentence about something that the page did not do as asked, such as a link that was cut short.
-
-/** Nothing while there is nothing to say. */
+/** A notice about something that the page could not do, such as opening a truncated link. */
 function Notice() {
   const { store } = useExchange()
   const notice = useExchangeState((state) => state.notice)
@@ -43,7 +41,7 @@ const ShareDialog = lazyPart(async () => (await import('./share-page.tsx')).Shar
 
 const closeDialog = (): void => viewStore.getState().openDialog(null)
 
-/** Opens what the address says and shows it. Each visit has its own instance. */
+/** Each visit has its own instance. */
 export function ApiPage({ visit }: { readonly visit: Visit }) {
   const [exchange] = useState(() => beginExchange(visit))
   const { api } = exchange

@@ -1,4 +1,4 @@
-/** The address that shows the page as it is now: version, side, selection, open compressed rows, chosen formats and edited bytes. */
+/** The URL that shows the page as it is now: version, side, selection, open compressed rows, chosen formats and edited bytes. */
 import { SIDES, type Side } from '../../../codec/index.ts'
 import { linkedRows } from '../../document/opened-rows.ts'
 import { sharedBytes } from '../../document/secret-content.ts'

@@ -1,4 +1,16 @@
-/** The request and the response of one API: two documents with one version and one line of undo. */
+/**
+ * The model of the editor: the request and the response of one API, as two documents with one version and one undo
+ * history.
+ *
+ * Both sides start from a filling, the smallest instance or the example. A side counts as edited while its bytes differ
+ * from that filling, and only edited sides go into the URL (sync-url.ts) and the storage (stored-exchange.ts).
+ *
+ * A version step replaces both sides as one undo step. An unedited side gets the filling at the new version, and an
+ * edited
+ * side is converted. Its VersionChange remembers the values that the new version lacks, so stepping back restores them:
+ *
+ *   Fetch v11, RackId "a"  ->  v10, which has no RackId (a notice says so)  ->  v11, RackId "a" again
+ */
 import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import { createStore, type StoreApi } from 'zustand/vanilla'
@@ -24,8 +36,6 @@ import { createHistory, type UndoHistory } from '../../document/history.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'
 import { PaneView, type ViewChoice } from '../../features/pane/pane-view.ts'
-
-// Values read back from frames: the header that stays when a body is filled.
 
 /** The header of a frame that decodes, or undefined. */
 function headerOf(layout: Layout): StructValue | undefined {
@@ -55,15 +65,15 @@ function frameValue(layout: Layout): { header: StructValue; body: StructValue } 
 export interface ExchangeState {
   /** What both sides began with. A link carries only the bytes of sides that differ from it. */
   readonly filling: Filling
-  /** A sentence about something that the page did not do as asked, or null. */
+  /** A message about something that the page could not do, or null. */
   readonly notice: string | null
   /** The side that is shown, or in Both the one that commands act on. */
   readonly shownSide: Side
   /** What the last version step did to the rows of each side, until the next edit. */
   readonly steps: Readonly<Partial<Record<Side, ShownBytes['stepOf']>>>
-  /** Whether what was edited is not kept, since it holds a password, a token or a key. */
+  /** Whether the edits hold a password, a token or a key, and so are not stored. */
   readonly hasSecrets: boolean
-  /** Whether the browser's storage has what was edited, or only the address can keep it; undefined until that is known. */
+  /** Whether the storage has the edits. If false, only the URL preserves them. Undefined until that is known. */
   readonly isKept?: boolean | undefined
 }
 
@@ -78,9 +88,9 @@ export interface Exchange extends Readonly<Record<Side, ByteDocument>> {
   readonly isEdited: (side: Side) => boolean
   /** A side before any edit: the frame that was opened in the editor, or the filling. */
   readonly original: (side: Side) => DocumentSource
-  /** Goes to another version (brought into the range of the API) and keeps what was edited as far as that version has it. */
+  /** Changes the version, clamped to the API's range. Edits are preserved as far as that version has their fields. */
   readonly setVersion: (version: number) => void
-  /** Goes so many versions up or down. */
+  /** Steps `by` versions up or down. */
   readonly stepVersion: (by: number) => void
   /** Fills both sides, as a step that can be undone. */
   readonly begin: (filling: Filling) => void
@@ -103,7 +113,7 @@ interface ExchangeParts {
   readonly applyEdit?: typeof applyEdit
 }
 
-/** An exchange at a version, which is brought into the range of the API. */
+/** `firstVersion` is clamped to the API's range. */
 export function createExchange(api: ApiInfo, firstVersion: number, parts: ExchangeParts = {}): Exchange {
   const { filling: firstFilling = 'smallest', applyEdit: splice } = parts
   const { lo, hi } = api.versions
@@ -238,7 +248,6 @@ export function useExchange(): Exchange {
   return exchange
 }
 
-/** A part of the exchange's own state. */
 export const useExchangeState = <T>(pick: (state: ExchangeState) => T): T => useStore(useExchange().store, pick)
 
 /** The version that is shown. */

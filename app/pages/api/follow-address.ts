@@ -1,4 +1,4 @@
-/** Puts what the address says into the exchange, and the exchange into the address as it changes. */
+/** Applies the URL to the editor when the page opens, and from then on writes the editor's state into the URL. */
 import { shallow } from 'zustand/shallow'
 import { isMasked, SIDES, type ApiInfo, type Side } from '../../../codec/index.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
@@ -23,10 +23,11 @@ import {
 import { recallView } from '../../features/pane/pane-view.ts'
 import { MAX_URL_BYTES } from '../../document/link-fragment.ts'
 
-/** How long the address waits for the next change before it is written, in milliseconds. */
 const WAIT = 300
 
-/** The exchange that a page begins with: the one that was there, or of the frames handed to it, or what the address asks for. */
+/**
+ * The exchange for a visit: the one that this tab already has for its document, or a new one from the handover and URL.
+ */
 export function beginExchange({ route, document, handover }: Visit): Exchange {
   if (route.page !== 'api') throw new RangeError('This URL does not name an API')
   const known = openExchanges.get(document)
@@ -51,17 +52,16 @@ export function beginExchange({ route, document, handover }: Visit): Exchange {
 
 const fitView = ({ view, request, response }: Exchange): void => view.load([request, response])
 
-/** The version in the address, or undefined where it has none or one that this API does not have. */
+/** The version in the URL, or undefined where it has none or one that this API does not have. */
 function statedVersion({ versions }: ApiInfo): number | undefined {
   const stated = new URLSearchParams(currentUrl().search).get('v')
   const version = stated !== null && /^\d{1,4}$/.test(stated) ? Number(stated) : NaN
   return version >= versions.lo && version <= versions.hi ? version : undefined
 }
 
-/** The values that the address asks for. */
 const statedFilling = (): Filling => (asksForExample(currentUrl().search) ? 'example' : 'smallest')
 
-/** Whether the page shows all that the address asks for already. */
+/** Whether the exchange already shows everything that the URL requests. */
 function saysNoMore({ api, store }: Exchange): boolean {
   const { filling } = store.getState()
   const query = new URLSearchParams(currentUrl().search)
@@ -72,12 +72,12 @@ function saysNoMore({ api, store }: Exchange): boolean {
   )
 }
 
-/** Resolves when an exchange shows what its first address asked for. From then on it is ahead of the address. */
+/** Resolves once an exchange shows what its first URL requested. From then on the exchange is newer than the URL. */
 const begun = new WeakMap<Exchange, Promise<void>>()
 
 /**
- * Follows the address to its end: edited bytes, side, selection. A broken one becomes the page's notice, and the
- * smallest instance stays. Then keeps the address up to date. Returns the way to stop.
+ * Applies the rest of the URL: edited bytes, side and selection. A broken link becomes the page's notice, and the
+ * filling stays. Then keeps the URL up to date. Returns a cleanup function.
  */
 export function followAddress(exchange: Exchange, visit: Visit): () => void {
   selectionStore.getState().clear()
@@ -88,7 +88,7 @@ export function followAddress(exchange: Exchange, visit: Visit): () => void {
     const link = saysNoMore(exchange) ? undefined : decodeLink(currentUrl())
     if (!begun.has(exchange)) begun.set(exchange, begin(exchange, visit, hash, link))
     await begun.get(exchange)
-    // Meanwhile the reader may have gone to another page.
+    // Meanwhile the user may have gone to another page.
     if (stopped) return
     if (link) showSelection(exchange, link)
     stopWriting = writeAddress(exchange, visit)
@@ -161,11 +161,11 @@ function showSelection(exchange: Exchange, link: Link): void {
   selectionStore.getState().select(id, path === '' ? link.at : path, 'link', false, note)
 }
 
-/** What the address of the page says. Large edits are only in it where the browser's storage does not have them. */
+/** The query and fragment for the page. Large edits are included only if the storage does not have them. */
 function addressOf(exchange: Exchange): LinkParts {
   const { isKept } = exchange.store.getState()
   const parts = encodeLink(currentState(exchange), isKept === false ? undefined : MAX_URL_BYTES)
-  // Until the storage has them, the address stays as it is: a reload needs one of the two.
+  // Until the storage has them, the URL stays as it is: a reload needs one of the two.
   const { search, hash } = currentUrl()
   return parts.omitted !== undefined && isKept === undefined && hash.length > 1 ? { search, hash } : parts
 }
@@ -207,7 +207,7 @@ function writeAddress(exchange: Exchange, visit: Visit): () => void {
       if (now.selected !== before.selected) later()
     }),
   ]
-  // The reader may have changed something while the stored document was read.
+  // The user may have changed something while the stored document was read.
   const moved = exchange.version() !== (statedVersion(exchange.api) ?? defaultVersion(exchange.api))
   if (
     moved ||

@@ -1,4 +1,4 @@
-/** Follows a step to another version: which fields are new, gone or written in another way, and where the selection goes. */
+/** Reacts to a version step: marks the fields that are new, removed or encoded differently, and moves the selection. */
 import {
   changesBetween,
   getMessage,
@@ -20,7 +20,7 @@ export interface VersionStep {
   readonly to: number
 }
 
-/** Marks the rows that a step changed until the next edit, and keeps the selection. Returns the way to stop. */
+/** Marks the rows that a step changed until the next edit, and keeps the selection. Returns a cleanup function. */
 export function followVersion({ api, store, ...sides }: Exchange): () => void {
   const stops = SIDES.map((side) => {
     const follow = (now: DocumentState, before: DocumentState): void => {
@@ -40,7 +40,7 @@ export function followVersion({ api, store, ...sides }: Exchange): () => void {
   return () => stops.forEach((stop) => stop())
 }
 
-/** Types whose length is written in another way in flexible versions. */
+/** Types with a length prefix, which flexible versions encode differently. */
 const MEASURED = /^(string|bytes|records|\[\])/
 
 /** Finds what the step did to a row of the message with this schema. */

@@ -1,4 +1,7 @@
-/** Keeps the edits of an API's page: in this tab when the reader goes to another page, and in the browser's storage. */
+/**
+ * Preserves the editor's edits: in memory while the user visits other pages, and in the browser's storage. On a reload
+ * it decides whether the stored exchange or the URL is newer.
+ */
 import { type ApiInfo, ASTERISK, crc32c, sameBytes, type Side, SIDES, utf8Encode } from '../../../codec/index.ts'
 import { createAutosave, type DocumentSnapshot } from '../../document/autosave.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
@@ -10,30 +13,30 @@ import type { Exchange } from './exchange.ts'
 import type { Filling } from '../../document/examples.ts'
 import type { DocumentSource } from '../../document/source.ts'
 
-// The stored form of an exchange, and whether it or the address is newer.
-
 type KeptSide = Pick<DocumentSource, 'bytes' | 'formats'>
 
-/** What is kept of an exchange: its version, what both sides began with, and the sides that differ from it. */
+/**
+ * The stored form of an exchange: its version, its filling, and the edited sides. Its property names must not change.
+ */
 export interface KeptExchange extends Partial<Readonly<Record<Side, KeptSide>>> {
   readonly version: number
   /** Left out for the smallest instance. */
   readonly filling?: Filling
-  /** A checksum of the bytes that the address had when this was written. */
+  /** The checksum of the URL's fragment when this was stored. */
   readonly addressed: number
 }
 
-/** The checksum of the bytes in an address; 0 where it has none. */
+/** The checksum of the bytes in a URL; 0 where it has none. */
 export const addressChecksum = (hash: string): number => (hash.length <= 1 ? 0 : crc32c(utf8Encode(hash)))
 
 /**
- * Whether the exchange that is kept shows the page as it was left. If not, the address has bytes that it did not have when
- * the exchange was written: they are newer, or another tab has written the exchange since.
+ * Whether the stored exchange shows the page as it was left. If not, the URL's bytes have changed since it was stored:
+ * they are newer, or another tab has stored the exchange since.
  */
 export const isAhead = ({ addressed }: KeptExchange, hash: string): boolean =>
   hash.length <= 1 || addressChecksum(hash) === addressed
 
-/** What was written, undefined where it is not an exchange of this API. */
+/** Validates stored content; undefined if it is not an exchange of this API. */
 export function readExchange(content: unknown, { versions }: Pick<ApiInfo, 'versions'>): KeptExchange | undefined {
   const kept = content as Partial<KeptExchange> | null
   const isSide = (side?: Partial<KeptSide>): boolean =>
@@ -46,19 +49,18 @@ export function readExchange(content: unknown, { versions }: Pick<ApiInfo, 'vers
 /** The exchanges of this tab by document. Going back to one shows it as it was left, with its undo. */
 export const openExchanges = new Map<string, Exchange>()
 
-/** How many exchanges without an edit this tab remembers. */
 const MOST_UNCHANGED = 20
 
 /**
- * Shows what is kept of a page that was there before, unless its address says otherwise. Resolves to when that was last
- * changed, undefined where the address counts.
+ * Restores the stored exchange on a return visit, unless the URL is newer. Resolves to the time of its last change, or
+ * to undefined if the URL wins.
  */
 export async function showKept(exchange: Exchange, visit: Visit, hash: string): Promise<number | undefined> {
   if (!visit.isReturn) return undefined
   const found = await keptDocuments.read(visit.document)
   const kept = found && readExchange(found.content, exchange.api)
   if (!kept) return undefined
-  // The address was written last, and has the same.
+  // The URL was written last, and has the same.
   if (isSame(exchange, kept)) return found.info.changedAt
   // An earlier release can have stored what is now masked in the URL.
   if (!isAhead(kept, hash) && !isSame(exchange, kept, isMaskedCopy)) return undefined
@@ -83,8 +85,8 @@ const isSame = (exchange: Exchange, kept: KeptExchange, matches = sameBytes): bo
   })
 
 /**
- * Follows the changes of an exchange from now on, also those that end after its page was left. `readAt` is what `showKept`
- * gave; `isNew` says that there may be edits already that the address will not have and that are not kept.
+ * Stores the exchange after each change, also one that finishes after its page was left. `readAt` is the result of
+ * `showKept`. `isNew` means that it may already have edits that neither the URL nor the storage has.
  */
 export function keepExchange(exchange: Exchange, first: string, readAt: number | undefined, isNew: boolean): void {
   let document = first
@@ -126,7 +128,7 @@ export function keepExchange(exchange: Exchange, first: string, readAt: number |
   if (isNew && SIDES.some(exchange.isEdited)) changed()
 }
 
-/** What to keep; null where nothing is edited. */
+/** What to store; null if nothing is edited. */
 function draftOf(exchange: Exchange, addressed: number): DocumentSnapshot | null | 'secret' {
   const edited = SIDES.filter(exchange.isEdited)
   const states = edited.map((side) => exchange[side].store.getState())

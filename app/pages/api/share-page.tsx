@@ -8,7 +8,7 @@ import { currentLink } from './current-link.ts'
 import { useExchange, type Exchange } from './exchange.ts'
 import { shownSide } from './pane.tsx'
 
-/** Open as long as it is mounted. */
+/** Open while it is mounted. */
 export function SharePage({ onClose }: { readonly onClose: () => void }) {
   const exchange = useExchange()
   const [shown] = useState(() => SIDES.map((side) => shownSide(exchange, side)))

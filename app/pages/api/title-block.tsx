@@ -1,4 +1,6 @@
-/** The head of an API's page: its name, what it is for, a link to its reference, its facts, and the version stepper. */
+/**
+ * The heading of an API's page: its name, summary, a link to its reference, its key figures, and the version stepper.
+ */
 import { useEffect } from 'react'
 import { type ApiInfo, formatNumber } from '../../../codec/index.ts'
 import { listedValues } from '../../features/apis/api-groups.tsx'
@@ -11,9 +13,7 @@ import { formatFlexibleRange, formatVersionRange } from '../../text/version-rang
 import { VersionNote, VersionStepper } from './version-stepper.tsx'
 import './title-block.css'
 
-// The facts of an API in one line.
-
-/** Sizes are those of the bytes on the page. */
+/** One line with the API key, the versions, and the sizes of the frames on the page. */
 function Facts({ api }: { readonly api: ApiInfo }) {
   const exchange = useExchange()
   const version = useVersion()
@@ -40,7 +40,6 @@ function Facts({ api }: { readonly api: ApiInfo }) {
   )
 }
 
-/** Two lines. */
 export function TitleBlock({ api }: { readonly api: ApiInfo }) {
   const summary = useSummary(api)
   const version = useVersion()

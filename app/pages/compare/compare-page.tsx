@@ -129,7 +129,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
   )
 }
 
-/** Keeps the comparison in the URL, with secrets masked, so that a reload restores them. Returns the way to stop. */
+/** Keeps the comparison in the URL, with secrets masked, so that a reload restores them. Returns a cleanup function. */
 function mirrorInUrl(comparison: Comparison, visit: Visit): () => void {
   const write = (): void => {
     const { search = '', hash = '' } = comparison.toLink(false) ?? {}

@@ -1,4 +1,6 @@
-/** What was pasted or opened: a capture as a list of exchanges, anything else as its frames and what it was recognised as. */
+/**
+ * Chooses the page for the URL: the capture page for captures and live traffic, and the paste page for anything else.
+ */
 import { useEffect, useState } from 'react'
 import { CapturePage } from './capture/capture-page.tsx'
 import { currentUrl } from '../../routing/browser-history.ts'

@@ -1,4 +1,4 @@
-/** The documents of the frames of a conversation: made when somebody first looks at a frame. */
+/** The editable documents of a conversation's frames. Each is created when its frame is first shown. */
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
 import { formatsOf } from '../../document/source.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
@@ -10,13 +10,13 @@ let edits = 0
 
 export const countFrameEdits = (): number => edits
 
-/** Calls `listener` after each edit of a frame. Returns the way to stop. */
+/** Calls `listener` after each edit of a frame. Returns a cleanup function. */
 export function onFrameEdit(listener: (document: ByteDocument) => void): () => void {
   listeners.add(listener)
   return () => void listeners.delete(listener)
 }
 
-/** The document of a frame that somebody has looked at. */
+/** Undefined if the frame has not been shown yet. */
 export const knownDocument = (frame: FoundFrame): ByteDocument | undefined => documents.get(frame)
 
 /** Lets a frame that was found again continue the document of the same frame in an earlier text. */
@@ -29,7 +29,7 @@ export function shareDocument(earlier: FoundFrame, frame: FoundFrame): void {
 /** The bytes of a frame with its edits. */
 export const bytesNow = (frame: FoundFrame): Uint8Array => knownDocument(frame)?.store.getState().bytes ?? frame.bytes
 
-/** The document of a frame. */
+/** Creates the document on first use. */
 export function documentOf(frame: FoundFrame): ByteDocument {
   const known = documents.get(frame)
   if (known) return known

@@ -29,14 +29,12 @@ import { MAX_LINK_BYTES } from '../../document/link-fragment.ts'
 import { ShareDialog } from '../../features/share/share-dialog.tsx'
 import { bytesHref } from '../../viewer/copy/copy-forms.ts'
 
-// Shares the frames that are shown of a conversation.
-
 interface ShareFramesProps {
   readonly shown: readonly ShownBytes[]
   readonly onClose: () => void
 }
 
-/** Open as long as it is mounted. */
+/** Open while it is mounted. */
 function ShareFrames({ shown, onClose }: ShareFramesProps) {
   const frames = shown.map(({ document }) => document.store.getState())
   const isTooLarge = frames.reduce((sum, { bytes }) => sum + bytes.length, 0) > MAX_LINK_BYTES
@@ -48,7 +46,7 @@ function ShareFrames({ shown, onClose }: ShareFramesProps) {
   return <ShareDialog shown={shown} link={link} onClose={onClose} />
 }
 
-/** A change of the pasted text by up to so many bytes is typing, which leaves tab and tree as they are. */
+/** A change of the pasted text by up to this many bytes counts as typing, which leaves tab and tree as they are. */
 const MAX_TYPED_BYTES = 16
 /** The window's width from which a capture has room for two frames beside its list. */
 const MIN_WIDTH_BESIDE_LIST = 1840
@@ -63,7 +61,7 @@ interface FramesPaneProps extends Pick<FramePaneProps, 'current' | 'onCurrent' |
   readonly isListed?: boolean
   /** Gets the frames whose verdict is final, whenever that may have changed. */
   readonly onJudged?: (shown: readonly ShownBytes[]) => void
-  /** Puts the inspector in its place. */
+  /** Wraps the inspector, for example in a portal. */
   readonly placeInspector?: (inspector: ReactNode) => ReactNode
 }
 

@@ -1,4 +1,4 @@
-/** Keeps what was pasted: in this tab when the reader goes to another page, and in the browser's storage. */
+/** Preserves a paste and its edits: in memory while the user visits other pages, and in the browser's storage. */
 import { currentUrl } from '../../routing/browser-history.ts'
 import { bytesInAddress } from '../../routing/bytes-in-url.ts'
 import { formatNumber, crc32c, plural, specWords, visibleText } from '../../../codec/index.ts'
@@ -31,7 +31,7 @@ interface Conversation {
   readonly keep: () => void
 }
 
-/** The conversations of this tab, by document. */
+/** The pastes of this tab, by document id. */
 const open = new Map<string, Conversation>()
 let shown: Conversation | undefined
 
@@ -41,8 +41,8 @@ onFrameEdit((edited) => {
 })
 
 /**
- * Shows the conversation of a visit, and keeps it from then on. `onReady` is called when it is known what to show. Returns
- * the way to stop.
+ * Shows the paste of a visit, and stores it after each change. `onReady` is called once it is known what to show.
+ * Returns a cleanup function.
  */
 export function followConversation({ document, isReturn }: Visit, onReady: () => void): () => void {
   let stopped = false
@@ -63,7 +63,6 @@ export function followConversation({ document, isReturn }: Visit, onReady: () =>
   }
 }
 
-/** Shows the bytes that the address has. */
 function showAddressed(): void {
   const found = bytesInAddress(currentUrl().hash) ?? bytesInAddress(currentUrl().search)
   if (found) pasteStore.getState().restore({ ...NOTHING, status: 'reading', ...found })
@@ -102,7 +101,7 @@ function createConversation(first: string, readAt: number | undefined): Conversa
   return one
 }
 
-/** What to keep; null where there are no frames. */
+/** What to store; null if there are no frames. */
 function draftOf(one: Conversation): DocumentSnapshot | null | 'secret' {
   const { text, file, form, found, selected } = one.pasted
   const frames = found?.frames ?? []
@@ -140,13 +139,13 @@ function describeRecords(frames: readonly FoundFrame[]): string {
   return plural(countPrintedRecords(frames), 'record') + (topic ? ` of ${visibleText(topic)}` : '')
 }
 
-/** Reads again what is kept of a page that was there before. Resolves to when that was last changed. */
+/** Restores the stored paste on a return visit. Resolves to the time of its last change. */
 async function showKept(document: string, onReady: () => void): Promise<number | undefined> {
   const { restore, show, select, settled } = pasteStore.getState()
   restore(NOTHING)
   const kept = await keptDocuments.read(document)
   const content = kept && readContent(kept.content)
-  // Meanwhile the reader may have pasted something else.
+  // Meanwhile the user may have pasted something else.
   if (!content || pasteStore.getState().status !== 'empty') {
     if (!content) showAddressed()
     onReady()
@@ -167,7 +166,7 @@ async function showKept(document: string, onReady: () => void): Promise<number |
   return kept.info.changedAt
 }
 
-/** What was written, undefined where it has another form, as from another release. */
+/** Validates stored content; undefined if it has another shape, as from another release. */
 function readContent(content: unknown): KeptConversation | undefined {
   const { input, edited, selected } = content as Partial<KeptConversation>
   const isInput = input instanceof Blob || input?.bytes instanceof Uint8Array

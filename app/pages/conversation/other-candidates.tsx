@@ -6,7 +6,6 @@ import { useDocument, useShownBytes, useShownLayout } from '../../document/shown
 import { Button } from '../../ui/button.tsx'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 
-/** How many entries are listed at first. */
 const SHOWN = 4
 
 /** Where a request log left records out. */

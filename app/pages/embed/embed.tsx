@@ -1,4 +1,4 @@
-/** One frame or one field in the page of somebody else, with a link back. */
+/** The `?embed` page: one frame or one field inside another site's page, with a link back. */
 import { type ComponentType, type ReactNode, useLayoutEffect } from 'react'
 import { captionFor, getApi, type Layout, type Range, visibleText } from '../../../codec/index.ts'
 import { siteHrefOfEmbed } from '../../features/share/shared-frame.ts'
@@ -9,8 +9,6 @@ import { frameOf } from '../../document/examples.ts'
 import type { DocumentSource } from '../../document/source.ts'
 import { bytesInAddress } from '../../routing/bytes-in-url.ts'
 import { decodeLink } from '../../features/share/link.ts'
-
-// Finds what an address with `?embed` shows: one frame, or a part of it.
 
 interface EmbeddedFrame {
   readonly document: ByteDocument
@@ -23,7 +21,7 @@ interface EmbeddedFrame {
 
 type Address = Pick<Location, 'pathname' | 'search' | 'hash'>
 
-/** Rejects with an Error whose message is a sentence for the reader. */
+/** Rejects with an Error whose message is for the user. */
 async function embeddedFrame(address: Address): Promise<EmbeddedFrame> {
   const query = new URLSearchParams(address.search)
   const pasted = bytesInAddress(address.hash)
@@ -63,13 +61,13 @@ function linkedFrame(address: Address): DocumentSource {
 }
 
 interface EmbedProps {
-  /** Called when the page takes input. */
+  /** Called once the page is interactive. */
   readonly onDrawn: () => void
 }
 
-/** Resolves to a component that shows what the address of the page names. Rejects with a LoadFailure. */
+/** Resolves to a component that shows what the URL of the page names. Rejects with a LoadFailure. */
 export async function loadEmbed(): Promise<ComponentType<EmbedProps>> {
-  // Only pages of the site are kept for a time without a network.
+  // Without the manifest no service worker is registered: only the site itself is cached for offline use.
   document.querySelector('link[rel="manifest"]')?.remove()
   addEventListener('hashchange', () => window.location.reload())
   try {

@@ -1,4 +1,4 @@
-/** Reads the bytes that any program can put into the address of an embed. */
+/** Finds the frame of an embed whose URL carries plain hex or base64. */
 import {
   findFrames,
   formatInputProblem,
@@ -11,10 +11,7 @@ import type { DocumentSource } from '../../document/source.ts'
 import type { BytesInAddress } from '../../routing/bytes-in-url.ts'
 import { namedSpec } from '../../workers/engine.ts'
 
-/**
- * The first frame in bytes that any program can put into an address. Read here and not by a worker, which a frame with a
- * sandbox cannot start.
- */
+/** The first frame in the bytes. It runs on the main thread, because a sandboxed iframe cannot start a worker. */
 export async function foundFrame({ form, text }: BytesInAddress, query: URLSearchParams): Promise<DocumentSource> {
   const { input, frames } = await findFrames(text, { ...(form && { form }), spec: specIn(query) })
   const formats = new Map(query.getAll('as').map((chosen) => splitLast(chosen)))
@@ -28,7 +25,7 @@ function splitLast(chosen: string): readonly [path: string, format: string] {
   return [chosen.slice(0, Math.max(0, at)), chosen.slice(at + 1)]
 }
 
-/** How the address says that its bytes are read. Without that they are recognised. */
+/** The spec that the query gives. What it leaves out is detected. */
 function specIn(query: URLSearchParams): Partial<FrameSpec> {
   const side = SIDES.find((known) => known === query.get('side'))
   const format = query.get('format') as Format | null

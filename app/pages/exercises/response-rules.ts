@@ -8,7 +8,7 @@ import { RECORD } from './batch.ts'
 export const TOPIC = 'orders'
 export const UNKNOWN_TOPIC = 'missing'
 const ZERO_UUID = 'AAAAAAAAAAAAAAAAAAAAAA'
-/** A name or an IP address, without a scheme or a port. Only IPv6 has colons, and then at least two. */
+/** A name or an IP URL, without a scheme or a port. Only IPv6 has colons, and then at least two. */
 const HOST = /^(?:[\p{L}\p{N}._-]+|\[?[\da-f]*:[\da-f]*:[\da-f:.]*(?:%\w+)?\]?)$/iu
 /** From 2001 to 2286, in seconds. In milliseconds, these are a few months of 1970. */
 const UNIX_SECONDS = { min: 1e9, max: 1e10 }

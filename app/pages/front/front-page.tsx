@@ -84,7 +84,6 @@ const TOOLS = [
   ['manual/tap/', 'Tap', 'A proxy that shows your client’s traffic live.'],
 ] as const
 
-/** The whole page. */
 export default function FrontPage() {
   useEffect(() => {
     document.title = 'Wirescope · Apache Kafka on the wire'

@@ -14,7 +14,7 @@ export interface Chapter {
   readonly side: Side
   /** Who sent the frame, and why. */
   readonly caption: string
-  /** Set if the broker answered in another version than it was asked. */
+  /** The version of the response, if it differs from that of the request. */
   readonly answeredIn?: number
   readonly passages: readonly Passage[]
 }
@@ -254,7 +254,7 @@ function inVersion(request: RecordedFrame, version: number): RecordedFrame {
   return { ...request, spec, bytes: encodeFrame({ ...spec, header, body: {} }) }
 }
 
-/** The frame that a chapter is about, and what its link opens: a request and its answer in one version. */
+/** The frame that a chapter is about, and what its link opens: a request and its response in one version. */
 export function chapterFrame({ recording, api, version, side, answeredIn }: Chapter): {
   readonly frame: RecordedFrame
   readonly opened: RecordedExchange

@@ -1,4 +1,4 @@
-/** One question of the story with its answer: a line that opens into the bytes of both. */
+/** One exchange of the illustrated connection: a line that expands into the bytes of its request and response. */
 import type { Side } from '../../../codec/index.ts'
 import { OpenLink } from '../../features/share/open-link.tsx'
 import { Icon } from '../../ui/icons.tsx'
@@ -15,7 +15,7 @@ interface ExchangeProps extends StoryExchange {
   readonly recorded: RecordedExchange
   readonly isOpen: boolean
   readonly onToggle: () => void
-  /** The place in this exchange that the address names. */
+  /** The URL's anchor, if it is in this exchange. */
   readonly place: Place | null
   readonly setPlace: (place: Place) => void
 }

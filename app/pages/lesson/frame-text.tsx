@@ -1,4 +1,4 @@
-/** A frame as a text: few words, the bytes that they are about, and what can be calculated from these. */
+/** A frame explained in passages: each has a few sentences, the bytes that they describe, and perhaps a calculation. */
 import { useMemo } from 'react'
 import { decodeAs, type FramePart, frameParts, type Layout, plural } from '../../../codec/index.ts'
 import { Prose } from '../../features/article/prose.tsx'
@@ -10,8 +10,6 @@ import { fillText } from '../../text/fill-text.ts'
 import type { Calculation, Passage } from './story.ts'
 import type { RecordedFrame } from './recording.ts'
 import './frame-text.css'
-
-// A frame as the passages of a text, and each passage as its fields.
 
 /** The parts of each passage: from its first field up to that of the next one. */
 export function partsOf(layout: Layout, passages: readonly Passage[]): FramePart[][] {

@@ -11,13 +11,12 @@ export interface RecordedFrame {
   readonly bytes: Uint8Array
 }
 
-/** A request with its answer. */
 export interface RecordedExchange {
   readonly request: RecordedFrame
   readonly response: RecordedFrame
 }
 
-/** The files as `data:` addresses, so that the page has their bytes with its code. */
+/** The files as `data:` URLs, so that the page has their bytes with its code. */
 const FILES: Readonly<Record<string, string>> = import.meta.glob('../../../public/captures/*.pcap', {
   query: '?url&inline',
   import: 'default',
@@ -30,7 +29,7 @@ const PACKET_HEADER = 16
 const PROTOCOL_HEADERS = 40
 const BROKER = 9092
 
-/** All exchanges of a recording, in the order of their answers. Our recorder writes one frame into each packet. */
+/** All exchanges of a recording, in the order of their responses. The recorder writes one frame into each packet. */
 export function recordedExchanges(name: string): RecordedExchange[] {
   const file = FILES[`../../../public/captures/${name}.pcap`]
   const bytes = base64Decode(file?.slice(file.indexOf(',') + 1) ?? '')

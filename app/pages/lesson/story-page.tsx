@@ -46,7 +46,7 @@ function ExamplePrograms() {
 const RECORDED = recordedExchanges('ping')
 const BYTES = RECORDED.reduce((sum, { request, response }) => sum + request.bytes.length + response.bytes.length, 0)
 
-/** The word that is stored, from the last answer. */
+/** The record's value, from the last response. */
 const WORD = fillText(
   '{body.Responses[0].Partitions[0].Records.batch[0].records[0].value}',
   layoutOf(RECORDED.at(-1)!.response),
@@ -58,7 +58,7 @@ let lastOpen: ReadonlySet<string> = new Set()
 /** An exchange that is scrolled to begins above this. */
 const TOP = 150
 
-/** The exchange with the keyboard if it can be seen, otherwise the last one that begins above; -1 before the first. */
+/** The focused exchange if it is visible, otherwise the last one that begins above; -1 before the first. */
 function exchangeInView(): number {
   const boxes = STORY.map(({ id }) => document.getElementById(id)!)
   const focused = boxes.findIndex((box) => box.contains(document.activeElement))

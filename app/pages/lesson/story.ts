@@ -1,4 +1,4 @@
-/** The story of the illustrated connection. All values in its sentences come from the recording. */
+/** The text of the illustrated connection. All values in its sentences come from the recording. */
 
 /** A calculation that a reader can repeat. */
 export interface Calculation {
@@ -10,7 +10,7 @@ export interface Calculation {
   readonly result: string
 }
 
-/** Words about a part of a frame: from one field up to the next passage. */
+/** The text about a part of a frame: from one field up to the next passage. */
 export interface Passage {
   readonly from: string
   readonly text: string
@@ -20,7 +20,7 @@ export interface Passage {
 }
 
 export interface StoryExchange {
-  /** Names the exchange in addresses. */
+  /** Names the exchange in URLs. */
   readonly id: string
   /** Filled from the request. */
   readonly question: string

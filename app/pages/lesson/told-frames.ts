@@ -1,10 +1,10 @@
-/** All frames that the lessons tell about, with their sentences, for the tests. */
+/** All frames that the lessons explain, with their text, for the tests. */
 import { chapterFrame, CHAPTERS } from './chapters.ts'
 import { recordedExchanges, type RecordedFrame } from './recording.ts'
 import { STORY, type Passage } from './story.ts'
 
 export interface ToldFrame {
-  /** `produce/request` in the story, or the name of a chapter. */
+  /** `produce/request` in the illustrated connection, or the name of a chapter. */
   readonly name: string
   readonly frame: RecordedFrame
   readonly passages: readonly Passage[]

@@ -1,10 +1,10 @@
-/** The place in a lesson that its address names: an exchange, and perhaps a field of one of its frames. */
+/** The anchor of a lesson's URL: an exchange, and perhaps a field of one of its frames. */
 import { useEffect, useRef, useState } from 'react'
 import type { Side } from '../../../codec/index.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { replaceAddress, type Visit } from '../../routing/router.ts'
 
-/** `#produce/request/body.Acks` in an address. */
+/** `#produce/request/body.Acks` in a URL. */
 export interface Place {
   readonly id: string
   readonly side?: Side
@@ -14,7 +14,7 @@ export interface Place {
 const placeText = ({ id, side, path }: Place): string => [id, side, path].filter((part) => part !== undefined).join('/')
 
 function placeOf(hash: string): Place | null {
-  // Some programs encode brackets in addresses; nothing else in a place can be encoded.
+  // Some programs percent-encode brackets. No other character of an anchor needs encoding.
   const text = hash.replaceAll(/%5b/gi, '[').replaceAll(/%5d/gi, ']')
   const [, id, side, path] = /^#([\w-]+)(?:\/(request|response)\/([\w.[\]-]+))?$/.exec(text) ?? []
   return id === undefined ? null : { id, side: side as Side | undefined, path }
@@ -28,7 +28,7 @@ function show(id: string): void {
   else element?.scrollIntoView()
 }
 
-/** The place, null at first as in the HTML that the build writes; and the way to another, which the address follows. */
+/** The anchor, and a setter that also updates the URL. It is null at first, as in the prerendered HTML. */
 export function usePlace(visit: Visit): readonly [Place | null, (place: Place | null) => void] {
   const [place, setPlace] = useState<Place | null>(null)
   const followed = useRef<Place | null>(null)

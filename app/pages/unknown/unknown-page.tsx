@@ -1,4 +1,4 @@
-/** The page for an address that names no API: what is not there, what comes near, and the whole list. */
+/** The page for a URL that matches nothing. It suggests similar API names. */
 import { useEffect } from 'react'
 import { listApis, visibleText } from '../../../codec/index.ts'
 import { searchApis } from '../../features/search/search-apis.ts'

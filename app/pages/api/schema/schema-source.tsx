@@ -7,9 +7,7 @@ import { useDescriptions } from '../../../text/use-descriptions.ts'
 import { copyAndSay } from '../../../ui/copy-text.ts'
 import { useExchange, useVersion } from '../exchange.ts'
 
-// The way between rows of a layout and fields of a schema: both are named by the fields from the message down.
-
-/** Names of the schema's fields above and at `row`; empty for other rows, such as those of the header. */
+/** The field names from the message down to `row`, which link a row to its schema field. Empty for header rows. */
 export function fieldNames(layout: Layout, row: number): string[] {
   const line = layout.lineage(row)
   if (line.some((at) => layout.shape(at).region === 'header')) return []

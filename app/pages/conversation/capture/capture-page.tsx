@@ -51,7 +51,7 @@ function RecordsTab({ onOpen }: TabProps) {
   )
 }
 
-/** What an address with a capture shows where the file is not there: it stays on the machine of the person who opened it. */
+/** Shown if the URL names a capture that this browser does not have. Files never leave the machine that opened them. */
 function MissingFile() {
   const name = visibleText(new URLSearchParams(currentUrl().search).get('capture') ?? '')
   return (
@@ -102,7 +102,7 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
   /** On a phone the exchange covers the list. */
   const [isOpen, setOpen] = useState(false)
   const page = useRef<HTMLElement>(null)
-  // There the browser's own way back leads to the list, too.
+  // In a narrow window, the browser's Back button also returns to the list.
   const open = (): void => {
     if (!isOpen && matchMedia(ONE_PART).matches) pushUrl(currentUrl().href, currentEntry())
     setOpen(true)
@@ -137,7 +137,7 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
   }, [name])
   const hasExchange = exchange !== null
   const wasOpen = useRef(false)
-  // The keyboard goes to what covers the rest.
+  // The focus moves to the exchange while it covers the list.
   useEffect(() => {
     if (isOpen && matchMedia(ONE_PART).matches)
       page.current?.querySelector<HTMLElement>('.exchange-head h2')?.focus({ preventScroll: true })
@@ -258,7 +258,7 @@ function followAddress(visit: Visit): () => void {
   )
 }
 
-/** J, K, F and P. */
+/** J and K step, F focuses the filter, P pauses live traffic, and Escape clears the filter. */
 function listenForKeys(): () => void {
   const onKey = (event: KeyboardEvent): void => {
     const { key } = event

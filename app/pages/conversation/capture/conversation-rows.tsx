@@ -9,11 +9,11 @@ import { NewRows } from '../live/new-rows.tsx'
 import { timeText } from './row-words.ts'
 
 export const ROW_HEIGHT = 26
-/** Rows above and below the visible ones that are there already. */
+/** Rows loaded above and below the visible ones. */
 const AROUND = 9
 
 interface ConversationRowsProps {
-  /** With another one the list begins at its top. */
+  /** When it changes, the list scrolls to the top. */
   readonly filter: string
   readonly count: number
   /** How many rows came before those in view. */
@@ -75,7 +75,6 @@ export function ConversationRows({ filter, count, moved, tap, onScroll, onOpen, 
   )
 }
 
-/** Gives the keyboard to the list. */
 export const focusList = (): void =>
   document.querySelector<HTMLElement>('.exchange-rows, .record-table, .sequence-rows')?.focus()
 

@@ -1,4 +1,4 @@
-/** The selected exchange: who asked whom, and the frames with their bytes and fields. */
+/** The selected exchange: its client and broker, and its frames with their bytes and fields. */
 import { useCallback, useLayoutEffect, useMemo, useState } from 'react'
 import {
   API,
@@ -33,7 +33,7 @@ interface ExchangeViewProps {
   readonly onBack: () => void
 }
 
-/** An exchange opens at the field that was asked for, at its error, or on the side that says more. */
+/** An exchange opens at the requested field, at its error, or on the more informative side. */
 function findStart({ request, response, row }: ReadExchange, field: OpenConversation['field']) {
   const isResponse = field?.isResponse ?? (row.errors.length > 0 || request?.spec.apiKey !== API.Produce)
   const frame = isResponse ? (response ?? request) : (request ?? response)
@@ -47,7 +47,6 @@ function findStart({ request, response, row }: ReadExchange, field: OpenConversa
   return { side: frame === request ? 'request' : 'response', document, path, record: field?.record } as const
 }
 
-/** The view. */
 export function ExchangeView({ exchange, onBack }: ExchangeViewProps) {
   const conversation = useConversation()
   const { request, response, topicNames } = exchange

@@ -1,4 +1,4 @@
-/** What the heads of lists have in common, whether they are about a file or about live traffic. */
+/** The parts that the headings of a file and of live traffic share: the Save menu and the coverage notes. */
 import { describeCoverage, formatCount, visibleText } from '../../../../codec/index.ts'
 import { Menu } from '../../../ui/menu.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'

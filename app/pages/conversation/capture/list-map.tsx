@@ -1,4 +1,4 @@
-/** The whole list in a narrow line: errors, missing answers and rebalances, and which part is in view. Click it to go there. */
+/** The minimap beside the list: errors, missing responses, rebalances, and the part in view. A click scrolls there. */
 import { useLayoutEffect, useRef, useState } from 'react'
 import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { MINIMAP_MARKS } from '../../../workers/conversation/types.ts'
@@ -10,7 +10,10 @@ interface ListMapProps {
   readonly onGo: (row: number) => void
 }
 
-/** For the eye only: chips and filters say the same. Hidden while the list does not scroll. */
+/**
+ * Hidden from screen readers, because chips and filters give the same information. Empty while the list does not
+ * scroll.
+ */
 export function ListMap({ count, first, visible, onGo }: ListMapProps) {
   const conversation = useConversation()
   const map = useConversationState((state) => state.map)

@@ -1,4 +1,4 @@
-/** Opens what the address of a conversation names, if this browser has it. */
+/** Opens the conversation that the URL names: live traffic, a sample, or files that this browser still has. */
 import { currentUrl } from '../../../routing/browser-history.ts'
 import { captureConversation } from '../../../features/conversation/conversation-store.ts'
 import { filesOf, rememberFiles } from '../../../features/conversation/kept-files.ts'

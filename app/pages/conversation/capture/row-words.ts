@@ -1,4 +1,4 @@
-/** Times and numbers as the list writes them. */
+/** Formats the times in the lists of a capture. */
 
 /** Seconds since the first packet: `0.051`, `71.3`, `2:03:07`. */
 export function timeText(micros: number | undefined): string {

@@ -6,13 +6,13 @@ import { rootUrl } from '../../../routing/root-url.ts'
 
 export const isLiveAddress = (): boolean => new URLSearchParams(currentUrl().search).has('live')
 
-/** Where the tap answers. */
+/** The tap's endpoint. */
 const url = new URL('live/', rootUrl).href
 
 export const connectAgain = (): void =>
   captureConversation.openTap({ url, secret: tapSecret() }, captureConversation.store.getState().filter)
 
-/** Connects with the secret of the address. A connection that is there stays, if the address brings no new secret. */
+/** Connects with the token from the URL. An open connection stays, unless the URL brings a new token. */
 export function connect(filter: string, tab: CaptureTab): void {
   const { isLive, state } = captureConversation.store.getState()
   const isNew = currentUrl().hash !== ''

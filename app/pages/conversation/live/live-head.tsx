@@ -1,4 +1,4 @@
-/** The head of the list of live traffic: where it comes from, whether it goes on, and what can be done about it. */
+/** The heading of live traffic: the tap's address and status, and Pause, Clear and Save. */
 import { useEffect, useRef } from 'react'
 import { formatCount, formatNumber, visibleText } from '../../../../codec/index.ts'
 import { useBroker } from '../../../document/broker-store.ts'
@@ -16,7 +16,7 @@ interface LiveHeadProps {
   readonly tap: TapState
 }
 
-/** What is said of a tap that gives no more frames. */
+/** The messages for a tap that sends no more frames. */
 const ENDS: Readonly<Partial<Record<TapState['status'], string>>> = {
   ended: 'has ended. The frames received so far stay here.',
   away: 'still does not respond. The frames received so far stay here.',
@@ -27,7 +27,7 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
   const conversation = useConversation()
   const { status, isPaused, dropped, keep, perSecond } = tap
   const title = useRef<HTMLHeadingElement>(null)
-  // The page was drawn before the tap had answered.
+  // The page was rendered before the tap responded.
   useEffect(() => {
     if (document.activeElement === document.body) title.current?.focus({ preventScroll: true })
   }, [])

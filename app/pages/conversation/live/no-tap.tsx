@@ -1,4 +1,4 @@
-/** The page of live traffic where no tap gives any. */
+/** Shown instead of live traffic if no tap is running, or if it rejects the token. */
 import { useBroker } from '../../../document/broker-store.ts'
 import { Button } from '../../../ui/button.tsx'
 import type { TapState } from '../../../workers/conversation/types.ts'

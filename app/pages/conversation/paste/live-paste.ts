@@ -28,7 +28,7 @@ const MAX_TYPED_BYTES = 8
 
 const framesOf = (pasted: Pasted | null): readonly FoundFrame[] => pasted?.found?.frames ?? []
 
-/** Follows the paste store. Returns the way to stop. */
+/** Follows the paste store. Returns a cleanup function. */
 export function followText(): () => void {
   const first = pasteStore.getState()
   liveStore.setState({ shown: framesOf(first).length > 0 ? first : null, discarded: [] })

@@ -11,7 +11,7 @@ import { NewRows } from '../live/new-rows.tsx'
 import { useSequenceChoice, useSequenceControl, useStepRange } from './sequence-store.ts'
 import { decidingField } from './step-bytes.tsx'
 
-/** Rows above and below the visible ones that are there already. */
+/** Rows loaded above and below the visible ones. */
 const AROUND = 12
 /** Until it is measured. */
 const USUAL_WIDTH = 1090

@@ -91,7 +91,7 @@ function report(error: unknown): void {
 
 const controls = new WeakMap<Conversation, SequenceControl>()
 
-/** That of the conversation around the calling component. */
+/** The control for the conversation around the calling component. */
 export function useSequenceControl(): SequenceControl {
   const conversation = useConversation()
   if (!controls.has(conversation)) controls.set(conversation, new SequenceControl(conversation))

@@ -28,7 +28,7 @@ interface ShareSequenceProps {
   readonly onClose: () => void
 }
 
-/** Open as long as it is mounted. */
+/** Open while it is mounted. */
 export function ShareSequence({ sequence, onClose }: ShareSequenceProps) {
   const { count, step } = sequence
   const control = useSequenceControl()

@@ -10,7 +10,7 @@ import { documentOf } from '../frame-documents.ts'
 
 type OpenFrame = (frame: number, path: string | undefined) => void
 
-/** Of a value with fields of its own. */
+/** The limit for a value that has fields of its own. */
 const MAX_PARTS = 5
 
 const pathsOf = ({ parts }: Label): string[] => parts.flatMap(({ path }) => path ?? [])

@@ -28,7 +28,7 @@ interface LogOverviewProps {
   readonly onShow: ShowSource
 }
 
-/** Of log segments, one partition at a time. */
+/** The overview of log segments, one partition at a time. */
 export function LogOverview({ logs, onShow }: LogOverviewProps) {
   const [chosen, choose] = useState('')
   const log = logs.find(({ name }) => name === chosen) ?? logs[0]!
