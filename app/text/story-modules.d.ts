@@ -9,3 +9,9 @@ declare module 'virtual:story-loaders' {
   const loaders: Readonly<Record<string, () => Promise<{ readonly default: unknown }>>>
   export default loaders
 }
+
+/** The URL of a step, by the name of the API that it explains. Small enough for the first script. */
+declare module 'virtual:story-links' {
+  const links: Readonly<Record<string, string>>
+  export default links
+}

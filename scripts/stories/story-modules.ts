@@ -7,12 +7,22 @@ const PREFIX = 'virtual:story'
 /** One for the site's build and that of its HTML. */
 let loading: Promise<typeof Stories> | undefined
 
+/** The URL of the first step that explains each API. Errors and findings are not in upper camel case. */
+function linkApis(stories: Awaited<ReturnType<typeof Stories.indexStories>>): Record<string, string> {
+  const links: Record<string, string> = {}
+  for (const { href, steps } of stories.flatMap(({ variants }) => variants))
+    for (const { id, explains } of steps)
+      for (const name of explains) if (/^[A-Z][a-z]/.test(name)) links[name] ??= `${href}#${id}`
+  return links
+}
+
 async function writeModule(name: string): Promise<string> {
   loading ??= runnerImport<typeof Stories>('./scripts/stories/load-stories.ts', { logLevel: 'error' }).then(
     ({ module }) => module,
   )
   const { indexStories, resolveStory, STORIES } = await loading
   if (name === '-index') return `export default ${JSON.stringify(await indexStories())}`
+  if (name === '-links') return `export default ${JSON.stringify(linkApis(await indexStories()))}`
   if (name !== '-loaders')
     return `export default JSON.parse(${JSON.stringify(JSON.stringify(await resolveStory(name.slice(1))))})`
   const names = STORIES.flatMap(({ id, variants }) => variants.map((variant) => `${id}/${variant.id}`))

@@ -1,7 +1,9 @@
 /** The right end of the pane's bar: Undo, Redo, the page's own tools, Copy and "…". They act on the current frame. */
 import { createContext, Suspense, useContext, useState, type RefObject } from 'react'
 import { flushSync } from 'react-dom'
+import STORY_LINKS from 'virtual:story-links'
 import { useStore } from 'zustand'
+import { getApi } from '../../../codec/index.ts'
 import { useBroker } from '../../document/broker-store.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
@@ -122,6 +124,7 @@ function MoreMenu(words: MenuLabels) {
   }
   const hasText = showsText ?? tools.showsText ?? grid.hasText
   const hasBatches = state.layout.tape.shapes.some(({ role }) => role === 'batch')
+  const storyHref = STORY_LINKS[getApi(state.spec.apiKey ?? -1)?.name ?? '']
   /** These commands need grid and tree. */
   const inGrid = (run: (handle: SideHandle) => void) => (): void => {
     flushSync(() => view.store.setState({ showsFields: false }))
@@ -152,6 +155,7 @@ function MoreMenu(words: MenuLabels) {
       { label: 'Compare with', groups: compare },
       hasBatches && { label: 'Record table', movesFocus: true, onSelect: tools.onRecords },
       onSchema && { label: 'Schema', movesFocus: true, onSelect: onSchema },
+      storyHref !== undefined && { label: 'See it in a story', href: storyHref },
     ),
     {
       title: 'Show',

@@ -65,3 +65,10 @@ test('the inspector links an error code to the step that explains it', async () 
   const link = await within(inspector()).findByRole('link', { name: 'See it in a story.' })
   expect(link.getAttribute('href')).toBe(stepsExplaining('REBALANCE_IN_PROGRESS')[0]!.href)
 })
+
+test("the editor's menu leads to the step that explains its API", async () => {
+  const user = await renderApp('api/JoinGroup/')
+  await user.click(screen.getByRole('button', { name: 'More actions' }))
+  const item = await screen.findByRole('menuitem', { name: 'See it in a story' })
+  expect(item.getAttribute('href')).toBe(stepsExplaining('JoinGroup')[0]!.href)
+})

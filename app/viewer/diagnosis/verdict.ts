@@ -311,8 +311,10 @@ const TITLES: Partial<Record<ProblemCode, string>> = {
   'needs-api': 'Choose the API of this response.',
 }
 
-function describeBriefly(layout: Layout, { code, path, severity }: Problem): string {
+export function describeBriefly(layout: Layout, { code, path, severity }: Problem): string {
   const row = path === '' ? -1 : layout.row(path)
-  const name = (row > 0 ? layout.name(row) : withRowLabels(path).replace(/^.*\./, '')) || 'The input'
+  // A length that cannot be right has no row, and its field says more than the word "length".
+  const field = code === 'record-length' ? path : path.replace(/\.length$/, '')
+  const name = (row > 0 ? layout.name(row) : withRowLabels(field).replace(/^.*\./, '')) || 'The input'
   return (TITLES[code] ?? (isBroken(severity) ? '$ does not decode.' : '$ is unusual.')).replace('$', () => name)
 }
