@@ -22,7 +22,7 @@ import {
   sumOf,
 } from './rule.ts'
 
-/** What clients go through when a broker fails them. */
+/** The codes of findings that a failing broker can cause in its clients. */
 const SYMPTOMS: readonly string[] = [
   'slow-broker',
   'slow-replication',
@@ -57,7 +57,8 @@ export const brokerDown: Rule = ({ list, model }) => ({
       const { key } = model.brokers.brokerAt(listener)
       const isOwn = (session: Session): boolean => model.brokers.brokerAt(session.listener).key === key
       const isOffline = stuck.length > 0 || outage.offline.length > 0
-      // It is noticed after broker.session.timeout.ms, and leaves the ISR at the same time.
+      // The controller notices a crash after broker.session.timeout.ms, and removes the broker from the ISR at the same
+      // time.
       const settled = isOffline ? (end ?? list.endTime) : moved.reduce((max, { time }) => Math.max(max, time), start)
       const stalls = waits.filter(
         (wait) =>
@@ -69,7 +70,7 @@ export const brokerDown: Rule = ({ list, model }) => ({
       // The other brokers then wait for it as a follower.
       const isMissed = stalls.some((one) => !isOwn(one.session) && one.end - Math.max(one.start, start) >= LONG_DELAY)
       if (outage.isDoubtful && !(isMissed && closed.some(isCutOff))) return []
-      // Nodes that stop while nobody needs them.
+      // Nodes that stop while no client needs them are not worth a finding.
       if (!isLong && !outage.hasWorked && model.parties.sessions.every(isNodeOrSilent)) return []
       const until = Math.max(settled, stall?.end ?? start, end ?? start)
       const frames = [
@@ -115,7 +116,7 @@ function describeOutage(name: string, outage: Outage, stall: Wait | undefined, i
       ? 'The capture has no later response from it'
       : `Its next response came ${formatDuration(end - start)} later`
   const elected = moved.filter(({ to }) => to !== NO_LEADER)
-  // Those in use come first.
+  // Partitions in use come first.
   const offline = [...new Set(outage.offline)]
     .sort((a, b) => b.lastUsed - a.lastUsed || 0)
     .map((partition) => partition.name)
@@ -150,11 +151,11 @@ function stallsOf(waits: readonly Wait[]): { start: number; end: number }[] {
   return stalls
 }
 
-/** The part that both kinds of stall share. `waits` are in the order of their start. */
+/** The judgement that `slowBroker` and `slowReplication` share. `waits` are in the order of their start. */
 function judgeWaits(model: ClusterModel, waits: readonly Wait[]) {
   const stalls = stallsOf(waits)
   const longest = maxBy(waits, lengthOf)
-  // Several shorter ones add up.
+  // Several shorter stalls add up.
   const isLong = lengthOf(longest) >= LONG_DELAY || sumOf(stalls, lengthOf) >= 2 * LONG_DELAY
   const isOpen = !longest.isAnswered && !longest.session.connection.closed
   const [start, end] = [stalls[0]!.start, stalls.at(-1)!.end]

@@ -124,9 +124,9 @@ export const advertisedListenerUnreachable: Rule = ({ list, model: { parties }, 
   }
 }
 
-/** A client whose requests are cut off this often does not recover, whatever else it gets through. */
+/** A client whose requests end in a close this often has not recovered, even if other requests succeed. */
 const PERSISTENT_CLOSES = 3
-/** In microseconds. The broker's default is ten minutes. */
+/** An earlier close is no idle timeout. The broker's default is ten minutes. */
 const MIN_IDLE_TIMEOUT = 10e6
 
 export const closedByBroker: Rule = ({ list, model: { parties, brokers, proxies }, factsOf, report }) => ({

@@ -15,11 +15,11 @@ const byClientAndTopic = <Item extends { readonly reader: Reader }>(items: reado
 const andMore = (count: number): string =>
   count > 1 ? ` The same holds for ${formatCount(count - 1, 'more partition')}.` : ''
 
-// Times are in microseconds.
+// The lag must grow for at least this long.
 const MIN_LAG_SPAN = 4e6
 /** The lag must grow by this share of what arrives, in each half of the time. */
 const MIN_LAG_SHARE = 0.1
-/** And by as many records as arrive in this time, and by this many. */
+/** In all, it must grow by as many records as arrive in this time, and by at least `MIN_LAG_RECORDS`. */
 const MIN_LAG_TIME = 1.5e6
 const MIN_LAG_RECORDS = 30
 
@@ -42,7 +42,7 @@ function isGrowing(samples: readonly LagSample[]): boolean {
   return rises(a, b) && rises(b, c) && last.lag - first.lag >= Math.max(MIN_LAG_RECORDS, rate * MIN_LAG_TIME)
 }
 
-/** It can have begun late. */
+/** The growth can have begun late, so the last half and the last quarter are tried too. */
 function findGrowth(trend: LagTrend): readonly LagSample[] | undefined {
   const samples = trend.list()
   return [1, 2, 4].map((part) => samples.slice(-Math.ceil(samples.length / part))).find(isGrowing)

@@ -27,7 +27,7 @@ const REDIRECTS: readonly number[] = [ERROR.NOT_LEADER_OR_FOLLOWER, ERROR.NOT_CO
 const RESENT: readonly number[] = [ERROR.OUT_OF_ORDER_SEQUENCE_NUMBER, ERROR.UNKNOWN_PRODUCER_ID]
 /** An error that clients retry is persistent after this many attempts without success. */
 const PERSISTENT = 3
-/** A new coordinator or topic can take this long to be ready. In microseconds. */
+/** A new coordinator or topic can take this long to be ready. */
 const LONG_START = 15e6
 
 /** To an admin client, "there is none" is an ordinary result: it tries another API, or creates the topic. */

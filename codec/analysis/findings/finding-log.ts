@@ -21,7 +21,7 @@ export interface Verdict {
   readonly what: string
   /** What to change; empty if nothing. */
   readonly advice: string
-  /** Instead of none, if an effect makes it a warning or an error. */
+  /** Replaces an empty `advice` if an effect raises the finding to a warning or an error. */
   readonly seriousAdvice?: string
   readonly subject?: FindingSubject
   readonly start?: number
@@ -48,7 +48,7 @@ export interface Finding extends Required<Omit<Verdict, 'explains' | 'error' | '
   /** The client id, or the host of a client without one. */
   readonly client: string
   readonly count: number
-  /** The first few. */
+  /** The first `MAX_LISTED_OCCURRENCES`. */
   readonly occurrences: readonly Occurrence[]
   /** The field that proves it, in the frame of the first occurrence. */
   readonly path: string | undefined
@@ -65,9 +65,9 @@ export interface Draft {
 export interface Found extends Verdict {
   /** A connection without frames is `~index`. */
   readonly frames: readonly number[]
-  /** If the frames are only a sample. */
+  /** The number of occurrences, if `frames` is only a sample. */
   readonly count?: number
-  /** By default that of the first frame. */
+  /** By default the client of the first frame. */
   readonly client?: string
   readonly path?: string | undefined
 }
@@ -91,7 +91,7 @@ const MAX_CAUSES_PER_CODE = 200
 const rankOf = ({ severity }: Pick<Finding, 'severity'>): number => FINDING_SEVERITIES.indexOf(severity)
 
 export class FindingLog {
-  /** Occurrences beyond the limit of different findings. */
+  /** The number of occurrences that were dropped at the limit of different findings. */
   omitted = 0
   #omittedEntries = 0
   readonly #byCode = new Map<string, Map<string, Entry>>()
@@ -127,9 +127,9 @@ export class FindingLog {
   }
 
   /**
-   * By severity, then by time; costly habits come after incidents. Habits and info are in the order of the rules, followed by what
-   * has recovered and by effects. Only occurrences
-   * that `isWanted` are counted, but the verdict considers all.
+   * Returns the findings, sorted by severity and then by time; inefficient habits come after incidents. Habits and info
+   * are in the order of the rules, followed by what has recovered and by effects. Only occurrences that pass `isWanted`
+   * are counted, but the verdict considers all.
    */
   report(isWanted?: (occurrence: Occurrence) => boolean): Finding[] {
     this.omitted = this.#omittedEntries
@@ -202,7 +202,7 @@ export class FindingLog {
   }
 }
 
-/** The effects of an effect go to its cause. */
+/** Links each finding to the first one that explains it. The effects of an effect are linked to the root cause. */
 function linkEffects(byCode: readonly (readonly Candidate[])[]): void {
   const roots = new Map<Candidate, Candidate>()
   for (const [i, candidates] of byCode.entries()) {
@@ -220,7 +220,10 @@ function linkEffects(byCode: readonly (readonly Candidate[])[]): void {
   }
 }
 
-/** The cause says why it is so severe: damage to records must not hide among its effects. */
+/**
+ * Raises a cause to the severity of its effect. Lost or duplicated records are added to its text, so that they do not
+ * hide among the effects.
+ */
 function escalate(cause: Candidate, { severity, outcome, what, advice }: Finding): void {
   const isDamage = outcome === 'lost' || outcome === 'duplicated'
   if (isDamage && outcome !== cause.outcome) {

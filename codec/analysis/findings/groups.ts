@@ -10,7 +10,10 @@ import type { Finding, Found } from './finding-log.ts'
 import { formatTimes, groupBy, maxBy, type Rule } from './rule.ts'
 import { adviseFor, hasSetting } from './settings.ts'
 
-/** What a member that drops out does to its group. */
+/**
+ * Builds `explains` for a member that drops out: it accounts for these findings, and for membership errors, in its
+ * group.
+ */
 const explainsIn =
   ({ name }: Group, codes: readonly string[]) =>
   (other: Finding, { party }: Session): boolean =>
@@ -64,7 +67,7 @@ export const pollIntervalExceeded: Rule = ({ model }) => ({
     }),
 })
 
-/** The default of group.min.session.timeout.ms, for members whose own is unknown. In microseconds. */
+/** The default of group.min.session.timeout.ms, for members whose own timeout is unknown. */
 const MIN_SESSION_TIMEOUT = 6e6
 
 export const sessionTimedOut: Rule = ({ model }) => ({
@@ -143,9 +146,11 @@ function longestChain({ members }: Group): readonly Ending[] {
 const MAX_CHAIN = 200
 const MIN_CRASHES = 2
 const MIN_RESTARTS = 3
-/** With the same members. A cooperative rebalance has two rounds, and Kafka Streams adds more when it starts. */
+/**
+ * Rebalances with the same members. A cooperative rebalance has two rounds, and Kafka Streams adds more when it starts.
+ */
 const MIN_IDLE_REBALANCES = 5
-/** A group that is stable for twice the default of max.poll.interval.ms is in no loop. In microseconds. */
+/** A group that is stable for twice the default of max.poll.interval.ms is in no loop. */
 const STABLE = 600e6
 
 export const rebalanceLoop: Rule = ({ list, model, notes }) => {

@@ -10,7 +10,6 @@ import type { Found } from './finding-log.ts'
 import { groupBy, maxBy, type Rule, sumOf } from './rule.ts'
 import { adviseFor, hasSetting, settingOf } from './settings.ts'
 
-// Times are in microseconds.
 const MIN_SMALL_REQUESTS = 30
 const MAX_RECORDS_PER_BATCH = 2
 /** A quarter of the default batch.size. */
@@ -166,7 +165,7 @@ export const hotPartition: Rule = ({ list, model }) => ({
 
 /** Finds the time in which a client sends requests of one kind much faster than any needs to. */
 class Flood {
-  /** The requests of all such seconds. */
+  /** The requests of all seconds in which the rate was too high. */
   readonly frames = new Samples<number>()
   duration = 0
   #second: number[] = []

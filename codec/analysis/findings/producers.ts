@@ -13,7 +13,7 @@ import type { Found } from './finding-log.ts'
 import { groupBy, isWithin, LONG_RECOVERY, maxBy, type Rule, type SeenFrame, sumOf } from './rule.ts'
 import { adviseFor, hasSetting } from './settings.ts'
 
-/** A later close is an idle timeout or a restart. In microseconds. */
+/** A later close is an idle timeout or a restart. */
 const MAX_CLOSE_DELAY = 10e6
 
 export const acks0ConnectionClosed: Rule = ({ list, model, factsOf, markLost, report }) => ({
@@ -55,7 +55,7 @@ export const duplicateRecords: Rule = ({ list, model }) => {
     const { attempts, unaccounted, storedAt } = resend
     const last = attempts.at(-1)!
     const earlier = attempts.slice(0, -1).filter((one) => !isDeduplicated(one, last))
-    // One that was taken for abandoned and then got its response was another client's.
+    // An attempt that seemed abandoned, but then got its response, was another client's.
     const unknown = earlier.filter(({ outcome }) => outcome === 'unknown')
     const offsets = [...new Set(attempts.flatMap((one) => one.offsets ?? []))].sort((a, b) => a - b)
     const doubtful = unknown[0] ?? earlier.find(({ outcome }) => outcome === 'rejected')
@@ -177,11 +177,11 @@ export const producerFenced: Rule = ({ list, model, report }) => ({
   },
 })
 
-/** A client needs a moment to act on metadata, and other requests are on their way. In microseconds. */
+/** A client needs a moment to act on metadata, and other requests are on their way. */
 const REACTION_TIME = 1e6
 
 export const staleLeader: Rule = ({ list, model, report }) => {
-  /** The latest Metadata response that told a client the current leaders of a topic. */
+  /** The latest Metadata response that gave a client the current leaders of a topic. */
   const told = new WeakMap<Client, Map<Topic, number>>()
   const failures = new WeakMap<object, Failure[]>()
   /** True if it is known by now that another broker leads the partition. */

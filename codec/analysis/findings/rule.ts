@@ -1,4 +1,7 @@
-/** What a rule for a finding sees, how it reports, and the measures that all rules share. */
+/**
+ * What a rule for a finding sees and how it reports, and the thresholds and helpers that rules share. `rules.ts` says
+ * how to add one.
+ */
 import { formatNumber } from '../../bytes/quantities.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { FrameError, FrameFacts } from '../facts/frame-facts.ts'
@@ -40,7 +43,7 @@ export interface RuleHooks {
   readonly batch?: (frame: SeenFrame, batch: OpenedBatch) => void
   /** An error code of a response. True if the rule explains it: later rules then do not see it. */
   readonly error?: (frame: SeenFrame, error: FrameError) => boolean
-  /** The same for a connection that the broker has closed, at this time. */
+  /** A connection that the broker closed at this time. True if the rule explains it, as for `error`. */
   readonly close?: (session: Session, time: number) => boolean
   /** A connection has ended in any way, or never opened. */
   readonly end?: (session: Session) => void
@@ -49,18 +52,19 @@ export interface RuleHooks {
 /** Called once for each conversation. */
 export type Rule = (context: RuleContext) => RuleHooks
 
-// Times are in microseconds.
 /** A response that is this late is a long delay. */
 export const LONG_DELAY = 2.5e6
-/** So is a failure that takes this long to repair. Clients back off for up to a second between attempts. */
+/**
+ * A failure that takes this long to repair is a long delay too. Clients back off for up to a second between attempts.
+ */
 export const LONG_RECOVERY = 5e6
 /** How far an effect can be from its cause. */
 export const NEAR = 5e6
 
-/** What a client shows whose connections keep failing. */
+/** The codes of the findings that a client gets when its connections keep failing. */
 export const RECONNECTING: readonly string[] = ['closed-by-broker', 'retries', 'producer-churn', 'request-storm']
 
-/** A failure that later traffic cannot repair. `what` is worded late, when more brokers have names. */
+/** The draft for a failure that later traffic cannot repair. `what` is called late, when more brokers have names. */
 export const failure = (what: () => string, advice: string, path?: string): Draft => ({
   path,
   judge: () => ({

@@ -1,6 +1,13 @@
 /**
- * All findings, by their code. docs/findings.md describes them. Causes come before their effects. An error code or a close is
- * explained by the first rule that can, so the general ones come last.
+ * The rules for all findings, by their code. To add a finding:
+ *
+ * 1. Write a `FindingRule` (`rule.ts`) in the file for its subject. Most rules return a `review` hook, which reads the
+ * model when findings are requested; `hotPartition` in `load.ts` is a short example. A rule about single frames calls
+ * `report` from a hook such as `response`; see `throttled` in `requests.ts`. `adviseFor` names settings as the client
+ * calls them.
+ * 2. List it below. The order matters: a finding can explain only those after it, and an error code or a close goes to
+ * the first rule that explains it. So causes come before their effects, and general rules last.
+ * 3. Test it in `rules.test.ts`, and describe it in docs/findings.md. Programs depend on its code.
  */
 import { brokerDown, partitionOffline, slowBroker, slowReplication } from './brokers.ts'
 import { advertisedListenerUnreachable, closedByBroker } from './connections.ts'

@@ -10,7 +10,7 @@ import { locateError } from './error-text.ts'
 import { failure, RECONNECTING, type Rule, type SeenFrame } from './rule.ts'
 import { familyOf, hasSetting, settingOf } from './settings.ts'
 
-/** A broker that rejects a request closes within this time, in microseconds. */
+/** A broker that rejects a request closes within this time. */
 const PROMPT = 5e6
 /** Lower ports belong to other services. */
 const MIN_PORT = 1024
@@ -144,7 +144,6 @@ export const saslFailed: Rule = ({ list, listenerOf, report }) => {
 
 /** The broker starts the lifetime a little before its response is captured. */
 const LIFETIME_SHARE = 0.98
-/** In microseconds. */
 const MIN_LIFETIME = 1e6
 const AT_ONCE = 200_000
 

@@ -4,7 +4,7 @@ import type { Client } from '../model/parties.ts'
 export const CLIENT_FAMILIES = ['java', 'librdkafka', 'sarama', 'franz-go', 'kafkajs', 'kafka-python'] as const
 export type ClientFamily = (typeof CLIENT_FAMILIES)[number]
 
-/** Its software name in ApiVersions, and its default client id. */
+/** How each family is recognised: by its software name in ApiVersions, or by its default client id. */
 const SIGNS: Readonly<Record<ClientFamily, readonly [software: RegExp, clientId: RegExp]>> = {
   java: [/^apache-kafka-java$/, /^(?:producer|adminclient|consumer-.+)-\d+$/],
   librdkafka: [/rdkafka|^confluent-kafka-(?:python|go|dotnet|javascript)/, /^rdkafka$/],
@@ -70,7 +70,7 @@ function nameFor(client: Named, setting: Setting): string | null {
 
 export const hasSetting = (client: Named, setting: Setting): boolean => nameFor(client, setting) !== null
 
-/** What this client calls it, or a neutral phrase. */
+/** The name that this client has for a setting, or a neutral phrase. */
 export const settingOf = (client: Named, setting: Setting): string => nameFor(client, setting) ?? SETTINGS[setting][0]
 
 /** Replaces each `{setting}` by its name. */

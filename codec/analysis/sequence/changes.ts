@@ -36,13 +36,13 @@ const FOLD_KIND_OF: Readonly<Record<number, FoldKind>> = {
 export const foldKindOf = (apiKey: number): FoldKind | undefined => FOLD_KIND_OF[apiKey]
 
 // Flags of a frame.
-/** It tells its receiver nothing new. */
+/** The frame has no news for its receiver. */
 export const QUIET = 1
 /** A request with the same body as the client's previous one of this API; a response that changes nothing in the model. */
 export const SAME = 2
 /** A Fetch request that names all its partitions (KIP-227). */
 export const FULL_FETCH = 4
-/** A BrokerHeartbeat that asks for a shutdown. */
+/** A BrokerHeartbeat that requests a shutdown. */
 export const SHUTDOWN = 8
 const FLAG_BITS = 4
 
@@ -55,7 +55,7 @@ export type Mention = typeof NAMED | typeof CHANGED | typeof FORGOTTEN
 /** A partition, or a group or transactional id that the facts of the frame lack. */
 export type Subject = Partition | string
 
-/** What was last said of a partition on a connection. */
+/** The latest offsets that were fetched or returned for a partition on one connection. */
 interface Fetched {
   offset: number
   highWatermark: number
@@ -78,7 +78,7 @@ export class FrameChanges {
   readonly memberships = new Memberships()
   /** For each frame: its flags, and above them how many mentions it has. */
   readonly #flags = new Ints()
-  /** Where its mentions begin, counted from the first that was ever kept; it may wrap around. */
+  /** For each frame: the index of its first mention, dropped ones included. It may wrap around. */
   readonly #starts = new Ints()
   /** The index of a subject, times 4, plus how it is named. */
   readonly #mentions = new Ints()
@@ -93,7 +93,7 @@ export class FrameChanges {
 
   constructor(private readonly model: ClusterModel) {}
 
-  /** Takes the frame that the model has just taken. */
+  /** Adds the frame that the model has just consumed. */
   take(frame: SeenFrame): void {
     if (this.#flags.length === 0) this.#first = frame.index
     const start = this.#mentions.length
@@ -108,7 +108,7 @@ export class FrameChanges {
     return at >= 0 && at < this.#flags.length && (this.#flags.at(at) & flag) !== 0
   }
 
-  /** Returns how many there are. */
+  /** Visits the subjects that a frame names, and returns their number. */
   forEachMention(frame: number, visit: (subject: Subject, how: Mention) => void): number {
     const at = frame - this.#first
     if (at < 0 || at >= this.#flags.length) return 0

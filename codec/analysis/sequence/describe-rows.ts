@@ -1,4 +1,7 @@
-/** Words the rows of a sequence. Only here are bytes read, so the page does it for the rows in view. */
+/**
+ * Gives the rows of a sequence their titles and labels. Only this step reads bytes, so the page runs it just for the
+ * rows in view.
+ */
 import { visibleText } from '../../bytes/visible-text.ts'
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
@@ -173,7 +176,7 @@ function describeArrow(sequence: Sequence, row: number, kind: ArrowRow['kind'], 
   }
 }
 
-/** An arrow of its own needs words. */
+/** A response with an arrow of its own needs a label. */
 const orNoError = (parts: LabelPart[], kind: ArrowRow['kind']): LabelPart[] =>
   parts.length === 0 && kind === 'response' ? [text('no error')] : parts
 
@@ -228,8 +231,8 @@ function labelOf(
   const row = layout?.row('body') ?? -1
   const facts = analysis.factsOf(frame)
   const isMalformed = list.isComplete(frame) && layout?.tape.problems.some(({ severity }) => severity === 'error')
-  // The fields of a malformed frame are other bytes.
-  // An old broker rejects a newer ApiVersions request in a layout of its own.
+  // The field values of a malformed frame cannot be trusted. The exception: an old broker rejects a newer ApiVersions
+  // request with a response of another version.
   if (isMalformed && !(apiKey === API.ApiVersions && facts?.errors.length))
     return { parts: [{ kind: 'error', text: 'malformed' }], errors: [] }
   const errors = join(

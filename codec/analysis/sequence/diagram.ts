@@ -55,7 +55,7 @@ interface RowBase {
   readonly bars: readonly Bar[]
   /** Exchanges that were folded since the row before, if too little time has passed for a row of their own. */
   readonly folded: number
-  /** What unfolds this row, or for an open fold what it has unfolded. */
+  /** The frames that this row can unfold; for an open fold, those that it has unfolded. */
   readonly range: FrameRange | undefined
 }
 
@@ -69,7 +69,7 @@ export interface ArrowRow extends RowBase {
   readonly to: number
   /** The API, or what happened to the connection. */
   readonly title: string
-  /** How many alike it stands for. */
+  /** The number of similar exchanges or closes that it stands for. */
   readonly count: number
   /** The client, if its lane is shared. */
   readonly client: string | undefined
@@ -92,7 +92,7 @@ export type SequenceRow = ArrowRow | FoldRow
 
 export const labelText = (label: Label | undefined): string => label?.parts.map(({ text }) => text).join('') ?? ''
 
-/** Long names differ at their ends, where a partition has its number too. */
+/** Removes the middle of a long name: names differ at their ends, where a partition has its number too. */
 export function shortName(name: string, maxLetters: number): string {
   if (name.length <= maxLetters) return name
   const [head, tail] = [name.slice(0, maxLetters / 2), name.slice(1 - maxLetters / 2)]
@@ -136,7 +136,10 @@ export function parseFollowed(text: string): Followed | undefined {
   return kind && { kind, name: text.slice(kind.length + 1) }
 }
 
-/** What is folded if it changes nothing. `brokers` is all that brokers send, whatever it changes. */
+/**
+ * The kinds of exchanges that are folded if they change nothing. `brokers` folds all that brokers send, whatever it
+ * changes.
+ */
 export type FoldKind = 'heartbeats' | 'polls' | 'handshakes' | 'repeats' | 'brokers'
 
 export const DEFAULT_FOLDS: readonly FoldKind[] = ['heartbeats', 'polls', 'handshakes', 'repeats']

@@ -23,7 +23,7 @@ export interface Scope {
   readonly includesEnd?: (connection: Connection, time: number, isUsed: boolean) => boolean
 }
 
-/** What leads to a finding, and what follows it, in microseconds. */
+/** The time that is shown before and after a finding. */
 const FINDING_MARGIN = 2e6
 
 export function scopeOf(analysis: ConversationAnalysis, { kind, name }: Followed | FindingSubject): Scope {
@@ -119,7 +119,7 @@ function partitionScope(
   return { includes, isChangedBy, prefers: (name) => names.has(name) }
 }
 
-/** Its members read without naming it. */
+/** Includes its members' Fetch and ListOffsets requests, which do not name the group. */
 function groupScope(analysis: ConversationAnalysis, name: string): Scope {
   const { list, changes } = analysis
   const { groups, parties } = analysis.notes.model
@@ -132,7 +132,7 @@ function groupScope(analysis: ConversationAnalysis, name: string): Scope {
   return { includes: (first) => namesGroup(analysis, first, name) || isRead(first) || mentions(analysis, first, name) }
 }
 
-/** With its markers, the coordinator's log, and the consumers that wait for it. */
+/** Includes the transaction's markers, the coordinator's log, and the consumers that wait for it. */
 function transactionScope(analysis: ConversationAnalysis, name: string): Scope {
   const { list, changes } = analysis
   const written = new Set<Subject>()
@@ -153,7 +153,7 @@ function transactionScope(analysis: ConversationAnalysis, name: string): Scope {
   }
 }
 
-/** Its occurrences, and what its subject did around them. */
+/** A finding's occurrences, and what its subject did around them. */
 function findingScope(analysis: ConversationAnalysis, id: string): Scope {
   const { list } = analysis
   const finding = analysis.inspection.findings.report().find((one) => one.id === id)

@@ -25,10 +25,10 @@ interface Party {
   name: string
   readonly kind: Lane['kind']
   readonly section: string
-  /** What tells it from another with the same name. */
+  /** Distinguishes it from another party with the same name. */
   readonly host: string
   readonly details: Set<string>
-  /** Within its section. */
+  /** Its sort order within its section. */
   readonly order: number
   lane: number
   isShared: boolean
@@ -45,7 +45,7 @@ const collator = /* @__PURE__ */ new Intl.Collator('en', { numeric: true })
 const compareNames = (a: string, b: string): number => (a === b ? 0 : collator.compare(a, b))
 
 export class Lanes {
-  /** With the hidden ones. */
+  /** All lanes, including hidden ones. */
   readonly all: Lane[] = []
   readonly shown: Lane[] = []
   readonly #parties = new Map<string, Party>()
@@ -97,7 +97,10 @@ export class Lanes {
     this.#arrange(options)
   }
 
-  /** What the other methods take: the connection of a frame, or a number in its place if several clients can share that. */
+  /**
+   * The number that the other methods expect: the frame's connection, or a substitute if several clients can share that
+   * connection.
+   */
   linkOf(frame: number): number {
     const { list } = this.analysis
     if (this.#links.size === 0) return list.connection(frame)
@@ -117,7 +120,7 @@ export class Lanes {
     return this.#brokers[connection]?.lane ?? -1
   }
 
-  /** The same for the connections of one client. */
+  /** An id that is equal for all connections of one client. */
   partyOf(connection: number): string | undefined {
     return this.#clients[connection]?.id
   }

@@ -1,4 +1,7 @@
-/** The ways to pick a value out of a frame for a label. `api-fields.ts` says which ones each API uses. */
+/**
+ * Pickers: small functions that each extract a part of an arrow's label from a frame, and that can be combined.
+ * `api-fields.ts` says which ones each API uses.
+ */
 import { visibleText } from '../../bytes/visible-text.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import type { Layout } from '../../layout/layout.ts'
@@ -12,13 +15,13 @@ export interface Place {
   readonly layout: Layout
   readonly row: number
   readonly topicName: (idOrName: string) => string
-  /** Of a partition such as `orders-2`: higher ones are shown first. */
+  /** Ranks a partition such as `orders-2`: higher ones are shown first. */
   readonly rank: (partition: string) => number
   /** The one partition that the label of the request has named already. */
   readonly known?: string | undefined
 }
 
-/** Returns no parts if the frame has nothing to say there. */
+/** Returns no parts if the frame lacks the field, or its value is not worth showing. */
 export type Pick = (place: Place) => LabelPart[]
 
 const MAX_LETTERS = 40
@@ -66,7 +69,7 @@ const childNamed = ({ layout }: Place, row: number, names: RegExp): number =>
 
 const isArray = ({ layout }: Place, row: number): boolean => /array$/i.test(layout.shape(row).code)
 
-/** Null for a null field. */
+/** The value of a row as text; null for a null field. */
 function wordsOf(place: Place, row: number, table?: string): string | null {
   const value = place.layout.value(row)
   if (value === null) return null
@@ -83,11 +86,11 @@ function wordsOf(place: Place, row: number, table?: string): string | null {
 }
 
 interface FieldOptions {
-  /** The words before the value; by default the name of the field. */
+  /** The text before the value; by default the name of the field. */
   readonly as?: string
-  /** Values that say nothing. */
+  /** Values that are not shown. */
   readonly unless?: readonly (string | number)[]
-  /** The names of its values. */
+  /** The catalog table with the names of its values. */
   readonly table?: string
 }
 
@@ -134,13 +137,13 @@ const pickAll = (picks: readonly Pick[], place: Place, separator?: string): Labe
     separator,
   )
 
-/** Picks with only a space between them. */
+/** Joins the results of the pickers with spaces instead of commas. */
 export const words =
   (...picks: readonly Pick[]): Pick =>
   (place) =>
     pickAll(picks, place, ' ')
 
-/** The picks, if a field has one of these values. */
+/** Applies the pickers only if a field's value passes the test. */
 export const when =
   (names: string, test: (value: unknown, place: Place) => boolean, ...picks: readonly Pick[]): Pick =>
   (place) => {
@@ -153,7 +156,7 @@ export const valueOf = (place: Place, names: string): unknown => {
   return row < 0 ? undefined : place.layout.value(row)
 }
 
-/** Words that a field is the reason for. */
+/** A fixed text that links to a field, if that field exists. */
 export const says =
   (names: string, sentence: string): Pick =>
   (place) => {
@@ -166,7 +169,7 @@ function list(items: readonly LabelPart[][], total: number, separator = '; '): L
   return [...join(shown, separator), ...(shown.length > 0 && total > MAX_ITEMS ? [text(` +${total - MAX_ITEMS}`)] : [])]
 }
 
-/** The picks in the first elements of an array, or in a struct. */
+/** Applies the pickers to the first elements of an array, or to a struct. */
 export const each =
   (names: string, ...picks: readonly Pick[]): Pick =>
   (place) => {
@@ -211,7 +214,7 @@ export function partitionsIn(place: Place): NamedPartition[] {
   })
 }
 
-/** `orders-2, 1 record` or `orders [0, 1] at 5`: the picks for the partitions that matter most. */
+/** `orders-2, 1 record` or `orders [0, 1] at 5`: applies the pickers to the partitions with the highest rank. */
 export const partitions =
   (...picks: readonly Pick[]): Pick =>
   (place) => {
@@ -274,7 +277,7 @@ export const offsets: Pick = (place) => {
     : [valueAt(place, first, from), text('-'), valueAt(place, last, to)]
 }
 
-/** The batches of a partition, whose fields `findAll` passes over. */
+/** Applies the pickers to a partition's first batch, whose fields `findRows` otherwise skips. */
 export const batch =
   (...picks: readonly Pick[]): Pick =>
   (place) => {
@@ -283,7 +286,7 @@ export const batch =
   }
 
 const cursor = new BatchCursor()
-/** Records of Kafka's own that say all in their type, or in one field. */
+/** An internal record is shown by its type, except that of a transaction, which is shown by its state. */
 const RECORD_STATES = field('TransactionStatus', { as: '', table: 'transaction-states' })
 
 /** `2 records`, `commit marker`, or what the records of Kafka's own topics are. */

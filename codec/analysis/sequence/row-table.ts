@@ -5,7 +5,7 @@ import type { Bar } from './diagram.ts'
 export const ROW_KINDS = ['exchange', 'request', 'response', 'close', 'fold', 'open-fold'] as const
 export type RowKind = (typeof ROW_KINDS)[number]
 
-/** The bars that are open at every so many rows are listed, so that finding a row's bars does not start at the top. */
+/** At this interval the open bars are stored, so that finding a row's bars does not start at the top. */
 const CHECKPOINT_ROWS = 256
 /** Further bars lie on the last one. */
 const MAX_SLOTS = 4
@@ -20,11 +20,14 @@ export class RowTable {
   readonly frames = new Ints()
   /** The last frame of a fold or of repeats; the connection of a close. */
   readonly lasts = new Ints()
-  /** Exchanges or closes. */
+  /** The number of exchanges or closes that a row stands for. */
   readonly counts = new Ints()
   /** Exchanges that were folded just before it. */
   readonly folded = new Ints()
-  /** The kind, and above its three bits 0, or the key of the slot in which its bar starts or ends, plus 1. */
+  /**
+   * The low three bits are the kind. The rest is 0, or 1 plus the key of the slot in which the row's bar starts or
+   * ends.
+   */
   readonly #kinds = new Ints()
   /** By the key of a slot: the requests that are held in it. */
   readonly #open = new Map<number, number>()

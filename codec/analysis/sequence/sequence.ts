@@ -1,6 +1,15 @@
 /**
- * Lays exchanges out as the rows of a sequence diagram. It reads no bytes, and keeps 20 bytes for a row. Each frame is first
- * marked as left out, folded or shown; a second pass puts the shown ones in rows, in the order of the list.
+ * Lays exchanges out as the rows of a sequence diagram. It reads no bytes and stores 20 bytes for a row, so that
+ * millions fit; `describe-rows.ts` adds the labels later. `build` first chooses the exchanges and their lanes. Then it
+ * marks each frame, and a last pass turns the marks into rows, in the order of the list:
+ *
+ *     LEFT_OUT   not selected, or covered by another frame   no row
+ *     FOLDED     an exchange that changes nothing            neighbours share a fold row; a short fold is only counted
+ *     WHOLE      a quick exchange                            one arrow; three or more alike become one, "Produce ×12"
+ *     ALONE      one side of a slow exchange                 an arrow of its own; a bar joins request and response
+ *
+ * During that pass, `#fold` and `#run` collect the folded and the similar exchanges that have no row yet. Connections
+ * that closed or failed are inserted by their time.
  */
 import { API } from '../../catalog/api-keys.ts'
 import type { Connection, FrameList } from '../../conversation/frame-list.ts'
@@ -33,7 +42,7 @@ export interface SequenceOptions extends LaneOptions {
   readonly timeRange?: TimeRange | undefined
 }
 
-/** A request that takes longer is held: it gets two arrows and a bar. In microseconds. */
+/** A request that takes longer is held: it gets two arrows and a bar. */
 export const HELD_AFTER = 20_000
 /** A shorter fold has no row: the next row counts it. */
 const MIN_FOLD_TIME = 500_000
@@ -55,9 +64,9 @@ const WHOLE = 2
 /** A frame with an arrow of its own. */
 const ALONE = 3
 
-/** Alike exchanges that may become one row. */
+/** Consecutive similar exchanges, which may become one row. */
 interface Run {
-  /** The first few. */
+  /** The first `MIN_REPEATS` of them, which get their own rows if the run stays short. */
   readonly rows: [frame: number, folded: number][]
   count: number
   last: number
@@ -76,7 +85,7 @@ export class Sequence {
   readonly #end: number
   readonly #marks: Uint8Array
   readonly #folds: ReadonlySet<FoldKind>
-  /** By request. */
+  /** By held request: the slot of its bar. */
   readonly #slots = new Map<number, number>()
   #fold: { readonly first: number; last: number; count: number } | undefined
   #run: Run | undefined
@@ -248,7 +257,7 @@ export class Sequence {
     return shared > 0
   }
 
-  /** `ends` has the earliest last. */
+  /** `ends` are the connections that closed or failed, sorted with the earliest last. */
   *#addRows(ends: Connection[]): Generator<void> {
     const { list, rows } = this
     const headings = new Map(this.options.unfolded)
@@ -274,7 +283,10 @@ export class Sequence {
     if (this.#fold) rows.add('fold', this.#fold.first, this.#fold.last, this.#fold.count, 0)
   }
 
-  /** Those before a frame. A client that tries several brokers in turn gets one row for each. */
+  /**
+   * Adds rows for the connections that ended before a frame. A client that tries several brokers in turn gets one row
+   * for each.
+   */
   #addEnds(ends: Connection[], frame: number, time: number): void {
     const { lanes } = this
     const alike = new Map<string | number, { readonly index: number; count: number }>()
@@ -366,7 +378,7 @@ export class Sequence {
   }
 }
 
-/** All at once, for callers that need not share their thread. */
+/** Builds a sequence without yielding, for callers that need not share their thread. */
 export function buildSequence(
   analysis: ConversationAnalysis,
   options?: SequenceOptions,

@@ -32,7 +32,7 @@ export interface GroupView {
   readonly state: Known<GroupState>
   readonly generation: Known<number>
   readonly assignor: Known<string>
-  /** Those that are assigned, with as many partitions as are known. */
+  /** The assigned topics, each with its number of partitions as far as that is known. */
   readonly topics: readonly { readonly name: string; readonly partitions: number }[]
   readonly members: readonly MemberView[]
   readonly omittedMembers: number

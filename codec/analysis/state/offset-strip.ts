@@ -21,7 +21,7 @@ export interface PartitionView extends PartitionRef {
 export interface FollowerView {
   readonly node: number
   readonly logEndOffset: StateValue<number>
-  /** As the leader has last told it. */
+  /** The high watermark in the leader's latest response to this follower. */
   readonly highWatermark: Known<number>
 }
 
@@ -45,7 +45,7 @@ export interface OffsetStrip extends PartitionView {
   readonly consumers: readonly ConsumerView[]
   readonly omittedConsumers: number
   readonly cells: readonly StripCell[]
-  /** The opened fold that the cells are of. */
+  /** Set if the cells show the inside of an opened fold. */
   readonly range: OffsetRange | undefined
 }
 
@@ -68,7 +68,7 @@ export const listLogs = (model: ClusterModel): (PartitionRef & { readonly name: 
     .map(({ topic, index, name }) => ({ topic: topic.name, partition: index, name }))
     .sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1))
 
-/** At the end of the conversation. */
+/** A partition's strip at the end of the conversation. */
 export function finalStrip(model: ClusterModel, ref: PartitionRef, options?: StripOptions): OffsetStrip | undefined {
   const partition = findPartition(model, ref)
   return partition && describeStrip(model, new Step(model.list, []), partition, options)
@@ -108,7 +108,7 @@ export function describeStrip(
   const known = [...valuesOf([logStartOffset]), ...ends, ...positions]
   const runs = new LogRuns(model.list, partition.batches, step.last, {
     first: known.length === 0 ? undefined : Math.min(...known),
-    // A consumer can ask for an offset that does not exist.
+    // A consumer can request an offset that does not exist, so positions do not extend the log.
     end: ends.length === 0 ? undefined : Math.max(...ends),
     lastStableOffset: lastStableOffset?.value,
   })

@@ -25,7 +25,7 @@ export interface ProducerView {
   readonly transactionalId: string | undefined
   readonly producerId: Known<number>
   readonly epoch: Known<number>
-  /** Of its transaction. */
+  /** The state of its transaction. */
   readonly state: Known<string>
   readonly partitions: Known<readonly string[]>
   readonly sequences: readonly SequenceView[]

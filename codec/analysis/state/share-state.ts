@@ -8,7 +8,7 @@ export interface ShareRange {
   readonly state: Known<RecordState>
   readonly deliveryCount: Known<number>
   readonly acknowledgement: Known<Acknowledgement | 'none'>
-  /** The one that has acquired it last. */
+  /** The client that has acquired it last. */
   readonly client: string | undefined
 }
 
@@ -16,7 +16,7 @@ export interface ShareView {
   readonly group: string
   readonly partition: string
   readonly startOffset: Known<number>
-  /** Those of the latest events. */
+  /** The ranges with the latest events. */
   readonly ranges: readonly ShareRange[]
 }
 

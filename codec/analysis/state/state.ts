@@ -1,6 +1,7 @@
 /**
- * The state after a step, as plain data: the subjects of the step, then, unless one is followed, what was active shortly before. It needs a model that
- * keeps history. Its cost follows what it shows, apart from one walk over the batches of the strip's partition.
+ * The state after a step, as plain data: the subjects of the step, then, unless one is followed, those that were active
+ * shortly before. It needs a model that keeps history. Its cost is proportional to what it shows, apart from one walk
+ * over the batches of the strip's partition.
  */
 import type { ClusterModel } from '../model/model.ts'
 import { Partition } from '../model/partitions.ts'
@@ -46,12 +47,12 @@ export interface ModelState {
   /** Of the step's last frame, in microseconds; undefined without times. */
   readonly time: number | undefined
   readonly sections: readonly StateSection[]
-  /** Those of the step, then recent ones. */
+  /** The partitions of the step, then recent ones. */
   readonly partitions: readonly PartitionView[]
 }
 
 export interface StateOptions extends StripOptions {
-  /** The one to draw; by default the step's. */
+  /** The partition to draw as a strip; by default the step's. */
   readonly partition?: PartitionRef | undefined
   /** Shown at every step. */
   readonly followed?: Followed | undefined
@@ -152,7 +153,7 @@ const partitionsOf = (subjects: readonly StateSubject[]): Partition[] => [
   ...new Set(subjects.flatMap((one) => (one instanceof Partition ? (one.mergedInto ?? one) : []))),
 ]
 
-/** With a key that is equal for subjects that have one section. */
+/** Returns a subject's section, with a key that is equal for subjects that share one. */
 function describe(
   model: ClusterModel,
   step: Step,

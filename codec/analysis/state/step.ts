@@ -2,7 +2,7 @@
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { fieldPath, type Sighting } from '../model/observed.ts'
 
-/** Where a frame proves something. */
+/** The frame and field that a value comes from. */
 export interface Source {
   readonly frame: number
   readonly path: string | undefined
@@ -20,7 +20,7 @@ export interface StateValue<Value> extends Source {
 
 export type Known<Value> = StateValue<Value> | undefined
 
-/** As an `Observed` is. */
+/** A value over time. `Observed` is one. */
 export interface Timeline<Value> {
   at(frame: number): Sighting<Value> | undefined
 }
