@@ -1,7 +1,7 @@
 /** Incidents and healthy workloads on three real brokers. The README of the recordings says what happened in each. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { RULES } from '../codec/analysis/findings/rules.ts'
+import { FINDING_RULES } from '../codec/analysis/findings/rules.ts'
 import { decodeFrame, hexDecode, type Side, type Summary } from '../codec/index.ts'
 import { runWith } from './testing/fake-io.ts'
 
@@ -110,8 +110,9 @@ it('has a recording and a row in the docs for every finding', () => {
     'advertised-listener-unreachable',
     'session-timed-out',
   ]
-  expect(recorded).toEqual(expect.arrayContaining(Object.keys(RULES)))
-  for (const code of Object.keys(RULES)) expect(readFileSync('docs/findings.md', 'utf8')).toContain(`\`${code}\``)
+  expect(recorded).toEqual(expect.arrayContaining(Object.keys(FINDING_RULES)))
+  for (const code of Object.keys(FINDING_RULES))
+    expect(readFileSync('docs/findings.md', 'utf8')).toContain(`\`${code}\``)
 })
 
 it('shows what a dead broker causes under it, and gives no advice that the capture refutes', async () => {

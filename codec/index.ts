@@ -87,7 +87,7 @@ export type {
   Bar,
   FoldRow,
   FrameRange,
-  Label,
+  ArrowLabel,
   LabelPart,
   Lane,
   SequenceRow,
@@ -196,6 +196,6 @@ export type { ProducerView } from './analysis/state/producer-state.ts'
 export type { ShareView } from './analysis/state/share-state.ts'
 export type { QuorumView, StateOptions, StateSection, ModelState } from './analysis/state/state.ts'
 export { sectionAfter, stateAfter } from './analysis/state/state.ts'
-export type { Known, Source, StateValue } from './analysis/state/step.ts'
-export type { BatchPlace, OffsetRange, StripCell } from './analysis/state/strip-cells.ts'
+export type { Known, ValueSource, StateValue } from './analysis/state/step.ts'
+export type { CellLocation, OffsetRange, StripCell } from './analysis/state/strip-cells.ts'
 export { CLIENT_FAMILIES, SETTINGS as SETTING_NAMES } from './analysis/findings/settings.ts'

@@ -84,7 +84,7 @@ export class ConversationAnalysis {
   search(index: number, bytes: Uint8Array, gaps: readonly Gap[]): void {
     this.#tracker.take(index, bytes, gaps, this.#expectsResponse(index))
     this.inspection.inspectLatest()
-    this.changes.take(this.notes.frame!)
+    this.changes.add(this.notes.frame!)
     this.hasSecrets ||= frameHasSecrets(this.list, index, bytes, gaps)
   }
 

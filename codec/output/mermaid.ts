@@ -1,5 +1,5 @@
 /** A sequence diagram as Mermaid text, for tickets and wikis. */
-import { arrowTitle, type Diagram, labelText, type SequenceRow, shortName } from '../analysis/sequence/diagram.ts'
+import { arrowTitle, type Diagram, labelText, type SequenceRow, shortenMiddle } from '../analysis/sequence/diagram.ts'
 
 /** A client id can have 32 kB, and Mermaid limits the whole text. */
 const MAX_NAME_LETTERS = 80
@@ -26,7 +26,7 @@ export function formatMermaid({ lanes, rows }: Diagram): string {
       return `${part === 'start' ? 'activate' : 'deactivate'} p${lane}`
     })
   const lines = [
-    ...lanes.map(({ name }, i) => `participant p${i} as ${escape(shortName(name, MAX_NAME_LETTERS)) || '?'}`),
+    ...lanes.map(({ name }, i) => `participant p${i} as ${escape(shortenMiddle(name, MAX_NAME_LETTERS)) || '?'}`),
     ...rows.flatMap((row) => [...arrowsOf(row, lanes.length), ...bars(row)]),
   ]
   return `${['sequenceDiagram', ...lines].join('\n  ')}\n`
@@ -37,7 +37,8 @@ function arrowsOf(row: SequenceRow, laneCount: number): string[] {
   const { kind, from, to, client } = row
   const [request, response] = [labelText(row.request), labelText(row.response)]
   const joinEscaped = (...parts: readonly (string | undefined)[]): string => escape(parts.filter(Boolean).join(' '))
-  const title = client === undefined ? arrowTitle(row) : `(${shortName(client, MAX_NAME_LETTERS)}) ${arrowTitle(row)}`
+  const title =
+    client === undefined ? arrowTitle(row) : `(${shortenMiddle(client, MAX_NAME_LETTERS)}) ${arrowTitle(row)}`
   if (kind === 'close') return [`p${from}-xp${to}: ${joinEscaped(title, request && `(${request})`)}`]
   if (kind === 'response') return [`p${from}-->>p${to}: ${joinEscaped(title, response, request)}`]
   // Without a response, its label says why.

@@ -6,7 +6,7 @@ import type { Remote } from 'comlink'
 import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
-import type { BatchPlace, FilterNames, OffsetStrip } from '../../../codec/index.ts'
+import type { CellLocation, FilterNames, OffsetStrip } from '../../../codec/index.ts'
 import { schemaStore } from '../../document/schema-store.ts'
 import { warn } from '../../ui/messages.ts'
 import type { ConversationReader } from '../../workers/conversation/conversation-reader.ts'
@@ -172,7 +172,7 @@ export class Conversation {
   }
 
   /** Selects the exchange of a request or response, and opens it at a field of that frame. */
-  showField(frame: number, path?: string, place?: BatchPlace): void {
+  showField(frame: number, path?: string, place?: CellLocation): void {
     this.#send(async (reader) => {
       const exchange = await reader.read(frame)
       if (!exchange) return

@@ -1,15 +1,15 @@
 /** One value of a state: a link to its field, filled with ink if the step has changed it, in italics if it is inferred. */
 import { createContext, type ReactNode, useContext } from 'react'
-import type { BatchPlace, Known, Source } from '../../../codec/index.ts'
+import type { CellLocation, Known, ValueSource } from '../../../codec/index.ts'
 
 /** Opens a frame at a field, or at a record. */
-export type ShowSource = (frame: number, path?: string, record?: BatchPlace) => void
+export type ShowSource = (frame: number, path?: string, record?: CellLocation) => void
 
 /** Without it, as in prerendered HTML, values are not links. */
 export const ShowContext = createContext<ShowSource | undefined>(undefined)
 
 interface LinkProps {
-  readonly source: Source
+  readonly source: ValueSource
   readonly className?: string
   readonly label?: string
   readonly children?: ReactNode

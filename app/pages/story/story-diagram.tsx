@@ -1,6 +1,6 @@
 /** The arrows of all steps of a story, with the current step banded and later ones dimmed. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { type Label, type LabelPart, labelText, type SequenceRow } from '../../../codec/index.ts'
+import { type ArrowLabel, type LabelPart, labelText, type SequenceRow } from '../../../codec/index.ts'
 import { spreadLanes } from '../../viewer/sequence/geometry.ts'
 import { LaneRoles } from '../../viewer/sequence/lane-heads.tsx'
 import { RowPicture, SequenceLegend } from '../../viewer/sequence/row-picture.tsx'
@@ -26,7 +26,7 @@ interface StoryDiagramProps {
 const isPartition = ({ kind, text, path }: LabelPart): boolean =>
   kind === 'text' && path !== undefined && /-\d+$/.test(text)
 
-function withoutPartition(label: Label | undefined): Label | undefined {
+function withoutPartition(label: ArrowLabel | undefined): ArrowLabel | undefined {
   const at = label?.parts.findIndex(isPartition) ?? -1
   if (!label || at < 0) return label
   const isLast = at === label.parts.length - 1

@@ -6,7 +6,7 @@ import {
   type Bar,
   type FoldRow,
   formatNumber,
-  type Label,
+  type ArrowLabel,
   labelText,
   type Lane,
   type SequenceRow,
@@ -193,7 +193,7 @@ function Arrow({ row, lanes, geometry, unfold }: ArrowProps) {
   )
 }
 
-function Words({ label }: { readonly label: Label | undefined }) {
+function Words({ label }: { readonly label: ArrowLabel | undefined }) {
   return label?.parts.map(({ kind, text }, i) =>
     kind === 'text' ? (
       text

@@ -8,22 +8,22 @@ import type { Session } from '../model/parties.ts'
 import { type LeaderChange, NO_LEADER } from '../model/partitions.ts'
 import { isRetriable } from '../model/retries.ts'
 import { MIN_WAIT_MICROS, type Wait } from '../model/waits.ts'
-import type { Finding, Found } from './finding-log.ts'
+import type { Finding, RuleResult } from './finding-log.ts'
 import {
   formatTimes,
   groupBy,
-  isWithin,
-  LONG_DELAY,
-  LONG_RECOVERY,
+  isWithinMargin,
+  LONG_DELAY_MICROS,
+  LONG_RECOVERY_MICROS,
   maxBy,
-  NEAR,
-  type Rule,
+  EFFECT_MARGIN_MICROS,
+  type FindingRule,
   type RuleContext,
   sumOf,
 } from './rule.ts'
 
 /** The codes of findings that a failing broker can cause in its clients. */
-const SYMPTOMS: readonly string[] = [
+const SYMPTOM_CODES: readonly string[] = [
   'slow-broker',
   'slow-replication',
   'partition-offline',
@@ -39,19 +39,19 @@ const SYMPTOMS: readonly string[] = [
 const isSymptom = ({ code, error }: Finding): boolean =>
   code === 'error-response'
     ? isRetriable(error!) || error === ERROR.OUT_OF_ORDER_SEQUENCE_NUMBER
-    : SYMPTOMS.includes(code)
+    : SYMPTOM_CODES.includes(code)
 
 const lengthOf = ({ start, end }: Pick<Wait, 'start' | 'end'>): number => end - start
 const atTime = (time: number): string => `${(time / 1e6).toFixed(1)} s`
 
 const isNodeOrSilent = ({ party, last }: Session): boolean => party.node !== undefined || last < 0
 
-export const brokerDown: Rule = ({ list, model }) => ({
+export const brokerDown: FindingRule = ({ list, model }) => ({
   review() {
     const outages = findOutages(model)
     const waits = outages.length > 0 ? model.waits.all() : []
-    const isCutOff = (session: Session): boolean => model.parties.oldestPending(session) >= 0
-    return outages.flatMap((outage): Found | [] => {
+    const hasPendingRequest = (session: Session): boolean => model.parties.oldestPending(session) >= 0
+    return outages.flatMap((outage): RuleResult | [] => {
       const { listener, start, end, closed, refused, moved, stuck, delay } = outage
       const name = model.brokers.nameOf(listener)
       const { key } = model.brokers.brokerAt(listener)
@@ -63,13 +63,16 @@ export const brokerDown: Rule = ({ list, model }) => ({
       const stalls = waits.filter(
         (wait) =>
           wait.isReplicated &&
-          (Math.abs(wait.start - start) < NEAR || (!outage.hasWorked && wait.start < start && start < wait.end)),
+          (Math.abs(wait.start - start) < EFFECT_MARGIN_MICROS ||
+            (!outage.hasWorked && wait.start < start && start < wait.end)),
       )
       const stall = stalls.length > 0 ? maxBy(stalls, lengthOf) : undefined
-      const isLong = Math.max(delay, stall ? lengthOf(stall) : 0) >= LONG_DELAY
+      const isLong = Math.max(delay, stall ? lengthOf(stall) : 0) >= LONG_DELAY_MICROS
       // The other brokers then wait for it as a follower.
-      const isMissed = stalls.some((one) => !isOwn(one.session) && one.end - Math.max(one.start, start) >= LONG_DELAY)
-      if (outage.isDoubtful && !(isMissed && closed.some(isCutOff))) return []
+      const isMissed = stalls.some(
+        (one) => !isOwn(one.session) && one.end - Math.max(one.start, start) >= LONG_DELAY_MICROS,
+      )
+      if (outage.isDoubtful && !(isMissed && closed.some(hasPendingRequest))) return []
       // Nodes that stop while no client needs them are not worth a finding.
       if (!isLong && !outage.hasWorked && model.parties.sessions.every(isNodeOrSilent)) return []
       const until = Math.max(settled, stall?.end ?? start, end ?? start)
@@ -95,11 +98,15 @@ export const brokerDown: Rule = ({ list, model }) => ({
         path: frames[0]! < 0 ? undefined : 'header',
         explains: (other, session) =>
           other.code === 'closed-by-broker' || other.code === 'tls-failed'
-            ? isOwn(session) && isWithin(other, start - NEAR, end ?? Infinity)
+            ? isOwn(session) && isWithinMargin(other, start - EFFECT_MARGIN_MICROS, end ?? Infinity)
             : other.code === 'advertised-listener-unreachable'
               ? other.subject.name === name
               : (isSymptom(other) || other.code === 'duplicate-records') &&
-                isWithin(other, outage.hasHandedOver || isOffline ? start - NEAR : start, until + NEAR),
+                isWithinMargin(
+                  other,
+                  outage.hasHandedOver || isOffline ? start - EFFECT_MARGIN_MICROS : start,
+                  until + EFFECT_MARGIN_MICROS,
+                ),
       }
     })
   },
@@ -156,7 +163,7 @@ function judgeWaits(model: ClusterModel, waits: readonly Wait[]) {
   const stalls = stallsOf(waits)
   const longest = maxBy(waits, lengthOf)
   // Several shorter stalls add up.
-  const isLong = lengthOf(longest) >= LONG_DELAY || sumOf(stalls, lengthOf) >= 2 * LONG_DELAY
+  const isLong = lengthOf(longest) >= LONG_DELAY_MICROS || sumOf(stalls, lengthOf) >= 2 * LONG_DELAY_MICROS
   const isOpen = !longest.isAnswered && !longest.session.connection.closed
   const [start, end] = [stalls[0]!.start, stalls.at(-1)!.end]
   return {
@@ -176,7 +183,7 @@ function judgeWaits(model: ClusterModel, waits: readonly Wait[]) {
       explains: (other: Finding, session: Session): boolean =>
         // Waits that end together have one cause.
         (isLong || (other.code === 'slow-replication' && Math.abs(other.end - end) < MIN_WAIT_MICROS / 2)) &&
-        isWithin(other, start, end + NEAR) &&
+        isWithinMargin(other, start, end + EFFECT_MARGIN_MICROS) &&
         (isSymptom(other) ||
           (other.code === 'closed-by-broker' &&
             model.brokers.nodeAt(session.listener) === model.brokers.nodeAt(longest.session.listener))),
@@ -203,12 +210,12 @@ function selectWaits(context: RuleContext, isReplicated: boolean): Wait[] {
   )
 }
 
-export const slowBroker: Rule = (context) => ({
+export const slowBroker: FindingRule = (context) => ({
   review() {
     const { model } = context
     const names = new Map([...model.parties.listeners.values()].map((one) => [one, model.brokers.nameOf(one)]))
     const all = selectWaits(context, false)
-    return groupBy(all, ({ session }) => names.get(session.listener)).flatMap((waits): Found | [] => {
+    return groupBy(all, ({ session }) => names.get(session.listener)).flatMap((waits): RuleResult | [] => {
       const { longest, duration, times, found } = judgeWaits(model, waits)
       if (found.severity === 'info' && waits.every(({ session }) => session.party.node !== undefined)) return []
       const name = model.brokers.nameOf(longest.session.listener)
@@ -226,7 +233,7 @@ export const slowBroker: Rule = (context) => ({
   },
 })
 
-export const slowReplication: Rule = (context) => ({
+export const slowReplication: FindingRule = (context) => ({
   review() {
     const { model } = context
     const all = selectWaits(context, true)
@@ -235,7 +242,7 @@ export const slowReplication: Rule = (context) => ({
     const stalls = stallsOf(writes)
     const isWithWrites = (wait: Wait): boolean =>
       stalls.some(({ start, end }) => wait.start <= end && wait.end >= start)
-    return groupBy(all, isWithWrites).map((waits): Found => {
+    return groupBy(all, isWithWrites).map((waits): RuleResult => {
       const { longest, duration, times, found } = judgeWaits(model, waits)
       const write = waits.find(({ apiKey }) => apiKey === API.Produce)
       const apis = [...new Set([write ?? longest, ...waits].map(({ apiKey }) => apiName(apiKey)))]
@@ -267,7 +274,7 @@ interface Offline {
   end: number | undefined
 }
 
-export const partitionOffline: Rule = ({ list, model }) => ({
+export const partitionOffline: FindingRule = ({ list, model }) => ({
   review() {
     const periods: Offline[] = []
     const open = new Map<object, Offline>()
@@ -280,11 +287,11 @@ export const partitionOffline: Rule = ({ list, model }) => ({
     // Nothing is known of a partition after the last Metadata response that has it.
     const endOf = ({ loss, end }: Offline): number => end ?? Math.max(loss.time, loss.partition.leaderConfirmed)
     const lengthOf = (period: Offline): number => endOf(period) - period.loss.time
-    return groupBy(periods, ({ loss }) => loss.partition.topic).map((all): Found => {
+    return groupBy(periods, ({ loss }) => loss.partition.topic).map((all): RuleResult => {
       const longest = maxBy(all, lengthOf)
       const { partition, time, source } = longest.loss
       const isOpen = all.some(({ end }) => end === undefined)
-      const isLong = lengthOf(longest) >= LONG_RECOVERY
+      const isLong = lengthOf(longest) >= LONG_RECOVERY_MICROS
       const names = [...new Set([longest, ...all].map(({ loss }) => loss.partition.name))]
       const replicas = partition.replicas?.map((node) => `broker ${node}`) ?? []
       const [start, end] = [all[0]!.loss.time, isOpen ? list.endTime : endOf(maxBy(all, endOf))]
@@ -304,7 +311,7 @@ export const partitionOffline: Rule = ({ list, model }) => ({
         explains: (other) =>
           !['consumer-lag', 'open-transaction'].includes(other.code) &&
           isSymptom(other) &&
-          isWithin(other, start - NEAR, end),
+          isWithinMargin(other, start - EFFECT_MARGIN_MICROS, end),
       }
     })
   },

@@ -10,7 +10,7 @@ import { SYN_TIMEOUT_MICROS } from '../model/outages.ts'
 import { HANDSHAKE_APIS, type Session } from '../model/parties.ts'
 import { capitalise, formatDuration, formatSize } from '../../bytes/quantities.ts'
 import { titleOf } from './requests.ts'
-import { failure, type Rule, type SeenFrame } from './rule.ts'
+import { failureDraft, type FindingRule, type SeenFrame } from './rule.ts'
 import { adviseFor, hasSetting } from './settings.ts'
 
 /** A client that has looked up brokers this often, and done nothing else, is stuck. */
@@ -32,7 +32,7 @@ function hostPath(frame: SeenFrame, node: number): string | undefined {
   )?.replace(/NodeId$/, 'Host')
 }
 
-export const advertisedListenerUnreachable: Rule = ({ list, model: { parties }, report }) => {
+export const advertisedListenerUnreachable: FindingRule = ({ list, model: { parties }, report }) => {
   const advertisements = new Map<string, Advertisement>()
   const byFacts = new WeakMap<FrameFacts, Advertisement[]>()
   /** Clients that got beyond looking up brokers, or whose attempts to connect are in the capture. */
@@ -125,11 +125,11 @@ export const advertisedListenerUnreachable: Rule = ({ list, model: { parties }, 
 }
 
 /** A client whose requests end in a close this often has not recovered, even if other requests succeed. */
-const PERSISTENT_CLOSES = 3
+const MIN_PERSISTENT_CLOSES = 3
 /** An earlier close is no idle timeout. The broker's default is ten minutes. */
-const MIN_IDLE_TIMEOUT = 10e6
+const MIN_IDLE_TIMEOUT_MICROS = 10e6
 
-export const closedByBroker: Rule = ({ list, model: { parties, brokers, proxies }, factsOf, report }) => ({
+export const closedByBroker: FindingRule = ({ list, model: { parties, brokers, proxies }, factsOf, report }) => ({
   close(session, time) {
     const { party, listener, connection } = session
     // Nodes reconnect by themselves. If one stays down, that is a finding of its own.
@@ -156,7 +156,7 @@ export const closedByBroker: Rule = ({ list, model: { parties, brokers, proxies 
           end: parties.sessionOf(list.connection(frames.at(-1)!)).connection.closed!.time,
           what: `${closed()} that was idle for ${delay}.`,
           advice:
-            time - list.time(index) >= MIN_IDLE_TIMEOUT && hasSetting(party, 'idleTimeout')
+            time - list.time(index) >= MIN_IDLE_TIMEOUT_MICROS && hasSetting(party, 'idleTimeout')
               ? adviseFor(party, "If that is an idle timeout, keep {idleTimeout} below the broker's.")
               : '',
         }),
@@ -165,7 +165,7 @@ export const closedByBroker: Rule = ({ list, model: { parties, brokers, proxies 
     const what = (): string => `${closed()} without responding to ${titleOf(list, index)}`
     if (list.size(index) > MAX_FRAME_BYTES || (!list.isComplete(index) && list.size(index) > 1e6))
       return report({ session, index }, 'size', () =>
-        failure(
+        failureDraft(
           () => `${what()}, likely because it has ${formatSize(list.size(index))}.`,
           adviseFor(party, "Lower {requestSize}, or raise the broker's socket.request.max.bytes."),
           'size',
@@ -181,7 +181,8 @@ export const closedByBroker: Rule = ({ list, model: { parties, brokers, proxies 
           HANDSHAKE_APIS.includes(apiKey) || apiKey === API.Metadata
             ? party.lastSuccess
             : [party.lastSuccess[apiKey] ?? -1]
-        const isPersistent = new Set(closes.map((close) => Math.round((close - time) / 1e6))).size >= PERSISTENT_CLOSES
+        const isPersistent =
+          new Set(closes.map((close) => Math.round((close - time) / 1e6))).size >= MIN_PERSISTENT_CLOSES
         const isRepaired = successes.some((success) => success > end) && !isPersistent
         return {
           // A consumer nearly always has a long poll pending, and only repeats it.

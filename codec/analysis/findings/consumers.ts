@@ -4,8 +4,16 @@ import { formatCount, formatDuration, formatNames, formatNumber } from '../../by
 import { fieldPath } from '../model/observed.ts'
 import type { Partition } from '../model/partitions.ts'
 import type { LagSample, LagTrend, Reader, Rewind } from '../model/readers.ts'
-import type { Finding, Found } from './finding-log.ts'
-import { formatTimes, groupBy, LONG_DELAY, LONG_RECOVERY, maxBy, type Rule, sumOf } from './rule.ts'
+import type { Finding, RuleResult } from './finding-log.ts'
+import {
+  formatTimes,
+  groupBy,
+  LONG_DELAY_MICROS,
+  LONG_RECOVERY_MICROS,
+  maxBy,
+  type FindingRule,
+  sumOf,
+} from './rule.ts'
 import { adviseFor, hasSetting } from './settings.ts'
 
 /** One finding covers the partitions of a topic. */
@@ -16,20 +24,20 @@ const andMore = (count: number): string =>
   count > 1 ? ` The same holds for ${formatCount(count - 1, 'more partition')}.` : ''
 
 // The lag must grow for at least this long.
-const MIN_LAG_SPAN = 4e6
+const MIN_LAG_SPAN_MICROS = 4e6
 /** The lag must grow by this share of what arrives, in each half of the time. */
 const MIN_LAG_SHARE = 0.1
 /** In all, it must grow by as many records as arrive in this time, and by at least `MIN_LAG_RECORDS`. */
-const MIN_LAG_TIME = 1.5e6
+const MIN_LAG_MICROS = 1.5e6
 const MIN_LAG_RECORDS = 30
 
 /** Responses of several brokers to one burst come closer together. */
-const MIN_LAG_STEP = 0.5e6
+const MIN_LAG_STEP_MICROS = 0.5e6
 
 /** Bursts make the lag jump, so its floor has to rise from each third of the samples to the next. */
 function isGrowing(samples: readonly LagSample[]): boolean {
   const [first, last] = [samples[0]!, samples.at(-1)!]
-  if (samples.length < 3 || last.time - first.time < MIN_LAG_SPAN) return false
+  if (samples.length < 3 || last.time - first.time < MIN_LAG_SPAN_MICROS) return false
   const [a, b, c] = [0, 1, 2].map((third) =>
     maxBy(
       samples.slice(Math.floor((third * samples.length) / 3), Math.floor(((third + 1) * samples.length) / 3)),
@@ -37,9 +45,10 @@ function isGrowing(samples: readonly LagSample[]): boolean {
     ),
   ) as [LagSample, LagSample, LagSample]
   const rises = (from: LagSample, to: LagSample): boolean =>
-    to.time - from.time >= MIN_LAG_STEP && to.lag - from.lag > MIN_LAG_SHARE * Math.max(0, to.arrived - from.arrived)
+    to.time - from.time >= MIN_LAG_STEP_MICROS &&
+    to.lag - from.lag > MIN_LAG_SHARE * Math.max(0, to.arrived - from.arrived)
   const rate = (last.arrived - first.arrived) / (last.time - first.time)
-  return rises(a, b) && rises(b, c) && last.lag - first.lag >= Math.max(MIN_LAG_RECORDS, rate * MIN_LAG_TIME)
+  return rises(a, b) && rises(b, c) && last.lag - first.lag >= Math.max(MIN_LAG_RECORDS, rate * MIN_LAG_MICROS)
 }
 
 /** The growth can have begun late, so the last half and the last quarter are tried too. */
@@ -48,7 +57,7 @@ function findGrowth(trend: LagTrend): readonly LagSample[] | undefined {
   return [1, 2, 4].map((part) => samples.slice(-Math.ceil(samples.length / part))).find(isGrowing)
 }
 
-export const consumerLag: Rule = ({ list, model: { reads } }) => ({
+export const consumerLag: FindingRule = ({ list, model: { reads } }) => ({
   review() {
     // A client can fetch far ahead of its application. Then only its commits show the lag.
     const growing = [reads.fetchLags, reads.commitLags].flatMap((lags) =>
@@ -57,7 +66,7 @@ export const consumerLag: Rule = ({ list, model: { reads } }) => ({
         return samples ? { reader: trend.reader, trend, samples, isFetched: lags === reads.fetchLags } : []
       }),
     )
-    return byClientAndTopic(growing).map(([one]): Found => {
+    return byClientAndTopic(growing).map(([one]): RuleResult => {
       const { reader, trend, samples, isFetched } = one!
       const [first, last] = [samples[0]!, samples.at(-1)!]
       // A consumer that fetches all there is, but ever more rarely, has no lag right after a response.
@@ -98,12 +107,13 @@ function judgeRewind(reader: Reader, rewind: Rewind): 'reset' | 'uncommitted' | 
   const hasPassed = (committed.value ?? -1) > rewind.offset
   // Clients that back off between attempts need longer for as many. No rebalance explains these.
   const isOwnChoice = committed.value === rewind.offset && reader.lastLookup < rewind.source.frame
-  if (isOwnChoice && rewind.frames.count >= MIN_RESTARTS && rewind.end - rewind.start >= LONG_RECOVERY) return 'stuck'
+  if (isOwnChoice && rewind.frames.count >= MIN_RESTARTS && rewind.end - rewind.start >= LONG_RECOVERY_MICROS)
+    return 'stuck'
   if (rewind.frames.count < MIN_REWINDS && (hasPassed || rewind.restarts < MIN_RESTARTS)) return undefined
   return hasPassed ? 'passed' : 'stuck'
 }
 
-export const readAgain: Rule = ({ list, model }) => ({
+export const readAgain: FindingRule = ({ list, model }) => ({
   review() {
     const repeating = [...model.reads].flatMap((reader) => {
       const kind = reader.rewind && judgeRewind(reader, reader.rewind)
@@ -111,11 +121,11 @@ export const readAgain: Rule = ({ list, model }) => ({
     })
     // Members that replace each other share a rewind.
     const latest = groupBy(repeating, ({ rewind }) => rewind).map((all) => maxBy(all, ({ reader }) => reader.lastFetch))
-    return byClientAndTopic(latest).map((all): Found => {
+    return byClientAndTopic(latest).map((all): RuleResult => {
       const { reader, rewind, kind } = maxBy(all, (one) => one.rewind.frames.count)
       const { client, partition, progress } = reader
       const { start, end, offset, delivered, frames, restarts } = rewind
-      const place = `offset ${offset} of ${partition.name}`
+      const location = `offset ${offset} of ${partition.name}`
       const repeats = `${formatTimes(frames.count + 1)} in ${formatDuration(end - start)}`
       const hasCrashed = model.groups.all
         .get(progress.group ?? '')
@@ -132,7 +142,7 @@ export const readAgain: Rule = ({ list, model }) => ({
           'The log was likely truncated, or the topic created again. Check {offsetReset}.',
         ],
         uncommitted: [
-          `${client.name} read the same records again ${restarts > 1 ? `${formatTimes(restarts)} ` : ''}after a restart, from ${place}: group ${progress.group ?? ''} has no committed offset, and it never commits one.`,
+          `${client.name} read the same records again ${restarts > 1 ? `${formatTimes(restarts)} ` : ''}after a restart, from ${location}: group ${progress.group ?? ''} has no committed offset, and it never commits one.`,
           hasCrashed
             ? 'It ends without leaving the group, so it likely crashes on one of them before its first commit.'
             : hasSetting(client, 'autoCommit')
@@ -140,12 +150,12 @@ export const readAgain: Rule = ({ list, model }) => ({
               : 'Commit after processing.',
         ],
         stuck: [
-          `${client.name} is stuck at ${place}, which it fetched ${repeats}${restarts > 0 ? ', also after restarts' : ''}. It likely fails on that record${restarts === 0 && reader.lastLookup > rewind.source.frame ? ', or needs too long for it' : ''}.`,
+          `${client.name} is stuck at ${location}, which it fetched ${repeats}${restarts > 0 ? ', also after restarts' : ''}. It likely fails on that record${restarts === 0 && reader.lastLookup > rewind.source.frame ? ', or needs too long for it' : ''}.`,
           skipIt,
         ],
-        passed: [`${client.name} fetched ${place} ${repeats} before it got past it.`, skipIt],
+        passed: [`${client.name} fetched ${location} ${repeats} before it got past it.`, skipIt],
       }[kind] as [string, string]
-      const isBrief = (kind === 'passed' || kind === 'stuck') && restarts === 0 && end - start < LONG_DELAY
+      const isBrief = (kind === 'passed' || kind === 'stuck') && restarts === 0 && end - start < LONG_DELAY_MICROS
       return {
         severity: isBrief ? 'info' : 'warning',
         outcome: kind === 'stuck' ? 'open' : kind === 'passed' ? (isBrief ? 'recovered' : 'delayed') : 'duplicated',
@@ -169,7 +179,7 @@ export const readAgain: Rule = ({ list, model }) => ({
 
 const isOutOfRange = ({ error }: Finding): boolean => error === ERROR.OFFSET_OUT_OF_RANGE
 
-export const offsetsSkipped: Rule = ({ list, model }) => ({
+export const offsetsSkipped: FindingRule = ({ list, model }) => ({
   review() {
     const skips = [...model.reads].flatMap((reader) =>
       (reader.skips ?? []).map((skip) => {
@@ -180,7 +190,7 @@ export const offsetsSkipped: Rule = ({ list, model }) => ({
     )
     return byClientAndTopic(skips)
       .flatMap((all) => groupBy(all, ({ reason }) => reason))
-      .map((all): Found => {
+      .map((all): RuleResult => {
         const { reader, from, to, reason, source } = all[0]!
         const { client, partition } = reader
         const total = sumOf(all, (one) => one.to - one.from)
@@ -215,28 +225,28 @@ export const offsetsSkipped: Rule = ({ list, model }) => ({
 })
 
 /** Every transaction holds records back for a moment, and some take a few seconds. */
-const LONG_TRANSACTION = 8e6
-const NOTABLE_TRANSACTION = 1e6
+const LONG_TRANSACTION_MICROS = 8e6
+const NOTABLE_TRANSACTION_MICROS = 1e6
 
-export const openTransaction: Rule = ({ list, model }) => {
-  const ofConsumers = (): Found[] => {
+export const openTransaction: FindingRule = ({ list, model }) => {
+  const ofConsumers = (): RuleResult[] => {
     const waiting = [...model.reads].flatMap((reader) => {
       const { heldBack } = reader
       const length = heldBack ? heldBack.end - heldBack.start : 0
-      return heldBack && length >= (heldBack.isOver ? LONG_TRANSACTION : NOTABLE_TRANSACTION)
+      return heldBack && length >= (heldBack.isOver ? LONG_TRANSACTION_MICROS : NOTABLE_TRANSACTION_MICROS)
         ? { reader, heldBack, length }
         : []
     })
-    return byClientAndTopic(waiting).map((all): Found => {
+    return byClientAndTopic(waiting).map((all): RuleResult => {
       const { reader, heldBack, length } = maxBy(all, (one) => one.length)
       const { client, partition } = reader
       const { start, end, isOver, frames, stableOffset } = heldBack
       const offsets = sumOf(all, (one) => one.heldBack.offsets)
       const open = isOver ? undefined : model.transactions.openOn((one) => one === partition)
-      const owner = open && open.began <= heldBack.start + NOTABLE_TRANSACTION + length ? open : undefined
+      const owner = open && open.began <= heldBack.start + NOTABLE_TRANSACTION_MICROS + length ? open : undefined
       // Then only its timeout can end it.
       const isOrphan =
-        owner?.session !== undefined && (owner.session.connection.closed?.time ?? Infinity) < end - LONG_DELAY
+        owner?.session !== undefined && (owner.session.connection.closed?.time ?? Infinity) < end - LONG_DELAY_MICROS
       const whose = owner
         ? ` It is transaction ${owner.id} of ${owner.session?.client ?? 'a producer'}${isOrphan ? ', whose connection has closed' : ''}.`
         : ''
@@ -245,7 +255,7 @@ export const openTransaction: Rule = ({ list, model }) => {
           ? formatNames(all.map((one) => `${one.reader.partition.name} (${formatNumber(one.heldBack.offsets)})`))
           : `${partition.name} at offset ${stableOffset}`
       return {
-        severity: length >= LONG_TRANSACTION || isOrphan ? 'warning' : 'info',
+        severity: length >= LONG_TRANSACTION_MICROS || isOrphan ? 'warning' : 'info',
         outcome: isOver ? 'delayed' : 'open',
         subject: { kind: 'partition', name: partition.name },
         start,
@@ -267,18 +277,18 @@ export const openTransaction: Rule = ({ list, model }) => {
 
 const UNKNOWN_CLIENT = { id: '', software: undefined, groupProtocol: undefined }
 
-function openInFiles({ name, openTransactions, fileTimestamp, scannedOffset }: Partition): Found | [] {
+function openInFiles({ name, openTransactions, fileTimestamp, scannedOffset }: Partition): RuleResult | [] {
   const open = fileTimestamp < 0 ? [] : [...(openTransactions?.values() ?? [])]
   if (open.length === 0) return []
   const { producerId, firstOffset, timestamp } = open[0]!
   const length = (fileTimestamp - timestamp) * 1000
   const others = open.length > 1 ? ` So ${formatCount(open.length - 1, 'other is', 'others are')}.` : ''
   return {
-    severity: length >= LONG_TRANSACTION ? 'warning' : 'info',
+    severity: length >= LONG_TRANSACTION_MICROS ? 'warning' : 'info',
     outcome: 'open',
     client: '',
     subject: { kind: 'partition', name },
-    what: `A transaction of producer ${producerId} is open at the end of these files: it began at offset ${firstOffset} of ${name}${length >= NOTABLE_TRANSACTION ? `, ${formatDuration(length)} before the last batch` : ''}, and holds back ${formatCount(scannedOffset - firstOffset, 'offset')}.${others}`,
+    what: `A transaction of producer ${producerId} is open at the end of these files: it began at offset ${firstOffset} of ${name}${length >= NOTABLE_TRANSACTION_MICROS ? `, ${formatDuration(length)} before the last batch` : ''}, and holds back ${formatCount(scannedOffset - firstOffset, 'offset')}.${others}`,
     advice: 'Its marker can be in a later segment. If there is none, try kafka-transactions.sh find-hanging.',
     frames: open.map(({ frame }) => frame),
     path: 'batch[0].producerId',

@@ -7,7 +7,7 @@ import { findField, pathOf } from '../../layout/find-field.ts'
 import type { Client } from '../model/parties.ts'
 import { adviseFor } from './settings.ts'
 
-const MAX_MESSAGE = 400
+const MAX_MESSAGE_LENGTH = 400
 
 /** `quote` is empty, or a sentence with a leading space. */
 export function locateError(
@@ -24,7 +24,7 @@ export function locateError(
     (value, at) => at > parent && at < layout.subtreeEnd(parent) && Boolean(value),
   )
   const text = message < 0 ? '' : (layout.value(message) as string).replace(/\.$/, '')
-  return { path: pathOf(layout, row), quote: text && ` The broker says: ${quotedText(text, MAX_MESSAGE)}.` }
+  return { path: pathOf(layout, row), quote: text && ` The broker says: ${quotedText(text, MAX_MESSAGE_LENGTH)}.` }
 }
 
 /** `{name}` is a setting of the client, and `PROTOCOL.` the part of a broker's setting that names the group protocol. */
@@ -75,7 +75,7 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
 ]
 
 /** Without advice of its own, an error has its description from the catalog. */
-export function adviceFor({ code, name }: FrameError, client: Client): string {
+export function adviseOnError({ code, name }: FrameError, client: Client): string {
   const own = ADVICE.find(([pattern]) => pattern.test(name))?.[1]
   if (own === undefined) return MEANINGS.table('errors')?.values[String(code)]?.about ?? "See the broker's log."
   const { groupProtocol = 'classic' } = client

@@ -14,7 +14,7 @@ export interface FindingSubject {
 }
 
 /** Times are in microseconds. Subject, start and end default to the client and to the times of the occurrences. */
-export interface Verdict {
+export interface FindingVerdict {
   readonly severity: FindingSeverity
   readonly outcome: FindingOutcome
   /** What happened, and to which client. */
@@ -38,7 +38,7 @@ export interface Occurrence {
   readonly frame: number
 }
 
-export interface Finding extends Required<Omit<Verdict, 'explains' | 'error' | 'seriousAdvice'>> {
+export interface Finding extends Required<Omit<FindingVerdict, 'explains' | 'error' | 'seriousAdvice'>> {
   readonly error: number | undefined
   /** The code and a number. */
   readonly id: string
@@ -55,14 +55,14 @@ export interface Finding extends Required<Omit<Verdict, 'explains' | 'error' | '
 }
 
 /** Made at the first occurrence of a finding. */
-export interface Draft {
+export interface FindingDraft {
   readonly path?: string | undefined
   /** Called for each report, because later traffic can change the verdict. Undefined if it is not worth reporting. */
-  readonly judge: (frames: readonly number[]) => Verdict | undefined
+  readonly judge: (frames: readonly number[]) => FindingVerdict | undefined
 }
 
 /** A finding that a rule has read from the model. */
-export interface Found extends Verdict {
+export interface RuleResult extends FindingVerdict {
   /** A connection without frames is `~index`. */
   readonly frames: readonly number[]
   /** The number of occurrences, if `frames` is only a sample. */
@@ -72,19 +72,19 @@ export interface Found extends Verdict {
   readonly path?: string | undefined
 }
 
-interface Entry extends Draft {
+interface Entry extends FindingDraft {
   frames: number[]
 }
 
 type Candidate = { -readonly [Key in keyof Finding]: Finding[Key] } & {
-  readonly explains: Verdict['explains']
+  readonly explains: FindingVerdict['explains']
   readonly seriousAdvice: string | undefined
   readonly session: Session
   readonly isWanted: boolean
 }
 
 const MAX_ENTRIES_PER_CODE = 10_000
-const MAX_LISTED = 20
+const MAX_LISTED_OCCURRENCES = 20
 /** Each possible cause is compared with all findings. */
 const MAX_CAUSES_PER_CODE = 200
 
@@ -95,7 +95,7 @@ export class FindingLog {
   omitted = 0
   #omittedEntries = 0
   readonly #byCode = new Map<string, Map<string, Entry>>()
-  readonly #reviews = new Map<string, (() => Iterable<Found>) | undefined>()
+  readonly #reviews = new Map<string, (() => Iterable<RuleResult>) | undefined>()
 
   constructor(
     private readonly list: FrameList,
@@ -103,19 +103,19 @@ export class FindingLog {
   ) {}
 
   /** A code can explain only those that are registered after it. */
-  register(code: string, review: (() => Iterable<Found>) | undefined): void {
+  register(code: string, review: (() => Iterable<RuleResult>) | undefined): void {
     this.#reviews.set(code, review)
   }
 
   /** Occurrences with the same code and key are one finding. */
-  add(code: string, key: string, { connection, frame }: Occurrence, draft: () => Draft): void {
+  add(code: string, key: string, { connection, frame }: Occurrence, draft: () => FindingDraft): void {
     const entries = this.#byCode.get(code) ?? new Map<string, Entry>()
     this.#byCode.set(code, entries)
-    const place = frame < 0 ? ~connection : frame
+    const position = frame < 0 ? ~connection : frame
     const entry = entries.get(key)
-    if (entry) entry.frames.push(place)
+    if (entry) entry.frames.push(position)
     else if (entries.size === MAX_ENTRIES_PER_CODE) this.omitted = ++this.#omittedEntries
-    else entries.set(key, { ...draft(), frames: [place] })
+    else entries.set(key, { ...draft(), frames: [position] })
   }
 
   dropBefore(first: number): void {
@@ -160,21 +160,28 @@ export class FindingLog {
       )
   }
 
-  #judge(code: string): Found[] {
+  #judge(code: string): RuleResult[] {
     return [...(this.#byCode.get(code)?.values() ?? [])].flatMap(({ frames, path, judge }) => {
       const verdict = judge(frames)
       return verdict ? { ...verdict, frames, path } : []
     })
   }
 
-  #complete(code: string, id: string, found: Found, isWanted?: (one: Occurrence) => boolean): Candidate | undefined {
+  #complete(
+    code: string,
+    id: string,
+    found: RuleResult,
+    isWanted?: (one: Occurrence) => boolean,
+  ): Candidate | undefined {
     const { list } = this
-    const locate = (place: number): Occurrence =>
-      place < 0 ? { connection: ~place, frame: -1 } : { connection: list.connection(place), frame: place }
-    const timeOf = (place: number): number => (place < 0 ? (list.connections[~place]!.time ?? 0) : list.time(place))
-    const frames = list.first === 0 ? found.frames : found.frames.filter((place) => place < 0 || place >= list.first)
+    const locate = (position: number): Occurrence =>
+      position < 0 ? { connection: ~position, frame: -1 } : { connection: list.connection(position), frame: position }
+    const timeOf = (position: number): number =>
+      position < 0 ? (list.connections[~position]!.time ?? 0) : list.time(position)
+    const frames =
+      list.first === 0 ? found.frames : found.frames.filter((position) => position < 0 || position >= list.first)
     if (frames.length === 0) return undefined
-    const wanted = isWanted ? frames.filter((place) => isWanted(locate(place))) : frames
+    const wanted = isWanted ? frames.filter((position) => isWanted(locate(position))) : frames
     const session = this.parties.sessionOf(locate(frames[0]!).connection)
     const { severity, outcome, what, advice, error, explains, client = session.client } = found
     const shown = wanted.length > 0 ? wanted : frames
@@ -189,10 +196,10 @@ export class FindingLog {
       error,
       client,
       subject: found.subject ?? { kind: 'client', name: client },
-      start: found.start ?? frames.reduce((min, place) => Math.min(min, timeOf(place)), Infinity),
-      end: found.end ?? frames.reduce((max, place) => Math.max(max, timeOf(place)), -Infinity),
+      start: found.start ?? frames.reduce((min, position) => Math.min(min, timeOf(position)), Infinity),
+      end: found.end ?? frames.reduce((max, position) => Math.max(max, timeOf(position)), -Infinity),
       count: shown.length === found.frames.length ? (found.count ?? shown.length) : shown.length,
-      occurrences: shown.slice(0, MAX_LISTED).map(locate),
+      occurrences: shown.slice(0, MAX_LISTED_OCCURRENCES).map(locate),
       path: found.path,
       explains,
       seriousAdvice: found.seriousAdvice,

@@ -6,8 +6,8 @@ import type { Group, GroupMember } from '../model/members.ts'
 import type { Client, Session } from '../model/parties.ts'
 import type { Rebalance } from '../model/rebalances.ts'
 import { isMembershipError } from '../usual-errors.ts'
-import type { Finding, Found } from './finding-log.ts'
-import { formatTimes, groupBy, maxBy, type Rule } from './rule.ts'
+import type { Finding, RuleResult } from './finding-log.ts'
+import { formatTimes, groupBy, maxBy, type FindingRule } from './rule.ts'
 import { adviseFor, hasSetting } from './settings.ts'
 
 /**
@@ -19,7 +19,7 @@ const explainsIn =
   (other: Finding, { party }: Session): boolean =>
     party.group === name && (codes.includes(other.code) || isMembershipError(other.error))
 
-const EFFECTS: readonly string[] = ['rebalance-loop', 'read-again', 'consumer-lag']
+const EFFECT_CODES: readonly string[] = ['rebalance-loop', 'read-again', 'consumer-lag']
 
 const memberPath = ({ protocol }: Group): string => (protocol === 'classic' ? 'body.GroupId' : 'body.MemberEpoch')
 
@@ -29,7 +29,7 @@ const pollFaster = (client: Client): string =>
     `${hasSetting(client, 'pollRecords') ? 'Lower {pollRecords}' : 'Poll more often'}, or raise {pollInterval}.`,
   )
 
-export const pollIntervalExceeded: Rule = ({ model }) => ({
+export const pollIntervalExceeded: FindingRule = ({ model }) => ({
   review: () =>
     [...model.groups.all.values()].flatMap((group) => {
       const latestJoins = new Map(
@@ -45,7 +45,7 @@ export const pollIntervalExceeded: Rule = ({ model }) => ({
         one.departure!.time - (one.lastJoin ?? 0) >= intervalOf(one) * 1000 &&
         (latestJoins.get(one.session!)?.joined!.frame ?? -1) > one.departure!.frame
       const late = group.members.filter((one) => one.departure?.how === 'left' && (saysSo(one) || isLikely(one)))
-      return groupBy(late, ({ session }) => session!.party).map((members): Found => {
+      return groupBy(late, ({ session }) => session!.party).map((members): RuleResult => {
         const { session, client, departure } = members[0]!
         const pollIntervalMs = intervalOf(members[0]!)
         const isCertain = saysSo(members[0]!)
@@ -61,25 +61,26 @@ export const pollIntervalExceeded: Rule = ({ model }) => ({
           advice: pollFaster(session!.party),
           frames: members.map((one) => one.departure!.frame),
           path: isCertain ? 'body.Members[0].Reason' : memberPath(group),
-          explains: explainsIn(group, EFFECTS),
+          explains: explainsIn(group, EFFECT_CODES),
         }
       })
     }),
 })
 
 /** The default of group.min.session.timeout.ms, for members whose own timeout is unknown. */
-const MIN_SESSION_TIMEOUT = 6e6
+const MIN_SESSION_TIMEOUT_MICROS = 6e6
 
-export const sessionTimedOut: Rule = ({ model }) => ({
+export const sessionTimedOut: FindingRule = ({ model }) => ({
   review: () =>
     [...model.groups.all.values()].flatMap((group) => {
       const silenceOf = ({ departure, lastAccepted = Infinity }: GroupMember): number => departure!.time - lastAccepted
       const silent = group.members.filter(
         (one) =>
           one.departure?.how === 'expelled' &&
-          silenceOf(one) >= (one.sessionTimeoutMs === undefined ? MIN_SESSION_TIMEOUT : one.sessionTimeoutMs * 1000),
+          silenceOf(one) >=
+            (one.sessionTimeoutMs === undefined ? MIN_SESSION_TIMEOUT_MICROS : one.sessionTimeoutMs * 1000),
       )
-      return groupBy(silent, ({ session }) => session?.party).map((members): Found => {
+      return groupBy(silent, ({ session }) => session?.party).map((members): RuleResult => {
         const longest = maxBy(members, silenceOf)
         const { client, session, sessionTimeoutMs } = longest
         const limit =
@@ -95,7 +96,7 @@ export const sessionTimedOut: Rule = ({ model }) => ({
           advice: adviseFor(session!.party, 'Check it for long pauses and its network, or raise {sessionTimeout}.'),
           frames: members.map((one) => one.departure!.frame),
           path: 'body.ErrorCode',
-          explains: explainsIn(group, EFFECTS),
+          explains: explainsIn(group, EFFECT_CODES),
         }
       })
     }),
@@ -136,14 +137,14 @@ function longestChain({ members }: Group): readonly Ending[] {
     const same = unreplaced.findLastIndex((one) => one.member.client === member.client)
     const [replaced] = unreplaced.splice(same, 1)
     if (!replaced) continue
-    const chain = [...(chains.get(replaced.member) ?? []).slice(-MAX_CHAIN), replaced]
+    const chain = [...(chains.get(replaced.member) ?? []).slice(-MAX_CHAIN_LENGTH), replaced]
     chains.set(member, chain)
     if (chain.length > longest.length) longest = chain
   }
   return longest
 }
 
-const MAX_CHAIN = 200
+const MAX_CHAIN_LENGTH = 200
 const MIN_CRASHES = 2
 const MIN_RESTARTS = 3
 /**
@@ -151,10 +152,10 @@ const MIN_RESTARTS = 3
  */
 const MIN_IDLE_REBALANCES = 5
 /** A group that is stable for twice the default of max.poll.interval.ms is in no loop. */
-const STABLE = 600e6
+const MIN_STABLE_MICROS = 600e6
 
-export const rebalanceLoop: Rule = ({ list, model, notes }) => {
-  const ofRestarts = (group: Group): Found | undefined => {
+export const rebalanceLoop: FindingRule = ({ list, model, notes }) => {
+  const ofRestarts = (group: Group): RuleResult | undefined => {
     const chain = longestChain(group)
     const crashes = chain.filter(({ hasVanished }) => hasVanished).length
     const [start, end] = [chain[0]?.time ?? 0, chain.at(-1)?.time ?? 0]
@@ -166,7 +167,7 @@ export const rebalanceLoop: Rule = ({ list, model, notes }) => {
     const isOneProcess = chain.every(({ member }) => member.session === chain[0]!.member.session)
     if (
       (crashes < MIN_CRASHES && (chain.length < MIN_RESTARTS || !(hasBystander || isOneProcess))) ||
-      end - start > STABLE * chain.length
+      end - start > MIN_STABLE_MICROS * chain.length
     )
       return undefined
     const { session, client } = chain.at(-1)!.member
@@ -189,10 +190,10 @@ export const rebalanceLoop: Rule = ({ list, model, notes }) => {
       ),
       count: chain.length,
       path: 'header',
-      explains: explainsIn(group, EFFECTS),
+      explains: explainsIn(group, EFFECT_CODES),
     }
   }
-  const ofRejoins = (group: Group, rebalances: readonly Rebalance[]): Found | undefined => {
+  const ofRejoins = (group: Group, rebalances: readonly Rebalance[]): RuleResult | undefined => {
     const changes = group.members
       .flatMap(({ joined, departure }) => [joined?.frame ?? -1, departure?.frame ?? -1])
       .sort((a, b) => a - b)
@@ -205,7 +206,7 @@ export const rebalanceLoop: Rule = ({ list, model, notes }) => {
     const frames = run.map(({ first }) => first)
     if (run.length < MIN_IDLE_REBALANCES - 1) return undefined
     const length = list.time(frames.at(-1)!) - list.time(frames[0]!)
-    if (length > STABLE * run.length) return undefined
+    if (length > MIN_STABLE_MICROS * run.length) return undefined
     const starters = groupBy(frames, (frame) => model.parties.sessionOf(list.connection(frame)).client)
     const { client } = model.parties.sessionOf(list.connection(maxBy(starters, (own) => own.length)[0]!))
     const reason = run.findLast((one) => one.reason !== undefined)?.reason
@@ -218,7 +219,7 @@ export const rebalanceLoop: Rule = ({ list, model, notes }) => {
       advice: 'Check whether it changes its subscription, or asks for rebalances.',
       frames,
       path: memberPath(group),
-      explains: explainsIn(group, EFFECTS),
+      explains: explainsIn(group, EFFECT_CODES),
     }
   }
   return {

@@ -10,8 +10,8 @@ import { partitionKey } from '../../nested/values/partitioners.ts'
 import { forEachKey } from '../../records/walk-records.ts'
 import type { Session } from '../model/parties.ts'
 import type { OpenedBatch } from '../summary/record-loads.ts'
-import type { Draft } from './finding-log.ts'
-import type { Rule, SeenFrame } from './rule.ts'
+import type { FindingDraft } from './finding-log.ts'
+import type { FindingRule, SeenFrame } from './rule.ts'
 
 interface SeenKey {
   readonly key: Uint8Array
@@ -24,7 +24,7 @@ interface SeenKey {
 const MAX_KEYS = 50_000
 const MAX_KEY_BYTES = 256
 /** With fewer, some hash fits almost any partition by chance. */
-const MIN_TELLING_PARTITIONS = 10
+const MIN_PARTITIONS_FOR_GUESS = 10
 
 function formatKey(key: Uint8Array): string {
   const text = utf8Decode(key)
@@ -33,18 +33,18 @@ function formatKey(key: Uint8Array): string {
     : quotedText(text, 60)
 }
 
-export const keyInTwoPartitions: Rule = ({ notes, report }) => {
+export const keyInTwoPartitions: FindingRule = ({ notes, report }) => {
   const keys = new Map<number, SeenKey>()
-  const draft = (frame: SeenFrame, { offset, set }: OpenedBatch, record: number, first: SeenKey): Draft => {
+  const draft = (frame: SeenFrame, { offset, set }: OpenedBatch, record: number, first: SeenKey): FindingDraft => {
     const layout = decodeListedFrame(frame)
     const topic = notes.topicOf(set.topic)
     const isOneClient =
       first.session.client === frame.session.client && first.session.software === frame.session.software
     const count = notes.partitionCount(set.topic)
-    const places = [first, { partition: set.partition, session: frame.session }].map(
+    const destinations = [first, { partition: set.partition, session: frame.session }].map(
       ({ partition, session: { client } }) => {
         const fitting =
-          count < (isOneClient ? MIN_TELLING_PARTITIONS : 1)
+          count < (isOneClient ? MIN_PARTITIONS_FOR_GUESS : 1)
             ? []
             : partitionKey(first.key, count).filter((one) => one.partition === partition)
         const hashes = fitting.map((one) => `${one.client}'s ${one.algorithm}`).join(' or ')
@@ -56,10 +56,10 @@ export const keyInTwoPartitions: Rule = ({ notes, report }) => {
     )
     const verdict = {
       // One client can choose partitions itself, on purpose.
-      severity: !isOneClient || places.every(({ fits }) => fits) ? 'warning' : 'info',
+      severity: !isOneClient || destinations.every(({ fits }) => fits) ? 'warning' : 'info',
       outcome: 'failed',
       subject: { kind: 'topic', name: topic },
-      what: `${isSecretTopic(topic) ? 'One key' : `Key ${formatKey(first.key)}`} of ${topic} went to ${places.map(({ text }) => text).join(' and to ')}, so its records have no order.`,
+      what: `${isSecretTopic(topic) ? 'One key' : `Key ${formatKey(first.key)}`} of ${topic} went to ${destinations.map(({ text }) => text).join(' and to ')}, so its records have no order.`,
       advice:
         "Use one partitioner everywhere: partitioner=murmur2_random in librdkafka matches the Java client's default. Adding partitions also moves keys.",
     } as const

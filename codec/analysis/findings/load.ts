@@ -6,8 +6,8 @@ import { countDeclared } from '../facts/frame-facts.ts'
 import { fieldPath } from '../model/observed.ts'
 import type { Client } from '../model/parties.ts'
 import { Samples } from '../model/samples.ts'
-import type { Found } from './finding-log.ts'
-import { groupBy, maxBy, type Rule, sumOf } from './rule.ts'
+import type { RuleResult } from './finding-log.ts'
+import { groupBy, maxBy, type FindingRule, sumOf } from './rule.ts'
 import { adviseFor, hasSetting, settingOf } from './settings.ts'
 
 const MIN_SMALL_REQUESTS = 30
@@ -15,11 +15,11 @@ const MAX_RECORDS_PER_BATCH = 2
 /** A quarter of the default batch.size. */
 const MAX_SMALL_BYTES = 4096
 /** Records that are further apart would not share a batch with any usual linger.ms. */
-const MAX_LINGER = 100_000
+const MAX_LINGER_MICROS = 100_000
 /** Requests a second. Fewer are a trivial load. */
 const MIN_COSTLY_RATE = 50
 
-export const smallBatches: Rule = ({ list, notes, report }) => {
+export const smallBatches: FindingRule = ({ list, notes, report }) => {
   const clients = new Map<
     string,
     { requests: number; batches: number; records: number; quick: number; time: number; busy: number }
@@ -39,7 +39,7 @@ export const smallBatches: Rule = ({ list, notes, report }) => {
       allRequests++
       sums.batches += batches
       sums.records += countDeclared(facts)
-      if (isSmall && time - sums.time < MAX_LINGER) {
+      if (isSmall && time - sums.time < MAX_LINGER_MICROS) {
         sums.quick++
         sums.busy += time - sums.time
       }
@@ -75,7 +75,7 @@ const MAX_RECORDS_PER_PRODUCER = 20
 /** The Java client numbers the producers of a process, and applications append UUIDs. */
 const applicationOf = ({ name, host }: Client): string => `${host} ${name.replace(/[\da-f-]{32,36}$|\d{1,20}$/i, '')}`
 
-export const producerChurn: Rule = ({ list, model }) => {
+export const producerChurn: FindingRule = ({ list, model }) => {
   /** By client: the responses that gave it a producer id, and the first Produce request of each connection. */
   const starts = new Map<Client, Record<'ids' | 'connections', Samples<number>>>()
   const producing = new WeakSet<object>()
@@ -94,7 +94,7 @@ export const producerChurn: Rule = ({ list, model }) => {
       if (apiKey === API.InitProducerId && facts.errors.length === 0) startsOf(session.party).ids.add(index)
     },
     review: () =>
-      groupBy(starts.keys(), applicationOf).flatMap((clients): Found | [] => {
+      groupBy(starts.keys(), applicationOf).flatMap((clients): RuleResult | [] => {
         const ids = sumOf(clients, (one) => starts.get(one)!.ids.count)
         const frames = clients.flatMap((one) => starts.get(one)![ids > 0 ? 'ids' : 'connections'].list())
         const sessions = frames.flatMap((frame) =>
@@ -134,9 +134,9 @@ export const producerChurn: Rule = ({ list, model }) => {
 
 const MIN_HOT_RECORDS = 200
 
-export const hotPartition: Rule = ({ list, model }) => ({
+export const hotPartition: FindingRule = ({ list, model }) => ({
   review: () =>
-    model.partitions.topics.flatMap(({ name, partitions }): Found | [] => {
+    model.partitions.topics.flatMap(({ name, partitions }): RuleResult | [] => {
       const all = [...partitions.values()]
       const count = Math.max(all.length, model.topics.partitionCounts.get(name) ?? 0)
       const total = sumOf(all, ({ produced }) => produced)
@@ -190,23 +190,27 @@ class Flood {
 /** Requests a second. */
 const MIN_POLL_RATE = 30
 /** A response that comes sooner has not waited. */
-const NO_WAIT = 20_000
+const MIN_POLL_WAIT_MICROS = 20_000
 
-export const busyPolling: Rule = ({ list }) => {
+export const busyPolling: FindingRule = ({ list }) => {
   const polls = new Map<Client, { readonly flood: Flood; maxWait: number }>()
   return {
     apis: [API.Fetch],
     response({ facts, asked, session: { party }, request, time }) {
       if (!asked || countDeclared(facts) > 0 || facts.errors.length > 0 || asked.replicaId >= 0) return
       // A response with only a marker, or with news of the high watermark, comes early too.
-      if (time - list.time(request) >= NO_WAIT || (asked.facts.maxWait * 1000 >= NO_WAIT && asked.minBytes > 0)) return
+      if (
+        time - list.time(request) >= MIN_POLL_WAIT_MICROS ||
+        (asked.facts.maxWait * 1000 >= MIN_POLL_WAIT_MICROS && asked.minBytes > 0)
+      )
+        return
       if (!polls.has(party)) setBounded(polls, party, { flood: new Flood(), maxWait: 0 })
       polls.get(party)!.flood.add(request, time, MIN_POLL_RATE)
       polls.get(party)!.maxWait = asked.facts.maxWait
     },
     review: () =>
-      [...polls].flatMap(([client, { flood, maxWait }]): Found | [] => {
-        const waits = maxWait * 1000 >= NO_WAIT
+      [...polls].flatMap(([client, { flood, maxWait }]): RuleResult | [] => {
+        const waits = maxWait * 1000 >= MIN_POLL_WAIT_MICROS
         if (flood.duration === 0) return []
         return {
           severity: 'warning',
@@ -228,14 +232,14 @@ export const busyPolling: Rule = ({ list }) => {
 
 /** A client that retries after the default backoff of 100 ms sends half as many. */
 const MIN_STORM_RATE = 20
-const MIN_STORM_DURATION = 2e6
+const MIN_STORM_MICROS = 2e6
 const STORM_ADVICE: Readonly<Record<number, string>> = {
   [API.Metadata]: 'Reuse the client and its metadata, and check {metadataAge} and {retryBackoff}.',
   [API.OffsetCommit]: 'Commit once for each batch of records or each few seconds, not for each record.',
   [API.FindCoordinator]: 'Reuse the client, which remembers its coordinator, and check {retryBackoff}.',
 }
 
-export const requestStorm: Rule = () => {
+export const requestStorm: FindingRule = () => {
   const floods = new Map<Client, Map<number, Flood>>()
   return {
     apis: Object.keys(STORM_ADVICE).map(Number),
@@ -247,8 +251,8 @@ export const requestStorm: Rule = () => {
     },
     review: () =>
       [...floods].flatMap(([client, own]) =>
-        [...own].flatMap(([apiKey, { duration, frames, rate }]): Found | [] =>
-          duration < MIN_STORM_DURATION || client.node !== undefined
+        [...own].flatMap(([apiKey, { duration, frames, rate }]): RuleResult | [] =>
+          duration < MIN_STORM_MICROS || client.node !== undefined
             ? []
             : {
                 severity: rate >= 2 * MIN_STORM_RATE ? 'warning' : 'info',

@@ -9,17 +9,25 @@ import type { Client } from '../model/parties.ts'
 import { NO_LEADER, type Partition, type Topic } from '../model/partitions.ts'
 import { isDeduplicated, isOutcomeUnknown, type Resend, type Write } from '../model/writes.ts'
 import { locateError } from './error-text.ts'
-import type { Found } from './finding-log.ts'
-import { groupBy, isWithin, LONG_RECOVERY, maxBy, type Rule, type SeenFrame, sumOf } from './rule.ts'
+import type { RuleResult } from './finding-log.ts'
+import {
+  groupBy,
+  isWithinMargin,
+  LONG_RECOVERY_MICROS,
+  maxBy,
+  type FindingRule,
+  type SeenFrame,
+  sumOf,
+} from './rule.ts'
 import { adviseFor, hasSetting } from './settings.ts'
 
 /** A later close is an idle timeout or a restart. */
-const MAX_CLOSE_DELAY = 10e6
+const MAX_CLOSE_DELAY_MICROS = 10e6
 
-export const acks0ConnectionClosed: Rule = ({ list, model, factsOf, markLost, report }) => ({
+export const acks0ConnectionClosed: FindingRule = ({ list, model, factsOf, markLost, report }) => ({
   close(session, time) {
     const index = session.unconfirmed
-    if (index < list.first || time - list.time(index) > MAX_CLOSE_DELAY) return false
+    if (index < list.first || time - list.time(index) > MAX_CLOSE_DELAY_MICROS) return false
     markLost(index)
     return report({ session, index }, '', () => ({
       path: 'body.Acks',
@@ -50,7 +58,7 @@ interface Duplicate {
   readonly certainty: 'seen' | 'likely' | 'possible'
 }
 
-export const duplicateRecords: Rule = ({ list, model }) => {
+export const duplicateRecords: FindingRule = ({ list, model }) => {
   const judge = (resend: Resend): Duplicate | [] => {
     const { attempts, unaccounted, storedAt } = resend
     const last = attempts.at(-1)!
@@ -73,7 +81,7 @@ export const duplicateRecords: Rule = ({ list, model }) => {
   }
   return {
     review: () =>
-      groupBy(model.writes.resends.flatMap(judge), ({ doubtful }) => doubtful.session.party).map((all): Found => {
+      groupBy(model.writes.resends.flatMap(judge), ({ doubtful }) => doubtful.session.party).map((all): RuleResult => {
         const first = maxBy(all, ({ certainty }) => ['possible', 'likely', 'seen'].indexOf(certainty))
         const { doubtful, offsets, certainty, resend } = first
         const { session, partition, error, producerId, records, request, place } = doubtful
@@ -82,14 +90,14 @@ export const duplicateRecords: Rule = ({ list, model }) => {
         const count = sumOf(own, (one) => one.doubtful.records)
         const after = error?.name ?? `no response from ${model.brokers.nameOf(session.listener)}`
         const isRun = offsets.every((offset, i) => offset === offsets[0]! + i * records)
-        const places =
+        const offsetList =
           records === 1 && isRun && offsets.length > 2
             ? `${offsets[0]!} to ${offsets.at(-1)!}`
             : formatNames(offsets.map(String))
         const verb = { seen: 'duplicated', likely: 'likely duplicated', possible: 'may have duplicated' }[certainty]
         const evidence =
           certainty === 'seen'
-            ? `${own.length > 1 ? 'one batch' : records > 1 ? 'their batch' : 'it'} is at offsets ${places} of ${partition.name}. It was resent after ${after}`
+            ? `${own.length > 1 ? 'one batch' : records > 1 ? 'their batch' : 'it'} is at offsets ${offsetList} of ${partition.name}. It was resent after ${after}`
             : `it resent a batch for ${partition.name} after ${after}, which leaves open whether it was stored`
         const [start, end] = [
           all[0]!.doubtful.time,
@@ -115,7 +123,7 @@ export const duplicateRecords: Rule = ({ list, model }) => {
           path: fieldPath(list, { frame: request, field: 'Records', place }),
           explains: (other) =>
             certainty !== 'possible' &&
-            isWithin(other, start, end) &&
+            isWithinMargin(other, start, end) &&
             (other.code.startsWith('slow-') ||
               (other.client === party.name &&
                 (['retries', 'closed-by-broker'].includes(other.code) ||
@@ -127,7 +135,7 @@ export const duplicateRecords: Rule = ({ list, model }) => {
 
 const FENCING_ERRORS: readonly (number | undefined)[] = [ERROR.INVALID_PRODUCER_EPOCH, ERROR.PRODUCER_FENCED]
 
-export const producerFenced: Rule = ({ list, model, report }) => ({
+export const producerFenced: FindingRule = ({ list, model, report }) => ({
   error(frame, { code, name }) {
     const { session, asked, time } = frame
     const transaction = model.transactions.all.get(asked?.facts.groups[0] ?? '')
@@ -178,11 +186,11 @@ export const producerFenced: Rule = ({ list, model, report }) => ({
 })
 
 /** A client needs a moment to act on metadata, and other requests are on their way. */
-const REACTION_TIME = 1e6
+const REACTION_MICROS = 1e6
 
-export const staleLeader: Rule = ({ list, model, report }) => {
+export const staleLeader: FindingRule = ({ list, model, report }) => {
   /** The latest Metadata response that gave a client the current leaders of a topic. */
-  const told = new WeakMap<Client, Map<Topic, number>>()
+  const lastMetadata = new WeakMap<Client, Map<Topic, number>>()
   const failures = new WeakMap<object, Failure[]>()
   /** True if it is known by now that another broker leads the partition. */
   const check = (frame: SeenFrame, partition: Partition, failure?: Failure): boolean => {
@@ -191,9 +199,10 @@ export const staleLeader: Rule = ({ list, model, report }) => {
     const { value: known = NO_LEADER, frame: since } = partition.leader
     const isOther = known !== NO_LEADER && known !== node
     if (node === undefined || (!isOther && !failure) || session.party.node !== undefined) return false
-    const news = told.get(session.party)?.get(partition.topic) ?? -1
+    const news = lastMetadata.get(session.party)?.get(partition.topic) ?? -1
     const hasMoved =
-      model.partitions.leaderChanges.at(-1) !== undefined && list.time(request) - partition.leader.time < REACTION_TIME
+      model.partitions.leaderChanges.at(-1) !== undefined &&
+      list.time(request) - partition.leader.time < REACTION_MICROS
     const wasKnown = isOther && news >= since && news < request && !hasMoved
     if (failure && !failures.get(session.party)?.includes(failure))
       failures.set(session.party, [...(failures.get(session.party) ?? []).slice(-100), failure])
@@ -206,7 +215,7 @@ export const staleLeader: Rule = ({ list, model, report }) => {
           return undefined
         const all = failure ? failures.get(session.party)! : []
         const isRepaired = failure !== undefined && all.every(({ repairedAt }) => repairedAt !== undefined)
-        const isLong = all.some(({ start, end }) => end - start >= LONG_RECOVERY)
+        const isLong = all.some(({ start, end }) => end - start >= LONG_RECOVERY_MICROS)
         return {
           // Every client learns of a new leader through one failed request.
           severity: isLong || (wasKnown && !isRepaired) ? 'warning' : 'info',
@@ -234,8 +243,8 @@ export const staleLeader: Rule = ({ list, model, report }) => {
     request: (frame) => void frame.details.recordSets.some((set) => check(frame, model.partitions.of(set))),
     response({ apiKey, details, session: { party }, index }) {
       if (apiKey !== API.Metadata) return
-      const topics = told.get(party) ?? new Map<Topic, number>()
-      told.set(party, topics)
+      const topics = lastMetadata.get(party) ?? new Map<Topic, number>()
+      lastMetadata.set(party, topics)
       let stale: Topic | undefined
       for (const row of details.rows) {
         const { topic, leader } = model.partitions.of(row)

@@ -9,13 +9,13 @@ import { isBroken } from '../../layout/problem.ts'
 import { inRange } from '../../schema/versions.ts'
 import type { Session } from '../model/parties.ts'
 import { locateError } from './error-text.ts'
-import { failure, isWithin, type Rule, type SeenFrame } from './rule.ts'
+import { failureDraft, isWithinMargin, type FindingRule, type SeenFrame } from './rule.ts'
 import { hasSetting, settingOf } from './settings.ts'
 
 export const titleOf = (list: FrameList, frame: number): string =>
   `${apiName(list.apiKey(frame))} v${String(list.version(frame))}`
 
-export const malformedFrame: Rule = ({ list, model: { parties }, listenerOf, report }) => {
+export const malformedFrame: FindingRule = ({ list, model: { parties }, listenerOf, report }) => {
   const lastMalformed = new WeakMap<Session, number>()
   /** A side that cannot parse a frame normally closes the connection. */
   const isTolerated = (frame: number): boolean =>
@@ -55,7 +55,7 @@ export const malformedFrame: Rule = ({ list, model: { parties }, listenerOf, rep
       if (session.connection.protocol !== 'other' || session.listener.lastResponse === -Infinity)
         return session.pending >= 0 && (lastMalformed.get(session) ?? -1) >= parties.oldestPending(session)
       return report({ session, index: -1 }, session.broker, () =>
-        failure(
+        failureDraft(
           () =>
             `A client at ${session.host} sent bytes that are not a Kafka request, and ${listenerOf(session)} closed the connection.`,
           'Check for an HTTP client or health check on this port. A request starts with its size as a big-endian int32.',
@@ -65,10 +65,10 @@ export const malformedFrame: Rule = ({ list, model: { parties }, listenerOf, rep
   }
 }
 
-export const unsupportedVersion: Rule = ({ list, model: { parties }, report }) => {
+export const unsupportedVersion: FindingRule = ({ list, model: { parties }, report }) => {
   const found = (session: Session, index: number, evidence: string, path = 'header.apiVersion'): true =>
     report({ session, index }, titleOf(list, index), () =>
-      failure(
+      failureDraft(
         () => `${session.client} sends ${titleOf(list, index)}, ${evidence}`,
         `Upgrade the older side${hasSetting(session.party, 'apiVersion') ? `, or change ${settingOf(session.party, 'apiVersion')}` : ', and let the client negotiate versions'}.`,
         path,
@@ -111,7 +111,7 @@ const QUOTAS: Readonly<Record<string, string>> = {
   DeleteTopics: 'controller_mutation_rate',
 }
 
-export const throttled: Rule = ({ list, factsOf, report }) => ({
+export const throttled: FindingRule = ({ list, factsOf, report }) => ({
   response(frame) {
     if (frame.facts.throttle === 0 || frame.details.isMalformed) return
     const { apiKey, session } = frame
@@ -126,7 +126,7 @@ export const throttled: Rule = ({ list, factsOf, report }) => ({
         explains: (other) =>
           other.code === 'consumer-lag' &&
           other.client === session.client &&
-          isWithin(other, list.time(frames[0]!), list.time(frames.at(-1)!)),
+          isWithinMargin(other, list.time(frames[0]!), list.time(frames.at(-1)!)),
       }),
     }))
   },

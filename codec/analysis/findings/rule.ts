@@ -10,7 +10,7 @@ import type { Session } from '../model/parties.ts'
 import type { SeenFrame } from '../model/seen-frame.ts'
 import type { ConversationNotes } from '../notes.ts'
 import type { OpenedBatch } from '../summary/record-loads.ts'
-import type { Draft, Finding, Found } from './finding-log.ts'
+import type { FindingDraft, Finding, RuleResult } from './finding-log.ts'
 
 export type { SeenFrame }
 
@@ -27,14 +27,14 @@ export interface RuleContext {
   readonly report: (
     at: Pick<SeenFrame, 'session' | 'index'>,
     key: string,
-    draft: () => Draft,
+    draft: () => FindingDraft,
     isShared?: boolean,
   ) => true
 }
 
 export interface RuleHooks {
   /** Judges the model as it is now. */
-  readonly review?: () => Iterable<Found>
+  readonly review?: () => Iterable<RuleResult>
   /** The APIs for which `request` and `response` are called; by default all. */
   readonly apis?: readonly number[]
   readonly request?: (frame: SeenFrame) => void
@@ -50,34 +50,34 @@ export interface RuleHooks {
 }
 
 /** Called once for each conversation. */
-export type Rule = (context: RuleContext) => RuleHooks
+export type FindingRule = (context: RuleContext) => RuleHooks
 
 /** A response that is this late is a long delay. */
-export const LONG_DELAY = 2.5e6
+export const LONG_DELAY_MICROS = 2.5e6
 /**
  * A failure that takes this long to repair is a long delay too. Clients back off for up to a second between attempts.
  */
-export const LONG_RECOVERY = 5e6
+export const LONG_RECOVERY_MICROS = 5e6
 /** How far an effect can be from its cause. */
-export const NEAR = 5e6
+export const EFFECT_MARGIN_MICROS = 5e6
 
 /** The codes of the findings that a client gets when its connections keep failing. */
-export const RECONNECTING: readonly string[] = ['closed-by-broker', 'retries', 'producer-churn', 'request-storm']
+export const RECONNECT_CODES: readonly string[] = ['closed-by-broker', 'retries', 'producer-churn', 'request-storm']
 
 /** The draft for a failure that later traffic cannot repair. `what` is called late, when more brokers have names. */
-export const failure = (what: () => string, advice: string, path?: string): Draft => ({
+export const failureDraft = (what: () => string, advice: string, path?: string): FindingDraft => ({
   path,
   judge: () => ({
     severity: 'error',
     outcome: 'failed',
     what: what(),
     advice,
-    explains: (other, _, { client }) => other.client === client && RECONNECTING.includes(other.code),
+    explains: (other, _, { client }) => other.client === client && RECONNECT_CODES.includes(other.code),
   }),
 })
 
-export const isWithin = ({ start, end }: Pick<Finding, 'start' | 'end'>, from: number, to: number): boolean =>
-  start >= from - NEAR && end <= to + NEAR
+export const isWithinMargin = ({ start, end }: Pick<Finding, 'start' | 'end'>, from: number, to: number): boolean =>
+  start >= from - EFFECT_MARGIN_MICROS && end <= to + EFFECT_MARGIN_MICROS
 
 /** `once`, `twice`, `3 times`. */
 export const formatTimes = (count: number): string => ['once', 'twice'][count - 1] ?? `${formatNumber(count)} times`

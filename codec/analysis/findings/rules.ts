@@ -18,7 +18,7 @@ import { keyInTwoPartitions } from './keys.ts'
 import { busyPolling, hotPartition, producerChurn, requestStorm, smallBatches } from './load.ts'
 import { acks0ConnectionClosed, duplicateRecords, producerFenced, staleLeader } from './producers.ts'
 import { malformedFrame, throttled, unsupportedVersion } from './requests.ts'
-import type { Rule } from './rule.ts'
+import type { FindingRule } from './rule.ts'
 import {
   saslFailed,
   saslNotEnabled,
@@ -29,7 +29,7 @@ import {
 } from './security.ts'
 import { tlsFailed } from './tls.ts'
 
-export const RULES: Readonly<Record<string, Rule>> = {
+export const FINDING_RULES: Readonly<Record<string, FindingRule>> = {
   'broker-down': brokerDown,
   'tls-failed': tlsFailed,
   'tls-required': tlsRequired,

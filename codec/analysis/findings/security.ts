@@ -7,11 +7,11 @@ import { bodyOf } from '../../conversation/message-body.ts'
 import { isTlsAlert } from '../outcome.ts'
 import { HANDSHAKE_APIS, type Session } from '../model/parties.ts'
 import { locateError } from './error-text.ts'
-import { failure, RECONNECTING, type Rule, type SeenFrame } from './rule.ts'
+import { failureDraft, RECONNECT_CODES, type FindingRule, type SeenFrame } from './rule.ts'
 import { familyOf, hasSetting, settingOf } from './settings.ts'
 
 /** A broker that rejects a request closes within this time. */
-const PROMPT = 5e6
+const MAX_REJECT_DELAY_MICROS = 5e6
 /** Lower ports belong to other services. */
 const MIN_PORT = 1024
 
@@ -19,13 +19,17 @@ const MIN_PORT = 1024
 const useProtocol = ({ party }: Session, protocol: string, otherwise: string): string =>
   hasSetting(party, 'securityProtocol') ? `Set ${settingOf(party, 'securityProtocol')} to ${protocol}` : otherwise
 
-export const tlsRequired: Rule = ({ list, listenerOf, report }) => {
+export const tlsRequired: FindingRule = ({ list, listenerOf, report }) => {
   const found = (session: Session, evidence: string): true => {
     session.isExplained = true
     const what = (): string =>
       `${session.client} connects without TLS to ${listenerOf(session)}, which requires it: ${evidence}.`
     return report({ session, index: session.last }, session.broker, () =>
-      failure(what, `${useProtocol(session, 'SSL or SASL_SSL', 'Turn on TLS')}, or use a plaintext listener.`, 'size'),
+      failureDraft(
+        what,
+        `${useProtocol(session, 'SSL or SASL_SSL', 'Turn on TLS')}, or use a plaintext listener.`,
+        'size',
+      ),
     )
   }
   return {
@@ -41,7 +45,7 @@ export const tlsRequired: Rule = ({ list, listenerOf, report }) => {
   }
 }
 
-export const tlsToPlaintext: Rule = ({ listenerOf, report }) => ({
+export const tlsToPlaintext: FindingRule = ({ listenerOf, report }) => ({
   close(session) {
     const { connection, listener, broker } = session
     const isPlaintext = listener.hasPlaintext === true
@@ -50,7 +54,7 @@ export const tlsToPlaintext: Rule = ({ listenerOf, report }) => ({
     const protocol =
       listener.security === 'sasl' ? 'SASL_PLAINTEXT' : listener.security ? 'PLAINTEXT' : 'PLAINTEXT or SASL_PLAINTEXT'
     return report({ session, index: -1 }, broker, () =>
-      failure(
+      failureDraft(
         () =>
           `A client at ${session.host} uses TLS with ${listenerOf(session)}, which is ${isPlaintext ? '' : 'likely '}a plaintext listener: the broker closed the connection after the ClientHello.`,
         `Connect with the security protocol ${protocol}, or to a TLS listener.`,
@@ -59,14 +63,14 @@ export const tlsToPlaintext: Rule = ({ listenerOf, report }) => ({
   },
 })
 
-export const saslNotEnabled: Rule = ({ listenerOf, report }) => ({
+export const saslNotEnabled: FindingRule = ({ listenerOf, report }) => ({
   error(frame, { code, name }) {
     const { session } = frame
     if (frame.apiKey !== API.SaslHandshake || code !== ERROR.ILLEGAL_SASL_STATE || session.listener.security === 'sasl')
       return false
     session.isExplained = true
     return report(frame, session.broker, () =>
-      failure(
+      failureDraft(
         () => `${session.client} tries SASL on ${listenerOf(session)}, where it is not enabled (${name}).`,
         `${useProtocol(session, session.connection.tls ? 'SSL' : 'PLAINTEXT', 'Turn off SASL')}, or connect to a SASL listener.`,
         'body.ErrorCode',
@@ -83,7 +87,7 @@ const nonceIn = (frame: SeenFrame): string | undefined =>
     utf8Decode(bodyOf<{ authBytes: Uint8Array }>(frame).authBytes ?? new Uint8Array(0)),
   )?.[1]
 
-export const saslFailed: Rule = ({ list, listenerOf, report }) => {
+export const saslFailed: FindingRule = ({ list, listenerOf, report }) => {
   const nonces = new WeakMap<Session, string>()
   const hasOtherNonce = new WeakSet<Session>()
   return {
@@ -104,7 +108,7 @@ export const saslFailed: Rule = ({ list, listenerOf, report }) => {
       session.isExplained = true
       if (hasOtherNonce.has(session))
         return report({ session, index: frame.request }, 'nonce', () =>
-          failure(
+          failureDraft(
             () =>
               `${client} failed SCRAM authentication at ${listenerOf(session)}: it returns another nonce than the broker sent, so its password was not checked.`,
             familyOf(party) === 'librdkafka'
@@ -119,7 +123,7 @@ export const saslFailed: Rule = ({ list, listenerOf, report }) => {
         const advice = mechanisms
           ? `Set ${settingOf(party, 'saslMechanism')} to ${mechanisms.join(' or ') || 'an enabled mechanism'}, or extend the broker's sasl.enabled.mechanisms.`
           : checkCredentials(session)
-        return failure(
+        return failureDraft(
           () => `${client} failed SASL authentication at ${listenerOf(session)} (${name}).${quote}`,
           advice,
           path,
@@ -132,7 +136,7 @@ export const saslFailed: Rule = ({ list, listenerOf, report }) => {
       if (last < 0 || list.isResponse(last)) return false
       if (list.kind(last) !== 'sasl-token' && list.apiKey(last) !== API.SaslAuthenticate) return false
       return report({ session, index: last }, '', () =>
-        failure(
+        failureDraft(
           () =>
             `${client} likely failed SASL authentication: ${listenerOf(session)} closed the connection after its token.`,
           checkCredentials(session),
@@ -144,16 +148,17 @@ export const saslFailed: Rule = ({ list, listenerOf, report }) => {
 
 /** The broker starts the lifetime a little before its response is captured. */
 const LIFETIME_SHARE = 0.98
-const MIN_LIFETIME = 1e6
-const AT_ONCE = 200_000
+const MIN_LIFETIME_MICROS = 1e6
+const MAX_EXPIRY_DELAY_MICROS = 200_000
 
-export const saslSessionExpired: Rule = ({ list, model: { parties }, listenerOf, report }) => ({
+export const saslSessionExpired: FindingRule = ({ list, model: { parties }, listenerOf, report }) => ({
   // A broker notices it at the next request (KIP-368).
   close(session, time) {
     const { login, last, client } = session
-    if (!login || login.lifetime === 0 || list.isResponse(last) || time - list.time(last) > AT_ONCE) return false
+    if (!login || login.lifetime === 0 || list.isResponse(last) || time - list.time(last) > MAX_EXPIRY_DELAY_MICROS)
+      return false
     const { lifetime } = login
-    if (time - login.time < (lifetime === undefined ? MIN_LIFETIME : LIFETIME_SHARE * lifetime)) return false
+    if (time - login.time < (lifetime === undefined ? MIN_LIFETIME_MICROS : LIFETIME_SHARE * lifetime)) return false
     report({ session, index: Math.max(login.frame, list.first) }, '', () => ({
       path: lifetime === undefined ? 'body.ErrorCode' : 'body.SessionLifetimeMs',
       judge(frames) {
@@ -161,7 +166,7 @@ export const saslSessionExpired: Rule = ({ list, model: { parties }, listenerOf,
         const end = closes.reduce((a, b) => Math.max(a, b))
         const age = closes.reduce((min, close, i) => Math.min(min, close - list.time(frames[i]!)), Infinity)
         // Connections that all close at one time have another cause.
-        if (lifetime === undefined && closes.every((close) => end - close < MIN_LIFETIME)) return undefined
+        if (lifetime === undefined && closes.every((close) => end - close < MIN_LIFETIME_MICROS)) return undefined
         return {
           severity: 'warning',
           outcome: 'failed',
@@ -172,7 +177,7 @@ export const saslSessionExpired: Rule = ({ list, model: { parties }, listenerOf,
               : `${client} does not re-authenticate: ${listenerOf(session)} closed its connection when its SASL session had expired, after a lifetime of ${formatDuration(lifetime)}.`,
           advice:
             "Upgrade to a client that re-authenticates (KIP-368), or raise the broker's connections.max.reauth.ms.",
-          explains: (other) => other.client === client && RECONNECTING.includes(other.code),
+          explains: (other) => other.client === client && RECONNECT_CODES.includes(other.code),
         }
       },
     }))
@@ -181,11 +186,11 @@ export const saslSessionExpired: Rule = ({ list, model: { parties }, listenerOf,
   },
 })
 
-export const saslRequired: Rule = ({ list, model: { parties }, listenerOf, report }) => {
+export const saslRequired: FindingRule = ({ list, model: { parties }, listenerOf, report }) => {
   const found = (session: Session, index: number, evidence: string, path: string | undefined): true => {
     const likely = session.listener.security === 'sasl' ? '' : 'likely '
     session.isExplained = true
-    const draft = failure(
+    const draft = failureDraft(
       () => `${session.client} does not authenticate, but ${listenerOf(session)} ${likely}requires SASL: ${evidence}.`,
       `${useProtocol(session, session.connection.tls ? 'SASL_SSL' : 'SASL_PLAINTEXT', 'Turn on SASL')}, with a mechanism and credentials.`,
       path,
@@ -210,7 +215,8 @@ export const saslRequired: Rule = ({ list, model: { parties }, listenerOf, repor
       found(frame.session, frame.index, `the broker responded with ${name}`, locateError(frame, code).path),
     close(session, time) {
       const request = parties.oldestPending(session)
-      if (request < 0 || session.hasSasl || session.hasWorked || time - list.time(request) > PROMPT) return false
+      if (request < 0 || session.hasSasl || session.hasWorked || time - list.time(request) > MAX_REJECT_DELAY_MICROS)
+        return false
       const apiKey = list.apiKey(request)
       const { security } = session.listener
       // In a capture that begins later, the login is missing for another reason.

@@ -5,7 +5,7 @@ export const CLIENT_FAMILIES = ['java', 'librdkafka', 'sarama', 'franz-go', 'kaf
 export type ClientFamily = (typeof CLIENT_FAMILIES)[number]
 
 /** How each family is recognised: by its software name in ApiVersions, or by its default client id. */
-const SIGNS: Readonly<Record<ClientFamily, readonly [software: RegExp, clientId: RegExp]>> = {
+const FAMILY_PATTERNS: Readonly<Record<ClientFamily, readonly [software: RegExp, clientId: RegExp]>> = {
   java: [/^apache-kafka-java$/, /^(?:producer|adminclient|consumer-.+)-\d+$/],
   librdkafka: [/rdkafka|^confluent-kafka-(?:python|go|dotnet|javascript)/, /^rdkafka$/],
   sarama: [/^sarama$/, /^sarama$/],
@@ -53,7 +53,9 @@ export type Setting = keyof typeof SETTINGS
 type Named = Pick<Client, 'id' | 'software' | 'groupProtocol'>
 
 export const familyOf = ({ id, software }: Named): ClientFamily | undefined =>
-  CLIENT_FAMILIES.find((family) => (software ? SIGNS[family][0].test(software.name) : SIGNS[family][1].test(id)))
+  CLIENT_FAMILIES.find((family) =>
+    software ? FAMILY_PATTERNS[family][0].test(software.name) : FAMILY_PATTERNS[family][1].test(id),
+  )
 
 /** Under the newer group protocols the broker has these settings, and a client that sets them does not start. */
 function brokerSetting({ groupProtocol = 'classic' }: Named, setting: Setting): string | undefined {

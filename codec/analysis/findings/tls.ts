@@ -3,7 +3,7 @@ import { setBounded } from '../../conversation/bounded-collections.ts'
 import { capitalise, formatCount, formatNames } from '../../bytes/quantities.ts'
 import type { TlsFailure } from '../../net/byte-stream.ts'
 import type { Session } from '../model/parties.ts'
-import type { Rule } from './rule.ts'
+import type { FindingRule } from './rule.ts'
 
 interface Alert {
   readonly name: string
@@ -12,7 +12,7 @@ interface Alert {
   readonly advice?: string
 }
 
-const TRUST = "Add the CA that signed it to the other side's trust store."
+const TRUST_ADVICE = "Add the CA that signed it to the other side's trust store."
 
 /** RFC 8446, section 6.2. */
 const ALERTS: Readonly<Record<number, Alert>> = {
@@ -37,7 +37,7 @@ const ALERTS: Readonly<Record<number, Alert>> = {
     certificate: 'it does not trust it, or it has expired or names another host',
     advice: 'Check its CA, dates and names.',
   },
-  48: { name: 'unknown_ca', certificate: 'it does not trust its CA', advice: TRUST },
+  48: { name: 'unknown_ca', certificate: 'it does not trust its CA', advice: TRUST_ADVICE },
   70: {
     name: 'protocol_version',
     advice: "Enable a TLS version on the client that is in the broker's ssl.enabled.protocols.",
@@ -84,7 +84,7 @@ function describe(
 
 const MIN_REPEATS = 3
 
-export const tlsFailed: Rule = ({ list, model, listenerOf, report }) => {
+export const tlsFailed: FindingRule = ({ list, model, listenerOf, report }) => {
   /** Hosts and listeners with a connection that got beyond the handshake. */
   const served = new Map<string, true>()
   return {
@@ -96,17 +96,17 @@ export const tlsFailed: Rule = ({ list, model, listenerOf, report }) => {
       if (!failure) return
       session.isExplained = true
       const key = [session.host, failure.by, failure.alert].join()
-      const judge = (places: readonly number[]) => {
+      const judge = (positions: readonly number[]) => {
         // Without a readable alert, it can be a broker that was stopping, or a health check.
         const isDoubtful = failure.hasAlert
-          ? failure.by === 'broker' && served.has(pair) && places.length < MIN_REPEATS
-          : served.has(pair) || places.length < MIN_REPEATS
+          ? failure.by === 'broker' && served.has(pair) && positions.length < MIN_REPEATS
+          : served.has(pair) || positions.length < MIN_REPEATS
         if (failure.alert === undefined && isDoubtful) return undefined
-        const sessions = places.map((place) => model.parties.sessionOf(~place))
+        const sessions = positions.map((position) => model.parties.sessionOf(~position))
         const listeners = [...new Map(sessions.map((one) => [one.listener, one])).values()].map(listenerOf)
-        const [what, advice] = describe(session, listeners, failure, places.length)
+        const [what, advice] = describe(session, listeners, failure, positions.length)
         const subject = { kind: 'broker', name: session.broker } as const
-        const end = list.connections[~places.at(-1)!]?.closed?.time ?? closed?.time
+        const end = list.connections[~positions.at(-1)!]?.closed?.time ?? closed?.time
         return {
           severity: 'error',
           outcome: 'failed',

@@ -11,20 +11,20 @@ import {
   name,
   offsets,
   partitions,
-  type Pick,
+  type Picker,
   records,
-  says,
-  valueOf,
+  fixedText,
+  fieldValue,
   when,
-  words,
+  spaced,
 } from './picks.ts'
 
-type Sides = readonly [request: readonly Pick[], response: readonly Pick[]]
+type Sides = readonly [request: readonly Picker[], response: readonly Picker[]]
 
-const known = (names: string, as?: string): Pick => field(names, { unless: [-1], ...(as !== undefined && { as }) })
+const known = (names: string, as?: string): Picker => field(names, { unless: [-1], ...(as !== undefined && { as }) })
 const isZero = (value: unknown): boolean => value === 0
-const ifAccepted = (...picks: readonly Pick[]): Pick => when('ErrorCode', isZero, ...picks)
-const ifRejected = (...picks: readonly Pick[]): Pick => when('ErrorCode', (code) => code !== 0, ...picks)
+const ifAccepted = (...picks: readonly Picker[]): Picker => when('ErrorCode', isZero, ...picks)
+const ifRejected = (...picks: readonly Picker[]): Picker => when('ErrorCode', (code) => code !== 0, ...picks)
 
 const NEW_LEADER = ifRejected(each('CurrentLeader', known('LeaderId'), known('LeaderEpoch')))
 const EPOCH = known('ProducerEpoch|V3AndBelowProducerEpoch', 'epoch')
@@ -32,12 +32,16 @@ const COMMITTED = partitions(field('CommittedOffset', { as: 'at' }))
 const QUORUM_LEADER = [known('LeaderId'), known('LeaderEpoch')]
 const ACKNOWLEDGED = each(
   'AcknowledgementBatches',
-  words(field('AcknowledgeTypes', { as: '', table: 'acknowledge-types' }), offsets),
+  spaced(field('AcknowledgeTypes', { as: '', table: 'acknowledge-types' }), offsets),
 )
 const SHARE_SESSION = when('ShareSessionEpoch', (epoch) => Number(epoch) <= 0, field('ShareSessionEpoch'))
 const SHARE_STATES = each(
   'StateBatches',
-  words(offsets, field('DeliveryState', { as: '', table: 'delivery-states' }), field('DeliveryCount', { as: 'count' })),
+  spaced(
+    offsets,
+    field('DeliveryState', { as: '', table: 'delivery-states' }),
+    field('DeliveryCount', { as: 'count' }),
+  ),
 )
 const JOINS = when('MemberEpoch', isZero, name('GroupId'))
 
@@ -68,7 +72,7 @@ const API_FIELDS: Readonly<Record<string, Sides>> = {
           known('HighWatermark'),
           when(
             'LastStableOffset',
-            (offset, place) => offset !== valueOf(place, 'HighWatermark'),
+            (offset, context) => offset !== fieldValue(context, 'HighWatermark'),
             known('LastStableOffset'),
           ),
         ),
@@ -82,7 +86,7 @@ const API_FIELDS: Readonly<Record<string, Sides>> = {
   ListOffsets: [[partitions(field('Timestamp', { as: '', table: 'list-offsets' }))], [partitions(known('Offset'))]],
   Metadata: [[each('Topics', name('Name'))], [partitions(field('LeaderId'))]],
   OffsetForLeaderEpoch: [[partitions(field('LeaderEpoch'))], [partitions(known('EndOffset'))]],
-  ApiVersions: [[words(name('ClientSoftwareName'), name('ClientSoftwareVersion'))], [count('ApiKeys', 'API')]],
+  ApiVersions: [[spaced(name('ClientSoftwareName'), name('ClientSoftwareVersion'))], [count('ApiKeys', 'API')]],
   SaslHandshake: [[name('Mechanism')], [ifRejected(field('Mechanisms'))]],
   SaslAuthenticate: [[], [field('SessionLifetimeMs', { unless: [0] })]],
   CreateTopics: [[each('Topics', name('Name'))], []],
@@ -96,7 +100,9 @@ const API_FIELDS: Readonly<Record<string, Sides>> = {
     ],
     [
       known('GenerationId'),
-      ifAccepted(when('Leader', (id, place) => id === valueOf(place, 'MemberId'), says('Leader', 'leader'))),
+      ifAccepted(
+        when('Leader', (id, context) => id === fieldValue(context, 'MemberId'), fixedText('Leader', 'leader')),
+      ),
       count('Members', 'member'),
     ],
   ],
@@ -130,7 +136,7 @@ const API_FIELDS: Readonly<Record<string, Sides>> = {
     [
       partitions(
         records,
-        each('AcquiredRecords', words(says('FirstOffset', 'acquired'), offsets), field('DeliveryCount')),
+        each('AcquiredRecords', spaced(fixedText('FirstOffset', 'acquired'), offsets), field('DeliveryCount')),
         NEW_LEADER,
       ),
     ],
@@ -161,8 +167,8 @@ const API_FIELDS: Readonly<Record<string, Sides>> = {
     [partitions(ifAccepted(field('Isr'), field('LeaderId')))],
   ],
   AllocateProducerIds: [[], [field('ProducerIdStart')]],
-  Envelope: [[words(field('apiKey', { as: '', table: 'api-keys' }), each('RequestData', byDefault))], []],
+  Envelope: [[spaced(field('apiKey', { as: '', table: 'api-keys' }), each('RequestData', byDefault))], []],
 }
 
-export const picksOf = (api: string, isResponse: boolean): readonly Pick[] =>
+export const picksOf = (api: string, isResponse: boolean): readonly Picker[] =>
   API_FIELDS[api]?.[Number(isResponse)] ?? [isResponse ? firstCount : byDefault]

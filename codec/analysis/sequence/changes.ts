@@ -53,7 +53,7 @@ export const FORGOTTEN = 2
 export type Mention = typeof NAMED | typeof CHANGED | typeof FORGOTTEN
 
 /** A partition, or a group or transactional id that the facts of the frame lack. */
-export type Subject = Partition | string
+export type MentionedSubject = Partition | string
 
 /** The latest offsets that were fetched or returned for a partition on one connection. */
 interface Fetched {
@@ -69,10 +69,10 @@ const SHARE_STATE_APIS: readonly number[] = [
   API.WriteShareGroupState,
 ]
 /** The fields of heartbeats that are null unless they have changed. */
-const NEWS = ['topicPartitions', 'subscribedTopicNames', 'subscribedTopicRegex', 'assignment', 'activeTasks']
-const BROKER_STATE = ['wantFence', 'wantShutDown', 'isFenced', 'shouldShutDown']
+const CHANGE_FIELDS = ['topicPartitions', 'subscribedTopicNames', 'subscribedTopicRegex', 'assignment', 'activeTasks']
+const BROKER_STATE_FIELDS = ['wantFence', 'wantShutDown', 'isFenced', 'shouldShutDown']
 /** A key of `__transaction_state` has a version and a length before the transactional id. */
-const KEY_HEAD = 4
+const KEY_PREFIX_BYTES = 4
 
 export class FrameChanges {
   readonly memberships = new Memberships()
@@ -82,8 +82,8 @@ export class FrameChanges {
   readonly #starts = new Ints()
   /** The index of a subject, times 4, plus how it is named. */
   readonly #mentions = new Ints()
-  readonly #subjects: Subject[] = []
-  readonly #indices = new Map<Subject, number>()
+  readonly #subjects: MentionedSubject[] = []
+  readonly #indices = new Map<MentionedSubject, number>()
   readonly #fetched: (Map<Partition, Fetched> | undefined)[] = []
   /** By API and side: a hash of what the client has last sent or received. */
   readonly #last = new WeakMap<Client, number[]>()
@@ -94,7 +94,7 @@ export class FrameChanges {
   constructor(private readonly model: ClusterModel) {}
 
   /** Adds the frame that the model has just consumed. */
-  take(frame: SeenFrame): void {
+  add(frame: SeenFrame): void {
     if (this.#flags.length === 0) this.#first = frame.index
     const start = this.#mentions.length
     this.#starts.push(start + this.#droppedMentions)
@@ -109,7 +109,7 @@ export class FrameChanges {
   }
 
   /** Visits the subjects that a frame names, and returns their number. */
-  forEachMention(frame: number, visit: (subject: Subject, how: Mention) => void): number {
+  forEachMention(frame: number, visit: (subject: MentionedSubject, how: Mention) => void): number {
     const at = frame - this.#first
     if (at < 0 || at >= this.#flags.length) return 0
     const start = (this.#starts.at(at) - this.#droppedMentions) | 0
@@ -137,15 +137,15 @@ export class FrameChanges {
     const isSame = isRequest ? this.#isRepeated(frame, details.bodyHash) : frame.history?.lastChange !== index
     const same = isSame ? SAME : 0
     if (apiKey === API.Fetch || apiKey === API.ShareFetch)
-      return same | (isRequest ? this.#takeFetchRequest(frame) : this.#takeFetchResponse(frame))
-    if (apiKey in GROUP_PROTOCOLS) this.memberships.takeGroupFrame(frame)
-    if (apiKey === API.WriteTxnMarkers && isRequest) this.#takeMarkers(frame)
+      return same | (isRequest ? this.#judgeFetchRequest(frame) : this.#judgeFetchResponse(frame))
+    if (apiKey in GROUP_PROTOCOLS) this.memberships.addGroupFrame(frame)
+    if (apiKey === API.WriteTxnMarkers && isRequest) this.#mentionMarkers(frame)
     if (SHARE_STATE_APIS.includes(apiKey) && isRequest)
       this.#mention(bodyOf<{ groupId: string }>(frame).groupId ?? '', NAMED)
     for (const row of details.rows) this.#mention(this.model.partitions.of(row), NAMED)
     const kind = foldKindOf(apiKey)
     if (kind === undefined) return same
-    if (apiKey === API.BrokerHeartbeat) return this.#takeBrokerHeartbeat(frame)
+    if (apiKey === API.BrokerHeartbeat) return this.#judgeBrokerHeartbeat(frame)
     const isQuiet =
       kind === 'heartbeats'
         ? frame.history?.lastChange !== index && (apiKey === API.Heartbeat || !hasNews(frame))
@@ -171,14 +171,14 @@ export class FrameChanges {
     return this.#isRepeated(frame, hash)
   }
 
-  #takeBrokerHeartbeat(frame: SeenFrame): number {
+  #judgeBrokerHeartbeat(frame: SeenFrame): number {
     const body = bodyOf<Record<string, boolean>>(frame)
-    const state = BROKER_STATE.reduce((bits, name) => 2 * bits + Number(body[name] === true), 0)
+    const state = BROKER_STATE_FIELDS.reduce((bits, name) => 2 * bits + Number(body[name] === true), 0)
     const isKnown = this.#isRepeated(frame, state, frame.index === frame.request ? 2 : 1)
     return (isKnown ? QUIET : 0) | (body.wantShutDown === true ? SHUTDOWN : 0)
   }
 
-  #takeFetchRequest(frame: SeenFrame): number {
+  #judgeFetchRequest(frame: SeenFrame): number {
     const { rows, forgotten, sessionEpoch } = frame.details
     const isShared = frame.apiKey === API.ShareFetch
     let isQuiet = forgotten.length === 0
@@ -193,11 +193,11 @@ export class FrameChanges {
     }
     for (let at = 0; at < forgotten.length; at += 2)
       this.#mention(this.model.partitions.of({ topic: forgotten[at]!, partition: forgotten[at + 1]! }), FORGOTTEN)
-    if (frame.details.replicaId < 0) this.memberships.takeFetch(frame, this.model)
+    if (frame.details.replicaId < 0) this.memberships.addFetch(frame, this.model)
     return (isQuiet ? QUIET : 0) | (!isShared && sessionEpoch <= 0 ? FULL_FETCH : 0)
   }
 
-  #takeFetchResponse(frame: SeenFrame): number {
+  #judgeFetchResponse(frame: SeenFrame): number {
     let isQuiet = true
     for (const row of frame.details.rows) {
       const partition = this.model.partitions.of(row)
@@ -208,7 +208,7 @@ export class FrameChanges {
       fetched.stableOffset = row.stableOffset
       isQuiet &&= !isNew
       this.#mention(partition, isNew ? CHANGED : NAMED)
-      if (row.end > row.start && partition.topic.name === '__transaction_state') this.#takeTransactionLog(frame, row)
+      if (row.end > row.start && partition.topic.name === '__transaction_state') this.#mentionTransactionLog(frame, row)
     }
     return isQuiet ? QUIET : 0
   }
@@ -221,7 +221,7 @@ export class FrameChanges {
   }
 
   /** Markers name their transaction only by its producer id. */
-  #takeMarkers(frame: SeenFrame): void {
+  #mentionMarkers(frame: SeenFrame): void {
     for (const { producerId } of bodyOf<{ markers: { producerId: bigint }[] }>(frame).markers ?? []) {
       const transaction = this.model.transactions.byProducerId.get(Number(producerId))
       if (transaction) this.#mention(transaction.id, CHANGED)
@@ -229,18 +229,18 @@ export class FrameChanges {
   }
 
   /** Followers replicate the coordinator's states. */
-  #takeTransactionLog({ bytes }: SeenFrame, row: PartitionRow): void {
+  #mentionTransactionLog({ bytes }: SeenFrame, row: PartitionRow): void {
     for (const batch = this.#batches.open(bytes, row.start, row.end); batch.next();) {
       if (batch.isLegacy || batch.isCompressed) continue
       const records = bytes.subarray(batch.start + BATCH_HEADER, Math.min(row.end, batch.start + batch.size))
       forEachKey(records, (start, end) => {
-        const id = utf8Decode(records.subarray(start + KEY_HEAD, end))
+        const id = utf8Decode(records.subarray(start + KEY_PREFIX_BYTES, end))
         if (this.model.transactions.all.has(id)) this.#mention(id, CHANGED)
       })
     }
   }
 
-  #mention(subject: Subject, how: Mention): void {
+  #mention(subject: MentionedSubject, how: Mention): void {
     let index = this.#indices.get(subject)
     if (index === undefined) this.#indices.set(subject, (index = this.#subjects.push(subject) - 1))
     this.#mentions.push(4 * index + how)
@@ -250,5 +250,5 @@ export class FrameChanges {
 /** Whether the heartbeat of a consumer, share or streams group joins, leaves, or says more than "still here". */
 function hasNews(frame: SeenFrame): boolean {
   const body = bodyOf<Record<string, unknown>>(frame)
-  return Number(body.memberEpoch) <= 0 || NEWS.some((name) => (body[name] ?? null) !== null)
+  return Number(body.memberEpoch) <= 0 || CHANGE_FIELDS.some((name) => (body[name] ?? null) !== null)
 }

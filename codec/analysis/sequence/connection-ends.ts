@@ -29,7 +29,7 @@ export const endTitle = (connection: Connection): string =>
   `${connection.closed?.reset === true ? 'Reset' : 'Closed'} by the ${connection.closed?.by === 'broker' ? 'broker' : 'client'}`
 
 /** Whether the client closed it while it waited for a response to something other than a poll. */
-export function isAbandoned({ notes, list }: ConversationAnalysis, { index }: Connection): boolean {
+export function isClosedWhileWaiting({ notes, list }: ConversationAnalysis, { index }: Connection): boolean {
   const { parties } = notes.model
   const request = parties.oldestPending(parties.sessionOf(index))
   return request >= 0 && foldKindOf(list.apiKey(request)) === undefined
@@ -53,7 +53,7 @@ export function withoutRoutineCloses(
     (connection) =>
       connection.closed?.by !== 'client' ||
       failureOf(connection) !== undefined ||
-      isAbandoned(analysis, connection) ||
+      isClosedWhileWaiting(analysis, connection) ||
       (!lanes.isFromBroker(connection.index) && connection.closed.time === lastEnd.get(clientOf(connection))),
   )
 }

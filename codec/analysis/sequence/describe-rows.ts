@@ -21,11 +21,11 @@ import { hasFailed, lacksResponse, OUTCOME_LABELS, outcomeOf } from '../outcome.
 import { isRoutineError } from '../usual-errors.ts'
 import { picksOf } from './api-fields.ts'
 import { CHANGED, foldKindOf, QUIET } from './changes.ts'
-import { endTimeOf, endTitle, failureOf, isAbandoned } from './connection-ends.ts'
-import type { ArrowRow, FoldRow, FrameRange, Label, LabelPart, SequenceRow } from './diagram.ts'
+import { endTimeOf, endTitle, failureOf, isClosedWhileWaiting } from './connection-ends.ts'
+import type { ArrowRow, FoldRow, FrameRange, ArrowLabel, LabelPart, SequenceRow } from './diagram.ts'
 import { PROXIES } from './lanes.ts'
-import { join, partitionsIn, type Place, text } from './picks.ts'
-import { HELD_AFTER, type Sequence } from './sequence.ts'
+import { join, partitionsIn, type PickContext, text } from './picks.ts'
+import { MIN_HELD_MICROS, type Sequence } from './sequence.ts'
 
 /** Undefined for a frame that was not read. Its arrow then has only what the analysis knows. */
 export type BytesOf = (frame: number) => Uint8Array | undefined
@@ -78,13 +78,13 @@ function describeFold(sequence: Sequence, range: FrameRange, isOpen: boolean): O
     byApi.set(2 * apiKey + Number(isEmpty), (byApi.get(2 * apiKey + Number(isEmpty)) ?? 0) + 1)
   })
   const apis = [...byApi].sort((a, b) => b[1] - a[1])
-  const words = apis
+  const texts = apis
     .slice(0, MAX_FOLDED_APIS)
     .map(([key, count]) => `${formatCount(count, '', '')}${key & 1 ? 'empty ' : ''}${apiName(key >> 1)}`)
   const others = apis.slice(MAX_FOLDED_APIS).reduce((sum, [, count]) => sum + count, 0)
-  if (others > 0) words.push(formatCount(others, 'other'))
+  if (others > 0) texts.push(formatCount(others, 'other'))
   const span = list.time(range[1]) - list.time(range[0])
-  const title = [span > 0 ? formatDuration(span) : '', words.join(', ')].filter(Boolean).join(': ')
+  const title = [span > 0 ? formatDuration(span) : '', texts.join(', ')].filter(Boolean).join(': ')
   return { kind: 'fold', isOpen, title, counts, stateFrame: isOpen ? range[0] - 1 : range[1] }
 }
 
@@ -118,7 +118,7 @@ function describeClose({ rows, list, lanes, analysis }: Sequence, row: number): 
   const isByBroker = failure === undefined && closed?.by === 'broker'
   const { parties } = analysis.notes.model
   const pending = parties.oldestPending(parties.sessionOf(index))
-  const isOwed = pending >= 0 && (isByBroker || isAbandoned(analysis, connection))
+  const isOwed = pending >= 0 && (isByBroker || isClosedWhileWaiting(analysis, connection))
   return {
     kind: 'close',
     exchange: -1,
@@ -143,19 +143,21 @@ function describeArrow(sequence: Sequence, row: number, kind: ArrowRow['kind'], 
   const connection = lanes.linkOf(frame)
   const [client, broker] = [lanes.clientOf(connection), lanes.brokerOf(connection)]
   const latency = request < 0 || response < 0 ? 0 : list.time(response) - list.time(request)
-  const asked = kind === 'response' ? undefined : labelOf(sequence, request, bytesOf(request))
-  const answered =
-    kind === 'request' || response < 0 ? undefined : labelOf(sequence, response, bytesOf(response), asked?.only)
+  const requestLabel = kind === 'response' ? undefined : labelOf(sequence, request, bytesOf(request))
+  const responseLabel =
+    kind === 'request' || response < 0 ? undefined : labelOf(sequence, response, bytesOf(response), requestLabel?.only)
   const remarks = [
     kind !== 'response' && exchange.notes().some((note) => note.kind === 'retry') ? [text('retry')] : [],
-    kind === 'request' && rows.hasBar(row) && latency > HELD_AFTER ? [text(`held for ${formatDuration(latency)}`)] : [],
+    kind === 'request' && rows.hasBar(row) && latency > MIN_HELD_MICROS
+      ? [text(`held for ${formatDuration(latency)}`)]
+      : [],
   ]
   const isMissing = lacksResponse(exchange)
   const outcome = OUTCOME_LABELS[outcomeOf(exchange)]
   const errors = analysis.factsOf(response)?.errors ?? []
   const isExcused = errors.length > 0 && errors.every(({ code }) => isRoutine(analysis, response, code))
   const isFailed = kind !== 'request' && (isMissing || (hasFailed(exchange) && !isExcused))
-  const missing: Label = { frame: -1, parts: [{ kind: isFailed ? 'error' : 'text', text: outcome }] }
+  const missing: ArrowLabel = { frame: -1, parts: [{ kind: isFailed ? 'error' : 'text', text: outcome }] }
   const total = count > 1 ? totalOf(sequence, [frame, last]) : undefined
   const isToken = list.kind(frame) === 'sasl-token'
   return {
@@ -167,11 +169,14 @@ function describeArrow(sequence: Sequence, row: number, kind: ArrowRow['kind'], 
     title: isToken ? 'SASL token' : list.apiKey(frame) < 0 ? 'Unknown' : apiName(list.apiKey(frame)),
     count,
     client: lanes.sharedName(connection),
-    request: asked && { frame: request, parts: join([total ?? asked.parts, ...remarks]) },
+    request: requestLabel && { frame: request, parts: join([total ?? requestLabel.parts, ...remarks]) },
     response:
       kind !== 'request' && outcome !== '' && outcome !== OUTCOME_LABELS['one-way']
         ? missing
-        : answered && { frame: response, parts: total ? answered.errors : orNoError(answered.parts, kind) },
+        : responseLabel && {
+            frame: response,
+            parts: total ? responseLabel.errors : orNoError(responseLabel.parts, kind),
+          },
     isFailed,
   }
 }
@@ -258,9 +263,9 @@ function labelOf(
   })
   const isPreferred = (name: string): boolean => scope?.prefers?.(name) ?? name === options.partitionOf?.(frame)
   const rank = (name: string): number => 2 * Number(isPreferred(name)) + Number(changed.has(name))
-  const place: Place = { layout, row, topicName: analysis.notes.topicName, rank, known }
-  const picked = picksOf(apiName(apiKey), isResponse).map((pick) => pick(place))
-  const named = isResponse ? [] : partitionsIn(place)
+  const context: PickContext = { layout, row, topicName: analysis.notes.topicName, rank, known }
+  const picked = picksOf(apiName(apiKey), isResponse).map((pick) => pick(context))
+  const named = isResponse ? [] : partitionsIn(context)
   const best = named.reduce((max, { name }) => Math.max(max, rank(name)), 0)
   const shown = named.filter(({ name }) => rank(name) === best)
   return { parts: join([errors, ...picked, truncated]), errors, only: shown.length === 1 ? shown[0]!.name : undefined }

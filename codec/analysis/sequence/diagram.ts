@@ -29,7 +29,7 @@ export interface LabelPart {
 }
 
 /** The deciding values of a frame. The texts of its parts, joined, are the whole label. */
-export interface Label {
+export interface ArrowLabel {
   /** -1 if there is no such frame, as for `no response`. */
   readonly frame: number
   readonly parts: readonly LabelPart[]
@@ -73,8 +73,8 @@ export interface ArrowRow extends RowBase {
   readonly count: number
   /** The client, if its lane is shared. */
   readonly client: string | undefined
-  readonly request: Label | undefined
-  readonly response: Label | undefined
+  readonly request: ArrowLabel | undefined
+  readonly response: ArrowLabel | undefined
   readonly isFailed: boolean
 }
 
@@ -90,10 +90,10 @@ export interface FoldRow extends RowBase {
 
 export type SequenceRow = ArrowRow | FoldRow
 
-export const labelText = (label: Label | undefined): string => label?.parts.map(({ text }) => text).join('') ?? ''
+export const labelText = (label: ArrowLabel | undefined): string => label?.parts.map(({ text }) => text).join('') ?? ''
 
 /** Removes the middle of a long name: names differ at their ends, where a partition has its number too. */
-export function shortName(name: string, maxLetters: number): string {
+export function shortenMiddle(name: string, maxLetters: number): string {
   if (name.length <= maxLetters) return name
   const [head, tail] = [name.slice(0, maxLetters / 2), name.slice(1 - maxLetters / 2)]
   return `${head.replace(/[\ud800-\udbff]$/, '')}…${tail.replace(/^[\udc00-\udfff]/, '')}`
@@ -110,14 +110,14 @@ export function rowText(row: SequenceRow, lanes: readonly Lane[]): string {
     return kind === 'client' ? (row.client ?? name) : name
   })
   const [request, response] = [labelText(row.request), labelText(row.response)]
-  const words =
+  const description =
     row.kind === 'close'
       ? [arrowTitle(row), request].filter(Boolean).join(', ')
       : row.kind === 'response'
         ? `${arrowTitle(row)} response ${[response, request].filter(Boolean).join(', ')}`
         : `${arrowTitle(row)} ${request}`.trimEnd() +
           (response && `; ${row.response!.frame < 0 ? '' : 'response '}${response}`)
-  return `${from!} to ${to!}: ${words.trimEnd()}`
+  return `${from!} to ${to!}: ${description.trimEnd()}`
 }
 
 export const FOLLOW_KINDS = ['group', 'transaction', 'partition', 'finding'] as const
@@ -160,16 +160,16 @@ export function withUsedLanes({ lanes, rows }: Diagram): Diagram {
       row.kind === 'fold' ? row.counts.flatMap((count, lane) => (count > 0 ? lane : [])) : [row.from, row.to],
     ),
   )
-  const kept = [...lanes.keys()].filter((lane) => used.has(lane))
-  const indexOf = (lane: number): number => kept.indexOf(lane)
+  const retained = [...lanes.keys()].filter((lane) => used.has(lane))
+  const indexOf = (lane: number): number => retained.indexOf(lane)
   return {
-    lanes: kept
+    lanes: retained
       .map((lane) => lanes[lane]!)
       .map((lane) => (lane.parties > 1 && lane.section !== 'more' ? { ...lane, name: lane.section } : lane)),
     rows: rows.map((row) => {
       const bars = row.bars.flatMap((bar) => (used.has(bar.lane) ? { ...bar, lane: indexOf(bar.lane) } : []))
       return row.kind === 'fold'
-        ? { ...row, bars, counts: kept.map((lane) => row.counts[lane]!) }
+        ? { ...row, bars, counts: retained.map((lane) => row.counts[lane]!) }
         : { ...row, bars, from: indexOf(row.from), to: indexOf(row.to) }
     }),
   }

@@ -7,10 +7,10 @@ import type { FindingSubject } from '../findings/finding-log.ts'
 import { GROUP_PROTOCOLS } from '../model/groups.ts'
 import type { Session } from '../model/parties.ts'
 import type { Partition } from '../model/partitions.ts'
-import { foldKindOf, FORGOTTEN, FULL_FETCH, type Mention, NAMED, SHUTDOWN, type Subject } from './changes.ts'
+import { foldKindOf, FORGOTTEN, FULL_FETCH, type Mention, NAMED, SHUTDOWN, type MentionedSubject } from './changes.ts'
 import type { Followed } from './diagram.ts'
 
-export interface Scope {
+export interface FollowScope {
   /** Call it for the exchanges in their order, because it replays fetch sessions. */
   readonly includes: (first: number) => boolean
   /** Whether a fetch changes something of the subject. Without it, any change counts. */
@@ -24,9 +24,9 @@ export interface Scope {
 }
 
 /** The time that is shown before and after a finding. */
-const FINDING_MARGIN = 2e6
+const FINDING_MARGIN_MICROS = 2e6
 
-export function scopeOf(analysis: ConversationAnalysis, { kind, name }: Followed | FindingSubject): Scope {
+export function scopeOf(analysis: ConversationAnalysis, { kind, name }: Followed | FindingSubject): FollowScope {
   const { list } = analysis
   const { model } = analysis.notes
   const sessionOf = (first: number): Session => model.parties.sessionOf(list.connection(first))
@@ -67,7 +67,7 @@ function partitionScope(
   analysis: ConversationAnalysis,
   test: (partition: Partition) => boolean,
   isWhole: boolean,
-): Scope {
+): FollowScope {
   const { list, changes, notes } = analysis
   const partitions = [...notes.model.partitions].filter(test)
   const [names, topics] = [
@@ -76,8 +76,8 @@ function partitionScope(
   ]
   const logs = partitions.flatMap((partition) => notes.model.states?.replicated.partitions.get(partition) ?? [])
   // By name, because a partition that was first seen by its topic id can be two objects.
-  const known = new Map<Subject, boolean>()
-  const isOwn = (subject: Subject): boolean =>
+  const known = new Map<MentionedSubject, boolean>()
+  const isOwn = (subject: MentionedSubject): boolean =>
     known.get(subject) ?? known.set(subject, typeof subject !== 'string' && names.has(subject.name)).get(subject)!
   const isLogged = (frame: number): boolean =>
     isWhole &&
@@ -88,7 +88,7 @@ function partitionScope(
   /** A bit for each way in which the frames name it. */
   let found = 0
   let rowCount = 0
-  const visit = (subject: Subject, how: Mention): void => {
+  const visit = (subject: MentionedSubject, how: Mention): void => {
     if (typeof subject !== 'string') rowCount++
     if (isOwn(subject)) found |= 1 << how
   }
@@ -120,7 +120,7 @@ function partitionScope(
 }
 
 /** Includes its members' Fetch and ListOffsets requests, which do not name the group. */
-function groupScope(analysis: ConversationAnalysis, name: string): Scope {
+function groupScope(analysis: ConversationAnalysis, name: string): FollowScope {
   const { list, changes } = analysis
   const { groups, parties } = analysis.notes.model
   const clients = new Set(groups.all.get(name)?.members.map(({ session }) => session?.party))
@@ -133,9 +133,9 @@ function groupScope(analysis: ConversationAnalysis, name: string): Scope {
 }
 
 /** Includes the transaction's markers, the coordinator's log, and the consumers that wait for it. */
-function transactionScope(analysis: ConversationAnalysis, name: string): Scope {
+function transactionScope(analysis: ConversationAnalysis, name: string): FollowScope {
   const { list, changes } = analysis
-  const written = new Set<Subject>()
+  const written = new Set<MentionedSubject>()
   for (let frame = list.first; frame < analysis.searched; frame++)
     if (list.apiKey(frame) === API.Produce && namesGroup(analysis, frame, name))
       changes.forEachMention(frame, (partition) => written.add(partition))
@@ -154,14 +154,14 @@ function transactionScope(analysis: ConversationAnalysis, name: string): Scope {
 }
 
 /** A finding's occurrences, and what its subject did around them. */
-function findingScope(analysis: ConversationAnalysis, id: string): Scope {
+function findingScope(analysis: ConversationAnalysis, id: string): FollowScope {
   const { list } = analysis
   const finding = analysis.inspection.findings.report().find((one) => one.id === id)
   if (!finding) return { includes: () => false }
   const { occurrences, subject, start, end } = finding
   const frames = occurrences.map(({ frame }) => frame).filter((frame) => frame >= list.first)
   const pinned = new Set(frames.map((frame) => (isFirst(list, frame) ? frame : list.partner(frame))))
-  const isNear = (time: number): boolean => time >= start - FINDING_MARGIN && time <= end + FINDING_MARGIN
+  const isNear = (time: number): boolean => time >= start - FINDING_MARGIN_MICROS && time <= end + FINDING_MARGIN_MICROS
   const scope = scopeOf(analysis, subject)
   const addresses = new Set(occurrences.map(({ connection }) => list.connections[connection]?.names[1]))
   return {

@@ -77,12 +77,12 @@ export class Lanes {
         this.#proxy(listener) ?? this.#broker(this.#brokerAt.get(listener)!, listener.address)
       this.#clients[connection.index] = this.#proxy(model.proxies.behind(session)) ?? this.#clientOn(session)
     }
-    const kept = new Set<number>()
+    const retained = new Set<number>()
     const split = new Set<number>()
     for (const first of unnamed) {
       const connection = analysis.list.connection(first)
       const [key, name] = [this.#keyOf(first), analysis.factsOf(first)?.clientId]
-      if (name === undefined) kept.add(connection)
+      if (name === undefined) retained.add(connection)
       if (name === undefined || this.#links.has(key)) continue
       const link = analysis.list.connections.length + this.#links.size
       this.#links.set(key, link)
@@ -93,7 +93,7 @@ export class Lanes {
       )
       split.add(connection)
     }
-    for (const connection of split) if (!kept.has(connection)) this.#parties.delete(this.#clients[connection]!.id)
+    for (const connection of split) if (!retained.has(connection)) this.#parties.delete(this.#clients[connection]!.id)
     this.#arrange(options)
   }
 

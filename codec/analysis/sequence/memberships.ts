@@ -22,20 +22,20 @@ export class Memberships {
   readonly #byClient = new Map<Client, Instance[]>()
   readonly #byConnection: (Instance | undefined)[] = []
 
-  takeGroupFrame(frame: SeenFrame): void {
+  addGroupFrame(frame: SeenFrame): void {
     const { index, session, asked } = frame
     const body: { readonly memberId?: string } | undefined =
       index === frame.request ? asked?.body : frame.apiKey === API.JoinGroup ? bodyOf(frame) : undefined
-    this.#take(index, session, asked?.facts.groups[0] ?? '', body?.memberId)
+    this.#link(index, session, asked?.facts.groups[0] ?? '', body?.memberId)
   }
 
   /** ShareFetch names its member. A Fetch request is of the member that owns its partitions. */
-  takeFetch(frame: SeenFrame, model: ClusterModel): void {
+  addFetch(frame: SeenFrame, model: ClusterModel): void {
     const { index, session, details, facts } = frame
     const [row] = details.rows
     if (!row || this.#byConnection[session.connection.index]) return
     if (frame.apiKey === API.ShareFetch)
-      return this.#take(index, session, facts.groups[0] ?? '', bodyOf<{ memberId: string }>(frame).memberId)
+      return this.#link(index, session, facts.groups[0] ?? '', bodyOf<{ memberId: string }>(frame).memberId)
     const { name } = model.partitions.of(row).topic
     const owns = (member: GroupMember | undefined): boolean =>
       member?.assignment.value?.some(
@@ -62,7 +62,7 @@ export class Memberships {
     return lanes
   }
 
-  #take(frame: number, { party, connection }: Session, group: string, memberId: string | null | undefined): void {
+  #link(frame: number, { party, connection }: Session, group: string, memberId: string | null | undefined): void {
     if (!memberId) return
     let instance = this.#byConnection[connection.index]
     if (!instance) {

@@ -8,10 +8,10 @@ import type { Layout } from '../../layout/layout.ts'
 import { MASK } from '../../layout/secrets.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { formatAssignment } from '../model/members.ts'
-import { type LabelPart, labelText, shortName } from './diagram.ts'
+import { type LabelPart, labelText, shortenMiddle } from './diagram.ts'
 
 /** A struct of a frame, and what the conversation knows. */
-export interface Place {
+export interface PickContext {
   readonly layout: Layout
   readonly row: number
   readonly topicName: (idOrName: string) => string
@@ -22,19 +22,23 @@ export interface Place {
 }
 
 /** Returns no parts if the frame lacks the field, or its value is not worth showing. */
-export type Pick = (place: Place) => LabelPart[]
+export type Picker = (context: PickContext) => LabelPart[]
 
 const MAX_LETTERS = 40
 const MAX_ITEMS = 3
 const MAX_NUMBERS = 8
 
-export const text = (words: string, path?: string): LabelPart => ({ kind: 'text', text: words, ...(path && { path }) })
+export const text = (content: string, path?: string): LabelPart => ({
+  kind: 'text',
+  text: content,
+  ...(path && { path }),
+})
 
-const shorten = (words: string): string => visibleText(shortName(words, MAX_LETTERS))
+const shorten = (content: string): string => visibleText(shortenMiddle(content, MAX_LETTERS))
 
-const valueAt = ({ layout }: Place, row: number, words: string): LabelPart => ({
+const valueAt = ({ layout }: PickContext, row: number, content: string): LabelPart => ({
   kind: 'value',
-  text: layout.shape(row).secret === true ? MASK : shorten(words),
+  text: layout.shape(row).secret === true ? MASK : shorten(content),
   path: layout.path(row),
 })
 
@@ -42,7 +46,11 @@ export const join = (items: readonly (readonly LabelPart[])[], separator = ', ')
   items.filter(({ length }) => length > 0).flatMap((parts, i) => (i === 0 ? parts : [text(separator), ...parts]))
 
 /** The rows below a struct that pass the test, apart from those inside them and inside batches. */
-export function findAll({ layout, row: top }: Place, test: (row: number) => boolean, limit = Infinity): number[] {
+export function findRows(
+  { layout, row: top }: PickContext,
+  test: (row: number) => boolean,
+  limit = Infinity,
+): number[] {
   const rows: number[] = []
   for (let row = top + 1, end = layout.subtreeEnd(top); row < end && rows.length < limit;) {
     const isFound = test(row)
@@ -53,35 +61,39 @@ export function findAll({ layout, row: top }: Place, test: (row: number) => bool
 }
 
 /** `names` are alternatives: `ProducerEpoch|V3AndBelowProducerEpoch`. */
-function findNamed(place: Place, names: string, limit?: number): number[] {
+function findNamed(context: PickContext, names: string, limit?: number): number[] {
   const wanted = names.split('|')
-  const { layout } = place
-  return findAll(place, (row) => layout.shape(row).role === 'field' && wanted.includes(layout.shape(row).name), limit)
+  const { layout } = context
+  return findRows(
+    context,
+    (row) => layout.shape(row).role === 'field' && wanted.includes(layout.shape(row).name),
+    limit,
+  )
 }
 
-const find = (place: Place, names: string): number => findNamed(place, names, 1)[0] ?? -1
+const find = (context: PickContext, names: string): number => findNamed(context, names, 1)[0] ?? -1
 
-const childrenOf = ({ layout }: Place, row: number, role: string): number[] =>
+const childrenOf = ({ layout }: PickContext, row: number, role: string): number[] =>
   layout.children(row).filter((child) => layout.shape(child).role === role)
 
-const childNamed = ({ layout }: Place, row: number, names: RegExp): number =>
+const childNamed = ({ layout }: PickContext, row: number, names: RegExp): number =>
   layout.children(row).find((child) => names.test(layout.shape(child).name)) ?? -1
 
-const isArray = ({ layout }: Place, row: number): boolean => /array$/i.test(layout.shape(row).code)
+const isArray = ({ layout }: PickContext, row: number): boolean => /array$/i.test(layout.shape(row).code)
 
 /** The value of a row as text; null for a null field. */
-function wordsOf(place: Place, row: number, table?: string): string | null {
-  const value = place.layout.value(row)
+function formatRow(context: PickContext, row: number, table?: string): string | null {
+  const value = context.layout.value(row)
   if (value === null) return null
-  if (isArray(place, row)) {
-    const items = childrenOf(place, row, 'element')
-    const shown = items.slice(0, MAX_NUMBERS).map((item) => wordsOf(place, item, table))
+  if (isArray(context, row)) {
+    const items = childrenOf(context, row, 'element')
+    const shown = items.slice(0, MAX_NUMBERS).map((item) => formatRow(context, item, table))
     const list = [...shown, ...(items.length > MAX_NUMBERS ? ['…'] : [])].join(', ')
-    return typeof place.layout.value(items[0] ?? row) === 'string' || table !== undefined ? list : `[${list}]`
+    return typeof context.layout.value(items[0] ?? row) === 'string' || table !== undefined ? list : `[${list}]`
   }
-  if (place.layout.shape(row).secret === true) return MASK
+  if (context.layout.shape(row).secret === true) return MASK
   if (typeof value === 'object' || value === undefined) return null
-  if (place.layout.shape(row).code === 'uuid') return place.topicName(String(value))
+  if (context.layout.shape(row).code === 'uuid') return context.topicName(String(value))
   return (table !== undefined && MEANINGS.table(table)?.values[String(value)]?.name) || String(value) || '""'
 }
 
@@ -96,72 +108,72 @@ interface FieldOptions {
 
 /** `BaseOffset 17`. */
 export const field =
-  (names: string, { as, unless = [], table }: FieldOptions = {}): Pick =>
-  (place) => {
-    const row = find(place, names)
-    const words = row < 0 ? null : wordsOf(place, row, table)
-    if (words === null || unless.map(String).includes(words)) return []
-    const name = as ?? place.layout.shape(row).name
-    return [...(name === '' ? [] : [text(`${name} `)]), valueAt(place, row, words)]
+  (names: string, { as, unless = [], table }: FieldOptions = {}): Picker =>
+  (context) => {
+    const row = find(context, names)
+    const content = row < 0 ? null : formatRow(context, row, table)
+    if (content === null || unless.map(String).includes(content)) return []
+    const name = as ?? context.layout.shape(row).name
+    return [...(name === '' ? [] : [text(`${name} `)]), valueAt(context, row, content)]
   }
 
 /** Only the value. */
-export const name = (names: string): Pick => field(names, { as: '', unless: ['""', ''] })
+export const name = (names: string): Picker => field(names, { as: '', unless: ['""', ''] })
 
 /** A boolean as a word. */
 export const flag =
-  (names: string, ifTrue = names, ifFalse = ''): Pick =>
-  (place) => {
-    const row = find(place, names)
-    const words = row < 0 ? '' : place.layout.value(row) === true ? ifTrue : ifFalse
-    return words === '' ? [] : [valueAt(place, row, words)]
+  (names: string, ifTrue = names, ifFalse = ''): Picker =>
+  (context) => {
+    const row = find(context, names)
+    const content = row < 0 ? '' : context.layout.value(row) === true ? ifTrue : ifFalse
+    return content === '' ? [] : [valueAt(context, row, content)]
   }
 
-const counted = (place: Place, row: number, number: number, noun: string): LabelPart[] => [
-  valueAt(place, row, String(number)),
+const counted = (context: PickContext, row: number, number: number, noun: string): LabelPart[] => [
+  valueAt(context, row, String(number)),
   text(` ${noun}${number === 1 ? '' : 's'}`),
 ]
 
 /** `2 members`; nothing for an empty array. */
 export const count =
-  (names: string, noun: string): Pick =>
-  (place) => {
-    const row = find(place, names)
-    const length = row < 0 ? 0 : Number(place.layout.value(row))
-    return length > 0 ? counted(place, row, length, noun) : []
+  (names: string, noun: string): Picker =>
+  (context) => {
+    const row = find(context, names)
+    const length = row < 0 ? 0 : Number(context.layout.value(row))
+    return length > 0 ? counted(context, row, length, noun) : []
   }
 
-const pickAll = (picks: readonly Pick[], place: Place, separator?: string): LabelPart[] =>
+const pickAll = (picks: readonly Picker[], context: PickContext, separator?: string): LabelPart[] =>
   join(
-    picks.map((pick) => pick(place)),
+    picks.map((pick) => pick(context)),
     separator,
   )
 
 /** Joins the results of the pickers with spaces instead of commas. */
-export const words =
-  (...picks: readonly Pick[]): Pick =>
-  (place) =>
-    pickAll(picks, place, ' ')
+export const spaced =
+  (...picks: readonly Picker[]): Picker =>
+  (context) =>
+    pickAll(picks, context, ' ')
 
 /** Applies the pickers only if a field's value passes the test. */
 export const when =
-  (names: string, test: (value: unknown, place: Place) => boolean, ...picks: readonly Pick[]): Pick =>
-  (place) => {
-    const row = find(place, names)
-    return row >= 0 && test(place.layout.value(row), place) ? pickAll(picks, place) : []
+  (names: string, test: (value: unknown, context: PickContext) => boolean, ...picks: readonly Picker[]): Picker =>
+  (context) => {
+    const row = find(context, names)
+    return row >= 0 && test(context.layout.value(row), context) ? pickAll(picks, context) : []
   }
 
-export const valueOf = (place: Place, names: string): unknown => {
-  const row = find(place, names)
-  return row < 0 ? undefined : place.layout.value(row)
+export const fieldValue = (context: PickContext, names: string): unknown => {
+  const row = find(context, names)
+  return row < 0 ? undefined : context.layout.value(row)
 }
 
 /** A fixed text that links to a field, if that field exists. */
-export const says =
-  (names: string, sentence: string): Pick =>
-  (place) => {
-    const row = find(place, names)
-    return row < 0 ? [] : [text(sentence, place.layout.path(row))]
+export const fixedText =
+  (names: string, sentence: string): Picker =>
+  (context) => {
+    const row = find(context, names)
+    return row < 0 ? [] : [text(sentence, context.layout.path(row))]
   }
 
 function list(items: readonly LabelPart[][], total: number, separator = '; '): LabelPart[] {
@@ -171,22 +183,22 @@ function list(items: readonly LabelPart[][], total: number, separator = '; '): L
 
 /** Applies the pickers to the first elements of an array, or to a struct. */
 export const each =
-  (names: string, ...picks: readonly Pick[]): Pick =>
-  (place) => {
-    const row = find(place, names)
-    const rows = row < 0 ? [] : isArray(place, row) ? childrenOf(place, row, 'element') : [row]
-    const items = rows.slice(0, MAX_ITEMS).map((one) => pickAll(picks, { ...place, row: one }))
+  (names: string, ...picks: readonly Picker[]): Picker =>
+  (context) => {
+    const row = find(context, names)
+    const rows = row < 0 ? [] : isArray(context, row) ? childrenOf(context, row, 'element') : [row]
+    const items = rows.slice(0, MAX_ITEMS).map((one) => pickAll(picks, { ...context, row: one }))
     return list(items, rows.length, items.every(({ length }) => length <= 2) ? ', ' : '; ')
   }
 
 const TOPIC = /^(Topic|TopicName|Name|TopicId)$/
 const PARTITION = /^(Partition|PartitionIndex|Index)$/
 
-function topicIn(place: Place, struct: number): string {
-  const row = childNamed(place, struct, TOPIC)
-  const other = childNamed(place, struct, /^TopicId$/)
-  const value = (row < 0 ? null : place.layout.value(row)) ?? (other < 0 ? null : place.layout.value(other))
-  return typeof value === 'string' ? place.topicName(value) : ''
+function topicIn(context: PickContext, struct: number): string {
+  const row = childNamed(context, struct, TOPIC)
+  const other = childNamed(context, struct, /^TopicId$/)
+  const value = (row < 0 ? null : context.layout.value(row)) ?? (other < 0 ? null : context.layout.value(other))
+  return typeof value === 'string' ? context.topicName(value) : ''
 }
 
 export interface NamedPartition {
@@ -196,33 +208,33 @@ export interface NamedPartition {
   readonly name: string
 }
 
-export function partitionsIn(place: Place): NamedPartition[] {
-  const { layout } = place
+export function partitionsIn(context: PickContext): NamedPartition[] {
+  const { layout } = context
   const isPartition = (row: number): boolean => {
-    const index = layout.shape(row).role === 'element' ? childNamed(place, row, PARTITION) : -1
+    const index = layout.shape(row).role === 'element' ? childNamed(context, row, PARTITION) : -1
     return index >= 0 && typeof layout.value(index) === 'number'
   }
   let [topic, topicEnd] = ['', -1]
-  return findAll(place, isPartition).map((row) => {
+  return findRows(context, isPartition).map((row) => {
     if (row >= topicEnd) {
       const struct = layout.lineage(row).at(-3)!
-      topic = topicIn(place, struct)
+      topic = topicIn(context, struct)
       topicEnd = layout.subtreeEnd(struct)
     }
-    const index = Number(layout.value(childNamed(place, row, PARTITION)))
+    const index = Number(layout.value(childNamed(context, row, PARTITION)))
     return { row, topic, index, name: `${topic}-${index}` }
   })
 }
 
 /** `orders-2, 1 record` or `orders [0, 1] at 5`: applies the pickers to the partitions with the highest rank. */
 export const partitions =
-  (...picks: readonly Pick[]): Pick =>
-  (place) => {
-    const all = partitionsIn(place).map((one) => ({ ...one, rank: place.rank(one.name) }))
+  (...picks: readonly Picker[]): Picker =>
+  (context) => {
+    const all = partitionsIn(context).map((one) => ({ ...one, rank: context.rank(one.name) }))
     const best = all.reduce((max, { rank }) => Math.max(max, rank), 0)
     const chosen = all.filter(({ rank }) => rank === best)
-    const picked = chosen.slice(0, MAX_NUMBERS).map(({ row }) => pickAll(picks, { ...place, row }))
-    const pathOf = ({ row }: NamedPartition): string => place.layout.path(childNamed(place, row, PARTITION))
+    const picked = chosen.slice(0, MAX_NUMBERS).map(({ row }) => pickAll(picks, { ...context, row }))
+    const pathOf = ({ row }: NamedPartition): string => context.layout.path(childNamed(context, row, PARTITION))
     const say = (label: LabelPart[], parts: LabelPart[]): LabelPart[] =>
       join([label, parts], parts[0]?.text === 'at ' ? ' ' : ', ')
     const [first] = chosen
@@ -236,7 +248,10 @@ export const partitions =
     const items = chosen
       .slice(0, MAX_ITEMS)
       .map((one, i) =>
-        say(one.name === place.known && chosen.length === 1 ? [] : [text(shorten(one.name), pathOf(one))], picked[i]!),
+        say(
+          one.name === context.known && chosen.length === 1 ? [] : [text(shorten(one.name), pathOf(one))],
+          picked[i]!,
+        ),
       )
     return list(items, chosen.length)
   }
@@ -245,44 +260,44 @@ const textOf = (parts: LabelPart[]): string => labelText({ frame: -1, parts })
 
 /** `orders [0, 1]`, from an array of topics that each have an array of partitions. An empty one is `[]`. */
 export const assignment =
-  (names: string, before = '', showsEmpty = true): Pick =>
-  (place) => {
-    const { layout } = place
-    const row = find(place, names)
+  (names: string, before = '', showsEmpty = true): Picker =>
+  (context) => {
+    const { layout } = context
+    const row = find(context, names)
     if (row < 0 || layout.value(row) === null || (layout.value(row) === 0 && !showsEmpty)) return []
-    const items = childrenOf(place, row, 'element').map((struct) => {
-      const array = childNamed(place, struct, /^Partition(s|Indexes)$/)
-      const numbers = array < 0 ? [] : childrenOf(place, array, 'element').map((one) => Number(layout.value(one)))
+    const items = childrenOf(context, row, 'element').map((struct) => {
+      const array = childNamed(context, struct, /^Partition(s|Indexes)$/)
+      const numbers = array < 0 ? [] : childrenOf(context, array, 'element').map((one) => Number(layout.value(one)))
       const sorted = numbers.sort((a, b) => a - b)
       const ranges =
         sorted.length > MAX_NUMBERS ? formatAssignment([{ topic: '', partitions: sorted }]).slice(2) : sorted.join(', ')
-      const subtopology = childNamed(place, struct, /^SubtopologyId$/)
-      const topic = subtopology < 0 ? topicIn(place, struct) : wordsOf(place, subtopology)!
-      const path = layout.path(subtopology < 0 ? Math.max(childNamed(place, struct, TOPIC), 0) : subtopology)
-      return [text(`${shorten(topic)} `, path), valueAt(place, array < 0 ? struct : array, `[${ranges}]`)]
+      const subtopology = childNamed(context, struct, /^SubtopologyId$/)
+      const topic = subtopology < 0 ? topicIn(context, struct) : formatRow(context, subtopology)!
+      const path = layout.path(subtopology < 0 ? Math.max(childNamed(context, struct, TOPIC), 0) : subtopology)
+      return [text(`${shorten(topic)} `, path), valueAt(context, array < 0 ? struct : array, `[${ranges}]`)]
     })
     return [
       ...(before === '' ? [] : [text(`${before} `)]),
-      ...(items.length === 0 ? [valueAt(place, row, '[]')] : list(items, items.length, ', ')),
+      ...(items.length === 0 ? [valueAt(context, row, '[]')] : list(items, items.length, ', ')),
     ]
   }
 
 /** `offsets 0-2`, from FirstOffset and LastOffset. */
-export const offsets: Pick = (place) => {
-  const [first, last] = [find(place, 'FirstOffset'), find(place, 'LastOffset')]
+export const offsets: Picker = (context) => {
+  const [first, last] = [find(context, 'FirstOffset'), find(context, 'LastOffset')]
   if (first < 0 || last < 0) return []
-  const [from, to] = [wordsOf(place, first)!, wordsOf(place, last)!]
+  const [from, to] = [formatRow(context, first)!, formatRow(context, last)!]
   return from === to
-    ? [valueAt(place, first, from)]
-    : [valueAt(place, first, from), text('-'), valueAt(place, last, to)]
+    ? [valueAt(context, first, from)]
+    : [valueAt(context, first, from), text('-'), valueAt(context, last, to)]
 }
 
 /** Applies the pickers to a partition's first batch, whose fields `findRows` otherwise skips. */
 export const batch =
-  (...picks: readonly Pick[]): Pick =>
-  (place) => {
-    const [row] = findAll(place, (one) => place.layout.shape(one).role === 'batch', 1)
-    return row === undefined ? [] : pickAll(picks, { ...place, row })
+  (...picks: readonly Picker[]): Picker =>
+  (context) => {
+    const [row] = findRows(context, (one) => context.layout.shape(one).role === 'batch', 1)
+    return row === undefined ? [] : pickAll(picks, { ...context, row })
   }
 
 const cursor = new BatchCursor()
@@ -290,9 +305,9 @@ const cursor = new BatchCursor()
 const RECORD_STATES = field('TransactionStatus', { as: '', table: 'transaction-states' })
 
 /** `2 records`, `commit marker`, or what the records of Kafka's own topics are. */
-export const records: Pick = (place) => {
-  const { layout } = place
-  const row = find(place, 'Records')
+export const records: Picker = (context) => {
+  const { layout } = context
+  const row = find(context, 'Records')
   const bytes = row < 0 ? undefined : layout.content(row)
   if (!bytes || bytes.length === 0) return []
   let number = 0
@@ -302,34 +317,34 @@ export const records: Pick = (place) => {
   let described = 0
   for (let at = row; at < layout.subtreeEnd(row); at++) {
     const { carries, name: part } = layout.shape(at)
-    const parts = carries === undefined ? [] : describeRecord({ ...place, row: at }, carries, part)
+    const parts = carries === undefined ? [] : describeRecord({ ...context, row: at }, carries, part)
     if (parts.length > 0 && !parts[0]!.text.endsWith('marker')) described++
     if (parts.length > 0 && !kinds.has(parts[0]!.text)) kinds.set(parts[0]!.text, parts)
   }
-  const [first] = findAll({ ...place, row }, (one) => layout.shape(one).role === 'batch', 1)
-  const countRow = first === undefined ? -1 : childNamed(place, first, /^recordCount$/)
+  const [first] = findRows({ ...context, row }, (one) => layout.shape(one).role === 'batch', 1)
+  const countRow = first === undefined ? -1 : childNamed(context, first, /^recordCount$/)
   const total =
-    number > described || kinds.size === 0 ? counted(place, countRow < 0 ? row : countRow, number, 'record') : []
+    number > described || kinds.size === 0 ? counted(context, countRow < 0 ? row : countRow, number, 'record') : []
   return join([total, list([...kinds.values()], kinds.size, ', ')])
 }
 
-function describeRecord(place: Place, format: string, part: string): LabelPart[] {
-  const type = find(place, 'Type')
+function describeRecord(context: PickContext, format: string, part: string): LabelPart[] {
+  const type = find(context, 'Type')
   if (part === 'key' && /^Control/.test(format) && type >= 0) {
-    const marker = ['abort', 'commit'][Number(place.layout.value(type))]
-    return marker === undefined ? [] : [valueAt(place, type, `${marker} marker`)]
+    const marker = ['abort', 'commit'][Number(context.layout.value(type))]
+    return marker === undefined ? [] : [valueAt(context, type, `${marker} marker`)]
   }
   const kind = /^(\w+(?:Record|Value|Message)) v\d+$/.exec(format)?.[1]
   if (part !== 'value' || kind === undefined) return []
-  const state = RECORD_STATES(place)
-  return state.length > 0 ? state : [valueAt(place, place.row, kind)]
+  const state = RECORD_STATES(context)
+  return state.length > 0 ? state : [valueAt(context, context.row, kind)]
 }
 
 const NAMING_TYPES = ['topicName', 'groupId', 'transactionalId', 'brokerId', 'producerId']
 
 /** For other APIs: the names that the schema marks, or else the size of the first array. */
-export const byDefault: Pick = (place) => {
-  const { layout } = place
+export const byDefault: Picker = (context) => {
+  const { layout } = context
   const isName = (row: number): boolean => {
     const { role, field: own, name: fieldName } = layout.shape(row)
     return (
@@ -337,21 +352,21 @@ export const byDefault: Pick = (place) => {
       (NAMING_TYPES.includes(own?.schema.entityType ?? '') || /^(Resource|Group)Name$/.test(fieldName))
     )
   }
-  const all = findAll(place, isName).filter((row) => ![null, '""', '', '[]'].includes(wordsOf(place, row)))
+  const all = findRows(context, isName).filter((row) => ![null, '""', '', '[]'].includes(formatRow(context, row)))
   const rows = all.filter((row) => layout.shape(row).name === layout.shape(all[0]!).name)
   const items = rows.slice(0, MAX_ITEMS).map((row) => {
     const isNumber = !/Name$|^(topicName|groupId|transactionalId)$/.test(
       layout.shape(row).field?.schema.entityType ?? layout.shape(row).name,
     )
-    return [...(isNumber ? [text(`${layout.shape(row).name} `)] : []), valueAt(place, row, wordsOf(place, row)!)]
+    return [...(isNumber ? [text(`${layout.shape(row).name} `)] : []), valueAt(context, row, formatRow(context, row)!)]
   })
-  return items.length > 0 ? list(items, rows.length, ', ') : firstCount(place)
+  return items.length > 0 ? list(items, rows.length, ', ') : firstCount(context)
 }
 
 /** `3 Groups`. */
-export const firstCount: Pick = (place) => {
-  const [row] = findAll(place, (one) => isArray(place, one) && Number(place.layout.value(one)) > 0, 1)
+export const firstCount: Picker = (context) => {
+  const [row] = findRows(context, (one) => isArray(context, one) && Number(context.layout.value(one)) > 0, 1)
   return row === undefined
     ? []
-    : [text(`${place.layout.shape(row).name} `), valueAt(place, row, `×${Number(place.layout.value(row))}`)]
+    : [text(`${context.layout.shape(row).name} `), valueAt(context, row, `×${Number(context.layout.value(row))}`)]
 }

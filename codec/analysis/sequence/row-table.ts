@@ -3,7 +3,7 @@ import { Ints } from '../../conversation/ints.ts'
 import type { Bar } from './diagram.ts'
 
 export const ROW_KINDS = ['exchange', 'request', 'response', 'close', 'fold', 'open-fold'] as const
-export type RowKind = (typeof ROW_KINDS)[number]
+export type SequenceRowKind = (typeof ROW_KINDS)[number]
 
 /** At this interval the open bars are stored, so that finding a row's bars does not start at the top. */
 const CHECKPOINT_ROWS = 256
@@ -37,7 +37,7 @@ export class RowTable {
     return this.frames.length
   }
 
-  kindOf(row: number): RowKind {
+  kindOf(row: number): SequenceRowKind {
     return ROW_KINDS[this.#kinds.at(row) & 7]!
   }
 
@@ -52,7 +52,7 @@ export class RowTable {
     return key
   }
 
-  add(kind: RowKind, frame: number, last: number, count: number, folded: number, slot = -1): void {
+  add(kind: SequenceRowKind, frame: number, last: number, count: number, folded: number, slot = -1): void {
     if (this.length % CHECKPOINT_ROWS === 0) this.#checkpoints.push([...this.#open])
     this.frames.push(frame)
     this.lasts.push(last)

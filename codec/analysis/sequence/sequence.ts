@@ -20,9 +20,9 @@ import { lacksResponse } from '../outcome.ts'
 import { foldKindOf, QUIET, SAME } from './changes.ts'
 import { endTimeOf, endTitle, withoutRoutineCloses } from './connection-ends.ts'
 import { DEFAULT_FOLDS, type FoldKind, type Followed, type FrameRange } from './diagram.ts'
-import { type Scope, scopeOf } from './follow.ts'
+import { type FollowScope, scopeOf } from './follow.ts'
 import { type LaneOptions, Lanes } from './lanes.ts'
-import { type RowKind, RowTable } from './row-table.ts'
+import { type SequenceRowKind, RowTable } from './row-table.ts'
 
 export interface SequenceOptions extends LaneOptions {
   readonly follow?: Followed | undefined
@@ -43,16 +43,16 @@ export interface SequenceOptions extends LaneOptions {
 }
 
 /** A request that takes longer is held: it gets two arrows and a bar. */
-export const HELD_AFTER = 20_000
+export const MIN_HELD_MICROS = 20_000
 /** A shorter fold has no row: the next row counts it. */
-const MIN_FOLD_TIME = 500_000
+const MIN_FOLD_MICROS = 500_000
 /** A later close has nothing to do with the exchanges of a filter. */
-const MAX_CLOSE_DELAY = 5e6
+const MAX_CLOSE_DELAY_MICROS = 5e6
 const MIN_REPEATS = 3
 /** In a conversation this short, the handshakes are what one came to see. */
 const MAX_SHORT_EXCHANGES = 12
 /** How far to look for followers that fetch while a Produce request waits. */
-const MAX_LOOKAHEAD = 64
+const MAX_LOOKAHEAD_FRAMES = 64
 const FRAMES_PER_SLICE = 4096
 
 // Marks of frames.
@@ -76,7 +76,7 @@ interface Run {
 export class Sequence {
   readonly list: FrameList
   readonly rows = new RowTable()
-  readonly scope: Scope | undefined
+  readonly scope: FollowScope | undefined
   /** Both are set by `build`. */
   lanes!: Lanes
   exchanges = 0
@@ -128,8 +128,8 @@ export class Sequence {
         this.#mark(first, chosen.length <= MAX_SHORT_EXCHANGES)
     }
     const shown = ends.filter(({ index }) => this.#isShown(index))
-    const kept = this.#folds.has('handshakes') ? withoutRoutineCloses(analysis, this.lanes, shown) : shown
-    yield* this.#addRows(kept.sort((a, b) => endTimeOf(b)! - endTimeOf(a)!))
+    const retained = this.#folds.has('handshakes') ? withoutRoutineCloses(analysis, this.lanes, shown) : shown
+    yield* this.#addRows(retained.sort((a, b) => endTimeOf(b)! - endTimeOf(a)!))
   }
 
   /** The row of a frame's exchange; if that is folded, the row that unfolds it. Undefined if it is left out. */
@@ -189,7 +189,8 @@ export class Sequence {
     if (time === undefined || time < from || time > to || isDropped) return false
     // A file is listed before it is searched.
     if (this.#end < list.length && time > list.time(this.#end)) return false
-    const isUsed = latest !== undefined && (list.partner(latest) < 0 || time - list.time(latest) < MAX_CLOSE_DELAY)
+    const isUsed =
+      latest !== undefined && (list.partner(latest) < 0 || time - list.time(latest) < MAX_CLOSE_DELAY_MICROS)
     return scope?.includesEnd?.(connection, time, isUsed) ?? (isUsed || (!scope && options.isFiltered !== true))
   }
 
@@ -235,10 +236,10 @@ export class Sequence {
   #isHeld(request: number, response: number): boolean {
     const { list, lanes, options } = this
     if (options.held) return options.held.has(request)
-    if (list.time(response) - list.time(request) > HELD_AFTER) return true
+    if (list.time(response) - list.time(request) > MIN_HELD_MICROS) return true
     const isFetch = list.apiKey(request) === API.Fetch
     if (!isFetch && list.apiKey(request) !== API.Produce) return false
-    for (let frame = request + 1; frame < Math.min(response, request + MAX_LOOKAHEAD); frame++) {
+    for (let frame = request + 1; frame < Math.min(response, request + MAX_LOOKAHEAD_FRAMES); frame++) {
       const connection = this.lanes.linkOf(frame)
       const isFollower = list.apiKey(frame) === API.Fetch && lanes.isFromBroker(connection)
       const isCause = isFetch ? list.apiKey(frame) === API.Produce : isFollower
@@ -316,19 +317,19 @@ export class Sequence {
     } else this.#add('request', frame, frame)
   }
 
-  #add(kind: RowKind, frame: number, last: number, slot?: number, count = 1): void {
-    const folded = this.#takeFold(frame)
+  #add(kind: SequenceRowKind, frame: number, last: number, slot?: number, count = 1): void {
+    const folded = this.#flushFold(frame)
     this.#endRun()
     this.rows.add(kind, frame, last, count, folded, slot)
   }
 
   /** Gives the pending fold a row, or returns its count. */
-  #takeFold(next: number): number {
+  #flushFold(next: number): number {
     const { list, rows } = this
     const fold = this.#fold
     if (!fold) return 0
     this.#fold = undefined
-    const isLong = fold.count > 1 && list.time(Math.min(next, this.#end - 1)) - list.time(fold.first) >= MIN_FOLD_TIME
+    const isLong = fold.count > 1 && list.time(Math.min(next, this.#end - 1)) - list.time(fold.first) >= MIN_FOLD_MICROS
     if (!isLong && list.hasTimes) return fold.count
     this.#endRun()
     rows.add('fold', fold.first, fold.last, fold.count, 0)
@@ -336,7 +337,7 @@ export class Sequence {
   }
 
   #repeat(frame: number): void {
-    const folded = this.#takeFold(frame)
+    const folded = this.#flushFold(frame)
     const run = this.#run
     if (run && this.#folds.has('repeats') && this.#isAlike(run.last, frame)) {
       if (run.count++ < MIN_REPEATS) run.rows.push([frame, folded])

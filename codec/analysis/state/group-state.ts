@@ -3,7 +3,7 @@ import type { AssignedTopic, Group, GroupProtocol, GroupState, GroupMember } fro
 import type { ClusterModel } from '../model/model.ts'
 import type { Sighting } from '../model/observed.ts'
 import type { Partition } from '../model/partitions.ts'
-import { type Known, mapTimeline, type StateValue, type Step, type Timeline } from './step.ts'
+import { type Known, mapTimeline, type StateValue, type StateStep, type ValueTimeline } from './step.ts'
 
 export interface MemberView {
   readonly id: string
@@ -47,7 +47,7 @@ const MAX_TOPICS = 12
 /** `partitions` are those of the step. Undefined if nothing is known. */
 export function describeGroup(
   model: ClusterModel,
-  step: Step,
+  step: StateStep,
   name: string,
   partitions: readonly Partition[],
 ): GroupView | undefined {
@@ -88,14 +88,14 @@ export function describeGroup(
   }
 }
 
-function isPresent(step: Step, { status, assignment }: GroupMember): boolean {
+function isPresent(step: StateStep, { status, assignment }: GroupMember): boolean {
   const now = status.at(step.last)
   return now ? now.value !== 'gone' || step.has(now.frame) : assignment.at(step.last) !== undefined
 }
 
 function describeMember(
   model: ClusterModel,
-  step: Step,
+  step: StateStep,
   group: Group,
   member: GroupMember,
   all: GroupMember[],
@@ -117,14 +117,17 @@ function describeMember(
 
 const EAGER_ASSIGNORS: ReadonlySet<unknown> = new Set(['range', 'roundrobin', 'sticky'])
 
-function findLast<Value>(timeline: Timeline<Value>, frame: number, value: Value): Sighting<Value> | undefined {
+function findLast<Value>(timeline: ValueTimeline<Value>, frame: number, value: Value): Sighting<Value> | undefined {
   let seen = timeline.at(frame)
   while (seen && seen.value !== value) seen = timeline.at(seen.frame - 1)
   return seen
 }
 
 /** With an eager assignor, a member has given up all its partitions when it sends JoinGroup (KIP-429). */
-const withEagerRevokes = (group: Group, { assignment, status }: GroupMember): Timeline<readonly AssignedTopic[]> => ({
+const withEagerRevokes = (
+  group: Group,
+  { assignment, status }: GroupMember,
+): ValueTimeline<readonly AssignedTopic[]> => ({
   at(frame) {
     const assigned = assignment.at(frame)
     if (group.protocol !== 'classic' || !EAGER_ASSIGNORS.has(group.assignor.at(frame)?.value)) return assigned

@@ -2,7 +2,7 @@
 import type { ClusterModel } from '../model/model.ts'
 import type { Partition } from '../model/partitions.ts'
 import { LogRuns } from './log-runs.ts'
-import { type Known, newerOf, type StateValue, Step } from './step.ts'
+import { type Known, newerOf, type StateValue, StateStep } from './step.ts'
 import { layOutCells, type OffsetRange, type StripCell } from './strip-cells.ts'
 
 /** A log segment without its folder has the file's name and partition -1. */
@@ -71,10 +71,10 @@ export const listLogs = (model: ClusterModel): (PartitionRef & { readonly name: 
 /** A partition's strip at the end of the conversation. */
 export function finalStrip(model: ClusterModel, ref: PartitionRef, options?: StripOptions): OffsetStrip | undefined {
   const partition = findPartition(model, ref)
-  return partition && describeStrip(model, new Step(model.list, []), partition, options)
+  return partition && describeStrip(model, new StateStep(model.list, []), partition, options)
 }
 
-export const describePartition = ({ states }: ClusterModel, step: Step, partition: Partition): PartitionView => ({
+export const describePartition = ({ states }: ClusterModel, step: StateStep, partition: Partition): PartitionView => ({
   topic: partition.topic.name,
   partition: partition.index,
   name: partition.name,
@@ -84,7 +84,7 @@ export const describePartition = ({ states }: ClusterModel, step: Step, partitio
 
 export function describeStrip(
   model: ClusterModel,
-  step: Step,
+  step: StateStep,
   partition: Partition,
   { maxCells = DEFAULT_CELLS, range }: StripOptions = {},
 ): OffsetStrip {
@@ -132,13 +132,13 @@ const valuesOf = (all: readonly Known<number>[]): number[] =>
   all.flatMap((one) => (one && one.value >= 0 ? one.value : []))
 
 /** An epoch that was last seen with another leader is out of date. */
-function readEpoch(step: Step, partition: Partition, { leader }: PartitionView): Known<number> {
+function readEpoch(step: StateStep, partition: Partition, { leader }: PartitionView): Known<number> {
   const epoch = step.read(partition.leaderEpochs)
   return epoch && partition.leader.at(epoch.frame)?.value === leader?.value ? epoch : undefined
 }
 
 /** A group has one row, with the member that has moved last. The newest come first. */
-function listConsumers(step: Step, partition: Partition): ConsumerView[] {
+function listConsumers(step: StateStep, partition: Partition): ConsumerView[] {
   const views = new Map<unknown, ConsumerView>()
   const committedOf = (group: string | undefined): Known<number> => {
     const committed = group === undefined ? undefined : step.read(partition.groups?.get(group)?.committed)

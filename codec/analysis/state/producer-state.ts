@@ -4,10 +4,10 @@ import type { Partition } from '../model/partitions.ts'
 import { Producer, type Sequences } from '../model/producers.ts'
 import type { LoggedTransaction } from '../model/replicated.ts'
 import type { Transaction } from '../model/transactions.ts'
-import { type Known, mapTimeline, newerOf, type Step, type Timeline } from './step.ts'
+import { type Known, mapTimeline, newerOf, type StateStep, type ValueTimeline } from './step.ts'
 
 /** Sequences are those of a batch's first record. */
-export interface SequenceView {
+export interface ProducerSequenceView {
   readonly partition: string
   /** Of the latest request. */
   readonly epoch: Known<number>
@@ -28,7 +28,7 @@ export interface ProducerView {
   /** The state of its transaction. */
   readonly state: Known<string>
   readonly partitions: Known<readonly string[]>
-  readonly sequences: readonly SequenceView[]
+  readonly sequences: readonly ProducerSequenceView[]
 }
 
 const MAX_SEQUENCES = 6
@@ -36,7 +36,7 @@ const MAX_SEQUENCES = 6
 /** `partitions` are those of the step. Undefined if nothing is known. */
 export function describeProducer(
   model: ClusterModel,
-  step: Step,
+  step: StateStep,
   subject: Producer | Transaction | LoggedTransaction,
   partitions: readonly Partition[],
 ): ProducerView | undefined {
@@ -52,7 +52,7 @@ export function describeProducer(
   const state = step.read(newerOf<string>(transaction?.state, logged?.state))
   const producerId = step.read(producer?.id) ?? ofTransaction
   if (!producerId && !state) return undefined
-  const sequences: SequenceView[] = []
+  const sequences: ProducerSequenceView[] = []
   for (const all of [partitions, producer?.partitions.keys() ?? []])
     for (const partition of all) {
       if (sequences.length === MAX_SEQUENCES) break
@@ -80,7 +80,7 @@ export function describeProducer(
   }
 }
 
-function outcomesOf({ sent, offset, outcome }: Sequences): Timeline<number | 'awaited'> {
+function outcomesOf({ sent, offset, outcome }: Sequences): ValueTimeline<number | 'awaited'> {
   const [awaited, stored] = [mapTimeline(sent, () => 'awaited' as const), mapTimeline(offset, () => 0)]
   return newerOf(newerOf<number | 'awaited'>(awaited, stored), outcome)
 }

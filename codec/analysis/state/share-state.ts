@@ -1,6 +1,6 @@
 /** The offsets of one partition in a share group after a step (KIP-932). */
 import type { Acknowledgement, RecordState, ShareEvent, SharePartition } from '../model/shares.ts'
-import type { Known, Step, Timeline } from './step.ts'
+import type { Known, StateStep, ValueTimeline } from './step.ts'
 
 export interface ShareRange {
   readonly first: number
@@ -23,7 +23,7 @@ export interface ShareView {
 const MAX_EVENTS = 200
 const MAX_RANGES = 8
 
-export function describeShare(step: Step, share: SharePartition): ShareView | undefined {
+export function describeShare(step: StateStep, share: SharePartition): ShareView | undefined {
   const end = share.events.findLastIndex(({ frame }) => frame <= step.last) + 1
   const events = share.events.slice(Math.max(0, end - MAX_EVENTS), end)
   const bounds = [...new Set(events.flatMap(({ first, last }) => [first, last + 1]))].sort((a, b) => a - b)
@@ -51,7 +51,7 @@ export function describeShare(step: Step, share: SharePartition): ShareView | un
 function timelineOf<Key extends keyof ShareEvent>(
   events: ShareEvent[],
   key: Key,
-): Timeline<NonNullable<ShareEvent[Key]>> {
+): ValueTimeline<NonNullable<ShareEvent[Key]>> {
   return {
     at(upTo) {
       const event = events.findLast((one) => one.frame <= upTo && one[key] !== undefined)

@@ -7,7 +7,7 @@ import {
   finalStrip,
   getApi,
   parseFollowed,
-  type Source,
+  type ValueSource,
   stateAfter,
   type StateSection,
 } from '../../index.ts'
@@ -244,11 +244,11 @@ it('puts the subjects of the step first, and keeps the old value of what it has 
 
 it('links every value to a field that exists', { timeout: 60_000 }, () => {
   const { list, notes } = analysis
-  const paths = new Map<string, Source>()
+  const paths = new Map<string, ValueSource>()
   const collect = (value: unknown): void => {
     if (typeof value !== 'object' || value === null) return
     if (!('isInferred' in value)) return Object.values(value).forEach(collect)
-    const source = value as unknown as Source
+    const source = value as unknown as ValueSource
     const { frame, path } = source
     paths.set(`${list.apiKey(frame)} v${list.version(frame)} ${list.isResponse(frame)} ${path}`, source)
   }

@@ -22,7 +22,7 @@ import {
 } from './offset-strip.ts'
 import { describeProducer, type ProducerView } from './producer-state.ts'
 import { describeShare, type ShareView } from './share-state.ts'
-import { type Known, Step } from './step.ts'
+import { type Known, StateStep } from './step.ts'
 
 export interface QuorumView {
   readonly epoch: Known<number>
@@ -68,7 +68,7 @@ const MAX_PARTITIONS = 12
 export function stateAfter(model: ClusterModel, frames: readonly number[], options: StateOptions = {}): ModelState {
   const { list } = model
   const states = model.states!
-  const step = new Step(list, frames, options.after)
+  const step = new StateStep(list, frames, options.after)
   const own = frames.toSorted((a, b) => b - a).flatMap((frame) => states.subjectsOf(frame))
   // A response that names nothing is about what its request has named.
   if (own.length === 0 && frames.length > 0 && list.isResponse(step.last))
@@ -79,7 +79,7 @@ export function stateAfter(model: ClusterModel, frames: readonly number[], optio
   const sections = new Map<unknown, StateSection>()
   const followed = options.followed && findSubject(model, options.followed)
   const chosen = options.partition && findPartition(model, options.partition)
-  const asked = chosen ?? (followed instanceof Partition ? followed : undefined)
+  const requested = chosen ?? (followed instanceof Partition ? followed : undefined)
   for (const subject of new Set([...own.slice(0, 1), followed, ...own])) {
     if (subject === undefined || sections.size === MAX_SECTIONS) continue
     const [key, section] = describe(model, step, subject, partitions)
@@ -89,7 +89,7 @@ export function stateAfter(model: ClusterModel, frames: readonly number[], optio
   const isOfPartition = own[0] instanceof Partition
   // In a group's step, the table is enough.
   const [first] = followed ? partitions.filter(isOfUsers) : [...partitions.filter(isOfUsers), ...partitions]
-  const drawn = asked ?? (all[0]?.kind !== 'group' || isOfPartition ? first : undefined)
+  const drawn = requested ?? (all[0]?.kind !== 'group' || isOfPartition ? first : undefined)
   if (drawn) {
     const at = isOfPartition && !chosen && (isOfUsers(drawn) || all.length === 0) ? 0 : all.length
     all.splice(at, 0, { kind: 'strip', ...describeStrip(model, step, drawn, options) })
@@ -124,7 +124,7 @@ export function sectionAfter(
   name: string,
   options: StripOptions & Pick<StateOptions, 'after'> = {},
 ): StateSection | undefined {
-  const step = new Step(model.list, frames, options.after)
+  const step = new StateStep(model.list, frames, options.after)
   const followed = parseFollowed(name)
   const isNamed = (one: StateSubject): boolean =>
     one instanceof Producer
@@ -156,7 +156,7 @@ const partitionsOf = (subjects: readonly StateSubject[]): Partition[] => [
 /** Returns a subject's section, with a key that is equal for subjects that share one. */
 function describe(
   model: ClusterModel,
-  step: Step,
+  step: StateStep,
   subject: StateSubject,
   partitions: Partition[],
 ): [unknown, StateSection?] {
@@ -174,7 +174,7 @@ function describe(
   return producer ? [producer.producerId?.value ?? subject, { kind: 'producer', ...producer }] : [subject]
 }
 
-const describeQuorum = (step: Step, { epoch, leader, voters }: Quorum): QuorumView => ({
+const describeQuorum = (step: StateStep, { epoch, leader, voters }: Quorum): QuorumView => ({
   epoch: step.read(epoch),
   leader: step.read(leader),
   voters: [...voters]

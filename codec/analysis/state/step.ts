@@ -3,13 +3,13 @@ import type { FrameList } from '../../conversation/frame-list.ts'
 import { fieldPath, type Sighting } from '../model/observed.ts'
 
 /** The frame and field that a value comes from. */
-export interface Source {
+export interface ValueSource {
   readonly frame: number
   readonly path: string | undefined
 }
 
 /** A value after a step. An unknown value is undefined. */
-export interface StateValue<Value> extends Source {
+export interface StateValue<Value> extends ValueSource {
   readonly value: Value
   /** Whether it follows from the field, rather than being its value. */
   readonly isInferred: boolean
@@ -21,12 +21,15 @@ export interface StateValue<Value> extends Source {
 export type Known<Value> = StateValue<Value> | undefined
 
 /** A value over time. `Observed` is one. */
-export interface Timeline<Value> {
+export interface ValueTimeline<Value> {
   at(frame: number): Sighting<Value> | undefined
 }
 
 /** Two sources of one value: the newer sighting holds. If they agree, a field is better than an inference. */
-export const newerOf = <Value>(a: Timeline<Value> | undefined, b: Timeline<Value> | undefined): Timeline<Value> => ({
+export const newerOf = <Value>(
+  a: ValueTimeline<Value> | undefined,
+  b: ValueTimeline<Value> | undefined,
+): ValueTimeline<Value> => ({
   at(frame) {
     const [one, other] = [a?.at(frame), b?.at(frame)]
     if (!one || !other) return one ?? other
@@ -35,7 +38,10 @@ export const newerOf = <Value>(a: Timeline<Value> | undefined, b: Timeline<Value
   },
 })
 
-export const mapTimeline = <From, To>(from: Timeline<From> | undefined, map: (value: From) => To): Timeline<To> => ({
+export const mapTimeline = <From, To>(
+  from: ValueTimeline<From> | undefined,
+  map: (value: From) => To,
+): ValueTimeline<To> => ({
   at(frame) {
     const sighting = from?.at(frame)
     return sighting && { ...sighting, value: map(sighting.value) }
@@ -44,7 +50,7 @@ export const mapTimeline = <From, To>(from: Timeline<From> | undefined, map: (va
 
 const isSame = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
 
-export class Step {
+export class StateStep {
   readonly #frames: ReadonlySet<number>
 
   /** Without frames, nothing has changed, and by default it is the end of the conversation. */
@@ -60,7 +66,7 @@ export class Step {
     return this.#frames.has(frame)
   }
 
-  read<Value>(timeline: Timeline<Value> | undefined): Known<Value> {
+  read<Value>(timeline: ValueTimeline<Value> | undefined): Known<Value> {
     const now = timeline?.at(this.last)
     if (!now) return undefined
     let earlier: Sighting<Value> | undefined = now

@@ -1,13 +1,13 @@
 /** Turns the runs of a log into a few cells: one for each offset if they fit, else one for each batch, and folds for the rest. */
 import { API } from '../../catalog/api-keys.ts'
 import { type LogRuns, RUN_KINDS, type RunKind } from './log-runs.ts'
-import type { Step } from './step.ts'
+import type { StateStep } from './step.ts'
 
 /** The first offset, and the one after the last. */
 export type OffsetRange = readonly [first: number, end: number]
 
 /** Where the bytes of a record are. */
-export interface BatchPlace {
+export interface CellLocation {
   readonly frame: number
   readonly batchStart: number
   /** Of the record in its batch; -1 for the whole batch. */
@@ -21,7 +21,7 @@ export interface StripCell {
   /** Its offsets by kind. A batch can have removed ones too. */
   readonly holds: Readonly<Partial<Record<RunKind, number>>>
   readonly batches: number
-  readonly place: BatchPlace | undefined
+  readonly place: CellLocation | undefined
   readonly producerId: number | undefined
   /** Whether the step has first shown it, or the end of its transaction. */
   readonly isChanged: boolean
@@ -40,7 +40,7 @@ export interface CellOptions {
 const MIN_CELLS = 3
 const OPEN = RUN_KINDS.indexOf('open')
 
-export function layOutCells(runs: LogRuns, step: Step, { range, marks, ...options }: CellOptions): StripCell[] {
+export function layOutCells(runs: LogRuns, step: StateStep, { range, marks, ...options }: CellOptions): StripCell[] {
   if (runs.from === runs.to) return []
   const maxCells = Math.max(MIN_CELLS, options.maxCells)
   const [from, to] = range ? [runs.find(range[0]), runs.find(range[1] - 1) + 1] : [runs.from, runs.to]
@@ -69,7 +69,7 @@ export function layOutCells(runs: LogRuns, step: Step, { range, marks, ...option
   return sorted.slice(1).map((end, i) => toCell(runs, step, sorted[i]!, end))
 }
 
-function toCell(runs: LogRuns, step: Step, from: number, to: number): StripCell {
+function toCell(runs: LogRuns, step: StateStep, from: number, to: number): StripCell {
   const { firsts, kinds, records } = runs
   const offsets = new Float64Array(RUN_KINDS.length)
   const [removed, unseen] = [RUN_KINDS.indexOf('removed'), RUN_KINDS.indexOf('unseen')]
@@ -78,9 +78,9 @@ function toCell(runs: LogRuns, step: Step, from: number, to: number): StripCell 
     const code = kinds[run]!
     const span = firsts[run + 1]! - firsts[run]!
     const isBatch = code !== removed && code !== unseen
-    const kept = isBatch ? Math.min(span, records[run]!) : span
-    offsets[code]! += kept
-    offsets[removed]! += span - kept
+    const present = isBatch ? Math.min(span, records[run]!) : span
+    offsets[code]! += present
+    offsets[removed]! += span - present
     if (isBatch) batches++
   }
   const holds = Object.fromEntries(RUN_KINDS.flatMap((kind, code) => (offsets[code] ? [[kind, offsets[code]]] : [])))
@@ -107,12 +107,12 @@ function splitBatch(runs: LogRuns, run: number, cell: StripCell, maxSingles: num
   const mask = runs.column(run, 'mask')
   const isEach = end - first <= maxSingles
   if (cell.batches === 0 || kind === 'fold' || (mask < 0 && (!isEach || holds.removed))) return [cell]
-  const isKept = (offset: number): boolean => mask < 0 || ((mask >> (offset - first)) & 1) === 1
+  const hasRecord = (offset: number): boolean => mask < 0 || ((mask >> (offset - first)) & 1) === 1
   const cells: StripCell[] = []
   for (let from = first, index = 0; from < end;) {
     let to = from + 1
-    while (!isEach && to < end && isKept(to) === isKept(from)) to++
-    const own = isKept(from) ? kind : 'removed'
+    while (!isEach && to < end && hasRecord(to) === hasRecord(from)) to++
+    const own = hasRecord(from) ? kind : 'removed'
     cells.push({
       ...cell,
       first: from,

@@ -8,7 +8,7 @@ import type { Decompressors } from '../../records/decompress.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { FindingLog } from '../findings/finding-log.ts'
 import type { RuleContext, RuleHooks, SeenFrame } from '../findings/rule.ts'
-import { RULES } from '../findings/rules.ts'
+import { FINDING_RULES } from '../findings/rules.ts'
 import { type FrameFacts, NO_FACTS } from '../facts/frame-facts.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { learnSecrets } from '../../conversation/frame-secrets.ts'
@@ -59,7 +59,7 @@ export class Inspection {
     this.model = notes.model
     this.model.followAll()
     this.findings = new FindingLog(list, this.model.parties)
-    this.#rules = Object.entries(RULES).map(([code, rule]) => {
+    this.#rules = Object.entries(FINDING_RULES).map(([code, rule]) => {
       const hooks = rule(this.#contextFor(code))
       this.findings.register(code, hooks.review)
       return hooks

@@ -1,6 +1,6 @@
 /** The bytes behind the values on an arrow, in the Fields view. */
 import { useMemo, useState } from 'react'
-import { type ArrowRow, findField, frameParts, type Label, type Layout } from '../../../../codec/index.ts'
+import { type ArrowRow, findField, frameParts, type ArrowLabel, type Layout } from '../../../../codec/index.ts'
 import { useDocument } from '../../../document/shown-bytes.ts'
 import { useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { excerptLines } from '../../../viewer/fields/field-lines.ts'
@@ -13,10 +13,10 @@ type OpenFrame = (frame: number, path: string | undefined) => void
 /** The limit for a value that has fields of its own. */
 const MAX_PARTS = 5
 
-const pathsOf = ({ parts }: Label): string[] => parts.flatMap(({ path }) => path ?? [])
+const pathsOf = ({ parts }: ArrowLabel): string[] => parts.flatMap(({ path }) => path ?? [])
 
 /** The field that says most: an error, or else the first value. */
-const mainPath = ({ parts }: Label): string | undefined =>
+const mainPath = ({ parts }: ArrowLabel): string | undefined =>
   (
     parts.find(({ kind, path }) => kind !== 'text' && path !== undefined) ??
     parts.find(({ path }) => path !== undefined)
@@ -48,7 +48,7 @@ export function StepBytes({ step, onOpenFrame }: { readonly step: ArrowRow; read
 
 interface FrameBytesProps {
   readonly title: string
-  readonly label: Label
+  readonly label: ArrowLabel
   readonly frame: FoundFrame
   readonly onOpenFrame: OpenFrame
 }

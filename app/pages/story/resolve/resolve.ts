@@ -1,9 +1,9 @@
 /** Resolves a variant of a story against its recording. It runs in the build and in tests; no browser loads it. */
 import {
   base64Encode,
-  type BatchPlace,
+  type CellLocation,
   isFirst,
-  type Label,
+  type ArrowLabel,
   type LabelPart,
   type Lane,
   type Layout,
@@ -133,7 +133,7 @@ function drawRows(
   })
 }
 
-function withoutClauses({ frame, parts }: Label, omit: readonly string[]): Label {
+function withoutClauses({ frame, parts }: ArrowLabel, omit: readonly string[]): ArrowLabel {
   const comma: LabelPart = { kind: 'text', text: ', ' }
   const clauses: LabelPart[][] = [[]]
   for (const part of parts)
@@ -193,7 +193,7 @@ function storeFrame(recording: Recording, frame: number): RecordedFrame {
 }
 
 /** The path of a record, or of its batch if the place names no record. */
-function pathOfPlace(layout: Layout, { batchStart, index }: BatchPlace): string | undefined {
+function pathOfPlace(layout: Layout, { batchStart, index }: CellLocation): string | undefined {
   const batch = layout.lineage(layout.at(batchStart)).find((row) => layout.shape(row).role === 'batch')
   return batch === undefined ? undefined : layout.path(batch) + (index < 0 ? '' : `.records[${index}]`)
 }
@@ -204,7 +204,7 @@ function findSources(sections: readonly StateSection[], recording: Recording): R
   const visit = (value: unknown): void => {
     if (typeof value !== 'object' || value === null) return
     Object.values(value).forEach(visit)
-    const { frame = -1, batchStart, index = -1 } = value as Partial<BatchPlace>
+    const { frame = -1, batchStart, index = -1 } = value as Partial<CellLocation>
     if (frame < 0) return
     const source = (sources[frame] ??= { ...storeFrame(recording, frame), records: {} })
     if (batchStart === undefined) return
