@@ -1,7 +1,14 @@
 /** Below the bytes: Find and Go to while they are open, and the live region for screen readers. */
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
-import { formatNumber, hexDigits, MOST_MATCHES, type Layout, type SearchForm, hexText } from '../../../codec/index.ts'
+import {
+  formatNumber,
+  hexDigits,
+  MAX_BYTE_MATCHES,
+  type Layout,
+  type SearchForm,
+  hexText,
+} from '../../../codec/index.ts'
 import { useSelection } from '../../document/selection.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { useView } from '../../ui/view-store.ts'
@@ -100,7 +107,7 @@ function FindBar({ editor }: { readonly editor: GridEditor }) {
       </label>
       <span role="status">
         {shown
-          ? `${formatNumber(number)} of ${count === MOST_MATCHES ? 'more than ' : ''}${formatNumber(count)}: ${shown.as} at ${hexDigits(shown.start)}${shown.holder === undefined ? '' : ', decompressed'}`
+          ? `${formatNumber(number)} of ${count === MAX_BYTE_MATCHES ? 'more than ' : ''}${formatNumber(count)}: ${shown.as} at ${hexDigits(shown.start)}${shown.holder === undefined ? '' : ', decompressed'}`
           : text.trim() !== '' && (isReady ? 'Not found' : 'Decompressing…')}
         {text.trim() !== '' && skipped !== '' && `. ${skipped}`}
       </span>

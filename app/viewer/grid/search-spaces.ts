@@ -4,7 +4,7 @@ import {
   findBytes,
   isCompressed,
   type Layout,
-  MOST_MATCHES,
+  MAX_BYTE_MATCHES,
   openCompressed,
   type SearchForm,
 } from '../../../codec/index.ts'
@@ -97,7 +97,7 @@ export function findInSpaces({ wire, contents }: SearchSpaces, text: string, for
     contents.size === 0 || as.includes('hex') || !contents.has(wire.at(start))
   const matches: SpaceMatch[] = findMatches(wire, text, form).filter(isOwn)
   for (const [holder, content] of contents)
-    if (matches.length < MOST_MATCHES)
+    if (matches.length < MAX_BYTE_MATCHES)
       matches.push(...findMatches(content, text, form).map((match) => ({ ...match, holder })))
-  return matches.slice(0, MOST_MATCHES)
+  return matches.slice(0, MAX_BYTE_MATCHES)
 }

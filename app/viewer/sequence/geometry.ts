@@ -59,17 +59,17 @@ export function measureLanes(lanes: readonly Lane[], room: number): Geometry {
   const gaps = lanes.map(({ section }, i) =>
     i > 0 && i !== clients && section !== lanes[i - 1]!.section ? SECTION_GAP : 0,
   )
-  const least = LANES_START + END_MARGIN + sum(gaps) + lanes.length * MIN_PITCH
-  if (least + MIN_GAP > room) return measureNarrow(lanes, room)
-  const wishes = lanes.map(({ name, section, kind }, i) => {
+  const minWidth = LANES_START + END_MARGIN + sum(gaps) + lanes.length * MIN_PITCH
+  if (minWidth + MIN_GAP > room) return measureNarrow(lanes, room)
+  const extraWidths = lanes.map(({ name, section, kind }, i) => {
     if (kind === 'broker')
       return Math.min(MAX_PITCH, Math.max(BROKER_PITCH, name.length * LETTER_WIDTH + 10)) - MIN_PITCH
     const isAlone = lanes[i - 1]?.section !== section && lanes[i + 1]?.section !== section
     const letters = Math.max(name.length, isAlone ? section.length - 1 : 0)
     return Math.max(0, Math.min(MAX_PITCH, letters * LETTER_WIDTH + 10) - MIN_PITCH)
   })
-  const share = Math.max(0, Math.min(1, (room - least - FULL_LABEL_WIDTH) / (sum(wishes) || 1)))
-  const pitch = wishes.map((wish) => Math.floor(MIN_PITCH + wish * share))
+  const share = Math.max(0, Math.min(1, (room - minWidth - FULL_LABEL_WIDTH) / (sum(extraWidths) || 1)))
+  const pitch = extraWidths.map((extra) => Math.floor(MIN_PITCH + extra * share))
   const gap = room - LANES_START - END_MARGIN - sum(gaps) - sum(pitch)
   let edge = LANES_START
   const x = pitch.map((own, i) => {
@@ -112,8 +112,8 @@ export function spreadLanes(lanes: readonly Lane[], rows: readonly SequenceRow[]
     for (let gap = left; gap < right; gap++)
       needs[gap] = Math.max(needs[gap]!, (labelWidthOf(row) + 2 * LABEL_MARGIN) / (right - left))
   }
-  const least = Math.min(BROKER_PITCH + 20, (end - start) / (needs.length || 1))
-  const spare = (end - start - least * needs.length) / (sum(needs) - least * needs.length || 1)
+  const minGap = Math.min(BROKER_PITCH + 20, (end - start) / (needs.length || 1))
+  const spare = (end - start - minGap * needs.length) / (sum(needs) - minGap * needs.length || 1)
   const geometryOf = (gaps: readonly number[]): Geometry => ({
     width: room,
     rowHeight: 30,
@@ -133,8 +133,8 @@ export function spreadLanes(lanes: readonly Lane[], rows: readonly SequenceRow[]
     const geometry = geometryOf(gaps)
     return sum(arrows.map((row) => placeLabel(row, geometry).cost))
   }
-  const gaps = needs.map((need) => least + (need - least) * spare)
-  return geometryOf(improveGaps(gaps, Math.min(least, BROKER_PITCH), costOf))
+  const gaps = needs.map((need) => minGap + (need - minGap) * spare)
+  return geometryOf(improveGaps(gaps, Math.min(minGap, BROKER_PITCH), costOf))
 }
 
 /** Moves room from one gap to another for as long as that lowers the cost. */

@@ -180,11 +180,11 @@ function Arrow({ row, lanes, geometry, unfold }: ArrowProps) {
             <b className={isResponse ? 'is-response' : undefined} onClick={row.count > 1 ? unfold : undefined}>
               {title}
             </b>
-            <Words label={request} />
+            <LabelParts label={request} />
           </span>
           {labelText(response) !== '' && (
             <span className="step-response" data-region="response">
-              <Words label={response} />
+              <LabelParts label={response} />
             </span>
           )}
         </p>
@@ -193,7 +193,7 @@ function Arrow({ row, lanes, geometry, unfold }: ArrowProps) {
   )
 }
 
-function Words({ label }: { readonly label: ArrowLabel | undefined }) {
+function LabelParts({ label }: { readonly label: ArrowLabel | undefined }) {
   return label?.parts.map(({ kind, text }, i) =>
     kind === 'text' ? (
       text
