@@ -11,12 +11,12 @@
 import { type ArrowRow, labelText, type Lane, type SequenceRow } from '../../../codec/index.ts'
 
 export interface Geometry {
-  /** More than the room that it was given, if the lanes need that. */
+  /** Can exceed the available width, if the lanes need more. */
   readonly width: number
   readonly rowHeight: number
   readonly headHeight: number
   readonly isNarrow: boolean
-  /** By lane: its line, and the room for its name. */
+  /** For each lane: the x of its line, and the width available for its name. */
   readonly x: readonly number[]
   readonly pitch: readonly number[]
   /** Bars that overlap are this far apart. */

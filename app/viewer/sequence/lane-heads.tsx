@@ -6,7 +6,7 @@ import './sequence.css'
 interface LaneHeadsProps {
   readonly lanes: readonly Lane[]
   readonly geometry: Geometry
-  /** Gives the clients that share a lane their own ones. */
+  /** Splits a shared lane into one for each client. */
   readonly onExpand?: ((lane: Lane) => void) | undefined
 }
 

@@ -75,7 +75,7 @@ const shortCount = (count: number): string =>
 function HeldBar({ bar, geometry: { x, rowHeight, barPitch } }: { readonly bar: Bar; readonly geometry: Geometry }) {
   const y = rowHeight - ARROW_BOTTOM
   const width = barPitch - BAR_GAP
-  // The ends that go on lie outside the row, which clips them.
+  // An end that continues in another row lies outside this one, which clips it.
   const [top, bottom] = [bar.part === 'start' ? y : -4, bar.part === 'end' ? y : rowHeight + 4]
   return (
     <rect
