@@ -6,7 +6,7 @@ import { MessageArea } from './ui/message-area.tsx'
 import { Awaited } from './ui/overlay.ts'
 import { useView, viewStore } from './ui/view-store.ts'
 import { PAGES } from './page-table.tsx'
-import { followLinks, readPresent, useVisit } from './routing/router.ts'
+import { listenForNavigation, readPresent, useVisit } from './routing/router.ts'
 import { listenForShortcuts } from './shell/shortcuts.ts'
 import { TopBar } from './shell/top-bar.tsx'
 import { preparePasteWorker } from './workers/run-job.ts'
@@ -39,13 +39,13 @@ function preparePaste(): () => void {
 
 interface AppProps {
   /** Called once the page is interactive. */
-  readonly onDrawn?: () => void
+  readonly onInteractive?: () => void
 }
 
-export function App({ onDrawn }: AppProps) {
+export function App({ onInteractive }: AppProps) {
   const visit = useVisit()
   const dialog = useView((view) => view.dialog)
-  useEffect(() => followLinks(), [])
+  useEffect(() => listenForNavigation(), [])
   useLayoutEffect(() => {
     document.documentElement.removeAttribute('data-other')
     return listenForShortcuts()
@@ -80,8 +80,8 @@ export function App({ onDrawn }: AppProps) {
       <MessageArea />
       <Suspense fallback={<main id="main" className="page-empty" />}>
         <Page key={visit.id} visit={visit} />
-        <Drawn onDrawn={onDrawn} />
-        {visit.id > 0 && <Arrival key={`arrival ${visit.id}`} />}
+        <ReportInteractive onInteractive={onInteractive} />
+        {visit.id > 0 && <FocusHeading key={`arrival ${visit.id}`} />}
       </Suspense>
       <Suspense fallback={<Awaited onLeave={closeDialog} />}>
         {dialog !== null && dialog !== 'share' && <SiteDialog name={dialog} current={current} onClose={closeDialog} />}
@@ -91,13 +91,13 @@ export function App({ onDrawn }: AppProps) {
 }
 
 /** Reports that the page is interactive. React hydrates the page inside Suspense later than the shell around it. */
-function Drawn({ onDrawn }: AppProps) {
-  useLayoutEffect(() => onDrawn?.(), [onDrawn])
+function ReportInteractive({ onInteractive }: AppProps) {
+  useLayoutEffect(() => onInteractive?.(), [onInteractive])
   return null
 }
 
 /** Moves the focus to the heading of the new page when that page is drawn, so that screen readers start there. */
-function Arrival() {
+function FocusHeading() {
   useLayoutEffect(() => {
     if (!document.activeElement?.matches('input, textarea'))
       document.querySelector<HTMLElement>('main h1')?.focus({ preventScroll: true })

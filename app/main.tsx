@@ -17,7 +17,7 @@ import './theme/tokens.css'
 import './theme/base.css'
 
 /** The service worker is registered this long after the page has loaded, so that lazy chunks download first. */
-const REST = 4000
+const SERVICE_WORKER_DELAY_MS = 4000
 
 // 404.html names this script at several depths. With two slashes in the path, more than one of them exists.
 if (!('hasStarted' in document)) start()
@@ -34,8 +34,8 @@ function start(): void {
   window.addEventListener('pagehide', onLeave)
   document.addEventListener('visibilitychange', onLeave)
 
-  const place = document.getElementById('root')
-  if (!place) throw new Error('The page has no element to draw into.')
+  const container = document.getElementById('root')
+  if (!container) throw new Error('The page has no element to draw into.')
 
   // All links are relative to the site's root. 404.html has no <base>, because it does not know its own depth.
   if (!document.querySelector('base')) {
@@ -54,20 +54,20 @@ function start(): void {
   // The service worker caches the site for offline use. The CLI serves its pages without a manifest, because what it shows
   // must never come from an older release.
   if (import.meta.env.PROD && document.querySelector('link[rel="manifest"]'))
-    addEventListener('load', () => setTimeout(() => void registerServiceWorker(), REST))
+    addEventListener('load', () => setTimeout(() => void registerServiceWorker(), SERVICE_WORKER_DELAY_MS))
 
   // Replays the click and the keys that public/before-paint.js recorded before hydration.
   const { clicked, pressed = [] } = document as { clicked?: MouseEvent; pressed?: KeyboardEvent[] }
   document.onclick = document.onkeydown = null
-  let onDrawn = (): void => undefined
-  const drawn = new Promise<void>((resolve) => (onDrawn = resolve))
-  bufferKeys(drawn)
-  for (const key of pressed.reverse()) bufferKeys(drawn, key)
+  let onInteractive = (): void => undefined
+  const interactive = new Promise<void>((resolve) => (onInteractive = resolve))
+  bufferKeys(interactive)
+  for (const key of pressed.reverse()) bufferKeys(interactive, key)
   // Until then, Escape cancels that click.
   let isCancelled = false
   const cancel = ({ key }: KeyboardEvent): void => void (isCancelled ||= key === 'Escape')
   addEventListener('keydown', cancel, true)
-  void drawn.then(() => {
+  void interactive.then(() => {
     removeEventListener('keydown', cancel, true)
     if (!isCancelled) clicked?.target?.dispatchEvent(new MouseEvent('click', clicked))
   })
@@ -75,15 +75,19 @@ function start(): void {
   const site = (
     <StrictMode>
       <ErrorBoundary home={FRONT_HREF}>
-        {'embed' in document.documentElement.dataset ? <Embed onDrawn={onDrawn} /> : <App onDrawn={onDrawn} />}
+        {'embed' in document.documentElement.dataset ? (
+          <Embed onInteractive={onInteractive} />
+        ) : (
+          <App onInteractive={onInteractive} />
+        )}
       </ErrorBoundary>
     </StrictMode>
   )
-  if (place.firstElementChild && !('other' in document.documentElement.dataset))
-    void Promise.resolve(PAGES[route.page].preload?.()).then(() => hydrateRoot(place, site))
+  if (container.firstElementChild && !('other' in document.documentElement.dataset))
+    void Promise.resolve(PAGES[route.page].preload?.()).then(() => hydrateRoot(container, site))
   // A link can select a field that only its schema gives.
-  else if (schemas) void schemas.finally(() => createRoot(place).render(site))
-  else createRoot(place).render(site)
+  else if (schemas) void schemas.finally(() => createRoot(container).render(site))
+  else createRoot(container).render(site)
 }
 
 async function registerServiceWorker(): Promise<void> {

@@ -3,7 +3,7 @@ import { type ComponentType } from 'react'
 import { ApiPage } from './pages/api/api-page.tsx'
 import { UnknownPage } from './pages/unknown/unknown-page.tsx'
 import { asPage, lazyPart, type LazyPart } from './ui/lazy-part.tsx'
-import { returnBorrowedSchemas, takeLinkedSchemas } from './features/schemas/start-schemas.ts'
+import { returnBorrowedSchemas, consumeLinkedSchemas } from './features/schemas/start-schemas.ts'
 import { navigationHooks, pageLoaders, type Visit } from './routing/router.ts'
 
 interface PageProps {
@@ -50,4 +50,4 @@ export const PAGES: Readonly<Record<Visit['route']['page'], ComponentType<PagePr
 
 for (const [name, Page] of Object.entries(PAGES)) pageLoaders.set(name, Page.preload)
 navigationHooks.onFrontPage = () => void returnBorrowedSchemas()
-navigationHooks.prepareUrl = takeLinkedSchemas
+navigationHooks.prepareUrl = consumeLinkedSchemas

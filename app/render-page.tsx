@@ -24,7 +24,7 @@ export interface RenderedApi extends RenderedPage {
   /** The version that the page shows. */
   readonly version: number
   /** The descriptions that the page shows. */
-  readonly pageWords: PageDescriptions
+  readonly pageDescriptions: PageDescriptions
   /** Whether it shows Both with every field. */
   readonly isSmall: boolean
 }
@@ -65,16 +65,16 @@ export async function renderStory(story: string, variant?: string): Promise<Rend
 export async function renderApi(name: string): Promise<RenderedApi> {
   const api = getApi(name)
   if (!api) throw new RangeError(`There is no API with the name ${name}`)
-  const words = await loadWords()
-  const { summary = '' } = words.api(name)
-  const pageWords: PageDescriptions = {}
-  providePageDescriptions(pageWords, words)
+  const descriptions = await loadWords()
+  const { summary = '' } = descriptions.api(name)
+  const pageDescriptions: PageDescriptions = {}
+  providePageDescriptions(pageDescriptions, descriptions)
   beginVisits({ document: name, route: { page: 'api', api } })
   const html = renderToString(<App />)
   providePageDescriptions(null)
   return {
     html,
-    pageWords,
+    pageDescriptions,
     isSmall: html.includes('data-both'),
     summary,
     version: defaultVersion(api),

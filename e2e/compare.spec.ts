@@ -1,7 +1,7 @@
 /** Comparing two frames, two versions and two clients. */
 import { expect, type Page } from '@playwright/test'
 import { encodeFrame, hexEncode } from '../codec/index.ts'
-import { graveFindings } from './support/axe.ts'
+import { severeFindings } from './support/axe.ts'
 import { test } from './support/shared-tab.ts'
 import { more, openApi, type } from './support/workbench.ts'
 
@@ -27,7 +27,7 @@ test('two pastes show their one real difference, a link opens them, and a broken
   await expect(differences(page)).toHaveText([/\+ added.*"b"/])
   await page.getByRole('checkbox', { name: 'Show 3 incidental' }).check()
   await expect(differences(page)).toHaveCount(4)
-  expect(await graveFindings(page)).toEqual([])
+  expect(await severeFindings(page)).toEqual([])
   await page.getByRole('button', { name: 'Share' }).click()
   const link = await page.getByRole('dialog').getByRole('textbox').inputValue()
   await page.goto('about:blank')

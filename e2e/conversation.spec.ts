@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib'
 import { expect } from '@playwright/test'
 import { FrameList, readConversation } from '../codec/index.ts'
 import { captureBytes, drop, exchanges, frame, selected, showFrame, startDrop } from './support/conversation.ts'
-import { expectKept } from './support/kept.ts'
+import { expectStored } from './support/kept.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 
 const filter = 'Filter exchanges'
@@ -42,7 +42,7 @@ test('the filter answers as one types, and the address has it and the selection'
   await expect(page).toHaveURL(/capture=kcat-group-sll\.pcap&filter=Fetch\+topic%3Aorders&exchange=\d+/)
   const url = page.url()
   // The browser keeps small files for a reload.
-  await expectKept(page, [/^kcat-group-sll\.pcap/])
+  await expectStored(page, [/^kcat-group-sll\.pcap/])
   await page.reload()
   await expect(selected(page)).toContainText('Fetch')
   await page.getByRole('searchbox', { name: filter }).fill('colour:red')
@@ -76,7 +76,7 @@ test('a capture is stored even if it is read before its page has loaded', async 
   })
   await page.goto('')
   await drop(page, 'kcat-group-sll.pcap')
-  await expectKept(page, [/^kcat-group-sll\.pcap/])
+  await expectStored(page, [/^kcat-group-sll\.pcap/])
 })
 
 test('exchanges can be saved as a capture, as JSON Lines, and as raw frames', async ({ page }) => {

@@ -1,8 +1,8 @@
 /** What was pasted outlives going to another page, pasting something else, and loading the page again. */
 import { expect, type Page } from '@playwright/test'
 import { encodeFrame } from '../codec/index.ts'
-import { expectKept } from './support/kept.ts'
-import { BROKEN, expectBytes, MENDED, paste, pastedGrid } from './support/paste.ts'
+import { expectStored } from './support/kept.ts'
+import { BROKEN, expectBytes, REPAIRED, paste, pastedGrid } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 
 const METADATA = '00000014 0003 0001 00000007 0006 636c69656e74 00000000'
@@ -20,15 +20,15 @@ async function editClient(page: Page): Promise<void> {
 }
 
 test('frames, the chosen one and its edits are there again after a reload', { tag: '@main' }, async ({ page }) => {
-  await paste(page, `${MENDED}\n${METADATA}`)
+  await paste(page, `${REPAIRED}\n${METADATA}`)
   await expect(frames(page)).toHaveCount(2)
   await frames(page).last().click()
   await editClient(page)
   await frames(page).first().click()
-  await expectBytes(pastedGrid(page, RESPONSE), MENDED)
-  await expectKept(page, [/^Pasted bytes, ApiVersions v5 response and 1 more: .*00000014.*636c69656e7473/s])
+  await expectBytes(pastedGrid(page, RESPONSE), REPAIRED)
+  await expectStored(page, [/^Pasted bytes, ApiVersions v5 response and 1 more: .*00000014.*636c69656e7473/s])
   await page.reload()
-  await expectBytes(pastedGrid(page, RESPONSE), MENDED)
+  await expectBytes(pastedGrid(page, RESPONSE), REPAIRED)
   await frames(page).last().click()
   await expectBytes(pastedGrid(page, REQUEST), EDITED)
 })
@@ -43,7 +43,7 @@ test('going back shows what was pasted before, and forward what came after', asy
   await expectBytes(pastedGrid(page, REQUEST), EDITED)
   await page.goForward()
   await expectBytes(pastedGrid(page, RESPONSE), BROKEN)
-  await expectKept(page, [/^Pasted bytes, ApiVersions/, /^Pasted bytes, Metadata/])
+  await expectStored(page, [/^Pasted bytes, ApiVersions/, /^Pasted bytes, Metadata/])
   await page.reload()
   await expectBytes(pastedGrid(page, RESPONSE), BROKEN)
   await page.goBack()
@@ -52,7 +52,7 @@ test('going back shows what was pasted before, and forward what came after', asy
 
 test('pasted bytes are among the recent documents, and open in another tab', async ({ page, context }) => {
   await paste(page, METADATA)
-  await expectKept(page, [/^Pasted bytes/])
+  await expectStored(page, [/^Pasted bytes/])
   const other = await context.newPage()
   await other.goto('')
   await other.getByRole('link', { name: /^Pasted bytes Metadata v1 request/ }).click()
@@ -77,7 +77,7 @@ test('a file that is too large for a text is there again after a reload', async 
     buffer: Buffer.concat(Array<Uint8Array>(40).fill(frame)),
   })
   await expect(frames(page).first()).toHaveAttribute('aria-setsize', '40')
-  await expectKept(page, [/^Pasted bytes, Metadata v1 request and 39 more/])
+  await expectStored(page, [/^Pasted bytes, Metadata v1 request and 39 more/])
   await page.reload()
   await expect(frames(page).first()).toHaveAttribute('aria-setsize', '40')
   await expect(pastedGrid(page, REQUEST)).toBeVisible()
@@ -86,9 +86,9 @@ test('a file that is too large for a text is there again after a reload', async 
 
 test('a text with a password is not kept, and the page says so', async ({ page }) => {
   await paste(page, METADATA)
-  await expectKept(page, [/^Pasted bytes/])
+  await expectStored(page, [/^Pasted bytes/])
   // A SaslAuthenticate request with a user and a password.
   await paste(page, '00000024 0024 0000 00000007 0006 636c69656e74 00000010 00616c69636500736563726574313233')
   await expect(page.getByText('Not added to recent documents')).toBeVisible()
-  await expectKept(page, [/^Pasted bytes, Metadata/])
+  await expectStored(page, [/^Pasted bytes, Metadata/])
 })

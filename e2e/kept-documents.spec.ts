@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test'
 import { deflateRaw } from 'pako'
 import { encodeFrame, encodeRecords } from '../codec/index.ts'
-import { expectKept } from './support/kept.ts'
+import { expectStored } from './support/kept.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 import { expectHex, openApi, row, type } from './support/workbench.ts'
 
@@ -56,7 +56,7 @@ test('a link that only names an API shows the edits that this tab has there; a n
   await link.click()
   await expectHex(page, 'request', SHOP)
   await goHome(page)
-  await expectKept(page, [/^OffsetDelete v0, request edited/])
+  await expectStored(page, [/^OffsetDelete v0, request edited/])
   await page.reload()
   await link.click()
   await expectHex(page, 'request', SHOP)
@@ -72,7 +72,7 @@ freshTest(
     await openApi(page, 'OffsetDelete')
     await editGroup(page, 'shop')
     await goHome(page)
-    await expectKept(page, [/^OffsetDelete v0, request edited/])
+    await expectStored(page, [/^OffsetDelete v0, request edited/])
     await page.route('**/assets/*.js', (route) => route.abort())
     await page.reload()
     await page.unroute('**/assets/*.js')
@@ -105,7 +105,7 @@ test('a document that is too large for its address is there again after another 
     await page.keyboard.press('Control+d')
     await expect(size).toContainText(expected)
   }
-  await expectKept(page, [/^Produce v9, request edited/])
+  await expectStored(page, [/^Produce v9, request edited/])
   await expect(page).toHaveURL(/v=9[^#]*$/)
 
   await goToOffsetFetch(page)
@@ -124,7 +124,7 @@ test('an address with other bytes wins over what is kept', async ({ page }) => {
   const link = page.url()
   await editGroup(page, 'shops')
   await expect(page).not.toHaveURL(link)
-  await expectKept(page, [/73686f7073/])
+  await expectStored(page, [/73686f7073/])
   await page.goto(link)
   await expectHex(page, 'request', SHOP)
   await page.reload()
@@ -135,7 +135,7 @@ test('a duplicated tab does not write over the document of the first one', async
   await openApi(page, 'OffsetDelete')
   await editGroup(page, 'shop')
   await expect(page).toHaveURL(/#1\./)
-  await expectKept(page, [/73686f7000/])
+  await expectStored(page, [/73686f7000/])
 
   // A browser gives the duplicate the address and the state of the history entry.
   const other = await context.newPage()
@@ -144,20 +144,20 @@ test('a duplicated tab does not write over the document of the first one', async
   await other.reload()
   await expectHex(other, 'request', SHOP)
   await editGroup(other, 'shops')
-  await expectKept(page, [/73686f7000/, /73686f7073/])
+  await expectStored(page, [/73686f7000/, /73686f7073/])
 
   await page.reload()
   await expectHex(page, 'request', SHOP)
   await other.reload()
   await expectHex(other, 'request', SHOPS)
   await editGroup(page, 's')
-  await expectKept(page, [/00017300/, /73686f7073/])
+  await expectStored(page, [/00017300/, /73686f7073/])
 })
 
 test('recent documents open again in any tab, and are removed one by one or all at once', async ({ page, context }) => {
   await openApi(page, 'OffsetDelete')
   await editGroup(page, 'shop')
-  await expectKept(page, [/^OffsetDelete/])
+  await expectStored(page, [/^OffsetDelete/])
   await openApi(page, 'Heartbeat')
   await editGroup(page, 'shop')
   await goHome(page)
@@ -175,10 +175,10 @@ test('recent documents open again in any tab, and are removed one by one or all 
   await expect(other).not.toHaveURL(/document=/)
 
   await recent(page).getByRole('button', { name: 'Remove OffsetDelete v0' }).click()
-  await expectKept(page, [/^Heartbeat/])
+  await expectStored(page, [/^Heartbeat/])
   await recent(page).getByRole('button', { name: 'Remove all' }).click()
   await expect(recent(page)).toHaveCount(0)
-  await expectKept(page, [])
+  await expectStored(page, [])
   await page.reload()
   await expect(page.getByRole('heading', { name: 'Good places to begin' })).toBeVisible()
   await expect(recent(page)).toHaveCount(0)
@@ -190,7 +190,7 @@ test('a frame with a password is not kept, and the page says so', async ({ page 
   await expect(page.getByText('Not added to recent documents: it holds a password')).toBeVisible()
   await openApi(page, 'OffsetDelete')
   await editGroup(page, 'shop')
-  await expectKept(page, [/^OffsetDelete/])
+  await expectStored(page, [/^OffsetDelete/])
 })
 
 for (const [how, deny] of [

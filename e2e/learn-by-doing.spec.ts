@@ -4,7 +4,7 @@ import { expect, test, type Locator } from '@playwright/test'
 import { BATCH_PARTS } from '../app/pages/exercises/batch.ts'
 import { STAGES } from '../app/pages/exercises/stages.ts'
 import { bytesToText } from '../codec/index.ts'
-import { graveFindings } from './support/axe.ts'
+import { severeFindings } from './support/axe.ts'
 import { expectValue, grid, openApi, rowMenu } from './support/workbench.ts'
 
 const MAX_TAB_STOPS = 40
@@ -124,7 +124,7 @@ test('each exercise refuses a wrong solution and accepts a right one', async ({ 
     await expect(result).toContainText('Correct.')
   }
   await expect(result).toContainText('Next: Write a broker')
-  expect(await graveFindings(page)).toEqual([])
+  expect(await severeFindings(page)).toEqual([])
   await page.goto('exercises/varint/')
   await expect(page.getByLabel(/in hex/)).toHaveValue('c9 01')
   await expect(page.getByRole('img', { name: 'solved' })).toHaveCount(solutions.length)
@@ -165,7 +165,7 @@ test('each stage of the broker track gives hints in steps, and its answer surviv
     await expect(result).toContainText('Correct.')
   }
   await expect(result).toContainText('last stage')
-  expect(await graveFindings(page)).toEqual([])
+  expect(await severeFindings(page)).toEqual([])
   await page.reload()
   await expect(box).toHaveValue(bytesToText(STAGES.at(-1)!.solution, 'base64'))
   await expect(page.getByRole('img', { name: 'solved' })).toHaveCount(STAGES.length)

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { someOf } from '../codec/testdata/runs.ts'
-import { graveFindings } from './support/axe.ts'
+import { severeFindings } from './support/axe.ts'
 import { BROKEN, paste, showFix } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 
@@ -12,7 +12,7 @@ for (const colorScheme of someOf(['light', 'dark'] as const))
     await page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option').first().click()
     await showFix(page)
     await expect(page.locator('ins').first()).toBeVisible()
-    expect(await graveFindings(page)).toEqual([])
+    expect(await severeFindings(page)).toEqual([])
   })
 
 test('a narrow screen shows pasted bytes without scrolling sideways', async ({ page }) => {

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { box, BROKEN, COMPACT, expectBytes, MENDED, paste, pastedGrid, showFix, verdict } from './support/paste.ts'
+import { box, BROKEN, COMPACT, expectBytes, REPAIRED, paste, pastedGrid, showFix, verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 
 test(
@@ -20,7 +20,7 @@ test(
     await expectBytes(grid, BROKEN)
 
     await diagnosis.getByRole('button', { name: 'Apply fix' }).first().click()
-    await expectBytes(grid, MENDED)
+    await expectBytes(grid, REPAIRED)
     await expect(verdict(page)).toContainText('Well-formed')
     await expect(diagnosis).toBeHidden()
 
@@ -48,7 +48,7 @@ test('a broken frame opens in the workbench with its diagnosis, and is fixed the
   await expectBytes(response.getByRole('grid'), BROKEN)
   await showFix(page)
   await response.getByRole('button', { name: 'Apply fix' }).first().click()
-  await expectBytes(response.getByRole('grid'), MENDED)
+  await expectBytes(response.getByRole('grid'), REPAIRED)
   await expect(page).toHaveURL(/api\/ApiVersions\/\?v=5.*#1\./)
   await page.getByRole('button', { name: 'Undo' }).click()
   await expectBytes(response.getByRole('grid'), BROKEN)

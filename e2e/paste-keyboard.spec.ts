@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { BROKEN, box, expectBytes, MENDED, pastedGrid, verdict } from './support/paste.ts'
+import { BROKEN, box, expectBytes, REPAIRED, pastedGrid, verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 
 /** Puts a text on the clipboard, as copying it elsewhere does. */
@@ -35,7 +35,7 @@ test('bytes are pasted, read and fixed from the front page by keyboard only', as
   await expect(verdict(page).getByRole('button', { name: 'Apply fix' })).toBeEnabled()
   await tabTo(page, 'Apply fix')
   await page.keyboard.press('Enter')
-  await expectBytes(grid, MENDED)
+  await expectBytes(grid, REPAIRED)
   await expect(verdict(page).getByRole('status')).toBeFocused()
 })
 
@@ -44,11 +44,11 @@ for (const url of ['', 'api/OffsetDelete/'])
     await page.goto(url)
     await page.getByRole('navigation').getByRole('button', { name: 'Decode' }).click()
     await expect(box(page)).toBeFocused()
-    await page.keyboard.type(MENDED, { delay: 5 })
+    await page.keyboard.type(REPAIRED, { delay: 5 })
     await expect(page).toHaveURL(/\?paste/)
-    await expect(box(page)).toHaveValue(MENDED)
+    await expect(box(page)).toHaveValue(REPAIRED)
     await expect(box(page)).toBeFocused()
-    await expectBytes(pastedGrid(page, 'ApiVersions v5 response'), MENDED)
+    await expectBytes(pastedGrid(page, 'ApiVersions v5 response'), REPAIRED)
   })
 
 test('pasting outside a field decodes at once, and Back returns', { tag: '@main' }, async ({ page }) => {

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { test as base, expect, type Page } from '@playwright/test'
 import { runWith } from '../cli/testing/fake-io.ts'
 import { requestOf, type ScriptedBroker, startScriptedBroker, TOPIC_ID } from '../cli/testing/scripted-broker.ts'
-import { graveFindings } from './support/axe.ts'
+import { severeFindings } from './support/axe.ts'
 import { startCli } from './support/start-cli.ts'
 import { expectValue, hex, more, row, type } from './support/workbench.ts'
 
@@ -49,7 +49,7 @@ test('edits, sends, follows the leader and saves the conversation', async ({ pag
   await expect(status(page)).toContainText('The leader of invoices-0 is node 7')
   await page.getByRole('tab', { name: /^Request/ }).click()
   expect(broker.received.map((bytes) => bytes.toString('hex'))).toEqual([await hex(page, 'request')])
-  expect(await graveFindings(page)).toEqual([])
+  expect(await severeFindings(page)).toEqual([])
 
   broker.respond = () => ({ throttleTimeMs: 77 })
   await page.getByRole('button', { name: 'Send to node 7' }).click()
@@ -145,7 +145,7 @@ test.describe('with --allow-writes', () => {
     await page.keyboard.press('Control+Enter')
     await expect(dialog).toContainText(broker.address)
     await expect(dialog.getByRole('listitem')).toHaveText([/^orders/, /^payments/])
-    expect(await graveFindings(page)).toEqual([])
+    expect(await severeFindings(page)).toEqual([])
     await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused()
     await page.keyboard.press('Tab')
     await page.keyboard.press('Control+Enter')

@@ -3,7 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from '@playwright/test'
 import { captureBytes, exchanges, frame, showExchanges, showFrame } from './support/conversation.ts'
-import { expectBytes, MENDED, pastedGrid } from './support/paste.ts'
+import { expectBytes, REPAIRED, pastedGrid } from './support/paste.ts'
 import { startCli, type RunningCli } from './support/start-cli.ts'
 
 const REQUEST = '0000000f 0012 0000 00000001 0005 68656c6c6f'
@@ -39,11 +39,11 @@ test('a compressed capture opens, and its selection survives a reload and Back',
 })
 
 test('a hex dump is decoded at once, also after a reload', { tag: '@main' }, async ({ page }) => {
-  await page.goto(await serve({ 'dump.txt': MENDED }))
-  await expectBytes(pastedGrid(page, /ApiVersions/), MENDED)
+  await page.goto(await serve({ 'dump.txt': REPAIRED }))
+  await expectBytes(pastedGrid(page, /ApiVersions/), REPAIRED)
   await expect(page).toHaveURL(/\/\?serve$/)
   await page.reload()
-  await expectBytes(pastedGrid(page, /ApiVersions/), MENDED)
+  await expectBytes(pastedGrid(page, /ApiVersions/), REPAIRED)
 })
 
 test('several files become one list', async ({ page }) => {

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { expectKept } from './support/kept.ts'
+import { expectStored } from './support/kept.ts'
 import { resetTab, test } from './support/shared-tab.ts'
 import { openApi, type } from './support/workbench.ts'
 
@@ -9,7 +9,7 @@ test('a test leaves nothing in the shared tab', async ({ page, context }) => {
   await openApi(page, 'OffsetDelete')
   await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.setItem('left', 'over')))
   await type(page, 'request', 'body.GroupId', 's')
-  await expectKept(page, [/^OffsetDelete/])
+  await expectStored(page, [/^OffsetDelete/])
   await context.newPage()
   await type(page, 'request', 'body.GroupId', 't')
 

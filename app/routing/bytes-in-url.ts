@@ -1,5 +1,5 @@
 /** The bytes that a URL carries as text. `form` is null if the input format has to be detected. */
-export interface BytesInAddress {
+export interface BytesInUrl {
   readonly form: 'hex' | 'base64' | null
   readonly text: string
 }
@@ -9,14 +9,14 @@ export interface BytesInAddress {
  * `?paste&hex=`. `part` is the fragment or the query. A fragment with another name is returned whole, for format
  * detection.
  */
-export function bytesInAddress(part: string): BytesInAddress | undefined {
+export function findBytesInUrl(part: string): BytesInUrl | undefined {
   const [, form, text] = /^(?:#|\?paste&)(hex|base64)(?:(?<=64)url)?=(.*)$/is.exec(part) ?? []
-  if (text !== undefined) return { form: form?.toLowerCase() === 'hex' ? 'hex' : 'base64', text: decoded(text) }
-  return /^#[\w-]+=/.test(part) ? { form: null, text: decoded(part.slice(1)) } : undefined
+  if (text !== undefined) return { form: form?.toLowerCase() === 'hex' ? 'hex' : 'base64', text: decodeLeniently(text) }
+  return /^#[\w-]+=/.test(part) ? { form: null, text: decodeLeniently(part.slice(1)) } : undefined
 }
 
 /** Some programs escape characters that need no escape, and others write a plain percent sign. */
-function decoded(text: string): string {
+function decodeLeniently(text: string): string {
   try {
     return decodeURIComponent(text)
   } catch {

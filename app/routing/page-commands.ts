@@ -12,15 +12,15 @@ export interface PageCommands {
   readonly restoreBoth?: () => void
 }
 
-const offered = new Set<PageCommands>()
+const registered = new Set<PageCommands>()
 
 /** The commands of the page that is shown now, and of its parts. */
-export const pageCommands = (): PageCommands => Object.assign({}, ...offered) as PageCommands
+export const pageCommands = (): PageCommands => Object.assign({}, ...registered) as PageCommands
 
 /** Registers commands while the calling component is mounted. */
 export function usePageCommands(commands: PageCommands): void {
   useLayoutEffect(() => {
-    offered.add(commands)
-    return () => void offered.delete(commands)
+    registered.add(commands)
+    return () => void registered.delete(commands)
   }, [commands])
 }

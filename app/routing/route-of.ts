@@ -1,7 +1,7 @@
 /** Parses a URL into a route. It does not touch the browser's location or history. */
 import type { ApiInfo } from '../../codec/index.ts'
 import { STORY_IDS } from '../text/story-ids.ts'
-import { bytesInAddress } from './bytes-in-url.ts'
+import { findBytesInUrl } from './bytes-in-url.ts'
 import { rootUrl } from './root-url.ts'
 
 /** A page of the site with its parameters. `unknown` is for a URL that matches no page. */
@@ -17,7 +17,7 @@ export const defaultVersion = (api: Pick<ApiInfo, 'versions' | 'latestVersionUns
   api.latestVersionUnstable && api.versions.hi > api.versions.lo ? api.versions.hi - 1 : api.versions.hi
 
 /** Whether the query of an API's page requests the example instead of the smallest instance. */
-export const asksForExample = (query: string): boolean => /[?&]values=example\b/.test(query)
+export const requestsExample = (query: string): boolean => /[?&]values=example\b/.test(query)
 
 /** Reads a route from a URL under `root`. */
 export function routeOf(url: URL, root: URL = rootUrl): Route {
@@ -25,7 +25,7 @@ export function routeOf(url: URL, root: URL = rootUrl): Route {
   const parts = path.split('/').filter((part) => part !== '' && part !== 'index.html')
   // A query and not a folder: a separate page would be empty after a reload.
   if (parts.length === 0) {
-    const isPaste = /[?&](paste|capture|live|serve)\b/.test(url.search) || Boolean(bytesInAddress(url.hash)?.form)
+    const isPaste = /[?&](paste|capture|live|serve)\b/.test(url.search) || Boolean(findBytesInUrl(url.hash)?.form)
     return { page: isPaste ? 'paste' : 'front' }
   }
   const name = parts[1]

@@ -16,7 +16,7 @@ import { flushWrites } from '../ui/flush-writes.ts'
 import type { DocumentSource } from '../document/source.ts'
 import { currentEntry, currentUrl, pushUrl, replaceUrl, resetHistoryWrites } from './browser-history.ts'
 import { rootUrl } from './root-url.ts'
-import { asksForExample, routeOf, type Route } from './route-of.ts'
+import { requestsExample, routeOf, type Route } from './route-of.ts'
 
 /** Frames that the next page shows instead of those in its URL. */
 export type Handover = Partial<Readonly<Record<Side | 'a' | 'b', DocumentSource>>> & {
@@ -53,10 +53,10 @@ export const COMPARE_HREF = 'compare/'
 export const RELEASES_HREF = 'releases/'
 
 /** Resolves a link against the site's root. */
-export const wholeAddress = (href: string): string => new URL(href, rootUrl).href
+export const absoluteUrl = (href: string): string => new URL(href, rootUrl).href
 
 /** A URL can give an API by its name, a former name, or its key. */
-const apiCalled = (name: string): ApiInfo | undefined => getApi(/^\d+$/.test(name) ? Number(name) : name)
+const findApi = (name: string): ApiInfo | undefined => getApi(/^\d+$/.test(name) ? Number(name) : name)
 
 const listeners = new Set<() => void>()
 let current: Visit = { id: 0, document: '', isReturn: false, route: { page: 'front' }, handover: {} }
@@ -65,7 +65,7 @@ let current: Visit = { id: 0, document: '', isReturn: false, route: { page: 'fro
 export function beginVisits(built?: Pick<Visit, 'document' | 'route'>): Visit {
   // The browser itself follows a link that is clicked before the page's code is there.
   const isLink = (): boolean => document.referrer.startsWith(rootUrl.href)
-  current = { ...current, ...(built ?? { ...documentNow(isLink()), route: routeNow() }) }
+  current = { ...current, ...(built ?? { ...resolveDocument(isLink()), route: resolveRoute() }) }
   return current
 }
 
@@ -73,9 +73,9 @@ export function beginVisits(built?: Pick<Visit, 'document' | 'route'>): Visit {
 export const EDITED_KEY = 'wirescope.edited'
 
 /** The documents of this tab that hold edits, by the URL of their page without query and fragment. */
-export const editedDocuments = recallEdited()
+export const editedDocuments = loadEditedDocuments()
 
-function recallEdited(): Map<string, string> {
+function loadEditedDocuments(): Map<string, string> {
   try {
     return new Map(JSON.parse(sessionStorage.getItem(EDITED_KEY)!) as [string, string][] | null)
   } catch {
@@ -87,11 +87,11 @@ function recallEdited(): Map<string, string> {
  * The document id from `?document=` or from the current history entry. Without one, a plain link to a page reopens this
  * tab's edits of that page, and anything else gets a new id.
  */
-function documentNow(isLink: boolean): Pick<Visit, 'document' | 'isReturn'> {
-  const [, search, asked] = /^(.*?)(?:[?&]document=([\w-]+))?$/.exec(currentUrl().search)!
+function resolveDocument(isLink: boolean): Pick<Visit, 'document' | 'isReturn'> {
+  const [, search, requested] = /^(.*?)(?:[?&]document=([\w-]+))?$/.exec(currentUrl().search)!
   const entry = currentEntry()
   const known =
-    asked ??
+    requested ??
     entry?.document ??
     (isLink ? editedDocuments.get(currentUrl().href.replace(/\?values=example$/, '')) : undefined)
   const document = known ?? newId()
@@ -105,23 +105,23 @@ export function newId(): string {
 }
 
 /** The route of the current URL. A URL that gives an API by its key or a former name is rewritten to its name. */
-function routeNow(): Visit['route'] {
+function resolveRoute(): Visit['route'] {
   const route = routeOf(new URL(currentUrl().href))
   if (route.page === 'reference' && route.chapter?.startsWith('apis/')) {
-    const chapter = `apis/${apiCalled(route.chapter.slice('apis/'.length))?.name ?? ''}`
+    const chapter = `apis/${findApi(route.chapter.slice('apis/'.length))?.name ?? ''}`
     if (chapter === route.chapter || chapter === 'apis/') return route
     replaceUrl({ pathname: `${rootUrl.pathname}reference/${chapter}/` })
     return { ...route, chapter }
   }
   if (route.page !== 'api') return route
-  const api = apiCalled(route.name)
+  const api = findApi(route.name)
   if (api === undefined) return { page: 'unknown', wanted: route.name }
   if (api.name !== route.name) replaceUrl({ pathname: rootUrl.pathname + apiHref(api.name) })
   return { page: 'api', api }
 }
 
-function arrive(handover: Handover = {}): void {
-  current = { id: current.id + 1, ...documentNow(true), route: routeNow(), handover }
+function startVisit(handover: Handover = {}): void {
+  current = { id: current.id + 1, ...resolveDocument(true), route: resolveRoute(), handover }
   if (current.route.page === 'front') navigationHooks.onFrontPage?.()
   for (const listener of listeners) listener()
 }
@@ -142,11 +142,11 @@ export const loadPage = (page: Visit['route']['page']): Promise<unknown> =>
 
 /** Goes to a URL of this site, and hands frames to the page there. */
 export function navigate(to: string, handover?: Handover): void {
-  const href = handover ? wholeAddress(to) : withValues(wholeAddress(to))
+  const href = handover ? absoluteUrl(to) : withValues(absoluteUrl(to))
   void flushWrites()
   rememberScroll()
   pushUrl(href)
-  arrive(handover)
+  startVisit(handover)
   scrollTo(0, 0)
 }
 
@@ -155,7 +155,7 @@ function withValues(href: string): string {
   const isApi = routeOf(new URL(href)).page === 'api'
   if (
     !isApi ||
-    !asksForExample(currentUrl().search) ||
+    !requestsExample(currentUrl().search) ||
     /#|[?&](values|document)=/.test(href) ||
     editedDocuments.has(href)
   )
@@ -164,7 +164,7 @@ function withValues(href: string): string {
 }
 
 /** Writes the state of a page into its URL; does nothing if another page is shown by now. */
-export function replaceAddress(visit: Visit, search: string, hash: string): void {
+export function replacePageUrl(visit: Visit, search: string, hash: string): void {
   if (visit === current) replaceUrl({ search: withPresent(search, readPresent()), hash })
 }
 
@@ -190,7 +190,7 @@ function rememberScroll(): void {
 }
 
 /** Follows plain clicks on links of this site and the browser's back and forward buttons. Returns a cleanup function. */
-export function followLinks(): () => void {
+export function listenForNavigation(): () => void {
   const onClick = (event: MouseEvent): void => {
     if (
       event.defaultPrevented ||
@@ -214,7 +214,7 @@ export function followLinks(): () => void {
     const preparing = navigationHooks.prepareUrl?.()
     if (preparing) return void preparing.finally(onPop)
     const entry = currentEntry()
-    arrive()
+    startVisit()
     // A link to a place of the same page has made a new entry, and the page goes there itself.
     if (!entry) return
     const { scrollY: y = 0 } = entry

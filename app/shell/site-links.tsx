@@ -33,7 +33,7 @@ const DOCS_MENU: readonly MenuGroup[] = [
   },
 ]
 
-const DocsMenu = (words: MenuLabels) => <MenuContent {...words} groups={DOCS_MENU} align="start" />
+const DocsMenu = (labels: MenuLabels) => <MenuContent {...labels} groups={DOCS_MENU} align="start" />
 
 export function SiteLinks() {
   const section = SECTIONS[useVisit().route.page]

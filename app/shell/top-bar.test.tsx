@@ -4,7 +4,7 @@ import { renderApp } from '../testing/render-app.tsx'
 import { MenuContent } from '../ui/menu.tsx'
 
 const button = (name: string | RegExp): HTMLElement => screen.getByRole('button', { name })
-const queryRail = (): Element | null => document.querySelector('nav.rail')
+const querySidebar = (): Element | null => document.querySelector('nav.rail')
 
 /** The first dialog suspends, which needs an awaited `act`. */
 const openDialog = (name: string): Promise<boolean> => act(() => Promise.resolve(fireEvent.click(button(name))))
@@ -49,17 +49,17 @@ describe('the list of APIs', () => {
 
   test('is a drawer until Keep open pins it', async () => {
     const user = await renderApp('api/Produce/')
-    expect(queryRail()).toBeNull()
+    expect(querySidebar()).toBeNull()
     await openDialog('APIs')
     await user.click(await screen.findByRole('button', { name: 'Keep open' }))
-    await waitFor(() => expect(queryRail()).not.toBeNull())
+    await waitFor(() => expect(querySidebar()).not.toBeNull())
     expect(localStorage.getItem('wirescope.rail')).toBe('open')
   })
 
   test('is pinned from 1680 px until it is closed', async () => {
     const user = await renderApp('api/Produce/', { width: 1680, height: 1000 })
     await user.click(screen.getByRole('button', { name: 'Keep open', pressed: true }))
-    expect(queryRail()).toBeNull()
+    expect(querySidebar()).toBeNull()
     expect(localStorage.getItem('wirescope.rail')).toBe('closed')
   })
 })

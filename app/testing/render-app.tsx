@@ -8,7 +8,7 @@ import { selectionStore } from '../document/selection.ts'
 import { PAGES } from '../page-table.tsx'
 import { resetHistoryWrites } from '../routing/browser-history.ts'
 import { pasteStore } from '../features/paste/paste-store.ts'
-import { beginVisits, editedDocuments, wholeAddress } from '../routing/router.ts'
+import { beginVisits, editedDocuments, absoluteUrl } from '../routing/router.ts'
 import { discardKeys } from '../ui/key-buffer.ts'
 import { ContextMenu, MenuContent } from '../ui/menu.tsx'
 import { messageStore } from '../ui/messages.ts'
@@ -29,9 +29,9 @@ export async function renderApp(url: string, viewport: Viewport = { width: 1440,
   cleanup()
   onTestFinished(reset)
   ;(window as unknown as HappyWindow).happyDOM.setViewport(viewport)
-  document.head.innerHTML = `<base href="${wholeAddress('./')}">`
+  document.head.innerHTML = `<base href="${absoluteUrl('./')}">`
   resetHistoryWrites()
-  history.pushState(null, '', wholeAddress(url))
+  history.pushState(null, '', absoluteUrl(url))
   const { route } = beginVisits()
   await Promise.all([PAGES[route.page].preload?.(), loadWords(), MenuContent.preload(), ContextMenu.preload()])
   await act(() => Promise.resolve(render(<App />)))

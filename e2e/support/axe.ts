@@ -12,7 +12,7 @@ export async function findings(page: Page, rules?: readonly string[]): Promise<s
 }
 
 /** Only the serious and critical violations. */
-export async function graveFindings(page: Page): Promise<string[]> {
+export async function severeFindings(page: Page): Promise<string[]> {
   const violations = await violationsOf(page)
   return violations.filter(({ impact }) => impact === 'serious' || impact === 'critical').map(line)
 }

@@ -2,9 +2,9 @@
 import { expect, type Page } from '@playwright/test'
 
 /** Each document of the database as one line: what its list says, then all bytes and texts of its content. */
-async function keptDocuments(page: Page): Promise<string[]> {
+async function readStoredDocuments(page: Page): Promise<string[]> {
   return page.evaluate(async () => {
-    const answer = <T>(request: IDBRequest<T>): Promise<T> =>
+    const awaitResult = <T>(request: IDBRequest<T>): Promise<T> =>
       new Promise((resolve, reject) => {
         request.onsuccess = () => resolve(request.result)
         request.onerror = () => reject(request.error ?? new Error('no answer'))
@@ -18,13 +18,13 @@ async function keptDocuments(page: Page): Promise<string[]> {
     }
     const lines: string[] = []
     for (const { name = '' } of await indexedDB.databases()) {
-      const database = await answer(indexedDB.open(name))
+      const database = await awaitResult(indexedDB.open(name))
       // Another page is just making it.
       if (database.objectStoreNames.length > 0) {
         const infos = database.transaction('documents').objectStore('documents')
-        for (const info of (await answer(infos.getAll())) as { id: string; title: string; about: string }[]) {
+        for (const info of (await awaitResult(infos.getAll())) as { id: string; title: string; about: string }[]) {
           const contents = database.transaction('contents').objectStore('contents')
-          lines.push(`${info.title}, ${info.about}: ${await textOf(await answer(contents.get(info.id)))}`)
+          lines.push(`${info.title}, ${info.about}: ${await textOf(await awaitResult(contents.get(info.id)))}`)
         }
       }
       database.close()
@@ -34,6 +34,6 @@ async function keptDocuments(page: Page): Promise<string[]> {
 }
 
 /** Waits until the database has exactly these documents, in the order of their titles, then of their bytes. */
-export async function expectKept(page: Page, expected: readonly RegExp[]): Promise<void> {
-  await expect.poll(() => keptDocuments(page)).toEqual(expected.map((one): unknown => expect.stringMatching(one)))
+export async function expectStored(page: Page, expected: readonly RegExp[]): Promise<void> {
+  await expect.poll(() => readStoredDocuments(page)).toEqual(expected.map((one): unknown => expect.stringMatching(one)))
 }

@@ -33,7 +33,7 @@ export async function expectBytes(grid: Locator, expected: string): Promise<void
 /** An ApiVersions v5 response whose array length lacks the plus one. */
 export const BROKEN = '00000013 00000001 0000 01 0012 0000 0004 00 00000000 00'
 /** The same with the correct length. */
-export const MENDED = '00000013 00000001 0000 02 0012 0000 0004 00 00000000 00'
+export const REPAIRED = '00000013 00000001 0000 02 0012 0000 0004 00 00000000 00'
 
 /** A Metadata v12 request whose client id has a compact length, which its header does not use. */
 export const COMPACT =

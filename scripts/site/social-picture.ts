@@ -19,7 +19,7 @@ const VERSION = 3
 const LINE = 'Every byte Kafka sends, and why it is there'
 
 /** What the fields are called and mean, by their paths. Below the version is still the meaning of the API key. */
-const WORDS: Readonly<Record<string, readonly [name: string, meaning: (value: unknown) => string]>> = {
+const LABELS: Readonly<Record<string, readonly [name: string, meaning: (value: unknown) => string]>> = {
   size: ['size', (value) => `${String(value)} bytes follow`],
   'header.apiKey': ['api key', () => `${API} v${VERSION}`],
   'header.apiVersion': ['version', () => ''],
@@ -72,9 +72,9 @@ function fields(layout: Layout, colour: Colours): string {
   let drawn = ''
   for (let row = 0; row < layout.rowCount; row++) {
     if (!layout.isLeaf(row)) continue
-    const words = WORDS[layout.path(row)]
-    if (!words) throw new Error(`The picture has no words for ${layout.path(row)}`)
-    const [name, meaning] = words
+    const label = LABELS[layout.path(row)]
+    if (!label) throw new Error(`The picture has no words for ${layout.path(row)}`)
+    const [name, meaning] = label
     const start = layout.start(row)
     const { region } = layout.shape(row)
     const x = MARGIN + (start % BYTES_IN_LINE) * PITCH
@@ -112,8 +112,8 @@ function wordmark(colour: Colours): string {
 const block = (x: number, y: number, width: number, height: number, fill: string): string =>
   `<rect x="${x}" y="${y}" width="${width}" height="${height}" fill="${fill}"/>`
 
-const text = (x: number, y: number, words: string, style: TextStyle, fill: string, opacity = 1): string =>
-  `<path transform="translate(${x} ${y})" d="${drawText(words, style).path}" fill="${fill}" fill-opacity="${opacity}"/>`
+const text = (x: number, y: number, label: string, style: TextStyle, fill: string, opacity = 1): string =>
+  `<path transform="translate(${x} ${y})" d="${drawText(label, style).path}" fill="${fill}" fill-opacity="${opacity}"/>`
 
 /** The colour of a custom property, which for a region's own properties needs the region. */
 export type Colours = (property: string, region?: string) => string

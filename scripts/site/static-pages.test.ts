@@ -1,7 +1,7 @@
 /** Tests that one built page becomes many, each with its own parts and with nothing that the policy forbids. */
 import { describe, expect, it } from 'vitest'
 import { POLICY, policyViolations } from './content-security-policy.ts'
-import { pageForWrongAddress, pageFrom } from './static-pages.ts'
+import { notFoundPage, pageFrom } from './static-pages.ts'
 
 const TEMPLATE = `<!doctype html>
 <html lang="en">
@@ -48,9 +48,9 @@ describe('pageFrom', () => {
   })
 })
 
-describe('pageForWrongAddress', () => {
+describe('notFoundPage', () => {
   it('requests its files at every likely depth', () => {
-    const page = pageForWrongAddress(TEMPLATE, text)
+    const page = notFoundPage(TEMPLATE, text)
     for (const up of ['./', '../', '../../', '../../../']) {
       expect(page).toContain(`crossorigin src="${up}assets/index-1.js"></script>`)
       expect(page).toContain(`crossorigin href="${up}assets/index-1.css">`)

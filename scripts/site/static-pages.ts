@@ -60,7 +60,7 @@ export function pageFrom(template: string, { title, description, path, base, ...
  * The page that a host serves for every unknown URL, at any depth. The page does not know its depth, so it requests
  * its files at each depth that a mistyped URL is likely to have; only one of them exists.
  */
-export function pageForWrongAddress(template: string, parts: PageParts): string {
+export function notFoundPage(template: string, parts: PageParts): string {
   const anyDepth = (element: string): string =>
     ['./', '../', '../../', '../../../']
       .map((up) => element.replace(/(\s(?:src|href)=")\.\//, `$1${up}`))
@@ -124,7 +124,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
       })
       pages.set('index.html', frontPage)
       for (const api of apis) {
-        const { html, summary, version, pageWords, isSmall } = await renderApi(api.name)
+        const { html, summary, version, pageDescriptions, isSmall } = await renderApi(api.name)
         const page = pageFrom(template, {
           title: `${api.name} · Wirescope`,
           description: `Kafka's ${api.name} request and response (API key ${api.apiKey}), byte by byte at every version. ${summary}`,
@@ -132,7 +132,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
           base: '../../',
           attributes: ` data-version="${version}" data-small="${isSmall}"`,
           root: html,
-          after: `\n    <template data-words="${escapeHtml(JSON.stringify(pageWords))}"></template>`,
+          after: `\n    <template data-words="${escapeHtml(JSON.stringify(pageDescriptions))}"></template>`,
         })
         pages.set(`api/${api.name}/index.html`, page)
       }
@@ -180,7 +180,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
           pages.set(`${path}index.html`, pageFrom(template, { ...head, path, styles, root }))
         }
       }
-      pages.set('404.html', pageForWrongAddress(template, WRONG_ADDRESS))
+      pages.set('404.html', notFoundPage(template, NOT_FOUND))
       pages.set(OFFLINE_PAGE, pageFrom(template, { ...WITHOUT_NETWORK, base: './' }))
       for (const [path, html] of pages) {
         for (const violation of policyViolations(html)) this.error(`${path} cannot be published: ${violation}`)
@@ -239,7 +239,7 @@ const TOOL_PAGES = [
   },
 ] as const
 
-const WRONG_ADDRESS: PageParts = {
+const NOT_FOUND: PageParts = {
   title: 'No page here · Wirescope',
   description: 'This address names no page of Wirescope.',
 }

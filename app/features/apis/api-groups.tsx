@@ -2,7 +2,7 @@
 import { useEffect } from 'react'
 import { createStore, useStore } from 'zustand'
 import type { Filling } from '../../document/examples.ts'
-import { apiHref, editedDocuments, wholeAddress } from '../../routing/router.ts'
+import { apiHref, editedDocuments, absoluteUrl } from '../../routing/router.ts'
 import { useView } from '../../ui/view-store.ts'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { Twist } from '../../ui/icons.tsx'
@@ -13,7 +13,7 @@ export const listedValues = createStore<{ readonly filling: Filling }>(() => ({ 
 
 /** A page with edits keeps its own values. */
 const hrefWith = (name: string, filling: Filling): string =>
-  apiHref(name, filling === 'example' && !editedDocuments.has(wholeAddress(apiHref(name))) ? '?values=example' : '')
+  apiHref(name, filling === 'example' && !editedDocuments.has(absoluteUrl(apiHref(name))) ? '?values=example' : '')
 
 /** All groups; the one that holds `current` is opened when that API's page is. */
 export function ApiGroups({ current }: { current: string }) {
@@ -23,12 +23,12 @@ export function ApiGroups({ current }: { current: string }) {
   const filling = useStore(listedValues, (state) => state.filling)
   const groups = groupedApis()
   const home = groups.find(({ apis }) => apis.some(({ name }) => name === current))?.id
-  const isTakenOver = useIsHydrated()
+  const isHydrated = useIsHydrated()
   useEffect(() => {
     if (home !== undefined) unfold(home)
   }, [home, unfold])
   return groups.map((group) => {
-    const open = !folded.includes(group.id) || (!isTakenOver && group.id === home)
+    const open = !folded.includes(group.id) || (!isHydrated && group.id === home)
     return (
       <section key={group.id} className="rail-group">
         <h2>

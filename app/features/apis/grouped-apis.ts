@@ -1,7 +1,7 @@
 /** The APIs grouped by purpose, in the catalog's order of groups, and by API key inside a group. */
 import { getApi, GROUPS, listApis, type ApiInfo } from '../../../codec/index.ts'
 
-export interface ApiGroup {
+export interface ListedApiGroup {
   readonly id: string
   readonly title: string
   readonly apis: readonly ApiInfo[]
@@ -10,10 +10,10 @@ export interface ApiGroup {
 /** What every client sends first. Their `group` in the catalog is published, so it stays as it is. */
 const CONNECTING = ['ApiVersions', 'Metadata', 'SaslHandshake', 'SaslAuthenticate']
 
-let groups: readonly ApiGroup[] | undefined
+let groups: readonly ListedApiGroup[] | undefined
 
 /** All groups that hold an API; made once. */
-export const groupedApis = (): readonly ApiGroup[] =>
+export const groupedApis = (): readonly ListedApiGroup[] =>
   (groups ??= [
     { id: 'connecting', title: 'Connecting', apis: CONNECTING.map((name) => getApi(name)!) },
     ...GROUPS.map(({ id, title }) => ({

@@ -16,9 +16,9 @@ function useIsPinned(): boolean {
 }
 
 /** `current` is the name of the API on the page. */
-export function Rail({ current }: { readonly current: string }) {
+export function Sidebar({ current }: { readonly current: string }) {
   const isPinned = useIsPinned()
-  const isTakenOver = useIsHydrated()
+  const isHydrated = useIsHydrated()
   const list = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     const item = isPinned && list.current?.querySelector<HTMLElement>('[aria-current]')
@@ -29,7 +29,7 @@ export function Rail({ current }: { readonly current: string }) {
     if (list.current.scrollTop > above) list.current.scrollTop = above
     else if (list.current.scrollTop < below) list.current.scrollTop = below
   }, [current, isPinned])
-  if (isTakenOver && !isPinned) return <div className="rail" />
+  if (isHydrated && !isPinned) return <div className="rail" />
   return (
     <nav className="rail" aria-label="All APIs">
       <div ref={list} className="rail-list">
@@ -43,9 +43,9 @@ export function Rail({ current }: { readonly current: string }) {
 /** Pins the list beside the pages of APIs, or unpins it. */
 export function KeepOpen({ onChange }: { readonly onChange: () => void }) {
   const isPinned = useIsPinned()
-  const setRailOpen = useView((view) => view.setSidebarOpen)
+  const setSidebarOpen = useView((view) => view.setSidebarOpen)
   const toggle = (): void => {
-    setRailOpen(!isPinned)
+    setSidebarOpen(!isPinned)
     onChange()
   }
   return (

@@ -9,10 +9,10 @@ const LINK = /\[([^[\]]+)\]\(([^()\s]+)\)/
 
 const hrefOf = (target: string): string => (target.startsWith('/') ? target.slice(1) : `reference/${target}`)
 
-const withCode = (text: string, words: (text: string) => ReactNode): ReactNode =>
+const withCode = (text: string, renderText: (text: string) => ReactNode): ReactNode =>
   text
     .split(/`([^`]+)`/)
-    .map((part, i) => (i % 2 === 0 ? <Fragment key={i}>{words(part)}</Fragment> : <code key={i}>{part}</code>))
+    .map((part, i) => (i % 2 === 0 ? <Fragment key={i}>{renderText(part)}</Fragment> : <code key={i}>{part}</code>))
 
 export function Prose({ text = '' }: { readonly text: string | undefined }) {
   // Splitting gives text, label, target, text, and so on.

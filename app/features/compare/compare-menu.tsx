@@ -4,7 +4,7 @@ import { changeVersion, exampleFrame, getApi, specWords, type VersionChange } fr
 import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'
 import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
 import { say, warn } from '../../ui/messages.ts'
-import { isWhole, type WholeFrame } from '../share/open-exchange.ts'
+import { isWholeFrame, type WholeFrame } from '../share/open-exchange.ts'
 import { COMPARE_HREF, navigate } from '../../routing/router.ts'
 
 /** Outlives pages, so that frames of different captures or pastes can be compared. */
@@ -37,7 +37,7 @@ export function compareVersions(frame: WholeFrame, partner?: DocumentSource): vo
   const otherVersion = isFirst ? version + 1 : version - 1
   const other = convertFrame(frame, otherVersion)
   if (!other) return
-  const converted = partner && isWhole(partner) ? convert(partner, otherVersion) : undefined
+  const converted = partner && isWholeFrame(partner) ? convert(partner, otherVersion) : undefined
   const otherSide = partner && converted ? [partner, converted] : []
   navigate(COMPARE_HREF, isFirst ? { a: frame, b: other, otherSide } : { a: other, b: frame, otherSide })
 }
@@ -60,7 +60,7 @@ export function useCompareGroups(frame: DocumentSource, original: DocumentSource
     },
     { label: 'The unedited original', onSelect: () => compareWith(original) },
   ]
-  if (isWhole(frame)) {
+  if (isWholeFrame(frame)) {
     const { format, apiKey, side, version } = frame.spec
     const api = getApi(apiKey)!
     const spec = { format, apiKey, side, version }

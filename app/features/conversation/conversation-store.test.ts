@@ -25,7 +25,7 @@ function openSample(name: string, filter: string, selected: number | null = null
   const conversation = new Conversation(() => worker)
   onTestFinished(() => conversation.close())
   conversation.open([new File([readFileSync(`public/captures/samples/${name}.pcap`)], name)], { filter, selected })
-  conversation.look(0, 500)
+  conversation.watchRows(0, 500)
   return { conversation, worker }
 }
 

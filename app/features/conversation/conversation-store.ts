@@ -68,7 +68,7 @@ export interface OpenConversation {
   readonly wanted: FoundRow | null
 }
 
-const NOTHING: OpenConversation = {
+const NO_CONVERSATION: OpenConversation = {
   ...{ files: [], isLive: false, state: null, failure: '', filter: '', from: 0, rows: [], map: new Uint8Array(0) },
   ...{ selected: null, exchange: null, wanted: null, tab: 'overview', overview: null, records: null, field: null },
   ...{ sequence: null, follow: '', step: null },
@@ -97,7 +97,7 @@ const startWorker = (): Worker =>
 
 /** One conversation with its own worker, filter and selection. A page can have several. */
 export class Conversation {
-  readonly store = createStore<OpenConversation>()(() => NOTHING)
+  readonly store = createStore<OpenConversation>()(() => NO_CONVERSATION)
   /** Exchanges that were shown. Their frames can have edits. */
   readonly #seen = new Map<number, ReadExchange>()
   #client: Client | undefined
@@ -107,7 +107,7 @@ export class Conversation {
   /** Once anything was selected, the exchange of the URL no longer is. */
   #hasSelected = false
   #steps = Promise.resolve()
-  #stepWith: ((by: number) => void) | undefined
+  #stepOverride: ((by: number) => void) | undefined
 
   constructor(private readonly start: () => Worker = startWorker) {}
 
@@ -119,7 +119,7 @@ export class Conversation {
 
   /** Reads files in place of what is open. */
   open(files: readonly File[], { filter, selected, tab = 'overview', follow = '' }: FirstView): void {
-    const topicNames = givenTopicNames.get(files[0]!) ?? NOTHING.topicNames
+    const topicNames = givenTopicNames.get(files[0]!) ?? NO_CONVERSATION.topicNames
     this.#begin({ files, filter, tab, follow, topicNames }, selected)
     if (topicNames.size > 0) this.#send((reader) => reader.nameTopics(topicNames))
     if (tab === 'overview') this.watchOverview(true)
@@ -153,7 +153,7 @@ export class Conversation {
     this.#stopKeyLogs?.()
     this.#client?.close()
     this.#seen.clear()
-    this.store.setState(NOTHING)
+    this.store.setState(NO_CONVERSATION)
   }
 
   /** Shows an exchange; `wanted` brings its row into view. */
@@ -172,7 +172,7 @@ export class Conversation {
   }
 
   /** Selects the exchange of a request or response, and opens it at a field of that frame. */
-  showField(frame: number, path?: string, place?: CellLocation): void {
+  showField(frame: number, path?: string, batch?: CellLocation): void {
     this.#send(async (reader) => {
       const exchange = await reader.read(frame)
       if (!exchange) return
@@ -180,7 +180,7 @@ export class Conversation {
       await this.select(exchange.frame, undefined, {
         isResponse,
         path,
-        ...(place && { record: { ...place, isResponse } }),
+        ...(batch && { record: { ...batch, isResponse } }),
       })
       this.showSelected(true)
     })
@@ -209,8 +209,8 @@ export class Conversation {
   }
 
   /** Lets a tab whose rows are not exchanges handle `step` itself. */
-  takeSteps(step: ((by: number) => void) | undefined): void {
-    this.#stepWith = step
+  overrideStep(step: ((by: number) => void) | undefined): void {
+    this.#stepOverride = step
   }
 
   watchOverview(isWatched: boolean): void {
@@ -234,7 +234,7 @@ export class Conversation {
 
   /** Moves the selection `by` exchanges. Without a selection, the first step leads to the first exchange. */
   step(by: number): void {
-    if (this.#stepWith) return this.#stepWith(by)
+    if (this.#stepOverride) return this.#stepOverride(by)
     const move = async (): Promise<void> => {
       const { selected } = this.store.getState()
       const from = selected ?? (await this.#call((reader) => reader.find(0)))?.frame
@@ -264,12 +264,12 @@ export class Conversation {
   }
 
   /** Subscribes to a range of rows; with `isEnd`, to the same number of the newest rows. */
-  look(from: number, to: number, isEnd = false): void {
+  watchRows(from: number, to: number, isEnd = false): void {
     this.#send((reader) => reader.setView(from, to, isEnd))
   }
 
   /** Subscribes to a minimap of the whole list with this many lines. */
-  map(lines: number): void {
+  watchMinimap(lines: number): void {
     this.#send((reader) => reader.map(lines))
   }
 
@@ -324,7 +324,7 @@ export class Conversation {
     if (this.#isOpen) this.close()
     this.#isOpen = true
     this.#hasSelected = false
-    this.store.setState({ ...NOTHING, ...what })
+    this.store.setState({ ...NO_CONVERSATION, ...what })
     this.prepare().onUpdate = (update) => {
       if ('warning' in update) return warn(update.warning)
       this.store.setState(update)

@@ -2,28 +2,28 @@
 import { formatNumber } from '../../../codec/index.ts'
 import { MAX_DOCUMENT_BYTES } from '../../document/stored-documents.ts'
 import type { ConversationState } from '../../workers/conversation/types.ts'
-import { keptDocuments } from '../recent/site-storage.ts'
-import { takeFiles } from './open-files.ts'
+import { storedDocuments } from '../recent/site-storage.ts'
+import { popPendingFiles } from './open-files.ts'
 import { bundledCapturePath, captureHref } from './samples.ts'
 
 const opened = new Map<string, readonly File[]>()
 
 /** The files of a document: those just opened, those that this tab remembers, or the stored ones. */
-export async function filesOf(document: string): Promise<readonly File[] | undefined> {
-  const files = takeFiles() ?? opened.get(document) ?? (await readKept(document))
+export async function findDocumentFiles(document: string): Promise<readonly File[] | undefined> {
+  const files = popPendingFiles() ?? opened.get(document) ?? (await readStoredFiles(document))
   if (files) opened.set(document, files)
   return files
 }
 
-async function readKept(document: string): Promise<readonly File[] | undefined> {
-  const { files } = ((await keptDocuments.read(document))?.content ?? {}) as { readonly files?: readonly File[] }
+async function readStoredFiles(document: string): Promise<readonly File[] | undefined> {
+  const { files } = ((await storedDocuments.read(document))?.content ?? {}) as { readonly files?: readonly File[] }
   return Array.isArray(files) && files.every((file) => file instanceof File) ? files : undefined
 }
 
 export const rememberFiles = (document: string, files: readonly File[]): void => void opened.set(document, files)
 
 /** Stores the files of a document once they are fully analysed, unless they hold passwords, tokens or TLS keys. */
-export function keepFiles(
+export function storeFiles(
   document: string,
   { name, size, exchanges, hasSecrets, hasKeys, phase }: ConversationState,
 ): void {
@@ -38,5 +38,5 @@ export function keepFiles(
   )
     return
   const info = { id: document, href: captureHref(name), title: name, about: `${formatNumber(exchanges)} exchanges` }
-  void keptDocuments.write({ ...info, size, changedAt: Date.now() }, { files })
+  void storedDocuments.write({ ...info, size, changedAt: Date.now() }, { files })
 }

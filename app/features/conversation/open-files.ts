@@ -3,15 +3,15 @@ import { storedKind } from '../../../codec/index.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { navigate } from '../../routing/router.ts'
 import { CAPTURE_TABS, captureConversation, type CaptureTab, type FirstView } from './conversation-store.ts'
-import { captureHref, sampleCalled } from './samples.ts'
+import { captureHref, findSample } from './samples.ts'
 
 /** Files that the next visit shows. */
-let coming: readonly File[] | undefined
+let pendingFiles: readonly File[] | undefined
 
 /** Returns the pending files and clears them. */
-export function takeFiles(): readonly File[] | undefined {
-  const files = coming
-  coming = undefined
+export function popPendingFiles(): readonly File[] | undefined {
+  const files = pendingFiles
+  pendingFiles = undefined
   return files
 }
 
@@ -19,12 +19,12 @@ export function takeFiles(): readonly File[] | undefined {
 export const defaultTab = (search: URLSearchParams): CaptureTab =>
   search.has('filter') || search.has('exchange') || storedKind(search.get('capture') ?? '')
     ? 'exchanges'
-    : sampleCalled(search.get('capture') ?? '')?.hasSchemas === true
+    : findSample(search.get('capture') ?? '')?.hasSchemas === true
       ? 'records'
       : 'overview'
 
 /** The tab, filter and selected exchange in the URL. */
-export function addressedView(search = new URLSearchParams(currentUrl().search)): Required<FirstView> {
+export function readViewFromUrl(search = new URLSearchParams(currentUrl().search)): Required<FirstView> {
   const tab = CAPTURE_TABS.find((name) => name === search.get('tab')) ?? defaultTab(search)
   const frame = Number.parseInt(search.get('exchange') ?? '', 10)
   const follow = search.get('follow') ?? ''
@@ -37,12 +37,12 @@ export function openFiles(files: readonly File[], chosen?: CaptureTab): void {
   const hasSegments = storedKind(name) !== undefined && files.some((file) => /\d{20}\.log/.test(file.name))
   const tab = chosen ?? (hasSegments ? 'overview' : undefined)
   // The URL may already name this file, with a filter and a selected exchange.
-  const isAwaited = new URLSearchParams(currentUrl().search).get('capture') === name
+  const isInUrl = new URLSearchParams(currentUrl().search).get('capture') === name
   // The worker reads while the page is being drawn.
   captureConversation.open(
     files,
-    addressedView(isAwaited ? undefined : new URLSearchParams({ capture: name, ...(tab && { tab }) })),
+    readViewFromUrl(isInUrl ? undefined : new URLSearchParams({ capture: name, ...(tab && { tab }) })),
   )
-  coming = files
-  navigate(isAwaited ? `./${currentUrl().search}` : captureHref(name) + (tab ? `&tab=${tab}` : ''))
+  pendingFiles = files
+  navigate(isInUrl ? `./${currentUrl().search}` : captureHref(name) + (tab ? `&tab=${tab}` : ''))
 }

@@ -34,7 +34,7 @@ export const SAMPLES: readonly Sample[] = [
   },
 ]
 
-export const sampleCalled = (name: string): Sample | undefined => SAMPLES.find((sample) => sample.name === name)
+export const findSample = (name: string): Sample | undefined => SAMPLES.find((sample) => sample.name === name)
 
 /** The URL of a conversation by the name of its file. */
 export const captureHref = (name: string): string => `./?capture=${encodeURIComponent(name)}`
@@ -44,7 +44,7 @@ export const storyCaptureHref = (recording: string): string => `${captureHref(`s
 
 /** The path of a capture that comes with the site; undefined for any other name. */
 export function bundledCapturePath(name: string): string | undefined {
-  if (sampleCalled(name)) return `captures/samples/${name}.pcap`
+  if (findSample(name)) return `captures/samples/${name}.pcap`
   const recording = /^story-([a-z\d-]+)$/.exec(name)?.[1]
   return STORY_IDS.some((id) => recording?.startsWith(id)) ? `captures/stories/${recording!}.pcap.gz` : undefined
 }

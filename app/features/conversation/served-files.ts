@@ -1,7 +1,7 @@
 /** Fetches the files that were given to `wirescope serve`, and opens them as dropped files are opened. */
-import { keptDocuments } from '../recent/site-storage.ts'
+import { storedDocuments } from '../recent/site-storage.ts'
 import { pasteStore } from '../paste/paste-store.ts'
-import { take } from '../paste/take.ts'
+import { acceptInput } from '../paste/take.ts'
 import type { Visit } from '../../routing/router.ts'
 import { givenTopicNames } from './conversation-store.ts'
 import { rememberFiles } from './kept-files.ts'
@@ -26,7 +26,7 @@ export async function openServedFiles(visit: Visit, signal: AbortSignal): Promis
   const { document } = visit
   const known = opened.get(document)
   if (known) return { kind: known, visit }
-  const isPaste = await take(await fetchFiles(signal), (files) => {
+  const isPaste = await acceptInput(await fetchFiles(signal), (files) => {
     rememberFiles(document, files)
     opened.set(document, 'capture')
   })
@@ -34,7 +34,7 @@ export async function openServedFiles(visit: Visit, signal: AbortSignal): Promis
   if (!isPaste) throw new Error(ERRORS.size)
   await pasteStore.getState().settled()
   // A reload restores the stored document with its edits. A dump with secrets is never stored, so it starts anew.
-  const isReturn = visit.isReturn && (await keptDocuments.read(document)) !== undefined
+  const isReturn = visit.isReturn && (await storedDocuments.read(document)) !== undefined
   signal.throwIfAborted()
   opened.set(document, 'paste')
   return { kind: 'paste', visit: { ...visit, isReturn } }

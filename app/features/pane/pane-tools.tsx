@@ -103,7 +103,7 @@ const isItem = (item: MenuItem | false | undefined): item is MenuItem => Boolean
 const groupOf = (...items: (MenuItem | false | undefined)[]): MenuGroup => ({ items: items.filter(isItem) })
 
 /** On a phone it also has what the bar has no room for. */
-function MoreMenu(words: MenuLabels) {
+function MoreMenu(labels: MenuLabels) {
   const tools = useContext(ToolsContext)!
   const { frame, side, view, send, onSchema, hasTree = true, usePageItems = useNoItems } = tools
   const { document } = frame.shown
@@ -209,7 +209,7 @@ function MoreMenu(words: MenuLabels) {
   const refresh = (): void => setGrid(readGrid())
   return (
     <span className="pane-more-menu" onPointerDownCapture={refresh} onKeyDownCapture={refresh}>
-      <MenuContent {...words} groups={groups} />
+      <MenuContent {...labels} groups={groups} />
     </span>
   )
 }

@@ -25,7 +25,7 @@ export const areSmall = (documents: readonly ByteDocument[]): boolean =>
   documents.every(({ store }) => store.getState().bytes.length <= MAX_SMALL_BYTES)
 
 /** The visitor's stored choices. public/before-paint.js reads them too. */
-export function recallView(): ViewChoice {
+export function readStoredView(): ViewChoice {
   const [tab, tree] = [readPreference('tab'), readPreference('tree')]
   return { ...(tab !== null && { isBoth: tab === 'both' }), ...(tree !== null && { isEveryField: tree === 'every' }) }
 }
@@ -48,7 +48,7 @@ export class PaneView {
       showsText: undefined,
     }))
     this.#minWidth = minWidth
-    this.#choice = { ...recallView(), ...choice }
+    this.#choice = { ...readStoredView(), ...choice }
     this.store.setState(this.#choice)
     this.load(documents)
   }

@@ -7,8 +7,8 @@ import { loadPage, navigate, PASTE_HREF } from '../../routing/router.ts'
 import { pasteStore } from './paste-store.ts'
 import { loadSample, PASTE_SAMPLES } from './samples.ts'
 import { PASTE_FIELD } from './show-paste-box.ts'
-import { takeAndShow } from './take-pastes.ts'
-import { take } from './take.ts'
+import { acceptAndShow } from './take-pastes.ts'
+import { acceptInput } from './take.ts'
 import './paste-box.css'
 
 /** For this box and for that of the paste page. Only one of them is in the page at a time. */
@@ -25,7 +25,7 @@ export const PASTE_FIELD_PROPS = {
     if (!looksLikeSchema(pasted)) return
     event.preventDefault()
     event.stopPropagation()
-    void take(pasted)
+    void acceptInput(pasted)
   },
 } as const
 
@@ -50,7 +50,7 @@ export function PasteBox({ autoFocus = false }: { readonly autoFocus?: boolean }
           <span id="paste-hint" className="paste-drop">
             <b>or drop a file here</b> It opens at once. Nothing is uploaded.
           </span>
-          <FileButton variant="line" label="A file with bytes" onFiles={(files) => void takeAndShow(files)}>
+          <FileButton variant="line" label="A file with bytes" onFiles={(files) => void acceptAndShow(files)}>
             Choose a file
           </FileButton>
         </div>
@@ -58,7 +58,7 @@ export function PasteBox({ autoFocus = false }: { readonly autoFocus?: boolean }
       <p className="paste-line paste-try">
         Try a sample:
         {PASTE_SAMPLES.map((sample) => (
-          <button key={sample.title} type="button" onClick={() => void loadSample(sample).then(takeAndShow)}>
+          <button key={sample.title} type="button" onClick={() => void loadSample(sample).then(acceptAndShow)}>
             {sample.title}
           </button>
         ))}

@@ -8,7 +8,7 @@ import { readInWorker } from '../../workers/run-job.ts'
 
 /** How long a long text must stay unchanged before it is read. A short one is read after each keystroke. */
 const DEBOUNCE_MS = 250
-const MAX_SHORT_TEXT = 20_000
+const MAX_SHORT_TEXT_LENGTH = 20_000
 
 /** What was pasted, and what is shown of it. */
 export interface Pasted {
@@ -53,7 +53,7 @@ export interface PasteState extends Pasted {
 }
 
 /** Before anything is pasted. */
-export const NOTHING: Pasted = {
+export const EMPTY_PASTE: Pasted = {
   text: '',
   file: null,
   form: null,
@@ -90,7 +90,7 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
       const { text, file, form } = get()
       set({ status: 'reading', step: 'Reading', failure: '' })
       try {
-        isBriefRead = !file && text.length <= MAX_SHORT_TEXT
+        isBriefRead = !file && text.length <= MAX_SHORT_TEXT_LENGTH
         const found = await readInWorker(file ?? text, form ?? undefined, {
           signal: stop.signal,
           schemas: schemaStore.getState().sources,
@@ -137,7 +137,7 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
   }
 
   return {
-    ...NOTHING,
+    ...EMPTY_PASTE,
     step: '',
     hasSecrets: false,
     isEdited: false,
@@ -147,9 +147,9 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
       if (isBriefRead && !isNew && !isEmpty) return set({ text })
       halt()
       if (isNew || isEmpty) frameCount = 0
-      if (isEmpty) return set({ ...NOTHING, text })
+      if (isEmpty) return set({ ...EMPTY_PASTE, text })
       set({ text, file: null, status: 'reading', step: 'Reading', ...(isNew && { form: null }) })
-      if (isNew || text.length <= MAX_SHORT_TEXT) void read()
+      if (isNew || text.length <= MAX_SHORT_TEXT_LENGTH) void read()
       else timer = setTimeout(() => void read(), DEBOUNCE_MS)
     },
     setFile: (file) => {
@@ -168,8 +168,8 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
     select: (selected) => set({ selected }),
     show: (frame) => {
       halt()
-      const answer = { form: 'hex', chunks: [], skipped: [], alternatives: [] } as const
-      set({ ...NOTHING, status: 'read', found: { parsed: answer, frames: [frame], refused: [], hasSecrets: false } })
+      const parsed = { form: 'hex', chunks: [], skipped: [], alternatives: [] } as const
+      set({ ...EMPTY_PASTE, status: 'read', found: { parsed, frames: [frame], refused: [], hasSecrets: false } })
     },
     restore: (pasted) => {
       halt()

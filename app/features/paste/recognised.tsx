@@ -25,7 +25,7 @@ import { PASTE_FIELD } from './show-paste-box.ts'
 import { countPrintedRecords, type InputResult, type RecognisedInput } from '../../workers/paste-types.ts'
 
 /** A log can have thousands of skipped parts. */
-const LISTED = 100
+const MAX_LISTED_SKIPS = 100
 
 /** Progress appears only after this time, so that it does not flash at each keystroke. */
 const PROGRESS_DELAY_MS = 400
@@ -37,8 +37,8 @@ export function InputSummary({ size }: { readonly size?: number }) {
   if (!found) return null
   return (
     <div className="paste-line">
-      <FormChoice answer={found.parsed} />
-      {found.frames.length > 0 && <span>{amount(found, size)}</span>}
+      <FormChoice parsed={found.parsed} />
+      {found.frames.length > 0 && <span>{describeAmount(found, size)}</span>}
       <Skipped found={found} />
     </div>
   )
@@ -58,7 +58,7 @@ export function InputNotes() {
         (isInputProblem(found.parsed) ? (
           <Problem problem={found.parsed} />
         ) : (
-          <Remarks answer={found.parsed} found={found} />
+          <Remarks parsed={found.parsed} found={found} />
         ))}
     </>
   )
@@ -95,17 +95,17 @@ function selectText(start: number, end: number): void {
 }
 
 /** `148 bytes, one frame`. */
-function amount(
-  { parsed: answer, frames }: InputResult,
+function describeAmount(
+  { parsed, frames }: InputResult,
   bytes = frames.reduce((sum, frame) => sum + frame.bytes.length, 0),
 ): string {
   if (frames[0]?.printed) return formatCount(countPrintedRecords(frames), 'record')
-  const sides = isInputProblem(answer) ? 0 : new Set(answer.chunks.map(({ direction }) => direction)).size
+  const sides = isInputProblem(parsed) ? 0 : new Set(parsed.chunks.map(({ direction }) => direction)).size
   return `${formatCount(bytes, 'byte')}, ${formatCount(frames.length, 'frame')}${sides > 1 ? ', both directions' : ''}`
 }
 
 /** The choice of input format. Other formats that fit come first in the list. */
-function FormChoice({ answer }: { readonly answer: RecognisedInput | InputProblem }) {
+function FormChoice({ parsed }: { readonly parsed: RecognisedInput | InputProblem }) {
   const form = usePaste((state) => state.form)
   const choose = usePaste((state) => state.chooseForm)
   const forms = listInputForms()
@@ -116,10 +116,10 @@ function FormChoice({ answer }: { readonly answer: RecognisedInput | InputProble
     <label className="paste-choice">
       <span>Input format</span>
       <select value={form ?? ''} onChange={(event) => choose((event.target.value || null) as InputForm | null)}>
-        <option value="">{form === null ? labelOf(answer.form) : 'Detect automatically'}</option>
-        {answer.alternatives.length > 0 && (
+        <option value="">{form === null ? labelOf(parsed.form) : 'Detect automatically'}</option>
+        {parsed.alternatives.length > 0 && (
           <optgroup label="Also fits">
-            {answer.alternatives.map((other) => (
+            {parsed.alternatives.map((other) => (
               <option key={other} value={other}>
                 {labelOf(other)}
               </option>
@@ -129,7 +129,7 @@ function FormChoice({ answer }: { readonly answer: RecognisedInput | InputProble
         {groups.map((group) => (
           <optgroup key={group} label={group}>
             {forms
-              .filter((one) => one.group === group && !answer.alternatives.includes(one.form))
+              .filter((one) => one.group === group && !parsed.alternatives.includes(one.form))
               .map((one) => (
                 <option key={one.form} value={one.form}>
                   {one.label}
@@ -161,8 +161,8 @@ function Problem({ problem }: { readonly problem: InputProblem }) {
 }
 
 /** Remarks on a text without bytes, on missing bytes, and on records that a request log omits. */
-function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly found: InputResult }) {
-  const all = answer.chunks.flatMap((chunk) => chunk.holes)
+function Remarks({ parsed, found }: { readonly parsed: RecognisedInput; readonly found: InputResult }) {
+  const all = parsed.chunks.flatMap((chunk) => chunk.holes)
   const holes = all.filter(({ isReplaced }) => !isReplaced)
   const omitted = holes
     .slice(0, MAX_LISTED_HOLES)
@@ -173,8 +173,8 @@ function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly
   const leftOut = found.frames.reduce((sum, frame) => sum + frame.leftOut.length, 0)
   return (
     <>
-      {answer.understood && <p className="paste-say">{formatUnderstood(answer.understood).join(' ')}</p>}
-      {!answer.understood && found.frames.length + found.refused.length === 0 && <p>The text holds no bytes.</p>}
+      {parsed.understood && <p className="paste-say">{formatUnderstood(parsed.understood).join(' ')}</p>}
+      {!parsed.understood && found.frames.length + found.refused.length === 0 && <p>The text holds no bytes.</p>}
       {all.length > holes.length && (
         <p className="paste-say">The text has replacement characters (U+FFFD) in place of some bytes.</p>
       )}
@@ -182,15 +182,15 @@ function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly
         <p className="paste-say">
           The text omits {omitted.join(', ')}
           {holes.length > omitted.length && ` and more in ${formatCount(holes.length - omitted.length, 'place')}`}.{' '}
-          {answer.form === 'strace' ? 'Run strace with -s 65536 to get whole buffers.' : 'Later offsets are shifted.'}
+          {parsed.form === 'strace' ? 'Run strace with -s 65536 to get whole buffers.' : 'Later offsets are shifted.'}
         </p>
       )}
-      {describeCaveats(answer.form, answer.chunks).map((sentence) => (
+      {describeCaveats(parsed.form, parsed.chunks).map((sentence) => (
         <p key={sentence} className="paste-say">
           {sentence}
         </p>
       ))}
-      {answer.form === 'request-log' && (
+      {parsed.form === 'request-log' && (
         <p className="paste-say">
           The bytes were re-encoded from the logged values.
           {leftOut > 0 &&
@@ -207,14 +207,14 @@ function Remarks({ answer, found }: { readonly answer: RecognisedInput; readonly
   )
 }
 
-function Skipped({ found: { parsed: answer, skippedLines = 0, hasSecrets } }: { readonly found: InputResult }) {
-  const skipped = isInputProblem(answer) ? [] : answer.skipped
+function Skipped({ found: { parsed, skippedLines = 0, hasSecrets } }: { readonly found: InputResult }) {
+  const skipped = isInputProblem(parsed) ? [] : parsed.skipped
   if (skipped.length === 0) return null
   return (
     <details className="paste-skipped">
       <summary>{skippedLines === 0 ? 'Ignored text' : `${formatCount(skippedLines, 'line')} skipped`}</summary>
       <ol>
-        {skipped.slice(0, LISTED).map(({ start, end, line, column, text, why }) => (
+        {skipped.slice(0, MAX_LISTED_SKIPS).map(({ start, end, line, column, text, why }) => (
           <li key={`${start} ${why}`}>
             <button type="button" onClick={() => selectText(start, end)}>
               {line}:{column}
@@ -223,7 +223,7 @@ function Skipped({ found: { parsed: answer, skippedLines = 0, hasSecrets } }: { 
             <code>{hasSecrets ? MASK : visibleText(text.replace(/[ \t\r\n]+/g, ' '))}</code>
           </li>
         ))}
-        {skipped.length > LISTED && <li>and {formatNumber(skipped.length - LISTED)} more</li>}
+        {skipped.length > MAX_LISTED_SKIPS && <li>and {formatNumber(skipped.length - MAX_LISTED_SKIPS)} more</li>}
       </ol>
     </details>
   )

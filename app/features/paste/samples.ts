@@ -55,7 +55,7 @@ export const PASTE_SAMPLES: readonly PasteSample[] = [
 ]
 
 /** A text that still starts with this much of a sample is that sample. */
-const SAME_START = 18
+const SAMPLE_PREFIX_LENGTH = 18
 
 /** Resolves to the sample's text. Its schema is lent until another text replaces it, whose ids mean other schemas. */
 export async function loadSample({ text, schema }: PasteSample): Promise<string> {
@@ -63,7 +63,7 @@ export async function loadSample({ text, schema }: PasteSample): Promise<string>
   const library = await loadSchemaLibrary()
   await library.borrow({ files: [schema], bindings: [], origin: 'sample' })
   const stop = pasteStore.subscribe((now, before) => {
-    if (now.text === before.text || now.text.startsWith(text.slice(0, SAME_START))) return
+    if (now.text === before.text || now.text.startsWith(text.slice(0, SAMPLE_PREFIX_LENGTH))) return
     stop()
     if (library.originOf(schema.name) === 'sample') void library.returnBorrowed()
   })

@@ -52,8 +52,8 @@ export function SpecChoice({ document }: { readonly document: ByteDocument }) {
             {formatWords(part)}
           </option>
         ))}
-        {GROUPS.map(([id, words]) => (
-          <optgroup key={id} label={words}>
+        {GROUPS.map(([id, title]) => (
+          <optgroup key={id} label={title}>
             {listFormats()
               .filter(({ group, name }) => group === id && name !== 'metadata-record')
               .map(({ name, label }) => (

@@ -19,15 +19,15 @@ import { decompressFileInWorker } from '../../workers/run-job.ts'
 import { Stopped } from '../../workers/worker-client.ts'
 import { keyLogStore } from '../conversation/conversation-store.ts'
 import type { openFiles } from '../conversation/open-files.ts'
-import { takeSchemaFiles } from '../schemas/take-schemas.ts'
+import { acceptSchemaFiles } from '../schemas/take-schemas.ts'
 import type { PasteState } from './paste-store.ts'
 
 /** Larger files are refused, except those that are streamed as conversations. */
-const MOST_BYTES = 64 << 20
+const MAX_FILE_BYTES = 64 << 20
 /** Bytes by which a file is recognised. */
-const HEAD = 1 << 16
+const HEAD_BYTES = 1 << 16
 /** Longer logs, traces, packet dumps, JSON Lines and hex lines are streamed into the list, not put into the box. */
-const MAX_LOG_IN_BOX = 1 << 20
+const MAX_BOX_LOG_BYTES = 1 << 20
 const LINE_BASED =
   /"(?:requestHeader|hex|payload)"\s*:|RequestHeader\(|^\s+0x0000: |\b(?:read|write|recv|send)\w*\(\d+[,<]|(?:^00 ?00 ?[\da-f]{2} ?[\da-f]{2}[\da-f ]+\r?\n){16}/im
 const TOOL_OUTPUT = /^\{"topic":|ConsumerRecord\(topic|^(?:CreateTime|LogAppendTime|Partition|Offset):\d+\t/m
@@ -38,14 +38,14 @@ interface FileTarget extends Pick<PasteState, 'setText' | 'setFile'> {
 }
 
 /** Resolves to whether the content went into the paste box. */
-export async function takeFiles(from: readonly File[], open: typeof openFiles, box: FileTarget): Promise<boolean> {
+export async function acceptFiles(from: readonly File[], open: typeof openFiles, box: FileTarget): Promise<boolean> {
   try {
     const files: File[] = []
     for (const file of from) {
       const content = await decompress(file)
-      if (content && !(await takeKeyLog(content))) files.push(content)
+      if (content && !(await acceptKeyLog(content))) files.push(content)
     }
-    const rest = await takeSchemaFiles(files)
+    const rest = await acceptSchemaFiles(files)
     // What else lies in a folder of schemas, such as a README, must not replace what is open.
     const isInFolder = rest.length < files.length && rest.every(({ name }) => name.includes('/'))
     if (!isInFolder || (await Promise.all(rest.map(isConversation))).includes(true))
@@ -60,12 +60,12 @@ export async function takeFiles(from: readonly File[], open: typeof openFiles, b
 }
 
 /** False if the file is something else. */
-async function takeKeyLog(file: File): Promise<boolean> {
+async function acceptKeyLog(file: File): Promise<boolean> {
   const head = await readHead(file)
   const text = textInBytes(head) ?? ''
   if (captureForm(head) || storedKind(file.name) || !isKeyLog(text)) return false
   if (!KEY_LOG_LINE.test(text)) warn(`${file.name} has no secrets yet. Add it again after the client has connected.`)
-  else if (file.size > MOST_BYTES) warn(`${file.name} is larger than 64 MiB, the limit for a key log.`)
+  else if (file.size > MAX_FILE_BYTES) warn(`${file.name} is larger than 64 MiB, the limit for a key log.`)
   else {
     // A running client appends to its log, and browsers refuse to read a file that has changed.
     const copy = new File([await file.arrayBuffer()], file.name)
@@ -91,7 +91,7 @@ async function openOrPaste(
     open(files, TOOL_OUTPUT.test(textInBytes(await readHead(file)) ?? '') ? 'records' : undefined)
     return false
   }
-  if (file.size > MOST_BYTES) {
+  if (file.size > MAX_FILE_BYTES) {
     warn(`${file.name} is larger than 64 MiB, the limit for this kind of file.`)
     return false
   }
@@ -109,13 +109,14 @@ async function* readWhole(file: File): AsyncGenerator<Uint8Array> {
   yield new Uint8Array(await file.arrayBuffer())
 }
 
-const readHead = async (file: File): Promise<Uint8Array> => new Uint8Array(await file.slice(0, HEAD).arrayBuffer())
+const readHead = async (file: File): Promise<Uint8Array> =>
+  new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer())
 
 async function isConversation(file: File): Promise<boolean> {
   const head = await readHead(file)
   if (captureForm(head) !== undefined || storedKind(file.name) !== undefined) return true
-  const text = file.size > MAX_LOG_IN_BOX ? textInBytes(head) : undefined
-  return text !== undefined && (file.size > MOST_BYTES || LINE_BASED.test(text) || TOOL_OUTPUT.test(text))
+  const text = file.size > MAX_BOX_LOG_BYTES ? textInBytes(head) : undefined
+  return text !== undefined && (file.size > MAX_FILE_BYTES || LINE_BASED.test(text) || TOOL_OUTPUT.test(text))
 }
 
 /** The file itself unless it is compressed. Undefined after a warning. Rejects with Stopped if the user cancels. */

@@ -7,7 +7,7 @@ import { warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { navigate, PASTE_HREF } from '../../routing/router.ts'
 import { pasteStore } from './paste-store.ts'
-import { take } from './take.ts'
+import { acceptInput } from './take.ts'
 
 /**
  * The dropped files, with the contents of folders such as a broker's log directory. Must be called during the drop
@@ -44,14 +44,14 @@ async function openFile(entry: FileSystemFileEntry): Promise<File> {
 }
 
 /** Listens until `signal` aborts. `isTyping` says whether a paste belongs to a text field. */
-export function takePastes(isTyping: (target: EventTarget | null) => boolean, signal: AbortSignal): void {
+export function listenForPasteAndDrop(isTyping: (target: EventTarget | null) => boolean, signal: AbortSignal): void {
   const onPaste = (event: ClipboardEvent): void => {
     if (event.defaultPrevented || isTyping(event.target) || isOverlayOpen()) return
     const text = event.clipboardData?.getData('text/plain') ?? ''
     const files = [...(event.clipboardData?.files ?? [])]
     if (text.trim() === '' && files.length === 0) return
     event.preventDefault()
-    void takeAndShow(text.trim() === '' ? files : text)
+    void acceptAndShow(text.trim() === '' ? files : text)
   }
   let isPrepared = false
   const onDragOver = (event: DragEvent): void => {
@@ -75,10 +75,10 @@ export function takePastes(isTyping: (target: EventTarget | null) => boolean, si
     const text = event.dataTransfer?.getData('text/plain') ?? ''
     if (event.defaultPrevented || (files.length === 0 && (text === '' || isTyping(event.target)))) return
     event.preventDefault()
-    if (files.length === 0) void takeAndShow(text)
+    if (files.length === 0) void acceptAndShow(text)
     else
       void listDroppedFiles(event.dataTransfer!).then(
-        (all) => (all.length > 0 ? takeAndShow(all) : warn(`${files[0]!.name} is empty.`)),
+        (all) => (all.length > 0 ? acceptAndShow(all) : warn(`${files[0]!.name} is empty.`)),
         () => warn(`${files[0]!.name} cannot be read. Check its permissions, and drop it again.`),
       )
   }
@@ -88,8 +88,8 @@ export function takePastes(isTyping: (target: EventTarget | null) => boolean, si
 }
 
 /** Opens text or files as a new paste. On the paste page, a file replaces the text. */
-export async function takeAndShow(from: string | readonly File[]): Promise<void> {
-  if (!(await take(from))) return
+export async function acceptAndShow(from: string | readonly File[]): Promise<void> {
+  if (!(await acceptInput(from))) return
   viewStore.getState().openDialog(null)
   if (typeof from !== 'string' && /[?&]paste\b/.test(currentUrl().search)) return
   pasteStore.setState({ found: null })

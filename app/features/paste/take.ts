@@ -7,15 +7,15 @@ import { addPastedSchema } from '../schemas/take-schemas.ts'
 import { pasteStore } from './paste-store.ts'
 
 /** Binary data up to this is put into the box as hexadecimal, where it can be changed. */
-const MOST_AS_TEXT = 1 << 20
+const MAX_HEX_TEXT_BYTES = 1 << 20
 
 type PasteTarget = Pick<ReturnType<typeof pasteStore.getState>, 'setText' | 'setFile'>
 
 /** Replaces the pasted text with the bytes of these frames, one line of hex for each. */
-export function takeFrames(frames: readonly Uint8Array[]): void {
+export function replaceTextWithFrames(frames: readonly Uint8Array[]): void {
   const { setText, setFile } = pasteStore.getState()
   const size = frames.reduce((sum, bytes) => sum + bytes.length, 0)
-  if (size <= MOST_AS_TEXT) setText(frames.map((bytes) => hexText(bytes)).join('\n'), true)
+  if (size <= MAX_HEX_TEXT_BYTES) setText(frames.map((bytes) => hexText(bytes)).join('\n'), true)
   else
     setFile(
       new File(
@@ -29,7 +29,7 @@ export function takeFrames(frames: readonly Uint8Array[]): void {
  * Starts reading a text or files. Schemas and key logs are added to this tab. Captures, log segments and several files
  * at once go to `open`. Anything else goes to `box`, and only then does it resolve to true.
  */
-export async function take(
+export async function acceptInput(
   from: string | readonly File[],
   open = openFiles,
   box: PasteTarget = pasteStore.getState(),
@@ -43,9 +43,9 @@ export async function take(
     box.setText(withLineFeeds(from), true)
     return true
   }
-  const { takeFiles } = await loadCode(() => import('./take-files.ts'), 'The file reader')
+  const { acceptFiles } = await loadCode(() => import('./take-files.ts'), 'The file reader')
   const setText = (text: string): void => box.setText(withLineFeeds(text), true)
-  return takeFiles(from, open, { setText, setFile: box.setFile, maxAsText: MOST_AS_TEXT })
+  return acceptFiles(from, open, { setText, setFile: box.setFile, maxAsText: MAX_HEX_TEXT_BYTES })
 }
 
 /** A text box does the same, and offsets in its text must match those in the store. */

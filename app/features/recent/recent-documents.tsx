@@ -4,8 +4,8 @@ import { formatNumber } from '../../../codec/index.ts'
 import { flushWrites } from '../../ui/flush-writes.ts'
 import type { StoredInfo } from '../../document/stored-documents.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
-import { keptDocuments } from './site-storage.ts'
-import { forgetEdited, keptHref } from './open-documents.ts'
+import { storedDocuments } from './site-storage.ts'
+import { forgetEdited, storedDocumentHref } from './open-documents.ts'
 import './recent-documents.css'
 
 const UNITS = [
@@ -15,54 +15,54 @@ const UNITS = [
 ] as const
 
 /** `milliseconds` ago, in the largest unit that fits: `3 hours ago`. */
-function sinceWords(milliseconds: number): string {
+function formatAge(milliseconds: number): string {
   const [unit, length] = UNITS.find(([, length]) => milliseconds >= length) ?? []
   if (unit === undefined) return 'just now'
   return new Intl.RelativeTimeFormat('en').format(-Math.floor(milliseconds / length), unit)
 }
 
-const FIRST = 5
+const FIRST_LISTED_COUNT = 5
 
 /** Renders nothing if no document is stored. */
 export function RecentDocuments() {
-  const [kept, setKept] = useState<readonly StoredInfo[]>([])
-  const [isWhole, setWhole] = useState(false)
+  const [stored, setStored] = useState<readonly StoredInfo[]>([])
+  const [showsAll, setShowsAll] = useState(false)
   const [now] = useState(Date.now)
   useEffect(() => {
     // The page that was left a moment ago may still have to be written.
     void flushWrites()
-      .then(() => keptDocuments.list())
-      .then(setKept)
+      .then(() => storedDocuments.list())
+      .then(setStored)
   }, [])
   const remove = (gone: readonly StoredInfo[]): void => {
     const ids = gone.map(({ id }) => id)
     forgetEdited(ids)
-    setKept(kept.filter(({ id }) => !ids.includes(id)))
-    void keptDocuments.remove(ids)
+    setStored(stored.filter(({ id }) => !ids.includes(id)))
+    void storedDocuments.remove(ids)
   }
-  if (kept.length === 0) return null
+  if (stored.length === 0) return null
   return (
     <section className="recent" aria-labelledby="recent">
       <div className="recent-head">
         <h2 id="recent">Recent documents</h2>
-        <Button onClick={() => remove(kept)}>Remove all</Button>
+        <Button onClick={() => remove(stored)}>Remove all</Button>
       </div>
       <ul>
-        {(isWhole ? kept : kept.slice(0, FIRST)).map((info) => (
+        {(showsAll ? stored : stored.slice(0, FIRST_LISTED_COUNT)).map((info) => (
           <li key={info.id}>
-            <a href={keptHref(info.href, info.id)}>
+            <a href={storedDocumentHref(info.href, info.id)}>
               <b>{info.title}</b>
               <span className="recent-about">{info.about}</span>
               <span>{formatNumber(info.size)} bytes</span>
-              <time dateTime={new Date(info.changedAt).toISOString()}>{sinceWords(now - info.changedAt)}</time>
+              <time dateTime={new Date(info.changedAt).toISOString()}>{formatAge(now - info.changedAt)}</time>
             </a>
             <IconButton icon="close" label={`Remove ${info.title}`} onClick={() => remove([info])} />
           </li>
         ))}
       </ul>
-      {!isWhole && kept.length > FIRST && (
-        <Button variant="line" onClick={() => setWhole(true)}>
-          Show all {kept.length}
+      {!showsAll && stored.length > FIRST_LISTED_COUNT && (
+        <Button variant="line" onClick={() => setShowsAll(true)}>
+          Show all {stored.length}
         </Button>
       )}
       <p className="recent-note">Stored only in this browser, for 30 days after the last change.</p>

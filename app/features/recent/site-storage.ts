@@ -7,7 +7,7 @@ import { rootUrl } from '../../routing/root-url.ts'
 
 const name = `wirescope ${rootUrl.pathname}`
 
-export const keptDocuments = createStoredDocuments(createDatabaseStorage(name))
+export const storedDocuments = createStoredDocuments(createDatabaseStorage(name))
 
 /** Resolves to whether this tab got the write lock of a document. It holds the lock until it is closed or reloaded. */
 export const claimDocument = (id: string): Promise<boolean> => acquireLock(`${name} ${id}`)

@@ -6,7 +6,7 @@ import type { RecordCell, RecordRow, RecordsState } from '../../workers/conversa
 
 const ROW_HEIGHT = { wide: 28, narrow: 48 }
 /** Rows are requested in steps of this many, with one step beyond each edge. */
-const STEP = 16
+const ROWS_PER_REQUEST = 16
 const COLUMNS = ['API', 'Topic', 'Partition', 'Offset', 'Timestamp (UTC)', 'Key', 'Value', 'Headers']
 
 interface RecordTableProps {
@@ -62,8 +62,8 @@ export function RecordTable(props: RecordTableProps) {
       selected={active}
       head={HEAD}
       onView={(top, visible) => {
-        const from = (Math.floor((first + top) / STEP) - 1) * STEP
-        onView(from, from + Math.ceil(visible) + 3 * STEP)
+        const from = (Math.floor((first + top) / ROWS_PER_REQUEST) - 1) * ROWS_PER_REQUEST
+        onView(from, from + Math.ceil(visible) + 3 * ROWS_PER_REQUEST)
       }}
       onStep={step}
       onOpen={() => activeRow && onOpen(activeRow)}

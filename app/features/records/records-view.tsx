@@ -160,7 +160,7 @@ const FORMATS = [
   { format: 'text', label: 'Text', hint: 'as wirescope records prints it' },
 ] as const
 
-function ExportMenu(words: MenuLabels) {
+function ExportMenu(labels: MenuLabels) {
   const conversation = useConversation()
   const { count, status } = useConversationState(({ records }) => records) ?? NOT_STARTED
   const items = FORMATS.map(({ format, ...item }) => ({
@@ -169,7 +169,7 @@ function ExportMenu(words: MenuLabels) {
   }))
   return (
     <MenuContent
-      {...words}
+      {...labels}
       groups={[{ title: `Records in the table${status === 'done' ? '' : ' so far'}: ${formatNumber(count)}`, items }]}
     />
   )

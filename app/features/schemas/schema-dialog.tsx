@@ -13,7 +13,7 @@ import { schemaStore } from '../../document/schema-store.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { FileButton } from '../../ui/file-button.tsx'
-import { choose, isOfFile, originOf, removeFiles } from './schema-library.ts'
+import { chooseSchema, isOfFile, originOf, removeFiles } from './schema-library.ts'
 import { addPastedSchema, addSchemaFiles } from './take-schemas.ts'
 import './schema-dialog.css'
 
@@ -112,7 +112,7 @@ function Choices() {
         return (
           <label key={target} className="schemas-choice">
             <span>{describeTarget(target)}</span>
-            <select value={index} onChange={(event) => void choose(target, options[Number(event.target.value)])}>
+            <select value={index} onChange={(event) => void chooseSchema(target, options[Number(event.target.value)])}>
               <option value={-1}>
                 {options.length === 0 ? 'No schema yet' : visibleText(`Automatic: ${automatic}`)}
               </option>

@@ -114,7 +114,7 @@ export const removeFiles = (names: readonly string[]): Promise<void> =>
   })
 
 /** Without a schema, the choice is removed. */
-export function choose(target: string, schema?: Omit<SchemaBinding, 'target'>): Promise<void> {
+export function chooseSchema(target: string, schema?: Omit<SchemaBinding, 'target'>): Promise<void> {
   const holder = schema && (has(borrowed, schema.file) ? borrowed : own)
   return change((set) => {
     const others = set.bindings.filter((binding) => binding.target !== target)

@@ -8,7 +8,7 @@ import { currentUrl, replaceUrl } from '../../routing/browser-history.ts'
 export const loadSchemaLibrary = () => loadCode(() => import('./schema-library.ts'), 'The schema reader')
 
 /** Moves the schemas of a link out of the URL, before a page reads the rest of it. Resolves when they are in use. */
-export function takeLinkedSchemas(): Promise<void> | undefined {
+export function consumeLinkedSchemas(): Promise<void> | undefined {
   const [hash = '', fragment] = currentUrl().hash.split(SCHEMA_MARK)
   if (fragment === undefined) return undefined
   replaceUrl({ hash: hash === '#' ? '' : hash })
@@ -23,7 +23,8 @@ export function startSchemas(): Promise<void> | undefined {
   if (/[?&](?:serve|live|schemas)\b/.test(currentUrl().search))
     return loadSchemaLibrary().then((library) => library.borrowFromCli())
   return (
-    takeLinkedSchemas() ?? (hasStoredSchemas() ? loadSchemaLibrary().then((library) => library.compile()) : undefined)
+    consumeLinkedSchemas() ??
+    (hasStoredSchemas() ? loadSchemaLibrary().then((library) => library.compile()) : undefined)
   )
 }
 

@@ -7,7 +7,7 @@ import { linkSchemas } from '../../document/schema-link.ts'
 import { schemaStore } from '../../document/schema-store.ts'
 import { renderApp } from '../../testing/render-app.tsx'
 import { messageStore } from '../../ui/messages.ts'
-import { take } from '../paste/take.ts'
+import { acceptInput } from '../paste/take.ts'
 import { loadSchemaLibrary } from './start-schemas.ts'
 
 const FOLDER = 'codec/testdata/values/faults'
@@ -33,7 +33,7 @@ async function open() {
 }
 
 const drop = (files: Readonly<Record<string, string>>) =>
-  act(() => take(Object.entries(files).map(([name, text]) => new File([text], name))))
+  act(() => acceptInput(Object.entries(files).map(([name, text]) => new File([text], name))))
 
 const readFolder = (folder: string): Record<string, string> =>
   Object.fromEntries(

@@ -30,7 +30,7 @@ async function isSchemaFile(file: File): Promise<boolean> {
 }
 
 /** Adds the schemas, and returns the other files. */
-export async function takeSchemaFiles(files: readonly File[]): Promise<File[]> {
+export async function acceptSchemaFiles(files: readonly File[]): Promise<File[]> {
   const marks = await Promise.all(files.map(isSchemaFile))
   if (!marks.includes(true)) return [...files]
   // In a folder of schemas, all JSON belongs to them.

@@ -1,12 +1,12 @@
 import { beforeAll, expect, it } from 'vitest'
 import { apiHelp, listApis } from '../../../codec/index.ts'
-import { placesOf, type ErrorPlace } from './error-places.ts'
+import { findOccurrences, type ErrorOccurrence } from './error-places.ts'
 import { loadIndex, type SearchIndex } from './search-index.ts'
 
 let index: SearchIndex
 beforeAll(async () => void (index = await loadIndex()))
 
-const places = (error: string): ErrorPlace[] => placesOf(error, index.fields)
+const places = (error: string): ErrorOccurrence[] => findOccurrences(error, index.fields)
 const fieldOf = (error: string, name: string): string | undefined =>
   places(error)
     .find(({ api }) => api.name === name)

@@ -2,13 +2,13 @@
 import { apiHelp, listApis, type ApiInfo } from '../../../codec/index.ts'
 import { defaultVersion } from '../../routing/route-of.ts'
 import { exampleHref } from './ideas.ts'
-import type { Field } from './search-index.ts'
+import type { IndexedField } from './search-index.ts'
 
 /**
  * Errors that the pages of these APIs do not explain, because others are more useful there. Kafka has no complete list; the
  * source is the comments of the response classes and schemas in kafka-clients 4.1.0.
  */
-const MORE: Readonly<Record<string, string>> = {
+const OTHER_ERRORS: Readonly<Record<string, string>> = {
   Produce:
     'CORRUPT_MESSAGE INVALID_TOPIC_EXCEPTION RECORD_LIST_TOO_LARGE NOT_ENOUGH_REPLICAS_AFTER_APPEND INVALID_REQUIRED_ACKS CLUSTER_AUTHORIZATION_FAILED INVALID_TIMESTAMP UNSUPPORTED_FOR_MESSAGE_FORMAT DUPLICATE_SEQUENCE_NUMBER INVALID_TXN_STATE INVALID_PRODUCER_ID_MAPPING TRANSACTIONAL_ID_AUTHORIZATION_FAILED KAFKA_STORAGE_ERROR UNKNOWN_PRODUCER_ID UNSUPPORTED_COMPRESSION_TYPE INVALID_RECORD UNKNOWN_TOPIC_ID TRANSACTION_ABORTABLE CONCURRENT_TRANSACTIONS',
   Fetch:
@@ -63,7 +63,7 @@ const MORE: Readonly<Record<string, string>> = {
 }
 
 /** Errors that belong to a specific field, if the response has it. `error` is matched against "API ERROR_NAME". */
-const BESIDE: readonly (readonly [error: RegExp, field: RegExp])[] = [
+const FIELD_ERRORS: readonly (readonly [error: RegExp, field: RegExp])[] = [
   [/TOPIC/, /\.Topics\[0\]\.\w+$/],
   [/MEMBER_ID|INSTANCE_ID/, /\.Members\[0\]\.\w+$/],
   [/RECORD_STATE/, /\.AcknowledgeErrorCode$/],
@@ -71,10 +71,10 @@ const BESIDE: readonly (readonly [error: RegExp, field: RegExp])[] = [
 ]
 
 /** Errors about the whole request or its group. All others are about the innermost thing, such as a partition. */
-const WHOLE =
+const TOP_LEVEL_ERRORS =
   /SESSION|(CLUSTER|GROUP)_AUTHORIZATION|COORDINATOR|CONTROLLER|STALE|CLUSTER_ID|MEMBER|GROUP_ID|NON_EMPTY|TIMED_OUT|INVALID_REQUEST|UNSUPPORTED_VERSION|SECURITY|REBOOTSTRAP/
 
-export interface ErrorPlace {
+export interface ErrorOccurrence {
   readonly api: ApiInfo
   /** What it means there, where the page of the API explains it. */
   readonly why: string | undefined
@@ -83,10 +83,10 @@ export interface ErrorPlace {
 }
 
 /** The APIs that return the error with this name. */
-export const placesOf = (error: string, fields: readonly Field[]): ErrorPlace[] =>
+export const findOccurrences = (error: string, fields: readonly IndexedField[]): ErrorOccurrence[] =>
   listApis().flatMap((api) => {
     const usual = apiHelp(api.apiKey).errors.find(({ name }) => name === error)
-    if (!usual && !MORE[api.name]?.split(' ').includes(error)) return []
+    if (!usual && !OTHER_ERRORS[api.name]?.split(' ').includes(error)) return []
     // The field is of the default version, so the URL needs none.
     const { side, path } = errorField(api, error, fields)
     return [{ api, why: usual?.why, href: exampleHref({ api: api.name, side, path }) }]
@@ -94,18 +94,20 @@ export const placesOf = (error: string, fields: readonly Field[]): ErrorPlace[] 
 
 /** The errors of an API that its help does not explain. */
 export const listOtherErrors = ({ name, apiKey }: ApiInfo): string[] =>
-  (MORE[name]?.split(' ') ?? []).filter((error) => apiHelp(apiKey).errors.every((usual) => usual.name !== error)).sort()
+  (OTHER_ERRORS[name]?.split(' ') ?? [])
+    .filter((error) => apiHelp(apiKey).errors.every((usual) => usual.name !== error))
+    .sort()
 
-function errorField(api: ApiInfo, error: string, fields: readonly Field[]): Field {
+function errorField(api: ApiInfo, error: string, fields: readonly IndexedField[]): IndexedField {
   const codes = fields
     .filter((field) => field.api === api && field.side === 'response' && field.name.endsWith('ErrorCode'))
     .filter(({ version }) => version === defaultVersion(api))
     .toSorted((a, b) => depth(a) - depth(b))
-  for (const [about, place] of BESIDE) {
-    const beside = about.test(`${api.name} ${error}`) && codes.find(({ path }) => place.test(path))
+  for (const [about, fieldPattern] of FIELD_ERRORS) {
+    const beside = about.test(`${api.name} ${error}`) && codes.find(({ path }) => fieldPattern.test(path))
     if (beside) return beside
   }
-  return WHOLE.test(error) ? codes[0]! : codes.find((code) => depth(code) === depth(codes.at(-1)!))!
+  return TOP_LEVEL_ERRORS.test(error) ? codes[0]! : codes.find((code) => depth(code) === depth(codes.at(-1)!))!
 }
 
-const depth = ({ path }: Field): number => path.split('.').length
+const depth = ({ path }: IndexedField): number => path.split('.').length

@@ -2,7 +2,7 @@
 import type { Side } from '../../../codec/index.ts'
 import { apiHref } from '../../routing/router.ts'
 
-export interface Idea {
+export interface Concept {
   readonly name: string
   /** Other search terms for it. */
   readonly terms: string
@@ -17,10 +17,10 @@ export interface Idea {
 export const PRODUCE = { api: 'Produce', version: 9 } as const
 const PARTITION = 'body.TopicData[0].PartitionData[0]'
 /** The paths of its first batch and first record. */
-export const BATCH = `${PARTITION}.Records.batch[0]`
-export const RECORD = `${BATCH}.records[0]`
+export const BATCH_PATH = `${PARTITION}.Records.batch[0]`
+export const RECORD_PATH = `${BATCH_PATH}.records[0]`
 
-export const IDEAS: readonly Idea[] = [
+export const CONCEPTS: readonly Concept[] = [
   {
     name: 'Frame size',
     terms: 'length prefix framing',
@@ -93,7 +93,7 @@ export const IDEAS: readonly Idea[] = [
     terms: 'zigzag signed varlong',
     about: 'A zigzag-encoded varint: the lowest bit is the sign, so that small negative numbers are short.',
     ...PRODUCE,
-    path: `${RECORD}.length`,
+    path: `${RECORD_PATH}.length`,
   },
   {
     name: 'Null',
@@ -138,7 +138,7 @@ export const IDEAS: readonly Idea[] = [
     terms: 'uint16 uint32 big-endian port',
     about: 'Two or four bytes, unsigned and big-endian.',
     ...PRODUCE,
-    path: `${BATCH}.crc`,
+    path: `${BATCH_PATH}.crc`,
   },
   {
     name: 'Floating-point number',
@@ -206,5 +206,5 @@ export const exampleHref = ({
   version,
   side,
   path,
-}: Pick<Idea, 'api' | 'side' | 'path'> & { readonly version?: number }): string =>
+}: Pick<Concept, 'api' | 'side' | 'path'> & { readonly version?: number }): string =>
   apiHref(api, `?${version === undefined ? '' : `v=${version}&`}values=example&side=${side ?? 'request'}&at=${path}`)

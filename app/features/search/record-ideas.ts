@@ -1,89 +1,89 @@
 /** Concepts of the record format and of idempotent producers, for the search. */
-import { BATCH, PRODUCE, RECORD, type Idea } from './ideas.ts'
+import { BATCH_PATH, PRODUCE, RECORD_PATH, type Concept } from './ideas.ts'
 
-export const RECORD_IDEAS: readonly Idea[] = [
+export const RECORD_CONCEPTS: readonly Concept[] = [
   {
     name: 'Record batch',
     terms: 'recordbatch records message set magic 2 kip-98',
     about: 'Records with a common header of 61 bytes.',
     ...PRODUCE,
-    path: BATCH,
+    path: BATCH_PATH,
   },
   {
     name: 'Record',
     terms: 'key value message',
     about: 'One key and value; timestamp and offset are deltas from the batch’s.',
     ...PRODUCE,
-    path: RECORD,
+    path: RECORD_PATH,
   },
   {
     name: 'Tombstone',
     terms: 'null value delete compaction compacted topic',
     about: 'A record with a key and a null value, whose length is -1: compaction then deletes the key.',
     ...PRODUCE,
-    path: `${BATCH}.records[3].value`,
+    path: `${BATCH_PATH}.records[3].value`,
   },
   {
     name: 'Control record',
     terms: 'control batch transaction marker commit abort kip-98',
     about: 'Written by the broker at the end of a transaction; bit 5 in the attributes of its batch says so.',
     ...PRODUCE,
-    path: `${BATCH}.attributes`,
+    path: `${BATCH_PATH}.attributes`,
   },
   {
     name: 'Record header',
     terms: 'headers kip-82',
     about: 'A name and a value that are sent with a record.',
     ...PRODUCE,
-    path: `${RECORD}.headers[0]`,
+    path: `${RECORD_PATH}.headers[0]`,
   },
   {
     name: 'CRC',
     terms: 'checksum crc32c crc-32c castagnoli',
     about: 'The CRC-32C of everything in the batch after it.',
     ...PRODUCE,
-    path: `${BATCH}.crc`,
+    path: `${BATCH_PATH}.crc`,
   },
   {
     name: 'Magic',
     terms: 'format version message format',
     about: 'The version of the record format, always 2 since Kafka 0.11.',
     ...PRODUCE,
-    path: `${BATCH}.magic`,
+    path: `${BATCH_PATH}.magic`,
   },
   {
     name: 'Compression',
     terms: 'gzip snappy lz4 zstd attributes codec kip-110 kip-390',
     about: 'Three bits in the attributes of a batch name the codec of its records.',
     ...PRODUCE,
-    path: `${BATCH}.attributes`,
+    path: `${BATCH_PATH}.attributes`,
   },
   {
     name: 'Idempotence',
     terms: 'idempotent producer exactly once duplicates enable.idempotence kip-98 kip-679',
     about: 'Sequence numbers let the broker drop the duplicates that retries cause.',
     ...PRODUCE,
-    path: `${BATCH}.baseSequence`,
+    path: `${BATCH_PATH}.baseSequence`,
   },
   {
     name: 'Producer id',
     terms: 'idempotent epoch sequence transaction pid kip-98 kip-360',
     about: 'With epoch and sequence, the broker finds duplicates and gaps.',
     ...PRODUCE,
-    path: `${BATCH}.producerId`,
+    path: `${BATCH_PATH}.producerId`,
   },
   {
     name: 'Offset delta',
     terms: 'base offset lastoffsetdelta',
     about: 'A record’s offset minus the base offset of its batch.',
     ...PRODUCE,
-    path: `${RECORD}.offsetDelta`,
+    path: `${RECORD_PATH}.offsetDelta`,
   },
   {
     name: 'Timestamp delta',
     terms: 'base timestamp time maxtimestamp',
     about: 'Milliseconds after the base timestamp of the batch.',
     ...PRODUCE,
-    path: `${RECORD}.timestampDelta`,
+    path: `${RECORD_PATH}.timestampDelta`,
   },
 ]

@@ -1,10 +1,10 @@
 import { readdirSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { decodeFrame, exampleFrame, getApi, type Side } from '../../../codec/index.ts'
-import { IDEAS } from './ideas.ts'
+import { CONCEPTS } from './ideas.ts'
 import { KIPS } from './kips.ts'
 import { SEARCHED_PAGES } from './pages.ts'
-import { RECORD_IDEAS } from './record-ideas.ts'
+import { RECORD_CONCEPTS } from './record-ideas.ts'
 import { searchAll, type Match } from './search-all.ts'
 import { loadIndex, type SearchIndex } from './search-index.ts'
 
@@ -116,7 +116,7 @@ describe('the search', () => {
   })
 
   it('finds every idea by its plural', () => {
-    const names = [...IDEAS, ...RECORD_IDEAS].map(({ name }) => name)
+    const names = [...CONCEPTS, ...RECORD_CONCEPTS].map(({ name }) => name)
     const plural = (name: string): string => name.replace(/(ch)?s?$/, (end) => (end === 'ch' ? 'ches' : 's'))
     expect(names.filter((name) => !has(plural(name), 'idea', name))).toEqual([])
   })
@@ -168,7 +168,7 @@ describe('the search', () => {
 })
 
 it('each idea and each proposal can be seen where its link leads', () => {
-  for (const { about, api, version, side = 'request', path } of [...IDEAS, ...RECORD_IDEAS, ...KIPS]) {
+  for (const { about, api, version, side = 'request', path } of [...CONCEPTS, ...RECORD_CONCEPTS, ...KIPS]) {
     const { apiKey } = getApi(api)!
     const layout = decodeFrame(exampleFrame(getApi(api)!, side, version, path), { side, apiKey, version })
     expect(layout.row(path), about).toBeGreaterThan(0)

@@ -5,10 +5,10 @@ import { apiReferenceHref } from '../../text/reference/articles.ts'
 import { STORIES, STORY_STEPS } from '../../text/stories.ts'
 import { parseTypedHex } from '../../text/typed-hex.ts'
 import { apiHref, lessonHref, PASTE_HREF } from '../../routing/router.ts'
-import { exampleHref, IDEAS } from './ideas.ts'
+import { exampleHref, CONCEPTS } from './ideas.ts'
 import { KIPS } from './kips.ts'
 import { SEARCHED_PAGES } from './pages.ts'
-import { RECORD_IDEAS } from './record-ideas.ts'
+import { RECORD_CONCEPTS } from './record-ideas.ts'
 import { fitName, searchApis } from './search-apis.ts'
 import type { SearchIndex } from './search-index.ts'
 import { searchSettings } from './search-settings.ts'
@@ -37,7 +37,7 @@ export const KINDS: Readonly<Record<Match['kind'], string>> = {
   bytes: 'Bytes',
 }
 
-const MOST: Readonly<Record<Match['kind'], number>> = {
+const MAX_MATCHES: Readonly<Record<Match['kind'], number>> = {
   api: 100,
   error: 8,
   idea: 6,
@@ -57,7 +57,7 @@ const RETIRED_PENALTY = 10
  */
 export function searchAll(typed: string, index: SearchIndex | null): Match[] {
   const found = matchesFor(typed, index)
-  const meant = found.length === 0 && index ? nameMeant(typed, index) : undefined
+  const meant = found.length === 0 && index ? correctTypo(typed, index) : undefined
   return meant === undefined ? found : matchesFor(meant, index)
 }
 
@@ -88,8 +88,8 @@ function matchesFor(typed: string, index: SearchIndex | null): Match[] {
   const kinds: readonly (readonly Ranked[])[] = [
     apis,
     errorsFor(query, index),
-    ideasFor(query),
-    lessonsAbout(query),
+    conceptsFor(query),
+    lessonsFor(query),
     fieldsFor(query, index),
     kipsFor(query, index),
     [...pagesFor(query), ...settingsFor(query), ...referencesFor(query)],
@@ -98,15 +98,15 @@ function matchesFor(typed: string, index: SearchIndex | null): Match[] {
   return kinds
     .map((matches) => matches.toSorted((a, b) => a.rank - b.rank))
     .filter((matches) => matches.length > 0)
-    .sort((a, b) => nearness(a[0]!) - nearness(b[0]!))
-    .flatMap((matches) => matches.slice(0, MOST[matches[0]!.kind]))
+    .sort((a, b) => rankKind(a[0]!) - rankKind(b[0]!))
+    .flatMap((matches) => matches.slice(0, MAX_MATCHES[matches[0]!.kind]))
 }
 
 /**
  * Orders the kinds. Most people look for an API, so a word of its name counts as much as the whole name of a field or
  * an error. Only the exact name of a concept comes before it, because there are few of those.
  */
-const nearness = ({ kind, rank }: Ranked): number =>
+const rankKind = ({ kind, rank }: Ranked): number =>
   kind === 'api' ? Math.max(0, rank - 5) : kind === 'idea' && rank === 0 ? -1 : rank
 
 interface Ranked extends Match {
@@ -114,14 +114,14 @@ interface Ranked extends Match {
   readonly rank: number
 }
 
-const squeezed = (name: string): string => name.replace(/[\s_-]+/g, '').toLowerCase()
+const squeeze = (name: string): string => name.replace(/[\s_-]+/g, '').toLowerCase()
 
 /** The prefix of a name that is one typo away from the query: `fecth` gives `fetch`. */
-function nameMeant(typed: string, { errors, fields }: SearchIndex): string | undefined {
-  const wanted = squeezed(typed)
+function correctTypo(typed: string, { errors, fields }: SearchIndex): string | undefined {
+  const wanted = squeeze(typed)
   if (wanted.length < 4) return undefined
-  const named = [...listApis(), ...IDEAS, ...RECORD_IDEAS, ...errors.map(([, meaning]) => meaning), ...fields]
-  for (const name of new Set(named.map((one) => squeezed(one.name)))) {
+  const named = [...listApis(), ...CONCEPTS, ...RECORD_CONCEPTS, ...errors.map(([, meaning]) => meaning), ...fields]
+  for (const name of new Set(named.map((one) => squeeze(one.name)))) {
     let same = 0
     while (same < wanted.length && wanted[same] === name[same]) same++
     const [first = '', second = ''] = wanted.slice(same)
@@ -137,7 +137,7 @@ function nameMeant(typed: string, { errors, fields }: SearchIndex): string | und
 /** Ranks a name and its search terms against the query; undefined if they do not match. */
 function rankOf(query: string, name: string, terms: string): Pick<Ranked, 'rank' | 'letters'> | undefined {
   const wanted = query.trim().toLowerCase()
-  const fit = fitName(squeezed(query), name)
+  const fit = fitName(squeeze(query), name)
   if (fit) return fit
   const all = `${name} ${terms}`.toLowerCase()
   const isThere = wanted.split(/\s+/).every((word) => all.includes(word))
@@ -162,36 +162,36 @@ function errorsFor(query: string, { errors }: SearchIndex): Ranked[] {
   const wanted = query
     .trim()
     .replace(/^(error code\s|error\s|code\s|(?:org\.[\w.]*|[\w.]*(?:errors?|kafka\w*))\.(?=[a-z]))\s*(?=\S)/i, '')
-  const word = squeezed(wanted).replace(/exception$/, '')
+  const word = squeeze(wanted).replace(/exception$/, '')
   return errors.flatMap(([code, { name, about = '', exception = '', formerly = '' }]): Ranked[] => {
     const href = `reference/errors/#${name}`
     if (/^-?\d+$/.test(wanted))
       return Number(wanted) === code ? [{ kind: 'error', number: code, href, name, letters: [], about, rank: 0 }] : []
-    const places = Array.from(name.matchAll(/[^_]/g), ({ index }) => index)
-    const at = squeezed(name).indexOf(word)
+    const positions = Array.from(name.matchAll(/[^_]/g), ({ index }) => index)
+    const at = squeeze(name).indexOf(word)
     if (word.length < 3) return []
     if (at < 0) {
-      const isOther = [exception, formerly].some((other) => squeezed(other).startsWith(word))
+      const isOther = [exception, formerly].some((other) => squeeze(other).startsWith(word))
       return isOther ? [{ kind: 'error', number: code, href, name, letters: [], about, rank: 1 }] : []
     }
-    const rank = word.length === places.length ? 0 : at === 0 ? 1 : 6
-    const letters = places.slice(at, at + word.length)
+    const rank = word.length === positions.length ? 0 : at === 0 ? 1 : 6
+    const letters = positions.slice(at, at + word.length)
     return [{ kind: 'error', number: code, href, name, letters, about, rank }]
   })
 }
 
 /** Concepts by their names and search terms, also in the plural. */
-function ideasFor(query: string): Ranked[] {
-  return [...IDEAS, ...RECORD_IDEAS].flatMap((idea): Ranked[] => {
-    const fit = rankWithPlural(query, idea.name, idea.terms)
-    return fit ? [{ kind: 'idea', name: idea.name, about: idea.about, href: exampleHref(idea), ...fit }] : []
+function conceptsFor(query: string): Ranked[] {
+  return [...CONCEPTS, ...RECORD_CONCEPTS].flatMap((concept): Ranked[] => {
+    const fit = rankWithPlural(query, concept.name, concept.terms)
+    return fit ? [{ kind: 'idea', name: concept.name, about: concept.about, href: exampleHref(concept), ...fit }] : []
   })
 }
 
 function pagesFor(query: string): Ranked[] {
   if (!/[a-z]{3}/i.test(query)) return []
   return SEARCHED_PAGES.flatMap(([name, href, about]): Ranked[] => {
-    if (squeezed(name) === squeezed(query)) return [{ kind: 'page', name, about, href, rank: 0, letters: [] }]
+    if (squeeze(name) === squeeze(query)) return [{ kind: 'page', name, about, href, rank: 0, letters: [] }]
     const fit = rankWithPlural(query, name, about)
     // After concepts and fields that match about as well.
     return fit ? [{ kind: 'page', name, about, href, ...fit, rank: fit.rank + 5 }] : []
@@ -214,8 +214,8 @@ const REFERENCE_WORDS: Readonly<Record<string, string | undefined>> = {
 function referencesFor(query: string): Ranked[] {
   const [, name = '', version, word = ''] =
     /^(.*?)(?: v(\d+))?(?: (reference|fields|grammar|versions|errors))?$/.exec(query.trim().toLowerCase()) ?? []
-  const whole = getApi(squeezed(query))
-  const api = whole ?? getApi(squeezed(name))
+  const whole = getApi(squeeze(query))
+  const api = whole ?? getApi(squeeze(name))
   if (!api) return []
   const hasVersion = Number(version) >= api.versions.lo && Number(version) <= api.versions.hi
   const href = apiReferenceHref(
@@ -239,38 +239,38 @@ function bytesFor(query: string): Ranked[] {
 }
 
 /** Lessons, stories and story steps. `penalty` is added to the rank of a match. */
-const TAUGHT: readonly (Pick<Match, 'name' | 'about' | 'href'> & {
+const LESSON_ENTRIES: readonly (Pick<Match, 'name' | 'about' | 'href'> & {
   readonly terms: string
-  readonly behind: number
+  readonly penalty: number
   readonly keywords?: readonly string[]
 })[] = [
   ...[CONNECTION_LESSON, ...LESSONS].map(({ id, title, about }) => {
     const href = id === undefined ? CONNECTION_HREF : lessonHref(id)
-    return { name: title, about, href, terms: 'tutorial lesson learn', behind: 0 }
+    return { name: title, about, href, terms: 'tutorial lesson learn', penalty: 0 }
   }),
   ...STORIES.flatMap(({ id, question, topic, keywords, variants }) =>
     variants.map(({ title, href, terms: own }) => {
       const terms = `story stories learn ${id} ${topic} ${question} ${keywords.join(' ')} ${own}`
-      return { name: title, about: question, href, terms, keywords: keywords.map(squeezed), behind: 1 }
+      return { name: title, about: question, href, terms, keywords: keywords.map(squeeze), penalty: 1 }
     }),
   ),
   ...STORY_STEPS.map(({ title, story, number, href, explains, terms }) => {
-    return { name: title, about: `${story}, step ${number}`, href, terms: `${explains.join(' ')} ${terms}`, behind: 5 }
+    return { name: title, about: `${story}, step ${number}`, href, terms: `${explains.join(' ')} ${terms}`, penalty: 5 }
   }),
 ]
 
-const lessonsAbout = (query: string): Ranked[] =>
-  TAUGHT.flatMap(({ terms, behind, keywords = [], ...lesson }): Ranked[] => {
-    if (keywords.some((word) => [word, `${word}s`].includes(squeezed(query))))
+const lessonsFor = (query: string): Ranked[] =>
+  LESSON_ENTRIES.flatMap(({ terms, penalty, keywords = [], ...lesson }): Ranked[] => {
+    if (keywords.some((word) => [word, `${word}s`].includes(squeeze(query))))
       return [{ kind: 'lesson', ...lesson, letters: [], rank: 0 }]
     const fit = query.trim().length < 3 ? undefined : rankOf(query, lesson.name, terms)
-    return fit ? [{ kind: 'lesson', ...lesson, ...fit, rank: fit.rank + behind }] : []
+    return fit ? [{ kind: 'lesson', ...lesson, ...fit, rank: fit.rank + penalty }] : []
   })
 
 /** Fields by name; more words choose among the APIs: `Fetch TopicId`. */
 function fieldsFor(query: string, { fields }: SearchIndex): Ranked[] {
   const words = query.trim().split(/\s+/)
-  const wanted = squeezed(query)
+  const wanted = squeeze(query)
   // Many messages have a field of the same name.
   const fits = new Map([...new Set(fields.map(({ name }) => name))].map((name) => [name, fitName(wanted, name)]))
   const seen = new Set<string>()
@@ -297,7 +297,7 @@ function fieldAndApi(words: readonly string[], field: string, api: string): Retu
 }
 
 /** KIPs by number, and those that changed a message also by their description. */
-function kipsFor(query: string, { words }: SearchIndex): Ranked[] {
+function kipsFor(query: string, { descriptions }: SearchIndex): Ranked[] {
   const [, isNamed, digits] = /^(kip)?[\s-]*(\d+)$/i.exec(query.trim()) ?? []
   const number = Number(digits)
   const match = (kip: number, about: string, href: string, rank = isNamed ? 0 : 2): Ranked => ({
@@ -313,7 +313,7 @@ function kipsFor(query: string, { words }: SearchIndex): Ranked[] {
     query.trim().length > 3 && wanted.every((word) => about.toLowerCase().includes(word))
   return [
     ...listApis().flatMap((api): Ranked[] => {
-      const { kip, summary = '' } = words.api(api.apiKey)
+      const { kip, summary = '' } = descriptions.api(api.apiKey)
       const about = `${api.name} v${formatVersions(api.versions)}: ${summary}`
       return kip !== undefined && kip === number ? [match(kip, about, apiHref(api.name))] : []
     }),

@@ -49,9 +49,9 @@ function inAnyOrder(query: string, name: string): Fit | null {
 
 /** Ranks: the name itself, its beginning, its initials in a row, beginnings of its words, a part. Spaces do not count. */
 export function fitName(wanted: string, name: string): Fit | null {
-  const places = Array.from(name.matchAll(/[^\s_-]/g), ({ index }) => index)
+  const positions = Array.from(name.matchAll(/[^\s_-]/g), ({ index }) => index)
   const fit = fitLetters(wanted, name.replace(/[\s_-]/g, ''))
-  return fit && { ...fit, letters: fit.letters.map((at) => places[at]!) }
+  return fit && { ...fit, letters: fit.letters.map((at) => positions[at]!) }
 }
 
 function fitLetters(wanted: string, name: string): Fit | null {
@@ -77,20 +77,24 @@ function wordStarts(name: string): number[] {
 
 /** Splits `wanted` into beginnings of words of the name, in order: "desctop" takes Desc and Top. */
 function byWords(wanted: string, lower: string, starts: readonly number[]): number[] | null {
-  const place = (from: number, word: number): number[] | null => {
+  const matchFrom = (from: number, word: number): number[] | null => {
     if (from === wanted.length) return []
     for (let at = word; at < starts.length; at++) {
       const start = starts[at] ?? 0
       const end = starts[at + 1] ?? lower.length
-      let taken = 0
-      while (start + taken < end && from + taken < wanted.length && lower[start + taken] === wanted[from + taken])
-        taken++
-      for (let length = taken; length > 0; length--) {
-        const rest = place(from + length, at + 1)
+      let matched = 0
+      while (
+        start + matched < end &&
+        from + matched < wanted.length &&
+        lower[start + matched] === wanted[from + matched]
+      )
+        matched++
+      for (let length = matched; length > 0; length--) {
+        const rest = matchFrom(from + length, at + 1)
         if (rest) return [...Array.from({ length }, (_, i) => start + i), ...rest]
       }
     }
     return null
   }
-  return place(0, 0)
+  return matchFrom(0, 0)
 }

@@ -16,7 +16,7 @@ import {
 import { defaultVersion } from '../../routing/route-of.ts'
 
 /** One field of one message. */
-export interface Field {
+export interface IndexedField {
   readonly name: string
   readonly api: ApiInfo
   readonly side: Side
@@ -26,9 +26,9 @@ export interface Field {
 }
 
 export interface SearchIndex {
-  readonly fields: readonly Field[]
+  readonly fields: readonly IndexedField[]
   readonly errors: readonly (readonly [code: number, meaning: MeaningValue])[]
-  readonly words: Words
+  readonly descriptions: Words
 }
 
 let loading: Promise<SearchIndex> | undefined
@@ -43,7 +43,7 @@ export function loadIndex(): Promise<SearchIndex> {
 }
 
 async function makeIndex(): Promise<SearchIndex> {
-  const words = await loadWords()
+  const descriptions = await loadWords()
   const errors = Object.entries(MEANINGS.table('errors')?.values ?? {})
   return {
     fields: listApis()
@@ -53,11 +53,11 @@ async function makeIndex(): Promise<SearchIndex> {
       // Of several fields with one name, that of the version which the page opens with.
       .sort((a, b) => Number(isOld(a)) - Number(isOld(b))),
     errors: errors.map(([code, meaning]) => [Number(code), meaning] as const).sort(([a], [b]) => a - b),
-    words,
+    descriptions,
   }
 }
 
-const isOld = ({ api, version }: Field): boolean => version !== defaultVersion(api)
+const isOld = ({ api, version }: IndexedField): boolean => version !== defaultVersion(api)
 
 /** Lists fields recursively, each at the version nearest to the API's default that has the field and its parents. */
 function fieldsOf(
@@ -66,9 +66,9 @@ function fieldsOf(
   fields: readonly FieldSchema[],
   parent: string,
   around: ApiInfo['versions'],
-): Field[] {
+): IndexedField[] {
   const { commonStructs } = getMessage(api[side])
-  return fields.flatMap((field): Field[] => {
+  return fields.flatMap((field): IndexedField[] => {
     const lo = Math.max(around.lo, field.versions?.lo ?? 0)
     const hi = Math.min(around.hi, field.versions?.hi ?? around.hi)
     if (lo > hi) return []

@@ -43,9 +43,9 @@ export function searchSettings(query: string): SettingMatch[] {
   const isDotted = typed.includes('.')
   if (!/[a-z]{3}/.test(wanted)) return []
   return listSettings().flatMap(({ name, about }): SettingMatch[] => {
-    const places = Array.from(name.matchAll(/[^.]/g), ({ index }) => index)
+    const positions = Array.from(name.matchAll(/[^.]/g), ({ index }) => index)
     const at = squeeze(name).indexOf(wanted)
-    const letters = at < 0 ? [] : places.slice(at, at + wanted.length)
+    const letters = at < 0 ? [] : positions.slice(at, at + wanted.length)
     // Without its dots it is more likely a field or a concept: `group id`, `ClientId`.
     if (squeeze(name) === wanted) return [{ name, about, letters, rank: /^[a-z.]+$|^[A-Z_]+$/.test(typed) ? 0 : 1 }]
     if (LOGGED_NAMES[name] === typed) return [{ name, about, letters, rank: 0 }]

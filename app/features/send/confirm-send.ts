@@ -14,14 +14,14 @@ export function confirmSend(bytes: Uint8Array): Promise<boolean> {
   const consequence = findConsequence(bytes, names) ?? harmless
   if (!consequence) return Promise.resolve(true)
   return new Promise((resolve) => {
-    const stop = viewStore.subscribe(({ dialog }) => dialog !== 'send' && answer(false))
-    function answer(isConfirmed: boolean): void {
+    const stop = viewStore.subscribe(({ dialog }) => dialog !== 'send' && respond(false))
+    function respond(isConfirmed: boolean): void {
       stop()
       if (viewStore.getState().dialog === 'send') viewStore.getState().openDialog(null)
       brokerStore.setState({ confirmation: undefined })
       resolve(isConfirmed)
     }
-    brokerStore.setState({ confirmation: { ...consequence, rejection, respond: answer } })
+    brokerStore.setState({ confirmation: { ...consequence, rejection, respond } })
     viewStore.getState().openDialog('send')
   })
 }

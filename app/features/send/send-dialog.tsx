@@ -9,12 +9,12 @@ import './send.css'
 const MAX_TARGETS = 10
 
 /** Asks before a request deletes or overwrites something, or writes and breaks a rule. */
-function ConfirmDialog({ action, targets, doubt, rejection, respond: answer }: Confirmation) {
+function ConfirmDialog({ action, targets, doubt, rejection, respond }: Confirmation) {
   const { cluster, nodeId } = useBroker((broker) => broker)
   const node = cluster?.nodes.find((one) => one.nodeId === nodeId)
   const rest = targets.length - MAX_TARGETS
   return (
-    <Dialog title={`${action}?`} onClose={() => answer(false)}>
+    <Dialog title={`${action}?`} onClose={() => respond(false)}>
       <div
         className="send-confirmation"
         // The keystroke that opened the dialog must not also press its button.
@@ -39,11 +39,11 @@ function ConfirmDialog({ action, targets, doubt, rejection, respond: answer }: C
         )}
         {targets.length === 0 && (doubt ?? rejection) === undefined && <p>It names no targets.</p>}
         <div className="send-answers">
-          <Button variant="solid" autoFocus onClick={() => answer(false)}>
+          <Button variant="solid" autoFocus onClick={() => respond(false)}>
             Cancel
           </Button>
           {/* The second click of a double click on Send could land here. */}
-          <Button variant="line" onClick={(event) => event.detail < 2 && answer(true)}>
+          <Button variant="line" onClick={(event) => event.detail < 2 && respond(true)}>
             {action}
           </Button>
         </div>

@@ -4,17 +4,17 @@ import { formatNumber } from '../../../codec/index.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
 import { Button } from '../../ui/button.tsx'
 import { copyText } from '../../ui/copy-text.ts'
-import type { Shared } from './shared-frame.ts'
+import type { SharedFrame } from './shared-frame.ts'
 
 /** Chat programs, mail and some servers truncate or reject longer links. */
-export const MOST_CHARACTERS = 8000
+export const MAX_SAFE_URL_LENGTH = 8000
 
 interface CopyFieldProps {
   /** `Link`: names the field, and the button that copies it. */
   readonly label: string
   readonly text: string
   /** The frames whose bytes are in the URL, if it has any. */
-  readonly frames: readonly Pick<Shared, 'state'>[]
+  readonly frames: readonly Pick<SharedFrame, 'state'>[]
   readonly showSecrets: boolean
   readonly rows?: number
 }

@@ -2,29 +2,32 @@
 import { framePicture } from '../../../codec/index.ts'
 import { linkSchemas, withSchemas } from '../../document/schema-link.ts'
 import { EmbedFigure, EmbedFooter } from '../../viewer/fields/embed-figure.tsx'
-import { CopyField, MOST_CHARACTERS } from './copy-field.tsx'
+import { CopyField, MAX_SAFE_URL_LENGTH } from './copy-field.tsx'
 import { describeSchemas } from './link-panel.tsx'
-import { embedHref, siteHrefOfEmbed, type Shared } from './shared-frame.ts'
+import { embedHref, siteHrefOfEmbed, type SharedFrame } from './shared-frame.ts'
 
 /** A picture of this width has at least as many rows as an embed of 640 pixels, the width that most texts leave. */
-const WIDTH = 700
+const PICTURE_WIDTH_PX = 700
 /** The rows of an embed are higher than those of a picture. */
-const ROWS = 1.25
+const ROW_HEIGHT_RATIO = 1.25
 /** Room for the lines below the fields, and for the explanation of a single field. */
-const FOOT = 80
-const EXPLANATION = 255
-const MOST_HEIGHT = 600
+const FOOTER_HEIGHT_PX = 80
+const EXPLANATION_HEIGHT_PX = 255
+const MAX_HEIGHT_PX = 600
 
-export function EmbedPanel({ subject, showSecrets }: { readonly subject: Shared; readonly showSecrets: boolean }) {
+export function EmbedPanel({ subject, showSecrets }: { readonly subject: SharedFrame; readonly showSecrets: boolean }) {
   const { layout, part, caption } = subject
   const plain = embedHref(subject, showSecrets)
   const schemas = linkSchemas([subject.state])
   const href = plain && withSchemas(plain, schemas)
   if (href === undefined)
     return <p>This frame is too large for a URL (1 MiB). A picture can show its beginning, or a part of it.</p>
-  const { height } = framePicture(layout, { width: WIDTH, ...(part && { range: part }) })
+  const { height } = framePicture(layout, { width: PICTURE_WIDTH_PX, ...(part && { range: part }) })
   const isField = part !== undefined && part.row >= 0 && layout.isLeaf(part.row)
-  const size = Math.min(MOST_HEIGHT, Math.ceil(height * ROWS) + FOOT + (isField ? EXPLANATION : 0))
+  const size = Math.min(
+    MAX_HEIGHT_PX,
+    Math.ceil(height * ROW_HEIGHT_RATIO) + FOOTER_HEIGHT_PX + (isField ? EXPLANATION_HEIGHT_PX : 0),
+  )
   const siteHref = siteHrefOfEmbed(href)
   const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('"', '&quot;')
   return (
@@ -41,7 +44,7 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: Shared;
         showSecrets={showSecrets}
         text={`<iframe src="${escaped(href)}" title="${escaped(caption)}" width="100%" height="${String(size)}" frameborder="0" loading="lazy"></iframe>`}
       />
-      {href.length > MOST_CHARACTERS && (
+      {href.length > MAX_SAFE_URL_LENGTH && (
         <p className="share-note">Some programs truncate URLs of more than 8,000 characters. Use a picture there.</p>
       )}
       <div className="share-preview share-embed" style={{ height: size }} role="region" aria-label="Preview">

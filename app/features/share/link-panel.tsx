@@ -3,8 +3,8 @@ import { visibleText } from '../../../codec/index.ts'
 import { Button } from '../../ui/button.tsx'
 import { save } from '../../ui/save-bytes.ts'
 import { linkSchemas, withSchemas, type LinkedSchemas } from '../../document/schema-link.ts'
-import { CopyField, MOST_CHARACTERS } from './copy-field.tsx'
-import { fileOf, type Shared } from './shared-frame.ts'
+import { CopyField, MAX_SAFE_URL_LENGTH } from './copy-field.tsx'
+import { toSharedFile, type SharedFrame } from './shared-frame.ts'
 
 export interface SharedLink {
   /** Undefined if there is nothing that a link could show. */
@@ -18,7 +18,7 @@ export interface SharedLink {
 interface LinkPanelProps {
   readonly link: SharedLink
   /** All frames of the page. */
-  readonly frames: readonly Shared[]
+  readonly frames: readonly SharedFrame[]
   readonly showSecrets: boolean
 }
 
@@ -32,7 +32,7 @@ export function describeSchemas({ files, fragment }: LinkedSchemas): string {
 export function LinkPanel({ link: { href: plain, what, omitted }, frames, showSecrets }: LinkPanelProps) {
   const schemas = linkSchemas(frames.map(({ state }) => state))
   const href = plain && withSchemas(plain, schemas)
-  const isLong = omitted !== undefined || (href ?? '').length > MOST_CHARACTERS
+  const isLong = omitted !== undefined || (href ?? '').length > MAX_SAFE_URL_LENGTH
   return (
     <>
       {href !== undefined && (
@@ -54,7 +54,7 @@ export function LinkPanel({ link: { href: plain, what, omitted }, frames, showSe
           <Button
             variant="line"
             onClick={() => {
-              const { bytes, name } = fileOf(frames, showSecrets)
+              const { bytes, name } = toSharedFile(frames, showSecrets)
               save(bytes, name)
             }}
           >

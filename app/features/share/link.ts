@@ -20,18 +20,18 @@ export interface LinkState extends EditedSides {
   readonly at?: string
   readonly view?: ViewChoice
   /** The compressed rows whose content is open. */
-  readonly open?: readonly NodeAddress[]
+  readonly open?: readonly LinkedNode[]
   /** Formats that were chosen for nested bytes. */
   readonly formats?: readonly ChosenFormat[]
 }
 
 /** A row by its side and path, which survive edits. */
-export interface NodeAddress {
+export interface LinkedNode {
   readonly side: Side
   readonly path: string
 }
 
-export interface ChosenFormat extends NodeAddress {
+export interface ChosenFormat extends LinkedNode {
   readonly format: string
 }
 
@@ -51,22 +51,22 @@ export interface LinkParts {
 }
 
 /** The limit for both the `open` and the `as` parameters of a link. It is more than anybody chooses by hand. */
-const MOST_ADDRESSES = 100
+const MAX_LINKED_NODES = 100
 
 /** Percent-encodes a query value, but leaves brackets and colons readable. */
 const queryText = (text: string): string =>
   encodeURIComponent(text).replaceAll('%5B', '[').replaceAll('%5D', ']').replaceAll('%3A', ':')
 
-const addressText = (side: Side, path: string): string => (side === 'request' ? path : `${side}~${path}`)
+const formatNode = (side: Side, path: string): string => (side === 'request' ? path : `${side}~${path}`)
 
-function addressOf(text: string): NodeAddress {
+function parseNode(text: string): LinkedNode {
   const side = SIDES.find((known) => text.startsWith(`${known}~`))
   return side === undefined ? { side: 'request', path: text } : { side, path: text.slice(side.length + 1) }
 }
 
-function formatOf(text: string): ChosenFormat[] {
+function parseFormat(text: string): ChosenFormat[] {
   const at = text.lastIndexOf('~')
-  return at <= 0 ? [] : [{ ...addressOf(text.slice(0, at)), format: text.slice(at + 1) }]
+  return at <= 0 ? [] : [{ ...parseNode(text.slice(0, at)), format: text.slice(at + 1) }]
 }
 
 /** What a query says about the pane. */
@@ -89,9 +89,9 @@ export function encodeLink(state: LinkState, limit?: number): LinkParts {
   if (isBoth) search += '&tab=both'
   if (isEveryField !== undefined) search += `&tree=${isEveryField ? 'every' : 'compact'}`
   if (showsFields) search += '&view=fields'
-  for (const { side, path } of state.open ?? []) search += `&open=${queryText(addressText(side, path))}`
+  for (const { side, path } of state.open ?? []) search += `&open=${queryText(formatNode(side, path))}`
   for (const { side, path, format } of state.formats ?? [])
-    search += `&as=${queryText(`${addressText(side, path)}~${format}`)}`
+    search += `&as=${queryText(`${formatNode(side, path)}~${format}`)}`
   if (!state.request && !state.response) return { search, hash: '' }
   const fragment = encodeFragment(state, limit)
   return fragment === null
@@ -120,8 +120,8 @@ export function decodeLink(location: {
     }
   const side = SIDES.find((known) => known === query.get('side'))
   const at = query.get('at') ?? undefined
-  const open = query.getAll('open').slice(0, MOST_ADDRESSES).map(addressOf)
-  const formats = query.getAll('as').slice(0, MOST_ADDRESSES).flatMap(formatOf)
+  const open = query.getAll('open').slice(0, MAX_LINKED_NODES).map(parseNode)
+  const formats = query.getAll('as').slice(0, MAX_LINKED_NODES).flatMap(parseFormat)
   const state: LinkState = {
     api: api.name,
     version,

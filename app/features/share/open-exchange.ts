@@ -10,7 +10,7 @@ export interface WholeFrame extends DocumentSource {
 }
 
 /** Whether a frame has its size prefix, a known API and version, and the header version that goes with them. */
-export function isWhole(frame: DocumentSource): frame is WholeFrame {
+export function isWholeFrame(frame: DocumentSource): frame is WholeFrame {
   const { format, side, apiKey, version, headerVersion } = frame.spec
   const api = apiKey === undefined ? undefined : getApi(apiKey)
   if (format !== 'size+header+body' || !side || !api || version === undefined) return false
@@ -21,7 +21,7 @@ export function isWhole(frame: DocumentSource): frame is WholeFrame {
 /** Goes to the page of the API with the frame on its side, and the partner of the same API and version on the other. `path` is selected. */
 export function openExchange(frame: WholeFrame, partner?: DocumentSource, path?: string): void {
   const { side, apiKey, version } = frame.spec
-  const fits = partner && isWhole(partner) && fitsBeside(frame, partner)
+  const fits = partner && isWholeFrame(partner) && fitsBeside(frame, partner)
   // A URL that names a side shows only that one, even if both frames are small.
   const query = `?v=${String(version)}${fits && side === 'request' ? '' : `&side=${side}`}`
   const at = path === undefined ? '' : `&at=${encodeURIComponent(path)}`

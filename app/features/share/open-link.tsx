@@ -1,7 +1,7 @@
 /** A link that opens frames where their bytes can be changed. */
 import { hexEncode, type FrameSpec } from '../../../codec/index.ts'
 import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'
-import { isWhole, openExchange } from './open-exchange.ts'
+import { isWholeFrame, openExchange } from './open-exchange.ts'
 
 interface ReadFrame {
   readonly bytes: Uint8Array
@@ -24,7 +24,7 @@ export function OpenLink({ request, response, children = 'Open in editor' }: Ope
       href={`./?paste#hex=${frames.map(({ bytes }) => hexEncode(bytes)).join('%20')}`}
       onClick={(event) => {
         const [frame, partner] = frames.map(({ bytes, spec, formats = NO_FORMATS }) => ({ bytes, spec, formats }))
-        if (event.ctrlKey || event.metaKey || event.shiftKey || !frame || !isWhole(frame)) return
+        if (event.ctrlKey || event.metaKey || event.shiftKey || !frame || !isWholeFrame(frame)) return
         event.preventDefault()
         openExchange(frame, partner)
       }}

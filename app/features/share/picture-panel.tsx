@@ -12,7 +12,7 @@ import { Segmented } from '../../ui/segmented.tsx'
 import { useView } from '../../ui/view-store.ts'
 import { fileNameOf } from '../../viewer/copy/copy-forms.ts'
 import { PICTURE_THEMES, PictureActions, Preview, shownTheme } from './picture-parts.tsx'
-import type { Shared } from './shared-frame.ts'
+import type { SharedFrame } from './shared-frame.ts'
 
 const LOOKS = [
   { value: 'fields', label: 'Fields' },
@@ -28,7 +28,7 @@ const SWITCHES = [
   ['transparent', 'Transparent'],
 ] as const
 
-export function PicturePanel({ subject }: { readonly subject: Shared }) {
+export function PicturePanel({ subject }: { readonly subject: SharedFrame }) {
   const { layout, part, state } = subject
   const [look, setLook] = useState<PictureLook>('fields')
   const [theme, setTheme] = useState(shownTheme)

@@ -8,9 +8,9 @@ import { viewStore } from '../../ui/view-store.ts'
 /** Pixels of the file for each pixel of the picture, so that it is sharp on slides and in print. */
 const SCALE = 2
 /** Browsers draw nothing on a canvas that is higher. */
-const MOST_HEIGHT = 16_000
+const MAX_CANVAS_HEIGHT_PX = 16_000
 
-const scaleFor = (height: number): number => Math.min(SCALE, MOST_HEIGHT / height)
+const scaleFor = (height: number): number => Math.min(SCALE, MAX_CANVAS_HEIGHT_PX / height)
 
 /** The size of the PNG in pixels. */
 const measurePng = ({ width, height }: Picture): readonly [width: number, height: number] => [

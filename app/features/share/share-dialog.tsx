@@ -9,7 +9,7 @@ import { EmbedPanel } from './embed-panel.tsx'
 import { LinkPanel, type SharedLink } from './link-panel.tsx'
 import { PicturePanel } from './picture-panel.tsx'
 import { Presentation } from './presentation.tsx'
-import { sharedIn } from './shared-frame.ts'
+import { listSharedFrames } from './shared-frame.ts'
 import './share-dialog.css'
 
 interface ShareDialogProps {
@@ -18,7 +18,7 @@ interface ShareDialogProps {
   readonly onClose: () => void
 }
 
-const WAYS = [
+const MODES = [
   { value: 'link', label: 'Link' },
   { value: 'embed', label: 'Embed' },
   { value: 'picture', label: 'Picture' },
@@ -48,8 +48,8 @@ function ShareChoices({
   onClose,
   onPresent,
 }: ShareDialogProps & { readonly onPresent: (frame: number) => void }) {
-  const [subjects] = useState(() => sharedIn(shown))
-  const [way, setWay] = useState<(typeof WAYS)[number]['value']>('link')
+  const [subjects] = useState(() => listSharedFrames(shown))
+  const [mode, setMode] = useState<(typeof MODES)[number]['value']>('link')
   const [chosen, setChosen] = useState(0)
   const [secrets, setSecrets] = useState<(typeof SECRET_CHOICES)[number]['value']>('mask')
   const showSecrets = secrets === 'include'
@@ -59,15 +59,15 @@ function ShareChoices({
       <div className="share-choices">
         <Segmented
           label="How to share"
-          options={WAYS}
-          value={way}
+          options={MODES}
+          value={mode}
           onChange={(next) =>
             next === 'present'
               ? onPresent(shown.findIndex(({ document }) => document === subject.document))
-              : setWay(next)
+              : setMode(next)
           }
         />
-        {way !== 'link' && subjects.length > 1 && (
+        {mode !== 'link' && subjects.length > 1 && (
           <Segmented
             label="What to share"
             options={subjects.map(({ label }, i) => ({ value: String(i), label }))}
@@ -75,15 +75,15 @@ function ShareChoices({
             onChange={(value) => setChosen(Number(value))}
           />
         )}
-        {(way === 'link' || way === 'embed') && subjects.some(({ state }) => documentHasSecrets(state)) && (
+        {(mode === 'link' || mode === 'embed') && subjects.some(({ state }) => documentHasSecrets(state)) && (
           <Segmented label="Secrets" options={SECRET_CHOICES} value={secrets} onChange={setSecrets} />
         )}
       </div>
-      {way === 'link' && (
+      {mode === 'link' && (
         <LinkPanel link={link(showSecrets)} showSecrets={showSecrets} frames={subjects.filter(({ part }) => !part)} />
       )}
-      {way === 'embed' && <EmbedPanel key={chosen} subject={subject} showSecrets={showSecrets} />}
-      {way === 'picture' && <PicturePanel subject={subject} />}
+      {mode === 'embed' && <EmbedPanel key={chosen} subject={subject} showSecrets={showSecrets} />}
+      {mode === 'picture' && <PicturePanel subject={subject} />}
     </Dialog>
   )
 }

@@ -17,14 +17,14 @@ import { sharedBytes } from '../../document/secret-content.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { layoutShown, layoutWith, type ShownBytes } from '../../document/shown-bytes.ts'
 import { bytesHref, fileNameOf, partOfFrame, type SelectedPart } from '../../viewer/copy/copy-forms.ts'
-import { bytesInAddress } from '../../routing/bytes-in-url.ts'
+import { findBytesInUrl } from '../../routing/bytes-in-url.ts'
 import { encodeLink } from './link.ts'
 import { MAX_LINK_BYTES } from '../../document/link-fragment.ts'
-import { isWhole } from './open-exchange.ts'
-import { apiHref, wholeAddress } from '../../routing/router.ts'
+import { isWholeFrame } from './open-exchange.ts'
+import { apiHref, absoluteUrl } from '../../routing/router.ts'
 
 /** A frame, or a part of one. */
-export interface Shared {
+export interface SharedFrame {
   /** `Request`, `Acks`. */
   readonly label: string
   /** `Produce v9 request, 245 bytes`. */
@@ -37,9 +37,9 @@ export interface Shared {
 }
 
 /** The selected part if there is one, then each frame. */
-export function sharedIn(shown: readonly ShownBytes[]): Shared[] {
+export function listSharedFrames(shown: readonly ShownBytes[]): SharedFrame[] {
   const { selected, range } = selectionStore.getState()
-  const frames = shown.map(({ document, title }): Shared => {
+  const frames = shown.map(({ document, title }): SharedFrame => {
     const state = document.store.getState()
     return { label: title, caption: captionFor(state.spec, state.layout), document, state, layout: state.layout }
   })
@@ -57,14 +57,14 @@ export function sharedIn(shown: readonly ShownBytes[]): Shared[] {
  * The URL that shows the frame or its part alone, without the site around it; undefined if the frame is too large for
  * one. Selected bytes are named by a field that has some of them, and by their offsets.
  */
-export function embedHref({ state, layout, part }: Shared, showSecrets: boolean): string | undefined {
+export function embedHref({ state, layout, part }: SharedFrame, showSecrets: boolean): string | undefined {
   const { formats } = state
   const bytes = sharedBytes(state, showSecrets)
   const isField = part !== undefined && part.row >= 0
   const at = part && (isField ? layout.path(part.row) : frameParts(layout, part)[0]?.path)
   const opened = linkedRows(state.opened, at)
   const range = part && !isField ? `&bytes=${String(part.start)}-${String(part.end)}` : ''
-  if (!isWhole(state)) {
+  if (!isWholeFrame(state)) {
     if (bytes.length > MAX_LINK_BYTES) return undefined
     const query = new URLSearchParams({ ...(at !== undefined && { at }) })
     for (const [key, value] of Object.entries(bareSpec(state.spec))) query.append(key, String(value))
@@ -87,7 +87,7 @@ export function embedHref({ state, layout, part }: Shared, showSecrets: boolean)
     open: opened.map(({ path }) => ({ side, path })),
     formats: [...formats].map(([path, format]) => ({ side, path, format })),
   })
-  return omitted === undefined ? wholeAddress(apiHref(api.name, `${search}${range}&embed`)) + hash : undefined
+  return omitted === undefined ? absoluteUrl(apiHref(api.name, `${search}${range}&embed`)) + hash : undefined
 }
 
 /** The page of the site that shows the same as an embed. */
@@ -95,18 +95,18 @@ export function siteHrefOfEmbed(href: string): string {
   const url = new URL(href)
   url.searchParams.delete('embed')
   url.searchParams.delete('bytes')
-  if (bytesInAddress(url.hash)) url.search = '?paste'
+  if (findBytesInUrl(url.hash)) url.search = '?paste'
   return url.href
 }
 
 /** A file that the page opens again: lines that name API and version, or only bytes where these are not known. */
-export function fileOf(
-  frames: readonly Shared[],
+export function toSharedFile(
+  frames: readonly SharedFrame[],
   showSecrets: boolean,
 ): { readonly bytes: Uint8Array; readonly name: string } {
   const { spec } = frames[0]!.state
   const whole = frames.flatMap(({ state }) =>
-    isWhole(state) ? [{ ...state.spec, bytes: sharedBytes(state, showSecrets) }] : [],
+    isWholeFrame(state) ? [{ ...state.spec, bytes: sharedBytes(state, showSecrets) }] : [],
   )
   if (whole.length === 0) return { bytes: sharedBytes(frames[0]!.state, showSecrets), name: fileNameOf(spec, '') }
   const name = `${specTitle(spec).replaceAll(' ', '-')}.jsonl`

@@ -1,6 +1,6 @@
 /** A group: its state, and for each topic a row of fixed slots for each member, so that a move is seen as a move. */
 import { type GroupView, type Known, MAX_SLOTS, type MemberView, visibleText } from '../../../codec/index.ts'
-import { Figures, formatRanges, Part, SourceLink, StateValue, Table } from './state-value.tsx'
+import { Figures, formatRanges, StatePart, SourceLink, StateValue, StateTable } from './state-value.tsx'
 
 const MAX_TOPICS = 3
 
@@ -28,7 +28,7 @@ export function GroupPart({
     </>
   )
   return (
-    <Part title={`Group ${visibleText(name)}`} note={note ?? brief}>
+    <StatePart title={`Group ${visibleText(name)}`} note={note ?? brief}>
       {note !== undefined && protocol && (
         <Figures
           figures={{
@@ -48,7 +48,7 @@ export function GroupPart({
         <p className="state-note">{topics.length - shown.length} more topics are not shown.</p>
       )}
       {others.length > 0 && (
-        <Table heads={['Partition', 'Committed offset']}>
+        <StateTable heads={['Partition', 'Committed offset']}>
           {others.map(({ topic, partition, offset }) => (
             <tr key={`${partition} ${topic}`}>
               <th scope="row">
@@ -59,9 +59,9 @@ export function GroupPart({
               </td>
             </tr>
           ))}
-        </Table>
+        </StateTable>
       )}
-    </Part>
+    </StatePart>
   )
 }
 
@@ -73,7 +73,7 @@ function Owners({ group, topic }: { readonly group: GroupView; readonly topic: T
   )
   const changed = commits.filter((one) => (one?.before ?? -1) >= 0).map((one) => formatCommit(one!.before!))
   return (
-    <Table heads={['Member', topic ? visibleText(topic.name) : 'Partitions', ...(hasEpochs ? ['Epoch'] : []), '']}>
+    <StateTable heads={['Member', topic ? visibleText(topic.name) : 'Partitions', ...(hasEpochs ? ['Epoch'] : []), '']}>
       {group.members.map((member) => (
         <tr key={member.id} className={member.status?.value === 'gone' ? 'is-gone' : undefined}>
           <th scope="row" title={visibleText(member.id)}>
@@ -113,7 +113,7 @@ function Owners({ group, topic }: { readonly group: GroupView; readonly topic: T
           </td>
         </tr>
       )}
-    </Table>
+    </StateTable>
   )
 }
 

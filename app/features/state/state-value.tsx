@@ -85,7 +85,7 @@ interface PartProps {
   readonly children: ReactNode
 }
 
-export const Part = ({ title, note, children }: PartProps) => (
+export const StatePart = ({ title, note, children }: PartProps) => (
   <section className="state-part" aria-label={title}>
     <h3>
       {title} <span>{note}</span>
@@ -94,7 +94,13 @@ export const Part = ({ title, note, children }: PartProps) => (
   </section>
 )
 
-export const Table = ({ heads, children }: { readonly heads: readonly string[]; readonly children: ReactNode }) => (
+export const StateTable = ({
+  heads,
+  children,
+}: {
+  readonly heads: readonly string[]
+  readonly children: ReactNode
+}) => (
   <table className="state-table">
     <thead>
       <tr>

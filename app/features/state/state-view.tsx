@@ -15,18 +15,18 @@ import {
   Figures,
   formatLeader,
   formatList,
-  Part,
+  StatePart,
   ShowContext,
   type ShowSource,
   StateValue,
-  Table,
+  StateTable,
 } from './state-value.tsx'
-import { StripView, type StripViewProps } from './strip-view.tsx'
+import { OffsetStripView, type OffsetStripViewProps } from './strip-view.tsx'
 import './state.css'
 
 const FIRST_PARTITIONS = 3
 
-interface StateViewProps extends Pick<StripViewProps, 'onRange'> {
+interface StateViewProps extends Pick<OffsetStripViewProps, 'onRange'> {
   readonly state: ModelState
   readonly onShow: ShowSource
   /** Requests the strip of another partition. */
@@ -53,8 +53,8 @@ export function StateView({ state: { time, sections, partitions }, onShow, onPar
         <StateSectionView key={`${section.kind} ${i}`} section={section} note={i === 0 ? when : ''} onRange={onRange} />
       ))}
       {others.length > 0 && (
-        <Part title="Partitions" note={<>as last seen {more}</>}>
-          <Table heads={['Partition', 'Leader', 'High watermark']}>
+        <StatePart title="Partitions" note={<>as last seen {more}</>}>
+          <StateTable heads={['Partition', 'Leader', 'High watermark']}>
             {others.slice(0, showsAll ? undefined : count).map(({ topic, partition, name, leader, highWatermark }) => (
               <tr key={name}>
                 <th scope="row">
@@ -75,8 +75,8 @@ export function StateView({ state: { time, sections, partitions }, onShow, onPar
                 </td>
               </tr>
             ))}
-          </Table>
-        </Part>
+          </StateTable>
+        </StatePart>
       )}
       <p className="state-note state-key">
         {sections.length + others.length === 0 ? (
@@ -95,7 +95,7 @@ export function StateSectionView({
   section,
   note,
   ...stripProps
-}: { readonly section: StateSection; readonly note: string } & Omit<StripViewProps, 'strip'>) {
+}: { readonly section: StateSection; readonly note: string } & Omit<OffsetStripViewProps, 'strip'>) {
   switch (section.kind) {
     case 'group':
       return <GroupPart group={section} note={section.isSubject ? note : undefined} />
@@ -107,20 +107,20 @@ export function StateSectionView({
       return <SharePart {...section} />
     case 'strip':
       return (
-        <Part title={`Partition ${visibleText(section.name)}`} note={note}>
-          <StripView strip={section} {...stripProps} />
-        </Part>
+        <StatePart title={`Partition ${visibleText(section.name)}`} note={note}>
+          <OffsetStripView strip={section} {...stripProps} />
+        </StatePart>
       )
   }
 }
 
-function ProducerPart(producer: ProducerView & { readonly note: string } & Pick<StripViewProps, 'isBrief'>) {
+function ProducerPart(producer: ProducerView & { readonly note: string } & Pick<OffsetStripViewProps, 'isBrief'>) {
   const { client, transactionalId, producerId, epoch, state, partitions, sequences, note } = producer
   const isTransactional = transactionalId !== undefined
   const hasError = sequences.some(({ outcome }) => typeof outcome?.value === 'number' && outcome.value !== 0)
   const isRoutine = producer.isBrief === true && isTransactional && !hasError
   return (
-    <Part
+    <StatePart
       title={visibleText(isTransactional ? `Transaction ${transactionalId}` : `Producer ${client ?? ''}`)}
       note={[isTransactional && client !== undefined && `of ${visibleText(client)}`, note].filter(Boolean).join(', ')}
     >
@@ -135,7 +135,7 @@ function ProducerPart(producer: ProducerView & { readonly note: string } & Pick<
         }}
       />
       {sequences.length > 0 && !isRoutine && (
-        <Table heads={['Partition', 'Sequence', 'Broker’s response']}>
+        <StateTable heads={['Partition', 'Sequence', 'Broker’s response']}>
           {sequences.map((row) => (
             <tr key={row.partition}>
               <th scope="row">{visibleText(row.partition)}</th>
@@ -153,9 +153,9 @@ function ProducerPart(producer: ProducerView & { readonly note: string } & Pick<
               </td>
             </tr>
           ))}
-        </Table>
+        </StateTable>
       )}
-    </Part>
+    </StatePart>
   )
 }
 
@@ -177,14 +177,14 @@ function Outcome({ outcome, offset, acknowledged }: ProducerView['sequences'][nu
 }
 
 const QuorumPart = ({ epoch, leader, voters, note }: QuorumView & { readonly note: string }) => (
-  <Part title="KRaft quorum" note={note}>
+  <StatePart title="KRaft quorum" note={note}>
     <Figures
       figures={{
         Leader: <StateValue of={leader} format={(node) => (node < 0 ? 'none' : `Node ${node}`)} />,
         Epoch: <StateValue of={epoch} />,
       }}
     />
-    <Table heads={['Voter', 'Role', 'Epoch', 'Votes from']}>
+    <StateTable heads={['Voter', 'Role', 'Epoch', 'Votes from']}>
       {voters.map(({ node, role, epoch: own, votes }) => (
         <tr key={node}>
           <th scope="row">Node {node}</th>
@@ -197,12 +197,12 @@ const QuorumPart = ({ epoch, leader, voters, note }: QuorumView & { readonly not
           <td>{Boolean(votes?.value.length) && <StateValue of={votes} format={formatList} hidesBefore />}</td>
         </tr>
       ))}
-    </Table>
-  </Part>
+    </StateTable>
+  </StatePart>
 )
 
 const SharePart = ({ group, partition, startOffset, ranges }: ShareView) => (
-  <Part
+  <StatePart
     title={`Share group ${visibleText(group)}`}
     note={
       <>
@@ -215,7 +215,7 @@ const SharePart = ({ group, partition, startOffset, ranges }: ShareView) => (
       </>
     }
   >
-    <Table heads={['Offset', 'State', 'Deliveries', 'Ack']}>
+    <StateTable heads={['Offset', 'State', 'Deliveries', 'Ack']}>
       {ranges.map(({ first, last, state, deliveryCount, acknowledgement, client }) => (
         <tr key={first}>
           <th scope="row">{first === last ? first : `${first} to ${last}`}</th>
@@ -235,6 +235,6 @@ const SharePart = ({ group, partition, startOffset, ranges }: ShareView) => (
           </td>
         </tr>
       ))}
-    </Table>
-  </Part>
+    </StateTable>
+  </StatePart>
 )

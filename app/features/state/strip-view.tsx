@@ -29,7 +29,7 @@ const MEANINGS: Readonly<Record<RunKind, string>> = {
   removed: 'removed by compaction',
   unseen: 'not seen',
 }
-const WORDS: Readonly<Partial<Record<StripCell['kind'], string>>> = {
+const CELL_LABELS: Readonly<Partial<Record<StripCell['kind'], string>>> = {
   committed: 'data',
   undecided: 'data?',
   unseen: '?',
@@ -44,7 +44,7 @@ const MIN_CELL_WIDTH = 39
 const MAX_CELLS = 24
 const MAX_LINE_LETTERS = 7
 /** How many cells fit a strip that is this wide, in pixels. */
-export const countCells = (width: number): number =>
+export const countStripCells = (width: number): number =>
   Math.min(MAX_CELLS, Math.floor((width - LABEL_WIDTH) / (width > 700 ? 60 : MIN_CELL_WIDTH)))
 
 const formatOffsets = (first: number, end: number): string =>
@@ -85,7 +85,7 @@ function locate(cells: readonly StripCell[], offset: number): number | undefined
 const toBits = (number: number): string =>
   [1, 2, 4, 8, 16, 32, 64, 128].filter((bit) => Math.round(number) & bit).join(' ')
 
-export interface StripViewProps {
+export interface OffsetStripViewProps {
   readonly strip: OffsetStrip
   /** Leaves out what says nothing new: unknown offsets, the leader of a lone replica, an LSO without transactions. */
   readonly isBrief?: boolean | undefined
@@ -93,7 +93,7 @@ export interface StripViewProps {
   readonly onRange?: ((range?: OffsetRange) => void) | undefined
 }
 
-export function StripView({ strip, onRange, isBrief = false }: StripViewProps) {
+export function OffsetStripView({ strip, onRange, isBrief = false }: OffsetStripViewProps) {
   const { cells, leader, followers, consumers, isInFiles, range } = strip
   const root = useRef<HTMLDivElement>(null)
   const hasMoved = useRef(false)
@@ -238,7 +238,7 @@ export function StripView({ strip, onRange, isBrief = false }: StripViewProps) {
   )
 }
 
-function Cell({ cell, onRange }: { readonly cell: StripCell } & Pick<StripViewProps, 'onRange'>) {
+function Cell({ cell, onRange }: { readonly cell: StripCell } & Pick<OffsetStripViewProps, 'onRange'>) {
   const show = useContext(ShowContext)
   const { first, end, kind, place, holds, isChanged, label } = cell
   const text = describeCell(cell)
@@ -256,7 +256,7 @@ function Cell({ cell, onRange }: { readonly cell: StripCell } & Pick<StripViewPr
           kind === 'fold' ? (
             '…'
           ) : (
-            (WORDS[kind] ?? kind)
+            (CELL_LABELS[kind] ?? kind)
           )
         ) : (
           <RecordLabel text={visibleText(label)} />

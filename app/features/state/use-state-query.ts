@@ -4,19 +4,19 @@
 import { type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
 import type { OffsetRange } from '../../../codec/index.ts'
 import { useConversationState } from '../conversation/conversation-store.ts'
-import { countCells } from './strip-view.tsx'
+import { countStripCells } from './strip-view.tsx'
 
 /**
  * The latest result stays until the next one arrives. `key` must change whenever `query` would request something else.
  */
-export function useStateQuery<Result>(key: string, ask: () => Promise<Result>): Result | undefined {
+export function useStateQuery<Result>(key: string, query: () => Promise<Result>): Result | undefined {
   const progress = useConversationState(({ state }) => state && `${state.phase} ${state.searched} ${state.exchanges}`)
   const files = useConversationState((open) => open.files)
   const [result, setResult] = useState<Result>()
   const calls = useRef({ asked: 0, answered: 0 })
   const run = useEffectEvent(() => {
     const call = ++calls.current.asked
-    ask().then(
+    query().then(
       (next) => {
         if (call < calls.current.answered) return
         calls.current.answered = call
@@ -33,9 +33,11 @@ export function useStateQuery<Result>(key: string, ask: () => Promise<Result>): 
 const DEFAULT_WIDTH = 350
 
 export function useMaxCells(element: RefObject<HTMLElement | null>): number {
-  const [cells, setCells] = useState(countCells(DEFAULT_WIDTH))
+  const [cells, setCells] = useState(countStripCells(DEFAULT_WIDTH))
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(([entry]) => setCells(countCells(entry?.contentRect.width || DEFAULT_WIDTH)))
+    const observer = new ResizeObserver(([entry]) =>
+      setCells(countStripCells(entry?.contentRect.width || DEFAULT_WIDTH)),
+    )
     if (element.current) observer.observe(element.current)
     return () => observer.disconnect()
   }, [element])

@@ -2,7 +2,7 @@
 import { type ReactNode, Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { setAttempt } from '../../document/broker-store.ts'
 import { usePageCommands } from '../../routing/page-commands.ts'
-import { Rail } from '../../features/apis/rail.tsx'
+import { Sidebar } from '../../features/apis/rail.tsx'
 import type { Visit } from '../../routing/router.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 import { announce } from '../../ui/messages.ts'
@@ -12,7 +12,7 @@ import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import { ExchangeProvider, useExchange, useExchangeState, useVersion } from './exchange.ts'
 import { followVersion } from './follow-version.ts'
 import { IconButton } from '../../ui/button.tsx'
-import { beginExchange, followAddress } from './follow-address.ts'
+import { beginExchange, syncUrl } from './follow-address.ts'
 import { ExchangePane, useSides } from './pane.tsx'
 import { TitleBlock } from './title-block.tsx'
 import './api-page.css'
@@ -46,7 +46,7 @@ export function ApiPage({ visit }: { readonly visit: Visit }) {
   const [exchange] = useState(() => beginExchange(visit))
   const { api } = exchange
   // Before the first paint, so that a link never shows other bytes first.
-  useLayoutEffect(() => followAddress(exchange, visit), [exchange, visit])
+  useLayoutEffect(() => syncUrl(exchange, visit), [exchange, visit])
   useLayoutEffect(() => followVersion(exchange), [exchange])
   useEffect(() => {
     const { attempt } = visit.handover
@@ -71,8 +71,8 @@ export function ApiPage({ visit }: { readonly visit: Visit }) {
     <ExchangeProvider value={exchange}>
       <VersionTitle />
       <div className="shell is-fixed">
-        <Rail current={api.name} />
-        <Workbench heading={heading} />
+        <Sidebar current={api.name} />
+        <Editor heading={heading} />
       </div>
       <Suspense fallback={<Awaited onLeave={closeDialog} />}>
         {isSharing && <ShareDialog onClose={closeDialog} />}
@@ -82,7 +82,7 @@ export function ApiPage({ visit }: { readonly visit: Visit }) {
 }
 
 /** The pane and the inspector, which share the verdicts. */
-function Workbench({ heading }: { readonly heading: ReactNode }) {
+function Editor({ heading }: { readonly heading: ReactNode }) {
   const frames = useSides()
   const isResponse = useExchangeState(({ shownSide }) => shownSide === 'response')
   const inspected = useMemo(

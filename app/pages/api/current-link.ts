@@ -4,12 +4,12 @@ import { linkedRows } from '../../document/opened-rows.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { encodeLink, type LinkState } from '../../features/share/link.ts'
-import { apiHref, wholeAddress } from '../../routing/router.ts'
+import { apiHref, absoluteUrl } from '../../routing/router.ts'
 import { areSmall } from '../../features/pane/pane-view.ts'
-import type { Exchange } from './exchange.ts'
+import type { EditorExchange } from './exchange.ts'
 
 /** What a link to the current page contains. `side` is used if nothing is selected. */
-export function currentState(exchange: Exchange, side?: Side, showSecrets = false): LinkState {
+export function currentState(exchange: EditorExchange, side?: Side, showSecrets = false): LinkState {
   const { selected } = selectionStore.getState()
   const { filling, shownSide } = exchange.store.getState()
   const { isBoth, isEveryField, showsFields } = exchange.view.store.getState()
@@ -55,8 +55,8 @@ export interface CurrentLink {
 }
 
 /** The whole link. */
-export function currentLink(exchange: Exchange, side?: Side, showSecrets = false): CurrentLink {
+export function currentLink(exchange: EditorExchange, side?: Side, showSecrets = false): CurrentLink {
   const state = currentState(exchange, side, showSecrets)
   const { search, hash, omitted } = encodeLink(state)
-  return { href: wholeAddress(apiHref(state.api, search)) + hash, omitted }
+  return { href: absoluteUrl(apiHref(state.api, search)) + hash, omitted }
 }

@@ -11,15 +11,15 @@ import {
 } from '../../../codec/index.ts'
 import { HIGHLIGHT_MS } from '../../document/byte-document.ts'
 import { KEYSTROKE_PAUSE_MS } from '../../document/history.ts'
-import { createExchange, type Exchange } from './exchange.ts'
+import { createExchange, type EditorExchange } from './exchange.ts'
 
 const OFFSET_DELETE = 47
 const PRODUCE = 0
 const open = (apiKey: number, version: number, splice?: typeof applyEdit) =>
   createExchange(getApi(apiKey)!, version, splice && { applyEdit: splice })
 const set = (path: string, value: string | number): Edit => ({ op: 'set', path, value })
-const now = (exchange: Exchange, side: Side = 'request') => exchange[side].store.getState()
-const valueAt = (exchange: Exchange, path: string) => {
+const now = (exchange: EditorExchange, side: Side = 'request') => exchange[side].store.getState()
+const valueAt = (exchange: EditorExchange, path: string) => {
   const { layout } = now(exchange)
   return layout.value(layout.row(path))
 }

@@ -74,10 +74,10 @@ export interface ExchangeState {
   /** Whether the edits hold a password, a token or a key, and so are not stored. */
   readonly hasSecrets: boolean
   /** Whether the storage has the edits. If false, only the URL preserves them. Undefined until that is known. */
-  readonly isKept?: boolean | undefined
+  readonly isStored?: boolean | undefined
 }
 
-export interface Exchange extends Readonly<Record<Side, ByteDocument>> {
+export interface EditorExchange extends Readonly<Record<Side, ByteDocument>> {
   readonly api: ApiInfo
   readonly store: StoreApi<ExchangeState>
   readonly history: UndoHistory
@@ -114,7 +114,7 @@ interface ExchangeParts {
 }
 
 /** `firstVersion` is clamped to the API's range. */
-export function createExchange(api: ApiInfo, firstVersion: number, parts: ExchangeParts = {}): Exchange {
+export function createExchange(api: ApiInfo, firstVersion: number, parts: ExchangeParts = {}): EditorExchange {
   const { filling: firstFilling = 'smallest', applyEdit: splice } = parts
   const { lo, hi } = api.versions
   const clamp = (version: number): number => Math.min(Math.max(version, lo), hi)
@@ -151,12 +151,12 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
     !sameBytes(sides[side].store.getState().bytes, sourceOf(side, version(), filling).bytes)
   const isEdited = (side: Side): boolean => differs(side)
   // After an undo, both sides can be what they were before another filling was chosen.
-  const noticeFilling = (): void => {
+  const detectFilling = (): void => {
     const other = store.getState().filling === 'example' ? 'smallest' : 'example'
     if (!SIDES.some(isEdited)) return
     if (!SIDES.some((side) => differs(side, other))) store.setState({ filling: other })
   }
-  for (const side of SIDES) sides[side].store.subscribe((now, before) => now.bytes !== before.bytes && noticeFilling())
+  for (const side of SIDES) sides[side].store.subscribe((now, before) => now.bytes !== before.bytes && detectFilling())
 
   /** How each side last arrived at each version; by version, because undo can return to any of them. */
   const changes = { request: new Map<number, VersionChange>(), response: new Map<number, VersionChange>() }
@@ -165,8 +165,8 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
     sides[side].replace(source)
   }
 
-  const setVersion = (asked: number): void => {
-    const [old, next] = [version(), clamp(asked)]
+  const setVersion = (requested: number): void => {
+    const [old, next] = [version(), clamp(requested)]
     if (next === old) return
     const move = (side: Side): DocumentSource => {
       const [previous, unedited] = [changes[side].get(old), sourceOf(side, next)]
@@ -236,13 +236,13 @@ function describeLoss(side: Side, change: VersionChange | undefined, filling: Fi
   return dropped.length === 0 ? undefined : `The v${version} ${side} cannot carry ${dropped.join(', ')}.`
 }
 
-const Context = createContext<Exchange | null>(null)
+const Context = createContext<EditorExchange | null>(null)
 
 /** Gives the exchange to the components of its page. */
 export const ExchangeProvider = Context.Provider
 
 /** The exchange of the page. */
-export function useExchange(): Exchange {
+export function useExchange(): EditorExchange {
   const exchange = useContext(Context)
   if (exchange === null) throw new Error('This component belongs to the page of an API')
   return exchange

@@ -7,11 +7,11 @@ import { FILLING_LABELS, frameOf, type Filling } from '../../document/examples.t
 import { selectionStore } from '../../document/selection.ts'
 import { type Formats } from '../../document/source.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
-import { asksForExample, defaultVersion } from '../../routing/route-of.ts'
-import { replaceAddress, type Visit } from '../../routing/router.ts'
+import { requestsExample, defaultVersion } from '../../routing/route-of.ts'
+import { replacePageUrl, type Visit } from '../../routing/router.ts'
 import { currentState } from './current-link.ts'
-import { createExchange, type Exchange } from './exchange.ts'
-import { keepExchange, openExchanges, showKept } from './keep-exchange.ts'
+import { createExchange, type EditorExchange } from './exchange.ts'
+import { autosaveExchange, openExchanges, restoreExchange } from './keep-exchange.ts'
 import {
   decodeLink,
   decodeView,
@@ -20,15 +20,15 @@ import {
   type LinkParts,
   type LinkState,
 } from '../../features/share/link.ts'
-import { recallView } from '../../features/pane/pane-view.ts'
+import { readStoredView } from '../../features/pane/pane-view.ts'
 import { MAX_URL_BYTES } from '../../document/link-fragment.ts'
 
-const WAIT = 300
+const URL_DELAY_MS = 300
 
 /**
  * The exchange for a visit: the one that this tab already has for its document, or a new one from the handover and URL.
  */
-export function beginExchange({ route, document, handover }: Visit): Exchange {
+export function beginExchange({ route, document, handover }: Visit): EditorExchange {
   if (route.page !== 'api') throw new RangeError('This URL does not name an API')
   const known = openExchanges.get(document)
   if (known) return known
@@ -39,7 +39,7 @@ export function beginExchange({ route, document, handover }: Visit): Exchange {
     filling: statedFilling(),
     opened: handover,
     // A side opens in its own tab, unless the URL or the visitor wants Both.
-    view: { ...(shownSide && { isBoth: recallView().isBoth ?? false }), ...decodeView(query) },
+    view: { ...(shownSide && { isBoth: readStoredView().isBoth ?? false }), ...decodeView(query) },
   })
   if (shownSide) exchange.store.setState({ shownSide })
   exchange.history.group(() => {
@@ -50,7 +50,7 @@ export function beginExchange({ route, document, handover }: Visit): Exchange {
   return exchange
 }
 
-const fitView = ({ view, request, response }: Exchange): void => view.load([request, response])
+const fitView = ({ view, request, response }: EditorExchange): void => view.load([request, response])
 
 /** The version in the URL, or undefined where it has none or one that this API does not have. */
 function statedVersion({ versions }: ApiInfo): number | undefined {
@@ -59,10 +59,10 @@ function statedVersion({ versions }: ApiInfo): number | undefined {
   return version >= versions.lo && version <= versions.hi ? version : undefined
 }
 
-const statedFilling = (): Filling => (asksForExample(currentUrl().search) ? 'example' : 'smallest')
+const statedFilling = (): Filling => (requestsExample(currentUrl().search) ? 'example' : 'smallest')
 
 /** Whether the exchange already shows everything that the URL requests. */
-function saysNoMore({ api, store }: Exchange): boolean {
+function matchesUrl({ api, store }: EditorExchange): boolean {
   const { filling } = store.getState()
   const query = new URLSearchParams(currentUrl().search)
   const isShown =
@@ -73,25 +73,25 @@ function saysNoMore({ api, store }: Exchange): boolean {
 }
 
 /** Resolves once an exchange shows what its first URL requested. From then on the exchange is newer than the URL. */
-const begun = new WeakMap<Exchange, Promise<void>>()
+const begun = new WeakMap<EditorExchange, Promise<void>>()
 
 /**
  * Applies the rest of the URL: edited bytes, side and selection. A broken link becomes the page's notice, and the
  * filling stays. Then keeps the URL up to date. Returns a cleanup function.
  */
-export function followAddress(exchange: Exchange, visit: Visit): () => void {
+export function syncUrl(exchange: EditorExchange, visit: Visit): () => void {
   selectionStore.getState().clear()
   let stopped = false
   let stopWriting = (): void => undefined
   const follow = async (): Promise<void> => {
     const { hash } = currentUrl()
-    const link = saysNoMore(exchange) ? undefined : decodeLink(currentUrl())
+    const link = matchesUrl(exchange) ? undefined : decodeLink(currentUrl())
     if (!begun.has(exchange)) begun.set(exchange, begin(exchange, visit, hash, link))
     await begun.get(exchange)
     // Meanwhile the user may have gone to another page.
     if (stopped) return
     if (link) showSelection(exchange, link)
-    stopWriting = writeAddress(exchange, visit)
+    stopWriting = writeUrlOnChange(exchange, visit)
   }
   void follow()
   return () => {
@@ -102,17 +102,17 @@ export function followAddress(exchange: Exchange, visit: Visit): () => void {
 
 type Link = LinkState | BrokenLink
 
-async function begin(exchange: Exchange, visit: Visit, hash: string, link?: Link): Promise<void> {
+async function begin(exchange: EditorExchange, visit: Visit, hash: string, link?: Link): Promise<void> {
   if (link) showBytes(exchange, link)
   fitView(exchange)
-  const readAt = await showKept(exchange, visit, hash)
+  const readAt = await restoreExchange(exchange, visit, hash)
   if (readAt !== undefined) fitView(exchange)
   if (link && SIDES.some((side) => isMasked(exchange[side].store.getState().layout)))
     exchange.store.setState({ notice: 'The secrets in this link are masked: asterisks have replaced their bytes.' })
   if (link && !('broken' in link))
     await Promise.all((link.open ?? []).map(({ side, path }) => exchange[side].open(path)))
   await Promise.all(SIDES.map((side) => exchange[side].openSmall()))
-  keepExchange(
+  autosaveExchange(
     exchange,
     visit.document,
     readAt,
@@ -121,7 +121,7 @@ async function begin(exchange: Exchange, visit: Visit, hash: string, link?: Link
   )
 }
 
-function showBytes(exchange: Exchange, link: Link): void {
+function showBytes(exchange: EditorExchange, link: Link): void {
   if ('broken' in link) {
     exchange.store.setState({
       notice: `${link.broken} What you see is ${FILLING_LABELS[exchange.store.getState().filling]} instead.`,
@@ -143,7 +143,7 @@ function showBytes(exchange: Exchange, link: Link): void {
   })
 }
 
-function showSelection(exchange: Exchange, link: Link): void {
+function showSelection(exchange: EditorExchange, link: Link): void {
   if ('broken' in link) return
   if (link.side) exchange.store.setState({ shownSide: link.side })
   if (link.at === undefined) return
@@ -162,25 +162,25 @@ function showSelection(exchange: Exchange, link: Link): void {
 }
 
 /** The query and fragment for the page. Large edits are included only if the storage does not have them. */
-function addressOf(exchange: Exchange): LinkParts {
-  const { isKept } = exchange.store.getState()
-  const parts = encodeLink(currentState(exchange), isKept === false ? undefined : MAX_URL_BYTES)
+function buildUrlParts(exchange: EditorExchange): LinkParts {
+  const { isStored } = exchange.store.getState()
+  const parts = encodeLink(currentState(exchange), isStored === false ? undefined : MAX_URL_BYTES)
   // Until the storage has them, the URL stays as it is: a reload needs one of the two.
   const { search, hash } = currentUrl()
-  return parts.omitted !== undefined && isKept === undefined && hash.length > 1 ? { search, hash } : parts
+  return parts.omitted !== undefined && isStored === undefined && hash.length > 1 ? { search, hash } : parts
 }
 
-function writeAddress(exchange: Exchange, visit: Visit): () => void {
+function writeUrlOnChange(exchange: EditorExchange, visit: Visit): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   const write = (): void => {
     clearTimeout(timer)
     timer = undefined
-    const { search, hash } = addressOf(exchange)
-    replaceAddress(visit, search, hash)
+    const { search, hash } = buildUrlParts(exchange)
+    replacePageUrl(visit, search, hash)
   }
-  const later = (): void => {
+  const scheduleWrite = (): void => {
     clearTimeout(timer)
-    timer = setTimeout(write, WAIT)
+    timer = setTimeout(write, URL_DELAY_MS)
   }
   const stops = [
     onFlushWrites(() => {
@@ -194,17 +194,18 @@ function writeAddress(exchange: Exchange, visit: Visit): () => void {
           now.spec !== before.spec ||
           now.opened.length !== before.opened.length
         )
-          later()
+          scheduleWrite()
       }),
     ),
     exchange.store.subscribe((now, before) => {
-      if (now.isKept !== before.isKept || now.filling !== before.filling || now.shownSide !== before.shownSide) later()
+      if (now.isStored !== before.isStored || now.filling !== before.filling || now.shownSide !== before.shownSide)
+        scheduleWrite()
     }),
     exchange.view.store.subscribe((now, before) => {
-      if (!shallow(now, before)) later()
+      if (!shallow(now, before)) scheduleWrite()
     }),
     selectionStore.subscribe((now, before) => {
-      if (now.selected !== before.selected) later()
+      if (now.selected !== before.selected) scheduleWrite()
     }),
   ]
   // The user may have changed something while the stored document was read.
@@ -215,7 +216,7 @@ function writeAddress(exchange: Exchange, visit: Visit): () => void {
     selectionStore.getState().selected !== null ||
     SIDES.some(exchange.isEdited)
   )
-    later()
+    scheduleWrite()
   return () => {
     clearTimeout(timer)
     for (const stop of stops) stop()

@@ -12,7 +12,7 @@ import type { DocumentState } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { RowStep, ShownBytes } from '../../document/shown-bytes.ts'
 import { schemaLocation } from '../../text/schema-location.ts'
-import type { Exchange } from './exchange.ts'
+import type { EditorExchange } from './exchange.ts'
 
 /** A step between two versions. */
 export interface VersionStep {
@@ -21,7 +21,7 @@ export interface VersionStep {
 }
 
 /** Marks the rows that a step changed until the next edit, and keeps the selection. Returns a cleanup function. */
-export function followVersion({ api, store, ...sides }: Exchange): () => void {
+export function followVersion({ api, store, ...sides }: EditorExchange): () => void {
   const stops = SIDES.map((side) => {
     const follow = (now: DocumentState, before: DocumentState): void => {
       if (now.bytes === before.bytes && now.spec === before.spec) return
@@ -41,7 +41,7 @@ export function followVersion({ api, store, ...sides }: Exchange): () => void {
 }
 
 /** Types with a length prefix, which flexible versions encode differently. */
-const MEASURED = /^(string|bytes|records|\[\])/
+const LENGTH_PREFIXED = /^(string|bytes|records|\[\])/
 
 /** Finds what the step did to a row of the message with this schema. */
 function rowSteps(schema: MessageSchema, { from, to }: VersionStep): NonNullable<ShownBytes['stepOf']> {
@@ -58,17 +58,17 @@ function rowSteps(schema: MessageSchema, { from, to }: VersionStep): NonNullable
   // Each row is drawn again if it gets another object.
   const added = new Map<string, RowStep>()
   const markAdded = (lo: number): RowStep => {
-    const words = to < from ? `not in v${from}` : lo === to ? `new in v${to}` : `since v${lo}`
-    if (!added.has(words)) added.set(words, { kind: 'added', label: words })
-    return added.get(words)!
+    const label = to < from ? `not in v${from}` : lo === to ? `new in v${to}` : `since v${lo}`
+    if (!added.has(label)) added.set(label, { kind: 'added', label })
+    return added.get(label)!
   }
   const encoded = { kind: 'encoded', label: `encoded differently in v${String(to)}` } as const
   return (layout, row, absent) => {
     const { role, field, struct } = layout.shape(row)
-    const place = schemaLocation(layout, row)
+    const inSchema = schemaLocation(layout, row)
     const isMessage = struct !== undefined && 'schema' in struct && struct.schema === schema
-    if (!isMessage && place.schema !== schema) return undefined
-    const path = isMessage ? '' : place.names.join('.')
+    if (!isMessage && inSchema.schema !== schema) return undefined
+    const path = isMessage ? '' : inSchema.names.join('.')
     if (absent) {
       const isNew = changes.get(path === '' ? absent.name : `${path}.${absent.name}`)?.some(isAddition)
       return isNew ? markAdded(absent.schema.versions?.lo ?? to) : undefined
@@ -79,7 +79,7 @@ function rowSteps(schema: MessageSchema, { from, to }: VersionStep): NonNullable
     if (role !== 'field' || field === undefined) return undefined
     const own = changes.get(path)
     if (own?.some(isAddition)) return markAdded(field.schema.versions?.lo ?? to)
-    return own || (isRewritten && MEASURED.test(field.schema.type)) ? encoded : undefined
+    return own || (isRewritten && LENGTH_PREFIXED.test(field.schema.type)) ? encoded : undefined
   }
 }
 

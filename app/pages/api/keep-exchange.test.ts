@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { decodeFrame, encodeFrame, getApi, maskSecrets, utf8Encode } from '../../../codec/index.ts'
-import { keptDocuments } from '../../features/recent/site-storage.ts'
+import { storedDocuments } from '../../features/recent/site-storage.ts'
 import { createExchange } from './exchange.ts'
-import { showKept } from './keep-exchange.ts'
+import { restoreExchange } from './keep-exchange.ts'
 
 const api = getApi('SaslAuthenticate')!
 const login = (user: string) =>
@@ -16,10 +16,10 @@ test.each([
   ['yields to a URL with other bytes', masked('carol'), masked('carol')],
 ])('a secret that an earlier release stored %s', async (_, inUrl, expected) => {
   const content = { version: 2, addressed: 0, request: { bytes: login('alice'), formats: new Map() } }
-  vi.spyOn(keptDocuments, 'read').mockResolvedValue({ info: { changedAt: 1 }, content } as never)
+  vi.spyOn(storedDocuments, 'read').mockResolvedValue({ info: { changedAt: 1 }, content } as never)
   const exchange = createExchange(api, 2)
   exchange.request.replace({ bytes: inUrl })
-  await showKept(
+  await restoreExchange(
     exchange,
     { id: 0, document: 'old', isReturn: true, route: { page: 'api', api }, handover: {} },
     '#1.masked',

@@ -6,19 +6,19 @@ import { type ApiInfo, ASTERISK, crc32c, sameBytes, type Side, SIDES, utf8Encode
 import { createAutosave, type DocumentSnapshot } from '../../document/autosave.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
-import { claimDocument, keptDocuments } from '../../features/recent/site-storage.ts'
+import { claimDocument, storedDocuments } from '../../features/recent/site-storage.ts'
 import { isShown, noteEdited, renameDocument } from '../../features/recent/open-documents.ts'
 import { apiHref, type Visit } from '../../routing/router.ts'
-import type { Exchange } from './exchange.ts'
+import type { EditorExchange } from './exchange.ts'
 import type { Filling } from '../../document/examples.ts'
 import type { DocumentSource } from '../../document/source.ts'
 
-type KeptSide = Pick<DocumentSource, 'bytes' | 'formats'>
+type StoredSide = Pick<DocumentSource, 'bytes' | 'formats'>
 
 /**
  * The stored form of an exchange: its version, its filling, and the edited sides. Its property names must not change.
  */
-export interface KeptExchange extends Partial<Readonly<Record<Side, KeptSide>>> {
+export interface StoredExchange extends Partial<Readonly<Record<Side, StoredSide>>> {
   readonly version: number
   /** Left out for the smallest instance. */
   readonly filling?: Filling
@@ -27,48 +27,55 @@ export interface KeptExchange extends Partial<Readonly<Record<Side, KeptSide>>> 
 }
 
 /** The checksum of the bytes in a URL; 0 where it has none. */
-export const addressChecksum = (hash: string): number => (hash.length <= 1 ? 0 : crc32c(utf8Encode(hash)))
+export const fragmentChecksum = (hash: string): number => (hash.length <= 1 ? 0 : crc32c(utf8Encode(hash)))
 
 /**
  * Whether the stored exchange shows the page as it was left. If not, the URL's bytes have changed since it was stored:
  * they are newer, or another tab has stored the exchange since.
  */
-export const isAhead = ({ addressed }: KeptExchange, hash: string): boolean =>
-  hash.length <= 1 || addressChecksum(hash) === addressed
+export const isUpToDate = ({ addressed }: StoredExchange, hash: string): boolean =>
+  hash.length <= 1 || fragmentChecksum(hash) === addressed
 
 /** Validates stored content; undefined if it is not an exchange of this API. */
-export function readExchange(content: unknown, { versions }: Pick<ApiInfo, 'versions'>): KeptExchange | undefined {
-  const kept = content as Partial<KeptExchange> | null
-  const isSide = (side?: Partial<KeptSide>): boolean =>
+export function parseStoredExchange(
+  content: unknown,
+  { versions }: Pick<ApiInfo, 'versions'>,
+): StoredExchange | undefined {
+  const stored = content as Partial<StoredExchange> | null
+  const isSide = (side?: Partial<StoredSide>): boolean =>
     side === undefined || (side.bytes instanceof Uint8Array && side.formats instanceof Map)
-  const version = Number(kept?.version)
-  const isWhole = version >= versions.lo && version <= versions.hi && SIDES.every((side) => isSide(kept?.[side]))
-  return isWhole ? (kept as KeptExchange) : undefined
+  const version = Number(stored?.version)
+  const isWhole = version >= versions.lo && version <= versions.hi && SIDES.every((side) => isSide(stored?.[side]))
+  return isWhole ? (stored as StoredExchange) : undefined
 }
 
 /** The exchanges of this tab by document. Going back to one shows it as it was left, with its undo. */
-export const openExchanges = new Map<string, Exchange>()
+export const openExchanges = new Map<string, EditorExchange>()
 
-const MOST_UNCHANGED = 20
+const MAX_UNEDITED_EXCHANGES = 20
 
 /**
  * Restores the stored exchange on a return visit, unless the URL is newer. Resolves to the time of its last change, or
  * to undefined if the URL wins.
  */
-export async function showKept(exchange: Exchange, visit: Visit, hash: string): Promise<number | undefined> {
+export async function restoreExchange(
+  exchange: EditorExchange,
+  visit: Visit,
+  hash: string,
+): Promise<number | undefined> {
   if (!visit.isReturn) return undefined
-  const found = await keptDocuments.read(visit.document)
-  const kept = found && readExchange(found.content, exchange.api)
-  if (!kept) return undefined
+  const found = await storedDocuments.read(visit.document)
+  const stored = found && parseStoredExchange(found.content, exchange.api)
+  if (!stored) return undefined
   // The URL was written last, and has the same.
-  if (isSame(exchange, kept)) return found.info.changedAt
+  if (isSame(exchange, stored)) return found.info.changedAt
   // An earlier release can have stored what is now masked in the URL.
-  if (!isAhead(kept, hash) && !isSame(exchange, kept, isMaskedCopy)) return undefined
-  const { filling = 'smallest' } = kept
+  if (!isUpToDate(stored, hash) && !isSame(exchange, stored, isMaskedCopy)) return undefined
+  const { filling = 'smallest' } = stored
   if (filling !== exchange.store.getState().filling) exchange.begin(filling)
-  exchange.setVersion(kept.version)
+  exchange.setVersion(stored.version)
   exchange.history.group(() => {
-    for (const side of SIDES) if (kept[side]) exchange[side].replace(kept[side])
+    for (const side of SIDES) if (stored[side]) exchange[side].replace(stored[side])
   })
   return found.info.changedAt
 }
@@ -76,32 +83,37 @@ export async function showKept(exchange: Exchange, visit: Visit, hash: string): 
 const isMaskedCopy = (original: Uint8Array, copy: Uint8Array): boolean =>
   original.length === copy.length && copy.every((byte, i) => byte === original[i] || byte === ASTERISK)
 
-const isSame = (exchange: Exchange, kept: KeptExchange, matches = sameBytes): boolean =>
-  exchange.version() === kept.version &&
-  exchange.store.getState().filling === (kept.filling ?? 'smallest') &&
+const isSame = (exchange: EditorExchange, stored: StoredExchange, matches = sameBytes): boolean =>
+  exchange.version() === stored.version &&
+  exchange.store.getState().filling === (stored.filling ?? 'smallest') &&
   SIDES.every((side) => {
-    const { bytes } = kept[side] ?? {}
+    const { bytes } = stored[side] ?? {}
     return bytes ? matches(bytes, exchange[side].store.getState().bytes) : !exchange.isEdited(side)
   })
 
 /**
  * Stores the exchange after each change, also one that finishes after its page was left. `readAt` is the result of
- * `showKept`. `isNew` means that it may already have edits that neither the URL nor the storage has.
+ * `restoreExchange`. `isNew` means that it may already have edits that neither the URL nor the storage has.
  */
-export function keepExchange(exchange: Exchange, first: string, readAt: number | undefined, isNew: boolean): void {
+export function autosaveExchange(
+  exchange: EditorExchange,
+  first: string,
+  readAt: number | undefined,
+  isNew: boolean,
+): void {
   let document = first
   let addressed = 0
-  const noteAddress = (): void => {
-    if (isShown(document)) addressed = addressChecksum(currentUrl().hash)
+  const noteFragment = (): void => {
+    if (isShown(document)) addressed = fragmentChecksum(currentUrl().hash)
   }
   const note = (): void => noteEdited(apiHref(exchange.api.name), document, SIDES.some(exchange.isEdited))
   const changed = createAutosave(document, {
-    documents: keptDocuments,
+    documents: storedDocuments,
     ...(readAt !== undefined && { readAt }),
     claim: claimDocument,
     draft() {
-      noteAddress()
-      return draftOf(exchange, addressed)
+      noteFragment()
+      return createSnapshot(exchange, addressed)
     },
     rename() {
       document = renameDocument(document)
@@ -109,27 +121,27 @@ export function keepExchange(exchange: Exchange, first: string, readAt: number |
       note()
       return document
     },
-    onWritten: (isKept) => exchange.store.setState({ isKept }),
+    onWritten: (isStored) => exchange.store.setState({ isStored }),
   })
-  if (readAt !== undefined) exchange.store.setState({ isKept: true })
+  if (readAt !== undefined) exchange.store.setState({ isStored: true })
   for (const side of SIDES)
     exchange[side].store.subscribe((now, before) => {
       if (now.bytes === before.bytes && now.formats === before.formats) return
-      noteAddress()
+      noteFragment()
       note()
-      exchange.store.setState({ isKept: undefined })
+      exchange.store.setState({ isStored: undefined })
       changed()
     })
   note()
   const unchanged = [...openExchanges].filter(([, { history }]) => !history.store.getState().canUndo)
-  for (const [id] of unchanged.slice(0, -MOST_UNCHANGED)) openExchanges.delete(id)
+  for (const [id] of unchanged.slice(0, -MAX_UNEDITED_EXCHANGES)) openExchanges.delete(id)
   // Opens the storage, so that the first edit can be written even when the page is closed right after it.
-  void keptDocuments.list()
+  void storedDocuments.list()
   if (isNew && SIDES.some(exchange.isEdited)) changed()
 }
 
 /** What to store; null if nothing is edited. */
-function draftOf(exchange: Exchange, addressed: number): DocumentSnapshot | null | 'secret' {
+function createSnapshot(exchange: EditorExchange, addressed: number): DocumentSnapshot | null | 'secret' {
   const edited = SIDES.filter(exchange.isEdited)
   const states = edited.map((side) => exchange[side].store.getState())
   const hasSecrets = states.some(documentHasSecrets)
@@ -140,7 +152,7 @@ function draftOf(exchange: Exchange, addressed: number): DocumentSnapshot | null
   const { name } = exchange.api
   const sides = states.map(({ bytes, formats }, i) => [edited[i]!, { bytes, formats }] as const)
   const { filling } = exchange.store.getState()
-  const content: KeptExchange = { version, filling, addressed, ...Object.fromEntries(sides) }
+  const content: StoredExchange = { version, filling, addressed, ...Object.fromEntries(sides) }
   return {
     href: `api/${name}/?v=${version}${filling === 'example' ? '&values=example' : ''}`,
     title: `${name} v${version}`,

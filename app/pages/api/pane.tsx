@@ -4,7 +4,7 @@ import { SIDES, type Side } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { NO_FORMATS, sourceOfResponse } from '../../document/source.ts'
-import { isWhole, openExchange } from '../../features/share/open-exchange.ts'
+import { isWholeFrame, openExchange } from '../../features/share/open-exchange.ts'
 import { pasteStore } from '../../features/paste/paste-store.ts'
 import { navigate, PASTE_HREF } from '../../routing/router.ts'
 import { sendRequest } from '../../features/send/broker-client.ts'
@@ -12,7 +12,7 @@ import { ResponseOrigin } from '../../features/send/response-origin.tsx'
 import { useVerdicts, type JudgedFrame, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import type { NextStep } from '../../viewer/diagnosis/verdict.ts'
 import { FramePane } from '../../features/pane/frame-pane.tsx'
-import { useExchange, useExchangeState, type Exchange } from './exchange.ts'
+import { useExchange, useExchangeState, type EditorExchange } from './exchange.ts'
 import type { MenuItem } from '../../ui/menu-content.tsx'
 import { createPresentItem } from '../../features/pane/pane-tools.tsx'
 import { SchemaPanel } from './schema/schema-panel.tsx'
@@ -24,18 +24,18 @@ function usePageItems(isPhone: boolean): readonly MenuItem[] {
 }
 
 /** The name of a side, as headings and tabs write it. */
-export const SIDE_WORDS: Readonly<Record<Side, string>> = { request: 'Request', response: 'Response' }
+export const SIDE_LABELS: Readonly<Record<Side, string>> = { request: 'Request', response: 'Response' }
 
 const SPLIT = { name: 'request', label: 'Request width' }
 
 /** A side as components of the viewer draw it. */
-export const shownSide = (exchange: Exchange, side: Side): ShownBytes => ({
+export const shownSide = (exchange: EditorExchange, side: Side): ShownBytes => ({
   document: exchange[side],
-  title: SIDE_WORDS[side],
+  title: SIDE_LABELS[side],
 })
 
 /** Sends the request, and puts the broker's response in place of the shown one, as a step that can be undone. */
-async function sendExchange(exchange: Exchange): Promise<void> {
+async function sendExchange(exchange: EditorExchange): Promise<void> {
   const version = exchange.version()
   const { bytes } = exchange.request.store.getState()
   const { response } = (await sendRequest(exchange.request)) ?? {}
@@ -52,9 +52,9 @@ async function sendExchange(exchange: Exchange): Promise<void> {
 }
 
 /** Edits the document if the bytes are of its API and side; else goes to where they can be shown. */
-function followStep(next: NextStep, exchange: Exchange, side: Side): void {
+function followStep(next: NextStep, exchange: EditorExchange, side: Side): void {
   const frame = { ...next, formats: NO_FORMATS }
-  if (!isWhole(frame)) {
+  if (!isWholeFrame(frame)) {
     const found = { start: 0, chunk: 0, sure: true, worst: 'none', hasSecrets: false } as const
     pasteStore.getState().show({ ...found, candidates: [], holes: [], leftOut: [], ...next })
     navigate(PASTE_HREF)
@@ -73,7 +73,7 @@ function useSide(side: Side): PaneFrame {
   return useMemo(
     () => ({
       shown: { ...shownSide(exchange, side), stepOf },
-      name: SIDE_WORDS[side],
+      name: SIDE_LABELS[side],
       heading: <code className="pane-message">{exchange.api[side]}</code>,
       badge: side === 'response' && <ResponseOrigin request={exchange.request} />,
       partner: exchange[side === 'request' ? 'response' : 'request'],

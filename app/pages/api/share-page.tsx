@@ -5,7 +5,7 @@ import { FILLING_LABELS } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { ShareDialog } from '../../features/share/share-dialog.tsx'
 import { currentLink } from './current-link.ts'
-import { useExchange, type Exchange } from './exchange.ts'
+import { useExchange, type EditorExchange } from './exchange.ts'
 import { shownSide } from './pane.tsx'
 
 /** Open while it is mounted. */
@@ -14,13 +14,13 @@ export function SharePage({ onClose }: { readonly onClose: () => void }) {
   const [shown] = useState(() => SIDES.map((side) => shownSide(exchange, side)))
   const link = (showSecrets: boolean) => ({
     ...currentLink(exchange, undefined, showSecrets),
-    what: whatItShows(exchange),
+    what: describeLink(exchange),
   })
   return <ShareDialog shown={shown} link={link} onClose={onClose} />
 }
 
 /** A sentence that says what the link shows. */
-function whatItShows(exchange: Exchange): string {
+function describeLink(exchange: EditorExchange): string {
   const edited = SIDES.filter(exchange.isEdited)
   const what = edited.length === 0 ? FILLING_LABELS[exchange.store.getState().filling] : `your ${edited.join(' and ')}`
   const { selected } = selectionStore.getState()

@@ -14,12 +14,12 @@ import { VersionNote, VersionStepper } from './version-stepper.tsx'
 import './title-block.css'
 
 /** One line with the API key, the versions, and the sizes of the frames on the page. */
-function Facts({ api }: { readonly api: ApiInfo }) {
+function ApiFigures({ api }: { readonly api: ApiInfo }) {
   const exchange = useExchange()
   const version = useVersion()
   const request = useDocument(exchange.request, ({ bytes }) => bytes.length)
   const response = useDocument(exchange.response, ({ bytes }) => bytes.length)
-  const facts: readonly (readonly [name: string, value: string])[] = [
+  const figures: readonly (readonly [name: string, value: string])[] = [
     ['API key', String(api.apiKey)],
     ['Versions', formatVersionRange(api.versions)],
     ['Flexible', formatFlexibleRange(api.flexible, api.versions)],
@@ -29,7 +29,7 @@ function Facts({ api }: { readonly api: ApiInfo }) {
   return (
     <div className="facts" role="group" aria-label={`Facts about ${api.name}`}>
       <dl>
-        {facts.map(([name, value]) => (
+        {figures.map(([name, value]) => (
           <div key={name}>
             <dt>{name}</dt>
             <dd>{value}</dd>
@@ -62,7 +62,7 @@ export function TitleBlock({ api }: { readonly api: ApiInfo }) {
       </div>
       <VersionStepper api={api} />
       <div className="title-foot">
-        <Facts api={api} />
+        <ApiFigures api={api} />
         <VersionNote api={api} />
       </div>
     </div>

@@ -22,8 +22,8 @@ export function ValuesMenu() {
   return <Menu label={label} note={note} name={name} className="values-menu" Open={OpenMenu} />
 }
 
-function OpenMenu(words: MenuLabels) {
-  return <MenuContent {...words} groups={useValueGroups()} />
+function OpenMenu(labels: MenuLabels) {
+  return <MenuContent {...labels} groups={useValueGroups()} />
 }
 
 /** The same menu inside "…", where a phone has it. */

@@ -3,13 +3,13 @@ import type { KeyboardEvent } from 'react'
 import { formatRange, type ApiInfo } from '../../../codec/index.ts'
 import { useBroker } from '../../document/broker-store.ts'
 import { compareVersions } from '../../features/compare/compare-menu.tsx'
-import { isWhole } from '../../features/share/open-exchange.ts'
+import { isWholeFrame } from '../../features/share/open-exchange.ts'
 import { IconButton } from '../../ui/button.tsx'
 import type { MenuItem } from '../../ui/menu-content.tsx'
 import { Menu, MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { say } from '../../ui/messages.ts'
 import { changeSummary } from '../../text/version-changes.ts'
-import { useExchange, useVersion, type Exchange } from './exchange.ts'
+import { useExchange, useVersion, type EditorExchange } from './exchange.ts'
 import { describeRelease, describeVersion, groupVersions } from '../../text/version-marks.ts'
 import './version-stepper.css'
 
@@ -43,15 +43,15 @@ function useBrokerRange({ apiKey }: ApiInfo) {
   )
 }
 
-function compare(exchange: Exchange): void {
+function compare(exchange: EditorExchange): void {
   const { shownSide } = exchange.store.getState()
   const frame = exchange[shownSide].store.getState()
-  if (isWhole(frame))
+  if (isWholeFrame(frame))
     compareVersions(frame, exchange[shownSide === 'request' ? 'response' : 'request'].store.getState())
   else say('Only a whole frame can be converted to another version')
 }
 
-function VersionMenu(words: MenuLabels) {
+function VersionMenu(labels: MenuLabels) {
   const exchange = useExchange()
   const { api } = exchange
   const current = useVersion()
@@ -73,7 +73,7 @@ function VersionMenu(words: MenuLabels) {
     ...groupVersions(api).map(({ title, versions }) => ({ title, items: versions.map(itemOf) })),
     { items: api.versions.hi > api.versions.lo ? [comparison] : [] },
   ]
-  return <MenuContent {...words} groups={groups} />
+  return <MenuContent {...labels} groups={groups} />
 }
 
 /** The release of the shown version, and what it changed, which opens the comparison with the version before. */

@@ -5,18 +5,18 @@ import { borrowSpec, describeCoverage, formatInputProblem, plural, specWords } f
 import { formatsOf } from '../../document/source.ts'
 import type { Conversation } from '../../features/conversation/conversation-store.ts'
 import { SpecChoice } from '../../features/paste/spec-choice.tsx'
-import { take } from '../../features/paste/take.ts'
+import { acceptInput } from '../../features/paste/take.ts'
 import { Button } from '../../ui/button.tsx'
 import { FileButton } from '../../ui/file-button.tsx'
 import { useView } from '../../ui/view-store.ts'
 import type { FoundFrame, InputResult } from '../../workers/paste-types.ts'
 import { readInWorker } from '../../workers/run-job.ts'
-import { otherSlot, type Comparison, type Slot } from './comparison.ts'
+import { otherSlot, type ComparisonModel, type Slot } from './comparison.ts'
 
 const TYPING_PAUSE_MS = 150
 
 interface CompareInputProps {
-  readonly comparison: Comparison
+  readonly comparison: ComparisonModel
   readonly slot: Slot
   /** Gets the files if they are a capture. */
   readonly conversation: Conversation
@@ -72,7 +72,7 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
     conversation.watchOverview(true)
   }
   const openFiles = (chosen: readonly File[]): void =>
-    void take(chosen, openCapture, { setText: change, setFile: change })
+    void acceptInput(chosen, openCapture, { setText: change, setFile: change })
   const onDrop = (event: DragEvent): void => {
     if (event.dataTransfer.files.length === 0) return
     event.preventDefault()
@@ -126,8 +126,8 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
   )
 }
 
-function describeInput({ parsed: answer, frames, refused, skippedLines = 0 }: InputResult): string {
-  if (!('chunks' in answer)) return formatInputProblem(answer)
+function describeInput({ parsed, frames, refused, skippedLines = 0 }: InputResult): string {
+  if (!('chunks' in parsed)) return formatInputProblem(parsed)
   const guess = frames[0]?.sure === false ? ['The API is a guess; correct it below.'] : []
   return [
     `${plural(frames.length, 'frame')}${skippedLines > 0 ? `, ${plural(skippedLines, 'line')} skipped` : ''}.`,

@@ -8,24 +8,24 @@ import { currentUrl } from '../../routing/browser-history.ts'
 import { ClientComparison } from '../../features/compare/clients.tsx'
 import { Conversation } from '../../features/conversation/conversation-store.ts'
 import { usePageCommands } from '../../routing/page-commands.ts'
-import { COMPARE_HREF, replaceAddress, wholeAddress, type Visit } from '../../routing/router.ts'
+import { COMPARE_HREF, replacePageUrl, absoluteUrl, type Visit } from '../../routing/router.ts'
 import type { SharedLink } from '../../features/share/link-panel.tsx'
 import { ShareDialog } from '../../features/share/share-dialog.tsx'
 import { Button } from '../../ui/button.tsx'
 import { onFlushWrites } from '../../ui/flush-writes.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { CompareInput } from './compare-input.tsx'
-import { Comparison, SLOTS } from './comparison.ts'
+import { ComparisonModel, SLOTS } from './comparison.ts'
 import { FrameComparison } from './frame-comparison.tsx'
 import './compare-page.css'
 
 const URL_DELAY_MS = 300
 
 /** By history entry, so that Back returns to frames that the URL masks or has no room for. */
-const comparisons = new Map<string, Comparison>()
+const comparisons = new Map<string, ComparisonModel>()
 
-function openComparison({ document, handover }: Visit): Comparison {
-  const comparison = comparisons.get(document) ?? new Comparison(handover, currentUrl())
+function openComparison({ document, handover }: Visit): ComparisonModel {
+  const comparison = comparisons.get(document) ?? new ComparisonModel(handover, currentUrl())
   comparisons.set(document, comparison)
   return comparison
 }
@@ -70,7 +70,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
     const parts = comparison.toLink(showSecrets)
     const what = 'It opens this comparison.'
     return parts
-      ? { what, href: wholeAddress(COMPARE_HREF + parts.search) + parts.hash }
+      ? { what, href: absoluteUrl(COMPARE_HREF + parts.search) + parts.hash }
       : { what, href: undefined, omitted: 'The frames are too large for a link (1 MiB).' }
   }
   const { openDialog } = viewStore.getState()
@@ -105,7 +105,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
           ))}
         </div>
         {hasFrames && (
-          <FrameComparison a={a} b={b} inspectorPlace={foot} onOtherSide={() => comparison.showOtherSide()} />
+          <FrameComparison a={a} b={b} inspectorContainer={foot} onOtherSide={() => comparison.showOtherSide()} />
         )}
         {clients && <ClientComparison a={clients} b={clientsB ?? clients} />}
         {!hasFrames && !clients && (
@@ -130,10 +130,10 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
 }
 
 /** Keeps the comparison in the URL, with secrets masked, so that a reload restores them. Returns a cleanup function. */
-function mirrorInUrl(comparison: Comparison, visit: Visit): () => void {
+function mirrorInUrl(comparison: ComparisonModel, visit: Visit): () => void {
   const write = (): void => {
     const { search = '', hash = '' } = comparison.toLink(false) ?? {}
-    replaceAddress(visit, search, hash)
+    replacePageUrl(visit, search, hash)
   }
   let timer = setTimeout(write, URL_DELAY_MS)
   const schedule = (): void => {

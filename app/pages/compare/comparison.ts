@@ -6,7 +6,7 @@ import { createHistory } from '../../document/history.ts'
 import { decodeFragment, encodeFragment } from '../../document/link-fragment.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
 import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'
-import { isWhole } from '../../features/share/open-exchange.ts'
+import { isWholeFrame } from '../../features/share/open-exchange.ts'
 import type { Visit } from '../../routing/router.ts'
 
 export const SLOTS = ['a', 'b'] as const
@@ -23,13 +23,13 @@ interface ComparedVersions extends Readonly<Record<Slot, number>> {
 
 /** Undefined unless the frames are two versions of one request or response. */
 export function findComparedVersions(a: DocumentSource, b: DocumentSource): ComparedVersions | undefined {
-  if (!isWhole(a) || !isWhole(b)) return undefined
+  if (!isWholeFrame(a) || !isWholeFrame(b)) return undefined
   const { apiKey, side, version } = a.spec
   const isPair = apiKey === b.spec.apiKey && side === b.spec.side && version !== b.spec.version
   return isPair ? { apiKey, side, a: version, b: b.spec.version } : undefined
 }
 
-export class Comparison {
+export class ComparisonModel {
   readonly store: StoreApi<Partial<Record<Slot, ByteDocument>>> = createStore(() => ({}))
   readonly history = createHistory()
   /** Why the link could not be opened. */

@@ -21,7 +21,7 @@ import { selectionStore, useSelection } from '../../document/selection.ts'
 import { useDocument, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
 import { convertFrame } from '../../features/compare/compare-menu.tsx'
-import { isWhole } from '../../features/share/open-exchange.ts'
+import { isWholeFrame } from '../../features/share/open-exchange.ts'
 import { Segmented } from '../../ui/segmented.tsx'
 import { Splitter } from '../../ui/splitter.tsx'
 import { useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
@@ -53,12 +53,12 @@ function useLayouts(document: ByteDocument): readonly Layout[] {
 
 interface FrameComparisonProps extends Readonly<Record<Slot, ByteDocument>> {
   /** Where the inspector goes, at the foot of the page. */
-  readonly inspectorPlace: HTMLElement | null
+  readonly inspectorContainer: HTMLElement | null
   /** Shows the same two versions of the other side. */
   readonly onOtherSide: () => void
 }
 
-export function FrameComparison({ inspectorPlace, onOtherSide, ...documents }: FrameComparisonProps) {
+export function FrameComparison({ inspectorContainer, onOtherSide, ...documents }: FrameComparisonProps) {
   const { a: documentA, b: documentB } = documents
   const [paneView] = useState(() => new PaneView([documentA, documentB], { isBoth: true }))
   const [current, onCurrent] = useState(0)
@@ -186,7 +186,7 @@ export function FrameComparison({ inspectorPlace, onOtherSide, ...documents }: F
           isTabLocal
         />
       </div>
-      {inspectorPlace && createPortal(<InspectorSlot shown={inspected} />, inspectorPlace)}
+      {inspectorContainer && createPortal(<InspectorSlot shown={inspected} />, inspectorContainer)}
       {view !== 'trees' && (
         <>
           <Splitter name="compare-grids" label="Height of both grids" orientation="horizontal" />
@@ -201,9 +201,9 @@ export function FrameComparison({ inspectorPlace, onOtherSide, ...documents }: F
 function Heading() {
   const { document, title } = useShownBytes()
   const state = useDocument(document, (now) => now)
-  const { lo = 0, hi = 0 } = isWhole(state) ? getApi(state.spec.apiKey)!.versions : {}
+  const { lo = 0, hi = 0 } = isWholeFrame(state) ? getApi(state.spec.apiKey)!.versions : {}
   const convert = (version: number): void => {
-    const converted = isWhole(state) && convertFrame(state, version)
+    const converted = isWholeFrame(state) && convertFrame(state, version)
     if (converted) document.replace(converted)
   }
   return (

@@ -18,10 +18,10 @@ interface FrameViewProps {
   /** The other frame of its exchange, or the other part of its record. */
   readonly partner: number | undefined
   /** Where the inspector goes, at the foot of the page. */
-  readonly place: HTMLElement | null
+  readonly inspectorContainer: HTMLElement | null
 }
 
-export function FrameView({ frames, selected, partner = selected, place }: FrameViewProps) {
+export function FrameView({ frames, selected, partner = selected, inspectorContainer }: FrameViewProps) {
   const [left, right] = [Math.min(selected, partner), Math.max(selected, partner)]
   const [first, second] = [useShown(frames[left]!), useShown(frames[right]!)]
   const shown = useMemo(() => (left === right ? [first] : [first, second]), [left, right, first, second])
@@ -42,7 +42,7 @@ export function FrameView({ frames, selected, partner = selected, place }: Frame
       onCurrent={onCurrent}
       split={SPLIT}
       onJudged={showFaults}
-      placeInspector={(inspector) => place && createPortal(inspector, place)}
+      wrapInspector={(inspector) => inspectorContainer && createPortal(inspector, inspectorContainer)}
     />
   )
 }

@@ -12,7 +12,7 @@ import {
 import { brokerStore } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { type ShownBytes, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
-import { isWhole, openExchange, openSentExchange } from '../../features/share/open-exchange.ts'
+import { isWholeFrame, openExchange, openSentExchange } from '../../features/share/open-exchange.ts'
 import { sendRequest } from '../../features/send/broker-client.ts'
 import { Button } from '../../ui/button.tsx'
 import type { MenuItem } from '../../ui/menu-content.tsx'
@@ -62,10 +62,10 @@ interface FramesPaneProps extends Pick<FramePaneProps, 'current' | 'onCurrent' |
   /** Gets the frames whose verdict is final, whenever that may have changed. */
   readonly onJudged?: (shown: readonly ShownBytes[]) => void
   /** Wraps the inspector, for example in a portal. */
-  readonly placeInspector?: (inspector: ReactNode) => ReactNode
+  readonly wrapInspector?: (inspector: ReactNode) => ReactNode
 }
 
-export function FramesPane({ frames, shown, isListed = false, placeInspector, onJudged, ...pane }: FramesPaneProps) {
+export function FramesPane({ frames, shown, isListed = false, wrapInspector, onJudged, ...pane }: FramesPaneProps) {
   const first = usePaneFrame(frames[0]!, shown[0]!, shown[1], isListed)
   const second = usePaneFrame(frames.at(-1)!, shown.at(-1)!, shown[0], isListed)
   const judged = useVerdicts(frames.length > 1 ? [first, second] : [first])
@@ -78,10 +78,10 @@ export function FramesPane({ frames, shown, isListed = false, placeInspector, on
   )
   useEffect(() => onJudged?.(judged.flatMap((one) => (one.isPending ? [] : one.shown))), [onJudged, judged])
   const { document } = current.shown
-  const canOpen = useDocument(document, isWhole) && !isListed
+  const canOpen = useDocument(document, isWholeFrame) && !isListed
   const open = (): void => {
     const state = document.store.getState()
-    if (isWhole(state)) openExchange(state, current.partner?.store.getState())
+    if (isWholeFrame(state)) openExchange(state, current.partner?.store.getState())
   }
   const usePageItems = (isPhone: boolean): MenuItem[] => [
     ...(isPhone && canOpen ? [{ label: 'Open in editor', onSelect: open }] : []),
@@ -101,7 +101,7 @@ export function FramesPane({ frames, shown, isListed = false, placeInspector, on
         send={canSend ? { request, onSend: () => void send(request, frames[0]!) } : undefined}
         tools={canOpen && <Button onClick={open}>Open in editor</Button>}
       />
-      {placeInspector ? placeInspector(inspector) : inspector}
+      {wrapInspector ? wrapInspector(inspector) : inspector}
       {isSharing && <ShareFrames shown={shown} onClose={() => openDialog(null)} />}
     </>
   )

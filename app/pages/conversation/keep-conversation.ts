@@ -1,13 +1,13 @@
 /** Preserves a paste and its edits: in memory while the user visits other pages, and in the browser's storage. */
 import { currentUrl } from '../../routing/browser-history.ts'
-import { bytesInAddress } from '../../routing/bytes-in-url.ts'
+import { findBytesInUrl } from '../../routing/bytes-in-url.ts'
 import { formatNumber, crc32c, plural, specWords, visibleText } from '../../../codec/index.ts'
 import { createAutosave, type DocumentSnapshot } from '../../document/autosave.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
 import { formatsOf, type DocumentSource } from '../../document/source.ts'
-import { claimDocument, keptDocuments } from '../../features/recent/site-storage.ts'
+import { claimDocument, storedDocuments } from '../../features/recent/site-storage.ts'
 import { renameDocument } from '../../features/recent/open-documents.ts'
-import { NOTHING, pasteStore, type Pasted } from '../../features/paste/paste-store.ts'
+import { EMPTY_PASTE, pasteStore, type Pasted } from '../../features/paste/paste-store.ts'
 import type { Visit } from '../../routing/router.ts'
 import { foreignProtocolName } from '../../text/foreign-protocol.ts'
 import { countPrintedRecords, type FoundFrame } from '../../workers/paste-types.ts'
@@ -20,76 +20,76 @@ interface EditedFrame extends DocumentSource {
   readonly found: number
 }
 
-interface KeptConversation extends Pick<Pasted, 'form' | 'selected'> {
+interface StoredPaste extends Pick<Pasted, 'form' | 'selected'> {
   /** The text or the file that was pasted; or one frame, which comes from the page of an API. */
   readonly input: Blob | FoundFrame
   readonly edited: readonly EditedFrame[]
 }
 
-interface Conversation {
+interface OpenPaste {
   pasted: Pasted
-  readonly keep: () => void
+  readonly autosave: () => void
 }
 
 /** The pastes of this tab, by document id. */
-const open = new Map<string, Conversation>()
-let shown: Conversation | undefined
+const open = new Map<string, OpenPaste>()
+let shown: OpenPaste | undefined
 
 onFrameEdit((edited) => {
-  for (const { pasted, keep } of open.values())
-    if (pasted.found?.frames.some((frame) => knownDocument(frame) === edited)) keep()
+  for (const { pasted, autosave } of open.values())
+    if (pasted.found?.frames.some((frame) => knownDocument(frame) === edited)) autosave()
 })
 
 /**
  * Shows the paste of a visit, and stores it after each change. `onReady` is called once it is known what to show.
  * Returns a cleanup function.
  */
-export function followConversation({ document, isReturn }: Visit, onReady: () => void): () => void {
+export function syncPaste({ document, isReturn }: Visit, onReady: () => void): () => void {
   let stopped = false
-  let stopKeeping = (): void => undefined
-  const keep = (readAt?: number): void => {
-    if (!stopped) stopKeeping = keepShown(document, readAt)
+  let stopAutosave = (): void => undefined
+  const autosave = (readAt?: number): void => {
+    if (!stopped) stopAutosave = autosaveShownPaste(document, readAt)
   }
   const known = open.get(document)
   if (known || !isReturn) {
     if (known) pasteStore.getState().restore(known.pasted)
-    else showAddressed()
-    keep()
+    else showBytesFromUrl()
+    autosave()
     onReady()
-  } else void showKept(document, onReady).then(keep)
+  } else void restorePaste(document, onReady).then(autosave)
   return () => {
     stopped = true
-    stopKeeping()
+    stopAutosave()
   }
 }
 
-function showAddressed(): void {
-  const found = bytesInAddress(currentUrl().hash) ?? bytesInAddress(currentUrl().search)
-  if (found) pasteStore.getState().restore({ ...NOTHING, status: 'reading', ...found })
+function showBytesFromUrl(): void {
+  const found = findBytesInUrl(currentUrl().hash) ?? findBytesInUrl(currentUrl().search)
+  if (found) pasteStore.getState().restore({ ...EMPTY_PASTE, status: 'reading', ...found })
 }
 
-function keepShown(document: string, readAt: number | undefined): () => void {
+function autosaveShownPaste(document: string, readAt: number | undefined): () => void {
   const known = open.get(document)
-  const one = known ?? createConversation(document, readAt)
+  const one = known ?? createOpenPaste(document, readAt)
   shown = one
-  if (!known && readAt === undefined) one.keep()
+  if (!known && readAt === undefined) one.autosave()
   return pasteStore.subscribe((now, before) => {
     if (now.status !== 'read' || (now.found === before.found && now.selected === before.selected)) return
     // A half-typed text must not replace the stored one with its edits.
     if (now.found?.frames.length === 0 && one.pasted.found?.frames.length) return
     one.pasted = now
-    one.keep()
+    one.autosave()
   })
 }
 
-function createConversation(first: string, readAt: number | undefined): Conversation {
-  const one: Conversation = {
+function createOpenPaste(first: string, readAt: number | undefined): OpenPaste {
+  const one: OpenPaste = {
     pasted: pasteStore.getState(),
-    keep: createAutosave(first, {
-      documents: keptDocuments,
+    autosave: createAutosave(first, {
+      documents: storedDocuments,
       ...(readAt !== undefined && { readAt }),
       claim: claimDocument,
-      draft: () => draftOf(one),
+      draft: () => createSnapshot(one),
       rename() {
         const document = renameDocument(first)
         open.set(document, one)
@@ -102,7 +102,7 @@ function createConversation(first: string, readAt: number | undefined): Conversa
 }
 
 /** What to store; null if there are no frames. */
-function draftOf(one: Conversation): DocumentSnapshot | null | 'secret' {
+function createSnapshot(one: OpenPaste): DocumentSnapshot | null | 'secret' {
   const { text, file, form, found, selected } = one.pasted
   const frames = found?.frames ?? []
   const states = frames.map((frame) => knownDocument(frame)?.store.getState())
@@ -117,7 +117,7 @@ function draftOf(one: Conversation): DocumentSnapshot | null | 'secret' {
     return isEdited ? [{ index, found: crc32c(frame.bytes), bytes, spec, formats }] : []
   })
   const input = file ?? (text === '' ? first : new Blob([text]))
-  const content: KeptConversation = { input, form, selected, edited }
+  const content: StoredPaste = { input, form, selected, edited }
   const name = first.printed
     ? describeRecords(frames)
     : first.foreign
@@ -140,21 +140,21 @@ function describeRecords(frames: readonly FoundFrame[]): string {
 }
 
 /** Restores the stored paste on a return visit. Resolves to the time of its last change. */
-async function showKept(document: string, onReady: () => void): Promise<number | undefined> {
+async function restorePaste(document: string, onReady: () => void): Promise<number | undefined> {
   const { restore, show, select, settled } = pasteStore.getState()
-  restore(NOTHING)
-  const kept = await keptDocuments.read(document)
-  const content = kept && readContent(kept.content)
+  restore(EMPTY_PASTE)
+  const stored = await storedDocuments.read(document)
+  const content = stored && parseStoredPaste(stored.content)
   // Meanwhile the user may have pasted something else.
   if (!content || pasteStore.getState().status !== 'empty') {
-    if (!content) showAddressed()
+    if (!content) showBytesFromUrl()
     onReady()
     return undefined
   }
   const { input, form, selected, edited } = content
   if (!(input instanceof Blob)) show(input)
-  else if (input instanceof File) restore({ ...NOTHING, status: 'reading', form, file: input })
-  else restore({ ...NOTHING, status: 'reading', form, text: await input.text() })
+  else if (input instanceof File) restore({ ...EMPTY_PASTE, status: 'reading', form, file: input })
+  else restore({ ...EMPTY_PASTE, status: 'reading', form, text: await input.text() })
   onReady()
   await settled()
   const frames = pasteStore.getState().found?.frames ?? []
@@ -163,12 +163,12 @@ async function showKept(document: string, onReady: () => void): Promise<number |
     if (frame && crc32c(frame.bytes) === found) documentOf(frame).replace(source)
   }
   if (frames[selected]) select(selected)
-  return kept.info.changedAt
+  return stored.info.changedAt
 }
 
 /** Validates stored content; undefined if it has another shape, as from another release. */
-function readContent(content: unknown): KeptConversation | undefined {
-  const { input, edited, selected } = content as Partial<KeptConversation>
+function parseStoredPaste(content: unknown): StoredPaste | undefined {
+  const { input, edited, selected } = content as Partial<StoredPaste>
   const isInput = input instanceof Blob || input?.bytes instanceof Uint8Array
-  return isInput && Array.isArray(edited) && typeof selected === 'number' ? (content as KeptConversation) : undefined
+  return isInput && Array.isArray(edited) && typeof selected === 'number' ? (content as StoredPaste) : undefined
 }

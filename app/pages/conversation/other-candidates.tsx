@@ -6,7 +6,7 @@ import { useDocument, useShownBytes, useShownLayout } from '../../document/shown
 import { Button } from '../../ui/button.tsx'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 
-const SHOWN = 4
+const FIRST_LISTED_COUNT = 4
 
 /** Where a request log left records out. */
 export function LeftOut({ paths }: { readonly paths: readonly string[] }) {
@@ -52,7 +52,7 @@ export function Others({ frame }: { readonly frame: FoundFrame }) {
     <section className="others" aria-label="Alternatives">
       <h4>{headingOf(frame.sure, others)}</h4>
       <ol>
-        {groups.slice(0, all ? undefined : SHOWN).map(({ best: { spec, clean }, versions }) => (
+        {groups.slice(0, all ? undefined : FIRST_LISTED_COUNT).map(({ best: { spec, clean }, versions }) => (
           <li key={`${specWords(spec)} ${spec.format}`}>
             <span>
               {specWords(spec, versions)}
@@ -66,7 +66,9 @@ export function Others({ frame }: { readonly frame: FoundFrame }) {
           </li>
         ))}
       </ol>
-      {groups.length > SHOWN && !all && <Button onClick={() => setAll(true)}>Show {groups.length - SHOWN} more</Button>}
+      {groups.length > FIRST_LISTED_COUNT && !all && (
+        <Button onClick={() => setAll(true)}>Show {groups.length - FIRST_LISTED_COUNT} more</Button>
+      )}
     </section>
   )
 }

@@ -18,7 +18,7 @@ import { revealRecord } from '../../viewer/values/reveal-record.ts'
 import type { RecordRow } from '../../workers/conversation/record-list.ts'
 import type { ConversationState, ExchangeRow } from '../../workers/conversation/types.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
-import { Chips, Nothing } from './capture/conversation-list.tsx'
+import { Chips, EmptyListNote } from './capture/conversation-list.tsx'
 import { ConversationRows, isPageKey } from './capture/conversation-rows.tsx'
 import { ExchangeNotes } from './capture/exchange-view.tsx'
 import { FilterField } from './capture/filter-field.tsx'
@@ -187,7 +187,7 @@ function PastedRows({
   return (
     <>
       <ConversationRows {...{ revise }} filter={state.filter} moved={state.moved} count={state.rows} onOpen={ignore} />
-      {state.rows === 0 && <Nothing state={state} />}
+      {state.rows === 0 && <EmptyListNote state={state} />}
     </>
   )
 }

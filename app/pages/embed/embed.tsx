@@ -7,7 +7,7 @@ import { EmbedFigure, EmbedFooter } from '../../viewer/fields/embed-figure.tsx'
 import { type ByteDocument, createByteDocument } from '../../document/byte-document.ts'
 import { frameOf } from '../../document/examples.ts'
 import type { DocumentSource } from '../../document/source.ts'
-import { bytesInAddress } from '../../routing/bytes-in-url.ts'
+import { findBytesInUrl } from '../../routing/bytes-in-url.ts'
 import { decodeLink } from '../../features/share/link.ts'
 
 interface EmbeddedFrame {
@@ -19,15 +19,15 @@ interface EmbeddedFrame {
   readonly bytes?: Range
 }
 
-type Address = Pick<Location, 'pathname' | 'search' | 'hash'>
+type UrlParts = Pick<Location, 'pathname' | 'search' | 'hash'>
 
 /** Rejects with an Error whose message is for the user. */
-async function embeddedFrame(address: Address): Promise<EmbeddedFrame> {
-  const query = new URLSearchParams(address.search)
-  const pasted = bytesInAddress(address.hash)
+async function loadEmbeddedFrame(url: UrlParts): Promise<EmbeddedFrame> {
+  const query = new URLSearchParams(url.search)
+  const pasted = findBytesInUrl(url.hash)
   const source = pasted
-    ? await (await tryToLoad(() => import('./found-frame.ts'))).foundFrame(pasted, query)
-    : linkedFrame(address)
+    ? await (await tryToLoad(() => import('./found-frame.ts'))).findEmbeddedFrame(pasted, query)
+    : linkedFrame(url)
   const document = createByteDocument({ id: 'embedded', ...source })
   await Promise.all(query.getAll('open').map((path) => document.open(path.replace(/^response~/, ''))))
   const { layout, opened } = document.store.getState()
@@ -41,15 +41,15 @@ async function embeddedFrame(address: Address): Promise<EmbeddedFrame> {
 
 /** The bytes that `bytes=12-19` names: from an offset up to another. */
 function bytesIn(query: URLSearchParams, layout: Layout): Pick<EmbeddedFrame, 'bytes'> {
-  const asked = query.get('bytes')
-  if (asked === null) return {}
-  const [start = 0, end = 0] = /^\d+-\d+$/.test(asked) ? asked.split('-').map(Number) : []
-  if (start >= end || end > layout.bytes.length) throw new Error(`This frame has no bytes ${visibleText(asked)}.`)
+  const requested = query.get('bytes')
+  if (requested === null) return {}
+  const [start = 0, end = 0] = /^\d+-\d+$/.test(requested) ? requested.split('-').map(Number) : []
+  if (start >= end || end > layout.bytes.length) throw new Error(`This frame has no bytes ${visibleText(requested)}.`)
   return { bytes: { start, end } }
 }
 
-function linkedFrame(address: Address): DocumentSource {
-  const link = decodeLink(address)
+function linkedFrame(url: UrlParts): DocumentSource {
+  const link = decodeLink(url)
   if ('broken' in link) throw new Error(link.broken)
   const { side = 'request', version, filling = 'smallest', formats = [] } = link
   const api = getApi(link.api)!
@@ -62,7 +62,7 @@ function linkedFrame(address: Address): DocumentSource {
 
 interface EmbedProps {
   /** Called once the page is interactive. */
-  readonly onDrawn: () => void
+  readonly onInteractive: () => void
 }
 
 /** Resolves to a component that shows what the URL of the page names. Rejects with a LoadFailure. */
@@ -71,23 +71,23 @@ export async function loadEmbed(): Promise<ComponentType<EmbedProps>> {
   document.querySelector('link[rel="manifest"]')?.remove()
   addEventListener('hashchange', () => window.location.reload())
   try {
-    const frame = await embeddedFrame(window.location)
-    return ({ onDrawn }) => <Embed {...frame} onDrawn={onDrawn} />
+    const frame = await loadEmbeddedFrame(window.location)
+    return ({ onInteractive }) => <Embed {...frame} onInteractive={onInteractive} />
   } catch (error) {
     if (error instanceof LoadFailure || !(error instanceof Error)) throw error
     const { message } = error
-    return ({ onDrawn }) => <Frame title={message} onDrawn={onDrawn} />
+    return ({ onInteractive }) => <Frame title={message} onInteractive={onInteractive} />
   }
 }
 
-function Embed({ document, layout, row, bytes, onDrawn }: EmbeddedFrame & EmbedProps) {
+function Embed({ document, layout, row, bytes, onInteractive }: EmbeddedFrame & EmbedProps) {
   const range = bytes ?? { start: layout.start(row), end: layout.end(row) }
   const isPart = row > 0 || bytes !== undefined
   const name = bytes ? '' : layout.name(row)
   return (
     <Frame
       title={captionFor(document.original.spec, layout, isPart ? { ...range, name } : undefined)}
-      onDrawn={onDrawn}
+      onInteractive={onInteractive}
     >
       <EmbedFigure document={document} path={layout.path(row)} bytes={bytes} />
     </Frame>
@@ -100,12 +100,12 @@ interface FrameProps extends EmbedProps {
   readonly children?: ReactNode
 }
 
-function Frame({ title, children, onDrawn }: FrameProps) {
+function Frame({ title, children, onInteractive }: FrameProps) {
   useLayoutEffect(() => {
     document.title = `${title} · Wirescope`
     document.documentElement.removeAttribute('data-other')
-    onDrawn()
-  }, [title, onDrawn])
+    onInteractive()
+  }, [title, onInteractive])
   return (
     <main className="embed">
       {children}

@@ -8,11 +8,11 @@ import {
   type FrameSpec,
 } from '../../../codec/index.ts'
 import type { DocumentSource } from '../../document/source.ts'
-import type { BytesInAddress } from '../../routing/bytes-in-url.ts'
+import type { BytesInUrl } from '../../routing/bytes-in-url.ts'
 import { namedSpec } from '../../workers/engine.ts'
 
 /** The first frame in the bytes. It runs on the main thread, because a sandboxed iframe cannot start a worker. */
-export async function foundFrame({ form, text }: BytesInAddress, query: URLSearchParams): Promise<DocumentSource> {
+export async function findEmbeddedFrame({ form, text }: BytesInUrl, query: URLSearchParams): Promise<DocumentSource> {
   const { input, frames } = await findFrames(text, { ...(form && { form }), spec: specIn(query) })
   const formats = new Map(query.getAll('as').map((chosen) => splitLast(chosen)))
   for await (const frame of frames) return { bytes: frame.bytes, spec: namedSpec(frame), formats }

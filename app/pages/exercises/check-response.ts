@@ -12,7 +12,14 @@ import {
   type Layout,
 } from '../../../codec/index.ts'
 import { parseTypedHex } from '../../text/typed-hex.ts'
-import { describeField, describePlace, explainDiagnosis, explainProblem, listFaults, type Mistake } from './mistake.ts'
+import {
+  describeField,
+  describeLocation,
+  explainDiagnosis,
+  explainProblem,
+  listFaults,
+  type SolutionMistake,
+} from './mistake.ts'
 import { Fields } from './response-rules.ts'
 import type { Stage } from './stages.ts'
 
@@ -70,11 +77,14 @@ export function readResponse({ request, correlationId }: Stage, text: string): P
 }
 
 /** The size and the correlation id are known without decoding, so they are checked first, and with certainty. */
-function checkHead({ correlationId, request }: Stage, bytes: Uint8Array): Mistake | undefined {
+function checkHead({ correlationId, request }: Stage, bytes: Uint8Array): SolutionMistake | undefined {
   if (bytes.length === 0) return { cause: 'Paste your program’s response first.' }
   if (sameBytes(bytes, request)) return { cause: 'That is the request. Paste what your program responds to it.' }
-  const atSize = (cause: string): Mistake => ({ cause, place: describePlace('size', 0) })
-  const atId = (cause: string): Mistake => ({ cause, place: describePlace('header.correlationId', SIZE_BYTES) })
+  const atSize = (cause: string): SolutionMistake => ({ cause, place: describeLocation('size', 0) })
+  const atId = (cause: string): SolutionMistake => ({
+    cause,
+    place: describeLocation('header.correlationId', SIZE_BYTES),
+  })
   if (bytes.length >= SIZE_BYTES && int32At(bytes, 0) === correlationId)
     return atSize('The size is missing. Every frame starts with one.')
   if (bytes.length < HEAD_BYTES) return atSize('The response is too short for a size and a correlation id.')
@@ -85,7 +95,7 @@ function checkHead({ correlationId, request }: Stage, bytes: Uint8Array): Mistak
   if (size !== rest && int32At(bytes, 0, true) === rest)
     return atSize('The size is little-endian. Kafka is big-endian.')
   if (size === rest - 1 && bytes.at(-1) === 0x0a)
-    return { cause: 'A newline follows the frame.', place: describePlace('', bytes.length - 1) }
+    return { cause: 'A newline follows the frame.', place: describeLocation('', bytes.length - 1) }
   if (size !== rest) return atSize('The size is not the number of bytes that follow it.')
   const id = int32At(bytes, SIZE_BYTES)
   if (id === correlationId) return undefined
@@ -101,13 +111,13 @@ const fitsNewerVersion = ({ spec }: Stage, bytes: Uint8Array): boolean =>
   [1, 3].some((version) => listFaults(decodeAs(bytes, { ...spec, version })).length === 0)
 
 /** What is wrong with a response; undefined if it is correct. */
-export async function findResponseMistake(stage: Stage, bytes: Uint8Array): Promise<Mistake | undefined> {
+export async function findResponseMistake(stage: Stage, bytes: Uint8Array): Promise<SolutionMistake | undefined> {
   const mistake = checkHead(stage, bytes)
   if (mistake || !stage.rules) return mistake
   if (bytes.length === HEAD_BYTES)
     return {
       cause: 'The response ends after the correlation id, but this stage needs a body.',
-      place: describePlace('', HEAD_BYTES),
+      place: describeLocation('', HEAD_BYTES),
     }
   const layout = decodeAs(bytes, stage.spec)
   const [problem] = listFaults(layout)
@@ -115,7 +125,7 @@ export async function findResponseMistake(stage: Stage, bytes: Uint8Array): Prom
     return {
       cause:
         'These bytes fit a newer version, but the response must be v0: a client cannot know which other one you chose.',
-      place: describePlace(problem.path, problem.start),
+      place: describeLocation(problem.path, problem.start),
     }
   if (problem) return explainDiagnosis(diagnose(bytes, stage.spec), problem)
   const layouts = await openAllCompressed(layout)

@@ -19,7 +19,7 @@ import {
 import { withRowLabels } from '../../text/row-labels.ts'
 import { parseTypedHex } from '../../text/typed-hex.ts'
 import type { Exercise } from './exercises.ts'
-import { describeField, explainDiagnosis, explainProblem, listFaults, type Mistake } from './mistake.ts'
+import { describeField, explainDiagnosis, explainProblem, listFaults, type SolutionMistake } from './mistake.ts'
 
 export const SPEC = { format: 'size+header+body', side: 'request' } as const
 const SIZE_BYTES = 4
@@ -83,7 +83,7 @@ export async function findMistake(
   exercise: Exercise,
   frame: Uint8Array,
   selected?: string,
-): Promise<Mistake | undefined> {
+): Promise<SolutionMistake | undefined> {
   const { field, slips = [], around } = exercise
   const typed = extractHex(exercise, frame).replaceAll(' ', '')
   if (typed === '') return { cause: 'Write some bytes first.' }
@@ -109,7 +109,7 @@ export async function findMistake(
 const MISALIGNED = 'The rest of the frame no longer fits: a length is wrong, or you wrote too few or too many bytes.'
 
 /** Surplus bytes can make the given ones decode as something else, such as the data of a tagged field. */
-function checkGap(exercise: Exercise, layout: Layout): Mistake | undefined {
+function checkGap(exercise: Exercise, layout: Layout): SolutionMistake | undefined {
   if (!exercise.around) return undefined
   const { rowCount } = decodeAs(buildFrame(exercise, exercise.solution!)!, SPEC)
   return layout.rowCount === rowCount ? undefined : { cause: MISALIGNED }
@@ -124,7 +124,7 @@ function describeDifference(exercise: Exercise, frame: Uint8Array): string {
   return `Look at byte ${index + 1} of your answer, at offset 0x${hexDigits(findGapOffset(exercise.around![0]) + index)}.`
 }
 
-async function checkFrame({ values = {} }: Exercise, diagnosis: Diagnosis): Promise<Mistake | undefined> {
+async function checkFrame({ values = {} }: Exercise, diagnosis: Diagnosis): Promise<SolutionMistake | undefined> {
   const { layout } = diagnosis
   const faults = listFaults(diagnosis)
   // In a well-framed request for another API, what its body lacks is beside the point.
@@ -173,7 +173,7 @@ function compareValue(
   return `The frame decodes, but ${layout.name(row)} is ${labelValue(layout, row).text}, not ${wanted}.`
 }
 
-function checkSoftware(layout: Layout): Mistake | undefined {
+function checkSoftware(layout: Layout): SolutionMistake | undefined {
   const invalid = ['ClientSoftwareName', 'ClientSoftwareVersion'].find((name) => {
     const row = layout.row(`body.${name}`)
     return row >= 0 && !SOFTWARE.test(layout.value(row) as string)

@@ -18,7 +18,7 @@ import { Legend } from '../../viewer/legend.tsx'
 import { PaneView } from '../../features/pane/pane-view.ts'
 import { buildFrame, extractHex, findGapOffset, findMistake, SPEC, widenGap, withoutGap } from './check.ts'
 import { EXERCISE_PAGES, EXERCISES, type Exercise } from './exercises.ts'
-import type { Mistake } from './mistake.ts'
+import type { SolutionMistake } from './mistake.ts'
 import { markSolved, readEntry, saveAnswer, useIsSolved } from './progress.ts'
 import { Result } from './result.tsx'
 import { StageAttempt } from './stage-attempt.tsx'
@@ -142,11 +142,11 @@ function Attempt({ original }: { readonly original: Exercise }) {
   const solution = action === 'select' ? selected : text
   const [checked, setChecked] = useState<{
     readonly solution: string | undefined
-    readonly mistake: Mistake | undefined
+    readonly mistake: SolutionMistake | undefined
   }>()
   // A field that was found stays found while the learner explores the tree.
-  const isKept = action === 'select' && checked?.mistake === undefined
-  const verdict = isKept || checked?.solution === solution ? checked : undefined
+  const keepsVerdict = action === 'select' && checked?.mistake === undefined
+  const verdict = keepsVerdict || checked?.solution === solution ? checked : undefined
   const isSolved = verdict !== undefined && verdict.mistake === undefined
   const check = async (): Promise<void> => {
     const path = selectionStore.getState().selected?.path

@@ -12,7 +12,7 @@ import {
 } from '../../../codec/index.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
 
-export interface Mistake {
+export interface SolutionMistake {
   readonly cause: string
   /** Absent if there is nothing to look at yet; then the cause is all that is shown. */
   readonly place?: string
@@ -44,29 +44,32 @@ const CAUSES: Partial<Record<ProblemCode, string>> = {
   'crc-mismatch': 'The CRC does not match the bytes that it covers.',
 }
 
-export const describePlace = (path: string, offset: number): string =>
+export const describeLocation = (path: string, offset: number): string =>
   withRowLabels(`Look at ${path === '' ? '' : `${path}, at `}offset 0x${hexDigits(offset)}.`)
 
 /** The place of a field. One inside a compressed batch has no offset in the frame. */
 export const describeField = (layout: Layout, path: string): string =>
-  layout.row(path) < 0 ? withRowLabels(`Look at ${path}.`) : describePlace(path, layout.start(layout.row(path)))
+  layout.row(path) < 0 ? withRowLabels(`Look at ${path}.`) : describeLocation(path, layout.start(layout.row(path)))
 
 /** The problems that fail a solution. A varint with more bytes than it needs is legal. */
 export const listFaults = ({ problems }: Pick<Layout, 'problems'>): Problem[] =>
   problems.filter(({ severity, code }) => isBroken(severity) || (severity === 'warning' && code !== 'long-varint'))
 
-export function explainProblem(problem: Problem): Mistake {
+export function explainProblem(problem: Problem): SolutionMistake {
   return {
     cause: CAUSES[problem.code] ?? 'A field is not encoded as Kafka expects.',
-    place: describePlace(problem.path, problem.start),
+    place: describeLocation(problem.path, problem.start),
     fix: withRowLabels(formatProblem(problem)),
   }
 }
 
 /** `problem` is the first fault of the diagnosis. */
-export function explainDiagnosis({ spec, rootCause, explanations: [best] }: Diagnosis, problem: Problem): Mistake {
+export function explainDiagnosis(
+  { spec, rootCause, explanations: [best] }: Diagnosis,
+  problem: Problem,
+): SolutionMistake {
   if (!rootCause) return explainProblem(problem)
-  const place = describePlace(rootCause.path, rootCause.offset)
+  const place = describeLocation(rootCause.path, rootCause.offset)
   const fix = withRowLabels(formatRootCause(rootCause, best))
   if (rootCause.code === 'foreign') return { cause: fix }
   if (best?.code !== rootCause.code) return { ...explainProblem(rootCause.problem ?? problem), place, fix }

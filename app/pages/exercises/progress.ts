@@ -45,10 +45,10 @@ export function readEntry(id: string): Entry {
 function update(id: string, change: Entry): void {
   const { version, entries } = readStored()
   if (typeof version === 'number' && version > VERSION) return
-  const kept = version === VERSION ? entries : undefined
+  const stored = version === VERSION ? entries : undefined
   writePreference(
     KEY,
-    JSON.stringify({ version: VERSION, entries: { ...kept, [id]: { ...readEntry(id), ...change } } }),
+    JSON.stringify({ version: VERSION, entries: { ...stored, [id]: { ...readEntry(id), ...change } } }),
   )
 }
 

@@ -4,12 +4,12 @@ import { articleHref } from '../../text/reference/articles.ts'
 import { Button } from '../../ui/button.tsx'
 import { CopiedLine } from '../../ui/copied-line.tsx'
 import { EXERCISE_PAGES } from './exercises.ts'
-import type { Mistake } from './mistake.ts'
+import type { SolutionMistake } from './mistake.ts'
 
 interface ResultProps {
   readonly id: string
   /** Undefined until the present solution is checked. */
-  readonly verdict: { readonly mistake: Mistake | undefined } | undefined
+  readonly verdict: { readonly mistake: SolutionMistake | undefined } | undefined
   /** One correct solution, in hex. */
   readonly solution: string | undefined
   readonly onCheck: () => void
@@ -49,7 +49,7 @@ export function Result({ id, verdict, solution, onCheck, onReset, children }: Re
   )
 }
 
-function Hints({ mistake, solution }: { readonly mistake: Mistake; readonly solution: string | undefined }) {
+function Hints({ mistake, solution }: { readonly mistake: SolutionMistake; readonly solution: string | undefined }) {
   const { cause, place, fix } = mistake
   const [step, setStep] = useState(0)
   const hasBytes = fix !== undefined || solution !== undefined

@@ -16,7 +16,7 @@ import { useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts
 import { Legend } from '../../viewer/legend.tsx'
 import { SPEC } from './check.ts'
 import { findResponseMistake, HEAD_BYTES, readResponse } from './check-response.ts'
-import type { Mistake } from './mistake.ts'
+import type { SolutionMistake } from './mistake.ts'
 import { markSolved, MAX_ANSWER_LENGTH, readEntry, saveAnswer } from './progress.ts'
 import { Result } from './result.tsx'
 import type { Stage } from './stages.ts'
@@ -69,7 +69,7 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
   )
   const [view] = useState(() => new PaneView([request], { isEveryField: true, isBoth: false }))
   const [current, setCurrent] = useState(1)
-  const [checked, setChecked] = useState<{ readonly text: string; readonly mistake: Mistake | undefined }>()
+  const [checked, setChecked] = useState<{ readonly text: string; readonly mistake: SolutionMistake | undefined }>()
   useEffect(() => selectionStore.getState().clear, [])
   const check = async (): Promise<void> => {
     const mistake = problem === undefined ? await findResponseMistake(stage, bytes) : { cause: problem }

@@ -4,7 +4,7 @@ import { encodeFrame, frameParts, getApi, listApis, listReleases, plural } from 
 import { currentUrl } from '../../routing/browser-history.ts'
 import { PasteBox } from '../../features/paste/paste-box.tsx'
 import { RecentDocuments } from '../../features/recent/recent-documents.tsx'
-import { takeAndShow } from '../../features/paste/take-pastes.ts'
+import { acceptAndShow } from '../../features/paste/take-pastes.ts'
 import { FileButton } from '../../ui/file-button.tsx'
 import { apiHref, COMPARE_HREF, lessonHref, PASTE_HREF, RELEASES_HREF } from '../../routing/router.ts'
 import { captureHref, SAMPLES } from '../../features/conversation/samples.ts'
@@ -45,7 +45,7 @@ function FirstRequest() {
   )
 }
 
-const BEGINNINGS: readonly {
+const STARTING_POINTS: readonly {
   readonly name: string
   readonly search: string
   readonly title: string
@@ -145,7 +145,7 @@ export default function FrontPage() {
           <li>
             <b>Your own</b>
             <span>Drop a capture (pcap, pcapng) or log segments anywhere on this page.</span>
-            <FileButton variant="line" label="Your capture" onFiles={(files) => void takeAndShow(files)}>
+            <FileButton variant="line" label="Your capture" onFiles={(files) => void acceptAndShow(files)}>
               Choose a capture
             </FileButton>
           </li>
@@ -157,7 +157,7 @@ export default function FrontPage() {
       <section className="front-begin" aria-labelledby="begin">
         <h2 id="begin">Good places to begin</h2>
         <ul>
-          {BEGINNINGS.map(({ name, search, title, why }) => (
+          {STARTING_POINTS.map(({ name, search, title, why }) => (
             <li key={name}>
               <a href={apiHref(name, search)}>
                 <b>{title}</b>

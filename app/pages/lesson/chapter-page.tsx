@@ -8,7 +8,7 @@ import { useFigure } from '../../viewer/fields/figure.tsx'
 import { Legend } from '../../viewer/legend.tsx'
 import { chapterFrame, type Chapter } from './chapters.ts'
 import { FrameText } from './frame-text.tsx'
-import { usePlace } from './use-place.ts'
+import { useAnchor } from './use-place.ts'
 import { RecordingLink } from './recording-link.tsx'
 
 interface ChapterPageProps {
@@ -21,7 +21,7 @@ const FRAME = 'frame'
 
 export function ChapterPage({ visit, chapter }: ChapterPageProps) {
   const { id, lead, recording, side, caption, passages } = chapter
-  const [place, setPlace] = usePlace(visit)
+  const [anchor, setAnchor] = useAnchor(visit)
   // One object for all renders: its rows are kept with it.
   const { frame, opened } = useMemo(() => chapterFrame(chapter), [chapter])
   const edited = { ...opened, [side]: { ...frame, bytes: useFigure(frame).layout.bytes } }
@@ -45,8 +45,8 @@ export function ChapterPage({ visit, chapter }: ChapterPageProps) {
           title={`${frame.api} ${side}`}
           passages={passages}
           heading="h2"
-          selected={place?.path}
-          onSelect={(path) => setPlace(path === undefined ? null : { id: FRAME, side, path })}
+          selected={anchor?.path}
+          onSelect={(path) => setAnchor(path === undefined ? null : { id: FRAME, side, path })}
         />
       </div>
       <p className="lesson-actions">

@@ -15,7 +15,7 @@ export interface Chapter {
   /** Who sent the frame, and why. */
   readonly caption: string
   /** The version of the response, if it differs from that of the request. */
-  readonly answeredIn?: number
+  readonly responseVersion?: number
   readonly passages: readonly Passage[]
 }
 
@@ -30,7 +30,7 @@ export const CHAPTERS: readonly Chapter[] = [
     api: 'ApiVersions',
     version: 99,
     side: 'response',
-    answeredIn: 0,
+    responseVersion: 0,
     caption:
       'A client sent ApiVersions version 99, which no broker supports. This is the response of Apache Kafka 4.4.0.',
     passages: [
@@ -255,7 +255,7 @@ function inVersion(request: RecordedFrame, version: number): RecordedFrame {
 }
 
 /** The frame that a chapter is about, and what its link opens: a request and its response in one version. */
-export function chapterFrame({ recording, api, version, side, answeredIn }: Chapter): {
+export function chapterFrame({ recording, api, version, side, responseVersion }: Chapter): {
   readonly frame: RecordedFrame
   readonly opened: RecordedExchange
 } {
@@ -264,7 +264,7 @@ export function chapterFrame({ recording, api, version, side, answeredIn }: Chap
   )
   if (!exchange) throw new RangeError(`The recording ${recording} has no ${api} v${String(version)}.`)
   const recorded = exchange[side]
-  if (answeredIn === undefined) return { frame: recorded, opened: exchange }
-  const frame = { ...recorded, spec: { ...recorded.spec, version: answeredIn } }
-  return { frame, opened: { request: inVersion(exchange.request, answeredIn), response: frame } }
+  if (responseVersion === undefined) return { frame: recorded, opened: exchange }
+  const frame = { ...recorded, spec: { ...recorded.spec, version: responseVersion } }
+  return { frame, opened: { request: inVersion(exchange.request, responseVersion), response: frame } }
 }

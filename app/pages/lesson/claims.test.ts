@@ -11,8 +11,8 @@ import {
   type Layout,
 } from '../../../codec/index.ts'
 import { fillText } from '../../text/fill-text.ts'
-import { partsOf } from './frame-text.tsx'
-import { TOLD_FRAMES, type ToldFrame } from './told-frames.ts'
+import { splitIntoPassages } from './frame-text.tsx'
+import { EXPLAINED_FRAMES, type ExplainedFrame } from './told-frames.ts'
 
 const PRODUCED = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const FETCHED = 'body.Responses[0].Partitions[0].Records'
@@ -79,9 +79,9 @@ const CLAIMS: Readonly<Record<string, Readonly<Record<string, Readonly<Record<st
   },
 }
 
-const told = (name: string): ToldFrame => TOLD_FRAMES.find((frame) => frame.name === name)!
-const layoutOf = ({ frame }: ToldFrame): Layout => decodeAs(frame.bytes, frame.spec)
-const textOf = (frame: ToldFrame): string =>
+const told = (name: string): ExplainedFrame => EXPLAINED_FRAMES.find((frame) => frame.name === name)!
+const layoutOf = ({ frame }: ExplainedFrame): Layout => decodeAs(frame.bytes, frame.spec)
+const textOf = (frame: ExplainedFrame): string =>
   [...frame.around, ...frame.passages.map(({ text }) => fillText(text, layoutOf(frame)))].join(' ')
 /** The bytes of a row with the rows below it. */
 const hexAt = (layout: Layout, path: string): string => {
@@ -100,8 +100,8 @@ describe.each(Object.entries(CLAIMS))('%s', (name, claims) => {
 })
 
 it('says “as before” only where the bytes are the same', () => {
-  const known = TOLD_FRAMES.flatMap(({ name, frame, passages }) =>
-    partsOf(layoutOf(told(name)), passages).flatMap((parts, i) =>
+  const known = EXPLAINED_FRAMES.flatMap(({ name, frame, passages }) =>
+    splitIntoPassages(layoutOf(told(name)), passages).flatMap((parts, i) =>
       passages[i]!.isKnown === true ? parts.map(({ start, end }) => ({ name, bytes: frame.bytes, start, end })) : [],
     ),
   )
@@ -123,7 +123,7 @@ it('says that the broker changes two fields of a batch, and no others', () => {
 })
 
 it('says in which answers the header has tagged fields', () => {
-  for (const frame of TOLD_FRAMES.filter(({ name }) => name.endsWith('/response')))
+  for (const frame of EXPLAINED_FRAMES.filter(({ name }) => name.endsWith('/response')))
     expect(layoutOf(frame).row('header._tags') >= 0, frame.name).toBe(frame.frame.api !== 'ApiVersions')
 })
 
@@ -148,7 +148,10 @@ it('names the methods of compression and the Kafka that answered', () => {
 })
 
 it('uses Kafka’s terms, and no paraphrases of them', () => {
-  const text = TOLD_FRAMES.flatMap(({ around, passages }) => [...around, ...passages.map(({ text }) => text)]).join(' ')
+  const text = EXPLAINED_FRAMES.flatMap(({ around, passages }) => [
+    ...around,
+    ...passages.map(({ text }) => text),
+  ]).join(' ')
   for (const term of ['big-endian', 'varint', 'string', 'array', 'flexible', 'high watermark', 'coordinator'])
     expect(text).toContain(term)
   expect(text).not.toMatch(/\b(questions?|answers?|writers?|readers?|cut off|a list|a text)\b/)

@@ -24,7 +24,7 @@ function Links({ links }: { readonly links: readonly Link[] }) {
   )
 }
 
-export const Contents = () => (
+export const TableOfContents = () => (
   <nav className="contents" aria-label="Everything to learn">
     <div>
       <h2>Start here</h2>

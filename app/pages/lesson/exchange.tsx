@@ -5,36 +5,45 @@ import { Icon } from '../../ui/icons.tsx'
 import { useFigure } from '../../viewer/fields/figure.tsx'
 import { StripPicture, useStretches } from '../../viewer/grid/strip-picture.tsx'
 import { fillText } from '../../text/fill-text.ts'
-import { FrameText, layoutOf } from './frame-text.tsx'
+import { FrameText, recordedLayout } from './frame-text.tsx'
 import type { RecordedExchange, RecordedFrame } from './recording.ts'
-import type { StoryExchange } from './story.ts'
-import { type Place } from './use-place.ts'
+import type { ExchangeText } from './story.ts'
+import { type LessonAnchor } from './use-place.ts'
 
-interface ExchangeProps extends StoryExchange {
+interface ExchangeItemProps extends ExchangeText {
   readonly number: number
   readonly recorded: RecordedExchange
   readonly isOpen: boolean
   readonly onToggle: () => void
   /** The URL's anchor, if it is in this exchange. */
-  readonly place: Place | null
-  readonly setPlace: (place: Place) => void
+  readonly anchor: LessonAnchor | null
+  readonly setAnchor: (anchor: LessonAnchor) => void
 }
 
-export function Exchange({ id, number, recorded, isOpen, onToggle, place, setPlace, ...story }: ExchangeProps) {
+export function ExchangeItem({
+  id,
+  number,
+  recorded,
+  isOpen,
+  onToggle,
+  anchor,
+  setAnchor,
+  ...text
+}: ExchangeItemProps) {
   const { request, response } = recorded
   const edited = {
     request: { ...request, bytes: useFigure(request).layout.bytes },
     response: { ...response, bytes: useFigure(response).layout.bytes },
   }
-  const client = fillText('{header.clientId}', layoutOf(request)) === 'writer' ? 'producer' : 'consumer'
+  const client = fillText('{header.clientId}', recordedLayout(request)) === 'writer' ? 'producer' : 'consumer'
   const frameText = (side: Side) => (
     <FrameText
       frame={recorded[side]}
       title={side === 'request' ? `${upper(client)} to broker` : `Broker to ${client}`}
-      passages={story[side]}
+      passages={text[side]}
       heading="h3"
-      selected={place?.side === side ? place.path : undefined}
-      onSelect={(path) => setPlace(path === undefined ? { id } : { id, side, path })}
+      selected={anchor?.side === side ? anchor.path : undefined}
+      onSelect={(path) => setAnchor(path === undefined ? { id } : { id, side, path })}
     />
   )
   return (
@@ -45,8 +54,8 @@ export function Exchange({ id, number, recorded, isOpen, onToggle, place, setPla
         <h2>
           <button type="button" aria-expanded={isOpen} onClick={onToggle}>
             <Icon name={isOpen ? 'down' : 'right'} size={12} />
-            <b>{fillText(story.question, layoutOf(request))}</b>{' '}
-            <span>{fillText(story.answer, layoutOf(response))}</span>
+            <b>{fillText(text.requestSummary, recordedLayout(request))}</b>{' '}
+            <span>{fillText(text.responseSummary, recordedLayout(response))}</span>
           </button>
         </h2>
         <span className="exchange-api">
@@ -70,7 +79,7 @@ const upper = (text: string): string => text.charAt(0).toUpperCase() + text.slic
 
 /** Longer frames have longer lines, but not in proportion: all have to fit. */
 function SizedStrip({ frame }: { readonly frame: RecordedFrame }) {
-  const line = useStretches(layoutOf(frame), 20)
+  const line = useStretches(recordedLayout(frame), 20)
   const size = Math.min(4, Math.max(1, Math.round(Math.log2(frame.bytes.length / 16))))
   return (
     <span className="region-strip" data-size={size}>

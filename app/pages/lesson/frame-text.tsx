@@ -12,7 +12,7 @@ import type { RecordedFrame } from './recording.ts'
 import './frame-text.css'
 
 /** The parts of each passage: from its first field up to that of the next one. */
-export function partsOf(layout: Layout, passages: readonly Passage[]): FramePart[][] {
+export function splitIntoPassages(layout: Layout, passages: readonly Passage[]): FramePart[][] {
   const starts = passages.map(({ from }) => {
     const row = layout.row(from)
     // An edit can remove the field, as compression does with records.
@@ -37,7 +37,7 @@ const restOf = (first: FramePart, end: number): FramePart => ({
 const layouts = new WeakMap<RecordedFrame, Layout>()
 
 /** The rows over a recorded frame. */
-export function layoutOf(frame: RecordedFrame): Layout {
+export function recordedLayout(frame: RecordedFrame): Layout {
   const known = layouts.get(frame) ?? decodeAs(frame.bytes, frame.spec)
   layouts.set(frame, known)
   return known
@@ -53,9 +53,9 @@ interface FrameTextProps extends FieldSelection {
 }
 
 export function FrameText({ frame, title, passages, heading: Heading, ...selection }: FrameTextProps) {
-  const recorded = layoutOf(frame)
+  const recorded = recordedLayout(frame)
   const { document, layout, isEdited, reset } = useFigure(frame)
-  const groups = useMemo(() => partsOf(layout, passages), [layout, passages])
+  const groups = useMemo(() => splitIntoPassages(layout, passages), [layout, passages])
   const line = useStretches(layout, 40)
   return (
     <section className="frame-text" aria-label={title.startsWith(`${frame.api} `) ? title : `${title}: ${frame.api}`}>
@@ -64,7 +64,7 @@ export function FrameText({ frame, title, passages, heading: Heading, ...selecti
         <span className="region-strip">
           <StripPicture {...line} />
         </span>
-        <button type="button" title="Save these bytes" onClick={() => save(layout.bytes, fileOf(frame))}>
+        <button type="button" title="Save these bytes" onClick={() => save(layout.bytes, savedFileName(frame))}>
           {plural(layout.bytes.length, 'byte')}
         </button>
       </Heading>
@@ -81,7 +81,7 @@ export function FrameText({ frame, title, passages, heading: Heading, ...selecti
               {...selection}
             />
           </div>
-          {calculation && <CalculationNote {...calculation} file={fileOf(frame)} layout={recorded} />}
+          {calculation && <CalculationNote {...calculation} file={savedFileName(frame)} layout={recorded} />}
         </div>
       ))}
       <p className="frame-edited" data-edited={isEdited || undefined}>
@@ -96,7 +96,7 @@ export function FrameText({ frame, title, passages, heading: Heading, ...selecti
 }
 
 /** The name under which a frame is saved. Another one for each, because a reader keeps them in one folder. */
-const fileOf = ({ exchange, api, spec }: RecordedFrame): string => `${exchange}-${api}-${spec.side}.bin`
+const savedFileName = ({ exchange, api, spec }: RecordedFrame): string => `${exchange}-${api}-${spec.side}.bin`
 
 interface CalculationNoteProps extends Calculation {
   readonly file: string

@@ -4,7 +4,7 @@ import type { Visit } from '../../routing/router.ts'
 import { LEARN_TITLE, LESSONS } from '../../text/lessons.ts'
 import { ChapterPage } from './chapter-page.tsx'
 import { CHAPTERS } from './chapters.ts'
-import { StoryPage } from './story-page.tsx'
+import { ConnectionPage } from './story-page.tsx'
 import './lesson-page.css'
 
 export default function LessonPage({ visit }: { readonly visit: Visit }) {
@@ -16,7 +16,7 @@ export default function LessonPage({ visit }: { readonly visit: Visit }) {
   }, [chapter])
   return (
     <main id="main" className="lesson" tabIndex={-1}>
-      {chapter ? <ChapterPage visit={visit} chapter={chapter} /> : <StoryPage visit={visit} />}
+      {chapter ? <ChapterPage visit={visit} chapter={chapter} /> : <ConnectionPage visit={visit} />}
     </main>
   )
 }

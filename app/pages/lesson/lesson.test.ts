@@ -7,14 +7,14 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { decodeAs, FrameList, getApi, readConversation, type Layout } from '../../../codec/index.ts'
 import { NO_FORMATS } from '../../document/source.ts'
-import { isWhole } from '../../features/share/open-exchange.ts'
+import { isWholeFrame } from '../../features/share/open-exchange.ts'
 import { LESSONS } from '../../text/lessons.ts'
 import { chapterFrame, CHAPTERS } from './chapters.ts'
 import { fillText } from '../../text/fill-text.ts'
-import { partsOf } from './frame-text.tsx'
+import { splitIntoPassages } from './frame-text.tsx'
 import { recordedExchanges, type RecordedFrame } from './recording.ts'
-import { STORY } from './story.ts'
-import { TOLD_FRAMES } from './told-frames.ts'
+import { CONNECTION_TEXT } from './story.ts'
+import { EXPLAINED_FRAMES } from './told-frames.ts'
 
 const story = recordedExchanges('ping')
 const HAS_PYTHON = spawnSync('python3', ['--version']).status === 0
@@ -27,7 +27,7 @@ beforeAll(() => {
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 
-describe.each(TOLD_FRAMES)('$name', ({ frame, passages }) => {
+describe.each(EXPLAINED_FRAMES)('$name', ({ frame, passages }) => {
   it('is a frame without problems', () => {
     expect(layoutOf(frame).problems).toEqual([])
   })
@@ -35,7 +35,7 @@ describe.each(TOLD_FRAMES)('$name', ({ frame, passages }) => {
   it('has words for each byte, and values for all places in them', () => {
     const layout = layoutOf(frame)
     expect(layout.start(layout.row(passages[0]!.from))).toBe(0)
-    for (const parts of partsOf(layout, passages)) expect(parts).not.toHaveLength(0)
+    for (const parts of splitIntoPassages(layout, passages)) expect(parts).not.toHaveLength(0)
     for (const { text } of passages) expect(fillText(text, layout)).not.toMatch(/[{}]|undefined/)
   })
 
@@ -56,8 +56,11 @@ describe.each(TOLD_FRAMES)('$name', ({ frame, passages }) => {
 })
 
 it('tells the whole conversation, and takes all values from it', () => {
-  expect(STORY).toHaveLength(story.length)
-  for (const [i, { question, answer, request, response }] of STORY.entries()) {
+  expect(CONNECTION_TEXT).toHaveLength(story.length)
+  for (const [
+    i,
+    { requestSummary: question, responseSummary: answer, request, response },
+  ] of CONNECTION_TEXT.entries()) {
     expect(fillText(question, layoutOf(story[i]!.request))).not.toContain('{')
     expect(fillText(answer, layoutOf(story[i]!.response))).not.toContain('{')
     for (const text of [question, answer, ...[...request, ...response].map((passage) => passage.text)])
@@ -76,7 +79,8 @@ it('has a chapter for each entry of the list, with at most 300 words and APIs th
 
 it('has frames that open on the page of their API', () => {
   for (const { request, response } of [...story, ...CHAPTERS.map((chapter) => chapterFrame(chapter).opened)]) {
-    for (const frame of [request, response]) expect(isWhole({ ...frame, formats: NO_FORMATS }), frame.api).toBe(true)
+    for (const frame of [request, response])
+      expect(isWholeFrame({ ...frame, formats: NO_FORMATS }), frame.api).toBe(true)
     expect(fillText('{header.correlationId}', layoutOf(response))).toBe(
       fillText('{header.correlationId}', layoutOf(request)),
     )

@@ -4,15 +4,15 @@ import { formatNumber, listApis, utf8Encode } from '../../../codec/index.ts'
 import { apiHref, lessonHref, PASTE_HREF, type Visit } from '../../routing/router.ts'
 import { LEARN_TITLE, LESSONS, CONNECTION_LESSON as LESSON } from '../../text/lessons.ts'
 import { Legend } from '../../viewer/legend.tsx'
-import { Contents } from './contents.tsx'
+import { TableOfContents } from './contents.tsx'
 import { Button } from '../../ui/button.tsx'
 import { save } from '../../ui/save-bytes.ts'
-import { Exchange } from './exchange.tsx'
+import { ExchangeItem } from './exchange.tsx'
 import { fillText } from '../../text/fill-text.ts'
-import { layoutOf } from './frame-text.tsx'
+import { recordedLayout } from './frame-text.tsx'
 import { recordedExchanges } from './recording.ts'
-import { STORY } from './story.ts'
-import { usePlace } from './use-place.ts'
+import { CONNECTION_TEXT } from './story.ts'
+import { useAnchor } from './use-place.ts'
 import { RecordingLink } from './recording-link.tsx'
 
 const SOURCES = import.meta.glob<string>('../../../examples/*.mjs', { query: '?raw', import: 'default', eager: true })
@@ -49,44 +49,44 @@ const BYTES = RECORDED.reduce((sum, { request, response }) => sum + request.byte
 /** The record's value, from the last response. */
 const WORD = fillText(
   '{body.Responses[0].Partitions[0].Records.batch[0].records[0].value}',
-  layoutOf(RECORDED.at(-1)!.response),
+  recordedLayout(RECORDED.at(-1)!.response),
 )
 
 /** What was open when the page was left: it is open again when the reader comes back. */
 let lastOpen: ReadonlySet<string> = new Set()
 
 /** An exchange that is scrolled to begins above this. */
-const TOP = 150
+const SCROLL_TOP_PX = 150
 
 /** The focused exchange if it is visible, otherwise the last one that begins above; -1 before the first. */
 function exchangeInView(): number {
-  const boxes = STORY.map(({ id }) => document.getElementById(id)!)
+  const boxes = CONNECTION_TEXT.map(({ id }) => document.getElementById(id)!)
   const focused = boxes.findIndex((box) => box.contains(document.activeElement))
   const { top = 0, bottom = 0 } = boxes[focused]?.getBoundingClientRect() ?? {}
-  return bottom > TOP && top < innerHeight
+  return bottom > SCROLL_TOP_PX && top < innerHeight
     ? focused
-    : boxes.findLastIndex((box) => box.getBoundingClientRect().top < TOP)
+    : boxes.findLastIndex((box) => box.getBoundingClientRect().top < SCROLL_TOP_PX)
 }
 
-export function StoryPage({ visit }: { readonly visit: Visit }) {
-  const [place, setPlace] = usePlace(visit)
+export function ConnectionPage({ visit }: { readonly visit: Visit }) {
+  const [anchor, setAnchor] = useAnchor(visit)
   const [open, setOpen] = useState(lastOpen)
   useEffect(() => {
     lastOpen = open
   }, [open])
-  const isOpen = (id: string): boolean => open.has(id) || place?.id === id
-  const isAllOpen = STORY.every(({ id }) => isOpen(id))
+  const isOpen = (id: string): boolean => open.has(id) || anchor?.id === id
+  const isAllOpen = CONNECTION_TEXT.every(({ id }) => isOpen(id))
   const toggle = (id: string): void => {
     const next = new Set(open)
     if (isOpen(id)) next.delete(id)
     else next.add(id)
     setOpen(next)
-    setPlace(next.has(id) ? { id } : null)
+    setAnchor(next.has(id) ? { id } : null)
   }
   const step = useEffectEvent((by: number): void => {
-    const next = STORY[Math.min(Math.max(exchangeInView() + by, 0), STORY.length - 1)]!
+    const next = CONNECTION_TEXT[Math.min(Math.max(exchangeInView() + by, 0), CONNECTION_TEXT.length - 1)]!
     setOpen(new Set([...open, next.id]))
-    setPlace({ id: next.id })
+    setAnchor({ id: next.id })
     const element = document.getElementById(next.id)
     element?.querySelector('button')?.focus({ preventScroll: true })
     element?.scrollIntoView({ block: 'start' })
@@ -104,19 +104,19 @@ export function StoryPage({ visit }: { readonly visit: Visit }) {
   return (
     <>
       <h1 tabIndex={-1}>{LEARN_TITLE}</h1>
-      <Contents />
+      <TableOfContents />
       <h2 id="connection">{LESSON.title}</h2>
       <p className="lesson-lead">
         A producer sends the record “{WORD}” to Apache Kafka, and a consumer fetches it. These are all the messages that
-        they exchange with the broker: {STORY.length} requests, {STORY.length} responses, {formatNumber(BYTES)} bytes.
-        Open an exchange, and click a boxed value to edit it.
+        they exchange with the broker: {CONNECTION_TEXT.length} requests, {CONNECTION_TEXT.length} responses,{' '}
+        {formatNumber(BYTES)} bytes. Open an exchange, and click a boxed value to edit it.
       </p>
       <p className="lesson-actions">
         <button
           type="button"
           onClick={() => {
-            setOpen(new Set(isAllOpen ? [] : STORY.map(({ id }) => id)))
-            setPlace(null)
+            setOpen(new Set(isAllOpen ? [] : CONNECTION_TEXT.map(({ id }) => id)))
+            setAnchor(null)
           }}
         >
           {isAllOpen ? 'Close all' : 'Open all'}
@@ -135,18 +135,18 @@ export function StoryPage({ visit }: { readonly visit: Visit }) {
         <span>consumer</span>
       </p>
       <ol className="story">
-        {STORY.map((exchange, i) => (
-          <Exchange
+        {CONNECTION_TEXT.map((exchange, i) => (
+          <ExchangeItem
             key={exchange.id}
             {...exchange}
             number={i + 1}
             recorded={RECORDED[i]!}
             isOpen={isOpen(exchange.id)}
             onToggle={() => toggle(exchange.id)}
-            place={place?.id === exchange.id ? place : null}
-            setPlace={(next) => {
+            anchor={anchor?.id === exchange.id ? anchor : null}
+            setAnchor={(next) => {
               setOpen(new Set([...open, exchange.id]))
-              setPlace(next)
+              setAnchor(next)
             }}
           />
         ))}

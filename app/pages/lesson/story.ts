@@ -19,13 +19,13 @@ export interface Passage {
   readonly isKnown?: boolean
 }
 
-export interface StoryExchange {
+export interface ExchangeText {
   /** Names the exchange in URLs. */
   readonly id: string
   /** Filled from the request. */
-  readonly question: string
+  readonly requestSummary: string
   /** Filled from the response. */
-  readonly answer: string
+  readonly responseSummary: string
   readonly request: readonly Passage[]
   readonly response: readonly Passage[]
 }
@@ -42,7 +42,7 @@ const HEADER: Passage = {
   text: 'The [request header](headers/#request) has the API key, the API version and a [correlation id](glossary/#correlation-id), which the broker echoes in its response. The client id, “{header.clientId}”, appears in logs and quotas; it is a [string](types/#NULLABLE_STRING) with a two-byte length. The last byte counts tagged fields: this request has none.',
 }
 
-const ANSWERED: Passage = {
+const RESPONSE_HEADER: Passage = {
   from: 'size',
   text: 'The size, and the [response header](headers/#response) with correlation id {header.correlationId}. A response does not name its API or version, so the client must remember what it sent.',
 }
@@ -70,11 +70,11 @@ print(hex(crc ^ 0xffffffff))'`,
 
 const TIME = `${PRODUCED}.Records.batch[0].baseTimestamp`
 
-export const STORY: readonly StoryExchange[] = [
+export const CONNECTION_TEXT: readonly ExchangeText[] = [
   {
     id: 'versions-of-the-writer',
-    question: 'Which API versions do you support?',
-    answer: '{body.ApiKeys} APIs, each with a version range.',
+    requestSummary: 'Which API versions do you support?',
+    responseSummary: '{body.ApiKeys} APIs, each with a version range.',
     request: [
       {
         from: 'size',
@@ -95,8 +95,8 @@ export const STORY: readonly StoryExchange[] = [
     ],
     response: [
       {
-        ...ANSWERED,
-        text: `${ANSWERED.text} This header ends here. In the responses of the other APIs below, a count of tagged fields follows.`,
+        ...RESPONSE_HEADER,
+        text: `${RESPONSE_HEADER.text} This header ends here. In the responses of the other APIs below, a count of tagged fields follows.`,
       },
       {
         from: 'body.ErrorCode',
@@ -110,8 +110,9 @@ export const STORY: readonly StoryExchange[] = [
   },
   {
     id: 'leader-for-the-writer',
-    question: 'Which broker leads the partition?',
-    answer: 'Broker {body.Topics[0].Partitions[0].LeaderId}, at {body.Brokers[0].Host}:{body.Brokers[0].Port}.',
+    requestSummary: 'Which broker leads the partition?',
+    responseSummary:
+      'Broker {body.Topics[0].Partitions[0].LeaderId}, at {body.Brokers[0].Host}:{body.Brokers[0].Port}.',
     request: [
       {
         from: 'size',
@@ -143,8 +144,8 @@ export const STORY: readonly StoryExchange[] = [
   },
   {
     id: 'produce',
-    question: `Please store “{${PRODUCED}.${RECORD}.value}”.`,
-    answer: 'Stored, at offset {body.Responses[0].PartitionResponses[0].BaseOffset}.',
+    requestSummary: `Please store “{${PRODUCED}.${RECORD}.value}”.`,
+    responseSummary: 'Stored, at offset {body.Responses[0].PartitionResponses[0].BaseOffset}.',
     request: [
       { from: 'size', text: 'The size and the header.', calculation: SIZE },
       {
@@ -205,8 +206,8 @@ print(time.strftime("%F %T", t))'`,
   },
   {
     id: 'versions-of-the-reader',
-    question: 'Which API versions do you support?',
-    answer: 'The same {body.ApiKeys} APIs.',
+    requestSummary: 'Which API versions do you support?',
+    responseSummary: 'The same {body.ApiKeys} APIs.',
     request: [
       {
         from: 'size',
@@ -225,8 +226,8 @@ print(time.strftime("%F %T", t))'`,
   },
   {
     id: 'leader-for-the-reader',
-    question: 'Which broker leads the partition?',
-    answer: 'Still broker {body.Topics[0].Partitions[0].LeaderId}.',
+    requestSummary: 'Which broker leads the partition?',
+    responseSummary: 'Still broker {body.Topics[0].Partitions[0].LeaderId}.',
     request: [{ from: 'size', text: 'The consumer must find the leader too.' }],
     response: [
       { from: 'size', text: 'The size and the header.' },
@@ -239,8 +240,8 @@ print(time.strftime("%F %T", t))'`,
   },
   {
     id: 'offsets',
-    question: 'Where does the partition begin?',
-    answer: 'At offset {body.Topics[0].Partitions[0].Offset}.',
+    requestSummary: 'Where does the partition begin?',
+    responseSummary: 'At offset {body.Topics[0].Partitions[0].Offset}.',
     request: [
       { from: 'size', text: 'The size and the header.' },
       {
@@ -262,8 +263,8 @@ print(time.strftime("%F %T", t))'`,
   },
   {
     id: 'fetch',
-    question: 'What is stored from there on?',
-    answer: `“{${FETCHED}.${RECORD}.value}”.`,
+    requestSummary: 'What is stored from there on?',
+    responseSummary: `“{${FETCHED}.${RECORD}.value}”.`,
     request: [
       { from: 'size', text: 'The size and the header.' },
       {

@@ -1,9 +1,9 @@
 /** All frames that the lessons explain, with their text, for the tests. */
 import { chapterFrame, CHAPTERS } from './chapters.ts'
 import { recordedExchanges, type RecordedFrame } from './recording.ts'
-import { STORY, type Passage } from './story.ts'
+import { CONNECTION_TEXT, type Passage } from './story.ts'
 
-export interface ToldFrame {
+export interface ExplainedFrame {
   /** `produce/request` in the illustrated connection, or the name of a chapter. */
   readonly name: string
   readonly frame: RecordedFrame
@@ -12,12 +12,12 @@ export interface ToldFrame {
   readonly around: readonly string[]
 }
 
-const story = recordedExchanges('ping')
+const recorded = recordedExchanges('ping')
 
-export const TOLD_FRAMES: readonly ToldFrame[] = [
-  ...STORY.flatMap(({ id, request, response }, i) => [
-    { name: `${id}/request`, frame: story[i]!.request, passages: request, around: [] },
-    { name: `${id}/response`, frame: story[i]!.response, passages: response, around: [] },
+export const EXPLAINED_FRAMES: readonly ExplainedFrame[] = [
+  ...CONNECTION_TEXT.flatMap(({ id, request, response }, i) => [
+    { name: `${id}/request`, frame: recorded[i]!.request, passages: request, around: [] },
+    { name: `${id}/response`, frame: recorded[i]!.response, passages: response, around: [] },
   ]),
   ...CHAPTERS.map((chapter) => ({
     name: chapter.id,

@@ -2,18 +2,19 @@
 import { useEffect, useRef, useState } from 'react'
 import type { Side } from '../../../codec/index.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
-import { replaceAddress, type Visit } from '../../routing/router.ts'
+import { replacePageUrl, type Visit } from '../../routing/router.ts'
 
 /** `#produce/request/body.Acks` in a URL. */
-export interface Place {
+export interface LessonAnchor {
   readonly id: string
   readonly side?: Side
   readonly path?: string
 }
 
-const placeText = ({ id, side, path }: Place): string => [id, side, path].filter((part) => part !== undefined).join('/')
+const formatAnchor = ({ id, side, path }: LessonAnchor): string =>
+  [id, side, path].filter((part) => part !== undefined).join('/')
 
-function placeOf(hash: string): Place | null {
+function parseAnchor(hash: string): LessonAnchor | null {
   // Some programs percent-encode brackets. No other character of an anchor needs encoding.
   const text = hash.replaceAll(/%5b/gi, '[').replaceAll(/%5d/gi, ']')
   const [, id, side, path] = /^#([\w-]+)(?:\/(request|response)\/([\w.[\]-]+))?$/.exec(text) ?? []
@@ -29,18 +30,18 @@ function show(id: string): void {
 }
 
 /** The anchor, and a setter that also updates the URL. It is null at first, as in the prerendered HTML. */
-export function usePlace(visit: Visit): readonly [Place | null, (place: Place | null) => void] {
-  const [place, setPlace] = useState<Place | null>(null)
-  const followed = useRef<Place | null>(null)
+export function useAnchor(visit: Visit): readonly [LessonAnchor | null, (anchor: LessonAnchor | null) => void] {
+  const [anchor, setAnchor] = useState<LessonAnchor | null>(null)
+  const followed = useRef<LessonAnchor | null>(null)
   // After its content is drawn.
   useEffect(() => {
     if (followed.current) show(followed.current.id)
     followed.current = null
-  }, [place])
+  }, [anchor])
   useEffect(() => {
     const follow = (): void => {
-      const next = placeOf(currentUrl().hash)
-      setPlace(next)
+      const next = parseAnchor(currentUrl().hash)
+      setAnchor(next)
       followed.current = next
     }
     follow()
@@ -48,10 +49,10 @@ export function usePlace(visit: Visit): readonly [Place | null, (place: Place | 
     return () => removeEventListener('hashchange', follow)
   }, [])
   return [
-    place,
+    anchor,
     (next) => {
-      setPlace(next)
-      replaceAddress(visit, currentUrl().search, next ? placeText(next) : '')
+      setAnchor(next)
+      replacePageUrl(visit, currentUrl().search, next ? formatAnchor(next) : '')
     },
   ]
 }

@@ -1,5 +1,5 @@
 /** The usual cause of each error code. */
-import type { ErrorPlace } from '../../features/search/error-places.ts'
+import type { ErrorOccurrence } from '../../features/search/error-places.ts'
 
 /** For errors that no API's help explains, or whose first API is not the typical one. */
 const CAUSES: Readonly<Record<string, string>> = {
@@ -54,8 +54,8 @@ const CAUSES: Readonly<Record<string, string>> = {
     'An instance with the old application code joins after the group has moved to a new topology (KIP-1071).',
 }
 
-export function describeCause(error: string, places: readonly ErrorPlace[]): string | undefined {
+export function describeCause(error: string, occurrences: readonly ErrorOccurrence[]): string | undefined {
   if (error in CAUSES) return `Usual cause: ${CAUSES[error]!}`
-  const usual = places.find(({ why }) => why !== undefined)
+  const usual = occurrences.find(({ why }) => why !== undefined)
   return usual && `Usual cause in ${usual.api.name}: ${usual.why!}`
 }

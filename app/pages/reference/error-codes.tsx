@@ -1,6 +1,6 @@
 /** All error codes: what each means, and APIs that return it. */
 import { BROKER_RULES, type MeaningValue, shortenList } from '../../../codec/index.ts'
-import { placesOf } from '../../features/search/error-places.ts'
+import { findOccurrences } from '../../features/search/error-places.ts'
 import type { SearchIndex } from '../../features/search/search-index.ts'
 import { ExplainedIn } from '../../text/explained-in.tsx'
 import { linkKips } from '../../text/kip-links.tsx'
@@ -78,8 +78,8 @@ export function ErrorCodes(index: SearchIndex) {
 function ErrorEntries({ errors, fields }: SearchIndex) {
   return errors.map(([code, meaning]) => {
     const { name, about, retriable, formerly } = meaning
-    const places = placesOf(name, fields)
-    const cause = describeCause(name, places)
+    const occurrences = findOccurrences(name, fields)
+    const cause = describeCause(name, occurrences)
     return (
       <Entry key={code} page="errors" id={name} title={`${code} ${name}`}>
         <p>
@@ -91,10 +91,10 @@ function ErrorEntries({ errors, fields }: SearchIndex) {
         <p className="reference-links">
           {code <= 0
             ? 'Any response with an error code can have it.'
-            : places.length > 0
+            : occurrences.length > 0
               ? 'Known to occur in:'
               : 'No API of Kafka 4.4 is known to put it on the wire.'}
-          {places.map(({ api, href }) => (
+          {occurrences.map(({ api, href }) => (
             <a key={api.apiKey} href={href}>
               {api.name}
             </a>

@@ -43,7 +43,7 @@ export async function loadReferencePage(): Promise<ComponentType<{ readonly visi
   return ({ visit }) => (
     <Article<ArticleInfo> visit={visit} section="reference" articles={REFERENCE} subpages={API_ARTICLES}>
       {({ id, title, about }) => {
-        if (id.startsWith('apis/')) return <ApiReference api={getApi(title)!} words={index.words} />
+        if (id.startsWith('apis/')) return <ApiReference api={getApi(title)!} descriptions={index.descriptions} />
         const Content = CONTENTS[id as keyof typeof CONTENTS]
         return (
           <div className="prose">
@@ -96,9 +96,9 @@ function WireTypes() {
   )
 }
 
-function Kips({ words }: SearchIndex) {
+function Kips({ descriptions }: SearchIndex) {
   const added = listApis().flatMap(({ name }) => {
-    const { kip, summary = '' } = words.api(name)
+    const { kip, summary = '' } = descriptions.api(name)
     return kip === undefined ? [] : [{ kip, name, href: apiHref(name), about: `New API. ${summary}` }]
   })
   const changed = KIPS.map((kip) => ({ ...kip, name: `${kip.api} v${kip.version}`, href: exampleHref(kip) }))

@@ -9,7 +9,7 @@ import {
   loadWords,
 } from '../../../codec/index.ts'
 import { defaultVersion } from '../../routing/route-of.ts'
-import { placesOf } from '../../features/search/error-places.ts'
+import { findOccurrences } from '../../features/search/error-places.ts'
 import { loadIndex } from '../../features/search/search-index.ts'
 import { searchAll } from '../../features/search/search-all.ts'
 import { KIPS } from '../../features/search/kips.ts'
@@ -105,7 +105,7 @@ it.each([
 
 it('has a usual cause for every error', async () => {
   const { errors, fields } = await loadIndex()
-  const without = errors.filter(([, { name }]) => describeCause(name, placesOf(name, fields)) === undefined)
+  const without = errors.filter(([, { name }]) => describeCause(name, findOccurrences(name, fields)) === undefined)
   expect(without.map(([code]) => code)).toEqual([0])
 })
 

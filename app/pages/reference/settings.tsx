@@ -81,7 +81,7 @@ function FilledFields({ name, index }: { readonly name: string; readonly index: 
           <a href={exampleHref({ api, path, version: defaultVersion(getApi(api)!) })}>
             {part === 'header' ? 'Every request header' : api}: {names.slice(-2).join('.')}
           </a>
-          . {linkKips(OTHER_SETTINGS[name] ?? index.words.field(`${api}Request`, names))}
+          . {linkKips(OTHER_SETTINGS[name] ?? index.descriptions.field(`${api}Request`, names))}
         </p>
       )
     })

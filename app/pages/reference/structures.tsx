@@ -17,7 +17,7 @@ import {
 } from '../../../codec/index.ts'
 import { Prose } from '../../features/article/prose.tsx'
 import { apiHref, lessonHref } from '../../routing/router.ts'
-import { BATCH, exampleHref, PRODUCE, RECORD } from '../../features/search/ideas.ts'
+import { BATCH_PATH, exampleHref, PRODUCE, RECORD_PATH } from '../../features/search/ideas.ts'
 import { linkKips } from '../../text/kip-links.tsx'
 import { describeNode } from '../../text/schema-location.ts'
 import { WIRE_TYPES } from '../../text/reference/wire-types.ts'
@@ -55,7 +55,7 @@ const HEADERS = {
   },
 }
 
-export function Headers({ words }: { readonly words: Words }) {
+export function Headers({ descriptions }: { readonly descriptions: Words }) {
   return (
     <>
       <p>
@@ -69,7 +69,7 @@ export function Headers({ words }: { readonly words: Words }) {
           labelHeaderField(name),
           linkType(nullableVersions ? `nullable_${type}` : type),
           formatVersions(versions),
-          linkKips(words.field(message, [name])),
+          linkKips(descriptions.field(message, [name])),
         ])
         const tags = ['tagged_fields', linkType('TAG_BUFFER'), formatVersions(flexibleVersions), 'Usually empty: 00.']
         return (
@@ -105,7 +105,7 @@ const ATTRIBUTES = [
   ['7–15', 'Unused.'],
 ]
 
-export function RecordBatch({ words }: { readonly words: Words }) {
+export function RecordBatch({ descriptions }: { readonly descriptions: Words }) {
   const layout = decodeFrame(exampleFrame(getApi(PRODUCE.api)!, 'request', PRODUCE.version), { side: 'request' })
   const header = [...Array(layout.rowCount).keys()].find((row) => layout.path(row).endsWith('.headers[0]'))!
   const tableOf = (parent: number) => (
@@ -130,7 +130,7 @@ export function RecordBatch({ words }: { readonly words: Words }) {
               </code>
               {labelValue(layout, row).text}
             </Fragment>,
-            linkKips(describeNode(layout, row, words)),
+            linkKips(describeNode(layout, row, descriptions)),
           ]
         })}
     />
@@ -147,14 +147,14 @@ export function RecordBatch({ words }: { readonly words: Words }) {
         <p>
           These 61 bytes are never compressed. The records follow, compressed together if the attributes name a codec.
         </p>
-        {tableOf(layout.row(BATCH))}
+        {tableOf(layout.row(BATCH_PATH))}
       </Entry>
       <Entry page="record-batch" id="attributes" title="Attributes">
         <Table columns={['Bits', 'Meaning']} rows={ATTRIBUTES.map(([bits, meaning]) => [bits, linkKips(meaning)])} />
       </Entry>
       <Entry page="record-batch" id="record" title="Record">
         <p>Its fields vary in size, so the byte positions are those of the example. Its headers come last.</p>
-        {tableOf(layout.row(RECORD))}
+        {tableOf(layout.row(RECORD_PATH))}
       </Entry>
       <Entry page="record-batch" id="record-header" title="Record header">
         {tableOf(header)}

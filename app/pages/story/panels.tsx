@@ -11,7 +11,7 @@ import {
 } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { Prose } from '../../features/article/prose.tsx'
-import { isWhole, openExchange } from '../../features/share/open-exchange.ts'
+import { isWholeFrame, openExchange } from '../../features/share/open-exchange.ts'
 import { OpenLink } from '../../features/share/open-link.tsx'
 import { lessonHref } from '../../routing/router.ts'
 import type { ShowSource } from '../../features/state/state-value.tsx'
@@ -114,11 +114,11 @@ const sourceOf = ({ base64, spec, formats }: RecordedFrame) => ({
 /** Opens the frame that a value of the state comes from, at its field. */
 export const showSourceIn =
   ({ sources }: ResolvedVariant): ShowSource =>
-  (frame, path, place) => {
+  (frame, path, batch) => {
     const stored = sources[frame]
     const source = stored && sourceOf(stored)
-    if (source && isWhole(source))
-      openExchange(source, undefined, place ? stored.records[place.batchStart]?.[place.index] : path)
+    if (source && isWholeFrame(source))
+      openExchange(source, undefined, batch ? stored.records[batch.batchStart]?.[batch.index] : path)
   }
 
 const partsAt = (layout: Layout, paths: readonly string[]) =>

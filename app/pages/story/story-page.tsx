@@ -3,7 +3,7 @@ import { type ComponentType, useEffect } from 'react'
 import loaders from 'virtual:story-loaders'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { routeOf } from '../../routing/route-of.ts'
-import { lessonHref, type Visit, wholeAddress } from '../../routing/router.ts'
+import { lessonHref, type Visit, absoluteUrl } from '../../routing/router.ts'
 import { STORIES } from '../../text/stories.ts'
 import { asPage, lazyPart } from '../../ui/lazy-part.tsx'
 import type { ResolvedVariant } from './resolved.ts'
@@ -36,8 +36,7 @@ function StoryPage({ visit: { route } }: { readonly visit: Visit }) {
   useEffect(() => {
     const { hash } = currentUrl()
     const chapter = MOVED_CHAPTERS[story]
-    if (chapter !== undefined && /^#frame(?:\/|$)/.test(hash))
-      location.replace(wholeAddress(lessonHref(chapter) + hash))
+    if (chapter !== undefined && /^#frame(?:\/|$)/.test(hash)) location.replace(absoluteUrl(lessonHref(chapter) + hash))
   }, [story])
   const found = findVariant(story, variant)
   return found ? <found.View /> : asPage('There is no such story.')

@@ -27,7 +27,7 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
   const side = useRef<HTMLDivElement>(null)
   const anchors = ['intro', ...steps.map(({ id }) => id), 'end']
   const titles = ['Introduction', ...steps.map(({ title }, i) => `Step ${i + 1}: ${title}`), 'Summary']
-  const { isTakenOver, at, isPresenting, go, linkTo, present } = useStepping(info.href, anchors, (index) => {
+  const { isHydrated, at, isPresenting, go, linkTo, present } = useStepping(info.href, anchors, (index) => {
     const text = document.getElementById(anchors[index]!)?.querySelector('.story-tell p')?.textContent ?? ''
     announce(`${titles[index]!}. ${text}`)
     // The panel that has the focus is about to be hidden.
@@ -39,9 +39,9 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
     document.title = [steps[at - 1]?.title, info.title, 'Wirescope'].filter(Boolean).join(' · ')
   }, [steps, at, info])
   // Without JavaScript, the values are no buttons.
-  const showSource = useMemo(() => (isTakenOver ? showSourceIn(variant) : undefined), [isTakenOver, variant])
+  const showSource = useMemo(() => (isHydrated ? showSourceIn(variant) : undefined), [isHydrated, variant])
   const captureHref = storyCaptureHref(recording)
-  const classes = ['story-page', isTakenOver && 'is-live', isPresenting && 'is-presenting']
+  const classes = ['story-page', isHydrated && 'is-live', isPresenting && 'is-presenting']
   return (
     <main id="main" className={classes.filter(Boolean).join(' ')} tabIndex={-1}>
       <header className="story-head">

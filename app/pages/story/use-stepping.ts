@@ -14,7 +14,7 @@ export type LinkTo = (index: number) => { readonly href: string; readonly onClic
 
 /** `anchors` are those of the introduction, the steps and the ending. */
 export function useStepping(href: string, anchors: readonly string[], onStep: (index: number) => void) {
-  const isTakenOver = useIsHydrated()
+  const isHydrated = useIsHydrated()
   // Back and Forward begin a new visit, which reads the URL again.
   const readPlace = (): number => Math.max(0, anchors.indexOf(currentUrl().hash.slice(1)))
   const [chosen, setChosen] = useState(readPlace)
@@ -68,5 +68,5 @@ export function useStepping(href: string, anchors: readonly string[], onStep: (i
     }
   }, [])
 
-  return { isTakenOver, at: isTakenOver ? chosen : 0, isPresenting: isTakenOver && isPresenting, go, linkTo, present }
+  return { isHydrated, at: isHydrated ? chosen : 0, isPresenting: isHydrated && isPresenting, go, linkTo, present }
 }

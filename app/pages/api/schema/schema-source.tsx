@@ -56,15 +56,15 @@ interface SchemaSourceProps {
 export function SchemaSource({ schema, side }: SchemaSourceProps) {
   const document = useExchange()[side]
   const version = useVersion()
-  const words = useDescriptions()
+  const descriptions = useDescriptions()
   const layout = useDocument(document, (state) => state.layout)
   const selected = useSelection((state) => (state.selected?.document === document.id ? state.selected.path : null))
   const list = useRef<HTMLDivElement>(null)
-  const [said, setSaid] = useState('')
+  const [status, setStatus] = useState('')
 
   const about = useMemo(
-    () => (words === null ? undefined : (path: readonly string[]) => words.field(schema.name, path)),
-    [words, schema],
+    () => (descriptions === null ? undefined : (path: readonly string[]) => descriptions.field(schema.name, path)),
+    [descriptions, schema],
   )
   const lines = useMemo(() => schemaLines(schema, version, about), [schema, version, about])
   const chosen = useMemo(() => {
@@ -77,7 +77,7 @@ export function SchemaSource({ schema, side }: SchemaSourceProps) {
     const now = document.store.getState().layout
     const row = rowOfField(now, path)
     if (row >= 0) selectionStore.getState().select(document.id, now.path(row), 'schema')
-    setSaid(
+    setStatus(
       row >= 0 ? '' : present ? `${path.join('.')} is not in these bytes` : `${path.join('.')} is not in v${version}`,
     )
   }
@@ -94,7 +94,7 @@ export function SchemaSource({ schema, side }: SchemaSourceProps) {
   return (
     <div className="schema-source">
       <div className="schema-tools">
-        <span role="status">{said}</span>
+        <span role="status">{status}</span>
         <button type="button" onClick={() => void copyAndSay('The schema', schemaToJson(schema, about))}>
           Copy schema
         </button>
@@ -102,10 +102,10 @@ export function SchemaSource({ schema, side }: SchemaSourceProps) {
       <div ref={list} className="schema-lines" onKeyDown={walk}>
         {lines.map(({ text, path, present }, i) => {
           const indent = { '--indent': text.search(/\S/) } as CSSProperties
-          const look = `schema-line${present ? '' : ' is-absent'}`
+          const className = `schema-line${present ? '' : ' is-absent'}`
           if (path === null || !isField(text, path))
             return (
-              <div key={i} className={look} style={indent}>
+              <div key={i} className={className} style={indent}>
                 {text.trimStart()}
               </div>
             )
@@ -113,7 +113,7 @@ export function SchemaSource({ schema, side }: SchemaSourceProps) {
             <button
               key={i}
               type="button"
-              className={look}
+              className={className}
               style={indent}
               tabIndex={i === (tabStop < 0 ? firstField : tabStop) ? 0 : -1}
               aria-current={path.join('.') === chosen ? 'true' : undefined}

@@ -9,17 +9,17 @@ import {
   useConversation,
   useConversationState,
 } from '../../../features/conversation/conversation-store.ts'
-import { keepFiles } from '../../../features/conversation/kept-files.ts'
+import { storeFiles } from '../../../features/conversation/kept-files.ts'
 import { defaultTab, openFiles } from '../../../features/conversation/open-files.ts'
-import { replaceAddress, type Visit } from '../../../routing/router.ts'
+import { replacePageUrl, type Visit } from '../../../routing/router.ts'
 import type { ShowSource } from '../../../features/state/state-value.tsx'
 import { Splitter } from '../../../ui/splitter.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { Chips, ConversationList, type TabProps } from './conversation-list.tsx'
 import { focusList, isPageKey } from './conversation-rows.tsx'
 import { ExchangeView } from './exchange-view.tsx'
-import { openAddressed } from './open-addressed.ts'
-import { take } from '../../../features/paste/take.ts'
+import { openFromUrl } from './open-addressed.ts'
+import { acceptInput } from '../../../features/paste/take.ts'
 import { FileButton } from '../../../ui/file-button.tsx'
 import { FileHead } from './file-head.tsx'
 import { FILTER_FIELD } from './filter-field.tsx'
@@ -64,7 +64,7 @@ function MissingFile() {
       <FileButton
         variant="solid"
         label="The file of the conversation"
-        onFiles={(files) => void take(files).then((isPaste) => isPaste && openFiles(files))}
+        onFiles={(files) => void acceptInput(files).then((isPaste) => isPaste && openFiles(files))}
       >
         Choose the file
       </FileButton>
@@ -119,17 +119,17 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
     if (document.activeElement === document.body) focusList()
   }, [tab])
   useEffect(() => {
-    void openAddressed(visit).then((isThere) => {
+    void openFromUrl(visit).then((isThere) => {
       setMissing(!isThere)
       if (isThere) setOpened(visit)
     })
   }, [visit])
-  useEffect(() => followAddress(visit), [visit])
+  useEffect(() => syncUrl(visit), [visit])
   useEffect(() => listenForKeys(), [])
   const isDone = state?.phase === 'done'
   useEffect(() => {
     const { state: now } = captureConversation.store.getState()
-    if (opened === visit && isDone && now) keepFiles(visit.document, now)
+    if (opened === visit && isDone && now) storeFiles(visit.document, now)
   }, [visit, opened, isDone])
   const name = state?.name
   useEffect(() => {
@@ -227,7 +227,7 @@ function CaptureSequence({ state, onOpen }: TabProps) {
 }
 
 /** Writes tab, filter, followed subject and selection into the URL. */
-function followAddress(visit: Visit): () => void {
+function syncUrl(visit: Visit): () => void {
   return captureConversation.store.subscribe(
     ({ files, isLive, filter, state, selected, tab, follow, step }, before) => {
       if (
@@ -251,7 +251,7 @@ function followAddress(visit: Visit): () => void {
             : String(tab === 'sequence' && step?.exchange === selected ? step.frame : selected),
         )
         set('tab', tab === defaultTab(search) ? '' : tab)
-        replaceAddress(visit, search.toString().replace(/\b(live|serve)=/, '$1'), currentUrl().hash)
+        replacePageUrl(visit, search.toString().replace(/\b(live|serve)=/, '$1'), currentUrl().hash)
       }
       if (state && before.state && state.filter !== before.state.filter) captureConversation.showSelected()
     },

@@ -7,7 +7,7 @@ import { Menu, MenuContent, type MenuLabels } from '../../../ui/menu.tsx'
 import type { ConversationState, Counted } from '../../../workers/conversation/types.ts'
 import { FirstFrames } from '../live/first-frames.tsx'
 import { ConversationRows, focusList } from './conversation-rows.tsx'
-import { ListMap } from './list-map.tsx'
+import { Minimap } from './list-map.tsx'
 
 const FILTERS: readonly { readonly filter: Counted; readonly label: string; readonly hint?: string }[] = [
   { filter: 'retry', label: 'Retries', hint: 'after an error or no response' },
@@ -20,7 +20,7 @@ const FILTERS: readonly { readonly filter: Counted; readonly label: string; read
   { filter: 'session', label: 'Fetch sessions' },
 ]
 
-const WORDS: readonly (readonly [string, string])[] = [
+const EXAMPLES: readonly (readonly [string, string])[] = [
   ['Fetch v11', 'an API, a version'],
   ['topic:orders', 'also group: client: broker: error: connection: id:'],
   ['latency>100ms', 'also size>1MB and time>2s'],
@@ -29,12 +29,12 @@ const WORDS: readonly (readonly [string, string])[] = [
 ]
 
 /** Filters that do not fit beside the field, and what can be written in it. */
-function FilterMenu(words: MenuLabels) {
+function FilterMenu(labels: MenuLabels) {
   const conversation = useConversation()
   const counts = useConversationState((state) => state.state?.counts)
   return (
     <MenuContent
-      {...words}
+      {...labels}
       groups={[
         {
           items: FILTERS.map(({ filter, label, hint }) => ({
@@ -45,7 +45,7 @@ function FilterMenu(words: MenuLabels) {
         },
         {
           title: 'Examples',
-          items: WORDS.map(([label, hint]) => ({ label, hint, onSelect: () => conversation.filter(label) })),
+          items: EXAMPLES.map(([label, hint]) => ({ label, hint, onSelect: () => conversation.filter(label) })),
         },
       ]}
     />
@@ -79,8 +79,8 @@ export function ConversationList({ state, onOpen }: TabProps) {
       </div>
       <div className="exchange-body" data-filter={state.filter}>
         <ConversationRows filter={state.filter} moved={state.moved} count={rows} {...{ onScroll, onOpen, tap }} />
-        <ListMap count={rows} {...view} onGo={(row) => conversation.store.setState({ wanted: { row, frame: -1 } })} />
-        {rows === 0 && <Nothing state={state} />}
+        <Minimap count={rows} {...view} onGo={(row) => conversation.store.setState({ wanted: { row, frame: -1 } })} />
+        {rows === 0 && <EmptyListNote state={state} />}
       </div>
     </section>
   )
@@ -128,7 +128,7 @@ export function Chips({ state }: { readonly state: ConversationState }) {
 }
 
 /** What the list says when it has no row. */
-export function Nothing({ state }: { readonly state: ConversationState }) {
+export function EmptyListNote({ state }: { readonly state: ConversationState }) {
   const conversation = useConversation()
   const { phase, filter, isFiltering, tap } = state
   if (phase === 'reading' || isFiltering) return null

@@ -6,11 +6,11 @@ import { isOverlayOpen } from '../../../ui/overlay.ts'
 import { VirtualList } from '../../../ui/virtual-list.tsx'
 import type { ConversationRow, ExchangeRow, TapState } from '../../../workers/conversation/types.ts'
 import { NewRows } from '../live/new-rows.tsx'
-import { timeText } from './row-words.ts'
+import { formatCaptureTime } from './row-words.ts'
 
 export const ROW_HEIGHT = 26
 /** Rows loaded above and below the visible ones. */
-const AROUND = 9
+const OVERSCAN_ROWS = 9
 
 interface ConversationRowsProps {
   /** When it changes, the list scrolls to the top. */
@@ -33,18 +33,18 @@ export function ConversationRows({ filter, count, moved, tap, onScroll, onOpen, 
   const rows = useConversationState((state) => state.rows)
   const selected = useConversationState((state) => state.selected)
   const wanted = useConversationState((state) => state.wanted)
-  const looked = useRef({ from: 0, to: 0, isEnd: false })
+  const requested = useRef({ from: 0, to: 0, isEnd: false })
   const onView = (first: number, visible: number, isEnd: boolean): void => {
     onScroll?.(first, visible)
-    const { from: start, to: end } = looked.current
-    const isThere = start <= Math.max(0, first - AROUND / 3) && end >= first + visible + AROUND / 3
-    if (isEnd === looked.current.isEnd && (isEnd ? end >= visible : isThere)) return
-    looked.current = isEnd
-      ? { from: 0, to: Math.ceil(visible) + AROUND, isEnd }
-      : { from: Math.max(0, Math.floor(first) - AROUND), to: Math.ceil(first + visible) + AROUND, isEnd }
-    conversation.look(looked.current.from, looked.current.to, isEnd)
+    const { from: start, to: end } = requested.current
+    const isThere = start <= Math.max(0, first - OVERSCAN_ROWS / 3) && end >= first + visible + OVERSCAN_ROWS / 3
+    if (isEnd === requested.current.isEnd && (isEnd ? end >= visible : isThere)) return
+    requested.current = isEnd
+      ? { from: 0, to: Math.ceil(visible) + OVERSCAN_ROWS, isEnd }
+      : { from: Math.max(0, Math.floor(first) - OVERSCAN_ROWS), to: Math.ceil(first + visible) + OVERSCAN_ROWS, isEnd }
+    conversation.watchRows(requested.current.from, requested.current.to, isEnd)
   }
-  useEffect(() => () => conversation.look(0, 0), [conversation])
+  useEffect(() => () => conversation.watchRows(0, 0), [conversation])
   const isDrawn = rows.some((row) => row.kind === 'exchange' && row.frame === selected)
   return (
     <VirtualList
@@ -109,16 +109,16 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
   if (row.kind !== 'exchange')
     return (
       <div {...common} {...position} role="option" aria-disabled="true" aria-selected="false">
-        <span className="exchange-time">{timeText(row.time)}</span>
+        <span className="exchange-time">{formatCaptureTime(row.time)}</span>
         <span className="exchange-between" title={row.text}>
           <b>{visibleText(row.title)}</b> {visibleText(row.text)}
         </span>
       </div>
     )
-  const { frame, client, broker, version, about, errors, notes, marks, sizes, outcome: answer } = row
+  const { frame, client, broker, version, about, errors, notes, marks, sizes, outcome } = row
   const isUsual = row.isUsual && row.fault === undefined
   const error =
-    row.fault ?? (FAILURES.includes(answer) ? OUTCOME_LABELS[answer] : errors.map(({ name }) => name).join(', '))
+    row.fault ?? (FAILURES.includes(outcome) ? OUTCOME_LABELS[outcome] : errors.map(({ name }) => name).join(', '))
   return (
     <div
       {...common}
@@ -135,7 +135,7 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
         onOpen()
       }}
     >
-      <span className="exchange-time">{timeText(row.time)}</span>
+      <span className="exchange-time">{formatCaptureTime(row.time)}</span>
       <ClientName name={client} />
       <span className="exchange-broker">{visibleText(row.brokerName)}</span>
       <span className="exchange-api">
@@ -163,9 +163,9 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
   )
 })
 
-function Latency({ outcome: answer, latency, wait }: Pick<ExchangeRow, 'outcome' | 'latency' | 'wait'>) {
-  if (answer !== 'answered' || latency === undefined)
-    return <span className="exchange-latency is-wait">{!FAILURES.includes(answer) && OUTCOME_LABELS[answer]}</span>
+function Latency({ outcome, latency, wait }: Pick<ExchangeRow, 'outcome' | 'latency' | 'wait'>) {
+  if (outcome !== 'answered' || latency === undefined)
+    return <span className="exchange-latency is-wait">{!FAILURES.includes(outcome) && OUTCOME_LABELS[outcome]}</span>
   if (wait === 'waits' || wait === 'queued')
     return (
       <span className="exchange-latency is-wait">
@@ -175,16 +175,16 @@ function Latency({ outcome: answer, latency, wait }: Pick<ExchangeRow, 'outcome'
   return <span className={`exchange-latency${wait === 'slow' ? ' is-slow' : ''}`}>{formatDuration(latency)}</span>
 }
 
-const KEPT_END = 8
+const NAME_TAIL_LENGTH = 8
 
 /** Truncated in the middle, because the ids of one application differ at their end. */
 function ClientName({ name }: { readonly name: string }) {
   const letters = Array.from(visibleText(name))
-  if (letters.length <= KEPT_END + 6) return <span className="exchange-client">{letters.join('')}</span>
+  if (letters.length <= NAME_TAIL_LENGTH + 6) return <span className="exchange-client">{letters.join('')}</span>
   return (
     <span className="exchange-client is-long">
-      <span>{letters.slice(0, -KEPT_END).join('')}</span>
-      {letters.slice(-KEPT_END).join('')}
+      <span>{letters.slice(0, -NAME_TAIL_LENGTH).join('')}</span>
+      {letters.slice(-NAME_TAIL_LENGTH).join('')}
     </span>
   )
 }

@@ -17,7 +17,7 @@ import {
   useConversation,
   useConversationState,
 } from '../../../features/conversation/conversation-store.ts'
-import { isWhole, openExchange } from '../../../features/share/open-exchange.ts'
+import { isWholeFrame, openExchange } from '../../../features/share/open-exchange.ts'
 import { usePageCommands } from '../../../routing/page-commands.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { revealRecord } from '../../../viewer/values/reveal-record.ts'
@@ -101,9 +101,9 @@ function ExchangeHead({ exchange, shown, onBack }: ExchangeHeadProps) {
   const id = (request ?? response)?.correlationId
   const open = (): void => {
     const [frame, partner] = shown.map(({ document }) => document.store.getState())
-    if (frame && isWhole(frame)) openExchange(frame, partner)
+    if (frame && isWholeFrame(frame)) openExchange(frame, partner)
   }
-  const canOpen = useDocument(shown[0]!.document, isWhole)
+  const canOpen = useDocument(shown[0]!.document, isWholeFrame)
   return (
     <header className="exchange-head">
       <IconButton className="exchange-back" icon="left" label="Back to the list" onClick={onBack} />

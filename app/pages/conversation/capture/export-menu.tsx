@@ -19,7 +19,7 @@ const FORMS: readonly {
   { form: 'raw', end: 'bin', label: 'Raw frames', hint: 'the bytes of complete frames, concatenated' },
 ]
 
-export function ExportMenu(words: MenuLabels) {
+export function ExportMenu(labels: MenuLabels) {
   const conversation = useConversation()
   const state = useConversationState((open) => open.state)
   const selected = useConversationState((open) => open.selected)
@@ -50,7 +50,7 @@ export function ExportMenu(words: MenuLabels) {
     }))
   return (
     <MenuContent
-      {...words}
+      {...labels}
       {...(mayHaveSecrets && {
         subject: { title: 'Secrets', value: secrets, options: SECRET_CHOICES, onChange: setSecrets },
       })}

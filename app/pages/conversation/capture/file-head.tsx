@@ -6,11 +6,11 @@ import { FRONT_HREF, navigate } from '../../../routing/router.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { focusList } from './conversation-rows.tsx'
-import { take } from '../../../features/paste/take.ts'
+import { acceptInput } from '../../../features/paste/take.ts'
 import { FileButton } from '../../../ui/file-button.tsx'
 import { warn } from '../../../ui/messages.ts'
 import { FilterField } from './filter-field.tsx'
-import { Remarks, SaveMenu } from './head-parts.tsx'
+import { CoverageNotes, SaveMenu } from './head-parts.tsx'
 import { TopicNamesNote } from './topic-names-note.tsx'
 
 const refuse = (): void =>
@@ -27,7 +27,7 @@ function EncryptedNote({ count }: { readonly count: number }) {
       <FileButton
         variant="line"
         label="TLS key log"
-        onFiles={(files) => void take(files, refuse, { setText: refuse, setFile: refuse })}
+        onFiles={(files) => void acceptInput(files, refuse, { setText: refuse, setFile: refuse })}
       >
         Add key log
       </FileButton>
@@ -101,7 +101,7 @@ export function FileHead({ state }: { readonly state: ConversationState }) {
       )}
       {withoutKey > 0 && <EncryptedNote count={withoutKey} />}
       {(phase === 'done' || phase === 'stopped') && <TopicNamesNote unnamed={state.unnamedTopics} />}
-      {!isReading && <Remarks state={state} isOpen={exchanges === 0} />}
+      {!isReading && <CoverageNotes state={state} isOpen={exchanges === 0} />}
       {(hasSecrets || hasKeys) && phase === 'done' && (
         <p className="list-note">
           Not added to recent documents: it holds {hasKeys ? 'session keys' : 'a password or a token'}

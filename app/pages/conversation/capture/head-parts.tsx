@@ -7,7 +7,7 @@ import { ExportMenu } from './export-menu.tsx'
 export const SaveMenu = () => <Menu label="Save" name="Save exchanges" Open={ExportMenu} />
 
 /** What the results rest on. The counts are always shown, and the details fold. */
-export function Remarks({ state, isOpen }: { readonly state: ConversationState; readonly isOpen?: boolean }) {
+export function CoverageNotes({ state, isOpen }: { readonly state: ConversationState; readonly isOpen?: boolean }) {
   const counts = describeCoverage(state.coverage).join(' ')
   const [first, ...details] = counts === '' ? state.remarks : [counts, ...state.remarks]
   if (first === undefined) return null

@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef, useState } from 'react'
 import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { MINIMAP_MARKS } from '../../../workers/conversation/types.ts'
 
-interface ListMapProps {
+interface MinimapProps {
   readonly count: number
   readonly first: number
   readonly visible: number
@@ -14,7 +14,7 @@ interface ListMapProps {
  * Hidden from screen readers, because chips and filters give the same information. Empty while the list does not
  * scroll.
  */
-export function ListMap({ count, first, visible, onGo }: ListMapProps) {
+export function Minimap({ count, first, visible, onGo }: MinimapProps) {
   const conversation = useConversation()
   const map = useConversationState((state) => state.map)
   const line = useRef<HTMLDivElement>(null)
@@ -24,12 +24,12 @@ export function ListMap({ count, first, visible, onGo }: ListMapProps) {
     const observer = new ResizeObserver(([entry]) => {
       const lines = Math.floor(entry?.contentRect.height ?? 0)
       setHeight(lines)
-      conversation.map(lines)
+      conversation.watchMinimap(lines)
     })
     observer.observe(line.current)
     return () => {
       observer.disconnect()
-      conversation.map(0)
+      conversation.watchMinimap(0)
     }
   }, [conversation])
   const go = (y: number): void => {

@@ -1,29 +1,29 @@
 /** Opens the conversation that the URL names: live traffic, a sample, or files that this browser still has. */
 import { currentUrl } from '../../../routing/browser-history.ts'
 import { captureConversation } from '../../../features/conversation/conversation-store.ts'
-import { filesOf, rememberFiles } from '../../../features/conversation/kept-files.ts'
-import { addressedView } from '../../../features/conversation/open-files.ts'
-import { bundledCapturePath, sampleCalled } from '../../../features/conversation/samples.ts'
+import { findDocumentFiles, rememberFiles } from '../../../features/conversation/kept-files.ts'
+import { readViewFromUrl } from '../../../features/conversation/open-files.ts'
+import { bundledCapturePath, findSample } from '../../../features/conversation/samples.ts'
 import { rootUrl } from '../../../routing/root-url.ts'
 import type { Visit } from '../../../routing/router.ts'
 import { loadSchemaLibrary, returnBorrowedSchemas } from '../../../features/schemas/start-schemas.ts'
 import { EMPTY_SET, parseSchemaSet } from '../../../features/schemas/stored-schemas.ts'
 import { loadCode } from '../../../ui/load-code.ts'
 import { decompressFileInWorker } from '../../../workers/run-job.ts'
-import { connect, isLiveAddress } from '../live/connect.ts'
+import { connect, isLiveUrl } from '../live/connect.ts'
 
 /** Resolves to whether the file is there. */
-export async function openAddressed({ document }: Visit): Promise<boolean> {
+export async function openFromUrl({ document }: Visit): Promise<boolean> {
   const name = new URLSearchParams(currentUrl().search).get('capture') ?? ''
-  const { filter, selected, tab, follow } = addressedView()
-  if (isLiveAddress()) {
+  const { filter, selected, tab, follow } = readViewFromUrl()
+  if (isLiveUrl()) {
     connect(filter, tab)
     captureConversation.store.setState({ follow })
     return true
   }
-  await (sampleCalled(name)?.hasSchemas === true ? borrowSampleSchemas(name) : returnBorrowedSchemas())
+  await (findSample(name)?.hasSchemas === true ? borrowSampleSchemas(name) : returnBorrowedSchemas())
   const open = captureConversation.store.getState()
-  const files = (await filesOf(document)) ?? (await loadSample(name))
+  const files = (await findDocumentFiles(document)) ?? (await loadSample(name))
   if (!files) return false
   if (open.files === files) {
     // Back from another page.
@@ -51,10 +51,10 @@ async function loadSample(name: string): Promise<readonly File[] | undefined> {
   const path = bundledCapturePath(name)
   if (path === undefined) return undefined
   return loadCode(async () => {
-    const answer = await fetch(new URL(path, rootUrl))
-    if (answer.status === 404 && !sampleCalled(name)) return undefined
-    if (!answer.ok) throw new Error(`The sample ${name} could not be loaded.`)
-    const stored = await answer.blob()
+    const response = await fetch(new URL(path, rootUrl))
+    if (response.status === 404 && !findSample(name)) return undefined
+    if (!response.ok) throw new Error(`The sample ${name} could not be loaded.`)
+    const stored = await response.blob()
     // Some hosts decompress it, and then it passes unchanged.
     const { content = stored } = path.endsWith('.gz')
       ? await decompressFileInWorker(stored, new AbortController().signal, () => undefined)

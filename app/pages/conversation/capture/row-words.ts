@@ -1,10 +1,10 @@
 /** Formats the times in the lists of a capture. */
 
 /** Seconds since the first packet: `0.051`, `71.3`, `2:03:07`. */
-export function timeText(micros: number | undefined): string {
+export function formatCaptureTime(micros: number | undefined): string {
   if (micros === undefined) return ''
   // Files of a broker can have older batches behind newer ones.
-  if (micros < 0) return `-${timeText(-micros)}`
+  if (micros < 0) return `-${formatCaptureTime(-micros)}`
   const seconds = micros / 1e6
   if (seconds < 100) return seconds.toFixed(3).slice(0, 6)
   if (seconds < 1000) return seconds.toFixed(1)

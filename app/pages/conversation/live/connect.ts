@@ -4,7 +4,7 @@ import { captureConversation, type CaptureTab } from '../../../features/conversa
 import { tapSecret } from '../../../features/conversation/tap-secret.ts'
 import { rootUrl } from '../../../routing/root-url.ts'
 
-export const isLiveAddress = (): boolean => new URLSearchParams(currentUrl().search).has('live')
+export const isLiveUrl = (): boolean => new URLSearchParams(currentUrl().search).has('live')
 
 /** The tap's endpoint. */
 const url = new URL('live/', rootUrl).href

@@ -7,7 +7,7 @@ import { Button } from '../../../ui/button.tsx'
 import type { ConversationState, TapState } from '../../../workers/conversation/types.ts'
 import { focusList } from '../capture/conversation-rows.tsx'
 import { FilterField } from '../capture/filter-field.tsx'
-import { Remarks, SaveMenu } from '../capture/head-parts.tsx'
+import { CoverageNotes, SaveMenu } from '../capture/head-parts.tsx'
 import { TopicNamesNote } from '../capture/topic-names-note.tsx'
 import { connectAgain } from './connect.ts'
 
@@ -35,7 +35,7 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
   const end = ENDS[status]
   const isOpen = status === 'open'
   const isRunning = isOpen && !isPaused
-  const words = status === 'connecting' ? 'connecting' : isRunning ? 'live' : isOpen ? 'paused' : 'ended'
+  const statusLabel = status === 'connecting' ? 'connecting' : isRunning ? 'live' : isOpen ? 'paused' : 'ended'
   const speed = isRunning && perSecond > 0 ? `${formatNumber(perSecond)} frames/s` : undefined
   return (
     <>
@@ -44,11 +44,11 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
           {visibleText(tap.address)}
         </h1>
         <span className="list-counts" title={speed}>
-          {speed ?? words}
+          {speed ?? statusLabel}
         </span>
         {/* The speed changes too often to be read aloud. */}
         <span className="visually-hidden" role="status">
-          {words}
+          {statusLabel}
         </span>
         <FilterField state={state} />
         <span className="list-tools">
@@ -94,7 +94,7 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
         </p>
       )}
       <TopicNamesNote unnamed={state.unnamedTopics} />
-      <Remarks state={state} />
+      <CoverageNotes state={state} />
     </>
   )
 }

@@ -1,7 +1,7 @@
 /** The characters of a field in every text format, and the edits of frames while the text changes. */
 import { afterEach, expect, it, onTestFinished } from 'vitest'
 import { decodeAs } from '../../../../codec/index.ts'
-import { NOTHING, pasteStore } from '../../../features/paste/paste-store.ts'
+import { EMPTY_PASTE, pasteStore } from '../../../features/paste/paste-store.ts'
 import { PASTE_SAMPLES } from '../../../features/paste/samples.ts'
 import { readInput } from '../../../workers/engine.ts'
 import { bytesNow, documentOf } from '../frame-documents.ts'
@@ -56,10 +56,10 @@ it('has samples of a sound exchange, a mistake, a batch and records', async () =
   ])
 })
 
-afterEach(() => pasteStore.getState().restore(NOTHING))
+afterEach(() => pasteStore.getState().restore(EMPTY_PASTE))
 
 const type = async (text: string) =>
-  pasteStore.getState().restore({ ...NOTHING, text, status: 'read', found: await read(text) })
+  pasteStore.getState().restore({ ...EMPTY_PASTE, text, status: 'read', found: await read(text) })
 const shownFrame = () => liveStore.getState().shown!.found!.frames[0]!
 
 it('keeps edits while their frame is unchanged, and restores those that are discarded', async () => {

@@ -55,7 +55,7 @@ export function restoreEdits(earlier = liveStore.getState().discarded.at(-1)): b
 
 /** Gives unchanged frames their documents, and retyped ones the format that was chosen for them. False if edits are lost. */
 function carryOver(before: readonly FoundFrame[], after: readonly FoundFrame[]): boolean {
-  const kept = before.map((frame, index) => {
+  const arePreserved = before.map((frame, index) => {
     const document = knownDocument(frame)
     if (!document || after.some((other) => knownDocument(other) === document)) return true
     const { bytes, spec } = document.store.getState()
@@ -72,7 +72,7 @@ function carryOver(before: readonly FoundFrame[], after: readonly FoundFrame[]):
       documentOf(retyped).replace({ spec })
     return same !== undefined || bytes === frame.bytes || (retyped !== undefined && sameBytes(bytes, bytesNow(retyped)))
   })
-  return kept.every(Boolean)
+  return arePreserved.every(Boolean)
 }
 
 function isRetyped(before: Uint8Array, after: Uint8Array): boolean {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { pasteStore } from '../../../features/paste/paste-store.ts'
-import { take } from '../../../features/paste/take.ts'
+import { acceptInput } from '../../../features/paste/take.ts'
 import { loadSchemaLibrary } from '../../../features/schemas/start-schemas.ts'
 import { renderApp } from '../../../testing/render-app.tsx'
 
@@ -27,7 +27,7 @@ async function paste(text: string) {
 }
 
 const drop = (...paths: string[]) =>
-  act(() => take(paths.map((path) => new File([readFileSync(path)], path.split('/').at(-1)!))))
+  act(() => acceptInput(paths.map((path) => new File([readFileSync(path)], path.split('/').at(-1)!))))
 
 it('colours the text by region and marks the faulty byte', async () => {
   const user = await renderApp('?paste')

@@ -13,11 +13,11 @@ import { useStore } from 'zustand'
 import { describePrinted } from '../../../../codec/index.ts'
 import { openFiles } from '../../../features/conversation/open-files.ts'
 import { usePageCommands } from '../../../routing/page-commands.ts'
-import { NOTHING, pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
+import { EMPTY_PASTE, pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
 import { InputNotes, InputSummary } from '../../../features/paste/recognised.tsx'
 import { loadSample, PASTE_SAMPLES, type PasteSample } from '../../../features/paste/samples.ts'
 import { PASTE_FIELD, showPasteBox } from '../../../features/paste/show-paste-box.ts'
-import { take, takeFrames } from '../../../features/paste/take.ts'
+import { acceptInput, replaceTextWithFrames } from '../../../features/paste/take.ts'
 import { navigate, PASTE_HREF, type Visit } from '../../../routing/router.ts'
 import { Button } from '../../../ui/button.tsx'
 import { FileButton } from '../../../ui/file-button.tsx'
@@ -26,7 +26,7 @@ import { Tabs } from '../../../ui/tabs.tsx'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { bytesNow, documentOf, onFrameEdit } from '../frame-documents.ts'
 import { FrameView } from '../frame-view.tsx'
-import { followConversation } from '../keep-conversation.ts'
+import { syncPaste } from '../keep-conversation.ts'
 import { areRecords, PastedConversation } from '../pasted-conversation.tsx'
 import { SpecChoice } from '../../../features/paste/spec-choice.tsx'
 import { followText, liveStore, restoreEdits } from './live-paste.ts'
@@ -34,7 +34,7 @@ import { TextEditor } from './text-editor.tsx'
 import './paste-page.css'
 
 /** More frames are worth a capture's view, with times and lanes. */
-const FEW_FRAMES = 4
+const MAX_FRAMES_WITHOUT_TIMELINE = 4
 const NO_FRAMES: readonly FoundFrame[] = []
 const VIEWS = [
   { id: 'frames', title: 'Frames' },
@@ -44,7 +44,7 @@ const VIEWS = [
 export function PastePage({ visit }: { readonly visit: Visit }) {
   const [ready, setReady] = useState<Visit>()
   // Before the first paint, so that another paste is never shown for a moment.
-  useLayoutEffect(() => followConversation(visit, () => setReady(visit)), [visit])
+  useLayoutEffect(() => syncPaste(visit, () => setReady(visit)), [visit])
   useLayoutEffect(followText, [visit])
   useEffect(() => {
     document.title = 'Pasted bytes · Wirescope'
@@ -107,7 +107,7 @@ function LivePaste() {
         ) : isAbsent ? (
           <p className="paste-samples paste-note">{describePrinted(frame.printed)}</p>
         ) : frame ? (
-          <FrameView frames={frames} selected={selected} partner={pairs.get(selected)} place={foot} />
+          <FrameView frames={frames} selected={selected} partner={pairs.get(selected)} inspectorContainer={foot} />
         ) : (
           <Samples />
         )}
@@ -136,7 +136,7 @@ function Head({ frames, children }: { readonly frames: readonly FoundFrame[]; re
   // Hex would lose the records around the keys and values.
   const hasPrinted = frames[0]?.printed !== undefined
   const writeBack = (): void => {
-    takeFrames(frames.map(bytesNow))
+    replaceTextWithFrames(frames.map(bytesNow))
     showPasteBox()
   }
   return (
@@ -152,12 +152,12 @@ function Head({ frames, children }: { readonly frames: readonly FoundFrame[]; re
             Update text
           </Button>
         )}
-        {frames.length > FEW_FRAMES && !areRecords(frames) && (
+        {frames.length > MAX_FRAMES_WITHOUT_TIMELINE && !areRecords(frames) && (
           <Button variant="line" onClick={showTimeline}>
             Show timeline
           </Button>
         )}
-        <FileButton variant="line" label="A file with bytes" onFiles={(files) => void take(files)}>
+        <FileButton variant="line" label="A file with bytes" onFiles={(files) => void acceptInput(files)}>
           Open file
         </FileButton>
         {hasInput && (
@@ -178,7 +178,7 @@ function showTimeline(): void {
 /** The current paste stays in the history and among the recent documents. */
 function startNew(): void {
   navigate(PASTE_HREF)
-  pasteStore.getState().restore(NOTHING)
+  pasteStore.getState().restore(EMPTY_PASTE)
 }
 
 function Notes() {

@@ -2,8 +2,8 @@
 import { isInputProblem, type Layout, type Range } from '../../../../codec/index.ts'
 import type { FoundFrame, InputResult } from '../../../workers/paste-types.ts'
 
-const spansOf = ({ parsed: answer }: InputResult, frame: FoundFrame): readonly number[] =>
-  (isInputProblem(answer) ? undefined : answer.chunks[frame.chunk]?.spans) ?? []
+const spansOf = ({ parsed }: InputResult, frame: FoundFrame): readonly number[] =>
+  (isInputProblem(parsed) ? undefined : parsed.chunks[frame.chunk]?.spans) ?? []
 
 /** The characters of some bytes of a frame. Neighbours with only a separator between them are one range. */
 export function rangesOfBytes(text: string, found: InputResult, frame: FoundFrame, bytes: Range): Range[] {
@@ -27,9 +27,9 @@ export function rangesOfField(
   layout: Layout,
   path: string,
 ): Range[] {
-  const { parsed: answer } = found
+  const { parsed } = found
   const row = nearestRow(layout, path)
-  const entry = isInputProblem(answer) ? undefined : (answer.documents ?? answer.chunks)[frame.chunk]?.range
+  const entry = isInputProblem(parsed) ? undefined : (parsed.documents ?? parsed.chunks)[frame.chunk]?.range
   return entry
     ? rangesInLog(text, entry, layout, row)
     : rangesOfBytes(text, found, frame, { start: layout.start(row), end: layout.end(row) })
@@ -86,11 +86,11 @@ export function byteAtCharacter(found: InputResult, character: number): { index:
 }
 
 /** Everything but the bytes, such as offsets and ASCII columns; in a log, everything but its entries. */
-export function ignoredRanges(text: string, { parsed: answer }: InputResult): readonly Range[] {
-  if (isInputProblem(answer)) return []
-  if (answer.chunks.length === 0 || answer.chunks.some(({ spans }) => !spans)) return answer.skipped
+export function ignoredRanges(text: string, { parsed }: InputResult): readonly Range[] {
+  if (isInputProblem(parsed)) return []
+  if (parsed.chunks.length === 0 || parsed.chunks.some(({ spans }) => !spans)) return parsed.skipped
   const used = new Uint8Array(text.length)
-  for (const { spans = [] } of answer.chunks)
+  for (const { spans = [] } of parsed.chunks)
     for (let i = 0; i < spans.length; i += 2) used.fill(1, spans[i], spans[i + 1])
   const ranges: Range[] = []
   for (let start = used.indexOf(0); start >= 0;) {

@@ -41,21 +41,21 @@ export function SequenceMenus() {
     Folded:
       names.length === 0 ? 'nothing' : names.slice(0, 2).join(', ') + (names.length > 2 ? ` +${names.length - 2}` : ''),
   }
-  const words = (label: keyof typeof notes): MenuLabels => ({
+  const labels = (label: keyof typeof notes): MenuLabels => ({
     label,
     note: notes[label],
     name: `${label}: ${notes[label]}`,
   })
   return (
     <div className="sequence-menus" data-follows={followed ? '' : undefined}>
-      <Menu {...words('Follow')} Open={FollowMenu} />
-      <Menu {...words('Lanes')} Open={LanesMenu} />
-      <Menu {...words('Folded')} Open={FoldedMenu} />
+      <Menu {...labels('Follow')} Open={FollowMenu} />
+      <Menu {...labels('Lanes')} Open={LanesMenu} />
+      <Menu {...labels('Folded')} Open={FoldedMenu} />
     </div>
   )
 }
 
-function FollowMenu(words: MenuLabels) {
+function FollowMenu(labels: MenuLabels) {
   const conversation = useConversation()
   const control = useSequenceControl()
   const follow = useConversationState((open) => open.follow)
@@ -92,10 +92,10 @@ function FollowMenu(words: MenuLabels) {
   }
   const hasQuorum = all.some(({ kind, name }) => kind === 'partition' && name === '__cluster_metadata-0')
   const groups = [{ items: [item('Everything', '')] }, { items: submenus }, { items: hasQuorum ? [elections] : [] }]
-  return <MenuContent {...words} groups={groups} />
+  return <MenuContent {...labels} groups={groups} />
 }
 
-function LanesMenu(words: MenuLabels) {
+function LanesMenu(labels: MenuLabels) {
   const control = useSequenceControl()
   const lanes = useConversationState(({ sequence }) => sequence?.allLanes) ?? []
   const hidden = useSequenceChoice((choices) => choices.hidden)
@@ -121,10 +121,10 @@ function LanesMenu(words: MenuLabels) {
     disabled: hidden.length === 0,
     onSelect: () => control.store.setState({ hidden: [] }),
   }
-  return <MenuContent {...words} groups={[{ items: [showAll] }, ...sections]} />
+  return <MenuContent {...labels} groups={[{ items: [showAll] }, ...sections]} />
 }
 
-function FoldedMenu(words: MenuLabels) {
+function FoldedMenu(labels: MenuLabels) {
   const control = useSequenceControl()
   const folds = useSequenceChoice((choices) => choices.folds)
   const items = FOLDS.map(({ kind, label, hint }) => ({
@@ -138,5 +138,5 @@ function FoldedMenu(words: MenuLabels) {
     label: folds.length === 0 ? 'Fold the usual ones' : 'Unfold everything',
     onSelect: () => control.store.setState({ folds: folds.length === 0 ? DEFAULT_FOLDS : [] }),
   }
-  return <MenuContent {...words} groups={[{ items }, { items: [all] }]} />
+  return <MenuContent {...labels} groups={[{ items }, { items: [all] }]} />
 }

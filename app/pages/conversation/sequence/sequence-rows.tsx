@@ -12,9 +12,9 @@ import { useSequenceChoice, useSequenceControl, useStepRange } from './sequence-
 import { decidingField } from './step-bytes.tsx'
 
 /** Rows loaded above and below the visible ones. */
-const AROUND = 12
+const OVERSCAN_ROWS = 12
 /** Until it is measured. */
-const USUAL_WIDTH = 1090
+const DEFAULT_WIDTH_PX = 1090
 
 interface SequenceRowsProps {
   readonly sequence: SequenceState
@@ -30,10 +30,10 @@ export function SequenceRows({ sequence, isLive, onOpenFrame }: SequenceRowsProp
   const lanes = useSame(sequence.lanes)
   const box = useRef<HTMLDivElement>(null)
   const heads = useRef<HTMLDivElement>(null)
-  const [room, setRoom] = useState(USUAL_WIDTH)
+  const [room, setRoom] = useState(DEFAULT_WIDTH_PX)
   useLayoutEffect(() => {
     const list = box.current!.querySelector('.sequence-rows')!
-    const measure = (): void => setRoom(list.clientWidth || USUAL_WIDTH)
+    const measure = (): void => setRoom(list.clientWidth || DEFAULT_WIDTH_PX)
     const observer = new ResizeObserver(measure)
     measure()
     observer.observe(list)
@@ -45,15 +45,16 @@ export function SequenceRows({ sequence, isLive, onOpenFrame }: SequenceRowsProp
   const geometry = useMemo(() => measureLanes(lanes, room), [lanes, room])
   const onRowHeight = useEffectEvent(showStep)
   useEffect(() => onRowHeight(), [geometry.rowHeight])
-  const looked = useRef({ from: 0, to: 0, isEnd: false, scope })
+  const requested = useRef({ from: 0, to: 0, isEnd: false, scope })
   const onView = (first: number, visible: number, isEnd: boolean): void => {
     control.setFirstVisible(Math.ceil(first))
-    const before = looked.current
-    const isThere = before.from <= Math.max(0, first - AROUND / 3) && before.to >= first + visible + AROUND / 3
+    const before = requested.current
+    const isThere =
+      before.from <= Math.max(0, first - OVERSCAN_ROWS / 3) && before.to >= first + visible + OVERSCAN_ROWS / 3
     if (isEnd === before.isEnd && scope === before.scope && (isEnd ? before.to >= visible : isThere)) return
-    const from = isEnd ? 0 : Math.max(0, Math.floor(first) - AROUND)
-    const to = Math.ceil((isEnd ? 0 : first) + visible) + AROUND
-    looked.current = { from, to, isEnd, scope }
+    const from = isEnd ? 0 : Math.max(0, Math.floor(first) - OVERSCAN_ROWS)
+    const to = Math.ceil((isEnd ? 0 : first) + visible) + OVERSCAN_ROWS
+    requested.current = { from, to, isEnd, scope }
     control.send((run) => run.setView(from, to, isEnd))
   }
   const onOpen = (): void => {

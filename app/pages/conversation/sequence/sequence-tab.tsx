@@ -7,7 +7,7 @@ import { Button } from '../../../ui/button.tsx'
 import { useView, viewStore } from '../../../ui/view-store.ts'
 import { SequenceLegend } from '../../../viewer/sequence/row-picture.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
-import { Nothing } from '../capture/conversation-list.tsx'
+import { EmptyListNote } from '../capture/conversation-list.tsx'
 import { SequenceRows } from './sequence-rows.tsx'
 import { useSequenceChoice, useSequenceControl } from './sequence-store.ts'
 import { ShareSequence } from './share-sequence.tsx'
@@ -109,9 +109,9 @@ function useSequence(): void {
     [control, follow, folds, hidden, expanded],
   )
   useEffect(() => {
-    conversation.takeSteps(control.move)
+    conversation.overrideStep(control.move)
     return () => {
-      conversation.takeSteps(undefined)
+      conversation.overrideStep(undefined)
       control.send((run) => run.watch(undefined))
       control.store.setState({ wanted: null })
       conversation.store.setState({ sequence: null })
@@ -135,7 +135,7 @@ function NoSteps({ state }: { readonly state: ConversationState }) {
   const control = useSequenceControl()
   const follow = useConversationState((open) => open.follow)
   const hasHidden = useSequenceChoice(({ hidden }) => hidden.length > 0)
-  if (state.rows === 0) return <Nothing state={state} />
+  if (state.rows === 0) return <EmptyListNote state={state} />
   const showAll = (): void => {
     conversation.follow('')
     control.store.setState({ hidden: [] })

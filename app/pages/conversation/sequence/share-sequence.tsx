@@ -16,7 +16,7 @@ import type { SequenceState } from '../../../workers/conversation/sequence-run.t
 import { useSequenceControl, useStepRange } from './sequence-store.ts'
 import '../../../features/share/share-dialog.css'
 
-const WAYS = [
+const MODES = [
   { value: 'picture', label: 'Picture' },
   { value: 'mermaid', label: 'Mermaid' },
 ] as const
@@ -32,7 +32,7 @@ interface ShareSequenceProps {
 export function ShareSequence({ sequence, onClose }: ShareSequenceProps) {
   const { count, step } = sequence
   const control = useSequenceControl()
-  const [way, setWay] = useState<(typeof WAYS)[number]['value']>('picture')
+  const [mode, setMode] = useState<(typeof MODES)[number]['value']>('picture')
   const [theme, setTheme] = useState(shownTheme)
   const [caption, setCaption] = useState('')
   const selected = step?.index ?? 0
@@ -61,8 +61,8 @@ export function ShareSequence({ sequence, onClose }: ShareSequenceProps) {
   return (
     <Dialog title="Share the sequence" onClose={onClose}>
       <div className="share-choices">
-        <Segmented label="How to share" options={WAYS} value={way} onChange={setWay} />
-        {way === 'picture' && (
+        <Segmented label="How to share" options={MODES} value={mode} onChange={setMode} />
+        {mode === 'picture' && (
           <Segmented label="Picture theme" options={PICTURE_THEMES} value={theme} onChange={setTheme} />
         )}
       </div>
@@ -84,10 +84,10 @@ export function ShareSequence({ sequence, onClose }: ShareSequenceProps) {
           {problem}
         </p>
       )}
-      {problem === undefined && diagram && way === 'mermaid' && (
+      {problem === undefined && diagram && mode === 'mermaid' && (
         <CopyField label="Text" text={formatMermaid(diagram)} rows={14} frames={[]} showSecrets={false} />
       )}
-      {problem === undefined && picture && way === 'picture' && (
+      {problem === undefined && picture && mode === 'picture' && (
         <>
           <div className="share-preview" data-picture-theme={theme} tabIndex={0} role="region" aria-label="Preview">
             <Preview {...picture} />

@@ -16,10 +16,10 @@ import './api-reference.css'
 
 interface ApiProps {
   readonly api: ApiInfo
-  readonly words: Words
+  readonly descriptions: Words
 }
 
-export function ApiIndex({ words }: { readonly words: Words }) {
+export function ApiIndex({ descriptions }: { readonly descriptions: Words }) {
   return groupedApis().map(({ id, title, apis }) => (
     <Entry key={id} page="apis" id={id} title={title}>
       <div className="api-index">
@@ -31,7 +31,7 @@ export function ApiIndex({ words }: { readonly words: Words }) {
             </a>,
             apiKey,
             formatVersionRange(versions),
-            words.api(apiKey).summary,
+            descriptions.api(apiKey).summary,
           ])}
         />
       </div>
@@ -39,15 +39,19 @@ export function ApiIndex({ words }: { readonly words: Words }) {
   ))
 }
 
-export function ApiReference({ api, words }: ApiProps) {
+export function ApiReference({ api, descriptions }: ApiProps) {
   const { sentBy, errors, logs } = apiHelp(api.apiKey)
-  const { about, summary } = words.api(api.apiKey)
+  const { about, summary } = descriptions.api(api.apiKey)
   const hasErrors = errors.length + listOtherErrors(api).length > 0
   const hasSettings = listSettings(api).length > 0
   const sections: readonly (readonly [id: string, title: string, content: ReactNode])[] = [
     ['sender', 'Who sends it', <p key="sender">{linkKips(sentBy)}</p>],
-    ['request', 'Request fields', <FieldTable key="request" api={api} side="request" words={words} />],
-    ['response', 'Response fields', <FieldTable key="response" api={api} side="response" words={words} />],
+    ['request', 'Request fields', <FieldTable key="request" api={api} side="request" descriptions={descriptions} />],
+    [
+      'response',
+      'Response fields',
+      <FieldTable key="response" api={api} side="response" descriptions={descriptions} />,
+    ],
     ['versions', 'Versions and grammar', <VersionList key="versions" api={api} />],
     ['errors', 'Error codes', hasErrors && <Errors api={api} />],
     ['logs', 'Log messages', logs.length > 0 && <Logs api={api} />],
@@ -58,7 +62,7 @@ export function ApiReference({ api, words }: ApiProps) {
   return (
     <div className="prose api-reference">
       <p className="api-summary">{summary}</p>
-      <Facts api={api} words={words} />
+      <Facts api={api} descriptions={descriptions} />
       <p>
         {linkKips(about)} <ExplainedIn name={api.name} />
       </p>
@@ -81,8 +85,8 @@ export function ApiReference({ api, words }: ApiProps) {
   )
 }
 
-function Facts({ api, words }: ApiProps) {
-  const { since, kip } = words.api(api.apiKey)
+function Facts({ api, descriptions }: ApiProps) {
+  const { since, kip } = descriptions.api(api.apiKey)
   const origin = [since && `Kafka ${since}`, kip && `KIP-${kip}`].filter(Boolean).join(', ')
   const facts = [
     ['API key', String(api.apiKey)],

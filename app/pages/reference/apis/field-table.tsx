@@ -66,10 +66,10 @@ function listTraits(api: ApiInfo, { field, spans }: FieldRow): string[] {
 interface FieldTableProps {
   readonly api: ApiInfo
   readonly side: Side
-  readonly words: Words
+  readonly descriptions: Words
 }
 
-export function FieldTable({ api, side, words }: FieldTableProps) {
+export function FieldTable({ api, side, descriptions }: FieldTableProps) {
   const schema = getMessage(api[side])
   if (schema.fields.length === 0) return <p>None at any version.</p>
   const { lo, hi } = api.versions
@@ -101,7 +101,7 @@ export function FieldTable({ api, side, words }: FieldTableProps) {
                   <a href={apiReferenceHref(api.name, id)}>{field.name}</a> <small>{field.type}</small>
                 </th>
                 <td>
-                  {linkKips(words.field(schema.name, names))}{' '}
+                  {linkKips(descriptions.field(schema.name, names))}{' '}
                   <small>
                     <a
                       href={exampleHref({ api: api.name, version, side, path })}

@@ -17,7 +17,7 @@ const LIST = new Intl.ListFormat('en-GB')
 
 export class ArrowFinder {
   readonly #named = new Map<string, RecordedArrow>()
-  readonly #taken = new Set<number>()
+  readonly #used = new Set<number>()
   /** The index of the last arrow of the steps so far. */
   #last = -1
   #previous: FoundArrow[] = []
@@ -33,10 +33,10 @@ export class ArrowFinder {
     const add = (name: string, one: FoundArrow, mayBeEarly: boolean): void => {
       const { index } = one.arrow.row
       const isEarly = index < this.#last
-      if (this.#taken.has(index)) throw new RangeError(`${name} is drawn twice.`)
+      if (this.#used.has(index)) throw new RangeError(`${name} is drawn twice.`)
       if (isEarly && !mayBeEarly)
         throw new RangeError(`${name} at ${one.arrow.time} s comes before the end of the step before.`)
-      this.#taken.add(index)
+      this.#used.add(index)
       const arrows = isEarly ? this.#previous : found
       arrows.push(one)
       arrows.sort((a, b) => a.arrow.row.index - b.arrow.row.index)
@@ -68,11 +68,11 @@ export class ArrowFinder {
   }
 
   readonly fill = (text: string): string =>
-    fillPlaceholders(text, (place, form) => {
-      const [, reference, selector] = /^(\w+(?:\.request|\.response)?)\.(.+)$/.exec(place) ?? []
+    fillPlaceholders(text, (placeholder, form) => {
+      const [, reference, selector] = /^(\w+(?:\.request|\.response)?)\.(.+)$/.exec(placeholder) ?? []
       if (reference !== undefined) return describe(this.lookUp(reference), selector!, form)
-      const value = this.values?.[place]?.(this.lookUp)
-      if (value === undefined) throw new RangeError(`There is no value {${place}}.`)
+      const value = this.values?.[placeholder]?.(this.lookUp)
+      if (value === undefined) throw new RangeError(`There is no value {${placeholder}}.`)
       return form === 'word' ? numberWord(Number(value)) : String(value)
     })
 
@@ -86,7 +86,7 @@ export class ArrowFinder {
     const candidates = this.recording.arrows
       .slice(Math.max(since ?? this.#last, after ?? -1) + 1, before)
       .map((arrow) => arrow.within(partition))
-    const isMatch = (arrow: RecordedArrow): boolean => !this.#taken.has(arrow.row.index) && this.#isMatch(arrow, query)
+    const isMatch = (arrow: RecordedArrow): boolean => !this.#used.has(arrow.row.index) && this.#isMatch(arrow, query)
     return before === undefined ? candidates.find(isMatch) : candidates.findLast(isMatch)
   }
 

@@ -12,7 +12,7 @@ import { useConversation } from '../../../../features/conversation/conversation-
 import { ExplainedIn } from '../../../../text/explained-in.tsx'
 import { Button } from '../../../../ui/button.tsx'
 import type { ConversationState, OverviewData } from '../../../../workers/conversation/types.ts'
-import { timeText } from '../row-words.ts'
+import { formatCaptureTime } from '../row-words.ts'
 import { useFirstRows } from './tables.tsx'
 
 const SEVERITY_LABELS = { error: 'Error', warning: 'Warning', info: 'Info' } as const
@@ -98,7 +98,7 @@ export function Findings({
 }
 
 function whenOf({ start, end }: Finding): string {
-  const [from, to] = [start, end].map((time) => (time < 1e9 ? (time / 1e6).toFixed(1) : timeText(time)))
+  const [from, to] = [start, end].map((time) => (time < 1e9 ? (time / 1e6).toFixed(1) : formatCaptureTime(time)))
   return `${from === to ? from! : `${from!} to ${to!}`}${end < 1e9 ? ' s' : ''}`
 }
 

@@ -4,11 +4,11 @@ import { labelTables } from '../../../../../codec/index.ts'
 import { currentUrl } from '../../../../routing/browser-history.ts'
 import { ClientComparison, UpgradeCheck } from '../../../../features/compare/clients.tsx'
 import { useConversation, useConversationState } from '../../../../features/conversation/conversation-store.ts'
-import { sampleCalled } from '../../../../features/conversation/samples.ts'
+import { findSample } from '../../../../features/conversation/samples.ts'
 import { COMPARE_HREF } from '../../../../routing/router.ts'
 import type { ShowSource } from '../../../../features/state/state-value.tsx'
 import type { OverviewData as OverviewData } from '../../../../workers/conversation/types.ts'
-import { Nothing, type TabProps } from '../conversation-list.tsx'
+import { EmptyListNote, type TabProps } from '../conversation-list.tsx'
 import { Tabs } from '../../../../ui/tabs.tsx'
 import { Findings } from './findings.tsx'
 import { LogOverview } from './lazy-logs.ts'
@@ -27,7 +27,7 @@ export function Overview({ state, onOpen }: TabProps) {
     return () => conversation.watchOverview(false)
   }, [conversation, files])
   if (!overview) return null
-  const sample = sampleCalled(new URLSearchParams(currentUrl().search).get('capture') ?? '')
+  const sample = findSample(new URLSearchParams(currentUrl().search).get('capture') ?? '')
   const showField: ShowSource = (frame, path, record) => {
     conversation.showList()
     conversation.showField(frame, path, record)
@@ -45,7 +45,7 @@ export function Overview({ state, onOpen }: TabProps) {
       {(state.matches > 0 || overview.findings.length > 0) && (
         <Findings overview={overview} state={state} onShow={showField} />
       )}
-      {state.matches === 0 ? <Nothing state={state} /> : <Breakdown overview={overview} onShow={showField} />}
+      {state.matches === 0 ? <EmptyListNote state={state} /> : <Breakdown overview={overview} onShow={showField} />}
     </div>
   )
 }

@@ -3,7 +3,7 @@ import { useRef, useState } from 'react'
 import { type PartitionRef, visibleText } from '../../../../../codec/index.ts'
 import { useConversation } from '../../../../features/conversation/conversation-store.ts'
 import { ShowContext, type ShowSource } from '../../../../features/state/state-value.tsx'
-import { StripView } from '../../../../features/state/strip-view.tsx'
+import { OffsetStripView } from '../../../../features/state/strip-view.tsx'
 import { useMaxCells, useOpenedFold, useStateQuery } from '../../../../features/state/use-state-query.ts'
 import type { OverviewData } from '../../../../workers/conversation/types.ts'
 import './partition-log.css'
@@ -18,7 +18,7 @@ export function PartitionLog({ topic, partition, onShow }: PartitionRef & { read
   )
   return (
     <div ref={root} className="partition-log">
-      <ShowContext value={onShow}>{strip && <StripView strip={strip} onRange={onRange} />}</ShowContext>
+      <ShowContext value={onShow}>{strip && <OffsetStripView strip={strip} onRange={onRange} />}</ShowContext>
     </div>
   )
 }

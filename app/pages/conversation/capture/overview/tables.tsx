@@ -13,7 +13,7 @@ import {
 import type { GroupHistory, LabelledRow, LabelledTable, TimeScale, TrafficFigures } from '../../../../../codec/index.ts'
 import { useConversation } from '../../../../features/conversation/conversation-store.ts'
 import { Button } from '../../../../ui/button.tsx'
-import { timeText } from '../row-words.ts'
+import { formatCaptureTime } from '../row-words.ts'
 
 const PAGE_SIZE = 100
 
@@ -147,8 +147,8 @@ export function GroupTable({ groups, scale, onShow }: GroupTableProps) {
                     {visibleText(formatAssignment(topics))}
                   </button>
                 </td>
-                <td>{timeText(from)}</td>
-                <td>{to === null ? 'end' : timeText(to)}</td>
+                <td>{formatCaptureTime(from)}</td>
+                <td>{to === null ? 'end' : formatCaptureTime(to)}</td>
                 <td className="group-period">
                   <i
                     className={topics.length === 0 ? 'is-empty' : undefined}

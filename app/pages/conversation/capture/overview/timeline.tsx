@@ -13,10 +13,10 @@ import {
 } from '../../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../../features/conversation/conversation-store.ts'
 import type { TimelineData } from '../../../../workers/conversation/types.ts'
-import { timeText } from '../row-words.ts'
+import { formatCaptureTime } from '../row-words.ts'
 
 const percent = (share: number): string => `${String(100 * Math.max(0, Math.min(1, share)))}%`
-const seconds = (micros: number): string => timeText(micros) + (micros < 1e9 ? ' s' : '')
+const seconds = (micros: number): string => formatCaptureTime(micros) + (micros < 1e9 ? ' s' : '')
 const rangeText = ([from, to]: TimeRange): string => `${seconds(from)} to ${seconds(to)}`
 
 /** The table of brokers has all. */
@@ -60,7 +60,7 @@ export function Timeline({ scale: { start, step, count }, intervals, totals, lan
     else return
     event.preventDefault()
   }
-  const place = ([from, to]: TimeRange) => ({
+  const toInsets = ([from, to]: TimeRange) => ({
     left: percent((from - start) / (step * count)),
     right: percent(1 - (to - start) / (step * count)),
   })
@@ -71,7 +71,7 @@ export function Timeline({ scale: { start, step, count }, intervals, totals, lan
   const marks = marked
     .toReversed()
     .map(({ id, severity, start, end, what }) => (
-      <i key={id} className={`timeline-mark is-${severity}`} style={place([start, end])} title={visibleText(what)} />
+      <i key={id} className={`timeline-mark is-${severity}`} style={toInsets([start, end])} title={visibleText(what)} />
     ))
   const busiest = Math.max(1, ...lanes.slice(0, MAX_LANES).flatMap(({ requests }) => requests))
   const latencies = intervals.map((one) => 1000 * (one.p99Ms ?? 0))
@@ -99,8 +99,8 @@ export function Timeline({ scale: { start, step, count }, intervals, totals, lan
         onPointerCancel={() => setAnchor(null)}
         onPointerLeave={() => setCursor(null)}
       >
-        {range && <span className="timeline-range" style={place(range)} />}
-        {cursor !== null && <span className="timeline-cursor" style={place(spanOf(at, at))} />}
+        {range && <span className="timeline-range" style={toInsets(range)} />}
+        {cursor !== null && <span className="timeline-cursor" style={toInsets(spanOf(at, at))} />}
         <Band
           name="requests"
           title="Requests"
