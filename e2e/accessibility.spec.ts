@@ -2,7 +2,7 @@ import { expect } from '@playwright/test'
 import { someOf } from '../codec/testdata/runs.ts'
 import { findings } from './support/axe.ts'
 import { test } from './support/shared-tab.ts'
-import { grid, tree } from './support/workbench.ts'
+import { grid, tree } from './support/editor.ts'
 
 const THEMES = ['light', 'dark'] as const
 const PAGES = [

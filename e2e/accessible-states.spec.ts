@@ -5,7 +5,7 @@ import { findings } from './support/axe.ts'
 import { drop, exchanges, frame } from './support/conversation.ts'
 import { BROKEN, paste, showFix } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
-import { grid, more, openApi, row, rowMenu, valuesMenu } from './support/workbench.ts'
+import { grid, more, openApi, row, rowMenu, valuesMenu } from './support/editor.ts'
 
 // axe looks at each of some thousand elements.
 test.describe.configure({ timeout: 300_000 })

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import { findings } from './support/axe.ts'
 import { freshTest, test } from './support/shared-tab.ts'
-import { expectHex, openApi, type } from './support/workbench.ts'
+import { expectHex, openApi, type } from './support/editor.ts'
 
 const fitsWindow = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)
 

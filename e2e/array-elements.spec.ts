@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { expectHex, openApi, row, tree, type } from './support/workbench.ts'
+import { expectHex, openApi, row, tree, type } from './support/editor.ts'
 
 const head = (size: string) => `${size} 002f 0000 00000000 0000 0000`
 const topic = (name: string) => `${name} 00000001 00000000`

@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test'
 import { encodeFrame, hexEncode } from '../codec/index.ts'
 import { severeFindings } from './support/axe.ts'
 import { test } from './support/shared-tab.ts'
-import { more, openApi, type } from './support/workbench.ts'
+import { more, openApi, type } from './support/editor.ts'
 
 const CAPTURES = 'codec/testdata/captures'
 const differences = (page: Page) => page.locator('.aligned-row[data-kind]')

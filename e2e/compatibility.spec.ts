@@ -4,7 +4,7 @@ import { CLI_RELEASES, type Names, readFixture, readJson, RELEASES } from '../sc
 import { drop, exchanges, frame, selected, showExchanges } from './support/conversation.ts'
 import { expectBytes, paste, pastedGrid } from './support/paste.ts'
 import { freshTest, test } from './support/shared-tab.ts'
-import { expectHex, expectValue, openApi, row, showSide } from './support/workbench.ts'
+import { expectHex, expectValue, openApi, row, showSide } from './support/editor.ts'
 
 interface SiteFixture extends Record<'link' | 'nestedLink' | 'request' | 'response', string> {
   readonly localStorage: Readonly<Record<string, string>>

@@ -1,18 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import {
-  choose,
-  expectHex,
-  grid,
-  hex,
-  more,
-  openApi,
-  pick,
-  row,
-  tree,
-  unfold,
-  valuesMenu,
-} from './support/workbench.ts'
+import { choose, expectHex, grid, hex, more, openApi, pick, row, tree, unfold, valuesMenu } from './support/editor.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const RECORDS = `${BATCH}.compressedRecords`

@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib'
 import { expect } from '@playwright/test'
 import { FrameList, readConversation } from '../codec/index.ts'
 import { captureBytes, drop, exchanges, frame, selected, showFrame, startDrop } from './support/conversation.ts'
-import { expectStored } from './support/kept.ts'
+import { expectStored } from './support/stored-documents.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 
 const filter = 'Filter exchanges'

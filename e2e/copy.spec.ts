@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { openApi } from './support/workbench.ts'
+import { openApi } from './support/editor.ts'
 
 test('bytes and text are copied', { tag: '@main' }, async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])

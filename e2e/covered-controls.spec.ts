@@ -6,7 +6,7 @@ import { exchanges } from './support/conversation.ts'
 import { linkedRequest } from './support/link.ts'
 import { BROKEN, showFix } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
-import { choose, openApi, row, type, unfold } from './support/workbench.ts'
+import { choose, openApi, row, type, unfold } from './support/editor.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 /** Nearly half as wide again as the site's text font. */

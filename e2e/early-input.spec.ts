@@ -1,7 +1,7 @@
 /** Clicks and keys that come before the code for them: they take effect once it is there. */
 import { expect, test, type Page, type Route } from '@playwright/test'
 import { holdLaterScripts, holdScripts } from './support/late-parts.ts'
-import { expectHex, grid, hex, row, tree } from './support/workbench.ts'
+import { expectHex, grid, hex, row, tree } from './support/editor.ts'
 
 const ADDRESS = 'api/OffsetDelete/'
 const SMALLEST = '0000001a 002f 0000 00000000 0000 0000 00000001 0000 00000001 00000000'

@@ -2,7 +2,7 @@ import { expect } from '@playwright/test'
 import { encodeFrame } from '../codec/index.ts'
 import { linkedRequest } from './support/link.ts'
 import { freshTest, test } from './support/shared-tab.ts'
-import { expectHex, grid, openApi, row, type } from './support/workbench.ts'
+import { expectHex, grid, openApi, row, type } from './support/editor.ts'
 
 // size, header (key 47, version 0, correlation id 0, client id ""), group "", one topic "" with partition 0
 const SMALLEST = '0000001a 002f 0000 00000000 0000 0000 00000001 0000 00000001 00000000'

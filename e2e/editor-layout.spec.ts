@@ -1,7 +1,7 @@
 /** The editor has room on a laptop, shows what can be edited, and changes its layout only on request. */
 import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { chooseVersion, expectHex, grid, hex, more, openApi, row, tree } from './support/workbench.ts'
+import { chooseVersion, expectHex, grid, hex, more, openApi, row, tree } from './support/editor.ts'
 
 const LAPTOP = { width: 1280, height: 720 }
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'

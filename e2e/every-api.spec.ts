@@ -2,7 +2,7 @@ import { expect } from '@playwright/test'
 import apis from '../codec/catalog/apis.json' with { type: 'json' }
 import { someOf } from '../codec/testdata/runs.ts'
 import { test } from './support/shared-tab.ts'
-import { grid, showSide } from './support/workbench.ts'
+import { grid, showSide } from './support/editor.ts'
 
 /** Few enough that a slow machine is far from the time limit. */
 const AT_ONCE = 5

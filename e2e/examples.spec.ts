@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { choose, expectHex, expectValue, hex, openApi, row, showSide, tree, valuesMenu } from './support/workbench.ts'
+import { choose, expectHex, expectValue, hex, openApi, row, showSide, tree, valuesMenu } from './support/editor.ts'
 
 test('Example fills both sides with an exchange that fits together, and the address keeps the choice', async ({
   page,

@@ -2,7 +2,7 @@ import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test, type Page } from '@playwright/test'
 import { holdLaterScripts, holdScripts } from './support/late-parts.ts'
-import { grid, hex, openApi, row, showSide, tree, type, unfold } from './support/workbench.ts'
+import { grid, hex, openApi, row, showSide, tree, type, unfold } from './support/editor.ts'
 
 const heading = (page: Page, name: string) => page.getByRole('heading', { level: 1, name, exact: true })
 

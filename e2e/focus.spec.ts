@@ -1,7 +1,7 @@
 /** The focus never falls on the body: whoever uses the keyboard goes on where they were. */
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { fill, grid, hex, more, openApi, pick, row, tree } from './support/workbench.ts'
+import { fill, grid, hex, more, openApi, pick, row, tree } from './support/editor.ts'
 
 const onBody = (page: Page): Promise<boolean> => page.evaluate(() => document.activeElement === document.body)
 

@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import { encodeFrame } from '../codec/index.ts'
 import { linkedRequest } from './support/link.ts'
 import { test } from './support/shared-tab.ts'
-import { fill, grid, openApi, row, tree } from './support/workbench.ts'
+import { fill, grid, openApi, row, tree } from './support/editor.ts'
 
 const inspector = (page: Page): Locator => page.getByRole('complementary', { name: 'Selected field' })
 const details = (page: Page): Locator => inspector(page).getByRole('button', { name: 'More details' })

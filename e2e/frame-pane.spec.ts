@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test'
 import { listApis } from '../codec/index.ts'
 import { someOf } from '../codec/testdata/runs.ts'
 import { test } from './support/shared-tab.ts'
-import { fill, grid, more, openApi, row, tree } from './support/workbench.ts'
+import { fill, grid, more, openApi, row, tree } from './support/editor.ts'
 
 const WIDTHS = [390, 768, 1440, 2560] as const
 const CLICKS = 4

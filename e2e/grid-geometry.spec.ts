@@ -2,7 +2,7 @@
 import { expect, test, type Route } from '@playwright/test'
 import { clippedTextWidth, hasOldByteAbove, locateByte } from './support/grid-geometry.ts'
 import { largeRequestUrl } from './support/link.ts'
-import { grid } from './support/workbench.ts'
+import { grid } from './support/editor.ts'
 
 // A zoom that gives rows a fractional height, and scrollbars that take room.
 test.use({

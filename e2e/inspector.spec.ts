@@ -1,7 +1,7 @@
 /** The inspector: where the selected row is, its bytes, and how they become its value. */
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { openApi, row } from './support/workbench.ts'
+import { openApi, row } from './support/editor.ts'
 
 const inspector = (page: Page) => page.getByRole('complementary', { name: 'Selected field' })
 const steps = (page: Page) => inspector(page).locator('.node-steps li')

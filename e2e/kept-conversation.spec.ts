@@ -1,7 +1,7 @@
 /** What was pasted outlives going to another page, pasting something else, and loading the page again. */
 import { expect, type Page } from '@playwright/test'
 import { encodeFrame } from '../codec/index.ts'
-import { expectStored } from './support/kept.ts'
+import { expectStored } from './support/stored-documents.ts'
 import { BROKEN, expectBytes, REPAIRED, paste, pastedGrid } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 

@@ -2,9 +2,9 @@
 import { expect, type Page } from '@playwright/test'
 import { deflateRaw } from 'pako'
 import { encodeFrame, encodeRecords } from '../codec/index.ts'
-import { expectStored } from './support/kept.ts'
+import { expectStored } from './support/stored-documents.ts'
 import { freshTest, test } from './support/shared-tab.ts'
-import { expectHex, openApi, row, type } from './support/workbench.ts'
+import { expectHex, openApi, row, type } from './support/editor.ts'
 
 const request = (length: string, groupId: string): string =>
   `000000${length} 002f 0000 00000000 0000 ${groupId} 00000001 0000 00000001 00000000`

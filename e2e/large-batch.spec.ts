@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import { encodeFrame, encodeRecords } from '../codec/index.ts'
 import { linkedRequest } from './support/link.ts'
 import { test } from './support/shared-tab.ts'
-import { expectValue, openApi, row, tree } from './support/workbench.ts'
+import { expectValue, openApi, row, tree } from './support/editor.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const RECORDS = `${BATCH}.compressedRecords`

@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import { encodeFrame, encodeRecords } from '../codec/index.ts'
 import { linkedRequest } from './support/link.ts'
 import { freshTest, test } from './support/shared-tab.ts'
-import { openApi, row } from './support/workbench.ts'
+import { openApi, row } from './support/editor.ts'
 
 const PRODUCE = 0
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'

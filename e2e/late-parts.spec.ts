@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { openApi } from './support/workbench.ts'
+import { openApi } from './support/editor.ts'
 
 test('parts whose code arrives while React draws them are drawn without an error', async ({ page }) => {
   const faults: string[] = []

@@ -5,7 +5,7 @@ import { BATCH_PARTS } from '../app/pages/exercises/batch.ts'
 import { STAGES } from '../app/pages/exercises/stages.ts'
 import { bytesToText } from '../codec/index.ts'
 import { severeFindings } from './support/axe.ts'
-import { expectValue, grid, openApi, rowMenu } from './support/workbench.ts'
+import { expectValue, grid, openApi, rowMenu } from './support/editor.ts'
 
 const MAX_TAB_STOPS = 40
 

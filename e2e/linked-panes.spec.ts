@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import { locateByte } from './support/grid-geometry.ts'
 import { test } from './support/shared-tab.ts'
-import { grid, more, openApi, row, tree } from './support/workbench.ts'
+import { grid, more, openApi, row, tree } from './support/editor.ts'
 
 /** Waits until the selection's box surrounds the bytes from `start` to before `end`, and neither neighbour. */
 async function expectBoxed(page: Page, start: number, end: number): Promise<void> {

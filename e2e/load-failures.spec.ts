@@ -1,5 +1,5 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
-import { expectHex, grid, openApi, row, type } from './support/workbench.ts'
+import { expectHex, grid, openApi, row, type } from './support/editor.ts'
 import { box, diagnosis, verdict } from './support/paste.ts'
 
 const EDITED = '0000001e 002f 0000 00000000 0000 000473686f70 00000001 0000 00000001 00000000'

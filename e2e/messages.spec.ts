@@ -1,6 +1,6 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
 import { someOf } from '../codec/testdata/runs.ts'
-import { openApi, row } from './support/workbench.ts'
+import { openApi, row } from './support/editor.ts'
 
 /** The message that is shown to everybody. */
 const message = (page: Page): Locator => page.locator('.message')

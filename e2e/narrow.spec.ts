@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test'
 import { someOf } from '../codec/testdata/runs.ts'
 import { freshTest, test } from './support/shared-tab.ts'
-import { openApi, row } from './support/workbench.ts'
+import { openApi, row } from './support/editor.ts'
 
 const PAGES = [
   '',

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test, type Page } from '@playwright/test'
 import { createStaticServer } from '../cli/server/static-server.mjs'
-import { expectHex, grid, more, openApi, showSide, type } from './support/workbench.ts'
+import { expectHex, grid, more, openApi, showSide, type } from './support/editor.ts'
 
 test.use({ serviceWorkers: 'allow' })
 

@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test'
 import { encodeFrame, listApis, plural } from '../codec/index.ts'
 import { linkedRequest } from './support/link.ts'
 import { test } from './support/shared-tab.ts'
-import { grid, openApi, row, tree } from './support/workbench.ts'
+import { grid, openApi, row, tree } from './support/editor.ts'
 
 const SIDES = ['request', 'response'] as const
 const SMALL = [

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test'
 import { box, diagnosis, expectBytes, paste, pastedGrid, showFix, verdict } from './support/paste.ts'
 import { freshTest, test } from './support/shared-tab.ts'
-import { more } from './support/workbench.ts'
+import { more } from './support/editor.ts'
 
 test('what is not Kafka is named, and nothing of it is claimed', async ({ page }) => {
   await paste(page, '47 45 54 20 2f 20 48 54 54 50 2f 31 2e 31 0d 0a 48 6f 73 74 3a 20 78 0d 0a 0d 0a')

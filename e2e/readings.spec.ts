@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import { linkedRequest } from './support/link.ts'
 import { test } from './support/shared-tab.ts'
-import { expectValue, fill, grid, hex, openApi, row, rowMenu, type Side } from './support/workbench.ts'
+import { expectValue, fill, grid, hex, openApi, row, rowMenu, type Side } from './support/editor.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 

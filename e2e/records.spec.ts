@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { expectHex, grid, more, openApi, row, rowMenu, tree, type } from './support/workbench.ts'
+import { expectHex, grid, more, openApi, row, rowMenu, tree, type } from './support/editor.ts'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 

@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import { encodeFrame, encodeRecords } from '../codec/index.ts'
 import { linkedRequest } from './support/link.ts'
 import { test } from './support/shared-tab.ts'
-import { grid, openApi } from './support/workbench.ts'
+import { grid, openApi } from './support/editor.ts'
 
 const strip = (page: Page): Locator => page.locator('[data-side=request] .strip-view')
 

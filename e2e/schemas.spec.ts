@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { more } from './support/workbench.ts'
+import { more } from './support/editor.ts'
 
 const FOLDER = 'codec/testdata/values'
 const table = (page: Page) => page.getByRole('grid', { name: 'Records' })

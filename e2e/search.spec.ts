@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { openApi, row } from './support/workbench.ts'
+import { openApi, row } from './support/editor.ts'
 
 test('a slash reaches the search, which finds by name, key and initials', { tag: '@main' }, async ({ page }) => {
   await openApi(page, 'OffsetDelete')

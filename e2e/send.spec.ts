@@ -5,7 +5,7 @@ import { runWith } from '../cli/testing/fake-io.ts'
 import { requestOf, type ScriptedBroker, startScriptedBroker, TOPIC_ID } from '../cli/testing/scripted-broker.ts'
 import { severeFindings } from './support/axe.ts'
 import { startCli } from './support/start-cli.ts'
-import { expectValue, hex, more, row, type } from './support/workbench.ts'
+import { expectValue, hex, more, row, type } from './support/editor.ts'
 
 const status = (page: Page) => page.getByRole('region', { name: 'Broker' }).getByRole('status')
 const sendButton = (page: Page) => page.getByRole('button', { name: 'Send', exact: true })

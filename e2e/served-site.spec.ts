@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { grid, openApi, row, type, valuesMenu } from './support/workbench.ts'
+import { grid, openApi, row, type, valuesMenu } from './support/editor.ts'
 
 declare global {
   interface Window {

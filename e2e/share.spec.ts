@@ -4,7 +4,7 @@ import { expect, test, type Page } from '@playwright/test'
 import { runWith } from '../cli/testing/fake-io.ts'
 import { encodeFrame, encodeRecords, hexEncode, utf8Encode } from '../codec/index.ts'
 import { findings } from './support/axe.ts'
-import { grid, hex, openApi, row } from './support/workbench.ts'
+import { grid, hex, openApi, row } from './support/editor.ts'
 import { freePort } from './support/free-port.ts'
 import { paste } from './support/paste.ts'
 

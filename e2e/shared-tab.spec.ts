@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test'
-import { expectStored } from './support/kept.ts'
+import { expectStored } from './support/stored-documents.ts'
 import { resetTab, test } from './support/shared-tab.ts'
-import { openApi, type } from './support/workbench.ts'
+import { openApi, type } from './support/editor.ts'
 
 test('a test leaves nothing in the shared tab', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read'])

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
-import { hex, more, openApi, pick, row } from './support/workbench.ts'
+import { hex, more, openApi, pick, row } from './support/editor.ts'
 import { paste } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { grid, openApi, row, showSide, type } from './support/workbench.ts'
+import { grid, openApi, row, showSide, type } from './support/editor.ts'
 
 test('a token stays open while it is typed and is masked afterwards, also for copying', async ({ page }) => {
   await openApi(page, 'RenewDelegationToken', '?v=2')

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { expectHex, openApi, row } from './support/workbench.ts'
+import { expectHex, openApi, row } from './support/editor.ts'
 
 // size, header (key 47, version 0, correlation id, client id ""), group, one topic "" with partition 0
 const request = (size: string, id: string, group: string): string =>

@@ -1,7 +1,7 @@
 /** A step to another version: the selection stays or goes to the successor, and rows say what the step did to them. */
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { chooseVersion, openApi, row } from './support/workbench.ts'
+import { chooseVersion, openApi, row } from './support/editor.ts'
 
 const inspector = (page: Page) => page.getByRole('complementary', { name: 'Selected field' })
 

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { chooseVersion, expectHex, openApi, row } from './support/workbench.ts'
+import { chooseVersion, expectHex, openApi, row } from './support/editor.ts'
 
 test('from Fetch v11 to v12 compact encodings and tag counts appear', async ({ page }) => {
   await openApi(page, 'Fetch', '?v=11&tab=both&tree=every')

@@ -1,7 +1,7 @@
 /** The HTML of the pages: what a reader without scripts gets, and how React takes it over. */
 import { expect, test, type Locator, type Page } from '@playwright/test'
 import { someOf } from '../codec/testdata/runs.ts'
-import { grid, row, tree } from './support/workbench.ts'
+import { grid, row, tree } from './support/editor.ts'
 
 const isWide = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)
 

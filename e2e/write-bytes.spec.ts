@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import { locateByte } from './support/grid-geometry.ts'
 import { holdLaterScripts } from './support/late-parts.ts'
 import { freshTest, test } from './support/shared-tab.ts'
-import { expectHex, expectValue, grid, hex, more, openApi, row, showSide } from './support/workbench.ts'
+import { expectHex, expectValue, grid, hex, more, openApi, row, showSide } from './support/editor.ts'
 
 const CLIENT = 'header.clientId'
 const bar = (page: Page) => page.locator('.writing-bar')

@@ -3,8 +3,8 @@ import { Dialog } from '../ui/dialog.tsx'
 import { NARROW, useMedia } from '../ui/use-media.ts'
 import { DrawerLinks } from './site-links.tsx'
 import { ApiGroups } from '../features/apis/api-groups.tsx'
-import { KeepOpen } from '../features/apis/rail.tsx'
-import '../features/apis/rail.css'
+import { KeepOpen } from '../features/apis/sidebar.tsx'
+import '../features/apis/sidebar.css'
 
 interface ApiDrawerProps {
   readonly current: string

@@ -4,7 +4,7 @@ import { isOverlayOpen } from '../ui/overlay.ts'
 import { viewStore } from '../ui/view-store.ts'
 import { pageCommands } from '../routing/page-commands.ts'
 import { showPasteBox } from '../features/paste/show-paste-box.ts'
-import { listenForPasteAndDrop } from '../features/paste/take-pastes.ts'
+import { listenForPasteAndDrop } from '../features/paste/paste-and-drop.ts'
 
 /** Listens for the page's keys. Returns a cleanup function. */
 export function listenForShortcuts(): () => void {

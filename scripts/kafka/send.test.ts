@@ -23,7 +23,7 @@ import {
 } from '../../codec/index.ts'
 import { findBrowser } from '../../e2e/support/find-browser.mjs'
 import { startCli } from '../../e2e/support/start-cli.ts'
-import { hex, row, type } from '../../e2e/support/workbench.ts'
+import { hex, row, type } from '../../e2e/support/editor.ts'
 import { askBroker } from './ask.ts'
 import { freePorts, type Kafka, startKafka } from './brokers.mjs'
 

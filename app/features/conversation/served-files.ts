@@ -1,10 +1,10 @@
 /** Fetches the files that were given to `wirescope serve`, and opens them as dropped files are opened. */
 import { storedDocuments } from '../recent/site-storage.ts'
 import { pasteStore } from '../paste/paste-store.ts'
-import { acceptInput } from '../paste/take.ts'
+import { acceptInput } from '../paste/accept-input.ts'
 import type { Visit } from '../../routing/router.ts'
 import { givenTopicNames } from './conversation-store.ts'
-import { rememberFiles } from './kept-files.ts'
+import { rememberFiles } from './stored-files.ts'
 import { fetchFromCli } from './tap-secret.ts'
 
 /** Which view shows the files, and the visit to give it. */

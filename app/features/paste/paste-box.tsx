@@ -7,8 +7,8 @@ import { loadPage, navigate, PASTE_HREF } from '../../routing/router.ts'
 import { pasteStore } from './paste-store.ts'
 import { loadSample, PASTE_SAMPLES } from './samples.ts'
 import { PASTE_FIELD } from './show-paste-box.ts'
-import { acceptAndShow } from './take-pastes.ts'
-import { acceptInput } from './take.ts'
+import { acceptAndShow } from './paste-and-drop.ts'
+import { acceptInput } from './accept-input.ts'
 import './paste-box.css'
 
 /** For this box and for that of the paste page. Only one of them is in the page at a time. */

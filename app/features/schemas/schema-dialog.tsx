@@ -14,7 +14,7 @@ import { Button, IconButton } from '../../ui/button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { FileButton } from '../../ui/file-button.tsx'
 import { chooseSchema, isOfFile, originOf, removeFiles } from './schema-library.ts'
-import { addPastedSchema, addSchemaFiles } from './take-schemas.ts'
+import { addPastedSchema, addSchemaFiles } from './accept-schemas.ts'
 import './schema-dialog.css'
 
 export function SchemaDialog({ onClose }: { readonly onClose: () => void }) {

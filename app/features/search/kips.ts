@@ -1,5 +1,5 @@
 /** Kafka Improvement Proposals that changed a message, with the version and the field that they brought. */
-import { RECORD_PATH, type Concept } from './ideas.ts'
+import { RECORD_PATH, type Concept } from './concepts.ts'
 
 /** Those that added a whole API are in the catalog. */
 export interface Kip extends Omit<Concept, 'name' | 'terms'> {

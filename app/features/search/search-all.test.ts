@@ -1,10 +1,10 @@
 import { readdirSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { decodeFrame, exampleFrame, getApi, type Side } from '../../../codec/index.ts'
-import { CONCEPTS } from './ideas.ts'
+import { CONCEPTS } from './concepts.ts'
 import { KIPS } from './kips.ts'
 import { SEARCHED_PAGES } from './pages.ts'
-import { RECORD_CONCEPTS } from './record-ideas.ts'
+import { RECORD_CONCEPTS } from './record-concepts.ts'
 import { searchAll, type Match } from './search-all.ts'
 import { loadIndex, type SearchIndex } from './search-index.ts'
 

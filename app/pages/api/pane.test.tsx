@@ -9,7 +9,7 @@ import { flushWrites } from '../../ui/flush-writes.ts'
 import { MenuContent } from '../../ui/menu.tsx'
 import { useVerdicts } from '../../viewer/diagnosis/use-verdicts.ts'
 import { ByteWriter } from '../../viewer/grid/byte-writer.ts'
-import { openExchanges } from './keep-exchange.ts'
+import { openExchanges } from './stored-exchange.ts'
 import { FramePane } from '../../features/pane/frame-pane.tsx'
 import { PaneView } from '../../features/pane/pane-view.ts'
 

@@ -5,7 +5,7 @@ import { borrowSpec, describeCoverage, formatInputProblem, plural, specWords } f
 import { formatsOf } from '../../document/source.ts'
 import type { Conversation } from '../../features/conversation/conversation-store.ts'
 import { SpecChoice } from '../../features/paste/spec-choice.tsx'
-import { acceptInput } from '../../features/paste/take.ts'
+import { acceptInput } from '../../features/paste/accept-input.ts'
 import { Button } from '../../ui/button.tsx'
 import { FileButton } from '../../ui/file-button.tsx'
 import { useView } from '../../ui/view-store.ts'

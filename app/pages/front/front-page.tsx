@@ -4,7 +4,7 @@ import { encodeFrame, frameParts, getApi, listApis, listReleases, plural } from 
 import { currentUrl } from '../../routing/browser-history.ts'
 import { PasteBox } from '../../features/paste/paste-box.tsx'
 import { RecentDocuments } from '../../features/recent/recent-documents.tsx'
-import { acceptAndShow } from '../../features/paste/take-pastes.ts'
+import { acceptAndShow } from '../../features/paste/paste-and-drop.ts'
 import { FileButton } from '../../ui/file-button.tsx'
 import { apiHref, COMPARE_HREF, lessonHref, PASTE_HREF, RELEASES_HREF } from '../../routing/router.ts'
 import { captureHref, SAMPLES } from '../../features/conversation/samples.ts'

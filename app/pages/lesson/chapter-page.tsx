@@ -8,7 +8,7 @@ import { useFigure } from '../../viewer/fields/figure.tsx'
 import { Legend } from '../../viewer/legend.tsx'
 import { chapterFrame, type Chapter } from './chapters.ts'
 import { FrameText } from './frame-text.tsx'
-import { useAnchor } from './use-place.ts'
+import { useAnchor } from './use-anchor.ts'
 import { RecordingLink } from './recording-link.tsx'
 
 interface ChapterPageProps {

@@ -1,7 +1,7 @@
 /** The chapters: each explains one idea on one frame, in at most 300 words. */
 import { decodeAs, encodeFrame, type Side, type Value } from '../../../codec/index.ts'
 import { recordedExchanges, type RecordedExchange, type RecordedFrame } from './recording.ts'
-import type { Passage } from './story.ts'
+import type { Passage } from './connection-text.ts'
 
 export interface Chapter {
   readonly id: string

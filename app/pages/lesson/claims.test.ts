@@ -12,7 +12,7 @@ import {
 } from '../../../codec/index.ts'
 import { fillText } from '../../text/fill-text.ts'
 import { splitIntoPassages } from './frame-text.tsx'
-import { EXPLAINED_FRAMES, type ExplainedFrame } from './told-frames.ts'
+import { EXPLAINED_FRAMES, type ExplainedFrame } from './testing/explained-frames.ts'
 
 const PRODUCED = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const FETCHED = 'body.Responses[0].Partitions[0].Records'

@@ -7,7 +7,7 @@ import type { FieldSelection } from '../../viewer/fields/fields-view.tsx'
 import { Excerpt, useFigure } from '../../viewer/fields/figure.tsx'
 import { StripPicture, useStretches } from '../../viewer/grid/strip-picture.tsx'
 import { fillText } from '../../text/fill-text.ts'
-import type { Calculation, Passage } from './story.ts'
+import type { Calculation, Passage } from './connection-text.ts'
 import type { RecordedFrame } from './recording.ts'
 import './frame-text.css'
 

@@ -4,7 +4,7 @@ import type { Visit } from '../../routing/router.ts'
 import { LEARN_TITLE, LESSONS } from '../../text/lessons.ts'
 import { ChapterPage } from './chapter-page.tsx'
 import { CHAPTERS } from './chapters.ts'
-import { ConnectionPage } from './story-page.tsx'
+import { ConnectionPage } from './connection-page.tsx'
 import './lesson-page.css'
 
 export default function LessonPage({ visit }: { readonly visit: Visit }) {

@@ -13,8 +13,8 @@ import { chapterFrame, CHAPTERS } from './chapters.ts'
 import { fillText } from '../../text/fill-text.ts'
 import { splitIntoPassages } from './frame-text.tsx'
 import { recordedExchanges, type RecordedFrame } from './recording.ts'
-import { CONNECTION_TEXT } from './story.ts'
-import { EXPLAINED_FRAMES } from './told-frames.ts'
+import { CONNECTION_TEXT } from './connection-text.ts'
+import { EXPLAINED_FRAMES } from './testing/explained-frames.ts'
 
 const story = recordedExchanges('ping')
 const HAS_PYTHON = spawnSync('python3', ['--version']).status === 0

@@ -1,5 +1,5 @@
 /** The usual cause of each error code. */
-import type { ErrorOccurrence } from '../../features/search/error-places.ts'
+import type { ErrorOccurrence } from '../../features/search/error-occurrences.ts'
 
 /** For errors that no API's help explains, or whose first API is not the typical one. */
 const CAUSES: Readonly<Record<string, string>> = {

@@ -1,6 +1,6 @@
 /** All error codes: what each means, and APIs that return it. */
 import { BROKER_RULES, type MeaningValue, shortenList } from '../../../codec/index.ts'
-import { findOccurrences } from '../../features/search/error-places.ts'
+import { findOccurrences } from '../../features/search/error-occurrences.ts'
 import type { SearchIndex } from '../../features/search/search-index.ts'
 import { ExplainedIn } from '../../text/explained-in.tsx'
 import { linkKips } from '../../text/kip-links.tsx'

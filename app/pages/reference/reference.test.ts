@@ -9,7 +9,7 @@ import {
   loadWords,
 } from '../../../codec/index.ts'
 import { defaultVersion } from '../../routing/route-of.ts'
-import { findOccurrences } from '../../features/search/error-places.ts'
+import { findOccurrences } from '../../features/search/error-occurrences.ts'
 import { loadIndex } from '../../features/search/search-index.ts'
 import { searchAll } from '../../features/search/search-all.ts'
 import { KIPS } from '../../features/search/kips.ts'

@@ -1,7 +1,7 @@
 /** All settings that our texts name: what each does, the fields that it fills, and the errors that it explains. */
 import { apiHelp, getApi, listApis, listClientSettings } from '../../../codec/index.ts'
 import { defaultVersion } from '../../routing/route-of.ts'
-import { exampleHref } from '../../features/search/ideas.ts'
+import { exampleHref } from '../../features/search/concepts.ts'
 import type { SearchIndex } from '../../features/search/search-index.ts'
 import { listOtherNames } from '../../features/search/search-settings.ts'
 import { linkKips } from '../../text/kip-links.tsx'

@@ -17,7 +17,7 @@ import {
 } from '../../../codec/index.ts'
 import { Prose } from '../../features/article/prose.tsx'
 import { apiHref, lessonHref } from '../../routing/router.ts'
-import { BATCH_PATH, exampleHref, PRODUCE, RECORD_PATH } from '../../features/search/ideas.ts'
+import { BATCH_PATH, exampleHref, PRODUCE, RECORD_PATH } from '../../features/search/concepts.ts'
 import { linkKips } from '../../text/kip-links.tsx'
 import { describeNode } from '../../text/schema-location.ts'
 import { WIRE_TYPES } from '../../text/reference/wire-types.ts'

@@ -7,7 +7,7 @@ import { Menu, MenuContent, type MenuLabels } from '../../../ui/menu.tsx'
 import type { ConversationState, Counted } from '../../../workers/conversation/types.ts'
 import { FirstFrames } from '../live/first-frames.tsx'
 import { ConversationRows, focusList } from './conversation-rows.tsx'
-import { Minimap } from './list-map.tsx'
+import { Minimap } from './minimap.tsx'
 
 const FILTERS: readonly { readonly filter: Counted; readonly label: string; readonly hint?: string }[] = [
   { filter: 'retry', label: 'Retries', hint: 'after an error or no response' },

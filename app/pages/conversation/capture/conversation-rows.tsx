@@ -6,7 +6,7 @@ import { isOverlayOpen } from '../../../ui/overlay.ts'
 import { VirtualList } from '../../../ui/virtual-list.tsx'
 import type { ConversationRow, ExchangeRow, TapState } from '../../../workers/conversation/types.ts'
 import { NewRows } from '../live/new-rows.tsx'
-import { formatCaptureTime } from './row-words.ts'
+import { formatCaptureTime } from './format-time.ts'
 
 export const ROW_HEIGHT = 26
 /** Rows loaded above and below the visible ones. */

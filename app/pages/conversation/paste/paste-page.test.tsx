@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { pasteStore } from '../../../features/paste/paste-store.ts'
-import { acceptInput } from '../../../features/paste/take.ts'
+import { acceptInput } from '../../../features/paste/accept-input.ts'
 import { loadSchemaLibrary } from '../../../features/schemas/start-schemas.ts'
 import { renderApp } from '../../../testing/render-app.tsx'
 

@@ -9,7 +9,7 @@ import {
   type Words,
 } from '../../../../codec/index.ts'
 import { defaultVersion } from '../../../routing/route-of.ts'
-import { exampleHref } from '../../../features/search/ideas.ts'
+import { exampleHref } from '../../../features/search/concepts.ts'
 import { linkKips } from '../../../text/kip-links.tsx'
 import { apiReferenceHref } from '../../../text/reference/articles.ts'
 import { describeRelease } from '../../../text/version-marks.ts'

@@ -12,7 +12,7 @@ import { useConversation } from '../../../../features/conversation/conversation-
 import { ExplainedIn } from '../../../../text/explained-in.tsx'
 import { Button } from '../../../../ui/button.tsx'
 import type { ConversationState, OverviewData } from '../../../../workers/conversation/types.ts'
-import { formatCaptureTime } from '../row-words.ts'
+import { formatCaptureTime } from '../format-time.ts'
 import { useFirstRows } from './tables.tsx'
 
 const SEVERITY_LABELS = { error: 'Error', warning: 'Warning', info: 'Info' } as const

@@ -13,7 +13,7 @@ import {
 import type { GroupHistory, LabelledRow, LabelledTable, TimeScale, TrafficFigures } from '../../../../../codec/index.ts'
 import { useConversation } from '../../../../features/conversation/conversation-store.ts'
 import { Button } from '../../../../ui/button.tsx'
-import { formatCaptureTime } from '../row-words.ts'
+import { formatCaptureTime } from '../format-time.ts'
 
 const PAGE_SIZE = 100
 

@@ -13,7 +13,7 @@ import {
 } from '../../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../../features/conversation/conversation-store.ts'
 import type { TimelineData } from '../../../../workers/conversation/types.ts'
-import { formatCaptureTime } from '../row-words.ts'
+import { formatCaptureTime } from '../format-time.ts'
 
 const percent = (share: number): string => `${String(100 * Math.max(0, Math.min(1, share)))}%`
 const seconds = (micros: number): string => formatCaptureTime(micros) + (micros < 1e9 ? ' s' : '')

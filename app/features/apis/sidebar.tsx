@@ -5,9 +5,9 @@ import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { useMedia } from '../../ui/use-media.ts'
 import { useView } from '../../ui/view-store.ts'
 import { ApiGroups } from './api-groups.tsx'
-import './rail.css'
+import './sidebar.css'
 
-/** As in rail.css, which decides before the scripts have run. */
+/** As in sidebar.css, which decides before the scripts have run. */
 const PINNED_BY_DEFAULT = '(min-width: 1680px)'
 
 function useIsPinned(): boolean {

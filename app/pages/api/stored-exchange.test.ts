@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { decodeFrame, encodeFrame, getApi, maskSecrets, utf8Encode } from '../../../codec/index.ts'
 import { storedDocuments } from '../../features/recent/site-storage.ts'
 import { createExchange } from './exchange.ts'
-import { restoreExchange } from './keep-exchange.ts'
+import { restoreExchange } from './stored-exchange.ts'
 
 const api = getApi('SaslAuthenticate')!
 const login = (user: string) =>

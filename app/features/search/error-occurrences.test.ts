@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest'
 import { apiHelp, listApis } from '../../../codec/index.ts'
-import { findOccurrences, type ErrorOccurrence } from './error-places.ts'
+import { findOccurrences, type ErrorOccurrence } from './error-occurrences.ts'
 import { loadIndex, type SearchIndex } from './search-index.ts'
 
 let index: SearchIndex

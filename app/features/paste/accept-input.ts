@@ -3,7 +3,7 @@ import { hexText, looksLikeSchema } from '../../../codec/index.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
 import { openFiles } from '../conversation/open-files.ts'
-import { addPastedSchema } from '../schemas/take-schemas.ts'
+import { addPastedSchema } from '../schemas/accept-schemas.ts'
 import { pasteStore } from './paste-store.ts'
 
 /** Binary data up to this is put into the box as hexadecimal, where it can be changed. */
@@ -43,7 +43,7 @@ export async function acceptInput(
     box.setText(withLineFeeds(from), true)
     return true
   }
-  const { acceptFiles } = await loadCode(() => import('./take-files.ts'), 'The file reader')
+  const { acceptFiles } = await loadCode(() => import('./accept-files.ts'), 'The file reader')
   const setText = (text: string): void => box.setText(withLineFeeds(text), true)
   return acceptFiles(from, open, { setText, setFile: box.setFile, maxAsText: MAX_HEX_TEXT_BYTES })
 }

@@ -1,7 +1,7 @@
 /** Where an error code occurs: the APIs that return it, and the response field that carries it. */
 import { apiHelp, listApis, type ApiInfo } from '../../../codec/index.ts'
 import { defaultVersion } from '../../routing/route-of.ts'
-import { exampleHref } from './ideas.ts'
+import { exampleHref } from './concepts.ts'
 import type { IndexedField } from './search-index.ts'
 
 /**

@@ -11,7 +11,7 @@ import { requestsExample, defaultVersion } from '../../routing/route-of.ts'
 import { replacePageUrl, type Visit } from '../../routing/router.ts'
 import { currentState } from './current-link.ts'
 import { createExchange, type EditorExchange } from './exchange.ts'
-import { autosaveExchange, openExchanges, restoreExchange } from './keep-exchange.ts'
+import { autosaveExchange, openExchanges, restoreExchange } from './stored-exchange.ts'
 import {
   decodeLink,
   decodeView,

@@ -1,7 +1,7 @@
 /** Opens the conversation that the URL names: live traffic, a sample, or files that this browser still has. */
 import { currentUrl } from '../../../routing/browser-history.ts'
 import { captureConversation } from '../../../features/conversation/conversation-store.ts'
-import { findDocumentFiles, rememberFiles } from '../../../features/conversation/kept-files.ts'
+import { findDocumentFiles, rememberFiles } from '../../../features/conversation/stored-files.ts'
 import { readViewFromUrl } from '../../../features/conversation/open-files.ts'
 import { bundledCapturePath, findSample } from '../../../features/conversation/samples.ts'
 import { rootUrl } from '../../../routing/root-url.ts'

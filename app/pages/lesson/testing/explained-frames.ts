@@ -1,7 +1,7 @@
 /** All frames that the lessons explain, with their text, for the tests. */
-import { chapterFrame, CHAPTERS } from './chapters.ts'
-import { recordedExchanges, type RecordedFrame } from './recording.ts'
-import { CONNECTION_TEXT, type Passage } from './story.ts'
+import { chapterFrame, CHAPTERS } from '../chapters.ts'
+import { recordedExchanges, type RecordedFrame } from '../recording.ts'
+import { CONNECTION_TEXT, type Passage } from '../connection-text.ts'
 
 export interface ExplainedFrame {
   /** `produce/request` in the illustrated connection, or the name of a chapter. */

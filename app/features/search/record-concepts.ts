@@ -1,5 +1,5 @@
 /** Concepts of the record format and of idempotent producers, for the search. */
-import { BATCH_PATH, PRODUCE, RECORD_PATH, type Concept } from './ideas.ts'
+import { BATCH_PATH, PRODUCE, RECORD_PATH, type Concept } from './concepts.ts'
 
 export const RECORD_CONCEPTS: readonly Concept[] = [
   {

@@ -7,8 +7,8 @@ import { StripPicture, useStretches } from '../../viewer/grid/strip-picture.tsx'
 import { fillText } from '../../text/fill-text.ts'
 import { FrameText, recordedLayout } from './frame-text.tsx'
 import type { RecordedExchange, RecordedFrame } from './recording.ts'
-import type { ExchangeText } from './story.ts'
-import { type LessonAnchor } from './use-place.ts'
+import type { ExchangeText } from './connection-text.ts'
+import { type LessonAnchor } from './use-anchor.ts'
 
 interface ExchangeItemProps extends ExchangeText {
   readonly number: number

@@ -7,7 +7,7 @@ import { linkSchemas } from '../../document/schema-link.ts'
 import { schemaStore } from '../../document/schema-store.ts'
 import { renderApp } from '../../testing/render-app.tsx'
 import { messageStore } from '../../ui/messages.ts'
-import { acceptInput } from '../paste/take.ts'
+import { acceptInput } from '../paste/accept-input.ts'
 import { loadSchemaLibrary } from './start-schemas.ts'
 
 const FOLDER = 'codec/testdata/values/faults'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { fragmentChecksum, isUpToDate, parseStoredExchange, type StoredExchange } from './keep-exchange.ts'
+import { fragmentChecksum, isUpToDate, parseStoredExchange, type StoredExchange } from './stored-exchange.ts'
 
 const SIDE = { bytes: Uint8Array.of(1), formats: new Map([['body.Data', 'json']]) }
 const stored = (hash: string): StoredExchange => ({ version: 3, addressed: fragmentChecksum(hash), request: SIDE })

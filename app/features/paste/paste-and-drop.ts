@@ -7,7 +7,7 @@ import { warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { navigate, PASTE_HREF } from '../../routing/router.ts'
 import { pasteStore } from './paste-store.ts'
-import { acceptInput } from './take.ts'
+import { acceptInput } from './accept-input.ts'
 
 /**
  * The dropped files, with the contents of folders such as a broker's log directory. Must be called during the drop
@@ -67,7 +67,7 @@ export function listenForPasteAndDrop(isTyping: (target: EventTarget | null) => 
       isPrepared = true
       captureConversation.prepare()
       // The drop reports a failure.
-      tryToLoad(() => import('./take-files.ts')).catch(() => undefined)
+      tryToLoad(() => import('./accept-files.ts')).catch(() => undefined)
     }
   }
   const onDrop = (event: DragEvent): void => {
