@@ -48,7 +48,7 @@ function start(): void {
   const schemas = startSchemas()
   const { route } = beginVisits()
   providePageDescriptions(
-    JSON.parse(document.querySelector('template')?.dataset['words'] ?? 'null') as PageDescriptions | null,
+    JSON.parse(document.querySelector('template')?.dataset['descriptions'] ?? 'null') as PageDescriptions | null,
   )
 
   // The service worker caches the site for offline use. The CLI serves its pages without a manifest, because what it shows

@@ -38,7 +38,7 @@ test('an address opens an exchange and explains one of its fields', async ({ pag
 
 test('by keyboard, J and K go through the story', async ({ page }) => {
   await page.goto('learn/')
-  const open = page.locator('.story > li[data-open]')
+  const open = page.locator('.connection-exchanges > li[data-open]')
   // The keys work as soon as the page has them.
   await expect(async () => {
     await page.keyboard.press('j')
@@ -72,7 +72,7 @@ test('an address shows a field far below', async ({ page }) => {
 
 test('exchanges stay open when the reader comes back', async ({ page }) => {
   await page.goto('learn/')
-  const open = page.locator('.story > li[data-open]')
+  const open = page.locator('.connection-exchanges > li[data-open]')
   await page.getByRole('button', { name: 'Open all' }).click()
   await page.getByRole('link', { name: 'Run it yourself' }).click()
   await expect(page.getByRole('heading', { name: 'Run it yourself' })).toBeInViewport()

@@ -9,8 +9,8 @@
   try {
     var theme = localStorage.getItem('wirescope.theme')
     if (theme === 'light' || theme === 'dark') root.setAttribute('data-theme', theme)
-    var rail = localStorage.getItem('wirescope.rail')
-    if (rail) root.setAttribute('data-sidebar', rail)
+    var sidebar = localStorage.getItem('wirescope.rail')
+    if (sidebar) root.setAttribute('data-sidebar', sidebar)
     new URLSearchParams(localStorage.getItem('wirescope.splits.1') || '').forEach((length, name) =>
       root.style.setProperty('--split-' + name, length),
     )

@@ -23,7 +23,7 @@ export function ApiDrawer({ current, onClose }: ApiDrawerProps) {
         }}
       >
         {isNarrow && <DrawerLinks />}
-        <nav className="rail-list" aria-label="All APIs">
+        <nav className="sidebar-list" aria-label="All APIs">
           <ApiGroups current={current} />
         </nav>
         {current !== '' && <KeepOpen onChange={onClose} />}

@@ -4,7 +4,7 @@ import { renderApp } from '../testing/render-app.tsx'
 import { MenuContent } from '../ui/menu.tsx'
 
 const button = (name: string | RegExp): HTMLElement => screen.getByRole('button', { name })
-const querySidebar = (): Element | null => document.querySelector('nav.rail')
+const querySidebar = (): Element | null => document.querySelector('nav.sidebar')
 
 /** The first dialog suspends, which needs an awaited `act`. */
 const openDialog = (name: string): Promise<boolean> => act(() => Promise.resolve(fireEvent.click(button(name))))

@@ -132,7 +132,7 @@ export function staticPages(apis: readonly Api[]): Plugin {
           base: '../../',
           attributes: ` data-version="${version}" data-small="${isSmall}"`,
           root: html,
-          after: `\n    <template data-words="${escapeHtml(JSON.stringify(pageDescriptions))}"></template>`,
+          after: `\n    <template data-descriptions="${escapeHtml(JSON.stringify(pageDescriptions))}"></template>`,
         })
         pages.set(`api/${api.name}/index.html`, page)
       }

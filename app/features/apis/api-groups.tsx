@@ -30,11 +30,11 @@ export function ApiGroups({ current }: { current: string }) {
   return groups.map((group) => {
     const open = !folded.includes(group.id) || (!isHydrated && group.id === home)
     return (
-      <section key={group.id} className="rail-group">
+      <section key={group.id} className="sidebar-group">
         <h2>
           <button type="button" aria-expanded={open} onClick={() => toggle(group.id)}>
             <span>{group.title}</span>
-            <span className="rail-count">{group.apis.length}</span>
+            <span className="sidebar-count">{group.apis.length}</span>
             <Twist />
           </button>
         </h2>
@@ -47,8 +47,8 @@ export function ApiGroups({ current }: { current: string }) {
                   aria-current={api.name === current ? 'page' : undefined}
                   title={api.name}
                 >
-                  <span className="rail-key">{api.apiKey}</span>
-                  <span className="rail-name">{api.name}</span>
+                  <span className="sidebar-key">{api.apiKey}</span>
+                  <span className="sidebar-name">{api.name}</span>
                 </a>
               </li>
             ))}

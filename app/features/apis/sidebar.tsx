@@ -29,10 +29,10 @@ export function Sidebar({ current }: { readonly current: string }) {
     if (list.current.scrollTop > above) list.current.scrollTop = above
     else if (list.current.scrollTop < below) list.current.scrollTop = below
   }, [current, isPinned])
-  if (isHydrated && !isPinned) return <div className="rail" />
+  if (isHydrated && !isPinned) return <div className="sidebar" />
   return (
-    <nav className="rail" aria-label="All APIs">
-      <div ref={list} className="rail-list">
+    <nav className="sidebar" aria-label="All APIs">
+      <div ref={list} className="sidebar-list">
         <ApiGroups current={current} />
       </div>
       <KeepOpen onChange={() => document.getElementById('main')?.focus({ preventScroll: true })} />
@@ -49,7 +49,7 @@ export function KeepOpen({ onChange }: { readonly onChange: () => void }) {
     onChange()
   }
   return (
-    <button type="button" className="rail-pin" aria-pressed={isPinned} onClick={toggle}>
+    <button type="button" className="sidebar-pin" aria-pressed={isPinned} onClick={toggle}>
       Keep open {isPinned && <Icon name="check" />}
     </button>
   )

@@ -173,31 +173,31 @@ function Remarks({ parsed, found }: { readonly parsed: RecognisedInput; readonly
   const leftOut = found.frames.reduce((sum, frame) => sum + frame.leftOut.length, 0)
   return (
     <>
-      {parsed.understood && <p className="paste-say">{formatUnderstood(parsed.understood).join(' ')}</p>}
+      {parsed.understood && <p className="paste-remark">{formatUnderstood(parsed.understood).join(' ')}</p>}
       {!parsed.understood && found.frames.length + found.refused.length === 0 && <p>The text holds no bytes.</p>}
       {all.length > holes.length && (
-        <p className="paste-say">The text has replacement characters (U+FFFD) in place of some bytes.</p>
+        <p className="paste-remark">The text has replacement characters (U+FFFD) in place of some bytes.</p>
       )}
       {holes.length > 0 && (
-        <p className="paste-say">
+        <p className="paste-remark">
           The text omits {omitted.join(', ')}
           {holes.length > omitted.length && ` and more in ${formatCount(holes.length - omitted.length, 'place')}`}.{' '}
           {parsed.form === 'strace' ? 'Run strace with -s 65536 to get whole buffers.' : 'Later offsets are shifted.'}
         </p>
       )}
       {describeCaveats(parsed.form, parsed.chunks).map((sentence) => (
-        <p key={sentence} className="paste-say">
+        <p key={sentence} className="paste-remark">
           {sentence}
         </p>
       ))}
       {parsed.form === 'request-log' && (
-        <p className="paste-say">
+        <p className="paste-remark">
           The bytes were re-encoded from the logged values.
           {leftOut > 0 &&
             ` The log omits records: ${formatCount(leftOut, 'place')} ${leftOut === 1 ? 'has' : 'have'} an empty batch of 61 bytes instead.`}
         </p>
       )}
-      {newline !== undefined && <p className="paste-say">{formatNewline(newline)}</p>}
+      {newline !== undefined && <p className="paste-remark">{formatNewline(newline)}</p>}
       {found.refused.map((sentence) => (
         <p key={sentence} className="bad-news">
           {sentence}

@@ -38,7 +38,7 @@ function ConfirmDialog({ action, targets, doubt, rejection, respond }: Confirmat
           </ul>
         )}
         {targets.length === 0 && (doubt ?? rejection) === undefined && <p>It names no targets.</p>}
-        <div className="send-answers">
+        <div className="send-actions">
           <Button variant="solid" autoFocus onClick={() => respond(false)}>
             Cancel
           </Button>

@@ -38,7 +38,7 @@ export function CopyField({ label, text, frames, showSecrets, rows = 4 }: CopyFi
         value={text}
         onFocus={(event) => event.target.select()}
       />
-      <div className="share-acts">
+      <div className="share-actions">
         <p aria-live="polite">{outcome || `${formatNumber(text.length)} characters`}</p>
         <Button variant="solid" onClick={() => void copy()}>
           Copy {label.toLowerCase()}

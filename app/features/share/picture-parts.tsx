@@ -93,7 +93,7 @@ export function PictureActions({ picture, nameAs }: PictureActionsProps) {
     }
   }
   return (
-    <div className="share-acts">
+    <div className="share-actions">
       <p>
         SVG {picture.width} × {picture.height}, PNG {measurePng(picture).join(' × ')}
       </p>

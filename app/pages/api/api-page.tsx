@@ -91,7 +91,7 @@ function Editor({ heading }: { readonly heading: ReactNode }) {
   )
   return (
     <div className="column">
-      <main id="main" className="workbench" tabIndex={-1} data-page="api">
+      <main id="main" className="api-editor" tabIndex={-1} data-page="api">
         {heading}
         <ExchangePane frames={frames} />
         <Notice />

@@ -123,7 +123,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
           </p>
         )}
       </main>
-      <div ref={setFoot} className="inspector-place" />
+      <div ref={setFoot} className="inspector-container" />
       {hasFrames && isSharing && <ShareDialog shown={shown} link={link} onClose={() => openDialog(null)} />}
     </div>
   )

@@ -134,7 +134,7 @@ export function ConnectionPage({ visit }: { readonly visit: Visit }) {
         <span>broker</span>
         <span>consumer</span>
       </p>
-      <ol className="story">
+      <ol className="connection-exchanges">
         {CONNECTION_TEXT.map((exchange, i) => (
           <ExchangeItem
             key={exchange.id}

@@ -2,7 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { hex, renderApp } from '../../testing/render-app.tsx'
 
-const countOpen = (): number => document.querySelectorAll('.story > li[data-open]').length
+const countOpen = (): number => document.querySelectorAll('.connection-exchanges > li[data-open]').length
 const heading = (): string | undefined => document.querySelector('h1')?.textContent
 
 test('all exchanges open and close together', async () => {

@@ -47,7 +47,7 @@ interface IntroProps extends Shown {
 
 export const IntroPanel = ({ story, variant, linkTo, isCurrent }: IntroProps) => (
   <Panel id="intro" isCurrent={isCurrent}>
-    <div className="story-tell">
+    <div className="story-text">
       <h2>{story.question}</h2>
       <Paragraphs texts={variant.intro} />
     </div>
@@ -75,7 +75,7 @@ interface StepProps extends Shown {
 
 export const StepPanel = ({ step: { id, title, text, rows, state, frames }, number, lanes, isCurrent }: StepProps) => (
   <Panel id={id} isCurrent={isCurrent}>
-    <div className="story-tell">
+    <div className="story-text">
       <h2>
         <span className="story-number">{number}. </span>
         {title}
@@ -173,7 +173,7 @@ export function EndPanel({ story, info, variant: { ending }, captureHref, isCurr
   const next = story.variants[story.variants.indexOf(info) + 1] ?? STORIES[STORIES.indexOf(story) + 1]?.variants[0]
   return (
     <Panel id="end" isCurrent={isCurrent}>
-      <div className="story-tell">
+      <div className="story-text">
         <h2>What to remember</h2>
         <Paragraphs texts={ending.text} />
       </div>

@@ -28,7 +28,7 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
   const anchors = ['intro', ...steps.map(({ id }) => id), 'end']
   const titles = ['Introduction', ...steps.map(({ title }, i) => `Step ${i + 1}: ${title}`), 'Summary']
   const { isHydrated, at, isPresenting, go, linkTo, present } = useStepping(info.href, anchors, (index) => {
-    const text = document.getElementById(anchors[index]!)?.querySelector('.story-tell p')?.textContent ?? ''
+    const text = document.getElementById(anchors[index]!)?.querySelector('.story-text p')?.textContent ?? ''
     announce(`${titles[index]!}. ${text}`)
     // The panel that has the focus is about to be hidden.
     if (document.activeElement?.closest('.story-panel')) side.current?.focus({ preventScroll: true })

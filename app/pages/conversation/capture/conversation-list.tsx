@@ -134,7 +134,7 @@ export function EmptyListNote({ state }: { readonly state: ConversationState }) 
   if (phase === 'reading' || isFiltering) return null
   if (filter === '' && tap) return tap.status === 'open' ? <FirstFrames tap={tap} /> : null
   return (
-    <div className="list-nothing">
+    <div className="list-empty">
       {filter === '' ? (
         <p>
           This file has no readable Kafka frame.{' '}

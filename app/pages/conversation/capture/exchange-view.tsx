@@ -147,7 +147,7 @@ export function ExchangeNotes({ row }: Pick<ReadExchange, 'row'>) {
       {row.notes.map((text) => (
         <li key={text}>{visibleText(text)}</li>
       ))}
-      {row.details.length > 0 && <li className="is-told">{visibleText(row.details.join(' · '))}</li>}
+      {row.details.length > 0 && <li className="is-details">{visibleText(row.details.join(' · '))}</li>}
     </ul>
   )
 }

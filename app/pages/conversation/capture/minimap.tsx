@@ -44,7 +44,7 @@ export function Minimap({ count, first, visible, onGo }: MinimapProps) {
   return (
     <div
       ref={line}
-      className="list-map"
+      className="list-minimap"
       aria-hidden="true"
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId)

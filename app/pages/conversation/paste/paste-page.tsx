@@ -112,7 +112,7 @@ function LivePaste() {
           <Samples />
         )}
       </main>
-      <div ref={setFoot} className="inspector-place" />
+      <div ref={setFoot} className="inspector-container" />
     </div>
   )
 }

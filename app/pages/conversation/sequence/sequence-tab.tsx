@@ -141,7 +141,7 @@ function NoSteps({ state }: { readonly state: ConversationState }) {
     control.store.setState({ hidden: [] })
   }
   return (
-    <div className="list-nothing">
+    <div className="list-empty">
       {follow === '' && !hasHidden ? (
         <p>There are no requests or responses to draw.</p>
       ) : (

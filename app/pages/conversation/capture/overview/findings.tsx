@@ -73,7 +73,7 @@ export function Findings({
               {finding.count > 1 && <b>{formatNumber(finding.count)}× </b>}
               {finding.code}
             </small>
-            <span className="finding-ways">
+            <span className="finding-actions">
               <Button variant="line" aria-describedby={`finding-${String(i)}`} onClick={() => show(finding)}>
                 Show
               </Button>
