@@ -29,7 +29,7 @@ test(
   },
 )
 
-test('the filter answers as one types, and the address has it and the selection', async ({ page }) => {
+test('the filter applies as one types, and the URL has it and the selection', async ({ page }) => {
   await page.goto('')
   await drop(page, 'kcat-group-sll.pcap')
   const list = page.getByRole('listbox', { name: 'Exchanges' })
@@ -158,7 +158,7 @@ test('everything can be done by keyboard', async ({ page }) => {
   await expect(selected(page)).toBeInViewport()
 })
 
-test('an exchange opens in the workbench, and back leads to the same place', { tag: '@main' }, async ({ page }) => {
+test('an exchange opens in the editor, and back leads to the same place', { tag: '@main' }, async ({ page }) => {
   await page.goto('')
   await drop(page, 'kcat-group-sll.pcap')
   await page.getByRole('searchbox', { name: filter }).fill('OffsetCommit')

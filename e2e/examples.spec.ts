@@ -2,9 +2,7 @@ import { expect } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
 import { choose, expectHex, expectValue, hex, openApi, row, showSide, tree, valuesMenu } from './support/editor.ts'
 
-test('Example fills both sides with an exchange that fits together, and the address keeps the choice', async ({
-  page,
-}) => {
+test('Example fills both sides with an exchange that fits together, and the URL keeps the choice', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   const smallest = await hex(page, 'request')
   const values = valuesMenu(page)

@@ -63,7 +63,7 @@ test('what is typed into a part changes no other byte of the value', async ({ pa
   await expect(row(page, 'request', BATCH)).toContainText('CRC matches')
 })
 
-test('the address of the page leaves out a large value, and a reload still shows it', async ({ page }) => {
+test('the URL of the page leaves out a large value, and a reload still shows it', async ({ page }) => {
   await openLarge(page)
   await row(page, 'request', VALUE).locator('.row-value').click()
   await expect(page).toHaveURL(/at=[^#]*$/)

@@ -20,7 +20,7 @@ test(
   },
 )
 
-test('an address opens an exchange and explains one of its fields', async ({ page }) => {
+test('a URL opens an exchange and explains one of its fields', async ({ page }) => {
   await page.goto('learn/#produce/request/body.Acks')
   const about = page.getByRole('region', { name: 'About this field' })
   await expect(about).toContainText('body.Acks')
@@ -63,7 +63,7 @@ test('J goes on from the exchange that the reader has scrolled to', async ({ pag
   await expect(page.getByRole('button', { name: /What is stored from there on/ })).toBeFocused()
 })
 
-test('an address shows a field far below', async ({ page }) => {
+test('a URL shows a field far below', async ({ page }) => {
   await page.goto('learn/#fetch/response/body.Responses[0].Partitions[0].Records.batch[0].records[0].value')
   const field = page.locator('#fetch').getByRole('gridcell', { name: /^value 70 69 6e 67/ })
   await expect(field).toHaveAttribute('aria-selected', 'true')

@@ -66,7 +66,7 @@ test('a pause stops the list and not the traffic', { tag: '@main' }, async ({ pa
   await expect.poll(() => isAtEnd(page)).toBe(true)
 })
 
-test('an exchange opens and stays in view while others come, and gets its answer', async ({ page }) => {
+test('an exchange opens and stays in view while others come, and gets its response', async ({ page }) => {
   await openList(page)
   // The last request has no answer yet.
   tap.send(3)
@@ -128,7 +128,7 @@ test('when the tap ends, all that came stays, and one button connects again', as
   await expect(button(page, /^All \d/)).not.toHaveText(before!)
 })
 
-test('the secret leaves the address at once, and without it there are no frames', async ({ page, browser }) => {
+test('the secret leaves the URL at once, and without it there are no frames', async ({ page, browser }) => {
   await openList(page)
   tap.send(2)
   await expect(exchanges(page)).toHaveCount(1)

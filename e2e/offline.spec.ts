@@ -50,7 +50,7 @@ test('after the first visit every page works without a network', async ({ page, 
   await expect(grid(page, 'response')).toBeVisible()
 })
 
-test('a site that the command serves is not kept', async ({ page }) => {
+test('a site that the CLI serves is not cached', async ({ page }) => {
   await page.route('**/wirescope/', async (route) => {
     const answer = await route.fetch()
     await route.fulfill({ response: answer, body: (await answer.text()).replace(/<link rel="manifest"[^>]*>/, '') })

@@ -40,7 +40,7 @@ test('the place of the mistake selects its bytes', async ({ page }) => {
   await expect(page.getByRole('complementary', { name: 'Selected field' })).toContainText('ApiKeys')
 })
 
-test('a broken frame opens in the workbench with its diagnosis, and is fixed there', async ({ page }) => {
+test('a broken frame opens in the editor with its diagnosis, and is fixed there', async ({ page }) => {
   await paste(page, BROKEN)
   await page.getByRole('button', { name: 'Open in editor' }).click()
   await expect(page.getByRole('heading', { level: 1, name: 'ApiVersions' })).toBeVisible()

@@ -36,7 +36,7 @@ test('a followed stream shows requests beside their responses', { tag: '@main' }
   await expect(page.getByRole('grid')).toHaveCount(1)
 })
 
-test('request and response of a stream open side by side in the workbench, and the way back leads to the stream', async ({
+test('request and response of a stream open side by side in the editor, and the way back leads to the stream', async ({
   page,
 }) => {
   await paste(page, STREAM)

@@ -75,7 +75,7 @@ for (const address of ['api/OffsetDelte/', 'api/OffsetDelte/?v=3#1.abc'])
     await expect(grid(page, 'request')).toBeVisible()
   })
 
-test('an address without a page leads back to the list', async ({ page }) => {
+test('a URL without a page leads back to the list', async ({ page }) => {
   const answer = await page.goto('no/such/page')
   expect(answer?.status()).toBe(404)
   await page.getByRole('main').getByRole('link', { name: 'All APIs' }).click()

@@ -91,7 +91,7 @@ for (const address of [
   '?paste&hex=000000120012000000000007000864656d6f2d617070',
   '#hex=000000120012000000000007000864656d6f2d617070',
 ])
-  test(`an address opens its bytes: ${address.replace(/=.*/, '')}, ${String(address.length)} characters`, async ({
+  test(`a URL opens its bytes: ${address.replace(/=.*/, '')}, ${String(address.length)} characters`, async ({
     page,
   }) => {
     await page.goto(address)
@@ -108,7 +108,7 @@ test('the links in the manual open their bytes', async ({ page }) => {
   }
 })
 
-test('an address whose bytes are damaged says what is wrong with them', async ({ page }) => {
+test('a URL whose bytes are damaged says what is wrong with them', async ({ page }) => {
   await page.goto('?paste#hex=0000001200120')
   await expect(page.locator('#paste-found')).toContainText('odd number of hex digits')
   await page.goto('about:blank')

@@ -66,7 +66,7 @@ async function openWithoutScripts(page: Page, address: string): Promise<() => vo
 }
 
 for (const address of someOf(['api/Fetch/', '', 'api/SaslAuthenticate/', 'api/AddPartitionsToTxn/?v=5']))
-  test(`React takes over the elements of "${address}" without a message and without a move`, async ({ page }) => {
+  test(`React hydrates the elements of "${address}" without a message and without a move`, async ({ page }) => {
     const said: string[] = []
     page.on('console', (message) => said.push(message.text()))
     page.on('pageerror', (error) => said.push(error.message))
@@ -89,7 +89,7 @@ for (const address of someOf(['api/Fetch/', '', 'api/SaslAuthenticate/', 'api/Ad
     expect(said).toEqual([])
   })
 
-test('an address with another version shows no bytes until they are the right ones', async ({ page }) => {
+test('a URL with another version shows no bytes until they are the right ones', async ({ page }) => {
   const release = await openWithoutScripts(page, 'api/Fetch/?v=4')
   await expect(grid(page, 'request')).toBeHidden()
   release()

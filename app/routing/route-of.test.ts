@@ -11,12 +11,12 @@ describe('routeOf', () => {
     expect(route('?v=3#1.abc')).toEqual({ page: 'front' })
   })
 
-  it('takes an address with bytes for the page of pasted ones', () => {
+  it('takes a URL with bytes for the page of pasted ones', () => {
     for (const address of ['?paste', '#hex=00', '#HEX=00', '#base64url=AA', '?paste&hex=00'])
       expect(route(address), address).toEqual({ page: 'paste' })
   })
 
-  it('reads the name of an API, whatever the address carries behind it', () => {
+  it('reads the name of an API, whatever the URL carries behind it', () => {
     expect(route('api/Fetch/')).toEqual({ page: 'api', name: 'Fetch' })
     expect(route('api/Fetch/index.html')).toEqual({ page: 'api', name: 'Fetch' })
     expect(route('api/Fetch?v=12&side=request#1.abc')).toEqual({ page: 'api', name: 'Fetch' })

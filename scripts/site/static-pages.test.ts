@@ -21,7 +21,7 @@ const TEMPLATE = `<!doctype html>
 const text = { title: 'Fetch & "more"', description: 'Costs $1 <b>"each"</b>' }
 
 describe('pageFrom', () => {
-  it('begins all addresses at the root of the site, before the first of them', () => {
+  it('begins all URLs at the root of the site, before the first of them', () => {
     const page = pageFrom(TEMPLATE, { ...text, base: '../../' })
     expect(page.indexOf('<base href="../../" />')).toBeGreaterThan(0)
     expect(page.indexOf('<base')).toBeLessThan(page.search(/\s(?:src|href)="\.\//))

@@ -24,7 +24,7 @@ it.each([
   expect(places(error).map((place) => place.api.name)).toContain(api)
 })
 
-it('nearly every error has an API that answers with it', () => {
+it('nearly every error has an API that returns it', () => {
   const without = index.errors.filter(([, { name }]) => places(name).length === 0).map(([, { name }]) => name)
   expect(without).toEqual([
     'UNKNOWN_SERVER_ERROR',

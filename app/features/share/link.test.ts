@@ -83,7 +83,7 @@ describe('a link', () => {
     expect(followed()).toMatchObject({ broken: expect.stringMatching(sentence) as string })
   })
 
-  test('never throws, whatever the address holds', () => {
+  test('never throws, whatever the URL holds', () => {
     const fragment = fc.oneof(
       fc.string(),
       fc.base64String().map((text) => `#1.${text}`),

@@ -1,8 +1,14 @@
-import { afterEach, expect, test, vi } from 'vitest'
+import { afterEach, describe, expect, it, test, vi } from 'vitest'
 import { decodeFrame, encodeFrame, getApi, maskSecrets, utf8Encode } from '../../../codec/index.ts'
 import { storedDocuments } from '../../features/recent/site-storage.ts'
 import { createExchange } from './exchange.ts'
-import { restoreExchange } from './stored-exchange.ts'
+import {
+  fragmentChecksum,
+  isUpToDate,
+  parseStoredExchange,
+  restoreExchange,
+  type StoredExchange,
+} from './stored-exchange.ts'
 
 const api = getApi('SaslAuthenticate')!
 const login = (user: string) =>
@@ -25,4 +31,40 @@ test.each([
     '#1.masked',
   )
   expect(exchange.request.store.getState().bytes).toEqual(expected)
+})
+
+const SIDE = { bytes: Uint8Array.of(1), formats: new Map([['body.Data', 'json']]) }
+const stored = (hash: string): StoredExchange => ({ version: 3, addressed: fragmentChecksum(hash), request: SIDE })
+
+describe('whether the storage or the URL shows the page as it was left', () => {
+  it('the storage does where the URL has no bytes, since they were too many for it', () => {
+    expect(isUpToDate(stored('#1.older'), '')).toBe(true)
+    expect(isUpToDate(stored(''), '#')).toBe(true)
+  })
+
+  it('the storage does where it was written when the URL had the same bytes: the last edit is not in the URL', () => {
+    expect(isUpToDate(stored('#1.same'), '#1.same')).toBe(true)
+  })
+
+  it('the URL does where it has other bytes than when the storage was written', () => {
+    expect(isUpToDate(stored('#1.older'), '#1.newer')).toBe(false)
+    expect(isUpToDate(stored(''), '#1.newer')).toBe(false)
+  })
+})
+
+describe('a stored exchange', () => {
+  const api = { versions: { lo: 2, hi: 5 } }
+
+  it('is read as it was written', () => {
+    const content = stored('')
+    expect(parseStoredExchange(structuredClone(content), api)).toEqual(content)
+    expect(parseStoredExchange({ version: 2, addressed: 0 }, api)).toEqual({ version: 2, addressed: 0 })
+  })
+
+  it('is nothing where another release wrote something else, or a version that the API does not have', () => {
+    for (const content of [null, undefined, 'text', 7, {}, { version: 1 }, { version: 6 }, { version: 'x' }])
+      expect(parseStoredExchange(content, api)).toBeUndefined()
+    expect(parseStoredExchange({ version: 3, request: { bytes: [1], formats: new Map() } }, api)).toBeUndefined()
+    expect(parseStoredExchange({ version: 3, response: { bytes: Uint8Array.of(1) } }, api)).toBeUndefined()
+  })
 })

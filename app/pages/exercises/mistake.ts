@@ -47,7 +47,7 @@ const CAUSES: Partial<Record<ProblemCode, string>> = {
 export const describeLocation = (path: string, offset: number): string =>
   withRowLabels(`Look at ${path === '' ? '' : `${path}, at `}offset 0x${hexDigits(offset)}.`)
 
-/** The place of a field. One inside a compressed batch has no offset in the frame. */
+/** The location of a field. One inside a compressed batch has no offset in the frame. */
 export const describeField = (layout: Layout, path: string): string =>
   layout.row(path) < 0 ? withRowLabels(`Look at ${path}.`) : describeLocation(path, layout.start(layout.row(path)))
 

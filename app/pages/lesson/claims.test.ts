@@ -122,7 +122,7 @@ it('says that the broker changes two fields of a batch, and no others', () => {
   expect(changed.map((field) => Number(read.value(read.row(`${FETCHED}.batch[0].${field}`))))).toEqual([0, 0])
 })
 
-it('says in which answers the header has tagged fields', () => {
+it('says in which responses the header has tagged fields', () => {
   for (const frame of EXPLAINED_FRAMES.filter(({ name }) => name.endsWith('/response')))
     expect(layoutOf(frame).row('header._tags') >= 0, frame.name).toBe(frame.frame.api !== 'ApiVersions')
 })
@@ -139,7 +139,7 @@ it('names the first versions with compact lengths, and the header versions', () 
   }
 })
 
-it('names the methods of compression and the Kafka that answered', () => {
+it('names the methods of compression and the Kafka that responded', () => {
   const named = [...textOf(told('compression')).matchAll(/(\d) is (?:no compression|(\w+))[,.]/g)]
   expect(compressionsFor(2)).toMatchObject(named.map(([, id, name = 'none']) => ({ id: Number(id), name })))
   expect(hexAt(layoutOf(told('compression')), `${PRODUCED}.compressedRecords`)).toMatch(/^1f8b/)

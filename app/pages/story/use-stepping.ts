@@ -9,7 +9,7 @@ const STEPS: Readonly<Record<string, number>> = { j: 1, ArrowRight: 1, k: -1, Ar
 /** Presenter remotes send Page Up and Page Down. */
 const PRESENTER_STEPS: Readonly<Record<string, number>> = { ...STEPS, PageDown: 1, PageUp: -1 }
 
-/** The props of a link to a place of the story, by its index. */
+/** The props of a link to a panel of the story, by its index. */
 export type LinkTo = (index: number) => { readonly href: string; readonly onClick: (event: MouseEvent) => void }
 
 /** `anchors` are those of the introduction, the steps and the ending. */

@@ -1,14 +1,14 @@
 /** The selected frame of a paste and its partner, the request first. */
 import { useCallback, useEffect, useMemo } from 'react'
 import { createPortal } from 'react-dom'
-import { specWords } from '../../../codec/index.ts'
-import { selectionStore } from '../../document/selection.ts'
-import { useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
-import { pasteStore } from '../../features/paste/paste-store.ts'
-import type { FoundFrame } from '../../workers/paste-types.ts'
-import { documentOf } from './frame-documents.ts'
-import { FramesPane } from './frames-pane.tsx'
-import { showFaults } from './paste/live-paste.ts'
+import { specWords } from '../../../../codec/index.ts'
+import { selectionStore } from '../../../document/selection.ts'
+import { useDocument, type ShownBytes } from '../../../document/shown-bytes.ts'
+import { pasteStore } from '../../../features/paste/paste-store.ts'
+import type { FoundFrame } from '../../../workers/paste-types.ts'
+import { documentOf } from '../frame-documents.ts'
+import { FramesPane } from '../frames-pane.tsx'
+import { showFaults } from './live-paste.ts'
 
 const SPLIT = { name: 'paste-panes', label: 'Width of the request' }
 

@@ -84,7 +84,7 @@ test('a file that is too large for a text is there again after a reload', async 
   await expect(page.locator('.exchange-notes')).toContainText(/client "c{255}…"/)
 })
 
-test('a text with a password is not kept, and the page says so', async ({ page }) => {
+test('a text with a password is not stored, and the page says so', async ({ page }) => {
   await paste(page, METADATA)
   await expectStored(page, [/^Pasted bytes/])
   // A SaslAuthenticate request with a user and a password.

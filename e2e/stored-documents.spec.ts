@@ -81,7 +81,7 @@ freshTest(
   },
 )
 
-test('a document that is too large for its address is there again after another API, and after a reload', async ({
+test('a document that is too large for its URL is there again after another API, and after a reload', async ({
   page,
 }) => {
   const records = await encodeRecords([{ records: [{ key: null, value: new Uint8Array(700_000).fill(0x2a) }] }])
@@ -117,7 +117,7 @@ test('a document that is too large for its address is there again after another 
   await expect(size).toContainText(/2,100,2\d\d bytes/)
 })
 
-test('an address with other bytes wins over what is kept', async ({ page }) => {
+test('a URL with other bytes wins over what is stored', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   await editGroup(page, 'shop')
   await expect(page).toHaveURL(/#1\./)
@@ -184,7 +184,7 @@ test('recent documents open again in any tab, and are removed one by one or all 
   await expect(recent(page)).toHaveCount(0)
 })
 
-test('a frame with a password is not kept, and the page says so', async ({ page }) => {
+test('a frame with a password is not stored, and the page says so', async ({ page }) => {
   await openApi(page, 'SaslAuthenticate')
   await type(page, 'request', 'body.AuthBytes', 'hunter2')
   await expect(page.getByText('Not added to recent documents: it holds a password')).toBeVisible()

@@ -2,29 +2,29 @@
 import { type ReactNode, Suspense, useEffect, useState, useSyncExternalStore } from 'react'
 import { createPortal } from 'react-dom'
 import { useStore } from 'zustand'
-import { isBroken, isFramed, specTitle, worstOf } from '../../../codec/index.ts'
-import { selectionStore } from '../../document/selection.ts'
+import { isBroken, isFramed, specTitle, worstOf } from '../../../../codec/index.ts'
+import { selectionStore } from '../../../document/selection.ts'
 import {
   Conversation,
   ConversationProvider,
   useConversation,
   useConversationState,
-} from '../../features/conversation/conversation-store.ts'
-import { pasteStore, usePaste } from '../../features/paste/paste-store.ts'
-import { RecordFilter, RecordsView } from '../../features/records/records-view.tsx'
-import { foreignProtocolName } from '../../text/foreign-protocol.ts'
-import type { ShowSource } from '../../features/state/state-value.tsx'
-import { revealRecord } from '../../viewer/values/reveal-record.ts'
-import type { RecordRow } from '../../workers/conversation/record-list.ts'
-import type { ConversationState, ExchangeRow } from '../../workers/conversation/types.ts'
-import type { FoundFrame } from '../../workers/paste-types.ts'
-import { Chips, EmptyListNote } from './capture/conversation-list.tsx'
-import { ConversationRows, isPageKey } from './capture/conversation-rows.tsx'
-import { ExchangeNotes } from './capture/exchange-view.tsx'
-import { FilterField } from './capture/filter-field.tsx'
-import { SaveMenu } from './capture/head-parts.tsx'
-import { countFrameEdits, documentOf, knownDocument, onFrameEdit } from './frame-documents.ts'
-import { SequenceMenus, SequenceTab } from './sequence/lazy-sequence.ts'
+} from '../../../features/conversation/conversation-store.ts'
+import { pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
+import { RecordFilter, RecordsView } from '../../../features/records/records-view.tsx'
+import { foreignProtocolName } from '../../../text/foreign-protocol.ts'
+import type { ShowSource } from '../../../features/state/state-value.tsx'
+import { revealRecord } from '../../../viewer/values/reveal-record.ts'
+import type { RecordRow } from '../../../workers/conversation/record-list.ts'
+import type { ConversationState, ExchangeRow } from '../../../workers/conversation/types.ts'
+import type { FoundFrame } from '../../../workers/paste-types.ts'
+import { Chips, EmptyListNote } from '../capture/conversation-list.tsx'
+import { ConversationRows, isPageKey } from '../capture/conversation-rows.tsx'
+import { ExchangeNotes } from '../capture/exchange-view.tsx'
+import { FilterField } from '../capture/filter-field.tsx'
+import { SaveMenu } from '../capture/head-parts.tsx'
+import { countFrameEdits, documentOf, knownDocument, onFrameEdit } from '../frame-documents.ts'
+import { SequenceMenus, SequenceTab } from '../sequence/lazy-sequence.ts'
 
 interface PastedProps {
   readonly frames: readonly FoundFrame[]
