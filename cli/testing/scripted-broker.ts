@@ -15,7 +15,7 @@ export interface ScriptedBroker {
 }
 
 export const TOPIC_ID = 'AQIDBAUGBwgJCgsMDQ4PEA'
-export const NODE_ID = 7
+const NODE_ID = 7
 
 export const requestOf = (api: string, version: number, body: StructValue = {}): Buffer =>
   Buffer.from(

@@ -10,7 +10,7 @@ import { RECORD_VALUE } from '../nested/values/value-rows.ts'
 import type { Candidate } from './candidates.ts'
 import { isText } from './value-scores.ts'
 
-export const VALUE_SPEC: FrameSpec = { format: `reading:${RECORD_VALUE}` }
+const VALUE_SPEC: FrameSpec = { format: `reading:${RECORD_VALUE}` }
 
 export const isValueSpec = ({ format }: FrameSpec): boolean => format === VALUE_SPEC.format
 

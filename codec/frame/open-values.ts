@@ -83,7 +83,7 @@ export function findTopic(layout: Layout, row: number, names = layout.subject.to
   return typeof topic === 'string' ? (names?.get(topic) ?? topic) : undefined
 }
 
-export function readHeaders(layout: Layout, record: number): RecordHeader[] {
+function readHeaders(layout: Layout, record: number): RecordHeader[] {
   return childRows(layout.tape, record).flatMap((row) => {
     if (layout.shape(row).role !== 'recordHeader') return []
     const [, key, ...rest] = childRows(layout.tape, row)

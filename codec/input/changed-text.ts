@@ -64,7 +64,7 @@ export function applyTextChanges(text: string, changes: readonly TextChange[]): 
 }
 
 /** Maps a skipped range back to the original text. */
-export function skipIn(source: SourceText, { original }: ChangedText, skip: InputSkip): InputSkip {
+function skipIn(source: SourceText, { original }: ChangedText, skip: InputSkip): InputSkip {
   const start = original(skip.start)
   const end = original(Math.max(skip.start, skip.end - 1)) + 1
   // Characters that were replaced by others are shown, those that were removed are not.
@@ -73,7 +73,7 @@ export function skipIn(source: SourceText, { original }: ChangedText, skip: Inpu
 }
 
 /** Maps a problem's position back to the original text. */
-export function problemIn(source: SourceText, { original }: ChangedText, problem: InputProblem): InputProblem {
+function problemIn(source: SourceText, { original }: ChangedText, problem: InputProblem): InputProblem {
   const offset = original(problem.offset)
   return { ...problem, offset, ...source.positionOf(offset) }
 }

@@ -169,29 +169,10 @@ function withoutMarks({ text }: SourceText): ChangedText | undefined {
   return { ...applyTextChanges(text, changes), removed: changes.filter((_, i) => /^\s*[A-Za-z]+>/.test(found[i]![0])) }
 }
 
-export { describeCaveats, formatInputProblem, formatSkipReason, formatUnderstood } from './format-input.ts'
-export { type InputFormInfo, listInputForms } from './forms.ts'
-export type {
-  InputChunk,
-  InputDirection,
-  InputFact,
-  InputForm,
-  InputHole,
-  InputProblem,
-  InputProblemCode,
-  InputSkip,
-  ParsedInput,
-  PartCaveat,
-  PrintedPart,
-  PrintedRecord,
-  RequestLogEntry,
-  SizeMeaning,
-  SkipReason,
-  Understood,
-} from './parsed-input.ts'
+export { formatInputProblem, formatUnderstood } from './format-input.ts'
+export { listInputForms } from './forms.ts'
+export type { InputForm, InputProblem, ParsedInput, PrintedRecord } from './parsed-input.ts'
 export { isInputProblem } from './parsed-input.ts'
-export { TOOL_FORMS } from './tools/shapes.ts'
-export { sizeMeaning } from './prose/size-meaning.ts'
 
 /** Longer texts are not read again to find other forms that fit. */
 const MAX_COMPARED_LENGTH = 1 << 18

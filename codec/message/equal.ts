@@ -15,7 +15,7 @@ import type {
 export const isDefault = (field: ResolvedField, value: Value): boolean => sameValue(field.type, value, field.default)
 
 /** Equality as Kafka's generated `equals`: by content; a missing key means the field's default. */
-export function sameValue(type: ResolvedType, a: Value, b: Value): boolean {
+function sameValue(type: ResolvedType, a: Value, b: Value): boolean {
   if (a === null || b === null) return a === b
   switch (type.kind) {
     case 'bytes':

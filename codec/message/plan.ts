@@ -268,7 +268,7 @@ export const FIXED_SIZES: Readonly<Partial<Record<ResolvedType['kind'], number>>
 }
 
 /** The minimum size in bytes of a value of this type; for a struct, only of the marker before its fields. */
-export function minSizeOf(type: ResolvedType, field: ResolvedField, nullable: boolean): number {
+function minSizeOf(type: ResolvedType, field: ResolvedField, nullable: boolean): number {
   if (type.kind === 'struct') return nullable ? 1 : 0
   return FIXED_SIZES[type.kind] ?? (field.compact ? 1 : type.kind === 'string' ? 2 : 4)
 }

@@ -42,7 +42,7 @@ interface StructSteps<Label> {
 }
 
 /** How a scan ends if the message is not complete. These are not thrown, because most candidates for a frame fail. */
-export const BROKEN = -1
+const BROKEN = -1
 export const TRUNCATED = -2
 
 const NO_BYTES = new Uint8Array(0)

@@ -46,7 +46,7 @@ export function formatValue(layout: Layout, row: number, showSecrets = false): S
 }
 
 /** Whether the rows below show what the bytes of this one hold. */
-export const isOpened = (layout: Layout, row: number): boolean =>
+const isOpened = (layout: Layout, row: number): boolean =>
   layout.shape(row).carries !== undefined && !layout.isLeaf(row)
 
 /** Formats a value that is neither a string nor bytes. */

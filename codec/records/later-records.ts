@@ -17,7 +17,7 @@ import { BATCH_FIELDS, LATER, RECORD_SHAPES } from './shapes.ts'
 import { BATCH_HEADER } from './value.ts'
 
 /** Whether the row has records that are not laid out. */
-export const isLater = (tape: Tape, row: number): boolean => tape.shape(row).words === RECORD_SHAPES[LATER]!.words
+const isLater = (tape: Tape, row: number): boolean => tape.shape(row).words === RECORD_SHAPES[LATER]!.words
 
 /** The row of such records: `row` itself, or the last one below the batch `row`; -1 for other rows. */
 export function laterIn({ tape }: Layout, row: number): number {

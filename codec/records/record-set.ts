@@ -8,7 +8,7 @@ import { Tape } from '../layout/tape.ts'
 import { readRecordSet } from './decode.ts'
 import { encodeAnyBatch } from './encode.ts'
 import { RECORD_SHAPES, RECORDS_ROOT } from './shapes.ts'
-export { batchesOf } from './batch-values.ts'
+
 import type { RecordBatch } from './value.ts'
 
 const ROOT_TABLE = [RECORD_SHAPES[RECORDS_ROOT]!]

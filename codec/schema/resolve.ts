@@ -150,6 +150,6 @@ export function zeroOf(type: ResolvedType): Value {
 }
 
 /** A struct with every field at its default. */
-export function structDefaults(struct: ResolvedStruct): StructValue {
+function structDefaults(struct: ResolvedStruct): StructValue {
   return Object.fromEntries([...struct.fields, ...struct.tagged].map((field) => [field.key, field.default]))
 }

@@ -13,7 +13,7 @@ import type { FileSource, ReadOptions, FrameSource, SourceInput } from './source
 /** How many bytes are needed to recognise a source. */
 const HEAD_BYTES = 24
 
-export const SOURCES: readonly FileSource[] = [PCAP, PCAPNG, LOG, STORED_FILE, TEXT_SOURCE]
+const SOURCES: readonly FileSource[] = [PCAP, PCAPNG, LOG, STORED_FILE, TEXT_SOURCE]
 
 /** What an input is, by its first bytes and its name. */
 export const sourceOf = (head: Uint8Array, name: string): FileSource =>

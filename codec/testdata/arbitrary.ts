@@ -137,7 +137,7 @@ export function anyField(field: ResolvedField): fc.Arbitrary<Value> {
 }
 
 /** Tagged fields that are not in the schema, by ascending tag. */
-export function anyUnknownTags(struct: ResolvedStruct): fc.Arbitrary<UnknownTaggedField[]> {
+function anyUnknownTags(struct: ResolvedStruct): fc.Arbitrary<UnknownTaggedField[]> {
   const tag = fc
     .oneof(integer(0, 40), integer(0, 2 ** 31 - 1))
     .filter((number) => struct.tagged.every((field) => field.tag !== number))

@@ -16,7 +16,7 @@ type Key = string | number
 type Holder = Readonly<Record<string, Value>>
 
 /** The keys that lead to a row's value within the value of its document. */
-export function keysOf(layout: Layout, row: number): Key[] {
+function keysOf(layout: Layout, row: number): Key[] {
   return layout.lineage(row).flatMap((at, depth, line): Key[] => {
     const { role, name, field } = layout.shape(at)
     if (role === 'group' && name !== '') return [name]

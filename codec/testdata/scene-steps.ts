@@ -8,7 +8,7 @@ export const batchOf = (count: number, more: Body = {}): Promise<Uint8Array> =>
   encodeRecords([{ ...more, records: Array.from({ length: count }, () => ({ key: null, value: Uint8Array.of(1) })) }])
 export const ten = await batchOf(10)
 /** The CRC does not cover the base offset. */
-export function tenAt(offset: number): Uint8Array {
+function tenAt(offset: number): Uint8Array {
   const bytes = ten.slice()
   new DataView(bytes.buffer).setBigInt64(0, BigInt(offset))
   return bytes

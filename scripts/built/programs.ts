@@ -6,7 +6,7 @@ import ts from 'typescript'
 import { onTestFinished } from 'vitest'
 
 /** Strict, and without the types of a browser or Node. */
-export const COMPILER_OPTIONS: ts.CompilerOptions = {
+const COMPILER_OPTIONS: ts.CompilerOptions = {
   strict: true,
   lib: ['lib.es2023.d.ts'],
   types: [],

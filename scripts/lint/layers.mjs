@@ -35,7 +35,7 @@ export const CODEC_LAYERS = [
  * The folders of `app/`, from the lowest layer up: each imports only itself and those before it. A file in this list is
  * a separate layer: the entries, which know every page.
  */
-export const APP_LAYERS = [
+const APP_LAYERS = [
   'theme',
   'ui',
   'workers',

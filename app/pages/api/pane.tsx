@@ -24,7 +24,7 @@ function usePageItems(isPhone: boolean): readonly MenuItem[] {
 }
 
 /** The name of a side, as headings and tabs write it. */
-export const SIDE_LABELS: Readonly<Record<Side, string>> = { request: 'Request', response: 'Response' }
+const SIDE_LABELS: Readonly<Record<Side, string>> = { request: 'Request', response: 'Response' }
 
 const SPLIT = { name: 'request', label: 'Request width' }
 

@@ -10,7 +10,7 @@ export interface Expansion {
 }
 
 /** The key of the group around the size. In the compact tree it stands for the header too. */
-export const FRAME_KEY = '/Frame'
+const FRAME_KEY = '/Frame'
 
 export const UNTOUCHED: Expansion = { open: undefined, chosen: new Map() }
 export const ALL_OPEN: Expansion = { open: true, chosen: new Map() }

@@ -51,7 +51,7 @@ export function listPath(shape: NodeShape, path: string): string | null {
 }
 
 /** What the list that `listPath` names consists of. */
-export function addedNoun(shape: NodeShape): string {
+function addedNoun(shape: NodeShape): string {
   if (shape.role === 'batch' || shape.words === 'opaque.content') return 'record'
   if (shape.role === 'record' || isHeaderCount(shape)) return 'header'
   return isRecords(shape) ? 'batch' : elementNoun(shape.name)

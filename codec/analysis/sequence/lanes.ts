@@ -8,7 +8,7 @@ import type { Lane } from './diagram.ts'
 import type { Instance } from './memberships.ts'
 
 /** With more clients, those of a section share a lane. */
-export const MAX_SEPARATE_CLIENTS = 8
+const MAX_SEPARATE_CLIENTS = 8
 /** Further clients share the last lane. */
 const MAX_CLIENT_LANES = 40
 const MAX_DETAILS = 5

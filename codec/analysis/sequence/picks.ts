@@ -46,11 +46,7 @@ export const join = (items: readonly (readonly LabelPart[])[], separator = ', ')
   items.filter(({ length }) => length > 0).flatMap((parts, i) => (i === 0 ? parts : [text(separator), ...parts]))
 
 /** The rows below a struct that pass the test, apart from those inside them and inside batches. */
-export function findRows(
-  { layout, row: top }: PickContext,
-  test: (row: number) => boolean,
-  limit = Infinity,
-): number[] {
+function findRows({ layout, row: top }: PickContext, test: (row: number) => boolean, limit = Infinity): number[] {
   const rows: number[] = []
   for (let row = top + 1, end = layout.subtreeEnd(top); row < end && rows.length < limit;) {
     const isFound = test(row)

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 export const CATALOG = fileURLToPath(new URL('..', import.meta.url))
 
 /** The folders with one JSON file per message. */
-export const FOLDERS = ['messages', 'metadata', 'storage']
+const FOLDERS = ['messages', 'metadata', 'storage']
 
 /** Every message schema with its file, by name. Throws an error with the name of a file that is not JSON. */
 export function readMessages(catalog = CATALOG) {

@@ -163,7 +163,7 @@ function isIdentifier(text: string, { start, end, pieces }: Pick<HexRun, 'start'
 }
 
 /** Whether a weak run has a label or a comment: `size: 00 0a`, `00 0a   size`. */
-export function isLabelled(source: SourceText, { line, start, end }: Pick<HexRun, 'line' | 'start' | 'end'>): boolean {
+function isLabelled(source: SourceText, { line, start, end }: Pick<HexRun, 'line' | 'start' | 'end'>): boolean {
   const { text } = source
   const lineStart = source.lineStart(line)
   const lineEnd = source.lineEnd(line)

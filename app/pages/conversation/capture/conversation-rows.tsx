@@ -8,7 +8,7 @@ import type { ConversationRow, ExchangeRow, TapState } from '../../../workers/co
 import { NewRows } from '../live/new-rows.tsx'
 import { formatCaptureTime } from './format-time.ts'
 
-export const ROW_HEIGHT = 26
+const ROW_HEIGHT = 26
 /** Rows loaded above and below the visible ones. */
 const OVERSCAN_ROWS = 9
 

@@ -1,5 +1,5 @@
 /** What a derivation consists of, and how its figures are written. */
-import { type Layout, type Value, hexText } from '../../../../codec/index.ts'
+import { type Layout, type Value } from '../../../../codec/index.ts'
 
 /** One step: the rule that applies, and its result here. */
 export interface DerivationStep {
@@ -24,14 +24,6 @@ export interface DerivationInput {
   /** Whether its content is a masked secret. */
   readonly hidden: boolean
 }
-
-const MAX_FULL_HEX_BYTES = 4
-
-/** All of a few bytes; otherwise the first and the last. */
-export const shortHex = (bytes: Uint8Array): string =>
-  bytes.length <= MAX_FULL_HEX_BYTES
-    ? hexText(bytes)
-    : `${hexText(bytes.subarray(0, 1))}…${hexText(bytes.subarray(-1))}`
 
 /** Eight digits a byte. */
 export const binary = (bytes: Uint8Array): string =>
