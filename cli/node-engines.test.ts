@@ -63,3 +63,21 @@ it('does not ask a host about a truncated zstd frame, which Node reads without a
     expect(decompressContent('zstd', part, { decompressors })?.problem).toEqual(decompressLoaded('zstd', part)!.problem)
   }
 })
+
+it('does not ask a host about damaged Huffman streams of zstd, which Node reads as wrong bytes', () => {
+  // 400 random letters through `zstd --no-check`. Our own compressor writes no Huffman streams.
+  const stream = Buffer.from(
+    'KLUv/QBYFQcAtlg2DsDlASRSsuUKKbmqqk4PMgAxADEADRaJeU4rgt12vQJciQ0HDCSR9I2rbTabe2ESnLdABIg10D4Hz/8vmio88RqDGjTq' +
+      'HQH2vMYvhSXODfLA03O2oiYP7aF6wUq2RG5Aoqge/r/40iz0cMwHCTR3uIE+hzcWzxVAbaDexH3suAh8/oI7lCzuQO3VsEj8J1YGjNE3csO7' +
+      'rmHodPYEGPxK6OnzozrF7LdPBMD+n+tIJ3pzHFmf3A3p+uF1QGPDUkB5KsL9eBjO/t/EabExZghJCMmmeeR/e1QIDgEA9kkIUg==',
+    'base64',
+  )
+  const decompressors = { zstd: () => Uint8Array.of(1) }
+  expect(decompressContent('zstd', stream, { decompressors })).toEqual({ bytes: Uint8Array.of(1) })
+  const unusedBits = 'a stream used up to its last bit'
+  const flipped = Array.from(stream, (_, i) => DAMAGES.flipped!(stream, 8 * i))
+  const damaged = flipped.filter((bytes) => decompressLoaded('zstd', bytes)!.problem?.expected === unusedBits)
+  expect(damaged.length).toBeGreaterThan(10)
+  for (const bytes of damaged)
+    expect(decompressContent('zstd', bytes, { decompressors })?.problem?.expected).toBe(unusedBits)
+})

@@ -103,7 +103,7 @@ export function decompressContent(
 ): Pick<Decompressed, 'bytes' | 'problem'> | undefined {
   const { decompressors, limit = DECOMPRESSED_LIMIT } = options
   const supplied = decompressors?.[codec]
-  if (supplied && loaded.get(codec)?.isTruncated?.(bytes) !== true) {
+  if (supplied && loaded.get(codec)?.hasSilentDamage?.(bytes) !== true) {
     try {
       return { bytes: supplied(bytes, limit) }
     } catch {

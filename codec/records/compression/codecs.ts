@@ -24,8 +24,8 @@ export interface StreamCodec {
   readonly decompress: (bytes: Uint8Array, output: Output, magic: number, form: StreamForm) => void
   /** The same for a file of any size, in constant memory. */
   readonly decompressChunks?: (chunks: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>
-  /** Checked before a host's decoder is trusted: Node's zstd returns part of the content without an error. */
-  readonly isTruncated?: (bytes: Uint8Array) => boolean
+  /** Finds the damage that a host's decoder would read without an error. */
+  readonly hasSilentDamage?: (bytes: Uint8Array) => boolean
   readonly compress: (bytes: Uint8Array, magic: number, form: StreamForm) => Uint8Array
 }
 

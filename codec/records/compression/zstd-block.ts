@@ -37,6 +37,11 @@ export class BlockReader {
     if (made > this.blockMax) throw new StreamError('corrupt', start, `a block of at most ${this.blockMax}`, made)
   }
 
+  /** Throws StreamError if the literals of a block cannot be read. Writes no output. */
+  checkLiterals(start: number, end: number): void {
+    this.#literals(start, end)
+  }
+
   #literals(start: number, end: number): { literals: Uint8Array; at: number } {
     const head = this.#byte(start, end)
     const kind = head & 3

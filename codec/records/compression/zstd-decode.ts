@@ -1,7 +1,6 @@
 /** Reads Zstandard frames (RFC 8878), also several and skippable ones. Dictionaries are not supported. */
 import { hexEncode } from '../../bytes/hex.ts'
-import type { Output } from './output.ts'
-import { partly, StreamError } from './output.ts'
+import { Output, partly, StreamError } from './output.ts'
 import { xxhash64Low } from './xxhash64.ts'
 import { BlockReader } from './zstd-block.ts'
 
@@ -113,17 +112,25 @@ function readFrame(bytes: Uint8Array, start: number, output: Output): number {
   return at + 4
 }
 
-/** Whether the first frame lacks its end, judged by the headers of its blocks. Also true if it has no valid header. */
-export function isZstdTruncated(bytes: Uint8Array): boolean {
+/**
+ * Whether the first frame has damage that Node's decoder overlooks: no valid header, no end, or Huffman streams that are
+ * not used up to their last bit. The sequences, which take most of the time, are not read.
+ */
+export function hasSilentDamage(bytes: Uint8Array): boolean {
   let end = Infinity
   partly(() => {
     if (uint(bytes, 0, 4) !== MAGIC) return
     const header = readHeader(bytes, 0)
+    const reader = new BlockReader(bytes, new Output(0, 0), 0, header.blockMax)
     let at = header.end
     for (let block = 0; (block & 1) === 0;) {
       block = uint(bytes, at, 3)
+      const type = (block >> 1) & 3
+      const start = at + 3
       // A block of type 1 repeats a single byte.
-      at += 3 + (((block >> 1) & 3) === 1 ? 1 : block >> 3)
+      at = start + (type === 1 ? 1 : block >> 3)
+      if (at > bytes.length) return
+      if (type === 2) reader.checkLiterals(start, at)
     }
     end = at + (header.hasChecksum ? 4 : 0)
   })
