@@ -7,7 +7,7 @@
 const MOBILE = { bitsPerSecond: 1_600_000, latency: 150 }
 /** So slow that the network decides, not the CPU. @type {Connection} */
 const SLOW = { bitsPerSecond: 400_000, latency: 600 }
-const SLOWER = 4
+const CPU_SLOWDOWN = 4
 
 const SCREENS = {
   desktop: { viewport: { width: 1440, height: 900 } },
@@ -121,12 +121,12 @@ function readAtRest() {
  *
  * @param {import('@playwright/test').Browser} browser
  * @param {import('@playwright/test').BrowserContextOptions} screen
- * @param {string} address
+ * @param {string} url
  * @param {() => Figures | undefined} read
  * @param {[script: (argument: any) => void, argument?: unknown]} [use] runs in the page from its start
  * @param {Connection} [connection]
  */
-async function load(browser, screen, address, read, use, { bitsPerSecond, latency, slowdown = SLOWER } = MOBILE) {
+async function load(browser, screen, url, read, use, { bitsPerSecond, latency, slowdown = CPU_SLOWDOWN } = MOBILE) {
   const context = await browser.newContext(screen)
   const page = await context.newPage()
   const session = await context.newCDPSession(page)
@@ -134,7 +134,7 @@ async function load(browser, screen, address, read, use, { bitsPerSecond, latenc
   await session.send('Network.emulateNetworkConditions', { offline: false, ...line })
   await session.send('Emulation.setCPUThrottlingRate', { rate: slowdown })
   if (use) await page.addInitScript(...use)
-  await page.goto(address, { waitUntil: 'commit' })
+  await page.goto(url, { waitUntil: 'commit' })
   const figures = await page.waitForFunction(read, undefined, { polling: 500, timeout: 120_000 })
   const values = await figures.jsonValue()
   await context.close()
@@ -227,7 +227,7 @@ export function loadTable(results) {
   const heads = results[0]?.figures.map(({ name }) => name.padStart(17)) ?? []
   return [
     'Loading of pages, best and median, in ms, with nothing cached:',
-    `${MOBILE.bitsPerSecond / 1e6} Mbit/s, ${MOBILE.latency} ms latency, a processor slowed ${SLOWER} times\n`,
+    `${MOBILE.bitsPerSecond / 1e6} Mbit/s, ${MOBILE.latency} ms latency, a processor slowed ${CPU_SLOWDOWN} times\n`,
     ' '.repeat(26) + heads.join(''),
     ...rows,
   ].join('\n')

@@ -26,7 +26,7 @@ export function cpuTime(before) {
 }
 
 /** Processor time and wall time of `count` calls. @param {() => unknown} run @param {number} count */
-async function turn(run, count) {
+async function measureCalls(run, count) {
   const [before, start] = [process.cpuUsage(), performance.now()]
   for (let i = 0; i < count; i++) await run()
   return { cpu: cpuTime(before) / count, wall: (performance.now() - start) / count }
@@ -44,11 +44,11 @@ export async function measure(contenders, rounds = ROUNDS) {
     const start = process.cpuUsage()
     let fastest = Infinity
     for (let calls = 0; calls < 3 || cpuTime(start) < WARM_UP_MS; calls++)
-      fastest = Math.min(fastest, (await turn(run, 1)).cpu)
+      fastest = Math.min(fastest, (await measureCalls(run, 1)).cpu)
     all.push({ name, run, count: Math.max(1, Math.round(TURN_MS / fastest)), times: /** @type {Times[]} */ ([]) })
   }
   for (let round = 0; round < rounds; round++)
-    for (const { run, count, times } of all) times.push(await turn(run, count))
+    for (const { run, count, times } of all) times.push(await measureCalls(run, count))
   return new Map(
     all.map(({ name, times }) => {
       const cpu = times.map((time) => time.cpu).sort((a, b) => a - b)

@@ -59,8 +59,8 @@ async function startBroker(response) {
   return { address: `127.0.0.1:${port}`, stop: () => server.close() }
 }
 
-/** Calls back for each frame with its start: of large frames only the first bytes are there. @param {import('node:net').Socket} socket @param {(start: Buffer) => void} take */
-function eachFrame(socket, take) {
+/** Calls back for each frame with its start: of large frames only the first bytes are there. @param {import('node:net').Socket} socket @param {(start: Buffer) => void} onFrame */
+function eachFrame(socket, onFrame) {
   let rest = Buffer.alloc(0)
   let left = 0
   socket
@@ -72,7 +72,7 @@ function eachFrame(socket, take) {
       const bytes = rest.length > 0 ? Buffer.concat([rest, data]) : data
       while (bytes.length - at >= 12) {
         const end = at + 4 + bytes.readInt32BE(at)
-        take(bytes.subarray(at, at + 12))
+        onFrame(bytes.subarray(at, at + 12))
         left = Math.max(0, end - bytes.length)
         at = Math.min(end, bytes.length)
       }
@@ -82,9 +82,9 @@ function eachFrame(socket, take) {
 
 /**
  * Sends requests, with `waiting` of them on the way at a time, until `count` are answered. Gives the milliseconds of each.
- * @param {string} address @param {Uint8Array} request @param {number} count @param {number} waiting @param {(answered: number) => void} [onAnswer]
+ * @param {string} address @param {Uint8Array} request @param {number} count @param {number} waiting @param {(responses: number) => void} [onResponse]
  */
-async function exchange(address, request, count, waiting, onAnswer = () => undefined) {
+async function exchange(address, request, count, waiting, onResponse = () => undefined) {
   const socket = connect({ host: '127.0.0.1', port: Number(address.split(':')[1]), noDelay: true })
   await once(socket, 'connect')
   /** @type {number[]} */
@@ -102,13 +102,13 @@ async function exchange(address, request, count, waiting, onAnswer = () => undef
     socket.uncork()
   }
   await new Promise((resolve) => {
-    let answered = 0
+    let responses = 0
     eachFrame(socket, () => {
-      if (waiting === 1) times.push(performance.now() - (started[answered % waiting] ?? 0))
-      answered++
-      onAnswer(answered)
+      if (waiting === 1) times.push(performance.now() - (started[responses % waiting] ?? 0))
+      responses++
+      onResponse(responses)
       if (sent < count) send()
-      if (answered === count) resolve(undefined)
+      if (responses === count) resolve(undefined)
     })
     for (let i = 0; i < Math.min(waiting, count); i++) send()
   })
@@ -237,14 +237,14 @@ async function soak(frames) {
   const count = Math.ceil(frames / 2)
   const step = Math.ceil(count / 10)
   const started = performance.now()
-  const print = async (/** @type {number} */ answered) => {
+  const print = async (/** @type {number} */ responses) => {
     const { memory, seconds } = await tap.usage()
     const passed = ((performance.now() - started) / 1000).toFixed(0)
     console.log(
-      `${2 * answered} frames after ${passed} s: ${(memory / 1e6).toFixed(0)} MB, ${seconds.toFixed(0)} s of CPU time`,
+      `${2 * responses} frames after ${passed} s: ${(memory / 1e6).toFixed(0)} MB, ${seconds.toFixed(0)} s of CPU time`,
     )
   }
-  await exchange(tap.address, request, count, 100, (answered) => void (answered % step === 0 && print(answered)))
+  await exchange(tap.address, request, count, 100, (responses) => void (responses % step === 0 && print(responses)))
   tap.stop()
   broker.stop()
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { ProgressLine } from './progress.ts'
 
-const told = (times: readonly number[]): string[] => {
+const reportsAt = (times: readonly number[]): string[] => {
   const said: string[] = []
   let time = 0
   const progress = new ProgressLine({ status: (text) => void said.push(text) }, () => time)
@@ -14,11 +14,11 @@ const told = (times: readonly number[]): string[] => {
 }
 
 it('says nothing about work that takes less than a second', () => {
-  expect(told([0, 500, 999])).toEqual([])
+  expect(reportsAt([0, 500, 999])).toEqual([])
 })
 
 it('says after a second what is being done, at most ten times a second, and clears the line', () => {
-  expect(told([0, 1000, 1050, 1099, 1100, 2000])).toEqual(['at 1000', 'at 1100', 'at 2000', ''])
+  expect(reportsAt([0, 1000, 1050, 1099, 1100, 2000])).toEqual(['at 1000', 'at 1100', 'at 2000', ''])
 })
 
 it('says nothing if there is no terminal', () => {

@@ -12,7 +12,7 @@ const all = caseFiles()
 const ofKind = (...kinds: CaseFile['kind'][]): [string, CaseFile][] =>
   all.filter(({ kind }) => kinds.includes(kind)).map((file) => [file.id, file])
 
-const GRAVEST: readonly Severity[] = ['error', 'incomplete', 'warning', 'info']
+const BY_SEVERITY: readonly Severity[] = ['error', 'incomplete', 'warning', 'info']
 
 const layouts = ({ layout, opened }: ReadCase) => [layout, ...opened.values()]
 const problems = (read: ReadCase) => layouts(read).flatMap((layout) => layout.problems)
@@ -41,7 +41,7 @@ describe.each(ofKind('batch', 'value'))('the case %s', (_, file) => {
 
   it('has the right severity', async () => {
     const found = problems(await readCase(file)).map(({ severity }) => severity)
-    expect(GRAVEST.find((severity) => found.includes(severity)) ?? 'none').toBe(file.expect.severity)
+    expect(BY_SEVERITY.find((severity) => found.includes(severity)) ?? 'none').toBe(file.expect.severity)
   })
 
   it('says what it must say', async () => {

@@ -179,7 +179,7 @@ describe('any batch', () => {
   function complete(batch: RecordBatch): RecordBatch {
     const records = batch.records.map((record, i): RecordValue => ({ ...record, offsetDelta: record.offsetDelta ?? i }))
     const deltas = records.map(({ timestampDelta = 0n }) => timestampDelta)
-    const largest = deltas.reduce((most, delta) => (delta > most ? delta : most), deltas[0] ?? 0n)
+    const largest = deltas.reduce((max, delta) => (delta > max ? delta : max), deltas[0] ?? 0n)
     const maxTimestamp = batch.maxTimestamp ?? (batch.baseTimestamp ?? 0n) + largest
     return { ...batch, records, maxTimestamp }
   }

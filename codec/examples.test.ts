@@ -82,10 +82,10 @@ describe('the example of every API at every version', () => {
   it('answers for exactly the partitions of the request', () => {
     const compared: string[] = []
     const different = faults(({ name, request, response }) => {
-      const [asked, answered] = [partitionsOf(request), partitionsOf(response)]
-      if (asked.length === 0 || answered.length === 0) return false
+      const [requested, responded] = [partitionsOf(request), partitionsOf(response)]
+      if (requested.length === 0 || responded.length === 0) return false
       compared.push(name)
-      return asked.join() !== answered.join() && { asked, answered }
+      return requested.join() !== responded.join() && { asked: requested, answered: responded }
     })
     expect(different).toEqual([])
     expect(compared.length).toBeGreaterThan(150)
@@ -95,9 +95,12 @@ describe('the example of every API at every version', () => {
     for (const name of [/\.GroupId$/, /\.TransactionalId$/, /\.ProducerId$/])
       expect(
         faults(({ request, response }) => {
-          const asked = valuesOf(request, name).filter((value) => value !== null && value !== -1n)
-          const answered = valuesOf(response, name).filter((value) => value !== -1n)
-          return asked.length > 0 && answered.some((value) => !asked.includes(value)) && { asked: asked.map(String) }
+          const requested = valuesOf(request, name).filter((value) => value !== null && value !== -1n)
+          const responded = valuesOf(response, name).filter((value) => value !== -1n)
+          return (
+            requested.length > 0 &&
+            responded.some((value) => !requested.includes(value)) && { asked: requested.map(String) }
+          )
         }),
       ).toEqual([])
   })
@@ -106,8 +109,8 @@ describe('the example of every API at every version', () => {
     // Since version 4, a member that has neither an id nor an instance id is first told its id, with an error.
     const refused = faults(({ name, request, response }) => {
       if (!/^JoinGroup v([4-9]|\d\d)$/.test(name)) return false
-      const [id, answered] = [request, response].map((layout) => valuesOf(layout, /^body\.MemberId$/)[0])
-      return id ? id !== answered : !valuesOf(request, /^body\.GroupInstanceId$/)[0]
+      const [id, responded] = [request, response].map((layout) => valuesOf(layout, /^body\.MemberId$/)[0])
+      return id ? id !== responded : !valuesOf(request, /^body\.GroupInstanceId$/)[0]
     })
     expect(refused).toEqual([])
   })

@@ -84,12 +84,14 @@ describe('a message', () => {
   const first = (layout: Layout): unknown => layout.problems.find(({ code }) => code !== 'crc-mismatch')
 
   it('whose size leaves no room for its fields ends the read', () => {
-    for (const [bytes, least] of [
+    for (const [bytes, minLength] of [
       [v0, 14],
       [v1, 22],
     ] as const) {
-      const layout = patched(bytes, 8, 0, 0, 0, least - 1)
-      expect(layout.problems).toMatchObject([{ code: 'record-length', expected: least, actual: least - 1, start: 8 }])
+      const layout = patched(bytes, 8, 0, 0, 0, minLength - 1)
+      expect(layout.problems).toMatchObject([
+        { code: 'record-length', expected: minLength, actual: minLength - 1, start: 8 },
+      ])
       expect(layout.shape(layout.children(0).at(-1)!).role).toBe('undecoded')
     }
   })

@@ -37,11 +37,11 @@ it('has the conversations of four clients, and of brokers', () => {
 })
 
 it('has no answer without a request of the same correlation id', () => {
-  const asked = new Set<string>()
+  const pending = new Set<string>()
   for (const frame of frames) {
     const exchange = `${frame.capture} ${frame.stream} ${String(valueAt(read(frame), 'header.correlationId'))}`
-    if (frame.side === 'request') asked.add(exchange)
-    else expect(asked.delete(exchange), frameName(frame)).toBe(true)
+    if (frame.side === 'request') pending.add(exchange)
+    else expect(pending.delete(exchange), frameName(frame)).toBe(true)
   }
 })
 

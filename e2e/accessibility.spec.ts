@@ -11,16 +11,15 @@ const PAGES = [
   ['Fetch v17', 'api/Fetch/?v=17&side=response'],
 ] as const
 
-for (const [colorScheme, what, address] of someOf(
+for (const [colorScheme, what, url] of someOf(
   THEMES.flatMap((theme) => PAGES.map((page) => [theme, ...page] as const)),
 ))
   test(`axe finds nothing on ${what} in the ${colorScheme} theme`, async ({ page }) => {
     await page.emulateMedia({ colorScheme })
-    await page.goto(address)
+    await page.goto(url)
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
     // The complete page, not its state while parts are being loaded.
-    if (address === '')
-      await expect(page.getByRole('main').getByRole('link', { name: /^47 OffsetDelete/ })).toBeVisible()
+    if (url === '') await expect(page.getByRole('main').getByRole('link', { name: /^47 OffsetDelete/ })).toBeVisible()
     else {
       await expect(grid(page, 'response').locator('.run').first()).toBeVisible()
       await expect(tree(page, 'response').getByRole('treeitem').first()).toBeVisible()

@@ -74,7 +74,7 @@ test('editing a record inside recompresses: sizes, length and CRC follow, and a 
   await inside(page, value).click()
   await expect(page).toHaveURL(/open=.*compressedRecords/)
   await expect(page).toHaveURL(/at=.*records\[0\]\.value/)
-  const address = page.url()
+  const url = page.url()
   await showDecompressed(page, false)
   const text = inside(page, value).getByRole('textbox')
   await text.fill('{"item":"samovar","quantity":100}')
@@ -86,7 +86,7 @@ test('editing a record inside recompresses: sizes, length and CRC follow, and a 
   expect(after).not.toBe(before)
 
   // The address is written a moment after the last edit.
-  await expect(page).not.toHaveURL(address)
+  await expect(page).not.toHaveURL(url)
   const context = await browser.newContext()
   const other = await context.newPage()
   await other.goto(page.url())

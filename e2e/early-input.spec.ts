@@ -3,15 +3,15 @@ import { expect, test, type Page, type Route } from '@playwright/test'
 import { holdLaterScripts, holdScripts } from './support/late-parts.ts'
 import { expectHex, grid, hex, row, tree } from './support/editor.ts'
 
-const ADDRESS = 'api/OffsetDelete/'
+const PAGE_URL = 'api/OffsetDelete/'
 const SMALLEST = '0000001a 002f 0000 00000000 0000 0000 00000001 0000 00000001 00000000'
 const withGroup = (size: string, group: string): string =>
   `${size} 002f 0000 00000000 0000 ${group} 00000001 0000 00000001 00000000`
 
 /** Opens the page with nothing but its first script, and gives the way to let the rest arrive. */
-async function openEarly(page: Page, address = ADDRESS): Promise<() => Promise<void>> {
-  const release = await holdLaterScripts(page, address)
-  await page.goto(address, { waitUntil: 'commit' })
+async function openEarly(page: Page, url = PAGE_URL): Promise<() => Promise<void>> {
+  const release = await holdLaterScripts(page, url)
+  await page.goto(url, { waitUntil: 'commit' })
   await expect(grid(page, 'request').locator('.run').first()).toBeVisible()
   return release
 }
@@ -40,7 +40,7 @@ test('what is typed right after Enter goes into the value', { tag: '@main' }, as
 
 test('what is typed in the tree before the first script has arrived goes into the value', async ({ page }) => {
   const release = await holdScripts(page, ['before-paint.js'])
-  await page.goto(ADDRESS, { waitUntil: 'commit' })
+  await page.goto(PAGE_URL, { waitUntil: 'commit' })
   await row(page, 'request', 'body.GroupId').locator('.row-name').click()
   for (const key of ['Enter', 's', 'h', 'o', 'p', 'Enter']) await page.keyboard.press(key)
   await release()
@@ -95,7 +95,7 @@ test('the keys of the page open what they name, and undo', async ({ page }) => {
 })
 
 test('a link with edited bytes shows no other bytes before them', async ({ page }) => {
-  await page.goto(ADDRESS)
+  await page.goto(PAGE_URL)
   await row(page, 'request', 'body.GroupId').click()
   await row(page, 'request', 'body.GroupId').getByRole('textbox').fill('shop')
   await expect(page).toHaveURL(/#1\./)
@@ -142,7 +142,7 @@ test('Escape leaves a search that is not there yet', async ({ page }) => {
 
 test('Escape after a click counts also before the first script is there', async ({ page }) => {
   const release = await holdScripts(page, ['before-paint.js'])
-  await page.goto(ADDRESS, { waitUntil: 'commit' })
+  await page.goto(PAGE_URL, { waitUntil: 'commit' })
   await page.getByRole('button', { name: 'Copy the request as' }).click()
   await page.keyboard.press('Escape')
   await release()

@@ -55,13 +55,13 @@ test('the first script alone edits a record, writes the link and reports a wrong
   await expect(row(page, 'request', `${batch}.crc`)).toHaveClass(/is-error/)
 })
 
-for (const [address, name] of [
+for (const [url, name] of [
   ['api/ListClientMetricsResources/', 'ListConfigResources'],
   ['api/47/', 'OffsetDelete'],
   ['api/offsetdelete/?v=0', 'OffsetDelete'],
 ] as const)
-  test(`${address} has no page of its own and shows ${name}`, async ({ page }) => {
-    await page.goto(address)
+  test(`${url} has no page of its own and shows ${name}`, async ({ page }) => {
+    await page.goto(url)
     await expectPage(page, name)
     await expect(page).toHaveURL(new RegExp(`/api/${name}/`))
   })
@@ -69,16 +69,16 @@ for (const [address, name] of [
 test('a link with an anchor shows its place before the scripts, and all the time while they arrive', async ({
   page,
 }) => {
-  for (const address of ['reference/errors/#UNKNOWN_TOPIC_ID', 'manual/site/#slides']) {
-    const anchor = page.locator(address.slice(address.indexOf('#')))
+  for (const url of ['reference/errors/#UNKNOWN_TOPIC_ID', 'manual/site/#slides']) {
+    const anchor = page.locator(url.slice(url.indexOf('#')))
     const release = await holdScripts(page, ['before-paint.js'])
-    await page.goto(address, { waitUntil: 'commit' })
+    await page.goto(url, { waitUntil: 'commit' })
     await expect(anchor).toBeVisible()
     await expect(anchor).toBeInViewport()
     const before = await anchor.elementHandle()
     await release()
     await page.waitForLoadState('networkidle')
-    expect(await anchor.evaluate((element, old) => element === old, before), address).toBe(true)
+    expect(await anchor.evaluate((element, old) => element === old, before), url).toBe(true)
     await expect(anchor).toBeInViewport()
     await page.unrouteAll()
   }

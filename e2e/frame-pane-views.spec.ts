@@ -112,17 +112,17 @@ test('in a low window the inspector is brief, and all of it opens on demand', as
 test('a window that is lower than 400 px scrolls, with grid, tree and inspector in it', async ({ page }) => {
   // A phone on its side.
   await page.setViewportSize({ width: 844, height: 390 })
-  for (const address of ['api/Fetch/?v=13', 'api/OffsetDelete/']) {
-    await page.goto(address)
+  for (const url of ['api/Fetch/?v=13', 'api/OffsetDelete/']) {
+    await page.goto(url)
     const first = grid(page, 'request').locator('.run').first()
     await expect(first).toBeVisible()
-    expect(await isSeen(first), address).toBe(true)
+    expect(await isSeen(first), url).toBe(true)
     await first.click()
     await expect(inspector(page).locator('.crumbs')).toContainText('size')
     await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight))
     await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(100)
-    await expect.poll(() => isSeen(tree(page, 'request').getByRole('treeitem').last()), address).toBe(true)
-    expect(await isSeen(inspector(page).locator('.crumbs')), address).toBe(true)
+    await expect.poll(() => isSeen(tree(page, 'request').getByRole('treeitem').last()), url).toBe(true)
+    expect(await isSeen(inspector(page).locator('.crumbs')), url).toBe(true)
   }
 })
 

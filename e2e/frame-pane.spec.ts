@@ -11,15 +11,15 @@ const CLICKS = 4
 /** Centres of elements that are not covered, spread over all that `selector` finds, and the last, which the edge may cut off. */
 const centres = (page: Page, selector: string): Promise<{ x: number; y: number }[]> =>
   page.evaluate(
-    ([selector, most]) => {
+    ([selector, maxCount]) => {
       const centres = [...document.querySelectorAll(selector)].flatMap((element) => {
         const { x, y, width, height } = element.getBoundingClientRect()
         const centre = { x: x + Math.min(width / 2, 60), y: y + height / 2 }
         const top = document.elementFromPoint(centre.x, centre.y)
         return width > 0 && top !== null && (element === top || element.contains(top)) ? [centre] : []
       })
-      const spread = centres.filter((_, i) => i % Math.max(1, Math.floor(centres.length / most)) === 0)
-      return [...spread.slice(0, most), ...centres.slice(-1)]
+      const spread = centres.filter((_, i) => i % Math.max(1, Math.floor(centres.length / maxCount)) === 0)
+      return [...spread.slice(0, maxCount), ...centres.slice(-1)]
     },
     [selector, CLICKS] as const,
   )
@@ -158,7 +158,7 @@ test('the bytes that a length or a checksum covers are outlined', async ({ page 
 })
 
 test('the first byte is high on the screen', async ({ page }) => {
-  for (const [width, height, most] of [
+  for (const [width, height, maxCount] of [
     [1440, 900, 240],
     [390, 844, 500],
     // 200 % zoom of a projector.
@@ -170,7 +170,7 @@ test('the first byte is high on the screen', async ({ page }) => {
       // In Both, each side has a heading.
       const heading = (await page.locator('[data-both] .pane-head').count()) > 0 ? 34 : 0
       const box = await page.locator('.run').first().boundingBox()
-      expect(box!.y + box!.height, `${api} at ${String(width)}`).toBeLessThan(most + heading)
+      expect(box!.y + box!.height, `${api} at ${String(width)}`).toBeLessThan(maxCount + heading)
     }
   }
 })

@@ -105,8 +105,8 @@ test('after a new release the page offers to reload, and the edits are there aga
   await page.route(/\/diagnosis-panel-[\w-]+\.js$/, (route) => route.fulfill({ status: 404 }))
   await page.route(/\/api\/OffsetDelete\/$/, async (route) => {
     if (route.request().resourceType() !== 'fetch') return route.continue()
-    const answer = await route.fetch()
-    await route.fulfill({ response: answer, body: (await answer.text()).replace(/index-[\w-]+\.js/, 'index-NEW.js') })
+    const response = await route.fetch()
+    await route.fulfill({ response, body: (await response.text()).replace(/index-[\w-]+\.js/, 'index-NEW.js') })
   })
   await type(page, 'request', 'body.GroupId', 'shop')
   await openDetails(page)

@@ -23,15 +23,15 @@ for (const [width, fonts] of [
   test(`nothing overflows at ${width} px with ${fonts}`, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 })
     if (fonts !== 'the fonts of the site') await page.route('**/*.woff2', (route) => route.abort())
-    for (const address of someOf(PAGES)) {
-      await page.goto(address)
+    for (const url of someOf(PAGES)) {
+      await page.goto(url)
       await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
-      if (address !== '') {
+      if (url !== '') {
         await expect(page.getByRole('tree').first()).toBeVisible()
         await expect(page.locator('.version-changes')).not.toBeEmpty()
       }
       const widest = await page.evaluate(() => document.documentElement.scrollWidth)
-      expect(widest, address).toBeLessThanOrEqual(width)
+      expect(widest, url).toBeLessThanOrEqual(width)
     }
   })
 
@@ -62,8 +62,8 @@ test.describe('with a finger', () => {
   freshTest.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
   freshTest('every control takes taps in a height of 24 px', async ({ page }) => {
-    for (const address of ['', 'api/Metadata/?values=example', 'learn/']) {
-      await page.goto(address)
+    for (const url of ['', 'api/Metadata/?values=example', 'learn/']) {
+      await page.goto(url)
       await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
       const low = await page.locator('button:visible, a:visible').evaluateAll((controls) =>
         controls
@@ -75,7 +75,7 @@ test.describe('with a finger', () => {
           })
           .map((control) => control.textContent),
       )
-      expect(low, address).toEqual([])
+      expect(low, url).toEqual([])
     }
   })
 })

@@ -10,7 +10,7 @@ import { expectHex, grid, more, openApi, showSide, type } from './support/editor
 test.use({ serviceWorkers: 'allow' })
 
 /** Waits until the service worker has all files and serves the page. */
-async function keptBy(page: Page): Promise<void> {
+async function waitUntilCached(page: Page): Promise<void> {
   await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', undefined, {
     timeout: 50_000,
   })
@@ -20,7 +20,7 @@ async function keptBy(page: Page): Promise<void> {
 
 test('after the first visit every page works without a network', async ({ page, context }) => {
   await page.goto('')
-  await keptBy(page)
+  await waitUntilCached(page)
   const caches = await page.evaluate(() => window.caches.keys())
   expect(caches).toEqual([expect.stringMatching(/^wirescope \/wirescope\/ \w+$/)])
 
@@ -52,8 +52,8 @@ test('after the first visit every page works without a network', async ({ page, 
 
 test('a site that the CLI serves is not cached', async ({ page }) => {
   await page.route('**/wirescope/', async (route) => {
-    const answer = await route.fetch()
-    await route.fulfill({ response: answer, body: (await answer.text()).replace(/<link rel="manifest"[^>]*>/, '') })
+    const response = await route.fetch()
+    await route.fulfill({ response, body: (await response.text()).replace(/<link rel="manifest"[^>]*>/, '') })
   })
   await page.clock.install()
   await page.addInitScript(() => {
@@ -94,7 +94,7 @@ test('a new release does not break an open page, and is there on the next one', 
   try {
     const old = await context.newPage()
     await old.goto(`${site}api/OffsetDelete/`)
-    await keptBy(old)
+    await waitUntilCached(old)
     publishAgain(folder)
 
     // Code that the page had not loaded, and that the server no longer has.

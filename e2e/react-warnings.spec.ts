@@ -23,12 +23,12 @@ test('React finds nothing to warn about when it takes over the pages', async ({ 
     const root = `http://127.0.0.1:${String((server.address() as AddressInfo).port)}/`
     const paths = ['', ...apis.map(({ name }) => `api/${name}/`)]
     const said: string[] = []
-    let address = ''
-    const note = (text: string) => said.push(`${address}: ${text}`)
+    let url = ''
+    const note = (text: string) => said.push(`${url}: ${text}`)
     page.on('console', (message) => note(message.text()))
     page.on('pageerror', (error) => note(error.message))
-    for (address of paths) {
-      await page.goto(root + address)
+    for (url of paths) {
+      await page.goto(root + url)
       // Loaded after everything that the page shows.
       await page.locator('#search').focus()
       await expect(page.locator('.search-list')).toBeVisible()

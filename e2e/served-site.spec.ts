@@ -55,20 +55,20 @@ test('a strict policy holds on every kind of page, and nothing breaks it', { tag
 test('every link and file of a page stays under the folder that the site is in', async ({ page, baseURL }) => {
   const folder = baseURL ?? ''
   expect(new URL(folder).pathname).toBe('/wirescope/')
-  const asked: string[] = []
-  page.on('request', (request) => asked.push(request.url()))
+  const requested: string[] = []
+  page.on('request', (request) => requested.push(request.url()))
   await openApi(page, 'OffsetDelete')
   const links = await page.locator('a[href]').evaluateAll((all) => all.map((a) => (a as HTMLAnchorElement).href))
   expect(links.length).toBeGreaterThan(0)
   expect(links.filter((href) => href.startsWith(new URL('/', folder).href) && !href.startsWith(folder))).toEqual([])
-  expect(asked.length).toBeGreaterThan(2)
-  expect(asked.filter((url) => !url.startsWith(folder))).toEqual([])
+  expect(requested.length).toBeGreaterThan(2)
+  expect(requested.filter((url) => !url.startsWith(folder))).toEqual([])
 })
 
-for (const address of ['api/OffsetDelte/', 'api/OffsetDelte/?v=3#1.abc'])
-  test(`${address} names no API: the page says so and leads to the nearest`, async ({ page }) => {
-    const answer = await page.goto(address)
-    expect(answer?.status()).toBe(404)
+for (const url of ['api/OffsetDelte/', 'api/OffsetDelte/?v=3#1.abc'])
+  test(`${url} names no API: the page says so and leads to the nearest`, async ({ page }) => {
+    const response = await page.goto(url)
+    expect(response?.status()).toBe(404)
     await expect(page.getByRole('heading', { level: 1 })).toContainText('OffsetDelte')
     await page.getByRole('main').getByRole('link', { name: 'OffsetDelete', exact: true }).click()
     await expect(page.getByRole('heading', { level: 1, name: 'OffsetDelete', exact: true })).toBeVisible()
@@ -76,8 +76,8 @@ for (const address of ['api/OffsetDelte/', 'api/OffsetDelte/?v=3#1.abc'])
   })
 
 test('a URL without a page leads back to the list', async ({ page }) => {
-  const answer = await page.goto('no/such/page')
-  expect(answer?.status()).toBe(404)
+  const response = await page.goto('no/such/page')
+  expect(response?.status()).toBe(404)
   await page.getByRole('main').getByRole('link', { name: 'All APIs' }).click()
   await expect(
     page

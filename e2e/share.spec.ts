@@ -55,7 +55,7 @@ test('a long link offers a file, and the page opens it again', async ({ page }) 
 })
 
 /** Serves a page with a strict policy from another origin, as a blog or a wiki would. */
-async function withArticle(body: string, use: (address: string) => Promise<void>): Promise<void> {
+async function withArticle(body: string, use: (url: string) => Promise<void>): Promise<void> {
   const policy = "default-src 'none'; frame-src http://127.0.0.1:*"
   const server = createServer((_, response) =>
     response
@@ -77,13 +77,13 @@ for (const [what, query, parts] of [
     await share(page, 'Embed')
     const code = await dialog(page).getByRole('textbox', { name: 'Code' }).inputValue()
     await page.setViewportSize({ width: 336, height: 700 })
-    await withArticle(code, async (address) => {
+    await withArticle(code, async (url) => {
       for (const [colorScheme, paper] of [
         ['light', 'rgb(251, 250, 248)'],
         ['dark', 'rgb(22, 24, 27)'],
       ] as const) {
         await page.emulateMedia({ colorScheme })
-        await page.goto(address)
+        await page.goto(url)
         const frame = page.frameLocator('iframe')
         for (const part of parts) await expect(frame.locator('main')).toContainText(part)
         await expect(frame.getByRole('banner')).toHaveCount(0)
@@ -103,8 +103,8 @@ test('the code of an embed has the height of what it shows', async ({ page }) =>
     const code = await dialog(page).getByRole('textbox', { name: 'Code' }).inputValue()
     const height = Number(/height="(\d+)"/.exec(code)![1])
     await page.setViewportSize({ width: 656, height: 720 })
-    await withArticle(code, async (address) => {
-      await page.goto(address)
+    await withArticle(code, async (url) => {
+      await page.goto(url)
       const main = page.frameLocator('iframe').locator('main.embed')
       if (part.endsWith('Acks')) await expect(main).toContainText('The leader responds')
       const shown = await main.evaluate((element) => element.getBoundingClientRect().height)
@@ -192,8 +192,8 @@ test('a field in compressed records of a pasted record set is embedded, and so a
 
 for (const query of ['api/Produce/?v=9&values=example&embed', '?embed#hex=00000010001200000000000100066d792d617070'])
   test(`a frame with a sandbox shows ${query}`, async ({ page, baseURL }) => {
-    const address = new URL(query, baseURL).href.replaceAll('&', '&amp;')
-    await withArticle(`<iframe sandbox="allow-scripts" src="${address}"></iframe>`, async (article) => {
+    const url = new URL(query, baseURL).href.replaceAll('&', '&amp;')
+    await withArticle(`<iframe sandbox="allow-scripts" src="${url}"></iframe>`, async (article) => {
       const errors: string[] = []
       page.on('pageerror', ({ message }) => errors.push(message))
       await page.goto(article)

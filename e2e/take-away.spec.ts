@@ -81,7 +81,7 @@ test('a pasted frame has the same menu, and its link opens the same bytes', asyn
   await expect(other.getByRole('grid').first()).toContainText('mo-app')
 })
 
-for (const address of [
+for (const url of [
   '?paste#hex=0000001200120000000000070008%2064656d6f2d617070',
   '?paste#base64=AAAAEgASAAAAAAAHAAhkZW1vLWFwcA==',
   '?paste#base64=AAAAEgASAAAAAAAHAAhkZW1vLWFwcA',
@@ -91,10 +91,8 @@ for (const address of [
   '?paste&hex=000000120012000000000007000864656d6f2d617070',
   '#hex=000000120012000000000007000864656d6f2d617070',
 ])
-  test(`a URL opens its bytes: ${address.replace(/=.*/, '')}, ${String(address.length)} characters`, async ({
-    page,
-  }) => {
-    await page.goto(address)
+  test(`a URL opens its bytes: ${url.replace(/=.*/, '')}, ${String(url.length)} characters`, async ({ page }) => {
+    await page.goto(url)
     await expect(page.getByRole('grid', { name: 'Bytes of ApiVersions v0 request' })).toContainText('mo-app')
   })
 

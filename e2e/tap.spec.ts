@@ -9,7 +9,7 @@ import { startCli } from './support/start-cli.ts'
 
 let home: string
 let tap: ChildProcessWithoutNullStreams
-let address: string
+let pageUrl: string
 
 test.beforeEach(async () => {
   home = mkdtempSync(join(tmpdir(), 'wirescope-tap-'))
@@ -17,7 +17,7 @@ test.beforeEach(async () => {
   const env = { ...process.env, HOME: home, XDG_STATE_HOME: home }
   const { child, url } = await startCli(['tap', '--example'], { env })
   tap = child
-  address = url.href
+  pageUrl = url.href
 })
 
 test.afterEach(() => {
@@ -26,7 +26,7 @@ test.afterEach(() => {
 })
 
 test('frames of a live client appear, a pause stops the list, and a frame opens', async ({ page }) => {
-  await page.goto(address)
+  await page.goto(pageUrl)
   await showExchanges(page)
   await expect(exchanges(page).nth(3)).toBeVisible()
   await expect(page).not.toHaveURL(/secret/)
@@ -40,7 +40,7 @@ test('frames of a live client appear, a pause stops the list, and a frame opens'
 })
 
 test('another origin and a missing secret get nothing', async ({ page }) => {
-  const { origin, hash } = new URL(address)
+  const { origin, hash } = new URL(pageUrl)
   const secret = hash.replace('#secret=', '')
   const status = async (headers: Record<string, string>): Promise<number> =>
     (await page.request.get(`${origin}/live/frames`, { headers })).status()

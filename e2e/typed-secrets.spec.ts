@@ -37,10 +37,10 @@ test('masked bytes do not leave the page in a link, also in that of the other si
   await type(page, 'response', 'body.Hmac', 's3cr3t')
   await row(page, 'response', 'body.ThrottleTimeMs').click()
   await page.evaluate(() => navigator.clipboard.writeText('before'))
-  const choose = async (item: RegExp, answer: RegExp): Promise<void> => {
+  const choose = async (item: RegExp, confirmation: RegExp): Promise<void> => {
     await page.getByRole('button', { name: 'Copy the response as' }).click()
     await page.getByRole('menuitem', { name: item }).click()
-    await expect(page.getByText(answer)).toBeVisible()
+    await expect(page.getByText(confirmation)).toBeVisible()
   }
   // Each message takes the place of the last one.
   await choose(/^Base64/, /^Not copied/)

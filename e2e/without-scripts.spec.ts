@@ -53,24 +53,24 @@ test.describe('without scripts', () => {
 })
 
 /** Opens a page and lets its scripts wait. The result lets them come. */
-async function openWithoutScripts(page: Page, address: string): Promise<() => void> {
+async function openWithoutScripts(page: Page, url: string): Promise<() => void> {
   let release = (): void => undefined
   const held = new Promise<void>((resolve) => (release = resolve))
   await page.route('**/assets/*.js', async (route) => {
     await held
     await route.continue()
   })
-  await page.goto(address, { waitUntil: 'commit' })
+  await page.goto(url, { waitUntil: 'commit' })
   await expect(page.getByRole('banner')).toBeVisible()
   return release
 }
 
-for (const address of someOf(['api/Fetch/', '', 'api/SaslAuthenticate/', 'api/AddPartitionsToTxn/?v=5']))
-  test(`React hydrates the elements of "${address}" without a message and without a move`, async ({ page }) => {
+for (const url of someOf(['api/Fetch/', '', 'api/SaslAuthenticate/', 'api/AddPartitionsToTxn/?v=5']))
+  test(`React hydrates the elements of "${url}" without a message and without a move`, async ({ page }) => {
     const said: string[] = []
     page.on('console', (message) => said.push(message.text()))
     page.on('pageerror', (error) => said.push(error.message))
-    const release = await openWithoutScripts(page, address)
+    const release = await openWithoutScripts(page, url)
     const heading = page.getByRole('heading', { level: 1 })
     const before = await heading.evaluateHandle((element) => element)
     // The font swap comes first, so that only React could move the heading.

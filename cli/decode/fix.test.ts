@@ -56,11 +56,11 @@ describe('the fix in the JSON of decode', () => {
         for (const { reading, fixed } of await fixesOf(hexEncode(broken), ...options)) {
           const spec = { side: reading.side, apiKey: reading.apiKey, version: reading.version }
           const { problems } = decodePlain(bytesOf(fixed), { format: 'size+header+body', ...spec })
-          const grave = problems
+          const severe = problems
             .filter(({ severity }) => isBroken(severity))
             .map(({ code, start }) => ({ code, start }))
-          const told = reading.problems.map(({ code, start }) => ({ code, start }))
-          expect(grave, `${subject.name}, ${mistake}: ${reading.what}`).toEqual(told)
+          const reported = reading.problems.map(({ code, start }) => ({ code, start }))
+          expect(severe, `${subject.name}, ${mistake}: ${reading.what}`).toEqual(reported)
           fixes++
         }
       }

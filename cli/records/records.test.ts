@@ -11,7 +11,7 @@ import { encodeFrame, encodeRecords, type RecordBatch, utf8Encode } from '../../
 import { capturePath, SCHEMA_FOLDER, schemaText, trueRecords, VALUE_CAPTURES } from '../../codec/testdata/values.ts'
 import { runWith } from '../testing/fake-io.ts'
 import { type Io, plainBytes, processIo } from '../io.ts'
-import { ask, startBroker } from '../testing/fake-broker.ts'
+import { sendRequest, startBroker } from '../testing/fake-broker.ts'
 
 const SEGMENT = 'orders-3/00000000000000000000.log'
 const SCHEMAS = ['--schemas', SCHEMA_FOLDER]
@@ -283,7 +283,7 @@ describe('--registry', () => {
     const value = Buffer.from(trueRecords('protobuf')[0]!.value!.hex, 'hex')
     const records = await encodeRecords([{ records: [{ key: null, value }] }])
     const { out } = await whileServing(['tap', `127.0.0.1:${broker.address.port}`, ...option], async (notes) => {
-      await ask(/Clients: (\S+),/.exec(notes)![1]!, 'Produce', {
+      await sendRequest(/Clients: (\S+),/.exec(notes)![1]!, 'Produce', {
         acks: 1,
         topicData: [{ partitionData: [{ records }] }],
       })

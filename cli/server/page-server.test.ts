@@ -34,22 +34,22 @@ afterAll(async () => {
   await rm(site, { recursive: true })
 })
 
-interface Answer {
+interface HttpResponse {
   readonly status: number | undefined
   readonly headers: IncomingHttpHeaders
   readonly text: string
 }
 
 /** Sends exactly these headers, which fetch() would not. Of an answer without an end, it gives the first bytes. */
-const ask = (path: string, headers: Record<string, string> = {}, method = 'GET'): Promise<Answer> =>
+const sendRequest = (path: string, headers: Record<string, string> = {}, method = 'GET'): Promise<HttpResponse> =>
   new Promise((resolve, reject) => {
     const all = { host: `127.0.0.1:${String(port)}`, ...headers }
-    const sent = request({ host: '127.0.0.1', port, path, method, headers: all, agent: false }, (answer) => {
+    const sent = request({ host: '127.0.0.1', port, path, method, headers: all, agent: false }, (response) => {
       const done = (data?: Buffer): void => {
-        resolve({ status: answer.statusCode, headers: answer.headers, text: data?.toString('latin1') ?? '' })
+        resolve({ status: response.statusCode, headers: response.headers, text: data?.toString('latin1') ?? '' })
         sent.destroy()
       }
-      answer.on('data', done).on('end', done)
+      response.on('data', done).on('end', done)
     })
     sent.on('error', reject).end()
   })
@@ -58,7 +58,7 @@ const own = () => ({ 'x-wirescope-secret': secret, origin: `http://127.0.0.1:${S
 
 describe('the server of the page', () => {
   it('gives what the tap sees only to its own page', async () => {
-    expect(await ask('/live/frames', own())).toMatchObject({ status: 200 })
+    expect(await sendRequest('/live/frames', own())).toMatchObject({ status: 200 })
     const hostile: Record<string, string>[] = [
       { 'x-wirescope-secret': '' },
       { 'x-wirescope-secret': secret.slice(1) },
@@ -80,17 +80,17 @@ describe('the server of the page', () => {
       ['/live/anything', 'GET'],
     ] as const)
       for (const headers of hostile) {
-        const answer = await ask(path, { ...own(), ...headers }, method)
-        expect([answer.status, answer.text], `${path} ${JSON.stringify(headers)}`).toEqual([403, ''])
+        const response = await sendRequest(path, { ...own(), ...headers }, method)
+        expect([response.status, response.text], `${path} ${JSON.stringify(headers)}`).toEqual([403, ''])
       }
     expect(conversation.buffer.cleared).toBe(0)
   })
 
   it('gives its files to no other host name, which could be a rebound one', async () => {
-    expect(await ask('/')).toMatchObject({ status: 200, text: 'the page' })
-    expect(await ask('/', { host: `localhost:${String(port)}` })).toMatchObject({ status: 200 })
+    expect(await sendRequest('/')).toMatchObject({ status: 200, text: 'the page' })
+    expect(await sendRequest('/', { host: `localhost:${String(port)}` })).toMatchObject({ status: 200 })
     for (const host of ['evil.example', `evil.example:${String(port)}`, '127.0.0.1'])
-      expect(await ask('/', { host })).toMatchObject({ status: 403, text: '' })
+      expect(await sendRequest('/', { host })).toMatchObject({ status: 403, text: '' })
   })
 
   it('has the names that browsers send, which leave out port 80', () => {
@@ -99,15 +99,15 @@ describe('the server of the page', () => {
   })
 
   it('forbids frames, referrers and other origins with each answer', async () => {
-    const answers = [
-      ...(await Promise.all(['/', '/main.js', '/nothing.js', '/api/Fetch/'].map((path) => ask(path)))),
-      await ask('/', {}, 'POST'),
-      await ask('/live/frames', own()),
-      await ask('/live/frames'),
-      await ask('/live/clear', own(), 'POST'),
+    const responses = [
+      ...(await Promise.all(['/', '/main.js', '/nothing.js', '/api/Fetch/'].map((path) => sendRequest(path)))),
+      await sendRequest('/', {}, 'POST'),
+      await sendRequest('/live/frames', own()),
+      await sendRequest('/live/frames'),
+      await sendRequest('/live/clear', own(), 'POST'),
     ]
-    expect(answers.map(({ status }) => status)).toEqual([200, 200, 404, 200, 405, 200, 403, 204])
-    for (const { headers } of answers) {
+    expect(responses.map(({ status }) => status)).toEqual([200, 200, 404, 200, 405, 200, 403, 204])
+    for (const { headers } of responses) {
       expect(headers).toMatchObject({
         ...{ 'x-frame-options': 'DENY', 'content-security-policy': "frame-ancestors 'none'" },
         ...{ 'referrer-policy': 'no-referrer', 'cross-origin-resource-policy': 'same-origin' },
@@ -117,18 +117,18 @@ describe('the server of the page', () => {
   })
 
   it('sends one page for all addresses of pages, and says of missing files that they are missing', async () => {
-    expect(await ask('/api/Fetch/?v=3')).toMatchObject({ status: 200, text: 'the page' })
-    expect(await ask('/learn/groups')).toMatchObject({ status: 200, text: 'the page' })
-    expect(await ask('/assets/old.js')).toMatchObject({ status: 404 })
+    expect(await sendRequest('/api/Fetch/?v=3')).toMatchObject({ status: 200, text: 'the page' })
+    expect(await sendRequest('/learn/groups')).toMatchObject({ status: 200, text: 'the page' })
+    expect(await sendRequest('/assets/old.js')).toMatchObject({ status: 404 })
   })
 
   it('leads a browser to the page once, without the secret in the address that others can see', async () => {
     const ticket = page.createOneTimeUrl()
     expect(ticket).not.toContain(secret)
     const { pathname } = new URL(ticket)
-    expect(await ask(pathname, { host: 'evil.example' })).toMatchObject({ status: 403 })
-    expect(await ask(pathname)).toMatchObject({ status: 302, headers: { location: `/?live#secret=${secret}` } })
-    expect((await ask(pathname)).headers.location).toBeUndefined()
+    expect(await sendRequest(pathname, { host: 'evil.example' })).toMatchObject({ status: 403 })
+    expect(await sendRequest(pathname)).toMatchObject({ status: 302, headers: { location: `/?live#secret=${secret}` } })
+    expect((await sendRequest(pathname)).headers.location).toBeUndefined()
   })
 
   it('gives the frames that the tap has, then new ones at once, and ends with the tap', async () => {
@@ -139,17 +139,17 @@ describe('the server of the page', () => {
         encodeFrame({ side: 'request', apiKey: 18, version: 3, header: { correlationId }, body: {} }),
       )
     send(1)
-    expect(await ask('/live/clear', own(), 'POST')).toMatchObject({ status: 204, text: '' })
+    expect(await sendRequest('/live/clear', own(), 'POST')).toMatchObject({ status: 204, text: '' })
     send(2)
-    const answer = await fetch(new URL('/live/frames', page.url), { headers: { 'x-wirescope-secret': secret } })
-    expect(JSON.parse(answer.headers.get('x-wirescope-tap')!)).toEqual({
+    const response = await fetch(new URL('/live/frames', page.url), { headers: { 'x-wirescope-secret': secret } })
+    expect(JSON.parse(response.headers.get('x-wirescope-tap')!)).toEqual({
       ...{ address: '127.0.0.1:9092', brokers: ['kåfka-1:9092'], keep: 1 << 20, dropped: 0 },
       since: Math.round(conversation.list.start / 1000),
     })
     const list = new FrameList()
     const ids: number[] = []
     const remarks: string[] = []
-    await readConversation({ name: 'live', chunks: answer.body! }, list, {
+    await readConversation({ name: 'live', chunks: response.body! }, list, {
       onRemark: (text) => remarks.push(text),
       sink: (index) => {
         ids.push(list.correlationId(index))

@@ -46,13 +46,13 @@ const get = (path: string, { mount = '/', method = 'GET' } = {}) =>
     (resolve, reject) => {
       const sent = request(
         { host: '127.0.0.1', port: servers.get(mount)?.port, path, method, agent: false },
-        (answer) => {
+        (response) => {
           let text = ''
-          answer.setEncoding('utf8')
-          answer.on('data', (part: string) => (text += part))
-          answer.on('end', () => {
-            const { 'content-type': type, location } = answer.headers
-            resolve({ status: answer.statusCode, type, location, text })
+          response.setEncoding('utf8')
+          response.on('data', (part: string) => (text += part))
+          response.on('end', () => {
+            const { 'content-type': type, location } = response.headers
+            resolve({ status: response.statusCode, type, location, text })
           })
         },
       )
@@ -93,8 +93,8 @@ describe('the static server', () => {
     const page = `http://127.0.0.1:${servers.get('/')?.port}/changing.txt`
     for (const text of ['before', 'and after']) {
       writeFileSync(join(folder, 'site/changing.txt'), text)
-      const answer = await fetch(page)
-      expect([answer.headers.get('content-encoding'), await answer.text()]).toEqual(['gzip', text])
+      const response = await fetch(page)
+      expect([response.headers.get('content-encoding'), await response.text()]).toEqual(['gzip', text])
       const plain = await fetch(page, { headers: { 'accept-encoding': 'identity' } })
       expect([plain.headers.get('content-encoding'), await plain.text()]).toEqual([null, text])
     }

@@ -7,12 +7,12 @@ import { type BufferEntry, FrameBuffer, readBuffer } from './frame-buffer.ts'
 const LIMIT = 64 << 10
 
 /** Keeps one more frame, whose bytes say which one it is. */
-function add(kept: FrameBuffer, size: number): void {
-  const index = kept.list.add({
+function add(buffer: FrameBuffer, size: number): void {
+  const index = buffer.list.add({
     ...{ connection: 0, isResponse: false, isComplete: true, time: 0, size, apiKey: 3, version: 0 },
     ...{ correlationId: 0, place: 0, mark: 0 },
   })
-  kept.add(new Uint8Array(size).fill(index))
+  buffer.add(new Uint8Array(size).fill(index))
 }
 
 /** A short text for each step; the bytes of frames have to be those that were added. */
@@ -34,21 +34,21 @@ describe('the frames that a tap keeps', () => {
     const sizes = fc.array(fc.oneof(fc.nat(300), fc.nat(9000)), { maxLength: 60 })
     await fc.assert(
       fc.asyncProperty(sizes, fc.nat(60), async (all, readsFrom) => {
-        const kept = new FrameBuffer(new FrameList(), 1 << 20)
+        const buffer = new FrameBuffer(new FrameList(), 1 << 20)
         const expected: string[] = []
-        const early = allOf(readBuffer(kept))
+        const early = allOf(readBuffer(buffer))
         let late: Promise<string[]> | undefined
         for (const [i, size] of all.entries()) {
-          if (i === readsFrom) late = allOf(readBuffer(kept))
+          if (i === readsFrom) late = allOf(readBuffer(buffer))
           if (size % 7 === 0) {
-            kept.addEvent({ remark: `remark ${String(i)}` })
+            buffer.addEvent({ remark: `remark ${String(i)}` })
             expected.push(`remark ${String(i)}`)
           }
-          add(kept, size)
+          add(buffer, size)
           expected.push(`frame ${String(i)}`)
           if (size % 3 === 0) await Promise.resolve()
         }
-        kept.end()
+        buffer.end()
         expect(await early).toEqual(expected)
         expect((await late) ?? expected).toEqual(expected)
       }),
@@ -57,38 +57,38 @@ describe('the frames that a tap keeps', () => {
   })
 
   it('are the newest ones, in limited memory', () => {
-    const kept = new FrameBuffer(new FrameList(), LIMIT)
-    for (let i = 0; i < 130_000; i++) add(kept, 100)
-    const count = kept.list.length - kept.first
+    const buffer = new FrameBuffer(new FrameList(), LIMIT)
+    for (let i = 0; i < 130_000; i++) add(buffer, 100)
+    const count = buffer.list.length - buffer.first
     expect(count * 100).toBeGreaterThan(LIMIT / 2)
     expect(count * 100).toBeLessThan(LIMIT)
-    expect(kept.dropped).toBe(kept.first)
-    expect(kept.list.first).toBeGreaterThan(10_000)
-    expect(kept.bytes(129_999)).toEqual(new Uint8Array(100).fill(129_999))
+    expect(buffer.dropped).toBe(buffer.first)
+    expect(buffer.list.first).toBeGreaterThan(10_000)
+    expect(buffer.bytes(129_999)).toEqual(new Uint8Array(100).fill(129_999))
   })
 
   it('keep the names of connections that are open, or that they came from', () => {
     const list = new FrameList()
-    const kept = new FrameBuffer(list, LIMIT)
+    const buffer = new FrameBuffer(list, LIMIT)
     const open = list.connect(['client:1', 'broker:1'])
     const names = (): readonly string[] => list.connections.map((one) => one.names[0])
-    kept.addEvent({ closed: list.connect(['client:2', 'broker:1']) })
-    add(kept, 100)
+    buffer.addEvent({ closed: list.connect(['client:2', 'broker:1']) })
+    add(buffer, 100)
     expect(names()).toEqual(['client:1', 'client:2'])
-    for (let i = 0; i < 1000; i++) add(kept, 100)
-    kept.addEvent({ closed: list.connect(['client:3', 'broker:1']) })
+    for (let i = 0; i < 1000; i++) add(buffer, 100)
+    buffer.addEvent({ closed: list.connect(['client:3', 'broker:1']) })
     expect(names()).toEqual(['client:1', '', 'client:3'])
     expect(list.connections[0]).toBe(open)
   })
 
   it('lead a slow reader to newer frames, with the number of those between', async () => {
-    const kept = new FrameBuffer(new FrameList(), LIMIT)
-    const reader = readBuffer(kept)
-    for (let i = 0; i < 10; i++) add(kept, 1000)
+    const buffer = new FrameBuffer(new FrameList(), LIMIT)
+    const reader = readBuffer(buffer)
+    for (let i = 0; i < 10; i++) add(buffer, 1000)
     const { value: first } = (await reader.next()) as { value: readonly BufferEntry[] }
     expect(first.map(textOf)).toHaveLength(10)
-    for (let i = 0; i < 1000; i++) add(kept, 1000)
-    kept.end()
+    for (let i = 0; i < 1000; i++) add(buffer, 1000)
+    buffer.end()
     const [lost, next, ...rest] = await allOf(reader)
     expect(lost).toMatch(/^lost \d+$/)
     expect(next).toBe(`frame ${String(10 + Number(lost!.slice(5)))}`)
@@ -97,12 +97,12 @@ describe('the frames that a tap keeps', () => {
   })
 
   it('that were cleared do not go to pages, but still into the file', async () => {
-    const kept = new FrameBuffer(new FrameList(), LIMIT)
-    for (let i = 0; i < 5; i++) add(kept, 10)
-    const readers = [readBuffer(kept, true), readBuffer(kept)]
-    kept.cleared = 3
-    expect(kept.dropped).toBe(0)
-    kept.end()
+    const buffer = new FrameBuffer(new FrameList(), LIMIT)
+    for (let i = 0; i < 5; i++) add(buffer, 10)
+    const readers = [readBuffer(buffer, true), readBuffer(buffer)]
+    buffer.cleared = 3
+    expect(buffer.dropped).toBe(0)
+    buffer.end()
     const read = await Promise.all(readers.map(allOf))
     expect(read.map((all) => all.length)).toEqual([2, 5])
   })

@@ -10,7 +10,7 @@ import { encodeFrame, FrameList, readConversation } from '../../codec/index.ts'
 import { runWith, type Outcome } from '../testing/fake-io.ts'
 import { OutputClosed, type Io } from '../io.ts'
 import { captureStream } from './capture-stream.ts'
-import { ask, connectTo, startBroker, type FakeBroker } from '../testing/fake-broker.ts'
+import { sendRequest, connectTo, startBroker, type FakeBroker } from '../testing/fake-broker.ts'
 import { TEST_CERTIFICATE } from '../testing/test-certificate.ts'
 import { TappedConversation } from './tapped-conversation.ts'
 
@@ -69,7 +69,7 @@ describe('wirescope tap', () => {
     const tap = await start([broker])
     expect(tap.notes[0]).toBe(`Clients: ${tap.address}, in place of ${broker}`)
     expect(tap.notes[1]).toMatch(/^Page: +http:\/\/127\.0\.0\.1:\d+\/\?live#secret=[\w-]{32}$/)
-    await ask(tap.address, 'Metadata', { topics: [] })
+    await sendRequest(tap.address, 'Metadata', { topics: [] })
     const { status, out } = await tap.stop()
     expect(status).toBe(0)
     expect(out).toMatch(
@@ -82,7 +82,7 @@ describe('wirescope tap', () => {
 
   it('prints one object for each frame with --format jsonl, and nothing else', async () => {
     const tap = await start([await aBroker(), '--format', 'jsonl', '--filter', 'Metadata'])
-    await ask(tap.address, 'Metadata', { topics: [] })
+    await sendRequest(tap.address, 'Metadata', { topics: [] })
     const { out } = await tap.stop()
     const frames = out
       .trimEnd()
@@ -96,7 +96,7 @@ describe('wirescope tap', () => {
 
   it('writes all frames into a capture, also those that the filter hides', async () => {
     const tap = await start([await aBroker(), '--write', 'all.pcapng', '--filter', 'Fetch'])
-    await ask(tap.address, 'Metadata', { topics: [] })
+    await sendRequest(tap.address, 'Metadata', { topics: [] })
     expect((await tap.stop()).out).toBe('')
     const list = new FrameList()
     const chunks = (async function* () {
@@ -119,8 +119,8 @@ describe('wirescope tap', () => {
 
   it('says of clients with TLS what is wrong, once for each host', async () => {
     const tap = await start([await aBroker()])
-    const [greeting, other] = [Buffer.from('160301020001000001fc0303', 'hex'), Buffer.from('GET / HTTP/1.1\r\n\r\n')]
-    for (const [count, bytes] of [greeting, greeting, other].entries()) {
+    const [clientHello, other] = [Buffer.from('160301020001000001fc0303', 'hex'), Buffer.from('GET / HTTP/1.1\r\n\r\n')]
+    for (const [count, bytes] of [clientHello, clientHello, other].entries()) {
       const client = connectTo(tap.address)
       client.write(bytes)
       await expect.poll(() => tap.notes.length).toBe(count < 2 ? 3 : 4)
@@ -150,7 +150,7 @@ describe('wirescope tap', () => {
       return Promise.reject(new OutputClosed())
     }
     const tap = await start([await aBroker()], { write })
-    await ask(tap.address, 'Metadata', { topics: [] }).catch(() => undefined)
+    await sendRequest(tap.address, 'Metadata', { topics: [] }).catch(() => undefined)
     await closed
     expect((await tap.stop()).status).toBe(0)
   })
@@ -207,10 +207,10 @@ it('opens the ports of the brokers after a restart, before an answer names them'
   const startAgain = () => start(args, { env: { HOME: home, XDG_STATE_HOME: '' } })
   try {
     const tap = await startAgain()
-    const answer = (await ask(tap.address, 'Metadata', { topics: [] })) as { brokers: { port: number }[] }
+    const response = (await sendRequest(tap.address, 'Metadata', { topics: [] })) as { brokers: { port: number }[] }
     await tap.stop()
     const next = await startAgain()
-    await ask(`127.0.0.1:${String(answer.brokers[0]!.port)}`, 'Metadata', { topics: [] })
+    await sendRequest(`127.0.0.1:${String(response.brokers[0]!.port)}`, 'Metadata', { topics: [] })
     await next.stop()
   } finally {
     await rm(home, { recursive: true })

@@ -46,7 +46,7 @@ export function connectTo(address: string): Socket {
 }
 
 /** Sends a request of an API in its newest version, and gives the body of the answer. */
-export async function ask(address: string, api: string, body: Value): Promise<StructValue> {
+export async function sendRequest(address: string, api: string, body: Value): Promise<StructValue> {
   const { apiKey, versions } = getApi(api)!
   const frame = { apiKey, version: versions.hi } as const
   const socket = connectTo(address)

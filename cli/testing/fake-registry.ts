@@ -49,14 +49,14 @@ export const confluent =
       return found && (found.isDeleted !== true || query.get('deleted') === 'true') ? found : 404
     }
     const withId = versions.filter(({ id }) => path.replace(/\/versions$/, '') === `/schemas/ids/${id}`)
-    const asked = query.get('subject') ?? ''
+    const requested = query.get('subject') ?? ''
     // The subject itself, then the same subject in another context, then the id alone in the default context.
     const found =
-      withId.find(({ subject }) => subject === asked) ??
-      withId.find(({ subject }) => subject === `:${contextOf(subject)}:${asked}`) ??
+      withId.find(({ subject }) => subject === requested) ??
+      withId.find(({ subject }) => subject === `:${contextOf(subject)}:${requested}`) ??
       withId.find(({ subject }) => contextOf(subject) === '.')
     if (found && path.endsWith('/versions')) return [{ subject: found.subject, version: found.version ?? 1 }]
-    return found ? { ...found, id: undefined, subject: asked === '' ? undefined : found.subject } : 404
+    return found ? { ...found, id: undefined, subject: requested === '' ? undefined : found.subject } : 404
   }
 
 export interface Artifact {

@@ -22,8 +22,8 @@ export interface Siblings {
 /** Fields match by name. Elements match by mapKey, else by topic and partition, else by sequence diff. */
 export function matchSiblings(a: Siblings, b: Siblings): Matches {
   const matches: Matches = new Map()
-  const groupsOfA = groupBy(a.nodes, identify)
-  for (const [name, right] of groupBy(b.nodes, identify)) {
+  const groupsOfA = groupBy(a.nodes, siblingKey)
+  for (const [name, right] of groupBy(b.nodes, siblingKey)) {
     const left = groupsOfA.get(name)
     if (!left) continue
     // A lone element with another key is more usefully shown as changed than as removed and added.
@@ -43,7 +43,7 @@ function groupBy(nodes: readonly Node[], keyOf: (node: Node) => string): Map<str
 }
 
 /** Equal for the elements of one array, and otherwise unique among siblings. */
-function identify({ layout, row, shape }: Node): string {
+function siblingKey({ layout, row, shape }: Node): string {
   if (shape.role === 'tag' && !layout.isLeaf(row)) return `[tag ${Number(layout.value(row + 1))}]`
   // A JSON member whose name cannot be a path segment has it in the row before.
   if (shape.name.startsWith('member#'))

@@ -2,7 +2,7 @@
 import { hexDigits } from '../bytes/hex.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { Severity } from '../layout/problem.ts'
-import { findExcesses } from '../rules/frame-rules.ts'
+import { findExceededLimits } from '../rules/frame-rules.ts'
 import { checkFields } from '../rules/violations.ts'
 import type { FieldLocation } from './diagnosis.ts'
 import { severeProblems } from './severe-problems.ts'
@@ -64,7 +64,10 @@ export function remarksOn(layout: Layout, expectedId?: number): Remark[] {
   const id = expectedId === undefined ? -1 : layout.row('header.correlationId')
   if (id >= 0 && layout.value(id) !== expectedId) add('correlation-id', 'warning', id, expectedId)
   const broken = APIS_WITH_RULE_REMARKS.test(schema?.name ?? '') ? [...checkFields(layout)] : []
-  for (const [{ code }, row] of [...findExcesses(layout), ...broken.map(([rule, { row }]) => [rule, row] as const)])
+  for (const [{ code }, row] of [
+    ...findExceededLimits(layout),
+    ...broken.map(([rule, { row }]) => [rule, row] as const),
+  ])
     if (RULE_REMARKS.includes(code)) add(code as RemarkCode, 'warning', row)
   for (let row = 0; row < layout.rowCount; row = after(row)) {
     const { secret, name, role, words, region } = layout.shape(row)

@@ -21,9 +21,9 @@ const ROWS_PER_RECORD = 10
 export function readBatch(tape: Tape, base: number, start: number, end: number): void {
   const batch = readHeader(tape, base, start, end)
   tape.deferred.push(() => {
-    const wrong = crcProblem(tape, batch + 1 + CRC_INDEX, start, end)
+    const badCrc = crcProblem(tape, batch + 1 + CRC_INDEX, start, end)
     const odd = oddEncodings(tape, batch + 1, tape.subtreeEnd(batch))
-    return wrong ? [wrong, ...odd] : odd
+    return badCrc ? [badCrc, ...odd] : odd
   })
   const attributes = tape.bytes[start + CRC_START + 1]!
   const from = start + BATCH_HEADER

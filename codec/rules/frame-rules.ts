@@ -42,9 +42,9 @@ export function findVersionRule({ subject: { apiKey = -1, version = 0 } }: Layou
 
 const MAX_ELEMENTS = 1_000_000
 const MAX_TAGS = 10_000
-const MAX_STRING = 0x7fff
+const MAX_STRING_BYTES = 0x7fff
 /** The minimum size in bytes of a row that can exceed a limit. */
-const MIN_EXCESS = 2 * MAX_TAGS
+const MIN_BYTES_OVER_LIMIT = 2 * MAX_TAGS
 
 const OPAQUE: ReadonlySet<string> = new Set(['records', 'compactRecords', 'bytes', 'compactBytes'])
 
@@ -65,7 +65,7 @@ const LIMITS = {
 } as const satisfies Record<string, RuleText>
 
 /** The first row over each limit. It enters only rows that are large enough, and no records. */
-export function findExcesses(layout: Layout): Map<RuleText, number> {
+export function findExceededLimits(layout: Layout): Map<RuleText, number> {
   const found = new Map<RuleText, number>()
   const add = (rule: RuleText, row: number): unknown => found.has(rule) || found.set(rule, row)
   for (let row = 0; row < layout.rowCount;) {
@@ -74,9 +74,9 @@ export function findExcesses(layout: Layout): Map<RuleText, number> {
     if (role === 'tagCount' && Number(layout.value(row)) > MAX_TAGS) add(LIMITS.tags, row)
     if ((role === 'count' || role === 'compactCount') && Number(layout.value(row)) > MAX_ELEMENTS)
       add(LIMITS.elements, row)
-    if (code === 'compactString' && size > MAX_STRING && (layout.content(row)?.length ?? 0) > MAX_STRING)
+    if (code === 'compactString' && size > MAX_STRING_BYTES && (layout.content(row)?.length ?? 0) > MAX_STRING_BYTES)
       add(LIMITS.string, row)
-    row = size >= MIN_EXCESS && !OPAQUE.has(code) ? row + 1 : layout.subtreeEnd(row)
+    row = size >= MIN_BYTES_OVER_LIMIT && !OPAQUE.has(code) ? row + 1 : layout.subtreeEnd(row)
   }
   return found
 }

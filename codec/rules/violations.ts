@@ -10,7 +10,7 @@ import { CLUSTER_RULES } from './cluster-rules.ts'
 import { CONFIG_RULES } from './config-rules.ts'
 import { COORDINATOR_RULES } from './coordinator-rules.ts'
 import { RequestField } from './field.ts'
-import { findExcesses, findVersionRule, listEnumRules } from './frame-rules.ts'
+import { findExceededLimits, findVersionRule, listEnumRules } from './frame-rules.ts'
 import { GROUP_RULES } from './group-rules.ts'
 import { PARTITION_RULES } from './partition-rules.ts'
 import { PRODUCE_RULES } from './produce-rules.ts'
@@ -135,7 +135,7 @@ export function findViolations(layout: Layout, isReadable: boolean): Violation[]
   }
   if (!isReadable) return []
   return [
-    ...[...findExcesses(layout)].map(([rule, row]) => toViolation(rule, new RequestField(layout, row))),
+    ...[...findExceededLimits(layout)].map(([rule, row]) => toViolation(rule, new RequestField(layout, row))),
     ...[...checkFields(layout)].map(([rule, field]) => toViolation(rule, field)),
   ]
 }

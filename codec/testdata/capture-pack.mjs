@@ -75,17 +75,17 @@ const headOf = ({ capture, frame }) => ({
 /** @param {string} name @param {any[]} entries */
 function write(name, entries) {
   const seen = new Set()
-  const kept = entries.filter(({ side, apiKey, version, hex }) => {
+  const retained = entries.filter(({ side, apiKey, version, hex }) => {
     // Frames that differ only in the correlation id show nothing new.
     const rest = side === 'response' ? hex.slice(16) : hex.slice(0, 16) + hex.slice(24)
     const key = [side, apiKey, version, rest].join(' ')
     return !seen.has(key) && seen.add(key)
   })
-  const packed = gzipSync(`${kept.map((entry) => JSON.stringify(entry)).join('\n')}\n`, { level: 9 })
+  const packed = gzipSync(`${retained.map((entry) => JSON.stringify(entry)).join('\n')}\n`, { level: 9 })
   // Only the operating system in the header differs between machines.
   packed[9] = 0xff
   writeFileSync(join(here, `${name}.jsonl.gz`), packed)
-  console.log(`${name}: ${kept.length} frames, ${packed.length} bytes`)
+  console.log(`${name}: ${retained.length} frames, ${packed.length} bytes`)
 }
 
 const all = readdirSync(folder)

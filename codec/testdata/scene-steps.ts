@@ -58,7 +58,7 @@ export const commit = (link: Link, ms: number, offset: number): number =>
     { groupId: 'g', topics: [{ name: 'a', partitions: [{ committedOffset: BigInt(offset) }] }] },
     { topics: [{ name: 'a', partitions: [{}] }] },
   )
-export const askCommitted = (link: Link, ms: number, offset: number): number =>
+export const fetchCommitted = (link: Link, ms: number, offset: number): number =>
   link.call(
     ms,
     'OffsetFetch v7',

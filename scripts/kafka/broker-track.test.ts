@@ -4,7 +4,7 @@ import { findResponseMistake, readResponse } from '../../app/pages/exercises/che
 import { TOPIC } from '../../app/pages/exercises/response-rules.ts'
 import { STAGES, type Stage } from '../../app/pages/exercises/stages.ts'
 import { decodeFrame, encodeFrame, getApi, type Value } from '../../codec/index.ts'
-import { askBroker } from './ask.ts'
+import { sendFrame } from './send-frame.ts'
 import { startKafka } from './brokers.mjs'
 
 const TIMEOUT_MS = 300_000
@@ -28,13 +28,13 @@ afterAll(() => kafka.stop())
 const findStage = (name: string): Stage => STAGES.find(({ id }) => id === `broker-${name}`)!
 
 async function findCause(stage: Stage): Promise<string | undefined> {
-  const response = await askBroker(kafka.addresses[0]!, stage.request, stage.title)
+  const response = await sendFrame(kafka.addresses[0]!, stage.request, stage.title)
   return (await findResponseMistake(stage, readResponse(stage, response.toString('hex')).bytes))?.cause
 }
 
 async function administer(api: string, version: number, body: Value, result: string) {
   const { apiKey } = getApi(api)!
-  const response = await askBroker(kafka.addresses[0]!, encodeFrame({ side: 'request', apiKey, version, body }), api)
+  const response = await sendFrame(kafka.addresses[0]!, encodeFrame({ side: 'request', apiKey, version, body }), api)
   const layout = decodeFrame(response, { side: 'response', apiKey, version })
   expect(layout.value(layout.row(`body.${result}[0].ErrorCode`))).toBe(0)
 }

@@ -109,14 +109,14 @@ export async function startKafka({
     rmSync(folder, { recursive: true, force: true })
   }
   /** @param {number} port */
-  const untilAnswers = async (port) => {
+  const untilResponds = async (port) => {
     while (!stopped && (await knownBrokers(port).catch(() => 0)) < brokers) await sleep(200)
   }
 
   /** @type {Promise<never>} */
   const failure = Promise.race(running.map(({ failure }) => failure))
   try {
-    const ready = Promise.all(ports.map(untilAnswers)).then(() => true)
+    const ready = Promise.all(ports.map(untilResponds)).then(() => true)
     const isReady = await Promise.race([failure, ready, ...(cancelled ? [cancelled.then(() => false)] : [])])
     if (!isReady) throw new Error('Stopped before all brokers answered.')
   } catch (error) {
@@ -132,7 +132,7 @@ export async function startKafka({
       await running[index]?.end()
       const again = run(file, index)
       running[index] = again
-      await Promise.race([untilAnswers(port), again.failure])
+      await Promise.race([untilResponds(port), again.failure])
     },
     signal: async (index, name) => running[index]?.signal(name),
     stop,
@@ -174,11 +174,11 @@ const METADATA = Buffer.from('0000000f' + '0003' + '000c' + '00000000' + 'ffff' 
 function knownBrokers(port) {
   return new Promise((resolve, reject) => {
     const socket = connect(port, '127.0.0.1', () => socket.write(METADATA))
-    let answer = Buffer.alloc(0)
+    let response = Buffer.alloc(0)
     socket.on('data', (data) => {
-      answer = Buffer.concat([answer, data])
+      response = Buffer.concat([response, data])
       // Size, correlation id, tags, throttle time; then the number of brokers plus one.
-      const count = answer[13]
+      const count = response[13]
       if (count === undefined) return
       socket.destroy()
       resolve(count - 1)

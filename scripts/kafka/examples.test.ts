@@ -15,7 +15,7 @@ import {
   type StructValue,
 } from '../../codec/index.ts'
 import { EXAMPLE_CLUSTER } from '../../codec/message/example-cluster.ts'
-import { askBroker } from './ask.ts'
+import { sendFrame } from './send-frame.ts'
 import { startKafka } from './brokers.mjs'
 
 const TIMEOUT_MS = 600_000
@@ -78,12 +78,12 @@ it(
     try {
       /** What the cluster chose itself: ids of topics, members and producers, in the place of ours. */
       const chosen = new Map<string, string>()
-      const ask = async (name: string, frame: Uint8Array, version: number): Promise<StructValue> => {
+      const exchange = async (name: string, frame: Uint8Array, version: number): Promise<StructValue> => {
         const text = [...chosen].reduce((hex, [ours, theirs]) => hex.replaceAll(ours, theirs), hexEncode(frame))
         for (let turn = 0; ; turn++) {
           const address = kafka.addresses[turn % kafka.addresses.length]!
-          const answer = await askBroker(address, hexDecode(text)!, name)
-          const layout = decodeFrame(answer, { side: 'response', apiKey: getApi(name)!.apiKey, version })
+          const response = await sendFrame(address, hexDecode(text)!, name)
+          const layout = decodeFrame(response, { side: 'response', apiKey: getApi(name)!.apiKey, version })
           expect(layout.problems, name).toEqual([])
           const { body } = valueOf(layout) as { body: StructValue }
           if (turn === 300 || !errorsIn(body).some((code) => LATER.has(code))) return body
@@ -94,16 +94,20 @@ it(
         const [first, last] = [FIRST, LAST].map((names) => names.split(' ').indexOf(name)) as [number, number]
         return first >= 0 ? first - 1000 : last >= 0 ? last + 1000 : apiKey
       }
-      const answers: Record<string, number> = {}
+      const responses: Record<string, number> = {}
       const apis = listApis().filter(({ brokerVersions, listeners }) => brokerVersions && listeners.includes('broker'))
       for (const api of apis.toSorted((a, b) => rank(a) - rank(b))) {
         const { name } = api
         const version = newest(api)
         const coordinated = COORDINATED[name]
         if (coordinated)
-          await ask('FindCoordinator', encodeFrame({ side: 'request', apiKey: 10, version: 6, body: coordinated }), 6)
-        const body = await ask(name, exampleFrame(api, 'request', version), version)
-        answers[name] = errorsIn(body)[0] ?? 0
+          await exchange(
+            'FindCoordinator',
+            encodeFrame({ side: 'request', apiKey: 10, version: 6, body: coordinated }),
+            6,
+          )
+        const body = await exchange(name, exampleFrame(api, 'request', version), version)
+        responses[name] = errorsIn(body)[0] ?? 0
         if (name === 'CreateTopics')
           for (const topic of body.topics as { name: string; topicId: string }[])
             chosen.set(
@@ -119,7 +123,7 @@ it(
           chosen.set((4000).toString(16).padStart(16, '0'), (body.producerId as bigint).toString(16).padStart(16, '0'))
       }
       const expected = apis.map(({ name }) => [name, REFUSED[name]?.[0] ?? 0] as const)
-      expect(answers).toEqual(Object.fromEntries(expected))
+      expect(responses).toEqual(Object.fromEntries(expected))
     } finally {
       await kafka.stop()
     }

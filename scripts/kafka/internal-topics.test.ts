@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { requestOf } from '../../cli/testing/scripted-broker.ts'
 import { decodeFrame, exampleFrame, getApi, partOf, READ_ONLY_APIS, type StructValue } from '../../codec/index.ts'
 import { findMisrouting } from '../../codec/broker/send/misrouting.ts'
-import { askBroker } from './ask.ts'
+import { sendFrame } from './send-frame.ts'
 import { type Kafka, startKafka } from './brokers.mjs'
 
 const TIMEOUT_MS = 600_000
@@ -21,15 +21,19 @@ afterAll(() => kafka.stop(), TIMEOUT_MS)
 async function exchange(bytes: Uint8Array) {
   const request = decodeFrame(bytes)
   const { apiKey, version } = request.subject
-  const response = await askBroker(kafka.addresses[0]!, bytes, `API ${apiKey!} v${version!}`)
+  const response = await sendFrame(kafka.addresses[0]!, bytes, `API ${apiKey!} v${version!}`)
   return [request, decodeFrame(response, { side: 'response', apiKey, version })] as const
 }
-const ask = async (api: string, version: number, body: StructValue) =>
+const sendRequest = async (api: string, version: number, body: StructValue) =>
   partOf((await exchange(requestOf(api, version, body)))[1], 'body') as { topics: { name: string }[] }
-const topicNames = async () => (await ask('Metadata', 12, { topics: null })).topics.map(({ name }) => name).sort()
+const topicNames = async () =>
+  (await sendRequest('Metadata', 12, { topics: null })).topics.map(({ name }) => name).sort()
 
 async function createTopic(name: string): Promise<void> {
-  await ask('CreateTopics', 7, { timeoutMs: TIMEOUT_MS, topics: [{ name, numPartitions: 3, replicationFactor: 1 }] })
+  await sendRequest('CreateTopics', 7, {
+    timeoutMs: TIMEOUT_MS,
+    topics: [{ name, numPartitions: 3, replicationFactor: 1 }],
+  })
   await expect.poll(topicNames).toContain(name)
 }
 
@@ -46,7 +50,7 @@ it('creates internal topics only for the requests that the manual names', { time
       await send(name, exampleFrame(api, 'request', version))
   }
   const internal = ['__consumer_offsets', '__share_group_state', '__transaction_state']
-  await ask('Metadata', 12, { topics: internal.map((name) => ({ name })), allowAutoTopicCreation: false })
+  await sendRequest('Metadata', 12, { topics: internal.map((name) => ({ name })), allowAutoTopicCreation: false })
   const describeOffsets = (topics: StructValue[] | null) =>
     send('DescribeShareGroupOffsets', requestOf('DescribeShareGroupOffsets', 0, { groups: [{ groupId: 'g', topics }] }))
   await describeOffsets(null)
@@ -63,6 +67,6 @@ it('creates internal topics only for the requests that the manual names', { time
   // The response waits until the new topic has a coordinator.
   await describeOffsets([{ topicName: 'orders', partitions: [0] }])
   await expect.poll(topicNames).toContain('__share_group_state')
-  for (const keyType of [0, 1]) await ask('FindCoordinator', 3, { key: 'g', keyType })
+  for (const keyType of [0, 1]) await sendRequest('FindCoordinator', 3, { key: 'g', keyType })
   await expect.poll(topicNames).toEqual([...internal, 'orders', 'sentinel'])
 })

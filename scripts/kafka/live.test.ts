@@ -13,7 +13,7 @@ import {
   utf8Encode,
   valueOf,
 } from '../../codec/index.ts'
-import { askBroker } from './ask.ts'
+import { sendFrame } from './send-frame.ts'
 import { type Kafka, startKafka } from './brokers.mjs'
 
 /** Nothing here may fail because the machine is slow. */
@@ -24,7 +24,7 @@ beforeAll(async () => void (kafka = await startKafka()), TIMEOUT_MS)
 afterAll(() => kafka.stop(), TIMEOUT_MS)
 
 /** Sends a request, checks that the answer decodes and encodes to the same bytes, and gives its body. */
-async function ask({ apiKey, name }: ApiInfo, version: number, body: StructValue): Promise<StructValue> {
+async function sendRequest({ apiKey, name }: ApiInfo, version: number, body: StructValue): Promise<StructValue> {
   const request = encodeFrame({
     side: 'request',
     apiKey,
@@ -32,11 +32,11 @@ async function ask({ apiKey, name }: ApiInfo, version: number, body: StructValue
     header: { correlationId: 7, clientId: 'live' },
     body,
   })
-  const answer = await askBroker(kafka.addresses[0]!, request, `${name} v${version}`)
-  const layout = decodeFrame(answer, { side: 'response', apiKey, version })
+  const response = await sendFrame(kafka.addresses[0]!, request, `${name} v${version}`)
+  const layout = decodeFrame(response, { side: 'response', apiKey, version })
   expect(layout.problems, `${name} v${version}`).toEqual([])
   const value = valueOf(layout) as { header: StructValue; body: StructValue }
-  expect(hexEncode(encodeFrame({ side: 'response', apiKey, version, ...value }))).toBe(hexEncode(answer))
+  expect(hexEncode(encodeFrame({ side: 'response', apiKey, version, ...value }))).toBe(hexEncode(response))
   return value.body
 }
 
@@ -49,13 +49,13 @@ const APIS = listApis().filter(
 const newest = ({ brokerVersions, latestVersionUnstable }: ApiInfo): number =>
   brokerVersions!.hi - (latestVersionUnstable ? 1 : 0)
 
-const askNewest = (name: string, body: StructValue): Promise<StructValue> => {
+const sendNewest = (name: string, body: StructValue): Promise<StructValue> => {
   const api = getApi(name)!
-  return ask(api, newest(api), body)
+  return sendRequest(api, newest(api), body)
 }
 
 it('offers the APIs and versions of the catalog', async () => {
-  const { apiKeys } = await askNewest('ApiVersions', { clientSoftwareName: 'wirescope', clientSoftwareVersion: '1' })
+  const { apiKeys } = await sendNewest('ApiVersions', { clientSoftwareName: 'wirescope', clientSoftwareVersion: '1' })
   expect(apiKeys).toMatchObject(
     APIS.map((api) => ({
       apiKey: api.apiKey,
@@ -69,7 +69,7 @@ it('offers the APIs and versions of the catalog', async () => {
 it(
   'creates a topic, produces to it and fetches the same record',
   async () => {
-    const created = await askNewest('CreateTopics', {
+    const created = await sendNewest('CreateTopics', {
       topics: [{ name: 'live', numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }],
       timeoutMs: 60_000,
     })
@@ -78,7 +78,7 @@ it(
 
     // The broker learns of the topic a little later than the controller, which has answered.
     const isKnown = async (): Promise<boolean> => {
-      const { topics } = await askNewest('Metadata', { topics: [{ topicId, name: null }] })
+      const { topics } = await sendNewest('Metadata', { topics: [{ topicId, name: null }] })
       return (topics as StructValue[])[0]?.errorCode === 0
     }
     await expect.poll(isKnown, { timeout: TIMEOUT_MS }).toBe(true)
@@ -88,11 +88,11 @@ it(
       { partitionLeaderEpoch: 0, records: [{ key: null, value: utf8Encode('hello') }] },
     ])
     const topicData = [{ topicId, partitionData: [{ index: 0, records }] }]
-    const produced = await askNewest('Produce', { acks: -1, timeoutMs: 60_000, topicData })
+    const produced = await sendNewest('Produce', { acks: -1, timeoutMs: 60_000, topicData })
     expect(produced.responses).toMatchObject([{ topicId, partitionResponses: [{ errorCode: 0, baseOffset: 0n }] }])
 
     const partitions = [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1_000_000 }]
-    const fetched = await askNewest('Fetch', { maxWaitMs: 60_000, minBytes: 1, topics: [{ topicId, partitions }] })
+    const fetched = await sendNewest('Fetch', { maxWaitMs: 60_000, minBytes: 1, topics: [{ topicId, partitions }] })
     expect(fetched.responses).toMatchObject([{ topicId, partitions: [{ errorCode: 0, records }] }])
   },
   TIMEOUT_MS,
@@ -105,7 +105,7 @@ it(
       for (let version = api.brokerVersions!.lo; version <= newest(api); version++) {
         const body = sampleValue(getMessage(api.request), version, 'populated') as StructValue
         // In one group, each new member would wait for the session of the one before it to expire.
-        await ask(api, version, api.name === 'JoinGroup' ? { ...body, groupId: `joined-v${version}` } : body)
+        await sendRequest(api, version, api.name === 'JoinGroup' ? { ...body, groupId: `joined-v${version}` } : body)
       }
   },
   TIMEOUT_MS,

@@ -3,7 +3,7 @@ import { execFile, execFileSync } from 'node:child_process'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { encodeFrame, encodeRecords, utf8Encode } from '../../codec/index.ts'
-import { askBroker } from './ask.ts'
+import { sendFrame } from './send-frame.ts'
 import { type Kafka, startKafka } from './brokers.mjs'
 
 /** Nothing here may fail because the machine is slow. */
@@ -29,7 +29,7 @@ async function store(topic: string, attributes: number): Promise<void> {
   const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }]
   const body = { acks: -1, timeoutMs: 30_000, topicData }
   const frame = encodeFrame({ side: 'request', apiKey: 0, version: 9, header: { correlationId: 1 }, body })
-  await askBroker(kafka.addresses[0]!, frame, 'Produce v9')
+  await sendFrame(kafka.addresses[0]!, frame, 'Produce v9')
 }
 
 it('writes into a topic that is missing, and reads it', async () => {

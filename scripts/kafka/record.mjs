@@ -15,7 +15,7 @@ import { java, SESSIONS } from './sessions.mjs'
 
 const proxies = createProxies()
 /** The requests by connection and correlation id. @type {Map<string, { apiKey: number, version: number }>} */
-const asked = new Map()
+const requests = new Map()
 /** @type {Frame[]} */
 const frames = []
 /** @type {object[]} */
@@ -46,18 +46,18 @@ write('java-log', log)
 /** @param {string} name @param {import('./sessions.mjs').Session} session @param {import('./brokers.mjs').Kafka} kafka */
 async function record(name, session, kafka) {
   const output = await session(kafka.addresses[0] ?? '')
-  const recorded = take(name)
+  const recorded = drainFrames(name)
   console.log(`${name}: ${recorded.length} frames`)
   frames.push(...recorded)
   if (name.startsWith('java-')) log.push(...linesWithBytes(String(output), recorded))
 }
 
 /** The frames since the last call, each response with the API and version of its request. @param {string} capture @returns {Frame[]} */
-function take(capture) {
+function drainFrames(capture) {
   return proxies.frames.splice(0).map(({ connection, side, bytes }, n) => {
     const exchange = `${connection} ${bytes.readInt32BE(side === 'request' ? 8 : 4)}`
-    if (side === 'request') asked.set(exchange, { apiKey: bytes.readInt16BE(4), version: bytes.readInt16BE(6) })
-    const request = asked.get(exchange)
+    if (side === 'request') requests.set(exchange, { apiKey: bytes.readInt16BE(4), version: bytes.readInt16BE(6) })
+    const request = requests.get(exchange)
     if (request === undefined) throw new Error(`${capture}: a response without a request: ${bytes.toString('hex')}`)
     return { capture, stream: connection, n, side, ...request, hex: bytes.toString('hex') }
   })

@@ -64,13 +64,13 @@ async function send(socket: Socket, api: string, version: number, frame: Uint8Ar
 async function withCluster<T>(run: (cluster: Cluster, socket: Socket) => Promise<T>): Promise<T> {
   const [host, port] = kafka.addresses[0]!.split(':')
   const socket = connect({ port: Number(port), host, noDelay: true }).on('error', () => socket.destroy())
-  const ask: Cluster['request'] = async (api, version, body) => {
+  const sendRequest: Cluster['request'] = async (api, version, body) => {
     const response = await send(socket, api, version, await encodeRequest(api, version, body), [TRANSIENT, NOT_YET])
     if (!response || listErrors(response).length > 0) throw new Error(`${api} failed: ${listErrors(response).join()}`)
     return response
   }
   try {
-    return await run({ topicId, name: `case-${names++}`, request: ask }, socket)
+    return await run({ topicId, name: `case-${names++}`, request: sendRequest }, socket)
   } finally {
     socket.destroy()
   }
@@ -95,16 +95,17 @@ const observe = ({ api, version, encode }: RuleCase, isBroken: boolean) =>
 
 beforeAll(async () => {
   kafka = await startKafka()
-  await withCluster(async ({ request: ask }) => {
+  await withCluster(async ({ request: sendRequest }) => {
     const topics = [
       { name: TOPIC, numPartitions: 2, replicationFactor: 1, configs: [{ name: 'retention.ms', value: '-1' }] },
     ]
-    topicId = ((await ask('CreateTopics', 7, { topics, timeoutMs: 30_000 })).topics as StructValue[])[0]!
+    topicId = ((await sendRequest('CreateTopics', 7, { topics, timeoutMs: 30_000 })).topics as StructValue[])[0]!
       .topicId as string
     const partitionData = [0, 1].map((index) => ({ index, records: [batch()] }))
-    await ask('Produce', 9, { acks: 1, topicData: [{ name: TOPIC, partitionData }] })
+    await sendRequest('Produce', 9, { acks: 1, topicData: [{ name: TOPIC, partitionData }] })
     // Each coordinator's topic is created when somebody first looks for it.
-    for (const keyType of [0, 1, 2]) await ask('FindCoordinator', 6, { keyType, coordinatorKeys: [`a:${topicId}:0`] })
+    for (const keyType of [0, 1, 2])
+      await sendRequest('FindCoordinator', 6, { keyType, coordinatorKeys: [`a:${topicId}:0`] })
   })
 }, TIMEOUT_MS)
 

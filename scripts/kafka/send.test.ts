@@ -24,7 +24,7 @@ import {
 import { findBrowser } from '../../e2e/support/find-browser.mjs'
 import { startCli } from '../../e2e/support/start-cli.ts'
 import { hex, row, type } from '../../e2e/support/editor.ts'
-import { askBroker } from './ask.ts'
+import { sendFrame } from './send-frame.ts'
 import { freePorts, type Kafka, startKafka } from './brokers.mjs'
 
 const TIMEOUT_MS = 600_000
@@ -56,20 +56,20 @@ const kcat = async (...args: string[]) =>
   (await promisify(execFile)('kcat', ['-b', kafka.addresses[0]!, '-m', '120', ...args])).stdout
 
 /** Without the code under test. */
-async function ask(api: string, version: number, body: StructValue = {}, broker = 0) {
-  const bytes = await askBroker(kafka.addresses[broker]!, requestOf(api, version, body), api)
+async function sendRequest(api: string, version: number, body: StructValue = {}, broker = 0) {
+  const bytes = await sendFrame(kafka.addresses[broker]!, requestOf(api, version, body), api)
   return partOf(decodeFrame(bytes, { side: 'response', apiKey: getApi(api)!.apiKey, version }), 'body') as Record<
     string,
     StructValue[]
   >
 }
 const topicNames = async () =>
-  (await ask('Metadata', 12, { topics: null })).topics!.map(({ name }) => name as string).sort()
+  (await sendRequest('Metadata', 12, { topics: null })).topics!.map(({ name }) => name as string).sort()
 const endOffset = (name: string) => ({ replicaId: -1, topics: [{ name, partitions: [{ timestamp: -1n }] }] })
 const untilLeader = (topic: string) =>
   vi.waitFor(
     async () =>
-      expect(await ask('ListOffsets', 1, endOffset(topic))).toMatchObject({
+      expect(await sendRequest('ListOffsets', 1, endOffset(topic))).toMatchObject({
         topics: [{ partitions: [{ errorCode: 0 }] }],
       }),
     TIMEOUT_MS,
@@ -118,12 +118,12 @@ beforeAll(async () => {
   ] as const) {
     const salt = new Uint8Array(16)
     const saltedPassword = new Uint8Array(pbkdf2Sync(PASSWORD, salt, 4096, bits / 8, `sha${bits}`))
-    await ask('AlterUserScramCredentials', 0, {
+    await sendRequest('AlterUserScramCredentials', 0, {
       upsertions: [{ name: USERNAME, mechanism, iterations: 4096, salt, saltedPassword }],
     })
   }
   // The broker applies metadata in order, so once it leads this topic, it has the users too.
-  await ask('CreateTopics', 7, newTopic('orders'))
+  await sendRequest('CreateTopics', 7, newTopic('orders'))
   await untilLeader('orders')
 }, TIMEOUT_MS)
 
@@ -162,7 +162,7 @@ it.each(
 })
 
 async function findCoordinator() {
-  const find = () => ask('FindCoordinator', 3, { key: 'shop' })
+  const find = () => sendRequest('FindCoordinator', 3, { key: 'shop' })
   await expect.poll(find).toMatchObject({ errorCode: 0 })
   return Number((await find()).nodeId)
 }
@@ -187,7 +187,7 @@ it(
     const coordinator = (await findCoordinator()) - 1
     const commit = { groupId: 'shop', topics: [{ name: 'orders', partitions: [{ committedOffset: 1n }] }] }
     await expect
-      .poll(() => ask('OffsetCommit', 8, commit, coordinator))
+      .poll(() => sendRequest('OffsetCommit', 8, commit, coordinator))
       .toMatchObject({ topics: [{ partitions: [{ errorCode: 0 }] }] })
     await kcat('-P', '-t', 'orders', '-p', '0', file('value', 'first'))
     await send(exampleFrame(getApi('CreateAcls')!, 'request', 3), [...plain, '--allow-writes'])
@@ -200,7 +200,7 @@ it(
       operation: 1,
       permissionType: 1,
     }
-    const acls = async () => (await ask('DescribeAcls', 3, anyAcl)).resources
+    const acls = async () => (await sendRequest('DescribeAcls', 3, anyAcl)).resources
     await expect.poll(acls).not.toEqual([])
     const resources = [
       { resourceType: 2, resourceName: 'orders', configurationKeys: null },
@@ -209,9 +209,9 @@ it(
     const snapshot = async () => ({
       topics: await topicNames(),
       records: await kcat('-C', '-t', 'orders', '-e', '-q'),
-      groups: await ask('ListGroups', 5, {}, coordinator),
-      offsets: await ask('OffsetFetch', 7, { groupId: 'shop', topics: null }, coordinator),
-      configs: await ask('DescribeConfigs', 4, { resources }),
+      groups: await sendRequest('ListGroups', 5, {}, coordinator),
+      offsets: await sendRequest('OffsetFetch', 7, { groupId: 'shop', topics: null }, coordinator),
+      configs: await sendRequest('DescribeConfigs', 4, { resources }),
       acls: await acls(),
     })
     const before = await snapshot()
@@ -228,7 +228,7 @@ it(
 )
 
 it('warns that retention deletes old records, and it does', async () => {
-  await ask('CreateTopics', 7, newTopic('expired'))
+  await sendRequest('CreateTopics', 7, newTopic('expired'))
   await untilLeader('expired')
   const records = await encodeRecords([{ baseTimestamp: 1_000_000n, records: [{ key: null, value: null }] }])
   const topicData = [{ name: 'expired', partitionData: [{ index: 0, records }] }]
@@ -236,7 +236,7 @@ it('warns that retention deletes old records, and it does', async () => {
   expect((await send(produce, [...plain, '--allow-writes'])).notes).toContain('retention can delete them')
   const startOffset = { replicaId: -1, topics: [{ name: 'expired', partitions: [{ timestamp: -2n }] }] }
   await expect
-    .poll(() => ask('ListOffsets', 1, startOffset))
+    .poll(() => sendRequest('ListOffsets', 1, startOffset))
     .toMatchObject({ topics: [{ partitions: [{ offset: 1n }] }] })
 })
 

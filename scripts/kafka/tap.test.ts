@@ -7,7 +7,7 @@ import { startTap, type Tap } from '../../cli/tap/forward/tap.ts'
 import type { TapWatcher } from '../../cli/tap/tap-watcher.ts'
 import { decodeAs, encodeFrame, FrameList, getApi, partOf, specOf, type StructValue } from '../../codec/index.ts'
 import { KafkaStream } from '../../codec/conversation/kafka-stream.ts'
-import { askBroker } from './ask.ts'
+import { sendFrame } from './send-frame.ts'
 import { type Kafka, startKafka } from './brokers.mjs'
 import { JVM_OPTIONS } from './installed.mjs'
 import { SESSIONS, start } from './sessions.mjs'
@@ -192,14 +192,14 @@ describe('while a broker restarts and leaders change', () => {
       partitionIndex,
       replicas: [0, 1, 2].map((i) => 1 + ((changes + partitionIndex + i) % 3)),
     }))
-    await ask('AlterPartitionReassignments', 0, { timeoutMs: 60_000, topics: [{ name: topic, partitions }] })
+    await sendRequest('AlterPartitionReassignments', 0, { timeoutMs: 60_000, topics: [{ name: topic, partitions }] })
     const topicPartitions = [{ topic, partitions: [0, 1, 2] }]
-    await ask('ElectLeaders', 2, { electionType: 0, topicPartitions, timeoutMs: 60_000 })
+    await sendRequest('ElectLeaders', 2, { electionType: 0, topicPartitions, timeoutMs: 60_000 })
   }
 
-  async function ask(api: string, version: number, body: StructValue): Promise<void> {
+  async function sendRequest(api: string, version: number, body: StructValue): Promise<void> {
     const { apiKey } = getApi(api)!
     const header = { correlationId: 1, clientId: 'test' }
-    await askBroker(kafka.addresses[0]!, encodeFrame({ side: 'request', apiKey, version, header, body }), api)
+    await sendFrame(kafka.addresses[0]!, encodeFrame({ side: 'request', apiKey, version, header, body }), api)
   }
 })

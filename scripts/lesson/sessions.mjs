@@ -41,9 +41,9 @@ const fetch = ({ ask }, partition, more = {}) => {
 /** The broker answers with an error until the group or transaction has its coordinator. */
 async function untilReady(ask) {
   for (;;) {
-    const answer = await ask()
-    const { errorCode } = answer.coordinators?.[0] ?? answer
-    if (![14, 15, 16].includes(errorCode)) return answer
+    const response = await ask()
+    const { errorCode } = response.coordinators?.[0] ?? response
+    if (![14, 15, 16].includes(errorCode)) return response
     await new Promise((resolve) => setTimeout(resolve, 100))
   }
 }
@@ -129,8 +129,8 @@ export const SESSIONS = {
       await ask('EndTxn', 3, { ...own, committed: true })
       // The marker follows a moment later.
       for (;;) {
-        const answer = await fetch(connection, { fetchOffset: baseOffset }, { isolationLevel: 1 })
-        if (answer.responses[0].partitions[0].lastStableOffset > baseOffset) return
+        const response = await fetch(connection, { fetchOffset: baseOffset }, { isolationLevel: 1 })
+        if (response.responses[0].partitions[0].lastStableOffset > baseOffset) return
       }
     }),
 }

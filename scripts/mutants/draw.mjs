@@ -42,12 +42,12 @@ function onlyDrawn({ drawn }) {
     init: () => Promise.resolve(),
     group: (/** @type {Mutant[]} */ mutants) => Promise.resolve([mutants.map(({ id }) => id)]),
     check: (/** @type {Mutant[]} */ mutants) =>
-      Promise.resolve(Object.fromEntries(mutants.map((mutant) => [mutant.id, answer(names.has(nameOf(mutant)))]))),
+      Promise.resolve(Object.fromEntries(mutants.map((mutant) => [mutant.id, toResult(names.has(nameOf(mutant)))]))),
   }
 }
 onlyDrawn.inject = ['options']
 
-const answer = (/** @type {boolean} */ isDrawn) =>
+const toResult = (/** @type {boolean} */ isDrawn) =>
   isDrawn ? { status: 'passed' } : { status: 'compileError', reason: 'not drawn' }
 
 /** Read by Stryker, which loads this file as a plugin. */

@@ -28,7 +28,7 @@ describe('the draw', () => {
 
 it('refuses every mutant that was not drawn', async () => {
   const drawn = draw(mutants, 400, '1')
-  const answers = await strykerPlugins[0]!.factory({ drawn: names(drawn) }).check(mutants)
-  const passed = mutants.filter(({ id }) => answers[id]?.status === 'passed')
+  const results = await strykerPlugins[0]!.factory({ drawn: names(drawn) }).check(mutants)
+  const passed = mutants.filter(({ id }) => results[id]?.status === 'passed')
   expect(names(passed).toSorted()).toEqual(names(drawn).toSorted())
 })

@@ -27,10 +27,10 @@ function tool(name, clientId, options, input) {
   return start('java', ['-cp', join(LIBRARIES, '*'), `org.apache.kafka.tools.${name}`, ...common, ...options], input)
 }
 
-/** A member of the group `shipping`, which ends when it got no record for some milliseconds. @param {string} clientId @param {string} topic @param {number} patience @param {string[]} options */
-const member = (clientId, topic, patience, ...options) =>
+/** A member of the group `shipping`, which ends when it got no record for some milliseconds. @param {string} clientId @param {string} topic @param {number} timeoutMs @param {string[]} options */
+const member = (clientId, topic, timeoutMs, ...options) =>
   tool('consumer.ConsoleConsumer', clientId, [
-    ...['--group', 'shipping', '--topic', topic, '--from-beginning', '--timeout-ms', String(patience), ...options],
+    ...['--group', 'shipping', '--topic', topic, '--from-beginning', '--timeout-ms', String(timeoutMs), ...options],
   ])
 
 /** @param {string[]} options @param {string} [input] */

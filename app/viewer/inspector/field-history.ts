@@ -27,7 +27,11 @@ export function fieldHistory(field: FieldSchema, message: MessageSchema): FieldS
   return spans
 }
 
-function encodingAt(field: FieldSchema, message: MessageSchema, version: number): Pick<FieldSpan, 'kind' | 'description'> {
+function encodingAt(
+  field: FieldSchema,
+  message: MessageSchema,
+  version: number,
+): Pick<FieldSpan, 'kind' | 'description'> {
   if (!within(version, field.versions)) return { kind: 'absent', description: describeAbsence(field, message, version) }
   // Null says that the field is never compact, whatever the message is.
   const own = field.flexibleVersions
@@ -35,11 +39,11 @@ function encodingAt(field: FieldSchema, message: MessageSchema, version: number)
   const parts: string[] = []
   const tagged = within(version, field.taggedVersions)
   if (tagged) parts.push(`tagged field ${String(field.tag ?? 0)}`)
-  const measured = /^(string|bytes|records|\[\])/.test(field.type)
-  if (measured) parts.push(flexible ? 'compact length' : field.type === 'string' ? 'int16 length' : 'int32 length')
+  const hasLength = /^(string|bytes|records|\[\])/.test(field.type)
+  if (hasLength) parts.push(flexible ? 'compact length' : field.type === 'string' ? 'int16 length' : 'int32 length')
   if (within(version, field.nullableVersions)) parts.push('nullable')
   return {
-    kind: tagged ? 'tagged' : measured && flexible ? 'flexible' : 'plain',
+    kind: tagged ? 'tagged' : hasLength && flexible ? 'flexible' : 'plain',
     description: parts.join(', ') || 'sent',
   }
 }

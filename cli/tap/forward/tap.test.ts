@@ -8,7 +8,7 @@ import type { BrokerAddress } from '../../../codec/index.ts'
 import { runs } from '../../../codec/testdata/runs.ts'
 import type { TapWatcher } from '../tap-watcher.ts'
 import { TappedConversation } from '../tapped-conversation.ts'
-import { ask, connectTo, startBroker, startServer } from '../../testing/fake-broker.ts'
+import { sendRequest, connectTo, startBroker, startServer } from '../../testing/fake-broker.ts'
 import type { KnownNode } from './node-memory.ts'
 import { startTap, type TapOptions } from './tap.ts'
 import { TEST_CERTIFICATE, TEST_KEY } from '../../testing/test-certificate.ts'
@@ -117,7 +117,8 @@ describe('a connection through the tap', () => {
     const gone = await freeAddress()
     const broker = await used(startBroker('Metadata', () => metadata([])))
     const { tap, remarks } = await tapTo([gone, broker.address])
-    for (let i = 0; i < 2; i++) expect(brokersOf(await ask(tap.address, 'Metadata', { topics: [] }))).toEqual([])
+    for (let i = 0; i < 2; i++)
+      expect(brokersOf(await sendRequest(tap.address, 'Metadata', { topics: [] }))).toEqual([])
     expect(remarks).toEqual([`Cannot connect to 127.0.0.1:${String(gone.port)}: connection refused.`])
   })
 
@@ -126,7 +127,8 @@ describe('a connection through the tap', () => {
     const silent = await startServer(() => tries++)
     const broker = await used(startBroker('Metadata', () => metadata([]), own))
     const { tap, remarks } = await tapTo([silent.address, broker.address], { tls: { ca, servername: 'broker.test' } })
-    for (let i = 0; i < 2; i++) expect(brokersOf(await ask(tap.address, 'Metadata', { topics: [] }))).toEqual([])
+    for (let i = 0; i < 2; i++)
+      expect(brokersOf(await sendRequest(tap.address, 'Metadata', { topics: [] }))).toEqual([])
     expect(tries).toBe(1)
     await silent.close()
     await expect.poll(() => remarks.join()).toContain(`Cannot connect to 127.0.0.1:${String(silent.address.port)}: `)
@@ -141,7 +143,9 @@ describe('a connection through the tap', () => {
     let shown = 0
     const connected = () => ({ bytes: () => shown++, closed: () => undefined })
     const { remarks } = await tapTo([{ host, port }], { listen, port }, { connected })
-    await expect(ask(`127.0.0.1:${String(port)}`, 'Metadata', { topics: [] })).rejects.toThrow('without an answer')
+    await expect(sendRequest(`127.0.0.1:${String(port)}`, 'Metadata', { topics: [] })).rejects.toThrow(
+      'without an answer',
+    )
     expect(remarks).toEqual([
       `Cannot connect to ${host}:${String(port)}: the tap itself listens there. Start it with another --port.`,
     ])
@@ -164,7 +168,7 @@ describe('a connection through the tap', () => {
     )
     const conversation = new TappedConversation({ keep: 1 << 20, showSecrets: false, note: () => undefined })
     const { tap } = await tapTo([broker.address], {}, { connected: conversation.connected })
-    await expect(ask(tap.address, 'Metadata', { topics: [] })).rejects.toThrow('without an answer')
+    await expect(sendRequest(tap.address, 'Metadata', { topics: [] })).rejects.toThrow('without an answer')
     await expect
       .poll(() => conversation.list.connections[0]?.closed, { timeout: 30_000 })
       .toMatchObject({ by: 'broker', reset })
@@ -176,7 +180,7 @@ describe('a connection through the tap', () => {
       throw new Error('no room')
     }
     const { tap, remarks } = await tapTo([broker.address], {}, { connected: () => ({ bytes: fail, closed: fail }) })
-    expect(brokersOf(await ask(tap.address, 'Metadata', { topics: [] }))).toEqual([])
+    expect(brokersOf(await sendRequest(tap.address, 'Metadata', { topics: [] }))).toEqual([])
     expect(remarks).toEqual(['Frames are forwarded but not shown: no room.'])
   })
 
@@ -194,7 +198,7 @@ describe('a broker with TLS', () => {
     onTestFinished(() => setNoDelay.mockRestore())
     const broker = await used(startBroker('Metadata', () => metadata([]), own))
     const { tap } = await tapTo([broker.address], { tls: { ca, servername: 'broker.test' } })
-    await ask(tap.address, 'Metadata', { topics: [] })
+    await sendRequest(tap.address, 'Metadata', { topics: [] })
     expect(setNoDelay.mock.calls.filter((_, i) => setNoDelay.mock.contexts[i] instanceof TLSSocket)).toContainEqual([
       true,
     ])
@@ -205,7 +209,7 @@ describe('a broker with TLS', () => {
       startBroker('Metadata', () => metadata([]), { ...own, ca, requestCert: true, rejectUnauthorized: true }),
     )
     const { tap } = await tapTo([broker.address], { tls: { ...own, ca, servername: 'broker.test' } })
-    expect(brokersOf(await ask(tap.address, 'Metadata', { topics: [] }))).toEqual([])
+    expect(brokersOf(await sendRequest(tap.address, 'Metadata', { topics: [] }))).toEqual([])
   })
 
   it('can refuse the tap after the handshake, and the tap says why', async () => {
@@ -223,7 +227,7 @@ describe('a broker with TLS', () => {
   ])('gets no connection if it %s, and the tap names the option that helps', async (_, its, tls, help) => {
     const broker = await used(startServer((socket) => socket.on('data', () => socket.destroy()), its))
     const { tap, remarks } = await tapTo([broker.address], { tls })
-    await expect(ask(tap.address, 'Metadata', { topics: [] })).rejects.toThrow('ended without an answer')
+    await expect(sendRequest(tap.address, 'Metadata', { topics: [] })).rejects.toThrow('ended without an answer')
     expect(remarks).toHaveLength(1)
     expect(remarks[0]).toContain(help)
   })
@@ -231,22 +235,22 @@ describe('a broker with TLS', () => {
 
 describe('the port of a broker', () => {
   it('leads to that broker, also when it has moved, and is the same in the next tap', async () => {
-    const answers = (nodeId: number) => () => metadata([{ nodeId, host: 'this is broker', port: nodeId }])
-    const [one, two, moved] = await Promise.all([1, 2, 2].map((id) => used(startBroker('Metadata', answers(id)))))
+    const respondAs = (nodeId: number) => () => metadata([{ nodeId, host: 'this is broker', port: nodeId }])
+    const [one, two, moved] = await Promise.all([1, 2, 2].map((id) => used(startBroker('Metadata', respondAs(id)))))
     let brokers = [one!, two!]
     const named = () => metadata(brokers.map(({ address }, i) => ({ nodeId: i + 1, ...address })))
     const first = await used(startBroker('Metadata', named))
-    const asked = async (address: string) => brokersOf(await ask(address, 'Metadata', { topics: [] }))
+    const requestBrokers = async (address: string) => brokersOf(await sendRequest(address, 'Metadata', { topics: [] }))
 
     const { tap } = await tapTo([first.address])
-    const before = await asked(tap.address)
+    const before = await requestBrokers(tap.address)
     expect(before.map(({ nodeId, host }) => [nodeId, host])).toEqual([1, 2].map((id) => [id, '127.0.0.1']))
     const ids = async () =>
-      Promise.all(before.map(async ({ port }) => (await asked(`127.0.0.1:${String(port)}`))[0]!.nodeId))
+      Promise.all(before.map(async ({ port }) => (await requestBrokers(`127.0.0.1:${String(port)}`))[0]!.nodeId))
     expect(await ids()).toEqual([1, 2])
 
     brokers = [one!, moved!]
-    expect(await asked(tap.address)).toEqual(before)
+    expect(await requestBrokers(tap.address)).toEqual(before)
     await two!.close()
     closers.splice(1, 1)
     expect(await ids()).toEqual([1, 2])
@@ -257,7 +261,7 @@ describe('the port of a broker', () => {
       { connected: () => ({ bytes: () => undefined, closed: () => undefined }), remark: () => undefined },
     )
     closers.push(() => again.close())
-    expect(await asked(again.address)).toEqual(before)
+    expect(await requestBrokers(again.address)).toEqual(before)
   })
 
   it('is its own for every id, also where brokers share an address', async () => {
@@ -265,7 +269,7 @@ describe('the port of a broker', () => {
     const named = () => metadata(ids.map((nodeId) => ({ nodeId, host: 'kafka', port: 9092 })))
     const broker = await used(startBroker('Metadata', named))
     const { tap } = await tapTo([broker.address])
-    const ports = brokersOf(await ask(tap.address, 'Metadata', { topics: [] })).map(({ port }) => port)
+    const ports = brokersOf(await sendRequest(tap.address, 'Metadata', { topics: [] })).map(({ port }) => port)
     expect(new Set([...ports, Number(tap.address.split(':')[1])]).size).toBe(ids.length + 1)
   })
 
@@ -275,17 +279,17 @@ describe('the port of a broker', () => {
     const other = await used(startBroker('Metadata', () => metadata([moved])))
     const { port: at } = await freeAddress()
     const second = { nodeId: 2, ...other.address, at: (await freeAddress()).port }
-    let kept: readonly KnownNode[] = []
+    let retained: readonly KnownNode[] = []
     const memory = {
       // Nobody names the second one here, and the next tap still needs it.
       nodes: [{ nodeId: 1, ...other.address, at }, second],
-      save: (nodes: readonly KnownNode[]) => void (kept = nodes),
+      save: (nodes: readonly KnownNode[]) => void (retained = nodes),
     }
     await tapTo([other.address], { memory })
-    const asked = () => ask(`127.0.0.1:${String(at)}`, 'Metadata', { topics: [] })
-    await expect(asked()).rejects.toThrow('without an answer')
-    expect(kept).toEqual([{ ...moved, at }, second])
-    expect(brokersOf(await asked())).toEqual([])
+    const requestBrokers = () => sendRequest(`127.0.0.1:${String(at)}`, 'Metadata', { topics: [] })
+    await expect(requestBrokers()).rejects.toThrow('without an answer')
+    expect(retained).toEqual([{ ...moved, at }, second])
+    expect(brokersOf(await requestBrokers())).toEqual([])
   })
 })
 

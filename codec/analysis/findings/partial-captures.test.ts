@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { encodeRecords } from '../../index.ts'
 import { type Body, Scene } from '../../testdata/scene.ts'
 import {
-  askCommitted,
+  fetchCommitted,
   commit,
   fetch,
   join,
@@ -49,7 +49,7 @@ it.each([
   for (const ms of [0, 2000]) {
     const link = scene.connect('shop', 1, ms)
     join(link, ms, `m${ms}`)
-    askCommitted(link, ms + 5, -1)
+    fetchCommitted(link, ms + 5, -1)
     fetch(link, ms + 10, 0, 10)
     if (leaves) link.call(ms + 20, 'LeaveGroup v1', { groupId: 'g', memberId: `m${ms}` })
     link.close(ms + 30, 'client')

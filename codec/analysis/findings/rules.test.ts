@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { encodeRecords } from '../../index.ts'
 import { Scene } from '../../testdata/scene.ts'
 import {
-  askCommitted,
+  fetchCommitted,
   batchOf,
   commit,
   fetch,
@@ -80,7 +80,7 @@ describe('reading again', () => {
     const scene = new Scene()
     for (const run of times(runs)) {
       const link = scene.connect(`worker-${run}`)
-      askCommitted(link, 2000 * run, 7)
+      fetchCommitted(link, 2000 * run, 7)
       fetch(link, 2000 * run + 5, 7, 17)
       link.close(2000 * run + 10, 'client')
     }
@@ -101,7 +101,7 @@ describe('skipping', () => {
     const scene = new Scene()
     for (const offset of [0, 40]) {
       const link = scene.connect()
-      askCommitted(link, 100 * offset, -1)
+      fetchCommitted(link, 100 * offset, -1)
       fetch(link, 100 * offset + 5, offset, offset + 10)
     }
     expect(scene.summary().findings).toMatchObject([

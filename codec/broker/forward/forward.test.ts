@@ -152,22 +152,25 @@ describe('a Fetch response of several megabytes', () => {
     const { request, response } = exchange(apiKey, versions.hi, 1, body)
     requests.push(request)
     const out: Uint8Array[] = []
-    let most = 0
+    let maxHeld = 0
     for (let at = 0; at < response.length; at += 65536) {
       out.push(...(await responses.push(response.slice(at, at + 65536))))
-      most = Math.max(most, Math.min(at + 65536, response.length) - out.reduce((sum, { length }) => sum + length, 0))
+      maxHeld = Math.max(
+        maxHeld,
+        Math.min(at + 65536, response.length) - out.reduce((sum, { length }) => sum + length, 0),
+      )
     }
     const received = concat(out)
     expect(received).toHaveLength(response.length)
     expect(unread).toEqual([])
     const layout = decodeFrame(received, { side: 'response', apiKey, version: versions.hi })
     expect(layout.problems.filter(({ severity }) => isBroken(severity))).toEqual([])
-    return { most, body: (valueOf(layout) as { body: StructValue }).body }
+    return { most: maxHeld, body: (valueOf(layout) as { body: StructValue }).body }
   }
 
   it.each(['Fetch', 'ShareFetch'])('goes on before it is complete: %s', async (api) => {
-    const { most, body } = await fetched(api, 'kafka-1.example.com')
-    expect(most).toBeLessThan(1_200_000)
+    const { most: maxHeld, body } = await fetched(api, 'kafka-1.example.com')
+    expect(maxHeld).toBeLessThan(1_200_000)
     expect(body.nodeEndpoints).toMatchObject([
       { nodeId: 1, host: HOST, port: portOf(1) },
       { nodeId: 2, host: HOST, port: portOf(2) },
@@ -213,15 +216,15 @@ describe('the versions that a broker offers', () => {
       ...{ side: 'response', apiKey: 18, version: responseVersion },
     })
     const { apiKeys } = (valueOf(received) as { body: StructValue }).body
-    const most = (apiKeys as { apiKey: number; maxVersion: number }[]).map((key) => [key.apiKey, key.maxVersion])
-    return { sent: sent.readInt16BE(6), most: Object.fromEntries(most) as Record<string, number> }
+    const maxHeld = (apiKeys as { apiKey: number; maxVersion: number }[]).map((key) => [key.apiKey, key.maxVersion])
+    return { sent: sent.readInt16BE(6), most: Object.fromEntries(maxHeld) as Record<string, number> }
   }
   const newest = (api: string) => getApi(api)!.versions.hi
 
   it('are limited to those that we know, only for the APIs that name brokers', async () => {
-    const { sent, most } = await offered(4, 4, { errorCode: 0, apiKeys: offer })
+    const { sent, most: maxHeld } = await offered(4, 4, { errorCode: 0, apiKeys: offer })
     expect(sent).toBe(4)
-    expect(most).toEqual({
+    expect(maxHeld).toEqual({
       ...{ 0: newest('Produce'), 1: newest('Fetch'), 3: newest('Metadata') },
       ...{ 18: 100, 19: 100, 999: 100 },
     })
@@ -233,9 +236,9 @@ describe('the versions that a broker offers', () => {
   })
 
   it('are requested again in a version that we know', async () => {
-    const { sent, most } = await offered(newest('ApiVersions') + 1, 0, { errorCode: 35, apiKeys: offer })
+    const { sent, most: maxHeld } = await offered(newest('ApiVersions') + 1, 0, { errorCode: 35, apiKeys: offer })
     expect(sent).toBe(32767)
-    expect(most[18]).toBe(newest('ApiVersions'))
+    expect(maxHeld[18]).toBe(newest('ApiVersions'))
   })
 
   it('are read in the oldest form from a broker that does not know the version', async () => {

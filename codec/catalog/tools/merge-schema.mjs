@@ -17,8 +17,8 @@ export function mergeSchema(ours, theirs) {
   const valid = joined(before, newer, { lo: 0, hi: OPEN })
   if (valid === undefined)
     throw new Error(`${ours.name}: versions ${ours.validVersions} and ${theirs.validVersions} leave a gap between them`)
-  const kept = versionsIn(before).filter((version) => version < newer.lo)
-  const old = kept.length ? { lo: before.lo, hi: newer.lo - 1 } : null
+  const retained = versionsIn(before).filter((version) => version < newer.lo)
+  const old = retained.length ? { lo: before.lo, hi: newer.lo - 1 } : null
   const notes = []
   const merger = new Merger(old, { lo: newer.lo, hi: OPEN }, notes, ours.name)
   const flexible = merger.union(parseRange(ours.flexibleVersions), parseRange(theirs.flexibleVersions), valid)
@@ -34,7 +34,7 @@ export function mergeSchema(ours, theirs) {
     fields: merger.fields(ours.fields, theirs.fields, ours.name),
     commonStructs: merger.structs(ours.commonStructs ?? [], theirs.commonStructs ?? []),
   }
-  verify(schema, ours, kept)
+  verify(schema, ours, retained)
   verify(schema, theirs, versionsIn(newer))
   return { schema, notes }
 }

@@ -63,22 +63,22 @@ function checked(json, file, ignored) {
     }
   }
   const clean = (node, path) => {
-    const kept = {}
+    const retained = {}
     for (const [key, value] of Object.entries(node)) {
       if (!isCatalogKey(key)) {
         if (!KNOWN_UNUSED_KEYS.has(key)) ignored.add(key)
-      } else if (key === 'tag') kept.tag = Number(value)
+      } else if (key === 'tag') retained.tag = Number(value)
       // For Kafka's generator, the JSON value null means no default, and the text "null" means the default null.
-      else if (key === 'default') value === null || (kept.default = String(value))
-      else if (/versions$/i.test(key)) kept[key] = String(value)
-      else if (key !== 'about' && key !== 'fields' && key !== 'commonStructs') kept[key] = value
+      else if (key === 'default') value === null || (retained.default = String(value))
+      else if (/versions$/i.test(key)) retained[key] = String(value)
+      else if (key !== 'about' && key !== 'fields' && key !== 'commonStructs') retained[key] = value
     }
     for (const key of ['fields', 'commonStructs']) {
       if (node[key] === undefined) continue
       if (!Array.isArray(node[key])) fail(path, `${key} is not a list`)
-      kept[key] = node[key].map((child, i) => field(child, `${path}.${child?.name ?? i}`, key))
+      retained[key] = node[key].map((child, i) => field(child, `${path}.${child?.name ?? i}`, key))
     }
-    return kept
+    return retained
   }
   const field = (node, path, list) => {
     if (typeof node?.name !== 'string') fail(path, 'has no name')

@@ -104,7 +104,7 @@ const fixedBy = ({ explanations }: Diagnosis, broken: Uint8Array): string =>
   hexEncode(spliced(broken, explanations[0]?.fix?.changes ?? []))
 
 /** Tries a mistake in one record or all of them, alone and in a Produce request with two such batches. */
-function expectMended(numbers: readonly RecordNumber[], odd: Writer): void {
+function expectRepaired(numbers: readonly RecordNumber[], odd: Writer): void {
   fc.assert(
     fc.property(RECORDS, fc.boolean(), (records, everywhere) => {
       const right = encodeBatch({ baseTimestamp: 1_767_225_600_000n, records })
@@ -129,7 +129,7 @@ describe('records in which a writer put numbers into another form', () => {
       Object.entries(FORMS).map(([form, odd]) => ({ form, numbers, odd, names: numbers.join(', ') })),
     ),
   )('are repaired: $names as $form', ({ numbers, odd }) => {
-    expectMended(numbers, odd)
+    expectRepaired(numbers, odd)
   })
 
   it.each(
@@ -137,15 +137,15 @@ describe('records in which a writer put numbers into another form', () => {
       Object.entries(DELTA_FORMS).map(([form, odd]) => ({ name, form, odd })),
     ),
   )('are repaired: $name as $form', ({ name, odd }) => {
-    expectMended([name], odd)
+    expectRepaired([name], odd)
   })
 
   it('are repaired if they have no header count', () => {
-    expectMended(['headerCount'], () => new Uint8Array(0))
+    expectRepaired(['headerCount'], () => new Uint8Array(0))
   })
 
   it('are repaired if their length counts itself', () => {
-    expectMended(['length'], (value) => varint(value + varint(value).length))
+    expectRepaired(['length'], (value) => varint(value + varint(value).length))
   })
 
   it('are named with their place and the right bytes', () => {

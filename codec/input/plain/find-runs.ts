@@ -21,7 +21,7 @@ const MIN_NON_DECIMAL_DIGITS = 40
 const SEPARATORS = new Set([' ', ':', '-', ',', '_', '|', '\t'])
 
 /** The runs of a line. `before` is the last run of the lines before it. */
-export function runsOf(source: SourceText, line: number, before?: HexRun): HexRun[] {
+export function findRuns(source: SourceText, line: number, before?: HexRun): HexRun[] {
   const { text } = source
   const end = source.lineEnd(line)
   const runs: HexRun[] = []

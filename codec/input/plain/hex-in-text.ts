@@ -5,7 +5,7 @@ import type { InputChunk, InputDirection } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
 import { skipSpace, type SourceText } from '../source-text.ts'
 import { endOfFrames, isSizeOf } from '../whole-frames.ts'
-import { type HexRun, runsOf } from './find-runs.ts'
+import { type HexRun, findRuns } from './find-runs.ts'
 
 const TRUNCATION_MARK = /^\s?(?:\.{2,}|…|\[?<?\(?truncated)[\s([<]*(?:(\d{1,12}) (?:more )?bytes?)?/i
 
@@ -45,7 +45,7 @@ function chooseRuns(source: SourceText, forced: boolean): HexRun[] {
   let lines = 0
   let linesWithRuns = 0
   for (let line = 0; line < source.lineCount; line++) {
-    const found = runsOf(source, line, runs.at(-1))
+    const found = findRuns(source, line, runs.at(-1))
     if (
       found.length === 0 &&
       skipSpace(source.text, source.lineStart(line), source.lineEnd(line)) === source.lineEnd(line)

@@ -17,10 +17,10 @@ import { CONFIG_MESSAGES, SECRET_CONFIG, SECRET_FIELDS } from './secret-fields.t
 const SECRET = 'hunter2-s3cr3t'
 const BYTES = utf8Encode(SECRET)
 
-/** The text that is masked in a frame of every version, from `least` on. */
-function maskedIn(name: string, side: Side, body: Record<string, Value>, least = 0): string[] {
+/** The text that is masked in a frame of every version, from `minVersion` on. */
+function maskedIn(name: string, side: Side, body: Record<string, Value>, minVersion = 0): string[] {
   const { apiKey, versions } = getApi(name)!
-  const lowest = Math.max(least, versions.lo)
+  const lowest = Math.max(minVersion, versions.lo)
   const schema = getMessage(`${name}${side === 'request' ? 'Request' : 'Response'}`)
   return Array.from({ length: versions.hi - lowest + 1 }, (_, i) => {
     const version = lowest + i

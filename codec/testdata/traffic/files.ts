@@ -42,11 +42,11 @@ export function pcapFile(packets: readonly Packet[], form: PcapForm = {}): Uint8
   const magic = isOld ? 0xa1b2cd34 : isNano ? 0xa1b23c4d : 0xa1b2c3d4
   const parts = [numbers.long(magic), numbers.short(2, 4), numbers.long(0, 0, snapLength, link)]
   for (const { time, bytes } of packets) {
-    const kept = bytes.subarray(0, snapLength)
+    const captured = bytes.subarray(0, snapLength)
     const fraction = (time % 1e6) * (isNano ? 1000 : 1)
-    parts.push(numbers.long(Math.floor(time / 1e6), fraction, kept.length, bytes.length))
+    parts.push(numbers.long(Math.floor(time / 1e6), fraction, captured.length, bytes.length))
     if (isOld) parts.push(new Uint8Array(8))
-    parts.push(kept)
+    parts.push(captured)
   }
   return concat(parts)
 }
@@ -91,15 +91,15 @@ export function pcapngSection(packets: readonly Packet[], form: PcapngForm = {})
   )
   const units = unitsOf(resolution ?? 6)
   for (const [i, { time, bytes }] of packets.entries()) {
-    const kept = snapLength === 0 ? bytes : bytes.subarray(0, snapLength)
+    const captured = snapLength === 0 ? bytes : bytes.subarray(0, snapLength)
     const stamp = (BigInt(time - (offset ?? 0) * 1e6) * units) / 1_000_000n
     const times = [Number(stamp >> 32n), Number(stamp & 0xffffffffn)]
-    const lengths = numbers.long(...times, kept.length, bytes.length)
-    if (packetBlock === 'simple') parts.push(block(3, numbers.long(bytes.length), kept))
-    else if (packetBlock === 'old') parts.push(block(2, numbers.short(otherInterfaces, 0xffff), lengths, kept))
+    const lengths = numbers.long(...times, captured.length, bytes.length)
+    if (packetBlock === 'simple') parts.push(block(3, numbers.long(bytes.length), captured))
+    else if (packetBlock === 'old') parts.push(block(2, numbers.short(otherInterfaces, 0xffff), lengths, captured))
     else
       parts.push(
-        block(6, numbers.long(otherInterfaces), lengths, padded(kept), option(1, text('why')), option(0, text(''))),
+        block(6, numbers.long(otherInterfaces), lengths, padded(captured), option(1, text('why')), option(0, text(''))),
       )
     if (hasOtherBlocks && i % 3 === 0) {
       const host = concat([Uint8Array.of(10, 0, 0, 1), text('broker.example\0')])

@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { ask, startBroker } from '../../../cli/testing/fake-broker.ts'
+import { sendRequest, startBroker } from '../../../cli/testing/fake-broker.ts'
 import { freePort } from '../../../e2e/support/free-port.ts'
 import { readFixture } from './fixtures.ts'
 
@@ -36,7 +36,7 @@ it('reopens the broker ports of fea7e06 and accepts its page token', async () =>
   await expect.poll(() => stderr).toContain(`?live#secret=${token}`)
 
   // No response has named this broker yet, so only the file can have opened its port.
-  expect(await ask(`127.0.0.1:${nodePort}`, 'Heartbeat', {})).toMatchObject({ throttleTimeMs: 250 })
+  expect(await sendRequest(`127.0.0.1:${nodePort}`, 'Heartbeat', {})).toMatchObject({ throttleTimeMs: 250 })
   const page = /http:\S+/.exec(stderr)![0]
   const live = await fetch(new URL('/live/frames', page), { headers: { 'x-wirescope-secret': token } })
   expect(live.status).toBe(200)

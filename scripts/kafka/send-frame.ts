@@ -2,7 +2,7 @@
 import { connect } from 'node:net'
 
 /** The frame of the answer. Rejects if the broker closes the connection instead; `request` names it in that error. */
-export async function askBroker(address: string, frame: Uint8Array, request: string): Promise<Buffer> {
+export async function sendFrame(address: string, frame: Uint8Array, request: string): Promise<Buffer> {
   const [host, port] = address.split(':')
   const socket = connect(Number(port), host)
   socket.write(frame)
