@@ -1,6 +1,6 @@
 /**
  * Measures functions in turns by the CPU time of the whole process, with the garbage collector's threads. On a
- * machine with other work, this is steadier than the clock; the shortest wall time is given beside it.
+ * machine with other work, this is steadier than wall time, whose minimum is given beside it.
  */
 // @ts-check
 
@@ -25,7 +25,7 @@ export function cpuTime(before) {
   return (user + system) / 1000
 }
 
-/** Processor time and wall time of `count` calls. @param {() => unknown} run @param {number} count */
+/** CPU time and wall time of `count` calls. @param {() => unknown} run @param {number} count */
 async function measureCalls(run, count) {
   const [before, start] = [process.cpuUsage(), performance.now()]
   for (let i = 0; i < count; i++) await run()

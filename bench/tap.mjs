@@ -42,7 +42,7 @@ async function startTap(brokers, isTransparent = false) {
   }
 }
 
-/** A broker that gives this answer to each request, with the id of the request. @param {Uint8Array} response */
+/** A broker that sends this response to each request, with the id of the request. @param {Uint8Array} response */
 async function startBroker(response) {
   const server = createServer({ noDelay: true }, (socket) => {
     eachFrame(socket, (frame) => {
@@ -81,7 +81,7 @@ function eachFrame(socket, onFrame) {
 }
 
 /**
- * Sends requests, with `waiting` of them on the way at a time, until `count` are answered. Gives the milliseconds of each.
+ * Sends requests, with `waiting` of them on the way at a time, until `count` have a response. Returns the milliseconds of each.
  * @param {string} address @param {Uint8Array} request @param {number} count @param {number} waiting @param {(responses: number) => void} [onResponse]
  */
 async function exchange(address, request, count, waiting, onResponse = () => undefined) {

@@ -79,7 +79,7 @@ describe('the example of every API at every version', () => {
     expect(without).toEqual(['ControlledShutdown v0: true'])
   })
 
-  it('answers for exactly the partitions of the request', () => {
+  it('responds for exactly the partitions of the request', () => {
     const compared: string[] = []
     const different = faults(({ name, request, response }) => {
       const [requested, responded] = [partitionsOf(request), partitionsOf(response)]

@@ -36,7 +36,7 @@ it('has the conversations of four clients, and of brokers', () => {
   expect(new Set(frames.map(({ apiKey }) => apiKey)).size).toBeGreaterThan(50)
 })
 
-it('has no answer without a request of the same correlation id', () => {
+it('has no response without a request of the same correlation id', () => {
   const pending = new Set<string>()
   for (const frame of frames) {
     const exchange = `${frame.capture} ${frame.stream} ${String(valueAt(read(frame), 'header.correlationId'))}`

@@ -85,7 +85,7 @@ test('editing a record inside recompresses: sizes, length and CRC follow, and a 
   const after = await hex(page, 'request')
   expect(after).not.toBe(before)
 
-  // The address is written a moment after the last edit.
+  // The URL is written a moment after the last edit.
   await expect(page).not.toHaveURL(url)
   const context = await browser.newContext()
   const other = await context.newPage()

@@ -52,7 +52,7 @@ test('the filter applies as one types, and the URL has it and the selection', as
   await expect(exchanges(page)).toHaveCount(5)
   await expect(exchanges(page).first()).toContainText('UNSUPPORTED_VERSION (routine)')
 
-  // Elsewhere the file has to be chosen again. Then all is as the address says.
+  // Elsewhere the file has to be chosen again. Then all is as the URL says.
   await page.goto('about:blank')
   await page.goto(url)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Open kcat-group-sll.pcap to continue')

@@ -36,7 +36,7 @@ async function visible(page: Page, selector: string): Promise<{ x: number; y: nu
   return found
 }
 
-/** Marks the element at a point, and tells later how far it has moved. */
+/** Marks the element at a point, and reports later how far it has moved. */
 const pin = (page: Page, x: number, y: number) =>
   page.evaluate(
     ([x, y]) => {

@@ -71,7 +71,7 @@ test('the URL of the page leaves out a large value, and a reload still shows it'
   await expectSize(page, SIZE)
 })
 
-freshTest('the address has a large value where the browser stores nothing', async ({ page }) => {
+freshTest('the URL has a large value where the browser stores nothing', async ({ page }) => {
   await page.addInitScript(() => Object.defineProperty(window, 'indexedDB', { value: undefined }))
   await openLarge(page)
   await row(page, 'request', VALUE).locator('.row-value').click()

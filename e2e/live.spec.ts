@@ -68,7 +68,7 @@ test('a pause stops the list and not the traffic', { tag: '@main' }, async ({ pa
 
 test('an exchange opens and stays in view while others come, and gets its response', async ({ page }) => {
   await openList(page)
-  // The last request has no answer yet.
+  // The last request has no response yet.
   tap.send(3)
   await exchanges(page).last().click()
   await expect(frame(page, 'Request')).toBeVisible()

@@ -74,7 +74,7 @@ test('a request log becomes frames, and says where an empty batch replaces what 
 })
 
 test('a compressed batch of a record set opens in its tree', async ({ page }) => {
-  // Two records, packed with gzip.
+  // Two records, compressed with gzip.
   await paste(
     page,
     'AAAAAAAAAAAAAABbAAAAAAKYthKHAAEAAAABAAABkeBa+BgAAAGR4Fr4GP//////////////////AAAAAh+LCAAAAAAAAgOTYmBgYMrmSa9SyM9LZZACciC8kvJ8BgCGmtsfHAAAAA==',

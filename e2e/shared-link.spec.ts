@@ -6,7 +6,7 @@ test('a link to an edited document opens it in a fresh browser', { tag: '@main' 
   await openApi(page, 'OffsetDelete')
   const group = row(page, 'request', 'body.GroupId')
   await group.click()
-  // One edit, not one for each letter: the address that follows is that of the whole text.
+  // One edit, not one for each letter: the URL that follows is that of the whole text.
   await group.getByRole('textbox').fill('shop')
   await expect(page).toHaveURL(/at=body\.GroupId&tab=both#1\./)
   const link = page.url()

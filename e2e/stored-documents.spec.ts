@@ -12,7 +12,7 @@ const SMALLEST = request('1a', '0000')
 const SHOP = request('1e', '000473686f70')
 const SHOPS = request('1f', '000573686f7073')
 
-/** One edit, not one for each letter: the address that follows is that of the whole text. */
+/** One edit, not one for each letter: the URL that follows is that of the whole text. */
 async function editGroup(page: Page, text: string): Promise<void> {
   const group = row(page, 'request', 'body.GroupId')
   await group.click()
@@ -60,7 +60,7 @@ test('a link that only names an API shows the edits that this tab has there; a n
   await page.reload()
   await link.click()
   await expectHex(page, 'request', SHOP)
-  // Going to the address that the page has already would be a reload.
+  // Going to the URL that the page has already would be a reload.
   await expect(page).toHaveURL(/#1\./)
   await page.goto('api/OffsetDelete/')
   await expectHex(page, 'request', SMALLEST)
@@ -137,7 +137,7 @@ test('a duplicated tab does not write over the document of the first one', async
   await expect(page).toHaveURL(/#1\./)
   await expectStored(page, [/73686f7000/])
 
-  // A browser gives the duplicate the address and the state of the history entry.
+  // A browser gives the duplicate the URL and the state of the history entry.
   const other = await context.newPage()
   await other.goto(page.url())
   await other.evaluate((state) => history.replaceState(state, ''), await page.evaluate(() => history.state as unknown))
@@ -206,7 +206,7 @@ for (const [how, deny] of [
   ['is missing', () => Object.defineProperty(window, 'indexedDB', { value: undefined })],
   ['never answers', () => Object.defineProperty(window, 'indexedDB', { value: { open: () => ({}) } })],
 ] as const)
-  freshTest(`where the storage ${how}, edits survive another API, and a reload by the address`, async ({ page }) => {
+  freshTest(`where the storage ${how}, edits survive another API, and a reload by the URL`, async ({ page }) => {
     const errors: Error[] = []
     page.on('pageerror', (error) => errors.push(error))
     await page.addInitScript(deny)

@@ -1,5 +1,5 @@
 /**
- * Serves the built site on this machine and prints its address: `node scripts/serve.mjs [--mount /wirescope/]`, port
+ * Serves the built site on this machine and prints its URL: `node scripts/serve.mjs [--mount /wirescope/]`, port
  * from PORT.
  */
 // @ts-check

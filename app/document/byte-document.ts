@@ -29,8 +29,6 @@ import { createRowOpener, type OpenedRow } from './opened-rows.ts'
 import { schemaStore } from './schema-store.ts'
 import { layoutOf, NO_FORMATS, type DocumentSource } from './source.ts'
 
-// Runs the changes of one document in order, so that each applies to the result of the previous one.
-
 interface EditQueue {
   /**
    * Runs `work` after everything queued before it; at once if the queue is empty. Of consecutive entries with the same
@@ -47,7 +45,10 @@ interface QueuedWork {
   readonly done: (() => void)[]
 }
 
-/** Work has to handle its own errors. If it rejects anyway, the rest of the queue still runs. */
+/**
+ * Runs the changes of one document in order, so that each applies to the result of the previous one. Work has to handle
+ * its own errors. If it rejects anyway, the rest of the queue still runs.
+ */
 export function createEditQueue(): EditQueue {
   let waiting: QueuedWork[] = []
   let running = false

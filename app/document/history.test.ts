@@ -3,7 +3,7 @@ import { createHistory, KEYSTROKE_PAUSE_MS, type UndoHistory, type Undoable } fr
 import { NO_FORMATS, type DocumentSource } from './source.ts'
 
 interface Shown extends Undoable {
-  /** The first byte, by which the states are told apart. */
+  /** The first byte, which identifies a state. */
   readonly at: () => number
   /** Changes the document and notes what it was. */
   readonly change: (to: number, key?: string) => void

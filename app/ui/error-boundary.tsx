@@ -5,7 +5,7 @@ import { reloadPage } from './load-code.ts'
 import './broken-page.css'
 
 interface Props {
-  /** The address of the front page. */
+  /** The URL of the front page. */
   readonly home: string
   readonly children: ReactNode
 }
@@ -35,7 +35,7 @@ export class ErrorBoundary extends Component<Props, State> {
 
 interface BrokenPageProps {
   readonly error: Error
-  /** The address of the front page. */
+  /** The URL of the front page. */
   readonly home: string
   readonly onAgain: () => void
 }

@@ -58,7 +58,7 @@ describe('a SASL PLAIN message with only a size', () => {
   size.writeInt32BE(token.length)
   const handshake = '000000150011000000000003000473696e6b0005504c41494e'
 
-  it('is masked alone, after its handshake, before its answer, and where its end is missing', async () => {
+  it('is masked alone, after its handshake, before its response, and where its end is missing', async () => {
     const whole = Buffer.concat([size, token])
     await expectHidden(whole, secret)
     await expectHidden(whole.subarray(0, -4), 'pa55-w0rd')

@@ -30,7 +30,7 @@ export interface Received {
 interface Pending {
   readonly chunks: Buffer[]
   length: number
-  /** Of the whole frame, once its size has arrived. */
+  /** The size of the whole frame, once its size field has arrived. */
   size?: number
   readonly resolve: (bytes: Uint8Array | undefined) => void
   readonly reject: (error: SendError) => void

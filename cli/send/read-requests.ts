@@ -95,7 +95,7 @@ function hasBodies(text: string, { api }: EncodeOptions): boolean {
   if (!/^\s*(?:\[\s*)?\{\s*["}]/.test(text)) return false
   const parsed = parseInput(text)
   if (isInputProblem(parsed)) return true
-  // Only that reader tells masks from real asterisks.
+  // Only that reader can distinguish masks from real asterisks.
   if (parsed.form === 'frame-lines' && text.includes('**')) return true
   if (parsed.form !== 'request-log' && /"body"\s*:/.test(text)) return true
   return api !== undefined && !JSON_WITH_BYTES.includes(parsed.form)

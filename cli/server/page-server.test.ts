@@ -40,7 +40,7 @@ interface HttpResponse {
   readonly text: string
 }
 
-/** Sends exactly these headers, which fetch() would not. Of an answer without an end, it gives the first bytes. */
+/** Sends exactly these headers, which fetch() would not. For an endless response, it returns the first bytes. */
 const sendRequest = (path: string, headers: Record<string, string> = {}, method = 'GET'): Promise<HttpResponse> =>
   new Promise((resolve, reject) => {
     const all = { host: `127.0.0.1:${String(port)}`, ...headers }
@@ -98,7 +98,7 @@ describe('the server of the page', () => {
     expect(hostsOf(8080)).toEqual(['127.0.0.1:8080', 'localhost:8080'])
   })
 
-  it('forbids frames, referrers and other origins with each answer', async () => {
+  it('forbids frames, referrers and other origins with each response', async () => {
     const responses = [
       ...(await Promise.all(['/', '/main.js', '/nothing.js', '/api/Fetch/'].map((path) => sendRequest(path)))),
       await sendRequest('/', {}, 'POST'),

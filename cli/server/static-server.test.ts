@@ -61,7 +61,7 @@ const get = (path: string, { mount = '/', method = 'GET' } = {}) =>
   )
 
 describe('the static server', () => {
-  it('answers a folder with its index', async () => {
+  it('serves the index of a folder', async () => {
     expect(await get('/')).toMatchObject({ status: 200, type: 'text/html; charset=utf-8', text: 'front' })
     expect(await get('/api/Fetch/?v=9')).toMatchObject({ status: 200, text: 'fetch' })
   })
@@ -102,7 +102,7 @@ describe('the static server', () => {
     expect([font.headers.get('content-encoding'), await font.text()]).toEqual([null, 'font'])
   })
 
-  it('answers with 404.html for everything that does not exist, also for a folder without an index', async () => {
+  it('responds with 404.html for everything that does not exist, also for a folder without an index', async () => {
     for (const path of ['/nope', '/api/Nope/', '/assets/', '/about.html/', '/api/Fetch/index.html/x']) {
       expect(await get(path), path).toMatchObject({ status: 404, text: 'no such page' })
     }

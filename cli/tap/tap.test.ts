@@ -195,7 +195,7 @@ it('refuses options of TLS for the example, which does not use it', async () => 
   })
 })
 
-it('opens the ports of the brokers after a restart, before an answer names them', async () => {
+it('opens the ports of the brokers after a restart, before a response names them', async () => {
   const home = await mkdtemp(join(tmpdir(), 'tap-'))
   const [host, port] = (await aBroker()).split(':')
   const node = { nodeId: 7, host: host!, port: Number(port) }

@@ -30,7 +30,7 @@ export async function startServer(serve: (socket: Socket) => void, tls?: TlsOpti
   }
 }
 
-/** A broker that gives this answer to every request of one API, in its newest version. */
+/** A broker that sends this response to every request of one API, in its newest version. */
 export const startBroker = (api: string, body: () => Value, tls?: TlsOptions): Promise<FakeBroker> =>
   startServer((socket) => {
     socket.on('data', (request) => {
@@ -45,7 +45,7 @@ export function connectTo(address: string): Socket {
   return connect({ host: host!, port: Number(port), allowHalfOpen: true }).on('error', () => undefined)
 }
 
-/** Sends a request of an API in its newest version, and gives the body of the answer. */
+/** Sends a request of an API in its newest version, and returns the body of the response. */
 export async function sendRequest(address: string, api: string, body: Value): Promise<StructValue> {
   const { apiKey, versions } = getApi(api)!
   const frame = { apiKey, version: versions.hi } as const

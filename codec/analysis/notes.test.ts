@@ -3,7 +3,7 @@ import { ConversationNotes, encodeFrame, FrameList, getApi, type FrameFacts, typ
 
 type Body = Record<string, Value>
 
-/** Frames that are told one after another; times are in milliseconds. */
+/** Frames that are added one after another; times are in milliseconds. */
 class Talk {
   readonly list = new FrameList()
   readonly notes = new ConversationNotes(this.list)
@@ -192,7 +192,7 @@ it('a rebalance goes from the first JoinGroup to the last SyncGroup, with all me
       ...{ from: talk.list.time(first) / 1000, to: talk.list.time(last) / 1000 },
       ...{ members: members.size, isFinished, reason },
     }))
-  // The first answer only asks the member to join with an id.
+  // The first response only asks the member to join with an id.
   join(one, 0).respond(1, { errorCode: 79 })
   join(one, 2).respond(3)
   expect(spans()).toEqual([{ from: 0, to: 3, members: 1, isFinished: false, reason: undefined }])
@@ -223,7 +223,7 @@ it('a rebalance that was never finished ends when no member has sent anything fo
   const group = { groupId: 'shipping' }
   for (const time of [0, 60_000, 120_000]) {
     talk.request(connection, time, 'JoinGroup', 8, group).respond(time + 1)
-    // The first answer is lost.
+    // The first response is lost.
     const sync = talk.request(connection, time + 2, 'SyncGroup', 5, group)
     if (time > 0) sync.respond(time + 3)
   }

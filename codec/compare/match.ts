@@ -1,4 +1,4 @@
-/** Decides which child of one row corresponds to which child of the other. */
+/** For two frames A and B that are compared, decides which child of a row in A corresponds to which child in B. */
 import diffSequencesModule from 'diff-sequences'
 import { crc32c } from '../bytes/crc32c.ts'
 import { utf8Decode } from '../bytes/utf8.ts'

@@ -50,7 +50,7 @@ export function findFrameSecrets(
   const layout = decodeIfSuspect(list, index, bytes)
   if (!layout) return []
   const known = knownSecretsOf(list)
-  // Of an error message, only the secrets are masked.
+  // In an error message, only the secrets are masked.
   const echoes = known.findEchoes(layout)
   const texts = new Set(echoes.map(({ text }) => text.start))
   const secrets = findSecrets(layout)

@@ -1,4 +1,13 @@
-/** All forms of text: the name of each, its reader, and the order in which they are tried on a text of unknown form. */
+/**
+ * All forms of text: the name of each, its reader, and the order in which they are tried on a text of unknown form.
+ * To add a form:
+ *
+ * 1. Add its name to `InputForm` in `parsed-input.ts`, and its label to `LABELS`.
+ * 2. Write a `FormReader` (`recovery.ts`) that collects the bytes in a `ByteSink`; `json/buffers.ts` is an example.
+ * 3. List the reader in `DETECTION_ORDER`, before any that would also accept the text, and in `OWN_READERS`, for when
+ * the user chooses the form. The compiler checks neither.
+ * 4. Test it with `parseInput`, and name it in docs/input-formats.md.
+ */
 import { KEY_LOG_LINE } from './key-log-line.ts'
 import { readBareFrames, readBareRows } from './dumps/bare-rows.ts'
 import { readFieldRows } from './dumps/field-rows.ts'

@@ -16,7 +16,7 @@ interface Fragment {
 
 interface Reassembled {
   readonly payload: Uint8Array
-  /** The position of the fragment that arrived first. */
+  /** Where the fragment that arrived first is in the input. */
   readonly place: number
   readonly count: number
 }

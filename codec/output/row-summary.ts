@@ -1,4 +1,7 @@
-/** What some rows of keys and values show in place of their plain value. */
+/**
+ * The text that replaces the plain value of two kinds of row inside a record's key or value: the Protobuf message
+ * indexes after a schema id, and the tokens of JSON. They are recognised by their description key, `words`.
+ */
 import { visibleText } from '../bytes/visible-text.ts'
 import type { Layout } from '../layout/layout.ts'
 import { childRows } from '../message/value.ts'

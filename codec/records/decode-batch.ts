@@ -1,4 +1,7 @@
-/** Reads one RecordBatch v2 onto a tape. */
+/**
+ * Reads one RecordBatch v2 onto a tape, the array of a layout's rows. Throughout, `base` is where the tape has the
+ * table of `shapes.ts` (see `Tape.use`), so `base + S.BATCH` is the shape of a batch.
+ */
 import { int32At } from '../bytes/numbers.ts'
 import type { Tape } from '../layout/tape.ts'
 import { codecOf, compressionOf } from './compression/codecs.ts'
@@ -14,7 +17,7 @@ const COUNT_OFFSET = BATCH_HEADER - 4
 /** The index of the checksum among the header fields. */
 const CRC_INDEX = S.BATCH_FIELDS.findIndex(({ end }) => end === CRC_START)
 
-/** Rows of a record without headers. */
+/** The rows of a record without headers: enough to estimate whether a batch's rows are added now or on demand. */
 const ROWS_PER_RECORD = 10
 
 /** Adds the rows of the complete batch at `[start, end)`. */

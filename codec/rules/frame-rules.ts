@@ -85,7 +85,10 @@ export function findExceededLimits(layout: Layout): Map<RuleText, number> {
 const ENUM_TABLE =
   /^(?:acks|compression|isolation-levels|security-protocols)$|-(?:types|operations|mechanisms|modes|states)$/
 
-/** One rule for each enum in a request. It claims no reaction: where that is known, another rule has the field. */
+/**
+ * One rule for each enum in a request. It does not say how a broker reacts: where that is known, a rule in
+ * `BROKER_RULES` covers the same field and comes first.
+ */
 export function listEnumRules(api: string, { fields, tagged }: ResolvedStruct, path = api): BrokerRule[] {
   return [...fields, ...tagged].flatMap(({ name, type }): BrokerRule[] => {
     const element = type.kind === 'array' ? type.element : type

@@ -1,4 +1,12 @@
-/** Finds the rules that a request breaks. It follows each rule's path through the rows, and reads no record. */
+/**
+ * Finds the rules that a request breaks. It follows each rule's path through the rows, and reads no record.
+ * To add a rule:
+ *
+ * 1. Add a `BrokerRule` (`rule.ts`) to the `*-rules.ts` file for its subject.
+ * 2. Add a value that breaks it to `BREACHES` in codec/testdata/rules/rule-cases.ts. `rules.test.ts` requires one for
+ * each of its fields.
+ * 3. Run `npm run test:kafka -- rules`, which checks the reaction against a real broker.
+ */
 import { hexDigits } from '../bytes/hex.ts'
 import { quotedText } from '../bytes/visible-text.ts'
 import { getApi } from '../catalog/apis.ts'

@@ -17,7 +17,7 @@ export const readPage = (path: string): string => readFileSync(join(SITE, path),
 
 /**
  * Files and folders that a page's HTML links to, as paths relative to the project, including those that do not exist. All
- * addresses begin at the page's `<base>`, which is the root of the site.
+ * URLs begin at the page's `<base>`, which is the root of the site.
  */
 export function filesNamedBy(page: string): string[] {
   const html = readPage(page)

@@ -12,14 +12,14 @@ import { CACHE, javaArguments, kafkaProblem } from './installed.mjs'
  * @typedef {object} Kafka running brokers
  * @property {string[]} addresses `host:port` of each broker
  * @property {string[]} storage the folder of each broker's logs
- * @property {(index: number) => Promise<void>} restart ends a broker and starts it again with the same storage; resolves when it answers
+ * @property {(index: number) => Promise<void>} restart ends a broker and starts it again with the same storage; resolves when it responds
  * @property {(index: number, signal: NodeJS.Signals) => Promise<unknown>} signal resolves when the broker has ended, if the signal ends it
  * @property {() => Promise<void>} stop ends all brokers and deletes their storage
  * @property {Promise<never>} failure rejects when a broker has ended, with the last lines that it printed
  */
 
 /**
- * Starts brokers on free ports and waits until each of them answers that all are there.
+ * Starts brokers on free ports and waits until each of them reports that all are there.
  * @param {{ brokers?: number, controllers?: number, dedicated?: boolean, advertise?: (port: number, isController: boolean) => number | Promise<number>, cancelled?: Promise<unknown>, settings?: Record<string, string | number>, moreListeners?: string[] | ((index: number) => string[]), javaOptions?: string[] }} [options]
  *   with `dedicated`, the controllers are no brokers: they are the first nodes, and indexes count them too;
  *   `advertise` gives the port at which others reach a port of a broker, such as that of a proxy; `cancelled` ends a start;
@@ -170,7 +170,7 @@ export async function freePorts(count) {
 /** Metadata v12 with header v2: size, key, version, correlation id, no client id, no topics, two times false. */
 const METADATA = Buffer.from('0000000f' + '0003' + '000c' + '00000000' + 'ffff' + '00' + '01' + '0000' + '00', 'hex')
 
-/** How many brokers a broker names in its answer to Metadata. @param {number} port @returns {Promise<number>} */
+/** How many brokers a broker names in its Metadata response. @param {number} port @returns {Promise<number>} */
 function knownBrokers(port) {
   return new Promise((resolve, reject) => {
     const socket = connect(port, '127.0.0.1', () => socket.write(METADATA))

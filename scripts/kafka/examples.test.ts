@@ -26,7 +26,7 @@ const FIRST =
 const LAST =
   'OffsetDelete DeleteGroups DeleteShareGroupOffsets DeleteRecords CreatePartitions DeleteTopics UnregisterController UnregisterBroker'
 
-/** What a plain cluster of three brokers refuses, with the error code of its answer. All other examples succeed. */
+/** What a plain cluster of three brokers refuses, with the error code of its response. All other examples succeed. */
 const REFUSED: Readonly<Record<string, readonly [code: number, why: string]>> = {
   SaslHandshake: [34, 'the listener has no SASL'],
   SaslAuthenticate: [34, 'the listener has no SASL'],
@@ -67,7 +67,7 @@ function errorsIn(value: unknown, name = ''): number[] {
   return Object.entries(value).flatMap(([key, part]) => errorsIn(part, key))
 }
 
-/** The version that the broker answers and that cannot change any more. */
+/** The version that the broker supports and that cannot change any more. */
 const newest = ({ brokerVersions, latestVersionUnstable }: ApiInfo): number =>
   brokerVersions!.hi - (latestVersionUnstable ? 1 : 0)
 

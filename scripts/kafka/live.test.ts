@@ -1,4 +1,4 @@
-/** The codec and a running Apache Kafka: the broker accepts our requests, and we can read its answers. */
+/** The codec and a running Apache Kafka: the broker accepts our requests, and we can read its responses. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { ApiInfo, StructValue } from '../../codec/index.ts'
 import {
@@ -23,7 +23,7 @@ let kafka: Kafka
 beforeAll(async () => void (kafka = await startKafka()), TIMEOUT_MS)
 afterAll(() => kafka.stop(), TIMEOUT_MS)
 
-/** Sends a request, checks that the answer decodes and encodes to the same bytes, and gives its body. */
+/** Sends a request, checks that the response decodes and encodes to the same bytes, and gives its body. */
 async function sendRequest({ apiKey, name }: ApiInfo, version: number, body: StructValue): Promise<StructValue> {
   const request = encodeFrame({
     side: 'request',
@@ -40,12 +40,12 @@ async function sendRequest({ apiKey, name }: ApiInfo, version: number, body: Str
   return value.body
 }
 
-/** The APIs that a broker answers, by the catalog. Without a plugin that receives metrics, it does not take telemetry. */
+/** The APIs that a broker supports, by the catalog. Without a plugin that receives metrics, it does not take telemetry. */
 const APIS = listApis().filter(
   ({ brokerVersions, listeners, group }) => brokerVersions && listeners.includes('broker') && group !== 'telemetry',
 )
 
-/** The newest version that a broker answers: a version that can still change has to be enabled first. */
+/** The newest version that a broker supports: a version that can still change has to be enabled first. */
 const newest = ({ brokerVersions, latestVersionUnstable }: ApiInfo): number =>
   brokerVersions!.hi - (latestVersionUnstable ? 1 : 0)
 
@@ -76,7 +76,7 @@ it(
     expect(created.topics).toMatchObject([{ name: 'live', errorCode: 0, numPartitions: 1 }])
     const { topicId } = (created.topics as { topicId: string }[])[0]!
 
-    // The broker learns of the topic a little later than the controller, which has answered.
+    // The broker learns of the topic a little later than the controller, which has responded.
     const isKnown = async (): Promise<boolean> => {
       const { topics } = await sendNewest('Metadata', { topics: [{ topicId, name: null }] })
       return (topics as StructValue[])[0]?.errorCode === 0
@@ -99,7 +99,7 @@ it(
 )
 
 it(
-  'answers a sample of each request at each version',
+  'responds to a sample of each request at each version',
   async () => {
     for (const api of APIS)
       for (let version = api.brokerVersions!.lo; version <= newest(api); version++) {

@@ -19,7 +19,7 @@ let kafka: Kafka
 let tap: Tap
 /** What clients have sent through the tap: `kafkajs Produce`. */
 const sent = new Set<string>()
-/** APIs whose answers have told a client at once who leads a partition now, and where. */
+/** APIs whose responses have given a client the new leader of a partition and its address. */
 const redirecting = new Set<string>()
 const remarks: string[] = []
 

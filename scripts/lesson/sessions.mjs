@@ -38,7 +38,7 @@ const fetch = ({ ask }, partition, more = {}) => {
   return ask('Fetch', 12, { maxWaitMs: 500, minBytes: 1, maxBytes: 1_000_000, topics, ...more })
 }
 
-/** The broker answers with an error until the group or transaction has its coordinator. */
+/** The broker responds with an error until the group or transaction has its coordinator. */
 async function untilReady(ask) {
   for (;;) {
     const response = await ask()

@@ -20,8 +20,6 @@ import {
   WELL_FORMED,
 } from './verdict.ts'
 
-// The worker diagnoses the displayed bytes. A running diagnosis is aborted when they change.
-
 interface DiagnosisState {
   /** Null until the worker has responded. */
   readonly diagnosis: WorkerDiagnosis | null
@@ -36,7 +34,10 @@ interface Known extends DiagnosisState {
 
 const NOT_YET: DiagnosisState = { diagnosis: null, failure: null }
 
-/** Diagnoses `bytes` decoded with `spec`; pass null to skip it. An unchanged `spec` has to be the same object. */
+/**
+ * Has the worker diagnose `bytes` decoded with `spec`; pass null to skip it. A running diagnosis is aborted when they
+ * change, so an unchanged `spec` has to be the same object.
+ */
 function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec, expectedCorrelationId?: number): DiagnosisState {
   const [known, setKnown] = useState<Known | null>(null)
   useEffect(() => {

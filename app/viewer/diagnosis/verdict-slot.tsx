@@ -21,7 +21,7 @@ export function applyFix(
   if (!('bytes' in fix)) {
     for (const edit of fix) void document.edit(edit)
     document.settle()
-    // Only the problem kept its row unfolded.
+    // The row was unfolded only because it had a problem. Selecting it keeps it in view.
     if (fault) selectionStore.getState().select(document.id, fault.path, 'inspector')
   } else if (onStep) onStep(fix)
   else document.replace({ bytes: fix.bytes, spec: fix.spec })

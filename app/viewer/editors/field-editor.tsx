@@ -10,8 +10,6 @@ import { ListEditor } from './list-editor.tsx'
 import { NullSwitch } from './null-switch.tsx'
 import './editors.css'
 
-// Choosing another magic re-encodes the records in that format.
-
 interface MagicEditorProps {
   readonly path: string
   readonly label: string
@@ -24,6 +22,7 @@ const FORMATS = [
   { value: 2, label: '2, record batch' },
 ]
 
+/** Choosing another magic re-encodes the records in that format. */
 function MagicEditor({ path, label, value }: MagicEditorProps) {
   const host = useEditorHost()
   return (

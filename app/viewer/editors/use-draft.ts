@@ -9,13 +9,11 @@ import { say, warn } from '../../ui/messages.ts'
 import { useEditorHost } from './editor-host.ts'
 import type { Parsed } from './parse-text.ts'
 
-// A textarea returns every CR LF and every lone CR as LF.
-
 const ENDING = /\r\n|\r|\n/g
 
 /**
- * The text that was typed into a textarea, with the line endings of `before` wherever the text is the same. `before` is what
- * the textarea was given. New lines get the ending that `before` has most.
+ * A textarea returns every CR LF and every lone CR as LF. This restores the line endings of `before`, which the
+ * textarea was given, wherever the text is the same. New lines get the most frequent ending of `before`.
  */
 export function withLineEndings(before: string, typed: string): string {
   const had = before.match(ENDING) ?? []

@@ -28,8 +28,6 @@ import { usePrinting } from '../../ui/use-printing.ts'
 import { type GridSize, measureGrid, useGridSize } from './use-grid-size.ts'
 import './byte-grid.css'
 
-// A grid draws the chunks of rows in view and one more on either side; for printing, all of them.
-
 /** Chunks from `first` to before `end`. */
 interface ChunkWindow {
   readonly first: number
@@ -45,7 +43,7 @@ const MAX_WHOLE_CHUNKS = 512 / CHUNK_BYTES
 /** The height of a chunk in pixels. */
 const chunkHeight = ({ columns, rowHeight }: GridSize): number => (CHUNK_BYTES / columns) * rowHeight
 
-/** The window of `scroller` over `count` chunks. */
+/** Which of `count` chunks of rows to draw: those in view and one more on either side; for printing, all of them. */
 function useDrawnChunks(scroller: RefObject<HTMLElement | null>, count: number, size: GridSize | null): ChunkWindow {
   const [seen, setSeen] = useState<ChunkWindow>({ first: 0, end: FIRST_CHUNKS })
   const isPrinting = usePrinting()
@@ -71,9 +69,10 @@ function useDrawnChunks(scroller: RefObject<HTMLElement | null>, count: number, 
   return { first: Math.min(seen.first, Math.max(0, count - 1)), end: Math.min(seen.end, count) }
 }
 
-// The strip above a grid: the regions of the frame, and which of its bytes the grid shows.
-
-/** Hidden from screen readers, since legend, grid and tree have the same information. */
+/**
+ * The strip above a grid: the regions of the frame, and which of its bytes the grid shows. Hidden from screen readers,
+ * since legend, grid and tree have the same information.
+ */
 function RegionStrip({ grid }: { readonly grid: RefObject<HTMLElement | null> }) {
   const line = useStretches(useShownLayout())
   return (

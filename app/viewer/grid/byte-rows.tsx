@@ -6,9 +6,10 @@ import { offsetDigits } from './columns.ts'
 import { findLabels, type PlacedLabel, placeLabels } from './labels.ts'
 import { asciiOf, hexOf, maskedHex, type ByteRun, runsOfRows } from './runs.ts'
 
-// Dims zero bytes and unprintable characters by CSS highlights, which colour stretches of text without elements of their own.
-
-/** Null in browsers without highlights, which show all bytes alike. */
+/**
+ * Dims zero bytes and unprintable characters. A CSS highlight colours text without extra elements. Null in browsers
+ * without highlights, which show all bytes alike.
+ */
 const highlight = typeof Highlight === 'undefined' ? null : new Highlight()
 if (highlight !== null) CSS.highlights.set('dim', highlight)
 

@@ -1,4 +1,7 @@
-/** What is drawn over the bytes: boxes of selection and hover, corners of change, the bar where decoding stops. */
+/**
+ * What is drawn over the bytes: boxes of selection and hover, the range that a length or checksum covers, corners on
+ * changed bytes, and the bar where decoding stops.
+ */
 import { useMemo } from 'react'
 import { findStop, formatNumber, hexDigits, type Layout, type Range } from '../../../codec/index.ts'
 import { useSelection } from '../../document/selection.ts'
@@ -13,14 +16,12 @@ import { fieldStart } from './leaves.ts'
 import { runsOfRows } from './runs.ts'
 import type { GridSize } from './use-grid-size.ts'
 
-// Which bytes a length, a count or a checksum covers.
-
 interface Covered extends Range {
   /** A few words for the label line: `69 bytes`. */
   readonly label: string
 }
 
-/** The bytes after `row` that it covers; undefined for rows that cover no bytes. */
+/** The bytes that a length, a count or a checksum covers; undefined for other rows. */
 export function coveredBy(layout: Layout, row: number): Covered | undefined {
   if (row < 0 || !layout.isLeaf(row)) return undefined
   const start = layout.end(row)

@@ -12,8 +12,7 @@ import { StepList } from './node-details.tsx'
 import { MeaningText, useMeaning } from './node-meaning.tsx'
 import type { SideEffect } from './side-effects.ts'
 
-// The kinds of length prefix that a string or byte array can have.
-
+/** The kinds of length prefix that a string or byte array can have. */
 const LENGTH_KINDS = {
   int16: { name: 'an int16', nullHex: 'ff ff' },
   int32: { name: 'an int32', nullHex: 'ff ff ff ff' },

@@ -48,7 +48,7 @@ function encodingAt(
   }
 }
 
-/** All versions after a field was removed name the field that replaced it, if there is exactly one. */
+/** For a version after the field was removed, names the field that replaced it, if there is exactly one. */
 function describeAbsence(field: FieldSchema, message: MessageSchema, version: number): string {
   const end = field.versions?.hi
   const instead = end === undefined || version <= end ? [] : findReplacements(field, message, end + 1)

@@ -14,8 +14,6 @@ import { useDescriptions } from '../../text/use-descriptions.ts'
 import { describeNode } from '../../text/schema-location.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 
-// Reading the same bytes as other types often shows where a client went wrong.
-
 /** One other way to read the bytes. */
 interface OtherType {
   readonly type: string
@@ -34,7 +32,7 @@ const SHOWN_AS_TEXT: ReadonlySet<ValueCode> = new Set([
 const MIN_PLAUSIBLE_TIME = Date.UTC(2001, 0)
 const MAX_PLAUSIBLE_TIME = Date.UTC(2101, 0)
 
-/** Up to `maxCount` readings of a node's first bytes as types other than its own. */
+/** A node's first bytes as up to `maxCount` other types, which often shows where a client went wrong. */
 export function otherTypes(bytes: Uint8Array, code: ValueCode, maxCount = 4): OtherType[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const size = bytes.length

@@ -1,4 +1,4 @@
-/** What can be added to a row, and under which path. */
+/** The lists in a tree: what can be added to a row, under which path, and how their elements are named and counted. */
 import { type Layout, type NodeShape, plural } from '../../../codec/index.ts'
 import { isArray, isHeaderCount, isRecords } from './compact-rules.ts'
 import type { FlatTree } from './flat-tree.ts'

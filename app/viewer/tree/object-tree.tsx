@@ -41,8 +41,6 @@ import './tree.css'
 import './tree-widths.css'
 import './row-value.css'
 
-// Keeps a clicked row under the pointer while the editor of another row closes and gives its height back.
-
 /** The row that this event is about to select. */
 const findNewRow = ({ target }: MouseEvent): Element | null =>
   (target as Element).closest('select, input, textarea')
@@ -52,7 +50,10 @@ const findNewRow = ({ target }: MouseEvent): Element | null =>
 /** Empty room in pixels before the first row (negative) or after the last, for what scrolling cannot make up. */
 const setSlack = (tree: HTMLElement, slack: number): void => tree.style.setProperty('--slack', `${slack}px`)
 
-/** `handlers` go on the tree. Call `restore` when a new selection is rendered; `reveal` runs after each correction. */
+/**
+ * Keeps a clicked row under the pointer while the editor of another row closes and gives its height back. `handlers` go
+ * on the tree. Call `restore` when a new selection is rendered; `reveal` runs after each correction.
+ */
 function usePinnedRow(element: RefObject<HTMLElement | null>) {
   const pinned = useRef<{ row: Element; top: number }>(null)
   const leavesEditor = (event: MouseEvent): boolean =>
@@ -101,8 +102,6 @@ function usePinnedRow(element: RefObject<HTMLElement | null>) {
   return { handlers, restore }
 }
 
-// A long tree mounts only the rows in view, and all of them for printing.
-
 /** Pixels of a row, before it is measured. */
 const ROW_HEIGHT = 25
 
@@ -114,7 +113,7 @@ interface LongTreeProps {
   readonly ref: RefObject<VirtualizerHandle | null>
 }
 
-/** Scrolls within the tree element around it. */
+/** Mounts only the rows in view, and all of them for printing. It scrolls within the tree element around it. */
 function LongTree({ entries, row, active, ref }: LongTreeProps) {
   const begin = useEffectEvent(() => {
     if (active > 0) ref.current?.scrollToIndex(active, { align: 'center' })

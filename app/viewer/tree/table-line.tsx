@@ -14,9 +14,10 @@ import { classNames, isChanged, itemAttributes, stepOfEntry, type LineProps, typ
 import { Breakable, RowGuides, StepBadge } from './tree-row.tsx'
 import './table.css'
 
-// Prerendered frames have one element in each array, so the `style` attributes here never meet the security policy.
-
-/** The first line of a table has the heads above it. */
+/**
+ * The first line of a table has the column headings above it. The Content-Security-Policy forbids `style` attributes in
+ * HTML, but no table is prerendered: prerendered frames have one element in each array.
+ */
 export const TableLine = memo(function TableLine(props: LineProps) {
   const { flat, entry, marks, active, selected, popup } = props
   const commands = useTreeCommands()

@@ -31,7 +31,7 @@ export interface StepState extends ModelState {
 }
 
 const MAX_STEP_SUBJECTS = 6
-/** Of each kind. The filter finds the others, and a step then offers them. */
+/** The limit for each kind of subject. The filter finds the others, and a step then offers them. */
 const MAX_FOLLOWABLES = 100
 
 export function stateAt(analysis: ConversationAnalysis, query: StepQuery): StepState {

@@ -113,7 +113,7 @@ describe('a connection through the tap', () => {
     expect((await readAll(client)).equals(all)).toBe(true)
   })
 
-  it('goes to the first broker that answers, and the others are remarked once', async () => {
+  it('goes to the first broker that responds, and the others are remarked once', async () => {
     const gone = await freeAddress()
     const broker = await used(startBroker('Metadata', () => metadata([])))
     const { tap, remarks } = await tapTo([gone, broker.address])
@@ -122,7 +122,7 @@ describe('a connection through the tap', () => {
     expect(remarks).toEqual([`Cannot connect to 127.0.0.1:${String(gone.port)}: connection refused.`])
   })
 
-  it('does not wait for a broker that is silent if another one answers, and tries that one first from then on', async () => {
+  it('does not wait for a broker that is silent if another one responds, and tries that one first from then on', async () => {
     let tries = 0
     const silent = await startServer(() => tries++)
     const broker = await used(startBroker('Metadata', () => metadata([]), own))
@@ -152,7 +152,7 @@ describe('a connection through the tap', () => {
     expect(shown).toBe(0)
   })
 
-  it('stays open for a moment where no broker answers, so that the client does not try again at once', async () => {
+  it('stays open for a moment where no broker responds, so that the client does not try again at once', async () => {
     const gone = await freeAddress()
     const { tap, remarks } = await tapTo([gone])
     const client = connectTo(tap.address)
@@ -293,7 +293,7 @@ describe('the port of a broker', () => {
   })
 })
 
-it('closes the connection to the broker if the client is gone before the broker answers', async () => {
+it('closes the connection to the broker if the client is gone before the broker responds', async () => {
   let open = 0
   const broker = await used(
     // Its handshake takes longer than the client stays.

@@ -8,20 +8,20 @@ import type { PartitionRow } from './partition-rows.ts'
 export type RecordSet = Pick<PartitionRow, 'topic' | 'partition' | 'start' | 'end' | 'records'>
 
 export interface FrameDetails {
-  /** Of a Fetch request or response; 0 without a session. */
+  /** The fetch session of a Fetch request or response; 0 without one. */
   sessionId: number
   /** -1 if the frame has none. */
   sessionEpoch: number
-  /** Of a Fetch request. The replica id is -1 for a consumer. */
+  /** This and `minBytes` are set for Fetch requests. The replica id is -1 for a consumer. */
   replicaId: number
   minBytes: number
-  /** Of a Produce request. */
+  /** Set for Produce requests. */
   acks: number
   /** A new array for each frame, so callers can retain it. */
   rows: PartitionRow[]
   /** Topic and partition, one pair after another, that a Fetch request removes from its session. */
   readonly forgotten: number[]
-  /** Of a FindCoordinator request: 0 for groups. */
+  /** Set for FindCoordinator requests: 0 for groups. */
   keyType: number
   /** A hash of a request without its header. */
   bodyHash: number

@@ -25,7 +25,7 @@ export interface OpenTransaction {
   readonly producerId: number
   readonly firstOffset: number
   readonly frame: number
-  /** Of its first batch, in Unix ms. */
+  /** The timestamp of its first batch, in Unix ms. */
   readonly timestamp: number
 }
 

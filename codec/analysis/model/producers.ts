@@ -9,13 +9,16 @@ import type { Write } from './writes.ts'
 
 /** One producer on one partition. Sequences are those of a batch's first record. */
 export class Sequences {
-  /** Of the latest request. A fenced producer still sends its old epoch. */
+  /** `epoch`, `sent` and `attempts` describe the latest request. A fenced producer still sends its old epoch. */
   readonly epoch = new Observed<number>()
   readonly sent = new Observed<number>()
   readonly attempts = new Observed<number>()
   /** The error code of the latest response, or that a retry awaits one. To save memory, it stays 0 while all goes well. */
   readonly outcome = new Observed<number | 'awaited'>()
-  /** Of the latest successful response. Its sequence is -1 if it is that of the latest request. */
+  /**
+   * The sequence that the latest successful response acknowledged; -1 if it is that of the latest request. `offset` is
+   * from the same response.
+   */
   readonly acknowledged = new Observed<number>()
   readonly offset = new Observed<number>()
 }

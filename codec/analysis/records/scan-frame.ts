@@ -22,13 +22,13 @@ export interface PartitionData {
   errorCode?: number
   baseOffset?: Long
   appendTime?: Long
-  /** Of a Fetch response under read_committed. */
+  /** The aborted transactions that a Fetch response lists under read_committed. */
   aborted?: { readonly producerId: Long; readonly firstOffset: Long }[]
 }
 
 export interface ScannedFrame {
   readonly partitions: PartitionData[]
-  /** Of an EndTxn request. */
+  /** The transaction that an EndTxn request ends. */
   ending?: { readonly producerId: Long; readonly isAborted: boolean }
   /** Whether the message could be read to its end. */
   isComplete: boolean

@@ -40,7 +40,7 @@ export interface GroupView {
 }
 
 const MAX_MEMBERS = 12
-/** Of a topic with more partitions, only the commits of the step are listed. */
+/** For a topic with more partitions than this, only the commits of the step are listed. */
 export const MAX_SLOTS = 8
 const MAX_TOPICS = 12
 

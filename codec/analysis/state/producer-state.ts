@@ -9,13 +9,16 @@ import { type Known, mapTimeline, newerOf, type StateStep, type ValueTimeline } 
 /** Sequences are those of a batch's first record. */
 export interface ProducerSequenceView {
   readonly partition: string
-  /** Of the latest request. */
+  /** `epoch`, `sent` and `attempts` describe the latest request. */
   readonly epoch: Known<number>
   readonly sent: Known<number>
   readonly attempts: Known<number>
   /** The error code of the latest response, unless a request came after it. */
   readonly outcome: Known<number | 'awaited'>
-  /** Of the latest successful response. Its sequence is -1 if it is that of the latest request. */
+  /**
+   * The sequence that the latest successful response acknowledged; -1 if it is that of the latest request. `offset` is
+   * from the same response.
+   */
   readonly acknowledged: Known<number>
   readonly offset: Known<number>
 }

@@ -44,7 +44,7 @@ export type StateSection =
   | ({ readonly kind: 'strip' } & OffsetStrip)
 
 export interface ModelState {
-  /** Of the step's last frame, in microseconds; undefined without times. */
+  /** The time of the step's last frame, in microseconds; undefined if the input has no times. */
   readonly time: number | undefined
   readonly sections: readonly StateSection[]
   /** The partitions of the step, then recent ones. */

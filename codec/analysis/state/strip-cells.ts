@@ -10,7 +10,7 @@ export type OffsetRange = readonly [first: number, end: number]
 export interface CellLocation {
   readonly frame: number
   readonly batchStart: number
-  /** Of the record in its batch; -1 for the whole batch. */
+  /** The record's index in its batch; -1 for the whole batch. */
   readonly index: number
 }
 

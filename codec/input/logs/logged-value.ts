@@ -295,7 +295,7 @@ class Reader {
     }
     if (this.escaped) {
       const bytes = this.#literal()
-      // Of long values it prints the first hundred bytes and three dots.
+      // It truncates long values to a hundred bytes and three dots.
       return bytes.length === 103 && /\.{3}['"]$/.test(this.#text.slice(this.#at - 4, this.#at)) ? missing() : bytes
     }
     const buffer = this.#consume(/\w+\(size=(\d{1,10})(?:, buffer=[^()\]]*\])?\)/y)

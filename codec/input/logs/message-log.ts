@@ -47,8 +47,7 @@ function isFromTerminal(text: string): boolean {
   return widest > MAX_MAIL_WIDTH || widths.filter((width) => width === widest).length * 2 >= widths.length
 }
 
-// The Java client logs only a summary of a ProduceRequest: `{acks=-1,timeout=30000,partitionSizes=[...]}`.
-
+/** The Java client logs only a summary of a ProduceRequest: `{acks=-1,timeout=30000,partitionSizes=[...]}`. */
 const SUMMARY = /\{acks=(-?\d+), ?timeout=(-?\d+), ?partitionSizes=\[([^\]]*)\]\}/y
 /** The topic's id since version 13, its name, the partition, and the size of its records. */
 const PARTITION = /^(?:([\w-]{22}):)?(.*)-(\d{1,10})=(\d{1,10})$/

@@ -1,14 +1,16 @@
 /** Finds runs of hexadecimal bytes in lines of other text, and excludes words, dates, ids and addresses. */
 import { endOfHex, hexValue, isSpace, isWordPart, type SourceText } from '../source-text.ts'
 
-/** A run on one line. */
+/** A sequence of hexadecimal digits on one line, in one or more pieces: `0000 000f 0012` has three. */
 export interface HexRun {
   readonly line: number
   readonly start: number
   readonly end: number
-  /** Where each piece of digits starts and ends. */
+  /** Offsets in the text, in pairs: the start and the end of each piece. */
   readonly pieces: readonly number[]
-  /** Enough to be bytes by itself; other runs count only beside strong ones. */
+  /**
+   * Whether it is surely bytes. A weak run could be a number or a word, and needs other evidence (`hex-in-text.ts`).
+   */
   readonly strong: boolean
 }
 
@@ -45,7 +47,10 @@ export function findRuns(source: SourceText, line: number, before?: HexRun): Hex
 /** With this many groups of different lengths, they are a frame's fields rather than numbers in prose. */
 const MIN_FIELDS = 4
 
-/** Where the last words of a line start and end, if all have whole bytes: each can be a field, so their lengths differ. */
+/**
+ * The pieces at the end of a line that has one word for each field, such as `0000000f 0012 0000 00000001`. Unlike other
+ * pieces, they can differ in length. Empty if there are too few.
+ */
 function fieldsAtEnd(text: string, from: number, end: number): readonly number[] {
   const pieces: number[] = []
   let stop = end

@@ -37,7 +37,7 @@ const offsetIn = (name: string): bigint => BigInt(/(\d{20})\.\w+$/.exec(name)![1
 
 /** The numbers that DumpLogSegments prints in each line that has all these names. */
 const dumped = (dump: string, ...names: string[]): bigint[][] =>
-  // Of an empty index it prints the zeros too.
+  // For an empty index, it prints the zeros too.
   dump
     .replace('offset: 0 position: 0\n', '')
     .replace('timestamp: 0 offset: 0\n', '')
