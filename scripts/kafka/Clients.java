@@ -126,42 +126,42 @@ public class Clients {
     try (var admin = admin("admin")) {
       var topic = new ConfigResource(ConfigResource.Type.TOPIC, "orders");
       var partition = new TopicPartition("orders", 0);
-      answer(admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1).configs(Map.of("retention.ms", "60000")))).all());
-      answer(admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1))).all());
-      answer(admin.describeConfigs(List.of(topic)).all());
-      answer(admin.incrementalAlterConfigs(Map.of(topic, List.of(
+      awaitResult(admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1).configs(Map.of("retention.ms", "60000")))).all());
+      awaitResult(admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1))).all());
+      awaitResult(admin.describeConfigs(List.of(topic)).all());
+      awaitResult(admin.incrementalAlterConfigs(Map.of(topic, List.of(
           new AlterConfigOp(new ConfigEntry("cleanup.policy", "compact"), AlterConfigOp.OpType.APPEND),
           new AlterConfigOp(new ConfigEntry("retention.ms", ""), AlterConfigOp.OpType.DELETE)))).all());
-      answer(admin.createPartitions(Map.of("orders", NewPartitions.increaseTo(2))).all());
-      answer(admin.listTopics().names());
-      answer(admin.describeTopics(List.of("orders", "missing")).allTopicNames());
-      answer(admin.describeCluster().nodes());
-      answer(admin.describeFeatures().featureMetadata());
-      answer(admin.describeMetadataQuorum().quorumInfo());
-      answer(admin.describeLogDirs(List.of(1)).allDescriptions());
-      answer(admin.listOffsets(Map.of(partition, OffsetSpec.latest())).all());
-      answer(admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(0))).all());
-      answer(admin.electLeaders(ElectionType.PREFERRED, Set.of(partition)).partitions());
-      answer(admin.alterPartitionReassignments(Map.of(partition, Optional.empty())).all());
-      answer(admin.listPartitionReassignments().reassignments());
-      answer(admin.listGroups().all());
-      answer(admin.describeConsumerGroups(List.of("readers-classic", "readers-consumer")).all());
-      answer(admin.listConsumerGroupOffsets("readers-classic").partitionsToOffsetAndMetadata());
-      answer(admin.deleteConsumerGroupOffsets("readers-classic", Set.of(new TopicPartition("to-classic", 0))).all());
-      answer(admin.deleteConsumerGroups(List.of("readers-classic")).all());
-      answer(admin.describeProducers(List.of(partition)).all());
-      answer(admin.listTransactions().all());
-      answer(admin.describeTransactions(List.of("payments")).all());
-      answer(admin.alterClientQuotas(List.of(new ClientQuotaAlteration(new ClientQuotaEntity(Map.of("user", "alice")),
+      awaitResult(admin.createPartitions(Map.of("orders", NewPartitions.increaseTo(2))).all());
+      awaitResult(admin.listTopics().names());
+      awaitResult(admin.describeTopics(List.of("orders", "missing")).allTopicNames());
+      awaitResult(admin.describeCluster().nodes());
+      awaitResult(admin.describeFeatures().featureMetadata());
+      awaitResult(admin.describeMetadataQuorum().quorumInfo());
+      awaitResult(admin.describeLogDirs(List.of(1)).allDescriptions());
+      awaitResult(admin.listOffsets(Map.of(partition, OffsetSpec.latest())).all());
+      awaitResult(admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(0))).all());
+      awaitResult(admin.electLeaders(ElectionType.PREFERRED, Set.of(partition)).partitions());
+      awaitResult(admin.alterPartitionReassignments(Map.of(partition, Optional.empty())).all());
+      awaitResult(admin.listPartitionReassignments().reassignments());
+      awaitResult(admin.listGroups().all());
+      awaitResult(admin.describeConsumerGroups(List.of("readers-classic", "readers-consumer")).all());
+      awaitResult(admin.listConsumerGroupOffsets("readers-classic").partitionsToOffsetAndMetadata());
+      awaitResult(admin.deleteConsumerGroupOffsets("readers-classic", Set.of(new TopicPartition("to-classic", 0))).all());
+      awaitResult(admin.deleteConsumerGroups(List.of("readers-classic")).all());
+      awaitResult(admin.describeProducers(List.of(partition)).all());
+      awaitResult(admin.listTransactions().all());
+      awaitResult(admin.describeTransactions(List.of("payments")).all());
+      awaitResult(admin.alterClientQuotas(List.of(new ClientQuotaAlteration(new ClientQuotaEntity(Map.of("user", "alice")),
           List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1e6))))).all());
-      answer(admin.describeClientQuotas(ClientQuotaFilter.all()).entities());
-      answer(admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("alice",
+      awaitResult(admin.describeClientQuotas(ClientQuotaFilter.all()).entities());
+      awaitResult(admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("alice",
           new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "secret"))).all());
-      answer(admin.describeUserScramCredentials().all());
-      answer(admin.listConfigResources().all());
-      answer(admin.describeAcls(AclBindingFilter.ANY).values());
-      answer(admin.describeDelegationToken().delegationTokens());
-      answer(admin.deleteTopics(List.of("orders")).all());
+      awaitResult(admin.describeUserScramCredentials().all());
+      awaitResult(admin.listConfigResources().all());
+      awaitResult(admin.describeAcls(AclBindingFilter.ANY).values());
+      awaitResult(admin.describeDelegationToken().delegationTokens());
+      awaitResult(admin.deleteTopics(List.of("orders")).all());
     }
   }
 
@@ -177,8 +177,8 @@ public class Clients {
     }
   }
 
-  /** Waits for the answer, which can also be an error: some requests are made for that. */
-  static void answer(KafkaFuture<?> future) throws InterruptedException {
+  /** Waits for the result, which can also be an error: some requests are made for that. */
+  static void awaitResult(KafkaFuture<?> future) throws InterruptedException {
     try {
       future.get();
     } catch (ExecutionException error) {
