@@ -10,7 +10,7 @@ import type { CellLocation, FilterNames, OffsetStrip } from '../../../codec/inde
 import { schemaStore } from '../../document/schema-store.ts'
 import { warn } from '../../ui/messages.ts'
 import type { ConversationReader } from '../../workers/conversation/conversation-reader.ts'
-import type { TapAddress } from '../../workers/conversation/live-loader.ts'
+import type { TapEndpoint } from '../../workers/conversation/live-loader.ts'
 import type { ReaderHost } from '../../workers/conversation/reader-host.ts'
 import type { RecordList, RecordLocation, RecordsState } from '../../workers/conversation/record-list.ts'
 import type { SequenceRun, SequenceState } from '../../workers/conversation/sequence-run.ts'
@@ -141,7 +141,7 @@ export class Conversation {
   }
 
   /** Shows the frames of a tap in place of what is open. If they are open already, it reconnects and keeps them. */
-  openTap(tap: TapAddress, filter: string, tab: CaptureTab = 'overview'): void {
+  openTap(tap: TapEndpoint, filter: string, tab: CaptureTab = 'overview'): void {
     if (!this.store.getState().isLive) this.#begin({ isLive: true, filter, tab }, null)
     this.#send((reader) => reader.connect(tap, filter))
   }

@@ -29,7 +29,7 @@ import type { FoundFrame } from '../paste-types.ts'
 import { ListAnalysis, MAX_PREVIEWS } from './list-analysis.ts'
 import { exportFrames } from './export-frames.ts'
 import { FileLoader } from './file-loader.ts'
-import { LiveLoader, type TapAddress } from './live-loader.ts'
+import { LiveLoader, type TapEndpoint } from './live-loader.ts'
 import { OverviewRun } from './overview-run.ts'
 import { Participants } from './participants.ts'
 import { readExchange } from './read-exchange.ts'
@@ -129,7 +129,7 @@ export class ConversationReader {
   }
 
   /** Follows live traffic, or reconnects after it has ended. Resolves when it ends. */
-  async connect(tap: TapAddress, filter: string): Promise<void> {
+  async connect(tap: TapEndpoint, filter: string): Promise<void> {
     this.#loader = this.#live ??= new LiveLoader(this.#parts)
     const end = this.#live.run(tap)
     this.filter(filter)

@@ -9,7 +9,7 @@ import { type ConversationReply, type ConversationRow, type ConversationState, t
 afterEach(() => vi.unstubAllGlobals())
 
 const SECRET = 'kettle'
-const TAP_ADDRESS = { url: 'http://127.0.0.1:1/live/', secret: SECRET }
+const TAP_ENDPOINT = { url: 'http://127.0.0.1:1/live/', secret: SECRET }
 const INFO = { address: '127.0.0.1:9092', brokers: ['kafka-1:9092'], dropped: 0, keep: 256 << 20 }
 
 interface Frame {
@@ -101,7 +101,7 @@ class Page {
 
 async function connected(tap: FakeTap, filter = ''): Promise<Page> {
   const page = new Page()
-  void page.reader.connect(TAP_ADDRESS, filter)
+  void page.reader.connect(TAP_ENDPOINT, filter)
   await expect.poll(() => tap.sent.length > 0 && page.state?.tap?.status === 'open').toBe(true)
   return page
 }
@@ -263,7 +263,7 @@ it('goes on with what it has when the tap comes back, and has no frame twice', a
     await expect.poll(() => page.state!.tap!.status).toBe('ended')
     const once = page.state!.exchanges
     expect(once).toBeGreaterThan(all / 3)
-    void page.reader.connect(TAP_ADDRESS, '')
+    void page.reader.connect(TAP_ENDPOINT, '')
     await expect.poll(() => page.state!.tap!.status).toBe('open')
     tap.frames(frames)
     tap.end()
@@ -284,6 +284,6 @@ it.each([
 ])('says what is wrong with %s', async (_, start, status) => {
   start()
   const page = new Page()
-  await page.reader.connect({ ...TAP_ADDRESS, secret: 'spoon' }, '')
+  await page.reader.connect({ ...TAP_ENDPOINT, secret: 'spoon' }, '')
   expect(page.state).toMatchObject({ phase: 'done', exchanges: 0, tap: { status } })
 })

@@ -53,7 +53,7 @@ export class NewestBytes {
 }
 
 /** The URL of a tap, and the secret that it requires. */
-export interface TapAddress {
+export interface TapEndpoint {
   readonly url: string
   readonly secret: string
 }
@@ -75,7 +75,7 @@ export class LiveLoader implements Loader {
   #oldest = 0
   /** The first frame and offset of each stream. There can be several, because a tap can end and come back. */
   readonly #streams: { readonly firstFrame: number; readonly start: number }[] = []
-  #tap: TapAddress = { url: '', secret: '' }
+  #tap: TapEndpoint = { url: '', secret: '' }
   #info = NO_INFO
   #status: TapState['status'] = 'connecting'
   #isPaused = false
@@ -106,7 +106,7 @@ export class LiveLoader implements Loader {
   }
 
   /** Resolves when the tap has ended, or does not respond. */
-  async run(tap: TapAddress): Promise<void> {
+  async run(tap: TapEndpoint): Promise<void> {
     this.#stop.abort()
     this.#stop = new AbortController()
     this.#tap = tap
