@@ -1,7 +1,7 @@
 /** Renders the whole site in happy-dom, and does what a visitor does. There is no layout and no style sheet. */
 import { act, cleanup, render, screen, waitFor, within } from '@testing-library/react'
 import { userEvent, type UserEvent } from '@testing-library/user-event'
-import { expect, onTestFinished } from 'vitest'
+import { expect, onTestFinished, vi } from 'vitest'
 import { loadWords, type Side } from '../../codec/index.ts'
 import { App } from '../app.tsx'
 import { selectionStore } from '../document/selection.ts'
@@ -84,8 +84,11 @@ export async function type(user: UserEvent, side: Side, path: string, text: stri
 }
 
 /** Clicks a button that loads a lazy part. React resumes a suspended render only after an awaited `act`. */
-export const clickAndLoad = (button: HTMLElement): Promise<void> =>
-  act(() => Promise.resolve().then(() => button.click()))
+export async function clickAndLoad(button: HTMLElement): Promise<void> {
+  await act(() => Promise.resolve().then(() => button.click()))
+  // On a busy machine, compiling the part takes longer than a query waits.
+  await act(() => vi.dynamicImportSettled())
+}
 
 /** Clicks a menu's button, and then an item of each level. */
 export async function choose(user: UserEvent, button: HTMLElement, ...items: (string | RegExp)[]): Promise<void> {

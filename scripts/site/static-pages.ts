@@ -241,7 +241,7 @@ const TOOL_PAGES = [
 
 const NOT_FOUND: PageParts = {
   title: 'No page here · Wirescope',
-  description: 'This address names no page of Wirescope.',
+  description: 'This URL names no page of Wirescope.',
 }
 
 const WITHOUT_NETWORK: PageParts = {
