@@ -2,7 +2,7 @@ import { screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { choose, expectHex, hex, renderApp, row, textOf, valuesMenu } from '../../testing/render-app.tsx'
 
-test('presets fill a side: nulls, believable values, and the smallest again', async () => {
+test('presets fill a side: nulls, example values, and the smallest again', async () => {
   const user = await renderApp('api/Metadata/?v=1')
   const smallest = hex('request')
   const fill = (name: string) => choose(user, valuesMenu(), 'Fill only this side', name)

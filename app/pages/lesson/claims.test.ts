@@ -79,7 +79,7 @@ const CLAIMS: Readonly<Record<string, Readonly<Record<string, Readonly<Record<st
   },
 }
 
-const told = (name: string): ExplainedFrame => EXPLAINED_FRAMES.find((frame) => frame.name === name)!
+const findFrame = (name: string): ExplainedFrame => EXPLAINED_FRAMES.find((frame) => frame.name === name)!
 const layoutOf = ({ frame }: ExplainedFrame): Layout => decodeAs(frame.bytes, frame.spec)
 const textOf = (frame: ExplainedFrame): string =>
   [...frame.around, ...frame.passages.map(({ text }) => fillText(text, layoutOf(frame)))].join(' ')
@@ -91,7 +91,7 @@ const hexAt = (layout: Layout, path: string): string => {
 
 describe.each(Object.entries(CLAIMS))('%s', (name, claims) => {
   it.each(Object.entries(claims))('says “%s”, as the bytes do', (words, values) => {
-    const frame = told(name)
+    const frame = findFrame(name)
     expect(textOf(frame)).toContain(words)
     const parts = frameParts(layoutOf(frame))
     const shown = Object.keys(values).map((path) => [path, parts.find((part) => part.path === path)?.value])
@@ -101,19 +101,19 @@ describe.each(Object.entries(CLAIMS))('%s', (name, claims) => {
 
 it('says “as before” only where the bytes are the same', () => {
   const known = EXPLAINED_FRAMES.flatMap(({ name, frame, passages }) =>
-    splitIntoPassages(layoutOf(told(name)), passages).flatMap((parts, i) =>
+    splitIntoPassages(layoutOf(findFrame(name)), passages).flatMap((parts, i) =>
       passages[i]!.isKnown === true ? parts.map(({ start, end }) => ({ name, bytes: frame.bytes, start, end })) : [],
     ),
   )
   expect(known).toHaveLength(3)
   for (const { name, bytes, start, end } of known) {
-    const before = told(name.replace('reader', 'writer')).frame.bytes
+    const before = findFrame(name.replace('reader', 'writer')).frame.bytes
     expect(hexEncode(bytes.subarray(start, end)), name).toBe(hexEncode(before.subarray(start, end)))
   }
 })
 
 it('says that the broker changes two fields of a batch, and no others', () => {
-  const [sent, read] = [layoutOf(told('produce/request')), layoutOf(told('fetch/response'))]
+  const [sent, read] = [layoutOf(findFrame('produce/request')), layoutOf(findFrame('fetch/response'))]
   const changed = ['baseOffset', 'partitionLeaderEpoch']
   const rest = ['batchLength', 'magic', 'crc', 'attributes', 'lastOffsetDelta', 'baseTimestamp', 'maxTimestamp']
   for (const field of [...rest, 'producerId', 'producerEpoch', 'baseSequence', 'recordCount', 'records[0]'])
@@ -128,7 +128,7 @@ it('says in which responses the header has tagged fields', () => {
 })
 
 it('names the first versions with compact lengths, and the header versions', () => {
-  const changes = [...told('classic').around[0]!.matchAll(/(\w+)(?: changed)? in version (\d+)/g)]
+  const changes = [...findFrame('classic').around[0]!.matchAll(/(\w+)(?: changed)? in version (\d+)/g)]
   expect(changes).toHaveLength(4)
   for (const [, name = '', version] of changes) {
     const api = getApi(name)!
@@ -140,11 +140,11 @@ it('names the first versions with compact lengths, and the header versions', () 
 })
 
 it('names the methods of compression and the Kafka that responded', () => {
-  const named = [...textOf(told('compression')).matchAll(/(\d) is (?:no compression|(\w+))[,.]/g)]
+  const named = [...textOf(findFrame('compression')).matchAll(/(\d) is (?:no compression|(\w+))[,.]/g)]
   expect(compressionsFor(2)).toMatchObject(named.map(([, id, name = 'none']) => ({ id: Number(id), name })))
-  expect(hexAt(layoutOf(told('compression')), `${PRODUCED}.compressedRecords`)).toMatch(/^1f8b/)
+  expect(hexAt(layoutOf(findFrame('compression')), `${PRODUCED}.compressedRecords`)).toMatch(/^1f8b/)
   const [, kafka] = /<version>(\d+\.\d+\.\d+)<\/version>/.exec(readFileSync('scripts/kafka/pom.xml', 'utf8')) ?? []
-  expect(textOf(told('versions'))).toContain(`Apache Kafka ${String(kafka)}`)
+  expect(textOf(findFrame('versions'))).toContain(`Apache Kafka ${String(kafka)}`)
 })
 
 it('uses Kafka’s terms, and no paraphrases of them', () => {

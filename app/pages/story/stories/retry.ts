@@ -28,7 +28,7 @@ const RESEND: StoryStep['arrows'] = {
 }
 const SECOND_RESPONSE: StoryStep['arrows'] = {
   storedAgain: { responseTo: 'forwardAgain' },
-  told: { responseTo: 'resend' },
+  success: { responseTo: 'resend' },
 }
 const NEXT: StoryStep['arrows'] = {
   next: { request: 'Produce', from: 'checkout', where: SECOND, withResponse: true },
@@ -94,9 +94,9 @@ const idempotent: Variant = {
     {
       id: 'recognised',
       title: 'The broker recognises it',
-      text: 'These numbers match a batch that the broker remembers, so it appends nothing. It responds with no error and with the offset of the first attempt, {told.BaseOffset}. The producer gets the response that it had missed.',
+      text: 'These numbers match a batch that the broker remembers, so it appends nothing. It responds with no error and with the offset of the first attempt, {success.BaseOffset}. The producer gets the response that it had missed.',
       arrows: SECOND_RESPONSE,
-      bytes: [{ of: 'told', fields: ['ErrorCode', 'BaseOffset'] }],
+      bytes: [{ of: 'success', fields: ['ErrorCode', 'BaseOffset'] }],
     },
     {
       id: 'next',
@@ -167,9 +167,9 @@ const duplicate: Variant = {
     {
       id: 'stored-twice',
       title: 'The broker stores it again',
-      text: 'The repeat is appended like any other batch, at offset {told.BaseOffset}. The producer sees one success, and never learns of the copy at offset {stored.BaseOffset}.',
+      text: 'The repeat is appended like any other batch, at offset {success.BaseOffset}. The producer sees one success, and never learns of the copy at offset {stored.BaseOffset}.',
       arrows: SECOND_RESPONSE,
-      bytes: [{ of: 'told', fields: ['BaseOffset'], context: ['ErrorCode'] }],
+      bytes: [{ of: 'success', fields: ['BaseOffset'], context: ['ErrorCode'] }],
       explains: ['duplicate-records'],
     },
     {
