@@ -209,7 +209,7 @@ describe('the verdict', () => {
   it('shows Details in place of the tree of a paste, until the fix', async () => {
     const user = await renderApp(MISTAKE)
     await expectVerdict('Response: Unexpected tag buffer in the header.')
-    await user.click(button('Details'))
+    await clickAndLoad(button('Details'))
     const details = await within(pane('response')).findByRole('region', { name: 'Diagnosis' })
     expect(details.textContent).toContain('Remove the byte 00 at 0x0008')
     await user.click(within(details).getAllByRole('button', { name: 'Apply fix' })[0]!)

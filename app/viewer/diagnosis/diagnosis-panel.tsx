@@ -6,11 +6,16 @@ import {
   type Explanation,
   explanationTitle,
   findStop,
+  type Fix,
   formatExplanation,
   formatNumber,
   formatProblem,
   formatRemark,
+  hexDigits,
+  hexText,
   type Layout,
+  type Range,
+  secretsIn,
   specWords,
   type Violation,
   withoutViolations,
@@ -26,15 +31,71 @@ import {
   afterFix,
   describeViolation,
   findPath,
+  type FrameVerdict,
   judgeState,
   listProblems,
   type NextStep,
-  type FrameVerdict,
 } from './verdict.ts'
-import { FixPreview, offsetText } from './fix-preview.tsx'
+import { useView } from '../../ui/view-store.ts'
 import type { JudgedFrame } from './use-verdicts.ts'
 import { applyFix } from './verdict-slot.tsx'
 import './diagnosis-panel.css'
+
+/** Bytes shown on each side of a change. */
+const CONTEXT_BYTES = 3
+const MAX_CHANGES = 12
+const MAX_CHANGE_BYTES = 16
+
+interface FixPreviewProps {
+  readonly layout: Layout
+  readonly fix: Fix
+}
+
+function FixPreview({ layout, fix }: FixPreviewProps) {
+  const { bytes } = layout
+  const secretsShown = useView((view) => view.secretsShown)
+  const secrets = secretsShown ? [] : secretsIn(layout)
+  const old = (start: number, end: number): string => hiddenHex(bytes.subarray(start, end), secrets, start)
+  const changes = [...fix.changes].sort((a, b) => a.start - b.start)
+  return (
+    <div className="fix">
+      <ol>
+        {changes.slice(0, MAX_CHANGES).map(({ start, end, bytes: now, secrets: hidden = [] }) => {
+          const before = old(start, end)
+          const after = hiddenHex(now, secretsShown ? [] : hidden)
+          return (
+            <li key={`${String(start)} ${String(end)}`}>
+              <code className="fix-at">{offsetText(start)}</code>
+              <code className="fix-bytes">
+                {start > 0 && <span>{old(Math.max(0, start - CONTEXT_BYTES), start)}</span>}
+                {end > start && <del aria-label={`old ${before}`}>{before}</del>}
+                {now.length > 0 && <ins aria-label={`new ${after}`}>{after}</ins>}
+                <span>{old(end, Math.min(bytes.length, end + CONTEXT_BYTES))}</span>
+              </code>
+              <span className="fix-name">{nameAt(layout, start)}</span>
+            </li>
+          )
+        })}
+        {changes.length > MAX_CHANGES && <li>and {changes.length - MAX_CHANGES} more changes</li>}
+      </ol>
+    </div>
+  )
+}
+
+/** `07 ** 72`: bytes in hexadecimal, without those of secrets. `from` is the offset of the first one. */
+const hiddenHex = (bytes: Uint8Array, secrets: readonly Range[], from = 0): string =>
+  hexText(bytes, MAX_CHANGE_BYTES)
+    .split(' ')
+    .map((pair, i) => (secrets.some(({ start, end }) => from + i >= start && from + i < end) ? '**' : pair))
+    .join(' ')
+
+/** `0x0068`. */
+const offsetText = (offset: number): string => `0x${hexDigits(offset)}`
+
+function nameAt(layout: Layout, offset: number): string {
+  const row = layout.at(Math.min(offset, layout.bytes.length - 1))
+  return row < 0 || layout.shape(row).role === 'undecoded' ? '' : layout.name(row)
+}
 
 interface ExplanationItemProps {
   readonly explanation: Explanation

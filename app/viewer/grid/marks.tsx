@@ -6,15 +6,49 @@ import { useMemo } from 'react'
 import { findStop, formatNumber, hexDigits, type Layout, type Range } from '../../../codec/index.ts'
 import { useSelection } from '../../document/selection.ts'
 import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
-import { boxesOf } from './columns.ts'
+import { boxesOf, columnX } from './columns.ts'
 import { EditMarks, useWriting } from './edit-marks.tsx'
-import { outlineOf, cellBox, textBox } from './outline.ts'
-import { OverLabel } from './over-label.tsx'
+import { cellBox, outlineOf, textBox } from './outline.ts'
+import { elementName, findLabels, measureLabel, placeLabels } from './labels.ts'
 import type { GridEditor } from './grid-editor.ts'
-import { elementName } from './labels.ts'
 import { fieldStart } from './leaves.ts'
 import { runsOfRows } from './runs.ts'
 import type { GridSize } from './use-grid-size.ts'
+
+interface OverLabelProps extends MarkArea {
+  /** The byte that the text starts above, unless it would leave the grid. */
+  readonly offset: number
+  readonly text: string
+  readonly className: string
+}
+
+/** It hides the labels that it touches as a whole, so that no part of a word is left beside it. */
+function OverLabel({ offset, text, className, ...area }: OverLabelProps) {
+  const { layout, columns, cell, gutter, rowHeight, runHeight } = area
+  const row = Math.floor(offset / columns)
+  if (row < area.firstRow || row >= area.lastRow) return null
+  const rowStart = row * columns
+  const start = Math.max(0, Math.min(offset - rowStart, columns - measureLabel(text)))
+  const end = start + measureLabel(text)
+  let [from, to] = [start, end]
+  for (const [at, label] of placeLabels(findLabels(layout, rowStart, rowStart + columns), columns)) {
+    const width = measureLabel(label.text)
+    const left = at - rowStart - (label.isLeft ? width : 0)
+    if (left < end && left + width > start) [from, to] = [Math.min(from, left), Math.max(to, left + width)]
+  }
+  const x = (column: number): number => columnX(column, cell)
+  const style = {
+    left: gutter + x(from),
+    top: (row + 1) * rowHeight - runHeight,
+    minWidth: x(to) - x(from),
+    paddingLeft: x(start) - x(from) + 2,
+  }
+  return (
+    <span className={className} style={style}>
+      {text}
+    </span>
+  )
+}
 
 interface Covered extends Range {
   /** A few words for the label line: `69 bytes`. */

@@ -2,6 +2,7 @@
 import {
   type CSSProperties,
   type ReactNode,
+  useCallback,
   useEffect,
   useLayoutEffect,
   useMemo,
@@ -10,7 +11,8 @@ import {
   useSyncExternalStore,
 } from 'react'
 import { useStore } from 'zustand'
-import { describePrinted } from '../../../../codec/index.ts'
+import { createPortal } from 'react-dom'
+import { describePrinted, specWords } from '../../../../codec/index.ts'
 import { openFiles } from '../../../features/conversation/open-files.ts'
 import { usePageCommands } from '../../../routing/page-commands.ts'
 import { EMPTY_PASTE, pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
@@ -25,13 +27,59 @@ import { Splitter } from '../../../ui/splitter.tsx'
 import { Tabs } from '../../../ui/tabs.tsx'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { bytesNow, documentOf, onFrameEdit } from '../frame-documents.ts'
-import { FrameView } from './frame-view.tsx'
+import { selectionStore } from '../../../document/selection.ts'
+import { type ShownBytes, useDocument } from '../../../document/shown-bytes.ts'
+import { FramesPane } from '../frames-pane.tsx'
+import { followText, liveStore, restoreEdits, showFaults } from './live-paste.ts'
 import { syncPaste } from './stored-paste.ts'
 import { areRecords, PastedConversation } from './pasted-conversation.tsx'
 import { SpecChoice } from '../../../features/paste/spec-choice.tsx'
-import { followText, liveStore, restoreEdits } from './live-paste.ts'
 import { TextEditor } from './text-editor.tsx'
 import './paste-page.css'
+
+const SPLIT = { name: 'paste-panes', label: 'Width of the request' }
+
+interface FrameViewProps {
+  readonly frames: readonly FoundFrame[]
+  readonly selected: number
+  /** The other frame of its exchange, or the other part of its record. */
+  readonly partner: number | undefined
+  /** Where the inspector goes, at the foot of the page. */
+  readonly inspectorContainer: HTMLElement | null
+}
+
+/** The selected frame of a paste and its partner, the request first. */
+function FrameView({ frames, selected, partner = selected, inspectorContainer }: FrameViewProps) {
+  const [left, right] = [Math.min(selected, partner), Math.max(selected, partner)]
+  const [first, second] = [useShown(frames[left]!), useShown(frames[right]!)]
+  const shown = useMemo(() => (left === right ? [first] : [first, second]), [left, right, first, second])
+  useEffect(() => {
+    const { selected: field, clear } = selectionStore.getState()
+    if (!shown.some(({ document }) => document.id === field?.document)) clear()
+  }, [shown])
+  // Undo and "Decode as" apply to the frame that was used last.
+  const onCurrent = useCallback(
+    (index: number) => pasteStore.getState().select(index === 0 ? left : right),
+    [left, right],
+  )
+  return (
+    <FramesPane
+      frames={left === right ? [frames[left]!] : [frames[left]!, frames[right]!]}
+      shown={shown}
+      current={selected === left ? 0 : 1}
+      onCurrent={onCurrent}
+      split={SPLIT}
+      onJudged={showFaults}
+      wrapInspector={(inspector) => inspectorContainer && createPortal(inspector, inspectorContainer)}
+    />
+  )
+}
+
+function useShown(frame: FoundFrame): ShownBytes {
+  const document = documentOf(frame)
+  const title = useDocument(document, ({ spec }) => specWords(spec))
+  return useMemo(() => ({ document, title }), [document, title])
+}
 
 /** More frames are worth a capture's view, with times and lanes. */
 const MAX_FRAMES_WITHOUT_TIMELINE = 4
