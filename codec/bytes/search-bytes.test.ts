@@ -16,10 +16,16 @@ it('finds bytes wherever Buffer.includes does', () => {
 it('stops at each byte that is not printable ASCII, in each position of a word', () => {
   for (const fill of [0x20, 0x7e])
     for (let byte = 0; byte < 256; byte++) {
-      const found = Array.from({ length: 10 }, (_, at) =>
-        skipPrintableAscii(new Uint8Array(10).fill(fill).with(at, byte), 1),
+      const found = Array.from({ length: 45 }, (_, at) =>
+        skipPrintableAscii(
+          new Uint8Array(48)
+            .fill(fill)
+            .with(3 + at, byte)
+            .subarray(3),
+          1,
+        ),
       )
       const isPrintable = byte >= 0x20 && byte <= 0x7e
-      expect(found).toEqual(found.map((_, at) => (isPrintable || at === 0 ? 10 : at)))
+      expect(found).toEqual(found.map((_, at) => (isPrintable || at === 0 ? 45 : at)))
     }
 })

@@ -18,14 +18,27 @@ export function createByteSearch(wanted: Uint8Array): (bytes: Uint8Array) => boo
   }
 }
 
+/** Shorter values are not worth a view. */
+const MIN_WORDWISE_BYTES = 32
+/** The values of a batch share a buffer, so its view is reused. A WeakMap of views would delay freeing the buffers. */
+let lastView: DataView = new DataView(new ArrayBuffer(0))
+
+/** Nonzero if one of the four bytes is not printable: subtracting 0x20 sets the top bit of a lower one, and adding 1 that of 0x7f. */
+const findUnprintable = (word: number): number =>
+  (word | ((word - 0x20202020) | 0) | ((word + 0x01010101) | 0)) & 0x80808080
+
 /** The offset of the first byte from `start` on that is outside 0x20 to 0x7e, or the length. */
 export function skipPrintableAscii(bytes: Uint8Array, start = 0): number {
   const { length } = bytes
   let at = start
-  for (; at + 4 <= length; at += 4) {
-    const word = bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)
-    // The top bit of a byte gets set by subtracting 0x20 if it is lower, and by adding 1 if it is 0x7f.
-    if (((word | (word - 0x20202020) | (word + 0x01010101)) & 0x80808080) !== 0) break
+  if (length - start >= MIN_WORDWISE_BYTES) {
+    const { buffer, byteOffset } = bytes
+    const view = lastView.buffer === buffer ? lastView : (lastView = new DataView(buffer))
+    for (; at + 8 <= length; at += 8) {
+      const first = view.getInt32(byteOffset + at, true)
+      const second = view.getInt32(byteOffset + at + 4, true)
+      if ((findUnprintable(first) | findUnprintable(second)) !== 0) break
+    }
   }
   while (at < length && bytes[at]! >= 0x20 && bytes[at]! < 0x7f) at++
   return at

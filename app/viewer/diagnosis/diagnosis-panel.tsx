@@ -51,6 +51,7 @@ interface FixPreviewProps {
   readonly fix: Fix
 }
 
+/** The bytes that a fix would change, old and new, with their offsets and the bytes around them. */
 function FixPreview({ layout, fix }: FixPreviewProps) {
   const { bytes } = layout
   const secretsShown = useView((view) => view.secretsShown)

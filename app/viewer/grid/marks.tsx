@@ -22,7 +22,7 @@ interface OverLabelProps extends MarkArea {
   readonly className: string
 }
 
-/** It hides the labels that it touches as a whole, so that no part of a word is left beside it. */
+/** A temporary label, such as the name of the hovered field. It hides each label that it touches completely. */
 function OverLabel({ offset, text, className, ...area }: OverLabelProps) {
   const { layout, columns, cell, gutter, rowHeight, runHeight } = area
   const row = Math.floor(offset / columns)
