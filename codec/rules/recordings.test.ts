@@ -45,7 +45,11 @@ function listFalseClaims([request, response]: Exchange): string[] {
   if (malformed && malformed.reaction.kind !== 'tolerated') claims.push(malformed.problem.code)
   if (claims.length === 0) return []
   const { apiKey, version } = layout.subject
-  const responseLayout = decodeFrame(response, { side: 'response', apiKey, version: apiKey === API.ApiVersions ? 0 : version })
+  const responseLayout = decodeFrame(response, {
+    side: 'response',
+    apiKey,
+    version: apiKey === API.ApiVersions ? 0 : version,
+  })
   const hasError = findField(responseLayout, /ErrorCode$/, (value) => value !== 0) >= 0
   return hasError ? [] : claims.map((claim) => `API ${apiKey!} v${version!}: ${claim}`)
 }
