@@ -61,21 +61,12 @@ export function changedRanges(before: Layout, after: Layout): Range[] {
   return ranges
 }
 
-/** From this length on, comparing four bytes at a time is worth making the views. */
-const MIN_WORDWISE_BYTES = 256
-
-const viewOf = ({ buffer, byteOffset, length }: Uint8Array): DataView => new DataView(buffer, byteOffset, length)
-
 /**
  * The first offset in `[start, end)` at which `a[i]` differs from `b[i + shift]`. A function of its own, so that the
  * loop uses only locals.
  */
 function firstDifference(a: Uint8Array, b: Uint8Array, start: number, end: number, shift: number): number {
   let at = start
-  if (end - start > MIN_WORDWISE_BYTES) {
-    const [wordsA, wordsB] = [viewOf(a), viewOf(b)]
-    while (at + 4 <= end && wordsA.getInt32(at) === wordsB.getInt32(at + shift)) at += 4
-  }
   while (at < end && a[at] === b[at + shift]) at++
   return at
 }
