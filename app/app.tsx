@@ -1,6 +1,6 @@
 /** The shell around every page: skip link, top bar, the page for the current URL, dialogs, and the live region. */
 import { Suspense, useEffect, useLayoutEffect } from 'react'
-import { loadWords } from '../codec/index.ts'
+import { loadDescriptions } from '../codec/index.ts'
 import { lazyPart } from './ui/lazy-part.tsx'
 import { MessageArea } from './ui/message-area.tsx'
 import { Awaited } from './ui/overlay.ts'
@@ -27,7 +27,7 @@ function preparePaste(): () => void {
     if (signal.aborted) return
     stop.abort()
     void PAGES.paste.preload?.()
-    loadWords().catch(() => undefined)
+    loadDescriptions().catch(() => undefined)
     preparePasteWorker()
   }
   const wait = (): void => void setTimeout(load, PRELOAD_DELAY_MS)

@@ -1,6 +1,6 @@
 /** Writes the HTML of pages when the site is built (scripts/site/static-pages.ts). No browser loads this module. */
 import { renderToString } from 'react-dom/server'
-import { getApi, loadWords } from '../codec/index.ts'
+import { getApi, loadDescriptions } from '../codec/index.ts'
 import { EXERCISE_PAGES } from './pages/exercises/exercises.ts'
 import { MANUAL } from './pages/manual/manual-page.tsx'
 import { API_ARTICLES } from './pages/reference/reference-page.tsx'
@@ -65,7 +65,7 @@ export async function renderStory(story: string, variant?: string): Promise<Rend
 export async function renderApi(name: string): Promise<RenderedApi> {
   const api = getApi(name)
   if (!api) throw new RangeError(`There is no API with the name ${name}`)
-  const descriptions = await loadWords()
+  const descriptions = await loadDescriptions()
   const { summary = '' } = descriptions.api(name)
   const pageDescriptions: PageDescriptions = {}
   providePageDescriptions(pageDescriptions, descriptions)

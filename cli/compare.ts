@@ -15,7 +15,7 @@ import {
   openAllCompressed,
   openValues,
   plural,
-  specWords,
+  specLabel,
   visibleJson,
   visibleText,
 } from '../codec/index.ts'
@@ -99,7 +99,7 @@ async function compare(args: Arguments, io: Io): Promise<number> {
   const lines = (): string[] => [
     ...Object.entries({ A: a, B: b }).map(
       ([name, { spec, bytes, sure }]) =>
-        `${name}: ${sure ? '' : 'likely '}${specWords(spec)}, ${plural(bytes.length, 'byte')}`,
+        `${name}: ${sure ? '' : 'likely '}${specLabel(spec)}, ${plural(bytes.length, 'byte')}`,
     ),
     ...(departure ? [formatDeparture(departure)] : []),
     ...(mistakes ?? []).map((mistake) => `Cause in ${mistake.side.toUpperCase()}: ${describeMistake(mistake)}`),
@@ -145,7 +145,7 @@ async function readInput(file: string, option: string, args: Arguments, io: Io):
 
 async function decodeLike(input: Input, other: Input): Promise<Input> {
   const spec = borrowSpec(input, other)
-  if (!spec || specWords(spec) === specWords(input.spec)) return input
+  if (!spec || specLabel(spec) === specLabel(input.spec)) return input
   // With the same schemas as the other frame.
   const open = other.layouts[0]!.subject.openValues ?? openValues
   return { ...input, spec, layouts: await openAllCompressed(open(decodeAs(input.bytes, spec), undefined)) }

@@ -26,14 +26,14 @@ export class Interrupt {
   async *follow(pipe: Readable): AsyncGenerator {
     this.#pipes.add(pipe)
     const stopListening = (): void => void process.off('SIGINT', onSignal)
-    const endSoon = (): void => void setTimeout(() => this.#end(pipe), FLUSH_MS).unref()
+    const endAfterFlush = (): void => void setTimeout(() => this.#end(pipe), FLUSH_MS).unref()
     const onSignal = (): void => {
       this.#hasHappened = true
       setTimeout(stopListening, ECHO_MS).unref()
-      endSoon()
+      endAfterFlush()
     }
     this.#hasReadPipe = true
-    if (this.#hasHappened) endSoon()
+    if (this.#hasHappened) endAfterFlush()
     else if (this.isEnabled) process.on('SIGINT', onSignal)
     try {
       yield* pipe

@@ -7,14 +7,14 @@ import {
   inRange,
   listApis,
   listMessages,
-  loadWords,
+  loadDescriptions,
   type MessageSchema,
   sampleValue,
   schemaToJson,
   toKafkaJson,
   type VersionRange,
   visibleJson,
-  type Words,
+  type Descriptions,
 } from '../codec/index.ts'
 import { choiceOption, findMessages, flagOption, sideOption, textOption, toInteger } from './arguments.ts'
 import { type Arguments, type Command, EXIT, UsageError } from './command.ts'
@@ -72,20 +72,23 @@ async function schema(args: Arguments, io: Io): Promise<number> {
   const found = findMessages(name, sideOption(args))
   const hasOneVersion = found.every(({ validVersions }) => validVersions!.lo === validVersions!.hi)
   if (sample !== undefined && text === undefined && !hasOneVersion) throw new UsageError('--sample needs a --version')
-  const words = flagOption(args, 'explain') ? await loadWords() : undefined
+  const descriptions = flagOption(args, 'explain') ? await loadDescriptions() : undefined
   for (const message of found) {
     const { lo, hi } = message.validVersions!
     const version = text === undefined ? undefined : toInteger(text, `the version of ${message.name}`, lo, hi)
     if (sample !== undefined) {
       const json = toKafkaJson(message, version ?? lo, sampleValue(message, version ?? lo, sample))
       await io.write(`${visibleJson(json, 2)}\n`)
-    } else await io.write(`${schemaText(version === undefined ? message : schemaAtVersion(message, version), words)}\n`)
+    } else
+      await io.write(
+        `${schemaText(version === undefined ? message : schemaAtVersion(message, version), descriptions)}\n`,
+      )
   }
   return EXIT.decoded
 }
 
-const schemaText = (message: MessageSchema, words: Words | undefined): string =>
-  schemaToJson(message, words && ((path) => words.field(message.name, path)))
+const schemaText = (message: MessageSchema, descriptions: Descriptions | undefined): string =>
+  schemaToJson(message, descriptions && ((path) => descriptions.field(message.name, path)))
 
 /** The schema with only the fields of the version. */
 function schemaAtVersion(message: MessageSchema, version: number): MessageSchema {

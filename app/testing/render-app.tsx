@@ -2,7 +2,7 @@
 import { act, cleanup, render, screen, waitFor, within } from '@testing-library/react'
 import { userEvent, type UserEvent } from '@testing-library/user-event'
 import { expect, onTestFinished, vi } from 'vitest'
-import { loadWords, type Side } from '../../codec/index.ts'
+import { loadDescriptions, type Side } from '../../codec/index.ts'
 import { App } from '../app.tsx'
 import { selectionStore } from '../document/selection.ts'
 import { PAGES } from '../page-table.tsx'
@@ -33,7 +33,7 @@ export async function renderApp(url: string, viewport: Viewport = { width: 1440,
   resetHistoryWrites()
   history.pushState(null, '', absoluteUrl(url))
   const { route } = beginVisits()
-  await Promise.all([PAGES[route.page].preload?.(), loadWords(), MenuContent.preload(), ContextMenu.preload()])
+  await Promise.all([PAGES[route.page].preload?.(), loadDescriptions(), MenuContent.preload(), ContextMenu.preload()])
   await act(() => Promise.resolve(render(<App />)))
   return userEvent.setup()
 }

@@ -1,5 +1,5 @@
 /** Inserts values of a frame into the sentences about it, so that a sentence cannot contradict the bytes. */
-import { hexDigits, hexEncode, type Layout, valueWords } from '../../codec/index.ts'
+import { hexDigits, hexEncode, type Layout, explainValue } from '../../codec/index.ts'
 
 /** `{body.TopicData[0].Name}`, `{body.Topics:word}`: a path, and how its value is written. */
 const PLACEHOLDER = /\{([\w.[\]]+)(?::(\w+))?\}/g
@@ -28,7 +28,7 @@ export function formatRow(layout: Layout, row: number, form?: string): string {
     case 'word':
       return numberWord(Number(layout.value(row)))
     case 'name':
-      return valueWords(layout, row)?.name ?? formatRow(layout, row)
+      return explainValue(layout, row)?.name ?? formatRow(layout, row)
     // For commands, which work on the bytes.
     case 'start':
       return String(layout.start(row))

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest'
-import { bareSpec, formatWords, specWords } from '../../codec/index.ts'
+import { bareSpec, labelOfFormat, specLabel } from '../../codec/index.ts'
 
 describe('the name of a format', () => {
   it('name API, version and side of a frame, and anything else by what it is', () => {
-    expect(specWords({ format: 'size+header+body', side: 'response', apiKey: 3, version: 12 })).toBe(
+    expect(specLabel({ format: 'size+header+body', side: 'response', apiKey: 3, version: 12 })).toBe(
       'Metadata v12 response',
     )
-    expect(specWords({ format: 'body', side: 'request', apiKey: 3, version: 13 }, 'v0 to v3, v11 to v13')).toBe(
+    expect(specLabel({ format: 'body', side: 'request', apiKey: 3, version: 13 }, 'v0 to v3, v11 to v13')).toBe(
       'Metadata v0 to v3, v11 to v13 request',
     )
-    expect(specWords({ format: 'header+body', side: 'request' })).toBe('Unknown API request')
-    expect(specWords({ format: 'recordset' })).toBe('Record set')
-    expect(formatWords('reading:OffsetCommitValue')).toBe('OffsetCommitValue')
+    expect(specLabel({ format: 'header+body', side: 'request' })).toBe('Unknown API request')
+    expect(specLabel({ format: 'recordset' })).toBe('Record set')
+    expect(labelOfFormat('reading:OffsetCommitValue')).toBe('OffsetCommitValue')
   })
 
   it('are all that is taken out of something that says more', () => {

@@ -5,11 +5,11 @@ import {
   decodeFrame,
   encodeFrame,
   hexDecode,
-  loadWords,
+  loadDescriptions,
   type Layout,
   formatValue,
   printable,
-  valueWords,
+  explainValue,
 } from '../../codec/index.ts'
 import { describeNode, schemaLocation } from './schema-location.ts'
 
@@ -32,7 +32,7 @@ it('a row is found in the schema of its own message, header or structure', () =>
 })
 
 it('a row is described by the description of its field', async () => {
-  const descriptions = await loadWords()
+  const descriptions = await loadDescriptions()
   const layout = metadata(0)
   const about = (path: string): string | undefined => describeNode(layout, layout.row(path), descriptions)
   expect(about(`${TOPIC}.Name`)).toBe(descriptions.field('MetadataResponse', ['Topics', 'Name']))
@@ -44,14 +44,14 @@ it('a row is described by the description of its field', async () => {
 it('an error code is named, with whether clients try again', () => {
   const wordsOf = (errorCode: number) => {
     const layout = metadata(errorCode)
-    return valueWords(layout, layout.row(`${TOPIC}.ErrorCode`))
+    return explainValue(layout, layout.row(`${TOPIC}.ErrorCode`))
   }
   expect(wordsOf(5)).toMatchObject({ name: 'LEADER_NOT_AVAILABLE' })
   expect(wordsOf(5)?.about).toMatch(/\. Retriable\.$/)
   expect(wordsOf(29)).toMatchObject({ name: 'TOPIC_AUTHORIZATION_FAILED' })
   expect(wordsOf(29)?.about).toMatch(/\. Not retriable\.$/)
   const layout = metadata(5)
-  expect(valueWords(layout, layout.row(`${TOPIC}.Name`))).toBeUndefined()
+  expect(explainValue(layout, layout.row(`${TOPIC}.Name`))).toBeUndefined()
 })
 
 it('a value is one line in the look of its kind', () => {

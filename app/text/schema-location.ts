@@ -6,7 +6,7 @@ import {
   type MessageSchema,
   type NodeShape,
   type ResolvedMessage,
-  type Words,
+  type Descriptions,
 } from '../../codec/index.ts'
 
 export interface SchemaLocation {
@@ -39,7 +39,7 @@ export const headerReasonAt = (layout: Layout, row: number): HeaderReason | unde
   layout.shape(row).role === 'group' && layout.path(row) === 'header' ? headerReason(layout.subject) : undefined
 
 /** The sentence that says what a row is for, or undefined where nobody has written one. */
-export function describeNode(layout: Layout, row: number, descriptions: Words): string | undefined {
+export function describeNode(layout: Layout, row: number, descriptions: Descriptions): string | undefined {
   const shape = layout.shape(row)
   const header = headerReasonAt(layout, row)
   if (header) return header.text

@@ -2,14 +2,14 @@
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
-import { loadWords, type ApiInfo, type Words } from '../../codec/index.ts'
+import { loadDescriptions, type ApiInfo, type Descriptions } from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
 
-const store = createStore<{ readonly descriptions: Words | null }>()(() => ({ descriptions: null }))
+const store = createStore<{ readonly descriptions: Descriptions | null }>()(() => ({ descriptions: null }))
 
 /** Loads the descriptions and shares them with every component. */
-async function fetchDescriptions(): Promise<Words> {
-  const descriptions = await loadWords()
+async function fetchDescriptions(): Promise<Descriptions> {
+  const descriptions = await loadDescriptions()
   if (descriptions !== store.getState().descriptions) store.setState({ descriptions })
   return descriptions
 }
@@ -17,13 +17,13 @@ async function fetchDescriptions(): Promise<Words> {
 /** The few descriptions that a prerendered page shows, by the arguments that they were looked up with. */
 export type PageDescriptions = Record<string, string | undefined>
 
-let pageDescriptions: Words | null = null
+let pageDescriptions: Descriptions | null = null
 
 /**
  * Provides them until all descriptions have loaded, so that the first render equals the HTML. The build passes
  * `source`, and `texts` then collects what the page looks up.
  */
-export function providePageDescriptions(texts: PageDescriptions | null, source?: Words): void {
+export function providePageDescriptions(texts: PageDescriptions | null, source?: Descriptions): void {
   const find = (key: string, text: string | undefined): string | undefined => (texts![key] ??= text)
   pageDescriptions = texts && {
     field: (message, path) => find([message, ...path].join('.'), source?.field(message, path)),
@@ -36,7 +36,7 @@ export function providePageDescriptions(texts: PageDescriptions | null, source?:
 export const useSummary = ({ apiKey }: ApiInfo): string | undefined => useDescriptions()?.api(apiKey).summary
 
 /** All descriptions. Until they have loaded: only those of the prerendered page, or null. */
-export function useDescriptions(): Words | null {
+export function useDescriptions(): Descriptions | null {
   useEffect(() => void loadCode(fetchDescriptions), [])
   return useStore(store, ({ descriptions }) => descriptions) ?? pageDescriptions
 }

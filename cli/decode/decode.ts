@@ -1,6 +1,13 @@
 /** `wirescope decode`: bytes in any form to a tree, JSON or annotated bytes. */
-import type { CaveatCounts, Words } from '../../codec/index.ts'
-import { fieldLines, findSecrets, guessRelease, loadWords, markdownTable, visibleJson } from '../../codec/index.ts'
+import type { CaveatCounts, Descriptions } from '../../codec/index.ts'
+import {
+  fieldLines,
+  findSecrets,
+  guessRelease,
+  loadDescriptions,
+  markdownTable,
+  visibleJson,
+} from '../../codec/index.ts'
 import { choiceOption, flagOption } from '../arguments.ts'
 import { whileOutputIsOpen } from '../closed-output.ts'
 import { COLOUR_CHOICES, painter, type Paint } from '../colours.ts'
@@ -37,7 +44,7 @@ export async function printFrames(args: Arguments, io: Io, read: () => Promise<R
   const format = choiceOption(args, 'format', ['tree', 'json', 'jsonl', 'hex', 'markdown']) ?? 'tree'
   const paint = painter(choiceOption(args, 'color', COLOUR_CHOICES) ?? 'auto', io)
   const showSecrets = flagOption(args, 'show-secrets')
-  const words = flagOption(args, 'explain') ? await loadWords() : undefined
+  const descriptions = flagOption(args, 'explain') ? await loadDescriptions() : undefined
   const { found, frames, progress } = await read()
   let worst: number | undefined
   let hide = false
@@ -57,7 +64,7 @@ export async function printFrames(args: Arguments, io: Io, read: () => Promise<R
     else
       for await (const frame of printed())
         if (format === 'jsonl') await writeAll([jsonPieces(frameJson(frame, showSecrets)), ['\n']], io)
-        else await writeAll(frameParts(frame, format, paint, showSecrets, words), io, '\n')
+        else await writeAll(frameParts(frame, format, paint, showSecrets, descriptions), io, '\n')
     noteCoverage(io, undefined, { 'text-line': found.skippedLines }, counts)
     const skipped = format.startsWith('json') ? [] : skippedText(skippedIn(found, hide), paint, found.moreSkipped)
     if (skipped.length > 0) await io.write(['', ...skipped, ''].join('\n'))
@@ -89,7 +96,7 @@ function* frameParts(
   format: 'tree' | 'hex' | 'markdown',
   paint: Paint,
   showSecrets: boolean,
-  words?: Words,
+  descriptions?: Descriptions,
 ): Iterable<Iterable<string>> {
   yield [...(frame.index === 0 ? [] : ['']), formatHeading(frame, paint)]
   if (frame.found.printed && frame.bytes.length === 0) return
@@ -98,7 +105,7 @@ function* frameParts(
       if (i > 0) yield ['', paint('bold', `Decompressed: ${layout.name(0)}, from ${layout.path(0)}`)]
       if (format === 'markdown') yield ['']
       const options = { secrets: showSecrets ? [] : findSecrets(layout, frame.spaces), showSecrets }
-      if (format === 'tree') yield treeLines(layout, paint, showSecrets, words)
+      if (format === 'tree') yield treeLines(layout, paint, showSecrets, descriptions)
       else if (format === 'hex') yield fieldLines(layout, { ...options, paint })
       else yield markdownTable(layout, options)
     }

@@ -1,10 +1,15 @@
 /** Prints a decoded frame as an indented tree. */
-import type { Layout, Words } from '../../codec/index.ts'
+import type { Layout, Descriptions } from '../../codec/index.ts'
 import { describeRow, hexDigits, lengthText, shownValue, typeText } from '../../codec/index.ts'
 import type { Paint } from '../colours.ts'
 
-/** One line for each row: name, type, value, [offset, size], and the description if `words` is given. */
-export function* treeLines(layout: Layout, paint: Paint, showSecrets: boolean, words?: Words): Iterable<string> {
+/** One line for each row: name, type, value, [offset, size], and the description if `descriptions` is given. */
+export function* treeLines(
+  layout: Layout,
+  paint: Paint,
+  showSecrets: boolean,
+  descriptions?: Descriptions,
+): Iterable<string> {
   if (layout.rowCount === 0) return
   // A frame can have millions of rows, and the time grows with the number of strings that are joined.
   const root = new Indent('', '')
@@ -12,7 +17,7 @@ export function* treeLines(layout: Layout, paint: Paint, showSecrets: boolean, w
   for (let row = 0; row < layout.rowCount; row++) {
     while (open[open.length - 1]!.end <= row) open.pop()
     const { end: last, indent } = open[open.length - 1]!
-    yield indent.label(layout, row, paint) + rowText(layout, row, paint, showSecrets, words)
+    yield indent.label(layout, row, paint) + rowText(layout, row, paint, showSecrets, descriptions)
     const end = layout.subtreeEnd(row)
     if (end > row + 1) open.push({ end, indent: indent.below(row === 0 ? '' : end < last ? '|   ' : '    ') })
   }
@@ -24,13 +29,13 @@ class Indent {
   readonly #labels = new Map<object, { readonly name: string; readonly text: string }>()
 
   constructor(
-    readonly rails: string,
+    readonly treeLines: string,
     readonly branch = '+-- ',
   ) {}
 
-  below(rail: string): Indent {
-    let indent = this.#below.get(rail)
-    if (!indent) this.#below.set(rail, (indent = new Indent(this.rails + rail)))
+  below(line: string): Indent {
+    let indent = this.#below.get(line)
+    if (!indent) this.#below.set(line, (indent = new Indent(this.treeLines + line)))
     return indent
   }
 
@@ -41,7 +46,7 @@ class Indent {
     const cached = this.#labels.get(shape)
     if (cached?.name === name) return cached.text
     const text = [
-      paint('dim', this.rails + this.branch),
+      paint('dim', this.treeLines + this.branch),
       spaced(paint(shape.region, name)),
       spaced(typeText(layout, row)),
     ].join('')
@@ -50,11 +55,18 @@ class Indent {
   }
 }
 
-function rowText(layout: Layout, row: number, paint: Paint, showSecrets: boolean, words: Words | undefined): string {
+function rowText(
+  layout: Layout,
+  row: number,
+  paint: Paint,
+  showSecrets: boolean,
+  descriptions: Descriptions | undefined,
+): string {
   const value = shownValue(layout, row, showSecrets)
   const length = lengthText(layout, row)
   const start = layout.start(row)
-  const about = words && layout.shape(row).role !== 'element' ? (describeRow(layout, row, words) ?? '') : ''
+  const about =
+    descriptions && layout.shape(row).role !== 'element' ? (describeRow(layout, row, descriptions) ?? '') : ''
   let text = value === '' ? '' : `= ${value} `
   if (length !== undefined) text += spaced(paint('dim', `(${length})`))
   text += paint('dim', `[0x${hexDigits(start)}, ${layout.end(row) - start}B]`)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { loadWords } from './words.ts'
+import { loadDescriptions } from './words.ts'
 import type { FieldSchema } from '../schema/types.ts'
 import { listMessages } from './all-messages.ts'
 import { listApis } from './apis.ts'
@@ -49,14 +49,14 @@ function pathsOf(message: string): string[][] {
 
 describe('the descriptions in the catalog', () => {
   it('describe every part of a layout that is not a schema field', async () => {
-    const words = await loadWords()
+    const words = await loadDescriptions()
     for (const key of new Set([...keys, ...Object.keys(NODES)])) isSentence(words.node(key))
     expect(words.node('no.such.part')).toBeUndefined()
     expect(words.node('constructor')).toBeUndefined()
   })
 
   it('describe every field of every message, each in one sentence', async () => {
-    const words = await loadWords()
+    const words = await loadDescriptions()
     const paths = listMessages().flatMap(({ name }) => pathsOf(name).map((path) => ({ name, path })))
     expect(paths.length).toBeGreaterThan(2000)
     for (const { name, path } of paths) {
@@ -67,7 +67,7 @@ describe('the descriptions in the catalog', () => {
   })
 
   it('call topics and partitions the object of an action only where the API acts on them', async () => {
-    const words = await loadWords()
+    const words = await loadDescriptions()
     const paths = (fields: readonly FieldSchema[], above: string[] = []): string[][] =>
       fields.flatMap(({ name, fields = [] }) => [[...above, name], ...paths(fields, [...above, name])])
     // "Topics to write to" has a preposition; "The topics to commit" would commit topics, not their offsets.
@@ -86,7 +86,7 @@ describe('the descriptions in the catalog', () => {
   })
 
   it('describe throttling in the same way everywhere: the client waits, the broker does not delay the response', async () => {
-    const words = await loadWords()
+    const words = await loadDescriptions()
     const throttled = listMessages().filter(({ name }) => getMessage(name).fields.some(isThrottle))
     expect(throttled.length).toBeGreaterThan(70)
     expect(new Set(throttled.map(({ name }) => words.field(name, ['ThrottleTimeMs'])))).toEqual(
@@ -95,14 +95,14 @@ describe('the descriptions in the catalog', () => {
   })
 
   it('say for every API, in a paragraph of short sentences, who sends it and when', async () => {
-    const words = await loadWords()
+    const words = await loadDescriptions()
     const paragraphs = listApis().map(({ apiKey }) => words.api(apiKey).about)
     for (const paragraph of paragraphs) for (const sentence of sentencesOf(paragraph ?? '')) isSentence(sentence)
     expect(new Set(paragraphs).size).toBe(paragraphs.length)
   })
 
   it('say for every API what it does', async () => {
-    const words = await loadWords()
+    const words = await loadDescriptions()
     const summaries = listApis().map(({ apiKey }) => words.api(apiKey).summary)
     summaries.forEach(isSentence)
     expect(new Set(summaries).size).toBe(summaries.length)
@@ -111,7 +111,7 @@ describe('the descriptions in the catalog', () => {
   })
 
   it('give the first release of an API and its proposal, if they are certain', async () => {
-    const words = await loadWords()
+    const words = await loadDescriptions()
     expect(words.api(0)).toMatchObject({ since: '0.8.0' })
     const certain = listApis().map(({ apiKey }) => words.api(apiKey))
     for (const { since } of certain) if (since !== undefined) expect(since).toMatch(/^\d+(\.\d+){1,2}$/)
@@ -120,7 +120,7 @@ describe('the descriptions in the catalog', () => {
   })
 
   it('describe fields by their path, also in common structs', async () => {
-    const words = await loadWords()
+    const words = await loadDescriptions()
     isSentence(words.field('RequestHeader', ['ClientId']))
     isSentence(words.field('OffsetDeleteRequest', ['Topics', 'Partitions', 'PartitionIndex']))
     isSentence(words.field('DescribeTopicPartitionsResponse', ['NextCursor', 'TopicName']))
@@ -130,7 +130,7 @@ describe('the descriptions in the catalog', () => {
   })
 
   it('are undefined for names that do not exist', async () => {
-    const words = await loadWords()
+    const words = await loadDescriptions()
     expect(words.field('FetchRequest', [])).toBeUndefined()
     expect(words.field('FetchRequest', ['Topics', 'Nothing'])).toBeUndefined()
     expect(words.field('NoSuchMessage', ['Topics'])).toBeUndefined()

@@ -5,7 +5,7 @@ import type * as Generated from './generated/words.ts'
 import { getMessage, hasMessage } from './message-schemas.ts'
 
 /** The description of an API. */
-export interface ApiWords {
+export interface ApiDescription {
   /** One line: what it does and who sends it. */
   readonly summary?: string
   readonly about?: string
@@ -16,16 +16,16 @@ export interface ApiWords {
 }
 
 /** Every description. */
-export interface Words {
+export interface Descriptions {
   /** The description of a field. `path` holds the schema's names from the message down: `['Topics', 'Name']`. */
   field(message: string, path: readonly string[]): string | undefined
   /** The description of a part of the layout that is not a schema field: `frame.size`, `batch.crc`. */
   node(key: string): string | undefined
   /** The description of an API, by its key or name. */
-  api(apiKey: number | string): ApiWords
+  api(apiKey: number | string): ApiDescription
 }
 
-class CatalogDescriptions implements Words {
+class CatalogDescriptions implements Descriptions {
   readonly #sentences: readonly string[]
   /** For each message, the numbers of its fields' sentences, in the order of its file. */
   readonly #numbers: ReadonlyMap<string, string>
@@ -60,7 +60,7 @@ class CatalogDescriptions implements Words {
     return Object.hasOwn(this.generated.NODES, key) ? this.generated.NODES[key] : undefined
   }
 
-  api(apiKey: number | string): ApiWords {
+  api(apiKey: number | string): ApiDescription {
     const api = getApi(apiKey)
     return (api && this.generated.API_WORDS[api.apiKey]) ?? {}
   }
@@ -81,12 +81,12 @@ class CatalogDescriptions implements Words {
   }
 }
 
-let words: Words | undefined
+let descriptions: Descriptions | undefined
 
 /** Loads the descriptions: 120 kB of text that decoding and editing do not need. */
-export async function loadWords(): Promise<Words> {
+export async function loadDescriptions(): Promise<Descriptions> {
   const generated = await import('./generated/words.ts')
-  return (words ??= new CatalogDescriptions(generated))
+  return (descriptions ??= new CatalogDescriptions(generated))
 }
 
 /** All fields in the order of the generator: each field is followed by its own fields. */

@@ -94,13 +94,13 @@ function formatPrior({ format }: FrameSpec, { sizeMatch }: Context): number {
   if (format === 'body') return sizePenalty - 8
   // An index fits only if all its entries ascend, which rarely happens by chance.
   if (format.endsWith('-index')) return sizePenalty + 30
-  if (OFTEN_PASTED.test(format)) return sizePenalty + 10
+  if (COMMONLY_PASTED_FORMATS.test(format)) return sizePenalty + 10
   const group = formatNamed(format.slice(format.indexOf(':') + 1))?.group
   return sizePenalty - (group === undefined || KAFKA_FORMAT_GROUPS.has(group) ? 2 : 16)
 }
 
 /** Clients log these when a rebalance fails. */
-const OFTEN_PASTED = /:ConsumerProtocol(?:Subscription|Assignment)$/
+const COMMONLY_PASTED_FORMATS = /:ConsumerProtocol(?:Subscription|Assignment)$/
 
 /** Groups of nested formats that belong to Kafka; some of the others accept nearly any bytes. */
 const KAFKA_FORMAT_GROUPS = new Set(['topics', 'groups', 'control'])

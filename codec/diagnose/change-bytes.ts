@@ -16,7 +16,7 @@ export const int16Bytes = (value: number): Uint8Array => Uint8Array.of((value >>
 /** Adds a change of the size prefix, if the format has one and it would be wrong after the other changes. */
 export function withSizeChange(bytes: Uint8Array, changes: readonly Splice[], spec: FrameSpec): readonly Splice[] {
   if (!hasSize(spec) || changes.some(({ start }) => start < 4) || bytes.length < 4) return changes
-  const grown = changes.reduce((sum, { start, end, bytes: put }) => sum + put.length - (end - start), 0)
+  const grown = changes.reduce((sum, { start, end, bytes: replacement }) => sum + replacement.length - (end - start), 0)
   const size = int32Bytes(bytes.length + grown - 4)
   const same = size.every((byte, i) => byte === bytes[i])
   return same ? changes : [{ start: 0, end: 4, bytes: size }, ...changes]

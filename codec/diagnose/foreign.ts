@@ -45,7 +45,7 @@ export function foreignProtocol(bytes: Uint8Array): Foreign | undefined {
   }
 }
 
-interface Found {
+interface DetectedProtocol {
   readonly protocol: ForeignProtocol
   readonly facts: ExplanationDetails
 }
@@ -53,7 +53,7 @@ interface Found {
 /** How version 2 of the PROXY protocol begins; version 1 is text. */
 const PROXY_V2_SIGNATURE = '0d0a0d0a000d0a515549540a'
 
-function detectByPrefix(bytes: Uint8Array, text: string): Found | undefined {
+function detectByPrefix(bytes: Uint8Array, text: string): DetectedProtocol | undefined {
   if (hexEncode(bytes.subarray(0, 12)) === PROXY_V2_SIGNATURE || text.startsWith('PROXY '))
     return { protocol: 'proxy', facts: {} }
   const line = text.split(/\r?\n/, 1)[0] ?? ''
@@ -69,7 +69,7 @@ function detectByPrefix(bytes: Uint8Array, text: string): Found | undefined {
   return whole && text.length >= MIN_TEXT_LENGTH ? { protocol: 'text', facts: { line } } : undefined
 }
 
-function detectTls(bytes: Uint8Array): Found | undefined {
+function detectTls(bytes: Uint8Array): DetectedProtocol | undefined {
   const record = TLS_RECORDS[bytes[0] ?? -1]
   if (record === undefined || bytes[1] !== 3 || bytes.length < 4 || bytes[2]! > 4) return undefined
   const length = (bytes[3]! << 8) | (bytes[4] ?? 0)
@@ -82,7 +82,7 @@ function detectTls(bytes: Uint8Array): Found | undefined {
   return { protocol: 'tls', facts: { record, version, length, message: inside ?? alert ?? '' } }
 }
 
-function detectPostgres(bytes: Uint8Array): Found | undefined {
+function detectPostgres(bytes: Uint8Array): DetectedProtocol | undefined {
   if (bytes.length < 8) return undefined
   const view = new DataView(bytes.buffer, bytes.byteOffset)
   const message = POSTGRES_CODES[view.getInt32(4)]

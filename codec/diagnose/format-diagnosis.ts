@@ -257,9 +257,9 @@ export function formatExplanation(explanation: Explanation): string {
 /** The new size, where a fix in another place changes it. */
 function sizeAfter({ code, fix }: Explanation): string {
   if (!fix || code.startsWith('size-') || fix.changes.length === 1) return ''
-  const put = fix.changes.find(({ start, end }) => start === 0 && end === 4)?.bytes
-  if (!put) return ''
-  return ` The size becomes ${new DataView(put.buffer, put.byteOffset).getInt32(0)}.`
+  const newSize = fix.changes.find(({ start, end }) => start === 0 && end === 4)?.bytes
+  if (!newSize) return ''
+  return ` The size becomes ${new DataView(newSize.buffer, newSize.byteOffset).getInt32(0)}.`
 }
 
 function sentenceContext(

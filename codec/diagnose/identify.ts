@@ -21,7 +21,7 @@ import { decodePlain } from '../frame/decode.ts'
 import { hasHeader, hasSize, headerStart, sameSpec, UNRECOGNISED_FORMAT } from '../frame/frame-spec.ts'
 import type { Recognised } from './recognise.ts'
 import { recognise, startsValidRecords } from './recognise.ts'
-import type { FramePiece } from './split-frames.ts'
+import type { SplitPiece } from './split-frames.ts'
 import { PROVEN_VALUE, readAsValue, splitValues } from './value-reading.ts'
 import { NO_SCHEMAS } from '../nested/values/types.ts'
 import { isHandshakeResponse, SASL_HANDSHAKE_V0, splitFrames } from './split-frames.ts'
@@ -62,7 +62,7 @@ export interface Identified {
 }
 
 /** A piece of a chunk, which may be a frame. */
-export interface ChunkPart extends FramePiece {
+export interface ChunkPart extends SplitPiece {
   readonly chunk: number
   readonly bytes: Uint8Array
   readonly direction: Chunk['direction']
@@ -99,7 +99,7 @@ export function splitChunks(chunks: readonly Chunk[], chosen: Chosen, schemas = 
         const location = { start, end, chunk, direction, connection: undefined }
         return { ...location, sized: false, alone: true, value: readAsValue(one, schemas), bytes: one }
       })
-    const pieces: FramePiece[] = whole
+    const pieces: SplitPiece[] = whole
       ? [{ start: 0, end: bytes.length, sized: false }]
       : splitFrames(bytes, chosen, previous, value)
     previous = bytes.subarray(pieces.at(-1)?.start)

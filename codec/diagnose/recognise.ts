@@ -35,7 +35,7 @@ export interface Recognised {
 }
 
 /** What the surrounding bytes imply. */
-export interface Surroundings {
+export interface RecognitionContext {
   /** Whether they are one of several frames, so that their size is certain. */
   readonly framed: boolean
   /** Specs of earlier frames, which are tried first. */
@@ -45,8 +45,8 @@ export interface Surroundings {
 }
 
 /** What the bytes are, without the request that they may belong to. */
-export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, around: Surroundings): Recognised {
-  const { framed, seen, value } = around
+export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, context: RecognitionContext): Recognised {
+  const { framed, seen, value } = context
   const foreign = mayBeForeign(chosen, bytes) ? foreignProtocol(bytes) : undefined
   if (foreign?.protocol === 'text' && value && value.score > 0)
     return { spec: value.spec, sure: value.score >= PROVEN_VALUE, candidates: [value] }

@@ -35,16 +35,16 @@ export function findRepairable(
   priorOf: (spec: FrameSpec) => number,
   meter: Meter,
 ): FrameSpec[] {
-  const found: { spec: FrameSpec; worth: number }[] = []
+  const found: { spec: FrameSpec; score: number }[] = []
   // Common APIs first: a conclusive fit ends the search after the other versions of its API.
   for (const spec of [...specs].sort((a, b) => priorOf(b) - priorOf(a))) {
-    if (!meter.mayTry || found.some((one) => one.worth > CONCLUSIVE_SCORE && one.spec.apiKey !== spec.apiKey)) break
+    if (!meter.mayTry || found.some((one) => one.score > CONCLUSIVE_SCORE && one.spec.apiKey !== spec.apiKey)) break
     const { walks, steps } = searchRepairs(bytes, spec, QUICK_SEARCH)
     meter.countSearch(steps)
-    if (walks[0]) found.push({ spec, worth: netScore(walks[0]) + priorOf(spec) })
+    if (walks[0]) found.push({ spec, score: netScore(walks[0]) + priorOf(spec) })
   }
   return found
-    .sort((a, b) => b.worth - a.worth)
+    .sort((a, b) => b.score - a.score)
     .slice(0, MAX_REPAIRABLE)
     .map(({ spec }) => spec)
 }

@@ -13,7 +13,7 @@ import { PROVEN_VALUE } from './value-reading.ts'
 import { type Chosen, isOfUnknownApi, requestAt, startsPartialBatch, MAX_SIZE_ERROR } from './possible-specs.ts'
 
 /** A range of bytes that is one frame, or that no size divides. */
-export interface FramePiece {
+export interface SplitPiece {
   readonly start: number
   readonly end: number
   /** Whether it begins with a correct size, or with one that would be correct if the frame were not truncated. */
@@ -34,9 +34,9 @@ export function splitFrames(
   chosen: Chosen = {},
   previousRequest?: Uint8Array,
   value?: Candidate,
-): FramePiece[] {
+): SplitPiece[] {
   if (bytes.length === 0) return []
-  const whole = (sized: boolean): FramePiece[] => [{ start: 0, end: bytes.length, sized }]
+  const whole = (sized: boolean): SplitPiece[] => [{ start: 0, end: bytes.length, sized }]
   if (hasSizeTwice(bytes)) return whole(true)
   if (chosen.apiKey === undefined && startsPartialBatch(bytes)) return whole(false)
   const pieces = followSizes(bytes)
@@ -73,8 +73,8 @@ export function splitFrames(
 }
 
 /** The complete frames, as far as each size leads to the next. */
-function followSizes(bytes: Uint8Array): FramePiece[] {
-  const pieces: FramePiece[] = []
+function followSizes(bytes: Uint8Array): SplitPiece[] {
+  const pieces: SplitPiece[] = []
   // The tokens after SaslHandshake v0 can have any length, also none.
   let mayBeShort: boolean | undefined
   let at = 0
@@ -97,7 +97,7 @@ function countNewlineAfter(bytes: Uint8Array, end: number): number {
 }
 
 /** A request without a size that is complete but for a line break after it. */
-function findUnsizedBeforeNewline(bytes: Uint8Array): FramePiece | undefined {
+function findUnsizedBeforeNewline(bytes: Uint8Array): SplitPiece | undefined {
   if (bytes.at(-1) !== 0x0a || !requestAt(bytes, 0)?.hasClientId) return undefined
   const { problems } = decodePlain(bytes, { format: 'header+body', side: 'request' })
   const [{ code, start: end } = { code: '', start: 0 }] = problems.filter(({ severity }) => isBroken(severity))
@@ -116,7 +116,7 @@ function endsAfterSize(frame: Uint8Array, chosen: Chosen, previousRequest?: Uint
 /** Whether what seems to be a size is the start of a schema id: the value reads better than the first frame would. */
 function isValue(
   bytes: Uint8Array,
-  pieces: readonly FramePiece[],
+  pieces: readonly SplitPiece[],
   previousRequest?: Uint8Array,
   value?: Candidate,
 ): boolean {
@@ -150,7 +150,7 @@ const MIN_UNSIZED_SCORE = 0
 /** Whether the first number is a small correlation id or field rather than a size: all bytes read better as one message. */
 function lacksSize(
   bytes: Uint8Array,
-  pieces: readonly FramePiece[],
+  pieces: readonly SplitPiece[],
   chosen: Chosen,
   previousRequest?: Uint8Array,
 ): boolean {
@@ -169,14 +169,14 @@ function lacksSize(
 /**
  * Whether a SASL exchange is under way: after a handshake, or after a token if more than its empty response follows.
  */
-const isLogin = (bytes: Uint8Array, pieces: readonly FramePiece[], at: number): boolean =>
+const isLogin = (bytes: Uint8Array, pieces: readonly SplitPiece[], at: number): boolean =>
   pieces.some((piece) => isHandshake(bytes, piece)) ||
   (at + 4 < bytes.length && pieces.some(({ start, end }) => SASL_FRAME.fits(bytes.subarray(start, end))))
 
 /** A longer handshake response would list hundreds of mechanisms. */
 const MAX_HANDSHAKE_BYTES = 4096
 
-function isHandshake(bytes: Uint8Array, { start, end }: FramePiece): boolean {
+function isHandshake(bytes: Uint8Array, { start, end }: SplitPiece): boolean {
   const named = requestAt(bytes.subarray(0, end), start + 4)
   if (named?.apiKey === SASL_HANDSHAKE_V0.apiKey) return named.version === SASL_HANDSHAKE_V0.version
   return end - start <= MAX_HANDSHAKE_BYTES && isHandshakeResponse(bytes.subarray(start, end))

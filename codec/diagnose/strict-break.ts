@@ -109,11 +109,11 @@ export function batchLengthOf(layout: Layout, { path, start, expected, actual }:
 
 /** The first record that is missing, or the first one beyond the count. */
 function recordMissing(layout: Layout, { path, start, expected, actual }: Problem): Break {
-  const few = typeof actual === 'number'
+  const hasTooFew = typeof actual === 'number'
   const batch = layout.row(path)
-  const index = few ? actual : expected
+  const index = hasTooFew ? actual : expected
   return {
-    offset: few && batch >= 0 ? layout.end(batch) : start,
+    offset: hasTooFew && batch >= 0 ? layout.end(batch) : start,
     path: `${path}.records[${index}]`,
     expected,
     actual,

@@ -59,8 +59,8 @@ const SIZE_AGREES_BONUS = 6
 const MAX_PER_CODE = 4
 const MAX_EXPLANATIONS = 16
 /** Explanations further behind the best score are dropped. The first three get a wider margin. */
-const MAX_BEHIND = 15
-const MAX_PAIR_BEHIND = 7
+const MAX_SCORE_GAP = 15
+const MAX_PAIR_SCORE_GAP = 7
 
 /** The explanations that fit, best first. */
 export function tryHypotheses(probe: Probe, hypotheses: readonly Hypothesis[], isFollowUp = false): Explanation[] {
@@ -84,7 +84,7 @@ export function ranked(explanations: readonly Explanation[]): Explanation[] {
   return explanations
     .toSorted((a, b) => b.score - a.score)
     .filter(({ score, also, asIs }, i) =>
-      also ? score > best - MAX_PAIR_BEHIND : asIs || score > best - MAX_BEHIND * (i < 3 ? 3 : 1),
+      also ? score > best - MAX_PAIR_SCORE_GAP : asIs || score > best - MAX_SCORE_GAP * (i < 3 ? 3 : 1),
     )
     .filter(({ code }) => {
       const count = (counts.get(code) ?? 0) + 1
@@ -169,14 +169,16 @@ function repair(probe: Probe, attempt: FixAttempt, spec: FrameSpec, isFollowUp: 
   if (attempt.code === 'batch-length' && countLeftovers(layout) > countLeftovers(probe.layout)) return undefined
   const causes = [...(attempt.also ?? []), ...size.causes]
   let { cost } = size
-  const isFrameSound = layout.problems.length > 0 && severeProblems(layout).every(({ path }) => /records/i.test(path))
+  const isBrokenOnlyInRecords =
+    layout.problems.length > 0 && severeProblems(layout).every(({ path }) => /records/i.test(path))
   const [next] =
-    isFrameSound && !isFollowUp && !attempt.also?.length
+    isBrokenOnlyInRecords && !isFollowUp && !attempt.also?.length
       ? tryHypotheses(new Probe(fixed, spec, layout, meter), BATCH_HYPOTHESES, true)
       : []
   if (next?.fix) {
     const shift = changes.reduce(
-      (sum, { start, end, bytes: put }) => (start + sum < next.at.offset ? sum + put.length - (end - start) : sum),
+      (sum, { start, end, bytes: replacement }) =>
+        start + sum < next.at.offset ? sum + replacement.length - (end - start) : sum,
       0,
     )
     const at = { ...next.at, offset: next.at.offset - shift, end: next.at.end - shift }
@@ -188,7 +190,7 @@ function repair(probe: Probe, attempt: FixAttempt, spec: FrameSpec, isFollowUp: 
   }
   // The batches confirm the length of their field, whatever is wrong inside them.
   const isConfirmed =
-    decodesCleanly(layout) || (attempt.code === 'records-length' && isFrameSound && !attempt.also?.length)
+    decodesCleanly(layout) || (attempt.code === 'records-length' && isBrokenOnlyInRecords && !attempt.also?.length)
   return isConfirmed ? { fixed, layout, fix: fixOf(bytes, fixed, changes), also: causes, cost } : undefined
 }
 

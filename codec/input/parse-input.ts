@@ -39,9 +39,9 @@ import { findApiMentions } from './prose/api-mentions.ts'
 /** An escape that gives a byte by its number, with its backslash escaped again. */
 const NESTED = /\\\\(?:x[\da-f]{2}|u00|u\{|[0-3][0-7]{2}|0)/i
 /** A quotation mark that is still open at the end. */
-const OPEN = /(?:^|\W)[bB]?["'`][^"'`]{0,400}$/
+const OPEN_QUOTE = /(?:^|\W)[bB]?["'`][^"'`]{0,400}$/
 /** What is before the marks of a literal of bytes. */
-const PREFIX = /(?:^|\W)[bB]$/
+const BYTES_PREFIX = /(?:^|\W)[bB]$/
 /** The first address of a dump. Backslashes in its rows are characters, also those that od -c shows before a number. */
 const FIRST_ROW = /(?:^|\W|\\[nt])(?:0x)?0{4,16}[:|│]?\s+(?:[\da-f]{2}|\\)/i
 const ESCAPES: Partial<Record<string, string>> = { n: '\n', t: '\t', r: '' }
@@ -56,7 +56,7 @@ function withoutNesting({ text }: SourceText): ChangedText | undefined {
   const opening = /["'`]/g
   for (let found = opening.exec(text); found; found = opening.exec(text)) {
     const at = found.index
-    const isPrefixed = PREFIX.test(text.slice(Math.max(0, at - 2), at))
+    const isPrefixed = BYTES_PREFIX.test(text.slice(Math.max(0, at - 2), at))
     if (at > 0 && isWordPart(text.charCodeAt(at - 1)) && !isPrefixed) continue
     const extent = quotedExtent(text, at)
     const inner = text.slice(extent.innerStart, extent.innerEnd)
@@ -73,7 +73,7 @@ function withoutNesting({ text }: SourceText): ChangedText | undefined {
 function unescapeString(text: string, at: number, extent: QuotedExtent, inner: string): TextChange[] {
   const { innerStart, innerEnd, end } = extent
   const before = inner.slice(0, NESTED.exec(inner)!.index)
-  const isQuoted = OPEN.test(before.replace(/\\[ntr]?/g, ' '))
+  const isQuoted = OPEN_QUOTE.test(before.replace(/\\[ntr]?/g, ' '))
   // Escapes without quotation marks of their own keep the outer ones, but not around the words beside them.
   const words = isQuoted ? 0 : before.length - (/[^\s:=]*$/.exec(before)?.[0].length ?? 0)
   const last = inner.lastIndexOf('\\\\')
@@ -98,12 +98,12 @@ function unescapeString(text: string, at: number, extent: QuotedExtent, inner: s
 /** A line number. Unlike bytes and addresses, it has no leading zeros. */
 const NUMBER = /^(0|[1-9]\d{0,8})(?:([.)])(?=\s)|[:|](?=\s)|\t)/
 /** The numbers of a table with one row are values. */
-const HAS_NUMBERS = /^[ \t]{0,20}[01](?:[:.)|]|\t.*\n\s*\S)/m
+const HAS_LINE_NUMBERS = /^[ \t]{0,20}[01](?:[:.)|]|\t.*\n\s*\S)/m
 
 /** Removes line numbers and list numbering, such as in `1) 0x00, 0x15`. Undefined if there are none. */
 function withoutLineNumbers(source: SourceText): ChangedText | undefined {
   const { text } = source
-  if (!HAS_NUMBERS.test(text)) return undefined
+  if (!HAS_LINE_NUMBERS.test(text)) return undefined
   const removed: TextChange[] = []
   let lines = 0
   let expected: number | undefined

@@ -103,7 +103,7 @@ export class Cursor {
   }
 
   /** A varint with unneeded bytes is legal, but Kafka never writes one. */
-  protected checkShortest(row: number, start: number): void {
+  protected checkMinimalVarint(row: number, start: number): void {
     const size = this.pos - start
     if (size > 1 && isOddVarint(this.bytes, start, this.pos))
       this.note('long-varint', row, start, this.pos, uvarintSize(uvarintAt(this.bytes, start)), size)

@@ -166,7 +166,7 @@ export class Decoder extends Cursor {
       this.fail('length-exceeds', plan.shape, start, this.limit - content, length, content + length)
     }
     const row = this.tape.leaf(this.base + plan.shape, start, content + Math.max(0, length))
-    if (plan.prefix === 0) this.checkShortest(row, start)
+    if (plan.prefix === 0) this.checkMinimalVarint(row, start)
     if (length <= 0) return
     this.pos = content + length
     if (plan.code === 'bytes' || plan.code === 'compactBytes') return
@@ -182,7 +182,7 @@ export class Decoder extends Cursor {
     const count = this.#length(plan, plan.lead)
     this.#checkCount(count, Math.max(1, element.minSize), plan.lead, start)
     const lead = tape.leaf(this.base + plan.lead, start, this.pos)
-    if (plan.prefix === 0) this.checkShortest(lead, start)
+    if (plan.prefix === 0) this.checkMinimalVarint(lead, start)
     if (element.size > 0) {
       const whole = Math.min(count, Math.floor((this.limit - this.pos) / element.size))
       tape.repeat(this.base + element.shape, this.pos, element.size, whole)
@@ -223,7 +223,7 @@ export class Decoder extends Cursor {
     const length = this.#length(plan, plan.lead)
     const content = this.pos
     const lead = tape.leaf(this.base + plan.lead, start, content)
-    if (plan.prefix === 0) this.checkShortest(lead, start)
+    if (plan.prefix === 0) this.checkMinimalVarint(lead, start)
     const end = Math.min(this.limit, content + Math.max(0, length))
     if (end > content) {
       if (this.readRecords) this.readRecords(tape, content, end, this.table[plan.shape]!.name, content + length > end)
@@ -271,7 +271,7 @@ export class Decoder extends Cursor {
     const count = this.uvarint(TAG_COUNT)
     this.#checkCount(count, 2, TAG_COUNT, start)
     const row = tape.leaf(this.base + TAG_COUNT, start, this.pos)
-    this.checkShortest(row, start)
+    this.checkMinimalVarint(row, start)
     let previous = -1
     const seen = count > 1 ? new Set<number>() : undefined
     for (let i = 0; i < count; i++) {
@@ -279,7 +279,7 @@ export class Decoder extends Cursor {
       const at = this.pos
       const tag = this.uvarint(TAG_NUMBER)
       const numberRow = tape.leaf(this.base + TAG_NUMBER, at, this.pos)
-      this.checkShortest(numberRow, at)
+      this.checkMinimalVarint(numberRow, at)
       if (seen?.has(tag)) this.note('duplicate-tag', numberRow, at, this.pos, 'each tag once', tag)
       else if (tag < previous)
         this.note('tags-out-of-order', numberRow, at, this.pos, `more than ${String(previous)}`, tag)
@@ -300,7 +300,7 @@ export class Decoder extends Cursor {
     const at = this.pos
     const size = this.uvarint(TAG_SIZE)
     const sizeRow = tape.leaf(this.base + TAG_SIZE, at, this.pos)
-    this.checkShortest(sizeRow, at)
+    this.checkMinimalVarint(sizeRow, at)
     const start = this.pos
     const end = start + size
     const limit = this.limit

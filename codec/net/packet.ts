@@ -11,18 +11,18 @@ interface Fragment {
   readonly isLast: boolean
   readonly data: Uint8Array
   /** Where its packet is in the input. */
-  readonly place: number
+  readonly inputOffset: number
 }
 
 interface Reassembled {
   readonly payload: Uint8Array
   /** Where the fragment that arrived first is in the input. */
-  readonly place: number
+  readonly inputOffset: number
   readonly count: number
 }
 
 interface Incomplete {
-  readonly place: number
+  readonly inputOffset: number
   /** By offset. */
   readonly fragments: Fragment[]
   length: number | undefined
@@ -40,12 +40,12 @@ class Fragments {
 
   /** Undefined while fragments are missing. */
   add(fragment: Fragment): Reassembled | undefined {
-    const { key, offset, data, place } = fragment
+    const { key, offset, data, inputOffset } = fragment
     this.unused++
     let packet = this.#incomplete.get(key)
     if (!packet || packet.fragments.length >= MAX_FRAGMENTS) {
       if (this.#incomplete.size >= MAX_INCOMPLETE) this.#incomplete.delete(this.#incomplete.keys().next().value!)
-      this.#incomplete.set(key, (packet = { place, fragments: [], length: undefined }))
+      this.#incomplete.set(key, (packet = { inputOffset, fragments: [], length: undefined }))
     }
     const { fragments } = packet
     fragments.splice(fragments.findLastIndex((other) => other.offset <= offset) + 1, 0, fragment)
@@ -60,7 +60,7 @@ class Fragments {
     const payload = new Uint8Array(length)
     for (const one of fragments)
       if (one.offset < length) payload.set(one.data.subarray(0, length - one.offset), one.offset)
-    return { payload, place: packet.place, count: fragments.length }
+    return { payload, inputOffset: packet.inputOffset, count: fragments.length }
   }
 }
 
@@ -114,7 +114,7 @@ export class PacketParser {
   /** What `segment` points into: the packet, or what its fragments were joined to. */
   bytes: Uint8Array = new Uint8Array(0)
   /** Where the packet, or the first of its fragments, is in the input. */
-  place = 0
+  inputOffset = 0
   /** How many captured packets the result stands for. */
   count = 1
   /** The offset of the outermost IP header; -1 without one. */
@@ -124,9 +124,9 @@ export class PacketParser {
   #declaredEnd = 0
   #headers = 0
 
-  parse(bytes: Uint8Array, start: number, end: number, link: number, place: number): ParseResult {
+  parse(bytes: Uint8Array, start: number, end: number, link: number, inputOffset: number): ParseResult {
     this.bytes = bytes
-    this.place = place
+    this.inputOffset = inputOffset
     this.count = 1
     this.outerIp = -1
     this.#end = end
@@ -238,13 +238,13 @@ export class PacketParser {
   }
 
   #fragment(protocol: number, at: number, id: number, offset: number, isLast: boolean): ParseResult {
-    const { bytes, segment, place } = this
+    const { bytes, segment, inputOffset } = this
     const key = [protocol, id, segment.fromHigh, segment.from, segment.toHigh, segment.to].join()
-    const whole = this.fragments.add({ key, offset, isLast, place, data: bytes.slice(at, this.#end) })
+    const whole = this.fragments.add({ key, offset, isLast, inputOffset, data: bytes.slice(at, this.#end) })
     if (!whole) return 'pending'
     const header = bytes.subarray(segment.ip, at)
     this.bytes = concat([header, whole.payload])
-    this.place = whole.place
+    this.inputOffset = whole.inputOffset
     this.count += whole.count - 1
     this.#end = this.#declaredEnd = this.bytes.length
     segment.ip = 0

@@ -4,14 +4,14 @@
  */
 import { hexDigits } from '../bytes/hex.ts'
 import { visibleText } from '../bytes/visible-text.ts'
-import type { Words } from '../catalog/words.ts'
+import type { Descriptions } from '../catalog/words.ts'
 import type { Layout } from '../layout/layout.ts'
 import { formatProblem } from '../layout/format-problem.ts'
 import { fieldPathOf } from './field-path.ts'
 import { lengthText, typeText, valueText } from './value-text.ts'
 
 /** One line for each row from `top` on, then one for each problem. `words` supplies the descriptions. */
-export function layoutToText(layout: Layout, words?: Words, top = 0): string {
+export function layoutToText(layout: Layout, words?: Descriptions, top = 0): string {
   const lines: string[] = []
   const walk = (row: number, own: string, below: string): void => {
     lines.push(own + rowText(layout, row, words))
@@ -27,7 +27,7 @@ export function layoutToText(layout: Layout, words?: Words, top = 0): string {
   return lines.join('\n')
 }
 
-function rowText(layout: Layout, row: number, words: Words | undefined): string {
+function rowText(layout: Layout, row: number, words: Descriptions | undefined): string {
   const shape = layout.shape(row)
   const value = valueText(layout, row)
   const length = lengthText(layout, row)
@@ -50,7 +50,7 @@ function rowText(layout: Layout, row: number, words: Words | undefined): string 
 /**
  * The description of a row: of its field, or of its part of the format. Undefined for a field without a description.
  */
-export function describeRow(layout: Layout, row: number, words: Words): string | undefined {
+export function describeRow(layout: Layout, row: number, words: Descriptions): string | undefined {
   const shape = layout.shape(row)
   if (shape.about !== undefined) return visibleText(shape.about.replace(/\s+/g, ' '))
   if (shape.words !== undefined) return words.node(shape.words)

@@ -16,7 +16,7 @@ const LAYOUTS: Partial<Record<Format, string>> = {
 export const isFramed = ({ format }: Pick<FrameSpec, 'format'>): boolean => format.endsWith('body')
 
 /** The name of a format. */
-export function formatWords(format: Format): string {
+export function labelOfFormat(format: Format): string {
   const known = LAYOUTS[format]
   if (known !== undefined) return known
   const name = format.slice(format.indexOf(':') + 1)
@@ -25,12 +25,12 @@ export function formatWords(format: Format): string {
 
 /** `Metadata v12`, or what else it is. `versions`: the text for several of them. */
 export function specTitle(spec: FrameSpec, versions?: string): string {
-  if (!isFramed(spec)) return formatWords(spec.format)
+  if (!isFramed(spec)) return labelOfFormat(spec.format)
   const { apiKey, version } = spec
   const name = apiKey === undefined ? 'Unknown API' : (getApi(apiKey)?.name ?? `API ${String(apiKey)}`)
   return version === undefined ? name : `${name} ${versions ?? `v${String(version)}`}`
 }
 
 /** `Metadata v12 response`, `Metadata v0 to v3 response`. */
-export const specWords = (spec: FrameSpec, versions?: string): string =>
+export const specLabel = (spec: FrameSpec, versions?: string): string =>
   isFramed(spec) ? `${specTitle(spec, versions)} ${spec.side ?? 'frame'}` : specTitle(spec)

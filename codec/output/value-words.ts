@@ -3,7 +3,7 @@ import type { Layout } from '../layout/layout.ts'
 import { meaningOf } from './meaning.ts'
 import { meaningsOf, valueMeaningOf } from './value-meaning.ts'
 
-export interface ValueWords {
+export interface ValueExplanation {
   /** `NOT_LEADER_OR_FOLLOWER`, `30 s`, `offset 12`. */
   readonly name: string
   /** Its description; empty without one. */
@@ -11,7 +11,7 @@ export interface ValueWords {
 }
 
 /** The name and description of a row's value, or undefined. */
-export function valueWords(layout: Layout, row: number): ValueWords | undefined {
+export function explainValue(layout: Layout, row: number): ValueExplanation | undefined {
   const entry = valueMeaningOf(layout, row)
   if (entry?.quiet === true) return undefined
   const name = meaningOf(layout, row) ?? entry?.name

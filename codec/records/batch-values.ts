@@ -16,7 +16,7 @@ export function batchesOf(layout: Layout, row: number): (RecordBatch | RecordVal
       if (role === 'record') return recordValue(layout, child)
       const opened =
         isBatchComplete(layout, child) &&
-        !saysCompressed(layout, child) &&
+        !isMarkedCompressed(layout, child) &&
         childRows(layout.tape, child).every((part) => !UNREAD.has(layout.shape(part).role))
       if (opened && role === 'batch') return batchValue(layout, child, recordsIn(layout, child))
       if (opened && role === 'message') return messageValue(layout, child)
@@ -28,7 +28,7 @@ export function batchesOf(layout: Layout, row: number): (RecordBatch | RecordVal
  * Whether the attributes say that it is compressed. This can also be true for a batch without records; the encoder
  * would write compressed bytes for it.
  */
-function saysCompressed(layout: Layout, row: number): boolean {
+function isMarkedCompressed(layout: Layout, row: number): boolean {
   const attributes = childRows(layout.tape, row).find((child) => layout.shape(child).name === 'attributes')
   return attributes !== undefined && (Number(layout.value(attributes)) & 7) !== 0
 }

@@ -36,7 +36,7 @@ export async function orderInputs<Input extends { readonly name: string }>(
 /** Undefined for what is not a capture. */
 async function readStartTime(input: SourceInput): Promise<number | undefined> {
   const list = new FrameList()
-  const sink: PacketSink = { hasStart: false, take: () => undefined, nameHost: () => undefined }
+  const sink: PacketSink = { hasStart: false, addPacket: () => undefined, nameHost: () => undefined }
   const iterator = input.chunks[Symbol.asyncIterator]()
   const next = async (): Promise<IteratorResult<Uint8Array>> =>
     sink.hasStart ? { done: true, value: undefined } : iterator.next()

@@ -51,6 +51,6 @@ async function readKeyLogText({ name, chunks }: SourceInput): Promise<string> {
 }
 
 function readEmbeddedKeys(input: SourceInput, keys: KeyLog, signal?: StopSignal): Promise<void> {
-  const sink: PacketSink = { hasStart: true, keys, take: () => undefined, nameHost: () => undefined }
+  const sink: PacketSink = { hasStart: true, keys, addPacket: () => undefined, nameHost: () => undefined }
   return PCAPNG.readPackets!(input, new FrameList(), { signal }, sink)
 }

@@ -16,7 +16,7 @@ export interface SourceInput {
 }
 
 /** Receives the TCP segments of a capture in order. */
-export interface SegmentTaker {
+export interface SegmentSink {
   readonly take: (bytes: Uint8Array, segment: TcpSegment, origin: Origin) => void
   /** No more segments come. */
   readonly end: (time: number) => void
@@ -45,7 +45,7 @@ export interface ReadOptions {
   /** Gets what is needed to begin in the middle of the input later. */
   readonly onHead?: (head: FileHead) => void
   /** Gets the segments of a capture, in place of the list. */
-  readonly segments?: SegmentTaker
+  readonly segments?: SegmentSink
   /** Keys and ciphers for TLS connections, as the site and the CLI supply them. */
   readonly tls?: Decryption | undefined
   /** Called for each block of secrets in a capture, of TLS or of any other protocol. */
@@ -66,14 +66,14 @@ export interface PacketSink {
   hasStart: boolean
   /** Gets the TLS secrets that are embedded in the capture. */
   readonly keys?: KeyLog
-  /** `time` is in microseconds since the start of the list, `place` is where the packet's record begins in its file. With `isPartial`, the file ends inside it. */
-  readonly take: (
+  /** `time` is in microseconds since the start of the list, `fileOffset` is where the packet's record begins in its file. With `isPartial`, the file ends inside it. */
+  readonly addPacket: (
     bytes: Uint8Array,
     start: number,
     end: number,
     link: number,
     time: number,
-    place: number,
+    fileOffset: number,
     isPartial?: boolean,
   ) => void
   /** Receives an address of this length, then a zero-terminated name. Later connections use the name. */

@@ -8,7 +8,7 @@ import {
   getMessage,
   hexEncode,
   listApis,
-  loadWords,
+  loadDescriptions,
   SIDES,
   smallestFrame,
   type ApiInfo,
@@ -131,7 +131,7 @@ describe('the pages of every API say without a script', () => {
   })
 
   it('every field of both messages, at whatever version it exists, with its type and meaning', async () => {
-    const words = await loadWords()
+    const words = await loadDescriptions()
     for (const api of listApis())
       for (const side of SIDES) {
         const name = api[side]
@@ -159,7 +159,7 @@ describe('the pages of every API say without a script', () => {
   })
 
   it('what it is for, who sends it, its errors and log messages, and the grammar of each version', async () => {
-    const words = await loadWords()
+    const words = await loadDescriptions()
     for (const api of listApis()) {
       const text = textOf(readPage(referenceOf(api)).replaceAll(/<\/?a\b[^>]*>|<!-- -->/g, ''))
       const { summary = '?', about = '?' } = words.api(api.name)

@@ -13,7 +13,7 @@ import {
   encodeFrame,
   getApi,
   isCompressed,
-  loadWords,
+  loadDescriptions,
   meaningOf,
   openCompressed,
   type Layout,
@@ -143,7 +143,7 @@ async function faults(layouts: readonly Layout[]): Promise<string[]> {
 }
 
 beforeAll(async () => {
-  await loadWords()
+  await loadDescriptions()
 })
 
 describe('the derivation of every row', () => {

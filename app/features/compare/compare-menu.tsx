@@ -1,6 +1,6 @@
 /** The "Compare with" menu of a frame, and the functions that open the compare page. */
 import { createStore, useStore } from 'zustand'
-import { changeVersion, exampleFrame, getApi, specWords, type VersionChange } from '../../../codec/index.ts'
+import { changeVersion, exampleFrame, getApi, specLabel, type VersionChange } from '../../../codec/index.ts'
 import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'
 import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
 import { say, warn } from '../../ui/messages.ts'
@@ -52,7 +52,7 @@ export function useCompareGroups(frame: DocumentSource, original: DocumentSource
   }
   const others: MenuItem[] = [
     ...(marked
-      ? [{ label: 'The marked frame', hint: specWords(marked.spec), onSelect: () => compareWith(marked) }]
+      ? [{ label: 'The marked frame', hint: specLabel(marked.spec), onSelect: () => compareWith(marked) }]
       : []),
     {
       label: 'Another frame…',

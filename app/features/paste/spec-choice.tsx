@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react'
 import {
   bareSpec,
-  formatWords,
+  labelOfFormat,
   getApi,
   headerVersionOf,
   isFramed,
@@ -46,10 +46,10 @@ export function SpecChoice({ document }: { readonly document: ByteDocument }) {
   return (
     <div className="spec" role="group" aria-label="Decode as">
       <Choice label="Decode as" value={format} onChoose={(value) => chooseLayout(value as Format)}>
-        {format === UNRECOGNISED_FORMAT && <option value={format}>{formatWords(format)}</option>}
+        {format === UNRECOGNISED_FORMAT && <option value={format}>{labelOfFormat(format)}</option>}
         {PARTS.map((part) => (
           <option key={part} value={part}>
-            {formatWords(part)}
+            {labelOfFormat(part)}
           </option>
         ))}
         {GROUPS.map(([id, title]) => (

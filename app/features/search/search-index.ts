@@ -4,14 +4,14 @@
 import {
   getMessage,
   listApis,
-  loadWords,
+  loadDescriptions,
   MEANINGS,
   SIDES,
   type ApiInfo,
   type FieldSchema,
   type MeaningValue,
   type Side,
-  type Words,
+  type Descriptions,
 } from '../../../codec/index.ts'
 import { defaultVersion } from '../../routing/route-of.ts'
 
@@ -28,7 +28,7 @@ export interface IndexedField {
 export interface SearchIndex {
   readonly fields: readonly IndexedField[]
   readonly errors: readonly (readonly [code: number, meaning: MeaningValue])[]
-  readonly descriptions: Words
+  readonly descriptions: Descriptions
 }
 
 let loading: Promise<SearchIndex> | undefined
@@ -43,7 +43,7 @@ export function loadIndex(): Promise<SearchIndex> {
 }
 
 async function makeIndex(): Promise<SearchIndex> {
-  const descriptions = await loadWords()
+  const descriptions = await loadDescriptions()
   const errors = Object.entries(MEANINGS.table('errors')?.values ?? {})
   return {
     fields: listApis()

@@ -1,7 +1,7 @@
 /** One side's input: pasted text or files, in any format that the paste box takes. */
 import { useEffect, useEffectEvent, useState, type DragEvent } from 'react'
 import { useStore } from 'zustand'
-import { borrowSpec, describeCoverage, formatInputProblem, plural, specWords } from '../../../codec/index.ts'
+import { borrowSpec, describeCoverage, formatInputProblem, plural, specLabel } from '../../../codec/index.ts'
 import { formatsOf } from '../../document/source.ts'
 import type { Conversation } from '../../features/conversation/conversation-store.ts'
 import { SpecChoice } from '../../features/paste/spec-choice.tsx'
@@ -108,7 +108,7 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
           >
             {read.frames.map(({ spec }, i) => (
               <option key={i}>
-                {i + 1}. {specWords(spec)}
+                {i + 1}. {specLabel(spec)}
               </option>
             ))}
           </select>

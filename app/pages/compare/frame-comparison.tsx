@@ -11,7 +11,7 @@ import {
   isCompressed,
   offsetBeforeRepair,
   plural,
-  specWords,
+  specLabel,
   type Layout,
   type Pair,
   type Repair,
@@ -208,7 +208,7 @@ function Heading() {
   }
   return (
     <>
-      <code className="pane-message">{specWords(state.spec)}</code>
+      <code className="pane-message">{specLabel(state.spec)}</code>
       <span className="pane-size">{plural(state.bytes.length, 'byte')}</span>
       {hi > lo && (
         <select

@@ -1,6 +1,6 @@
 /** What is beside a diagnosis: what else the bytes could be, and what a request log left out. */
 import { useState } from 'react'
-import { bareSpec, groupCandidates, specWords, type Candidate } from '../../../codec/index.ts'
+import { bareSpec, groupCandidates, specLabel, type Candidate } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { useDocument, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { Button } from '../../ui/button.tsx'
@@ -42,8 +42,8 @@ function headingOf(sure: boolean, others: readonly Candidate[]): string {
 /** What else the bytes could be, best first, with one entry for all versions of an API. */
 export function Others({ frame }: { readonly frame: FoundFrame }) {
   const { document } = useShownBytes()
-  const now = useDocument(document, ({ spec }) => specWords(spec))
-  const same = ({ spec }: Candidate): boolean => specWords(spec) === now
+  const now = useDocument(document, ({ spec }) => specLabel(spec))
+  const same = ({ spec }: Candidate): boolean => specLabel(spec) === now
   const others = frame.candidates.filter((candidate) => !same(candidate))
   const groups = groupCandidates(others)
   const [all, setAll] = useState(false)
@@ -53,9 +53,9 @@ export function Others({ frame }: { readonly frame: FoundFrame }) {
       <h4>{headingOf(frame.sure, others)}</h4>
       <ol>
         {groups.slice(0, all ? undefined : FIRST_LISTED_COUNT).map(({ best: { spec, clean }, versions }) => (
-          <li key={`${specWords(spec)} ${spec.format}`}>
+          <li key={`${specLabel(spec)} ${spec.format}`}>
             <span>
-              {specWords(spec, versions)}
+              {specLabel(spec, versions)}
               {spec.format === 'body' && ', body only'}
               {spec.format === 'header+body' && ', without its size'}
               {!clean && <small> has errors</small>}

@@ -6,7 +6,7 @@ import {
   hexEncode,
   listApis,
   listClientSettings,
-  loadWords,
+  loadDescriptions,
 } from '../../../codec/index.ts'
 import { defaultVersion } from '../../routing/route-of.ts'
 import { findOccurrences } from '../../features/search/error-occurrences.ts'
@@ -67,7 +67,7 @@ it('refuses what a type cannot hold', () => {
 })
 
 it('names each client setting in the description of its field', async () => {
-  const words = await loadWords()
+  const words = await loadDescriptions()
   for (const { config, api, path } of listClientSettings()) {
     const layout = decodeFrame(exampleFrame(getApi(api)!, 'request', defaultVersion(getApi(api)!), path), {
       side: 'request',
@@ -120,7 +120,7 @@ it.each([
 })
 
 it('links each listed KIP to its own wiki page, and others to the search', async () => {
-  const words = await loadWords()
+  const words = await loadDescriptions()
   for (const { kip } of [...KIPS, ...listApis().map(({ name }) => words.api(name))].filter(({ kip }) => kip))
     expect.soft(kipHref(`KIP-${kip!}`)).toMatch(new RegExp(`/KIP-${kip!}[%:+].|pageId=\\d+$`))
   expect(kipHref('KIP-9999')).toMatch(/queryString=KIP-9999$/)

@@ -13,7 +13,7 @@ import {
   SIDES,
   type ApiInfo,
   type Side,
-  type Words,
+  type Descriptions,
 } from '../../../codec/index.ts'
 import { Prose } from '../../features/article/prose.tsx'
 import { apiHref, lessonHref } from '../../routing/router.ts'
@@ -55,7 +55,7 @@ const HEADERS = {
   },
 }
 
-export function Headers({ descriptions }: { readonly descriptions: Words }) {
+export function Headers({ descriptions }: { readonly descriptions: Descriptions }) {
   return (
     <>
       <p>
@@ -105,7 +105,7 @@ const ATTRIBUTES = [
   ['7–15', 'Unused.'],
 ]
 
-export function RecordBatch({ descriptions }: { readonly descriptions: Words }) {
+export function RecordBatch({ descriptions }: { readonly descriptions: Descriptions }) {
   const layout = decodeFrame(exampleFrame(getApi(PRODUCE.api)!, 'request', PRODUCE.version), { side: 'request' })
   const header = [...Array(layout.rowCount).keys()].find((row) => layout.path(row).endsWith('.headers[0]'))!
   const tableOf = (parent: number) => (

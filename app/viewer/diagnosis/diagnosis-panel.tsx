@@ -16,7 +16,7 @@ import {
   type Layout,
   type Range,
   secretsIn,
-  specWords,
+  specLabel,
   type Violation,
   withoutViolations,
 } from '../../../codec/index.ts'
@@ -117,7 +117,7 @@ function ExplanationItem({ explanation, layout, shownText, onStep }: Explanation
         <b>{explanationTitle(explanation)}</b>
         {sentence !== shownText && <p>{sentence}</p>}
         <small>
-          {specWords(explanation)}
+          {specLabel(explanation)}
           {problems.length === 0 ? ', decodes to the last byte' : `, ${String(problems.length)} problems remain`}
           {!asIs && fix ? ' after the fix' : ''}
         </small>

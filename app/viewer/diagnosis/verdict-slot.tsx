@@ -1,6 +1,6 @@
 /** The verdict's fixed place in the pane's bar: one short sentence, with Details and Apply fix. */
 import { useRef } from 'react'
-import { specWords } from '../../../codec/index.ts'
+import { specLabel } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { Button } from '../../ui/button.tsx'
 import { Icon } from '../../ui/icons.tsx'
@@ -25,7 +25,7 @@ export function applyFix(
     if (fault) selectionStore.getState().select(document.id, fault.path, 'inspector')
   } else if (onStep) onStep(fix)
   else document.replace({ bytes: fix.bytes, spec: fix.spec })
-  say(isSame ? `Decoded as ${specWords(fix.spec)}.` : 'Fix applied. Undo restores the bytes.')
+  say(isSame ? `Decoded as ${specLabel(fix.spec)}.` : 'Fix applied. Undo restores the bytes.')
 }
 
 interface VerdictSlotProps {

@@ -15,7 +15,7 @@ import {
   judgeLayout,
   sameBytes,
   smallestFrame,
-  specWords,
+  specLabel,
   spliced,
   VERSION_CODES,
   type Edit,
@@ -179,7 +179,7 @@ function judgeBytes(state: JudgedState, { diagnosis, repaired, isGuess }: Eviden
   if (verdict) return verdict
   const ofValue = findValueWarning(state)
   if (ofValue) return { level: 'warning', title: TITLES[ofValue.code] ?? 'The value does not fit its schema.' }
-  return isGuess ? { ...WELL_FORMED, title: 'Well-formed.', note: `Could be ${specWords(state.spec)}.` } : WELL_FORMED
+  return isGuess ? { ...WELL_FORMED, title: 'Well-formed.', note: `Could be ${specLabel(state.spec)}.` } : WELL_FORMED
 }
 
 /** A wrong checksum needs no diagnosis: the decoder has computed the right one. */

@@ -3,7 +3,7 @@ import {
   contentStart,
   getApi,
   labelValue,
-  valueWords,
+  explainValue,
   type Layout,
   type Range,
   type Region,
@@ -65,7 +65,7 @@ function describeValue(line: Line, row: number, path: string, showsSecrets: bool
     return [text.replace(/ bytes?$/, ''), isNoted ? '(zigzag)' : '']
   }
   if (encoding !== undefined) return [text, COUNTS.has(role) || text === 'null' ? '' : '(N+1)']
-  const meaning = valueWords(layout, row)?.name ?? ''
+  const meaning = explainValue(layout, row)?.name ?? ''
   if (role === 'checksum') return [meaning.endsWith(', matches') ? 'matches' : text, '']
   const date = DATE.exec(meaning)
   if (date) return [`${date[1]!} ${date[2]!}`, '']

@@ -1,5 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { decodeFrame, encodeFrame, getMessage, loadWords, type Layout, valueWords } from '../../../codec/index.ts'
+import {
+  decodeFrame,
+  encodeFrame,
+  getMessage,
+  loadDescriptions,
+  type Layout,
+  explainValue,
+} from '../../../codec/index.ts'
 import { derivation } from './derivation.ts'
 import { fieldHistory, spanVersions } from './field-history.ts'
 import { describeNode, schemaLocation } from '../../text/schema-location.ts'
@@ -67,12 +74,12 @@ describe('where a row is', () => {
     expect(schemaLocation(sync, sync.row('body.Assignment')).schema?.name).toBe('SyncGroupResponse')
   })
   test('has a text for the meaning of its value, and for what the row is for', async () => {
-    const descriptions = await loadWords()
+    const descriptions = await loadDescriptions()
     const row = sync.row('body.ErrorCode')
-    expect(valueWords(sync, row)).toMatchObject({ name: 'REBALANCE_IN_PROGRESS' })
+    expect(explainValue(sync, row)).toMatchObject({ name: 'REBALANCE_IN_PROGRESS' })
     expect(describeNode(sync, row, descriptions)).toMatch(/\.$/)
     expect(describeNode(sync, sync.row('body.Assignment.AssignedPartitions[0].Topic'), descriptions)).toMatch(/\.$/)
-    expect(valueWords(sync, sync.row('body.ThrottleTimeMs'))).toBeUndefined()
+    expect(explainValue(sync, sync.row('body.ThrottleTimeMs'))).toBeUndefined()
   })
   test('in records comes from their format', () => {
     const formats = [

@@ -7,7 +7,7 @@ import {
   readUvarint,
   unzigzag32,
   type ValueCode,
-  valueWords,
+  explainValue,
 } from '../../../codec/index.ts'
 import { KipText } from '../../text/kip-text.tsx'
 import { useDescriptions } from '../../text/use-descriptions.ts'
@@ -86,7 +86,7 @@ interface NodeMeaningProps {
 
 interface Meaning {
   readonly description: string | undefined
-  readonly value: ReturnType<typeof valueWords>
+  readonly value: ReturnType<typeof explainValue>
 }
 
 /** Nothing until the descriptions have arrived. */
@@ -96,7 +96,7 @@ export function useMeaning(layout: Layout, row: number, masked: boolean): Meanin
   const isDerived = /\.(crc|attributes|compressed|\w*[oO]ffsetDelta)$/.test(layout.shape(row).words ?? '')
   return {
     description: descriptions === null ? undefined : describeNode(layout, row, descriptions),
-    value: descriptions === null || masked || isDerived ? undefined : valueWords(layout, row),
+    value: descriptions === null || masked || isDerived ? undefined : explainValue(layout, row),
   }
 }
 

@@ -1,5 +1,5 @@
 /** The texts of a row: the meaning of its value, if it has one, and its description. */
-import { meaningOf, valueMeaningOf, type Role, type Words } from '../../../codec/index.ts'
+import { meaningOf, valueMeaningOf, type Role, type Descriptions } from '../../../codec/index.ts'
 import { holdsApiKey } from '../editors/edit-kind.ts'
 import { whyFixed } from '../editors/why-fixed.ts'
 import { describeNode, headerReasonAt, schemaLocation } from '../../text/schema-location.ts'
@@ -15,7 +15,7 @@ export interface RowTexts {
 }
 
 /** Until the descriptions are loaded, `about` is mostly empty. */
-export function describeEntry(flat: FlatTree, entry: number, descriptions: Words | null): RowTexts {
+export function describeEntry(flat: FlatTree, entry: number, descriptions: Descriptions | null): RowTexts {
   const layout = flat.layoutOf(entry)
   const row = flat.row(entry)
   const shape = flat.shape(entry)
@@ -30,7 +30,7 @@ export function describeEntry(flat: FlatTree, entry: number, descriptions: Words
   }
 }
 
-function describeAbsent(flat: FlatTree, entry: number, descriptions: Words | null): string | undefined {
+function describeAbsent(flat: FlatTree, entry: number, descriptions: Descriptions | null): string | undefined {
   const [layout, struct, field] = [flat.layoutOf(entry), flat.row(entry), flat.absent(entry)!]
   // Any row of the struct has the names that lead to it.
   const tagCount = layout.children(struct).find((row) => layout.shape(row).role === 'tagCount')!
@@ -57,7 +57,7 @@ const FAMILIAR = new Set<Role>([
 ])
 
 /** The description of the schema's field, or of the part that the row plays. */
-function described(flat: FlatTree, entry: number, descriptions: Words | null): string | undefined {
+function described(flat: FlatTree, entry: number, descriptions: Descriptions | null): string | undefined {
   const shape = flat.shape(entry)
   if (flat.isCompact && shape.role === 'tagCount' && flat.parent(entry) < 0)
     return 'None is defined here. Each struct still ends with their count.'

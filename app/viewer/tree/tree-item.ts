@@ -1,6 +1,6 @@
 /** What a row and a table's cell have in common: their marks, their ARIA attributes and their pointer handlers. */
 import type { HTMLAttributes, MouseEvent } from 'react'
-import type { Problem, Range, Words } from '../../../codec/index.ts'
+import type { Problem, Range, Descriptions } from '../../../codec/index.ts'
 import type { RowStep, ShownBytes } from '../../document/shown-bytes.ts'
 import type { FlatTree } from './flat-tree.ts'
 import type { RowPopup, TreeCommands } from './tree-commands.ts'
@@ -16,7 +16,7 @@ export interface TreeMarks {
   /** The path that the last edit set, and the text of its old value. */
   readonly was: { readonly path: string; readonly text: string } | null
   readonly stepOf: ShownBytes['stepOf']
-  readonly descriptions: Words | null
+  readonly descriptions: Descriptions | null
 }
 
 /** The props of a line. Entries are -1 if they are in another line. */

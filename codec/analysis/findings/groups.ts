@@ -35,7 +35,8 @@ export const pollIntervalExceeded: FindingRule = ({ model }) => ({
       const latestJoins = new Map(
         group.members.flatMap((one) => (one.joined ? [[one.joined.session, one] as const] : [])),
       )
-      const saysSo = ({ departure }: GroupMember): boolean => /poll.(?:timeout|interval)/i.test(departure?.reason ?? '')
+      const blamesPollInterval = ({ departure }: GroupMember): boolean =>
+        /poll.(?:timeout|interval)/i.test(departure?.reason ?? '')
       // Other clients give no reason, but join again without a restart.
       const intervalOf = (one: GroupMember): number =>
         one.pollIntervalMs ?? latestJoins.get(one.session!)?.pollIntervalMs ?? 0
@@ -44,11 +45,13 @@ export const pollIntervalExceeded: FindingRule = ({ model }) => ({
         intervalOf(one) > 0 &&
         one.departure!.time - (one.lastJoin ?? 0) >= intervalOf(one) * 1000 &&
         (latestJoins.get(one.session!)?.joined!.frame ?? -1) > one.departure!.frame
-      const late = group.members.filter((one) => one.departure?.how === 'left' && (saysSo(one) || isLikely(one)))
+      const late = group.members.filter(
+        (one) => one.departure?.how === 'left' && (blamesPollInterval(one) || isLikely(one)),
+      )
       return groupBy(late, ({ session }) => session!.party).map((members): RuleResult => {
         const { session, client, departure } = members[0]!
         const pollIntervalMs = intervalOf(members[0]!)
-        const isCertain = saysSo(members[0]!)
+        const isCertain = blamesPollInterval(members[0]!)
         const interval = pollIntervalMs > 0 ? ` of ${formatDuration(pollIntervalMs * 1000)}` : ''
         const times = members.length > 1 ? ` ${formatTimes(members.length)}` : ''
         return {

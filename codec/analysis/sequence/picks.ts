@@ -131,7 +131,7 @@ const counted = (context: PickContext, row: number, number: number, noun: string
 ]
 
 /** `2 members`; nothing for an empty array. */
-export const count =
+export const countOf =
   (names: string, noun: string): Picker =>
   (context) => {
     const row = find(context, names)
@@ -231,7 +231,7 @@ export const partitions =
     const chosen = all.filter(({ rank }) => rank === best)
     const picked = chosen.slice(0, MAX_NUMBERS).map(({ row }) => pickAll(picks, { ...context, row }))
     const pathOf = ({ row }: NamedPartition): string => context.layout.path(childNamed(context, row, PARTITION))
-    const say = (label: LabelPart[], parts: LabelPart[]): LabelPart[] =>
+    const withLabel = (label: LabelPart[], parts: LabelPart[]): LabelPart[] =>
       join([label, parts], parts[0]?.text === 'at ' ? ' ' : ', ')
     const [first] = chosen
     const areAlike = picked.every(
@@ -239,12 +239,12 @@ export const partitions =
     )
     if (first && chosen.length > 1 && chosen.length <= MAX_NUMBERS && areAlike) {
       const numbers = chosen.map(({ index }) => index).sort((a, b) => a - b)
-      return say([text(`${shorten(first.topic)} [${numbers.join(', ')}]`, pathOf(first))], picked[0]!)
+      return withLabel([text(`${shorten(first.topic)} [${numbers.join(', ')}]`, pathOf(first))], picked[0]!)
     }
     const items = chosen
       .slice(0, MAX_ITEMS)
       .map((one, i) =>
-        say(
+        withLabel(
           one.name === context.known && chosen.length === 1 ? [] : [text(shorten(one.name), pathOf(one))],
           picked[i]!,
         ),

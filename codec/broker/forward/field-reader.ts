@@ -22,7 +22,7 @@ export interface ReadTag {
   readonly end: number
 }
 
-export interface FieldVisitor {
+export interface StreamVisitor {
   readonly field: (read: ReadField) => void
   /** Comes after the field itself, and only for fields that the schema knows. */
   readonly tagged?: (read: ReadTag) => void
@@ -36,7 +36,7 @@ const MALFORMED = new Error('These bytes are something else.')
 const MAX_VARINT_BYTES = 5
 
 export class FieldReader {
-  readonly #visitor: FieldVisitor
+  readonly #visitor: StreamVisitor
   readonly #reading: Reading
   #bytes: Uint8Array = new Uint8Array(0)
   #at = 0
@@ -50,7 +50,7 @@ export class FieldReader {
   tagsStart = -1
 
   /** Reads structs that follow each other. */
-  constructor(structs: readonly ResolvedStruct[], visitor: FieldVisitor) {
+  constructor(structs: readonly ResolvedStruct[], visitor: StreamVisitor) {
     this.#visitor = visitor
     this.#reading = this.#all(structs)
   }

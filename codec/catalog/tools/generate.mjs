@@ -86,9 +86,9 @@ const sizes = [
   ),
   write(
     'words.ts',
-    `import type { ApiWords } from '../words.ts'\n\nexport const SENTENCES = ${JSON.stringify(words.sentences)}\nexport const FIELDS = ${JSON.stringify(words.fields)}\n` +
+    `import type { ApiDescription } from '../words.ts'\n\nexport const SENTENCES = ${JSON.stringify(words.sentences)}\nexport const FIELDS = ${JSON.stringify(words.fields)}\n` +
       `export const NODES: Readonly<Record<string, string>> = ${JSON.stringify(words.nodes)}\n` +
-      `export const API_WORDS: Readonly<Record<string, ApiWords>> = ${JSON.stringify(words.apis)}\n`,
+      `export const API_WORDS: Readonly<Record<string, ApiDescription>> = ${JSON.stringify(words.apis)}\n`,
   ),
   write(
     'help.ts',

@@ -39,7 +39,7 @@ export interface MisencodedNumber extends WrittenNumber {
 export interface DialectRecords {
   readonly records: readonly RecordValue[]
   /** At least one. */
-  readonly odd: readonly MisencodedNumber[]
+  readonly misencoded: readonly MisencodedNumber[]
   /** The number of suspicious values. It decides between dialects that fit the same bytes. */
   readonly doubts: number
 }
@@ -79,14 +79,14 @@ export function readValidPrefix(bytes: Uint8Array, { start, end, count }: Record
 export function readRecordsInDialect(
   bytes: Uint8Array,
   part: RecordsPart,
-  sound: readonly ReadRecord[],
+  validPrefix: readonly ReadRecord[],
   dialect: Dialect,
   meter: Meter,
 ): DialectRecords | undefined {
   const { start, end, count, lastOffset, maxTimestampDelta } = part
   if (count <= 0 || count > end - start) return undefined
-  const found = [...sound]
-  let pos = sound.at(-1)?.end ?? start
+  const found = [...validPrefix]
+  let pos = validPrefix.at(-1)?.end ?? start
   let steps = 0
   while (found.length < count) {
     const after = found.at(-1)?.record.offsetDelta ?? -1
@@ -101,8 +101,8 @@ export function readRecordsInDialect(
     pos = best.end
   }
   meter.spend(steps)
-  const odd = found.flatMap((one) => one.odd)
-  if (found.length < count || pos !== end || odd.length === 0) return undefined
+  const misencoded = found.flatMap((one) => one.misencoded)
+  if (found.length < count || pos !== end || misencoded.length === 0) return undefined
   const records = found.map(({ record }) => record)
   const deltas = records.map(({ timestampDelta }) => Number(timestampDelta))
   const agrees = [
@@ -110,19 +110,19 @@ export function readRecordsInDialect(
     deltas.reduce((a, b) => Math.max(a, b), 0) === maxTimestampDelta,
   ]
   const doubts = found.reduce((sum, one) => sum + one.doubts, agrees.filter((one) => !one).length)
-  return { records, odd, doubts }
+  return { records, misencoded, doubts }
 }
 
 export interface ReadRecord {
   readonly record: RecordValue
   readonly end: number
-  readonly odd: readonly MisencodedNumber[]
+  readonly misencoded: readonly MisencodedNumber[]
   readonly doubts: number
 }
 
 /** Reads one record, with every number as the dialect has it. */
 class DialectReader {
-  readonly #odd: MisencodedNumber[] = []
+  readonly #misencoded: MisencodedNumber[] = []
   #doubts = 0
   #header = 0
 
@@ -137,7 +137,7 @@ class DialectReader {
   record(after: number): ReadRecord | undefined {
     try {
       const record = this.#record(after)
-      return { record, end: this.pos, odd: this.#odd, doubts: this.#doubts }
+      return { record, end: this.pos, misencoded: this.#misencoded, doubts: this.#doubts }
     } catch (error) {
       if (error !== DOES_NOT_FIT) throw error
       return undefined
@@ -159,7 +159,7 @@ class DialectReader {
 
   #note(name: RecordNumber, written: WrittenNumber, offset: number, right: number): void {
     const path = `records[${this.index}].${name.replace('headers', `headers[${this.#header}]`)}`
-    this.#odd.push({ ...written, name, path, offset, right })
+    this.#misencoded.push({ ...written, name, path, offset, right })
   }
 
   #varint(): number {

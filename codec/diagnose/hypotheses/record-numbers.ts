@@ -71,7 +71,7 @@ export function* recordNumbers(probe: Probe): Iterable<FixAttempt> {
   yield {
     spec: resolvedSpec(probe),
     changes: [...grownSets(probe, changes), ...changes],
-    ...describeMistake(first.path, best.dialect, best.found[0]!.odd),
+    ...describeMistake(first.path, best.dialect, best.found[0]!.misencoded),
   }
 }
 
@@ -80,13 +80,13 @@ function bestDialect(
   { bytes, meter }: Probe,
   batches: readonly Batch[],
 ): { readonly dialect: Dialect; readonly found: readonly DialectRecords[] } | undefined {
-  const sound = batches.map((batch) => readValidPrefix(bytes, batch))
+  const validPrefixes = batches.map((batch) => readValidPrefix(bytes, batch))
   let best: { dialect: Dialect; found: DialectRecords[]; doubts: number } | undefined
   for (const dialect of DIALECTS) {
     if (best?.doubts === 0 || !meter.mayTry) break
     const found: DialectRecords[] = []
     for (const [i, batch] of batches.entries()) {
-      const read = readRecordsInDialect(bytes, batch, sound[i]!, dialect, meter)
+      const read = readRecordsInDialect(bytes, batch, validPrefixes[i]!, dialect, meter)
       if (!read) break
       found.push(read)
     }
@@ -125,9 +125,9 @@ function rewritten(batch: Uint8Array, records: readonly RecordValue[]): Uint8Arr
 function grownSets({ layout, bytes }: Probe, batches: readonly Splice[]): readonly Splice[] {
   const sets = sitesOf(layout).filter(({ of }) => of === 'records')
   const grown = new Map<Site, number>()
-  for (const { start, end, bytes: put } of batches) {
+  for (const { start, end, bytes: replacement } of batches) {
     const lead = sets.findLast((site) => site.end <= start)
-    if (lead) grown.set(lead, (grown.get(lead) ?? 0) + put.length - (end - start))
+    if (lead) grown.set(lead, (grown.get(lead) ?? 0) + replacement.length - (end - start))
   }
   return [...grown]
     .filter(([, more]) => more !== 0)
@@ -138,9 +138,9 @@ function grownSets({ layout, bytes }: Probe, batches: readonly Splice[]): readon
 function describeMistake(
   batch: string,
   { form, numbers, plus }: Dialect,
-  odd: readonly MisencodedNumber[],
+  misencoded: readonly MisencodedNumber[],
 ): Pick<FixAttempt, 'code' | 'at' | 'facts'> {
-  const first = odd[0]!
+  const first = misencoded[0]!
   const { value, right } = first
   const at = { offset: first.offset, end: first.end, path: `${batch}.${first.path}` }
   const hex = hexEncode(uvarintBytes(zigzag32(right)), ' ')
@@ -149,6 +149,6 @@ function describeMistake(
   if (form === 'uvarint' && numbers === ALL_NUMBERS)
     return { code: 'zigzag-forgotten', at, facts: { found: value, right: value * 2 } }
   const written = form === 'uvarint' ? 'an unsigned varint' : describeLengthForm(form, first)
-  const all = [...new Set(odd.map(({ name }) => name))].join(', ')
+  const all = [...new Set(misencoded.map(({ name }) => name))].join(', ')
   return { code: 'record-number', at, facts: { number: right, written, plus, hex, all } }
 }

@@ -159,9 +159,9 @@ export function withCrc(batch: Uint8Array): Uint8Array {
 /** The int32 fields of a batch header that differ, field by field. */
 function* changedInHeader(bytes: Uint8Array, start: number, batch: Uint8Array): Iterable<Splice> {
   for (const at of [CRC_START - 4, LAST_DELTA_OFFSET, RECORD_COUNT_OFFSET]) {
-    const put = batch.slice(at, at + 4)
-    if (put.some((byte, i) => byte !== bytes[start + at + i]))
-      yield { start: start + at, end: start + at + 4, bytes: put }
+    const replacement = batch.slice(at, at + 4)
+    if (replacement.some((byte, i) => byte !== bytes[start + at + i]))
+      yield { start: start + at, end: start + at + 4, bytes: replacement }
   }
 }
 

@@ -26,7 +26,7 @@ export function valueVersion(probe: Probe): Iterable<FixAttempt> {
 function* inWholeValue(probe: Probe): Iterable<FixAttempt> {
   const { spec, layout, bytes } = probe
   const name = spec.format.slice(spec.format.indexOf(':') + 1)
-  const value: Value = { layout, row: 0, start: 0, content: bytes, name, read: layout.subject.read }
+  const value: VersionedValue = { layout, row: 0, start: 0, content: bytes, name, read: layout.subject.read }
   for (const { version, ...fitting } of fittingVersions(probe, value))
     yield { code: 'value-version', spec: { ...spec, version }, fixedSpec: spec, ...describeFix(layout, [fitting]) }
 }
@@ -54,7 +54,7 @@ function bestVersion(probe: Probe, row: number, likely?: number): Fitting | unde
   const start = opened.end(row) - content.length
   const read = (changed: Uint8Array): Layout => decodeNested(changed, format)
   if (decodesCleanly(probe.meter.count(read(content)))) return undefined
-  const value: Value = { layout: opened, row, start, content, name: format.name, read }
+  const value: VersionedValue = { layout: opened, row, start, content, name: format.name, read }
   const [same] = likely === undefined ? [] : fittingVersions(probe, value, [likely])
   if (same) return same
   return [...fittingVersions(probe, value)].sort((a, b) => plausibility(b.layout) - plausibility(a.layout))[0]
@@ -73,7 +73,7 @@ function brokenValues(opened: Layout): readonly number[] {
     : Array.from({ length: tape.length }, (_, row) => row).filter((row) => shapes.has(tape.shape(row)))
 }
 
-interface Value {
+interface VersionedValue {
   readonly layout: Layout
   /** The row with the value's rows below it. */
   readonly row: number
@@ -98,7 +98,7 @@ const WRITERS = { int16: int16Bytes, int32: int32Bytes, uvarint: uvarintBytes } 
 const isWritable = (code: string | undefined): code is keyof typeof WRITERS => code !== undefined && code in WRITERS
 
 /** Where a value has its version, and how it is written. Some structures have it in their first field. */
-function locateVersion({ layout, row, start, name }: Value): { readonly at: number; readonly code?: string } {
+function locateVersion({ layout, row, start, name }: VersionedValue): { readonly at: number; readonly code?: string } {
   const lead = layout.children(row).find((child) => layout.shape(child).words === 'value.version')
   if (lead !== undefined) return { at: layout.start(lead), code: layout.shape(lead).code }
   const first = hasMessage(name) ? getMessage(name).fields[0] : undefined
@@ -106,7 +106,7 @@ function locateVersion({ layout, row, start, name }: Value): { readonly at: numb
 }
 
 /** The versions that fit a value, the newest first. */
-function* fittingVersions({ meter }: Probe, value: Value, versions = allVersions()): Iterable<Fitting> {
+function* fittingVersions({ meter }: Probe, value: VersionedValue, versions = allVersions()): Iterable<Fitting> {
   const { content, start: from, read } = value
   const { at, code } = locateVersion(value)
   const written = isWritable(code) ? writtenAt(content, at - from, code) : undefined
@@ -120,13 +120,13 @@ function* fittingVersions({ meter }: Probe, value: Value, versions = allVersions
   }
 }
 
-let known: readonly number[] | undefined
+let cachedVersions: readonly number[] | undefined
 
 /** The versions that values can have, the newest first. */
 function allVersions(): readonly number[] {
-  if (known) return known
+  if (cachedVersions) return cachedVersions
   const newest = Math.max(...listRecordTypes().map(({ versions }) => Number(versions.split('-').at(-1))))
-  return (known = Array.from({ length: newest + 1 }, (_, i) => newest - i))
+  return (cachedVersions = Array.from({ length: newest + 1 }, (_, i) => newest - i))
 }
 
 function describeFix(

@@ -30,7 +30,7 @@ export function* wrongFrameVersion({ spec, bytes }: Probe): Iterable<FixAttempt>
 }
 
 /** UNSUPPORTED_VERSION. */
-export const UNSUPPORTED = 35
+export const UNSUPPORTED_VERSION = 35
 
 export function* otherVersion(probe: Probe): Iterable<FixAttempt> {
   if (!isFrame(probe.spec)) return
@@ -67,7 +67,7 @@ export function* otherVersion(probe: Probe): Iterable<FixAttempt> {
 }
 
 const startsWithUnsupported = (probe: Probe, body: number): boolean =>
-  body >= 0 && body + 2 <= probe.bytes.length && probe.int16(body) === UNSUPPORTED
+  body >= 0 && body + 2 <= probe.bytes.length && probe.int16(body) === UNSUPPORTED_VERSION
 
 /** The body of a refused request stops after its error code. */
 export function* onlyErrorCode(probe: Probe): Iterable<FixAttempt> {
@@ -86,7 +86,7 @@ export function* onlyErrorCode(probe: Probe): Iterable<FixAttempt> {
     spec: { ...spec, version, headerVersion: undefined },
     changes: [{ start: bytes.length, end: bytes.length, bytes: rest }],
     at: { offset: bytes.length, end: bytes.length, path: path.replace(/\.length$/, '') },
-    facts: { version, errorCode: UNSUPPORTED },
+    facts: { version, errorCode: UNSUPPORTED_VERSION },
   }
 }
 

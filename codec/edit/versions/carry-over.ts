@@ -25,7 +25,7 @@ export function carryOver(
 ): StructValue {
   const carried: Record<string, MemberValue> = {}
   for (const field of [...struct.fields, ...struct.tagged]) {
-    const [value, exampleValue] = [old[field.key], isStruct(example) ? example[field.key] : undefined]
+    const [value, exampleValue] = [old[field.key], isStructValue(example) ? example[field.key] : undefined]
     const fitted = value === undefined ? undefined : carryValue(field, value, exampleValue, dropped)
     if (fitted !== undefined) carried[field.key] = fitted
     else if (field.tag < 0) carried[field.key] = exampleValue === undefined ? field.default : exampleValue
@@ -46,7 +46,7 @@ function carryValue(
   dropped: Set<string>,
 ): Value | undefined {
   if (old === null) return nullable ? null : undefined
-  if (type.kind === 'struct') return isStruct(old) ? carryOver(type.struct, old, exampleValue, dropped) : undefined
+  if (type.kind === 'struct') return isStructValue(old) ? carryOver(type.struct, old, exampleValue, dropped) : undefined
   if (type.kind !== 'array') return fitScalar(type.kind, old)
   if (!isArrayValue(old)) return undefined
   const examples = isArrayValue(exampleValue) ? exampleValue : []
@@ -58,7 +58,7 @@ function carryValue(
 /** A three-way merge: `shown` was carried over from `full`, and then became `edited`. */
 export function mergeEdits(full: MemberValue, shown: MemberValue, edited: MemberValue): MemberValue {
   if (isSameValue(shown, edited)) return full
-  if (isStruct(full) && isStruct(shown) && isStruct(edited)) {
+  if (isStructValue(full) && isStructValue(shown) && isStructValue(edited)) {
     const keys = Object.keys({ ...full, ...edited })
     return Object.fromEntries(keys.map((key) => [key, mergeEdits(full[key], shown[key], edited[key])])) as StructValue
   }
@@ -84,7 +84,8 @@ export function isSameValue(a: MemberValue, b: MemberValue): boolean {
   if (a instanceof Uint8Array && b instanceof Uint8Array) return sameBytes(a, b)
   if (isArrayValue(a) && isArrayValue(b))
     return a.length === b.length && a.every((value, i) => isSameValue(value, b[i]))
-  if (isStruct(a) && isStruct(b)) return Object.keys({ ...a, ...b }).every((key) => isSameValue(a[key], b[key]))
+  if (isStructValue(a) && isStructValue(b))
+    return Object.keys({ ...a, ...b }).every((key) => isSameValue(a[key], b[key]))
   return Object.is(a, b)
 }
 
@@ -103,5 +104,5 @@ function fitScalar(kind: string, old: MemberValue): Value | undefined {
 
 export const isArrayValue = (value: MemberValue): value is readonly Value[] => Array.isArray(value)
 
-export const isStruct = (value: MemberValue): value is StructValue =>
+export const isStructValue = (value: MemberValue): value is StructValue =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)

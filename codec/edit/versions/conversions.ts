@@ -1,6 +1,6 @@
 /** Converts between versions of a message that express the same thing in other fields or with other values. */
 import type { StructValue, Value } from '../../schema/types.ts'
-import { isArrayValue, isSameValue, isStruct, type MemberValue } from './carry-over.ts'
+import { isArrayValue, isSameValue, isStructValue, type MemberValue } from './carry-over.ts'
 
 type StructFields = Readonly<Record<string, MemberValue>>
 
@@ -11,7 +11,7 @@ interface Conversion {
 }
 
 const elementsOf = (value: MemberValue): readonly Value[] => (isArrayValue(value) ? value : [])
-const fieldsOf = (value: MemberValue): StructFields => (isStruct(value) ? value : {})
+const fieldsOf = (value: MemberValue): StructFields => (isStructValue(value) ? value : {})
 const toStruct = (fields: StructFields): StructValue =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as StructValue
 

@@ -33,18 +33,24 @@ export function readBlocks(source: SourceText, skips: Skips, hint?: StyleHint): 
   const repeats = { left: MAX_REPEATED_BYTES }
   let reader: BlockReader | undefined
   /** The last line of words since the last block. */
-  let words = -1
+  let headingLine = -1
   for (let line = 0; line < source.lineCount; line++) {
     if (reader?.consume(line)) continue
     const found = firstRow(source, line, hint)
     if (found) {
       reader?.finish()
-      reader = new BlockReader(source, found.style, found.row, words < 0 ? '' : headingAt(source, words), repeats)
+      reader = new BlockReader(
+        source,
+        found.style,
+        found.row,
+        headingLine < 0 ? '' : headingAt(source, headingLine),
+        repeats,
+      )
       blocks.push(reader.block)
-      words = -1
+      headingLine = -1
     } else if (skipSpace(source.text, source.lineStart(line), source.lineEnd(line)) < source.lineEnd(line)) {
       between.push(line)
-      words = line
+      headingLine = line
     }
   }
   reader?.finish()
@@ -157,9 +163,9 @@ class BlockReader {
     const start = this.#source.lineStart(line)
     const end = this.#source.lineEnd(line)
     if (end - start > 300) return false
-    const words = this.#source.text.slice(start, end).trim()
+    const headingLine = this.#source.text.slice(start, end).trim()
     if (endsWithStar(this.#source, line, this.#row.words)) this.#starred = true
-    else if (isOmissionLine(words)) this.#omission = omittedLength(words)
+    else if (isOmissionLine(headingLine)) this.#omission = omittedLength(headingLine)
     else return false
     return true
   }

@@ -97,15 +97,15 @@ export function readRow(text: string, row: DumpRow, style: DumpStyle, count: num
     if (size === 0) return
     const end = row.cells[2 * i + 1]!
     // A cell with more bytes than are left of the dump was padded: in little-endian words the high byte is the padding.
-    const taken = Math.min(size, left)
+    const byteCount = Math.min(size, left)
     const start = row.cells[2 * i]!
-    for (let k = 0; k < taken; k++) {
+    for (let k = 0; k < byteCount; k++) {
       const index = style.little ? size - 1 - k : k
       const byte = byteOf(text, row, i, style, size, index)
       if (style.kind === 'hex') push(byte, end, start + 2 * index, start + 2 * index + 2)
       else push(byte, end, start, end)
     }
-    left -= taken
+    left -= byteCount
   }
 }
 

@@ -69,7 +69,7 @@ export function stripPackets(pieces: readonly DumpedPiece[], skips: Skips): Stri
   }))
   const isCapture = plain.length === 0 && views.size === 0
   const join = (skipsPreludes: boolean): Joined =>
-    new PacketJoiner(skipsPreludes, (place) => dumped[place]?.piece.sink, views).join(capture, true)
+    new PacketJoiner(skipsPreludes, (packetIndex) => dumped[packetIndex]?.piece.sink, views).join(capture, true)
   const read = join(true)
   if (!read.hasTcp) return { chunks: pieces.map(plainChunk), packets: false, ...(isCapture && { capture }) }
   // If a proxy's header is all there is, the user wants to see it.
@@ -104,7 +104,7 @@ export class PacketJoiner {
 
   constructor(
     skipsPreludes = true,
-    textOf: (place: number) => ByteSink | undefined = () => undefined,
+    textOf: (packetIndex: number) => ByteSink | undefined = () => undefined,
     views?: ReadonlyMap<number, readonly ByteSink[]>,
   ) {
     this.#tcp = new TcpReassembler({
@@ -122,13 +122,13 @@ export class PacketJoiner {
     const payloads = new Map<number, number>()
     used.clear()
     for (const { bytes, link, time } of packets) {
-      const place = this.#count++
+      const packetIndex = this.#count++
       this.#time = time
-      if (parser.parse(bytes, 0, bytes.length, link, place) !== 'tcp') continue
+      if (parser.parse(bytes, 0, bytes.length, link, packetIndex) !== 'tcp') continue
       const { segment } = parser
-      if (payloadLength(segment) > 0) payloads.set(place, segment.start)
-      if (segment.start === segment.end) used.add(place)
-      this.#tcp.take(parser.bytes, segment, { time: time ?? 0, place, mark: 0 })
+      if (payloadLength(segment) > 0) payloads.set(packetIndex, segment.start)
+      if (segment.start === segment.end) used.add(packetIndex)
+      this.#tcp.take(parser.bytes, segment, { time: time ?? 0, place: packetIndex, mark: 0 })
     }
     if (isLast) this.#tcp.end(this.#time ?? 0)
     const chunks = this.#streams.flatMap((stream) =>

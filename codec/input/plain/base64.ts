@@ -188,7 +188,7 @@ function isOneBlock(source: SourceText, start: number, end: number): boolean {
 }
 
 /** Several zero bytes. */
-const ZEROS = /^AA|AAAA|AAA.{1,20}AAA/s
+const BASE64_ZERO_BYTES = /^AA|AAAA|AAA.{1,20}AAA/s
 
 function areFramesIn(text: string, start: number, end: number): boolean {
   const outcome = decodeBase64(text, start, end)
@@ -220,7 +220,7 @@ function looksEncoded(text: string, start: number, end: number, minLength: numbe
   if (upper === 0) return false
   const isPadded = text[end - 1] === '='
   if (length < minLength || (hex === length && !isPadded)) return areFramesIn(text, start, end)
-  if (isPadded || ZEROS.test(text.slice(start, end))) return true
+  if (isPadded || BASE64_ZERO_BYTES.test(text.slice(start, end))) return true
   if (marks > 2 && marks * 8 > length) return false
   return lower > 0 && digits > 0 && (kindChanges * 5 >= length * 1.5 || length >= MAX_NAME_LENGTH)
 }

@@ -71,13 +71,13 @@ function marked(tape: Tape, rows: readonly number[]): Tape {
 const LOGINS = ['SaslAuthenticateRequest', 'SaslAuthenticateResponse']
 
 /** Says whether content is a secret. */
-type Test = (content: Uint8Array) => boolean
+type SecretTest = (content: Uint8Array) => boolean
 
 const FIELDS: ReadonlySet<string> = new Set(Object.values(SECRET_FIELDS).flat())
-const always: Test = () => true
+const always: SecretTest = () => true
 
 /** The test for the rows of a shape; undefined if they hold no secrets. `mayHold`: the message has fields for them. */
-function testFor(shape: NodeShape, mayHold: boolean): Test | undefined {
+function testFor(shape: NodeShape, mayHold: boolean): SecretTest | undefined {
   const { role, code, name, field, secret } = shape
   if (secret === true) return undefined
   if (isErrorMessage(shape))
@@ -89,11 +89,11 @@ function testFor(shape: NodeShape, mayHold: boolean): Test | undefined {
   return code === 'string' || code === 'compactString' ? hasControls : undefined
 }
 
-const hasControls: Test = (content) => !isPlainText(content)
+const hasControls: SecretTest = (content) => !isPlainText(content)
 
 /** A token of PLAIN up to the end, or one of OAUTHBEARER: for requests whose API key is broken. */
 const TOKEN = /\0\P{Cc}+\0\P{Cc}+\0?$|\p{Cc}auth=/u
 
 const MAX_TOKEN_BYTES = 65536
 
-const endsWithToken: Test = (content) => TOKEN.test(utf8Decode(content.subarray(-MAX_TOKEN_BYTES)))
+const endsWithToken: SecretTest = (content) => TOKEN.test(utf8Decode(content.subarray(-MAX_TOKEN_BYTES)))

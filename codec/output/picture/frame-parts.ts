@@ -6,7 +6,7 @@ import { contentStart } from '../../layout/read-value.ts'
 import type { Region } from '../../layout/shape.ts'
 import { plural } from '../../bytes/quantities.ts'
 import { labelValue } from '../labels.ts'
-import { valueWords } from '../value-words.ts'
+import { explainValue } from '../value-words.ts'
 
 /** A field with bytes, or several elements of a long list. */
 export interface FramePart extends Range {
@@ -132,7 +132,7 @@ function nameOf(layout: Layout, row: number): string {
 function valueOf(layout: Layout, row: number, showSecrets: boolean): string {
   const label = labelValue(layout, row, showSecrets)
   const text = label.encoding === undefined ? label.text : `${label.text} (${label.encoding})`
-  const meaning = valueWords(layout, row)?.name ?? ''
+  const meaning = explainValue(layout, row)?.name ?? ''
   const date = DATE.exec(meaning)
   // A timestamp delta holds only a difference, so a date alone would contradict its bytes.
   if (date) return label.encoding === undefined ? `${date[1]!} ${date[2]!}` : `${text}, ${date[2]!}`

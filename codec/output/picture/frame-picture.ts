@@ -5,7 +5,7 @@ import type { FrameSpec } from '../../frame/frame-spec.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { REGION_NAMES } from '../../layout/shape.ts'
 import { plural } from '../../bytes/quantities.ts'
-import { specWords } from '../spec-words.ts'
+import { specLabel } from '../spec-words.ts'
 import { addBrackets } from './brackets.ts'
 import { COLOURS, type Colours, darkColours, type Theme } from './colours.ts'
 import { drawDiagram } from './draw-diagram.ts'
@@ -167,7 +167,7 @@ export function captionFor(
   { bytes, origin }: Layout,
   part?: Range & { readonly name: string },
 ): string {
-  const whole = `${specWords(spec)}${origin ? ', decompressed' : ''}`
+  const whole = `${specLabel(spec)}${origin ? ', decompressed' : ''}`
   const size = plural(bytes.length, 'byte')
   if (part === undefined) return `${whole}, ${size}`
   return `${whole}: ${part.name === '' ? '' : `${part.name}, `}${String(part.end - part.start)} of ${size}`

@@ -19,10 +19,12 @@ export const captureSource = (format: PacketFormat): FileSource => ({
     const collector = new FrameCollector(list, frames, tls)
     const capture = new CaptureReader(list, { segments: collector })
     capture.hasStart = true
-    const place = list.place(frames[0]!)
+    const frameOffset = list.place(frames[0]!)
     // A frame can continue in the next file.
-    for (const { input, source, heads, offset } of files.slice(files.findLastIndex((file) => file.offset <= place))) {
-      const start = Math.max(0, place - offset)
+    for (const { input, source, heads, offset } of files.slice(
+      files.findLastIndex((file) => file.offset <= frameOffset),
+    )) {
+      const start = Math.max(0, frameOffset - offset)
       const before = heads.filter((one) => one.place < start)
       const head = concat(before.slice(before.findLastIndex(({ isFirst }) => isFirst)).map(({ bytes }) => bytes))
       capture.startFile(offset + start - head.length)

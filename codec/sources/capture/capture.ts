@@ -11,7 +11,7 @@ import { type TcpConnection, TcpReassembler } from '../../net/tcp.ts'
 import { KeyLog } from '../../net/tls/key-log.ts'
 import { describeEncrypted } from '../../net/tls/remarks.ts'
 import { TlsStage } from '../../net/tls/tls-stage.ts'
-import type { PacketSink, ReadOptions, SegmentTaker } from '../source.ts'
+import type { PacketSink, ReadOptions, SegmentSink } from '../source.ts'
 
 /** How far a rotated file can start before the previous one ends, in microseconds: CPUs deliver packets out of order. */
 const MAX_OVERLAP_US = 100_000
@@ -24,7 +24,7 @@ export class CaptureReader implements PacketSink {
   readonly keys: KeyLog
   readonly #list: FrameList
   readonly #options: ReadOptions
-  #tcp: SegmentTaker
+  #tcp: SegmentSink
   readonly #parser = new PacketParser()
   readonly #origin = { time: 0, place: 0, mark: 0 }
   readonly #unknownLinks = new Set<number>()
@@ -56,22 +56,22 @@ export class CaptureReader implements PacketSink {
     if (/^[\w.-]{1,255}$/.test(name)) this.#hosts.set(formatIpAddress(bytes.subarray(0, addressLength)), name)
   }
 
-  take(
+  addPacket(
     bytes: Uint8Array,
     start: number,
     end: number,
     link: number,
     time: number,
-    place: number,
+    fileOffset: number,
     isPartial = false,
   ): void {
     if (this.#isFirstOfFile) this.#joinFile(time)
     const parser = this.#parser
-    const result = parser.parse(bytes, start, end, link, this.#fileOffset + place)
+    const result = parser.parse(bytes, start, end, link, this.#fileOffset + fileOffset)
     if (result === 'tcp') {
       if (parser.segment.missing > 0 && !isPartial && !this.#options.segments) this.#list.addCaveat('truncated-packet')
       this.#origin.time = time
-      this.#origin.place = parser.place
+      this.#origin.place = parser.inputOffset
       this.#tcp.take(parser.bytes, parser.segment, this.#origin)
     } else if (result !== 'pending' && !this.#options.segments) this.#list.skip(result, parser.count)
     if (result === 'unknown-link') this.#unknownLinks.add(link)
@@ -145,7 +145,7 @@ export class DumpedCapture {
     if (packets[0]?.time !== undefined) this.list.hasTimes = true
     this.#reader ??= new CaptureReader(this.list, this.options)
     for (const { bytes, link, time = 0 } of packets)
-      this.#reader.take(bytes, 0, bytes.length, link, time, this.#count++)
+      this.#reader.addPacket(bytes, 0, bytes.length, link, time, this.#count++)
     return true
   }
 

@@ -8,7 +8,7 @@ import { distance, TcpFlow } from '../../net/tcp-flow.ts'
 import { payloadLength, REORDER_TIMEOUT_US, type TcpConnection } from '../../net/tcp.ts'
 import type { RecordIndex } from '../../net/tls/record-index.ts'
 import type { Decryption } from '../../net/tls/tls-stage.ts'
-import type { SegmentTaker } from '../source.ts'
+import type { SegmentSink } from '../source.ts'
 
 /** A range of a stream: the bytes that are there, and the gaps between them. */
 class Collected {
@@ -82,7 +82,7 @@ class WantedFrame extends Collected {
   }
 }
 
-export class FrameCollector implements SegmentTaker {
+export class FrameCollector implements SegmentSink {
   readonly #list: FrameList
   readonly #frames: readonly WantedFrame[]
   /** The frames that have started and are not complete, by the hash of their connection. */
@@ -142,10 +142,10 @@ export class FrameCollector implements SegmentTaker {
   }
 
   /** Segments before a frame's place can be of an earlier connection between the same ports. */
-  #activate(place: number): void {
+  #activate(packetOffset: number): void {
     for (; this.#started < this.#frames.length; this.#started++) {
       const frame = this.#frames[this.#started]!
-      if (this.#list.place(frame.index) > place) return
+      if (this.#list.place(frame.index) > packetOffset) return
       const key = hashConnection(frame.connection)
       this.#active.set(key, (this.#active.get(key) ?? new Set<WantedFrame>()).add(frame))
     }

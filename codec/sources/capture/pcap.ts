@@ -23,7 +23,7 @@ const FORMAT: PacketFormat = {
   accepts: (head) => pcapKind(head) !== undefined,
   async readPackets(input, list, options, capture) {
     let kind!: PcapKind
-    let isBegun = false
+    let hasFileHeader = false
     let link = 0
     let time = 0
     /** The list's start time. An earlier file may have set it. */
@@ -95,11 +95,11 @@ const FORMAT: PacketFormat = {
     await readFileRecords(
       input,
       (bytes, at, end, offset, isLast) => {
-        if (!isBegun || isFile(bytes, at, end)) {
+        if (!hasFileHeader || isFile(bytes, at, end)) {
           if (end - at < FILE_HEADER && isLast) options.onDamage?.(truncatedAt(offset, 'file header'))
           if (end - at < FILE_HEADER) return at
           kind = pcapKind(bytes.subarray(at, end))!
-          isBegun = true
+          hasFileHeader = true
           isLost = false
           last = undefined
           // The upper bits say something about checksums.
@@ -114,17 +114,17 @@ const FORMAT: PacketFormat = {
         const start = at + kind.packetHeader
         if (start > end && isLast) {
           options.onDamage?.(truncatedAt(offset, 'packet'))
-          capture.take(bytes, end, end, link, time, offset)
+          capture.addPacket(bytes, end, end, link, time, offset)
         }
         if (start > end) return isLast ? end : at
         const stop = start + uint32(bytes, at + 8)
-        const isRight = isPacket(bytes, at)
-        if (isRight && stop > end && !isLast) return at
-        if (!isRight || stop > end || !isFollowed(bytes, at, end) || hidesPackets(bytes, at, stop)) {
+        const isValid = isPacket(bytes, at)
+        if (isValid && stop > end && !isLast) return at
+        if (!isValid || stop > end || !isFollowed(bytes, at, end) || hidesPackets(bytes, at, stop)) {
           // This packet or the next one is damaged: if packets begin inside this one, its length is wrong.
           // The times of the others are compared with the first, so that one has to be right.
           const next = findPacket(bytes, at + 1, end, isLast)
-          if (!isRight || next < Math.min(stop, end) || (!first && next > stop)) {
+          if (!isValid || next < Math.min(stop, end) || (!first && next > stop)) {
             options.onDamage?.(damagedAt(offset))
             return next
           }
@@ -143,7 +143,7 @@ const FORMAT: PacketFormat = {
         excess = Math.max(0, difference)
         if (difference < 0) snapLength = stop - start
         time = (seconds - first.seconds) * 1e6 + (micros - first.micros)
-        capture.take(bytes, start, Math.min(stop, end), link, time, offset, stop > end)
+        capture.addPacket(bytes, start, Math.min(stop, end), link, time, offset, stop > end)
         return Math.min(stop, end)
       },
       options,

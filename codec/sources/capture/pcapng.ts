@@ -160,7 +160,15 @@ const FORMAT: PacketFormat = {
           const start = at + 28
           const length = uint32(bytes, at + 20)
           if (length > 0)
-            capture.take(bytes, start, Math.min(start + length, limit), one.link, time, position, found !== 'record')
+            capture.addPacket(
+              bytes,
+              start,
+              Math.min(start + length, limit),
+              one.link,
+              time,
+              position,
+              found !== 'record',
+            )
           // A packet without bytes is there for its comment, as `PcapngWriter.remark` writes it.
           else if (type === PACKET && start + 8 <= limit && uint16(bytes, start) === COMMENT_OPTION) {
             const comment = bytes.subarray(start + 4, Math.min(start + 4 + uint16(bytes, start + 2), limit))
@@ -169,7 +177,7 @@ const FORMAT: PacketFormat = {
         } else if (type === SIMPLE_PACKET && interfaces[0]) {
           const { link, snapLength } = interfaces[0]
           const length = Math.min(uint32(bytes, at + 8), snapLength || Infinity)
-          capture.take(bytes, at + 12, Math.min(at + 12 + length, limit), link, time, position, found !== 'record')
+          capture.addPacket(bytes, at + 12, Math.min(at + 12 + length, limit), link, time, position, found !== 'record')
         }
         return limit
       },

@@ -27,7 +27,7 @@ interface Side extends Endpoint {
   next: number
 }
 
-interface Open {
+interface OpenConnection {
   readonly index: number
   /** The addresses and ports of both sides. */
   readonly key: string
@@ -37,8 +37,8 @@ interface Open {
 
 export class PcapngWriter {
   /** By the index of the connection, and by addresses and ports, which a later connection can use again. */
-  readonly #open = new Map<number, Open>()
-  readonly #byKey = new Map<string, Open>()
+  readonly #open = new Map<number, OpenConnection>()
+  readonly #byKey = new Map<string, OpenConnection>()
   /** The numbers of hosts that are known only by name, by the length of their addresses and the name. */
   readonly #hosts = new Map<string, number>()
   #newNames: Uint8Array[] = []
@@ -130,7 +130,7 @@ export class PcapngWriter {
     return this.#stamp(this.#count === 0 ? Math.min(time, this.#list?.start ?? time) : time)
   }
 
-  #connect({ index, names, client = 0 }: Connection): Open {
+  #connect({ index, names, client = 0 }: Connection): OpenConnection {
     const own = [names[client], names[client === 0 ? 1 : 0]]
     const addressLength = own.map(endpointOf).find((one) => one)?.address.length
     const known = own.map((name) => endpointOf(name) ?? this.#namedEndpoint(name, addressLength))

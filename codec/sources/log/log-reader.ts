@@ -13,7 +13,7 @@ const INITIAL_CREDIT = 1 << 27
 const CREDIT_PER_BYTE = 16
 
 /** An entry with a wrong checksum or without its end. It is added when it is known whether another one begins inside it. */
-interface Doubtful {
+interface SuspectEntry {
   readonly frame: NewFrame
   /** Its available bytes, if there is a sink. */
   readonly bytes: Uint8Array | undefined
@@ -29,7 +29,7 @@ export class LogReader {
   #damage = -1
   /** Whether only zeros came since then. */
   #isBlank = false
-  #doubtful: Doubtful | undefined
+  #suspect: SuspectEntry | undefined
   #credit = INITIAL_CREDIT
 
   constructor(list: FrameList, connection: Connection, options: ReadOptions) {
@@ -38,39 +38,39 @@ export class LogReader {
     this.#options = options
   }
 
-  readonly read: FileRecordReader = (bytes, at, end, place, isLast) => {
-    const isExpected = place === this.#next
-    if (isExpected) this.#addDoubtful(place)
+  readonly read: FileRecordReader = (bytes, at, end, fileOffset, isLast) => {
+    const isExpected = fileOffset === this.#next
+    if (isExpected) this.#addSuspect(fileOffset)
     const size = entrySize(bytes, at, end)
     if (size === 0 && !isLast) return at
     const stop = at + size
     if (size > 0) {
       if (stop > end && !isLast) return at
       if (stop <= end && this.#isValid(bytes, at, stop)) {
-        this.#leaveDamage(place)
-        const frame = this.#frame(bytes, at, stop, place, size)
+        this.#leaveDamage(fileOffset)
+        const frame = this.#frame(bytes, at, stop, fileOffset, size)
         this.#add(frame, this.#options.sink && bytes.slice(at, stop))
-        this.#next = place + size
+        this.#next = fileOffset + size
         return stop
       }
       if (isExpected && mayBegin(bytes, at, end)) {
         const known = Math.min(stop, end)
-        const frame = this.#frame(bytes, at, known, place, size)
-        this.#doubtful = { frame, bytes: this.#options.sink && bytes.slice(at, known) }
-        this.#next = place + size
+        const frame = this.#frame(bytes, at, known, fileOffset, size)
+        this.#suspect = { frame, bytes: this.#options.sink && bytes.slice(at, known) }
+        this.#next = fileOffset + size
       }
     }
     if (this.#damage < 0) {
-      this.#damage = place
+      this.#damage = fileOffset
       this.#isBlank = true
     }
-    return this.#search(bytes, at, end, place, isLast)
+    return this.#search(bytes, at, end, fileOffset, isLast)
   }
 
   /** Ends the file, which has `size` bytes. */
   end(size: number): void {
-    const isTruncated = this.#next > size && this.#doubtful?.frame.place === this.#damage
-    this.#addDoubtful(size)
+    const isTruncated = this.#next > size && this.#suspect?.frame.place === this.#damage
+    this.#addSuspect(size)
     if (this.#damage < 0 || this.#isBlank) return
     this.#options.onDamage?.(
       isTruncated
@@ -87,7 +87,7 @@ export class LogReader {
   }
 
   /** The next offset at which an entry may start, or from which too few bytes are left to decide. */
-  #search(bytes: Uint8Array, at: number, end: number, place: number, isLast: boolean): number {
+  #search(bytes: Uint8Array, at: number, end: number, fileOffset: number, isLast: boolean): number {
     let from = at + 1
     if (this.#isBlank) {
       let used = at
@@ -97,35 +97,35 @@ export class LogReader {
       from = Math.max(from, used - ENTRY_HEAD + 1)
     }
     let until = Math.max(from, end - ENTRY_HEAD + 1)
-    if (this.#next > place) until = Math.min(until, at + this.#next - place)
+    if (this.#next > fileOffset) until = Math.min(until, at + this.#next - fileOffset)
     let found = from
     while (found < until && !mayBegin(bytes, found, end)) found++
     this.#credit += (found - at) * CREDIT_PER_BYTE
     return isLast && end - found < ENTRY_HEAD ? end : Math.min(found, end)
   }
 
-  /** Reports the damage before the valid entry at `place`. */
-  #leaveDamage(place: number): void {
+  /** Reports the damage before the valid entry at `fileOffset`. */
+  #leaveDamage(fileOffset: number): void {
     if (this.#damage < 0) return
-    this.#addDoubtful(place)
+    this.#addSuspect(fileOffset)
     this.#options.onDamage?.(
       this.#damage === 0 && this.#next === 0
-        ? `The file does not begin with a batch; the first one is at offset ${String(place)}.`
-        : `The file is damaged from offset ${String(this.#damage)} to ${String(place)}.`,
+        ? `The file does not begin with a batch; the first one is at offset ${String(fileOffset)}.`
+        : `The file is damaged from offset ${String(this.#damage)} to ${String(fileOffset)}.`,
     )
     this.#damage = -1
   }
 
-  /** Adds the doubtful entry, which ends at `place` at the latest. */
-  #addDoubtful(place: number): void {
-    if (!this.#doubtful) return
-    const { frame, bytes } = this.#doubtful
-    this.#doubtful = undefined
-    const size = Math.min(frame.size, place - frame.place)
+  /** Adds the doubtful entry, which ends at `fileOffset` at the latest. */
+  #addSuspect(fileOffset: number): void {
+    if (!this.#suspect) return
+    const { frame, bytes } = this.#suspect
+    this.#suspect = undefined
+    const size = Math.min(frame.size, fileOffset - frame.place)
     this.#add({ ...frame, size, isComplete: size === frame.size }, bytes?.subarray(0, size))
   }
 
-  #frame(bytes: Uint8Array, at: number, end: number, place: number, size: number): NewFrame {
+  #frame(bytes: Uint8Array, at: number, end: number, fileOffset: number, size: number): NewFrame {
     const list = this.#list
     const timestamp = timestampOf(bytes, at, end)
     if (timestamp !== undefined && list.start === 0) list.start = timestamp * 1000
@@ -138,7 +138,7 @@ export class LogReader {
       time: timestamp !== undefined ? timestamp * 1000 - list.start : last < 0 ? 0 : list.time(last),
       size,
       ...{ apiKey: -1, version: -1, correlationId: 0 },
-      place,
+      place: fileOffset,
       mark: 0,
     }
   }

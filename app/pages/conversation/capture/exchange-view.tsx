@@ -7,7 +7,7 @@ import {
   narrowFilter,
   formatDuration,
   OUTCOME_LABELS,
-  specWords,
+  specLabel,
   visibleText,
 } from '../../../../codec/index.ts'
 import { selectionStore } from '../../../document/selection.ts'
@@ -60,7 +60,7 @@ export function ExchangeView({ exchange, onBack }: ExchangeViewProps) {
     }
     return frames.map((frame): ShownBytes => ({
       document: documentOf(frame),
-      title: specWords(frame.spec),
+      title: specLabel(frame.spec),
       topicNames,
       filterBy,
     }))

@@ -12,7 +12,7 @@ import {
 } from 'react'
 import { useStore } from 'zustand'
 import { createPortal } from 'react-dom'
-import { describePrinted, specWords } from '../../../../codec/index.ts'
+import { describePrinted, specLabel } from '../../../../codec/index.ts'
 import { openFiles } from '../../../features/conversation/open-files.ts'
 import { usePageCommands } from '../../../routing/page-commands.ts'
 import { EMPTY_PASTE, pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
@@ -77,7 +77,7 @@ function FrameView({ frames, selected, partner = selected, inspectorContainer }:
 
 function useShown(frame: FoundFrame): ShownBytes {
   const document = documentOf(frame)
-  const title = useDocument(document, ({ spec }) => specWords(spec))
+  const title = useDocument(document, ({ spec }) => specLabel(spec))
   return useMemo(() => ({ document, title }), [document, title])
 }
 

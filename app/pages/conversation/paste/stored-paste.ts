@@ -1,7 +1,7 @@
 /** Preserves a paste and its edits: in memory while the user visits other pages, and in the browser's storage. */
 import { currentUrl } from '../../../routing/browser-history.ts'
 import { findBytesInUrl } from '../../../routing/bytes-in-url.ts'
-import { formatNumber, crc32c, plural, specWords, visibleText } from '../../../../codec/index.ts'
+import { formatNumber, crc32c, plural, specLabel, visibleText } from '../../../../codec/index.ts'
 import { createAutosave, type DocumentSnapshot } from '../../../document/autosave.ts'
 import { documentHasSecrets } from '../../../document/secret-content.ts'
 import { formatsOf, type DocumentSource } from '../../../document/source.ts'
@@ -122,7 +122,7 @@ function createSnapshot(one: OpenPaste): DocumentSnapshot | null | 'secret' {
     ? describeRecords(frames)
     : first.foreign
       ? foreignProtocolName(first.foreign)
-      : specWords(first.spec)
+      : specLabel(first.spec)
   return {
     href: '?paste',
     title: 'Pasted bytes',

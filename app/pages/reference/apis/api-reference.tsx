@@ -1,6 +1,6 @@
 /** The reference page of one API, and the index of all. */
 import { Fragment, type ReactNode } from 'react'
-import { apiHelp, capitalise, listClientSettings, type ApiInfo, type Words } from '../../../../codec/index.ts'
+import { apiHelp, capitalise, listClientSettings, type ApiInfo, type Descriptions } from '../../../../codec/index.ts'
 import { groupedApis } from '../../../features/apis/grouped-apis.ts'
 import { apiHref, lessonHref } from '../../../routing/router.ts'
 import { listOtherErrors } from '../../../features/search/error-occurrences.ts'
@@ -16,10 +16,10 @@ import './api-reference.css'
 
 interface ApiProps {
   readonly api: ApiInfo
-  readonly descriptions: Words
+  readonly descriptions: Descriptions
 }
 
-export function ApiIndex({ descriptions }: { readonly descriptions: Words }) {
+export function ApiIndex({ descriptions }: { readonly descriptions: Descriptions }) {
   return groupedApis().map(({ id, title, apis }) => (
     <Entry key={id} page="apis" id={id} title={title}>
       <div className="api-index">

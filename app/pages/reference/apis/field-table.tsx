@@ -6,7 +6,7 @@ import {
   type FieldSchema,
   type MessageSchema,
   type Side,
-  type Words,
+  type Descriptions,
 } from '../../../../codec/index.ts'
 import { defaultVersion } from '../../../routing/route-of.ts'
 import { exampleHref } from '../../../features/search/concepts.ts'
@@ -66,7 +66,7 @@ function listTraits(api: ApiInfo, { field, spans }: FieldRow): string[] {
 interface FieldTableProps {
   readonly api: ApiInfo
   readonly side: Side
-  readonly descriptions: Words
+  readonly descriptions: Descriptions
 }
 
 export function FieldTable({ api, side, descriptions }: FieldTableProps) {
