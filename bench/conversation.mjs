@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { writeCapture } from './write-capture.mjs'
 
 const SIZE = 500e6
-const WORDS = 'Fetch error'
+const FILTER = 'Fetch error'
 const STEPS = 30
 
 /** @typedef {import('./measure.mjs').Row} Row */
@@ -118,7 +118,7 @@ async function keystrokes(page) {
   const field = page.getByRole('searchbox', { name: 'Filter exchanges' })
   await field.click()
   const times = []
-  for (let length = 1; length <= WORDS.length; length++) {
+  for (let length = 1; length <= FILTER.length; length++) {
     const painted = page.evaluate(async () => {
       const field = /** @type {HTMLInputElement} */ (document.activeElement)
       await new Promise((resolve) => field.addEventListener('input', resolve, { once: true }))
@@ -130,7 +130,7 @@ async function keystrokes(page) {
       return performance.now() - start
     })
     await page.waitForTimeout(50)
-    await page.keyboard.type(WORDS[length - 1] ?? '')
+    await page.keyboard.type(FILTER[length - 1] ?? '')
     times.push(await painted)
     await page.waitForTimeout(300)
   }
@@ -178,8 +178,8 @@ async function longestFrame(page) {
     }
     return longest
   })
-  for (let turn = 0; turn < 100; turn++) {
-    await page.mouse.wheel(0, turn % 2 === 0 ? 400 : 1500)
+  for (let step = 0; step < 100; step++) {
+    await page.mouse.wheel(0, step % 2 === 0 ? 400 : 1500)
     await page.waitForTimeout(30)
   }
   return longest

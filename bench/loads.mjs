@@ -130,8 +130,8 @@ async function load(browser, screen, url, read, use, { bitsPerSecond, latency, s
   const context = await browser.newContext(screen)
   const page = await context.newPage()
   const session = await context.newCDPSession(page)
-  const line = { latency, downloadThroughput: bitsPerSecond / 8, uploadThroughput: -1 }
-  await session.send('Network.emulateNetworkConditions', { offline: false, ...line })
+  const network = { latency, downloadThroughput: bitsPerSecond / 8, uploadThroughput: -1 }
+  await session.send('Network.emulateNetworkConditions', { offline: false, ...network })
   await session.send('Emulation.setCPUThrottlingRate', { rate: slowdown })
   if (use) await page.addInitScript(...use)
   await page.goto(url, { waitUntil: 'commit' })

@@ -7,7 +7,7 @@
 const ROUNDS = 16
 const WARM_UP_MS = 400
 /** Short functions are called several times in each turn, so that each pays for most of its own garbage. */
-const TURN_MS = 12
+const SAMPLE_MS = 12
 
 /** @typedef {{ name: string, run: () => unknown, digest?: (result: any) => string }} Contender */
 /** Milliseconds for one call. @typedef {{ cpu: number, wall: number }} Times */
@@ -45,7 +45,7 @@ export async function measure(contenders, rounds = ROUNDS) {
     let fastest = Infinity
     for (let calls = 0; calls < 3 || cpuTime(start) < WARM_UP_MS; calls++)
       fastest = Math.min(fastest, (await measureCalls(run, 1)).cpu)
-    all.push({ name, run, count: Math.max(1, Math.round(TURN_MS / fastest)), times: /** @type {Times[]} */ ([]) })
+    all.push({ name, run, count: Math.max(1, Math.round(SAMPLE_MS / fastest)), times: /** @type {Times[]} */ ([]) })
   }
   for (let round = 0; round < rounds; round++)
     for (const { run, count, times } of all) times.push(await measureCalls(run, count))

@@ -20,21 +20,21 @@ export async function openConnection(address, clientId) {
   }
 
   /** Sends a request at a version, and gives the body of the response. */
-  async function ask(name, version, body) {
+  async function request(name, version, body) {
     const { apiKey } = getApi(name)
     const header = { correlationId: ++correlationId, clientId }
     const response = await send(encodeFrame({ side: 'request', apiKey, version, header, body }))
     return valueOf(decodeFrame(response, { side: 'response', apiKey, version })).body
   }
 
-  return { ask, send, close: () => socket.end() }
+  return { request, send, close: () => socket.end() }
 }
 
 /** Each frame begins with its size, and arrives in any number of pieces. */
 async function* framesFrom(socket) {
   let bytes = Buffer.alloc(0)
-  for await (const piece of socket) {
-    bytes = Buffer.concat([bytes, piece])
+  for await (const chunk of socket) {
+    bytes = Buffer.concat([bytes, chunk])
     while (bytes.length >= 4 && bytes.length >= 4 + bytes.readInt32BE()) {
       const end = 4 + bytes.readInt32BE()
       yield bytes.subarray(0, end)

@@ -4,7 +4,7 @@ import { getApi } from 'wirescope'
 import { openConnection } from './connection.mjs'
 
 /** The newest versions in which topics have names. Later ones use ids. */
-const NEWEST = { Metadata: 12, Produce: 9, ListOffsets: 7, Fetch: 12 }
+const MAX_VERSIONS = { Metadata: 12, Produce: 9, ListOffsets: 7, Fetch: 12 }
 
 /** A broker needs a moment to create a topic. One that must not create topics says each time that the topic does not exist. */
 const MAX_TRIES = 50
@@ -12,29 +12,29 @@ const MAX_TRIES = 50
 /** A connection to the leader of the topic's first partition, with the versions that both sides know. */
 export async function findTopic(address, clientId, topic) {
   let connection = await openConnection(address, clientId)
-  const { apiKeys } = await connection.ask('ApiVersions', 3, {
+  const { apiKeys } = await connection.request('ApiVersions', 3, {
     clientSoftwareName: 'wirescope',
     clientSoftwareVersion: '0.1.0',
   })
   const versionOf = (name) => {
     const offered = apiKeys.find(({ apiKey }) => apiKey === getApi(name).apiKey)
-    return Math.min(NEWEST[name], offered.maxVersion)
+    return Math.min(MAX_VERSIONS[name], offered.maxVersion)
   }
-  const ask = (name, body) => connection.ask(name, versionOf(name), body)
+  const request = (name, body) => connection.request(name, versionOf(name), body)
 
-  const leader = await findLeader(ask, topic)
-  const there = `${leader.host}:${leader.port}`
-  if (there !== address) {
+  const leader = await findLeader(request, topic)
+  const leaderAddress = `${leader.host}:${leader.port}`
+  if (leaderAddress !== address) {
     connection.close()
-    connection = await openConnection(there, clientId)
+    connection = await openConnection(leaderAddress, clientId)
   }
-  return { ask, close: () => connection.close() }
+  return { request, close: () => connection.close() }
 }
 
 /** The first request for a topic that is missing creates it. */
-async function findLeader(ask, topic) {
+async function findLeader(request, topic) {
   for (let tries = 1; ; tries++) {
-    const { brokers, topics } = await ask('Metadata', { topics: [{ name: topic }] })
+    const { brokers, topics } = await request('Metadata', { topics: [{ name: topic }] })
     const [{ errorCode, partitions }] = topics
     const leader = brokers.find(({ nodeId }) => nodeId === partitions[0]?.leaderId)
     if (leader) return leader

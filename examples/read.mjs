@@ -10,12 +10,12 @@ const EARLIEST = -2n
 const CONTROL = 0x20
 
 const broker = await findTopic(address, 'reader', topic)
-const offsets = await broker.ask('ListOffsets', {
+const offsets = await broker.request('ListOffsets', {
   replicaId: -1,
   topics: [{ name: topic, partitions: [{ partitionIndex: 0, timestamp: EARLIEST }] }],
 })
 const { offset } = offsets.topics[0].partitions[0]
-const { responses } = await broker.ask('Fetch', {
+const { responses } = await broker.request('Fetch', {
   maxWaitMs: 500,
   minBytes: 1,
   maxBytes: 1_000_000,

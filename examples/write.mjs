@@ -7,7 +7,7 @@ const [address = 'localhost:9092', topic = 'letters', word = 'ping'] = process.a
 const broker = await findTopic(address, 'writer', topic)
 const record = { key: null, value: new TextEncoder().encode(word) }
 const records = await encodeRecords([{ baseTimestamp: BigInt(Date.now()), records: [record] }])
-const { responses } = await broker.ask('Produce', {
+const { responses } = await broker.request('Produce', {
   acks: -1,
   timeoutMs: 30_000,
   topicData: [{ name: topic, partitionData: [{ index: 0, records }] }],

@@ -21,7 +21,7 @@ function jsonLines() {
   return new TextEncoder().encode(lines.join(''))
 }
 
-const lengthAndEnds = (bytes) => Buffer.from(bytes).toString('latin1')
+const latin1Of = (bytes) => Buffer.from(bytes).toString('latin1')
 
 export async function rows() {
   const content = jsonLines()
@@ -38,10 +38,10 @@ export async function rows() {
   const found = []
   for (const { codec, name, bytes, read, ...goals } of peers) {
     const input = new Uint8Array(bytes)
-    const own = { run: async () => (await decompress(codec, input)).bytes, digest: lengthAndEnds }
+    const own = { run: async () => (await decompress(codec, input)).bytes, digest: latin1Of }
     found.push(
       ...(await compare(`decompress 8 MB, ${codec}`, own, [
-        { name, run: () => read(input), digest: lengthAndEnds, ...goals },
+        { name, run: () => read(input), digest: latin1Of, ...goals },
       ])),
     )
   }

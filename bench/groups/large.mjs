@@ -31,7 +31,7 @@ const TASKS = [
 export async function rows() {
   const found = []
   for (const count of [100, 10_000]) {
-    const words = `batches of ${count.toLocaleString('en')}`
+    const batching = `batches of ${count.toLocaleString('en')}`
     const frames = []
     for (const size of MEGABYTES) frames.push(await fetchResponse(size * 1e6, count))
     const [large] = frames.slice(-1)
@@ -41,10 +41,10 @@ export async function rows() {
     const after = process.memoryUsage()
     if (layout.rowCount < 100) throw new Error('there are no rows')
     const memory = after.arrayBuffers - before.arrayBuffers + Math.max(0, after.heapUsed - before.heapUsed)
-    const what = `first rows of 100 MB, ${words}`
+    const what = `first rows of 100 MB, ${batching}`
     found.push({ what, value: first.cpu, clock: first.wall, unit: 'ms', goal: 10 })
     found.push({ what, value: memory / 1e6, unit: 'MB of memory', goal: 10 })
-    for (const { name, run } of TASKS) found.push(...(await growth(`${name}, ${words}`, frames, run)))
+    for (const { name, run } of TASKS) found.push(...(await growth(`${name}, ${batching}`, frames, run)))
   }
   return found
 }

@@ -71,8 +71,8 @@ export const CAPTURES = [
 ] as const
 
 function load(name: string): unknown[] {
-  const packed = readFileSync(new URL(`capture-${name}.jsonl.gz`, import.meta.url))
-  return gunzipSync(packed)
+  const compressed = readFileSync(new URL(`capture-${name}.jsonl.gz`, import.meta.url))
+  return gunzipSync(compressed)
     .toString('utf8')
     .trimEnd()
     .split('\n')

@@ -17,7 +17,7 @@ const folder = captures
 const here = fileURLToPath(new URL('.', import.meta.url))
 
 /** APIs with a structure in a bytes field, and the parts of the dissection that describe it. */
-const CARRIERS = ['JoinGroup', 'SyncGroup', 'DescribeGroups', 'SaslAuthenticate', 'PushTelemetry']
+const NESTING_APIS = ['JoinGroup', 'SyncGroup', 'DescribeGroups', 'SaslAuthenticate', 'PushTelemetry']
 
 /** @param {string} text @returns {any[]} */
 const parsed = (text) =>
@@ -81,11 +81,11 @@ function write(name, entries) {
     const key = [side, apiKey, version, rest].join(' ')
     return !seen.has(key) && seen.add(key)
   })
-  const packed = gzipSync(`${retained.map((entry) => JSON.stringify(entry)).join('\n')}\n`, { level: 9 })
+  const compressed = gzipSync(`${retained.map((entry) => JSON.stringify(entry)).join('\n')}\n`, { level: 9 })
   // Only the operating system in the header differs between machines.
-  packed[9] = 0xff
-  writeFileSync(join(here, `${name}.jsonl.gz`), packed)
-  console.log(`${name}: ${retained.length} frames, ${packed.length} bytes`)
+  compressed[9] = 0xff
+  writeFileSync(join(here, `${name}.jsonl.gz`), compressed)
+  console.log(`${name}: ${retained.length} frames, ${compressed.length} bytes`)
 }
 
 const all = readdirSync(folder)
@@ -103,7 +103,7 @@ write(
 write(
   'capture-payloads',
   sound
-    .filter(({ frame }) => CARRIERS.includes(frame.apiName))
+    .filter(({ frame }) => NESTING_APIS.includes(frame.apiName))
     .map((entry) => ({ ...headOf(entry), body: entry.dissection.body })),
 )
 write('capture-sasl-tokens', all.filter(({ frame }) => frame.apiName === 'SaslRawToken').map(headOf))

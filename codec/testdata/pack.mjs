@@ -26,11 +26,11 @@ const trimmed = (/** @type {string} */ line) => line.replace(/,"(source|about)":
 
 /** @param {string} name @param {string[]} entries */
 function write(name, entries) {
-  const packed = gzipSync(`${entries.map(trimmed).join('\n')}\n`, { level: 9 })
+  const compressed = gzipSync(`${entries.map(trimmed).join('\n')}\n`, { level: 9 })
   // Only the operating system in the header differs between machines.
-  packed[9] = 0xff
-  writeFileSync(join(here, `${name}.jsonl.gz`), packed)
-  console.log(`${name}: ${entries.length} lines, ${packed.length} bytes`)
+  compressed[9] = 0xff
+  writeFileSync(join(here, `${name}.jsonl.gz`), compressed)
+  console.log(`${name}: ${entries.length} lines, ${compressed.length} bytes`)
 }
 
 const OWN_FILE = ['record-batches', 'unknown-tagged-fields']

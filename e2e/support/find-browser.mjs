@@ -5,12 +5,12 @@ import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { chromium } from '@playwright/test'
 
-const CURES =
+const NO_BROWSER_MESSAGE =
   'No Chromium found for the browser tests: run `npx playwright install chromium`, or install one' +
   ' (`apt-get install chromium`), or set E2E_CHROMIUM to the path of one.'
 
 /**
- * @typedef {object} Surroundings what the search looks at; tests put their own in its place
+ * @typedef {object} Environment what the search looks at; tests put their own in its place
  * @property {Readonly<Record<string, string | undefined>>} env
  * @property {(path: string) => boolean} exists
  * @property {string} playwrightPath where Playwright's own full browser would lie
@@ -19,16 +19,16 @@ const CURES =
 
 /**
  * The browser to launch, or one line that says how to get one. Without `executablePath`, Playwright launches its own.
- * @param {Partial<Surroundings>} [surroundings]
+ * @param {Partial<Environment>} [overrides]
  * @returns {{ executablePath?: string } | { problem: string }}
  */
-export function findBrowser(surroundings) {
+export function findBrowser(overrides) {
   const { env, exists, playwrightPath, platform } = {
     env: process.env,
     exists: existsSync,
     playwrightPath: chromium.executablePath(),
     platform: process.platform,
-    ...surroundings,
+    ...overrides,
   }
   const named = env['E2E_CHROMIUM']
   if (named !== undefined && named !== '') {
@@ -40,7 +40,7 @@ export function findBrowser(surroundings) {
   if (exists(shellFolder(playwrightPath))) return {}
   if (exists(playwrightPath)) return { executablePath: playwrightPath }
   const executablePath = systemBrowsers(env, platform).find(exists)
-  return executablePath === undefined ? { problem: CURES } : { executablePath }
+  return executablePath === undefined ? { problem: NO_BROWSER_MESSAGE } : { executablePath }
 }
 
 const PLAYWRIGHT_INSTALL = 'npx playwright install --only-shell chromium'
@@ -108,7 +108,7 @@ function shellFolder(path) {
   return path.replace(/([\\/])chromium-(\d+)[\\/].*$/, '$1chromium_headless_shell-$2')
 }
 
-/** @param {Surroundings['env']} env @param {NodeJS.Platform} platform @returns {string[]} */
+/** @param {Environment['env']} env @param {NodeJS.Platform} platform @returns {string[]} */
 function systemBrowsers(env, platform) {
   if (platform === 'darwin') {
     return ['Chromium', 'Google Chrome'].map((name) => `/Applications/${name}.app/Contents/MacOS/${name}`)

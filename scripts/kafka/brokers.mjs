@@ -142,16 +142,16 @@ export async function startKafka({
 
 /** @param {number} brokers how many there are */
 function commonSettings(brokers) {
-  const copies = Math.min(brokers, 3)
+  const replicationFactor = Math.min(brokers, 3)
   return {
     'controller.listener.names': 'CONTROLLER',
     // The internal topics of a small cluster need few copies and partitions; a group need not wait for more members.
-    'offsets.topic.replication.factor': copies,
+    'offsets.topic.replication.factor': replicationFactor,
     'offsets.topic.num.partitions': 1,
-    'transaction.state.log.replication.factor': copies,
+    'transaction.state.log.replication.factor': replicationFactor,
     'transaction.state.log.min.isr': 1,
     'transaction.state.log.num.partitions': 1,
-    'share.coordinator.state.topic.replication.factor': copies,
+    'share.coordinator.state.topic.replication.factor': replicationFactor,
     'share.coordinator.state.topic.min.isr': 1,
     'share.coordinator.state.topic.num.partitions': 1,
     'group.initial.rebalance.delay.ms': 0,

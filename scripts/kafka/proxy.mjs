@@ -43,8 +43,8 @@ export function createProxies() {
     return /** @type {import('node:net').AddressInfo} */ (server.address()).port
   }
 
-  /** @param {import('node:net').Socket} from @param {import('node:net').Socket} to @param {(frame: Buffer) => void} keep */
-  function relay(from, to, keep) {
+  /** @param {import('node:net').Socket} from @param {import('node:net').Socket} to @param {(frame: Buffer) => void} onFrame */
+  function relay(from, to, onFrame) {
     sockets.add(from)
     let rest = Buffer.alloc(0)
     from.setNoDelay(true)
@@ -52,7 +52,7 @@ export function createProxies() {
       rest = Buffer.concat([rest, data])
       while (rest.length >= 4 && rest.length >= 4 + rest.readInt32BE()) {
         const end = 4 + rest.readInt32BE()
-        keep(rest.subarray(0, end))
+        onFrame(rest.subarray(0, end))
         rest = rest.subarray(end)
       }
     })

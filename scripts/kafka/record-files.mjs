@@ -35,9 +35,9 @@ try {
       .filter((name, _, names) => !isSnapshot(name) || names.filter(isSnapshot).indexOf(name) < 2)
       .map((name) => read(`${folder}/${name}`)),
   )
-  const packed = gzipSync(files.map((file) => `${JSON.stringify(file)}\n`).join(''), { level: 9 })
-  writeFileSync(fileURLToPath(new URL('../../codec/testdata/stored-files.jsonl.gz', import.meta.url)), packed)
-  console.log(`${files.length} files, ${packed.length} bytes`)
+  const compressed = gzipSync(files.map((file) => `${JSON.stringify(file)}\n`).join(''), { level: 9 })
+  writeFileSync(fileURLToPath(new URL('../../codec/testdata/stored-files.jsonl.gz', import.meta.url)), compressed)
+  console.log(`${files.length} files, ${compressed.length} bytes`)
 } finally {
   await kafka.stop()
   rmSync(copy, { recursive: true, force: true })

@@ -63,8 +63,8 @@ const login = (password, mechanism = 'PLAIN') =>
 /** For what no real client does. @param {string} address @param {(broker: Awaited<ReturnType<typeof openConnection>>) => Promise<unknown>} run */
 async function scripted(address, run) {
   const broker = await openConnection(address, 'shop')
-  await broker.ask('ApiVersions', 0, {})
-  await broker.ask('Metadata', 9, { topics: [{ name: 'orders' }] })
+  await broker.request('ApiVersions', 0, {})
+  await broker.request('Metadata', 9, { topics: [{ name: 'orders' }] })
   await run(broker).catch((error) => console.log(`  ${error.message}`))
   broker.close()
 }
@@ -99,11 +99,11 @@ const RECORDINGS = {
   'sasl-not-enabled': () => kcat(plain, login(PASSWORD)),
   'tls-required': () => kcat(tls, '-L -m 3'),
   'tls-to-plaintext': () => kcat(plain, '-L -m 1 -X security.protocol=SSL'),
-  'unsupported-version': () => scripted(plain, (broker) => broker.ask('Fetch', 3, {})),
+  'unsupported-version': () => scripted(plain, (broker) => broker.request('Fetch', 3, {})),
   'acks0-connection-closed': () =>
-    scripted(plain, async (broker) => broker.ask('Produce', 9, { ...(await produce('compacted')), acks: 0 })),
+    scripted(plain, async (broker) => broker.request('Produce', 9, { ...(await produce('compacted')), acks: 0 })),
   'closed-by-broker': () => kcat(plain, '-P -t orders -X retries=0', `${'x'.repeat(60_000)}\n`),
-  'stale-leader': () => scripted(second, async (broker) => broker.ask('Produce', 9, await produce('orders'))),
+  'stale-leader': () => scripted(second, async (broker) => broker.request('Produce', 9, await produce('orders'))),
   'error-response': () => kcat(plain, '-P -t compacted', 'tea\n'),
   'malformed-frame': () =>
     scripted(plain, (broker) => {
@@ -122,7 +122,7 @@ const RECORDINGS = {
   throttled: () => kcat(plain, '-P -t orders -X client.id=bulk', `${'x'.repeat(12_000)}\n`),
   retries: () =>
     scripted(plain, (broker) =>
-      repeat(6, async () => broker.ask('Produce', 9, await sleep(20).then(() => produce('missing')))),
+      repeat(6, async () => broker.request('Produce', 9, await sleep(20).then(() => produce('missing')))),
     ),
   'small-batches': () => sendWithKafkaJS(60),
   'producer-churn': () => repeat(12, () => sendWithKafkaJS(1, { idempotent: true })),
@@ -151,12 +151,12 @@ try {
     topic('carts', 15),
     topic('compacted', 1, [{ name: 'cleanup.policy', value: 'compact' }]),
   ]
-  await admin.ask('CreateTopics', 7, { topics, timeoutMs: 30_000 })
+  await admin.request('CreateTopics', 7, { topics, timeoutMs: 30_000 })
   const quota = {
     entity: [{ entityType: 'client-id', entityName: 'bulk' }],
     ops: [{ key: 'producer_byte_rate', value: 1000 }],
   }
-  await admin.ask('AlterClientQuotas', 1, { entries: [quota] })
+  await admin.request('AlterClientQuotas', 1, { entries: [quota] })
   admin.close()
   await sendWithKafkaJS(1, { idempotent: true })
   const ports = [plain, second, sasl, tls].map((address) => `tcp port ${address.split(':')[1]}`).join(' or ')

@@ -94,7 +94,7 @@ function linesWithBytes(output, recorded) {
 
 /** @param {string} name @param {object[]} entries */
 function write(name, entries) {
-  const packed = gzipSync(entries.map((entry) => `${JSON.stringify(entry)}\n`).join(''), { level: 9 })
-  writeFileSync(fileURLToPath(new URL(`../../codec/testdata/${name}.jsonl.gz`, import.meta.url)), packed)
-  console.log(`${name}: ${entries.length} lines, ${packed.length} bytes`)
+  const compressed = gzipSync(entries.map((entry) => `${JSON.stringify(entry)}\n`).join(''), { level: 9 })
+  writeFileSync(fileURLToPath(new URL(`../../codec/testdata/${name}.jsonl.gz`, import.meta.url)), compressed)
+  console.log(`${name}: ${entries.length} lines, ${compressed.length} bytes`)
 }

@@ -118,9 +118,9 @@ export function start(program, args, input = '') {
       Promise.race([
         done.then(() => Promise.reject(failure(`ended before it printed ${pattern}`))),
         new Promise((resolve) => {
-          const look = () => pattern.test(output) && resolve(undefined)
-          child.stdout.on('data', look)
-          child.stderr.on('data', look)
+          const check = () => pattern.test(output) && resolve(undefined)
+          child.stdout.on('data', check)
+          child.stderr.on('data', check)
         }),
       ]),
   }

@@ -2,7 +2,7 @@
 import { encodeFrame, encodeMessage, encodeRecords, getApi, getMessage } from 'wirescope'
 import { openConnection } from '../../examples/connection.mjs'
 
-const text = (words) => new TextEncoder().encode(words)
+const text = (string) => new TextEncoder().encode(string)
 const record = (key, value, more) => ({ key: key === null ? null : text(key), value: text(value), ...more })
 
 /** Opens a connection for as long as `use` needs it. */
@@ -17,31 +17,31 @@ async function connected(address, clientId, use) {
 
 /** Makes a topic with one partition, and waits until it has a leader. */
 export async function createTopic(address, name) {
-  await connected(address, 'admin', async ({ ask }) => {
-    await ask('CreateTopics', 7, { topics: [{ name, numPartitions: 1, replicationFactor: 1 }], timeoutMs: 30_000 })
+  await connected(address, 'admin', async ({ request }) => {
+    await request('CreateTopics', 7, { topics: [{ name, numPartitions: 1, replicationFactor: 1 }], timeoutMs: 30_000 })
     for (;;) {
-      const { topics } = await ask('Metadata', 12, { topics: [{ name }] })
+      const { topics } = await request('Metadata', 12, { topics: [{ name }] })
       if (topics[0].errorCode === 0 && topics[0].partitions[0]?.leaderId >= 0) return
     }
   })
 }
 
-const produce = async ({ ask }, batch, more = {}) => {
+const produce = async ({ request }, batch, more = {}) => {
   const records = await encodeRecords([{ baseTimestamp: BigInt(Date.now()), ...batch }])
   const topicData = [{ name: 'letters', partitionData: [{ index: 0, records }] }]
-  return ask('Produce', 9, { acks: -1, timeoutMs: 30_000, topicData, ...more })
+  return request('Produce', 9, { acks: -1, timeoutMs: 30_000, topicData, ...more })
 }
 
-const fetch = ({ ask }, partition, more = {}) => {
+const fetch = ({ request }, partition, more = {}) => {
   const partitions = [{ partition: 0, partitionMaxBytes: 1_000_000, ...partition }]
   const topics = [{ topic: 'letters', partitions }]
-  return ask('Fetch', 12, { maxWaitMs: 500, minBytes: 1, maxBytes: 1_000_000, topics, ...more })
+  return request('Fetch', 12, { maxWaitMs: 500, minBytes: 1, maxBytes: 1_000_000, topics, ...more })
 }
 
 /** The broker responds with an error until the group or transaction has its coordinator. */
-async function untilReady(ask) {
+async function untilReady(send) {
   for (;;) {
-    const response = await ask()
+    const response = await send()
     const { errorCode } = response.coordinators?.[0] ?? response
     if (![14, 15, 16].includes(errorCode)) return response
     await new Promise((resolve) => setTimeout(resolve, 100))
@@ -61,9 +61,9 @@ export const SESSIONS = {
       await send(frame)
     }),
   classic: (address) =>
-    connected(address, 'reader', async ({ ask }) => {
-      await ask('Metadata', 8, { topics: [{ name: 'letters' }] })
-      await ask('Metadata', 9, { topics: [{ name: 'letters' }] })
+    connected(address, 'reader', async ({ request }) => {
+      await request('Metadata', 8, { topics: [{ name: 'letters' }] })
+      await request('Metadata', 9, { topics: [{ name: 'letters' }] })
     }),
   batch: (address) =>
     connected(address, 'writer', (connection) =>
@@ -80,9 +80,9 @@ export const SESSIONS = {
     ),
   /** One member, which is also the leader. */
   group: (address) =>
-    connected(address, 'reader', async ({ ask }) => {
+    connected(address, 'reader', async ({ request }) => {
       const groupId = 'readers'
-      await untilReady(() => ask('FindCoordinator', 4, { keyType: 0, coordinatorKeys: [groupId] }))
+      await untilReady(() => request('FindCoordinator', 4, { keyType: 0, coordinatorKeys: [groupId] }))
       const topics = ['letters']
       const metadata = versioned(0, encodeMessage(getMessage('ConsumerProtocolSubscription'), 0, { topics }))
       const member = {
@@ -92,8 +92,8 @@ export const SESSIONS = {
         protocolType: 'consumer',
         protocols: [{ name: 'range', metadata }],
       }
-      const { memberId } = await untilReady(() => ask('JoinGroup', 7, member))
-      const { generationId } = await ask('JoinGroup', 7, { ...member, memberId })
+      const { memberId } = await untilReady(() => request('JoinGroup', 7, member))
+      const { generationId } = await request('JoinGroup', 7, { ...member, memberId })
       const own = { groupId, generationId, memberId }
       const assignedPartitions = [{ topic: 'letters', partitions: [0] }]
       const assignment = versioned(
@@ -101,23 +101,23 @@ export const SESSIONS = {
         encodeMessage(getMessage('ConsumerProtocolAssignment'), 0, { assignedPartitions }),
       )
       const assignments = [{ memberId, assignment }]
-      await ask('SyncGroup', 5, { ...own, protocolType: 'consumer', protocolName: 'range', assignments })
-      await ask('Heartbeat', 4, own)
-      await ask('LeaveGroup', 4, { groupId, members: [{ memberId }] })
+      await request('SyncGroup', 5, { ...own, protocolType: 'consumer', protocolName: 'range', assignments })
+      await request('Heartbeat', 4, own)
+      await request('LeaveGroup', 4, { groupId, members: [{ memberId }] })
     }),
   transaction: (address) =>
     connected(address, 'writer', async (connection) => {
-      const { ask } = connection
+      const { request } = connection
       const transactionalId = 'letter-writer'
-      await untilReady(() => ask('FindCoordinator', 4, { keyType: 1, coordinatorKeys: [transactionalId] }))
+      await untilReady(() => request('FindCoordinator', 4, { keyType: 1, coordinatorKeys: [transactionalId] }))
       const producer = await untilReady(() =>
-        ask('InitProducerId', 4, { transactionalId, transactionTimeoutMs: 60_000 }),
+        request('InitProducerId', 4, { transactionalId, transactionTimeoutMs: 60_000 }),
       )
       const { producerId, producerEpoch } = producer
       const own = { transactionalId, producerId, producerEpoch }
       // Versions from 4 on are for brokers.
       const topics = [{ name: 'letters', partitions: [0] }]
-      await ask('AddPartitionsToTxn', 3, {
+      await request('AddPartitionsToTxn', 3, {
         v3AndBelowTransactionalId: transactionalId,
         v3AndBelowProducerId: producerId,
         v3AndBelowProducerEpoch: producerEpoch,
@@ -126,7 +126,7 @@ export const SESSIONS = {
       const batch = { attributes: 16, producerId, producerEpoch, baseSequence: 0, records: [record(null, 'paid')] }
       const { responses } = await produce(connection, batch, { transactionalId })
       const { baseOffset } = responses[0].partitionResponses[0]
-      await ask('EndTxn', 3, { ...own, committed: true })
+      await request('EndTxn', 3, { ...own, committed: true })
       // The marker follows a moment later.
       for (;;) {
         const response = await fetch(connection, { fetchOffset: baseOffset }, { isolationLevel: 1 })

@@ -38,7 +38,7 @@ export function captureOf(frames) {
     ip.writeUInt16BE(0x4500, 0)
     ip.writeUInt16BE(40 + bytes.length, 2)
     ip.writeUInt16BE(0x4006, 8)
-    for (const place of [12, 16]) ip.writeUInt32BE(0x7f000001, place)
+    for (const offset of [12, 16]) ip.writeUInt32BE(0x7f000001, offset)
     let sum = 0
     for (let at = 0; at < 20; at += 2) sum += ip.readUInt16BE(at)
     ip.writeUInt16BE(0xffff - (sum % 0xffff), 10)

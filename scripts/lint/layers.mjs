@@ -76,8 +76,7 @@ export function importObjection(file, specifier) {
   const target = specifier.startsWith('.') ? posix.normalize(posix.join(dirname(file), specifier)) : undefined
   if (area === 'codec') return target === undefined ? packageObjection(file, specifier) : codecObjection(file, target)
   if (area === 'app' && target !== undefined) return appObjection(file, target)
-  if (area === 'cli')
-    return target === undefined ? commandPackageObjection(file, specifier) : commandObjection(file, target)
+  if (area === 'cli') return target === undefined ? cliPackageObjection(file, specifier) : cliObjection(file, target)
   if (area === 'app' && isBuiltin(specifier) && !isTest(file)) {
     return `app/ runs in a browser and cannot import ${specifier}`
   }
@@ -117,16 +116,16 @@ const pageOf = (path) => /^app\/pages\/([^/]+)\//.exec(path)?.[1]
 /**
  * Files outside its folder that the command may import: the public API of the codec, and package.json for the version.
  */
-const COMMAND_TARGETS = ['codec/index.ts', 'package.json']
+const CLI_TARGETS = ['codec/index.ts', 'package.json']
 
 /** @param {string} file @param {string} target */
-function commandObjection(file, target) {
-  if (target.startsWith('cli/') || COMMAND_TARGETS.includes(target) || file.endsWith('.test.ts')) return undefined
-  return `cli/ imports only ${COMMAND_TARGETS.join(' and ')} from outside itself, not ${target}`
+function cliObjection(file, target) {
+  if (target.startsWith('cli/') || CLI_TARGETS.includes(target) || file.endsWith('.test.ts')) return undefined
+  return `cli/ imports only ${CLI_TARGETS.join(' and ')} from outside itself, not ${target}`
 }
 
 /** @param {string} file @param {string} specifier */
-function commandPackageObjection(file, specifier) {
+function cliPackageObjection(file, specifier) {
   if (specifier.startsWith('node:') || CLI_PACKAGES.includes(specifier) || file.endsWith('.test.ts')) return undefined
   return `cli/ imports no package but ${CLI_PACKAGES.join(', ')}, and Node's own modules by their node: names, not ${specifier}`
 }

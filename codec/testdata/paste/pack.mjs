@@ -31,9 +31,9 @@ const inputs = named(cases, '.json').map((name) => {
 })
 
 for (const [file, lines] of Object.entries({ forms, inputs })) {
-  const packed = gzipSync(`${lines.map((line) => JSON.stringify(line)).join('\n')}\n`, { level: 9 })
+  const compressed = gzipSync(`${lines.map((line) => JSON.stringify(line)).join('\n')}\n`, { level: 9 })
   // Only the operating system in the header differs between machines.
-  packed[9] = 0xff
-  writeFileSync(new URL(`${file}.jsonl.gz`, import.meta.url), packed)
-  console.log(`${file}: ${lines.length} lines, ${packed.length} bytes`)
+  compressed[9] = 0xff
+  writeFileSync(new URL(`${file}.jsonl.gz`, import.meta.url), compressed)
+  console.log(`${file}: ${lines.length} lines, ${compressed.length} bytes`)
 }

@@ -63,15 +63,17 @@ export async function startCluster(controllers) {
   const topics = []
 
   /** One request on the internal listener, which most captures leave out. */
-  const ask = async (api, version, body, broker = 1) => {
+  const request = async (api, version, body, broker = 1) => {
     const connection = await openConnection(kafka.addresses[broker - 1], 'setup')
-    return connection.ask(api, version, body).finally(() => connection.close())
+    return connection.request(api, version, body).finally(() => connection.close())
   }
   const untilInSync = async () => {
     const isInSync = ({ errorCode, isrNodes, replicaNodes }) =>
       errorCode === 0 && isrNodes.length === replicaNodes.length
     for (const broker of BROKERS)
-      while (!(await ask('Metadata', 9, { topics: null }, broker)).topics.every((t) => t.partitions.every(isInSync)))
+      while (
+        !(await request('Metadata', 9, { topics: null }, broker)).topics.every((t) => t.partitions.every(isInSync))
+      )
         await sleep(300)
   }
   const restart = async (broker) => {
@@ -80,9 +82,9 @@ export async function startCluster(controllers) {
   }
 
   // A cluster in use has its internal topics. Key types: group, transaction.
-  for (const keyType of [0, 1]) await ask('FindCoordinator', 3, { key: 'setup', keyType }).catch(() => {})
+  for (const keyType of [0, 1]) await request('FindCoordinator', 3, { key: 'setup', keyType }).catch(() => {})
   return {
-    ask,
+    request,
     restart,
     untilInSync,
     ports: (listener) => ports[listener],
@@ -95,7 +97,7 @@ export async function startCluster(controllers) {
     createTopic: async (name, replicas = SPREAD) => {
       const assignments = replicas.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }))
       const topic = { name, numPartitions: -1, replicationFactor: -1, assignments }
-      await ask('CreateTopics', 7, { topics: [topic], timeoutMs: 30_000 })
+      await request('CreateTopics', 7, { topics: [topic], timeoutMs: 30_000 })
       topics.push(name)
       await sleep(1500)
     },
@@ -105,12 +107,12 @@ export async function startCluster(controllers) {
         const batch = Array.from({ length: 10 }, (_, i) => ({ key: null, value: Buffer.from(`item-${first + i}`) }))
         const records = await encodeRecords([{ baseTimestamp: BigInt(Date.now()), records: batch }])
         const topicData = [{ name, partitionData: [{ index: 0, records }] }]
-        await ask('Produce', 9, { acks: -1, timeoutMs: 30_000, topicData })
+        await request('Produce', 9, { acks: -1, timeoutMs: 30_000, topicData })
       }
     },
     /** Undoes what a scene did. */
     reset: async () => {
-      if (topics.length > 0) await ask('DeleteTopics', 5, { topicNames: topics.splice(0), timeoutMs: 30_000 })
+      if (topics.length > 0) await request('DeleteTopics', 5, { topicNames: topics.splice(0), timeoutMs: 30_000 })
       for (const broker of down) await restart(broker)
       await untilInSync()
     },

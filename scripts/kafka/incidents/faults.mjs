@@ -93,7 +93,7 @@ export const CLIENT_FAULTS = {
     await before.stop()
     await cluster.fill(name, 130)
     const topics = [{ name, partitions: [{ partitionIndex: 0, offset: 90n }] }]
-    await cluster.ask('DeleteRecords', 2, { topics, timeoutMs: 30_000 })
+    await cluster.request('DeleteRecords', 2, { topics, timeoutMs: 30_000 })
     await record(async () => {
       const consumer = start('java', 'consume', { ...options, 'auto.offset.reset': 'latest' })
       await consumer.ready()

@@ -178,7 +178,10 @@ export const HEALTHY = {
       partitionIndex,
       replicas: SPREAD[(partitionIndex + 1) % 3],
     }))
-    await cluster.ask('AlterPartitionReassignments', 0, { timeoutMs: 30_000, topics: [{ name: 'bids', partitions }] })
+    await cluster.request('AlterPartitionReassignments', 0, {
+      timeoutMs: 30_000,
+      topics: [{ name: 'bids', partitions }],
+    })
     await record(async () => {
       await startPair(start, ['java', 'java'], 'bids')
       await ready(
