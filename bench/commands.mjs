@@ -15,7 +15,7 @@ export function measureUsage(args) {
   return JSON.parse(stderr.trim().split('\n').at(-1))
 }
 
-/** The least CPU time and peak memory of several runs. */
+/** The lowest CPU time and peak memory of several runs. */
 export function bestUsage(args) {
   const rounds = Array.from({ length: ROUNDS }, () => measureUsage(args))
   return {
@@ -24,7 +24,7 @@ export function bestUsage(args) {
   }
 }
 
-/** Says so if it is not. @param {string} program */
+/** Prints a note if the program is missing. @param {string} program */
 export function isInstalled(program) {
   const isFound = spawnSync(program, ['--version']).status === 0
   if (!isFound) console.error(`${program} is not installed, so what needs it is not measured.`)

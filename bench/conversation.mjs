@@ -20,7 +20,7 @@ export async function measureCapture(browser, site) {
     const file = join(folder, 'large.pcap')
     writeCapture(file, SIZE)
     await page.goto(site)
-    // The page is at rest, as when somebody has looked at it for a moment.
+    // Let the page become idle, as it is when a visitor has looked at it for a moment.
     await page.waitForTimeout(2000)
     await page.evaluate(() => {
       const field = document.createElement('input')
@@ -65,7 +65,9 @@ export async function measureCapture(browser, site) {
   }
 }
 
-/** Nothing for a build without that tab. @param {import('@playwright/test').Page} page @returns {Promise<Row[]>} */
+/**
+ * No rows for a build without the Sequence tab. @param {import('@playwright/test').Page} page @returns {Promise<Row[]>}
+ */
 async function measureSequence(page) {
   const tab = page.getByRole('tab', { name: 'Sequence' })
   if ((await tab.count()) === 0) return []
@@ -93,7 +95,7 @@ async function drop() {
   const options = { dataTransfer, bubbles: true, cancelable: true }
   document.body.dispatchEvent(new DragEvent('dragenter', options))
   document.body.dispatchEvent(new DragEvent('dragover', options))
-  // Nobody drops a file in the same moment in which it comes over the page.
+  // A real drag hovers over the page for a moment before the drop.
   await new Promise((resolve) => setTimeout(resolve, 1000))
   const isThere = new Promise((resolve) =>
     new MutationObserver(() => document.querySelector('.traffic-table td') && resolve(undefined)).observe(
@@ -107,13 +109,13 @@ async function drop() {
   const start = performance.now()
   document.body.dispatchEvent(new DragEvent('drop', options))
   await isThere
-  // The callback runs before the rows are painted, and the message behind it after that.
+  // The animation frame's callback runs before the rows are painted, and the timeout after that.
   await new Promise(requestAnimationFrame)
   await new Promise((resolve) => setTimeout(resolve))
   return performance.now() - start
 }
 
-/** From each key to the painted rows of that filter. @param {import('@playwright/test').Page} page */
+/** The time from each keystroke until the filtered rows are painted. @param {import('@playwright/test').Page} page */
 async function keystrokes(page) {
   const field = page.getByRole('searchbox', { name: 'Filter exchanges' })
   await field.click()
@@ -123,7 +125,7 @@ async function keystrokes(page) {
       const field = /** @type {HTMLInputElement} */ (document.activeElement)
       await new Promise((resolve) => field.addEventListener('input', resolve, { once: true }))
       const start = performance.now()
-      // The list says for which filter it is.
+      // `data-filter` holds the filter that the list currently shows.
       while (document.querySelector('[data-filter]')?.getAttribute('data-filter') !== field.value)
         await new Promise(requestAnimationFrame)
       await new Promise(requestAnimationFrame)
@@ -137,7 +139,10 @@ async function keystrokes(page) {
   return times.sort((a, b) => a - b)
 }
 
-/** From J to the painted state, in the middle of the sequence. @param {import('@playwright/test').Page} page */
+/**
+ * The time from pressing J until the state is painted, in the middle of the sequence.
+ * @param {import('@playwright/test').Page} page
+ */
 async function stepTimes(page) {
   const list = page.getByRole('group', { name: 'Steps' })
   await list.evaluate((element) => element.scrollTo(0, element.scrollHeight / 2))

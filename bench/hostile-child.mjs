@@ -21,7 +21,7 @@ async function open(input) {
   return { cpu: cpuTime(before), wall: performance.now() - start }
 }
 
-/** Inverts one bit at a time, at a hundred places in the compressed part. Returns the slowest result. */
+/** Inverts one bit at a time, at a hundred offsets in the compressed part. Returns the slowest result. */
 async function openDamaged(input) {
   const COUNT = 100
   let slowest = { cpu: 0, wall: 0 }

@@ -22,7 +22,7 @@ export function batchOf(codec, records, count = 1) {
   return batch
 }
 
-/** zstd: blocks that repeat one byte 128 KiB long, four bytes each. */
+/** zstd: RLE blocks of four bytes, each of which expands to 128 KiB. */
 function zstdBomb() {
   const size = 128 * 1024
   const count = BOMB / size
@@ -84,7 +84,7 @@ const tinyMessages = (count) => messageOf(1, 1, gzipSync(Buffer.alloc(26 * count
 const TINY_MESSAGES = Math.floor((63 * MIB) / 26)
 const TINY = Math.floor((63 * MIB) / 7)
 
-/** By name: a record set as a broker would send it, and its content. */
+/** Each bomb is a record set as a broker would send it; `size` is its decompressed size. */
 export const bombs = () => [
   { name: 'gzip, zeros', codec: 'gzip', size: BOMB, bytes: batchOf(1, gzipSync(Buffer.alloc(BOMB), { level: 9 })) },
   { name: 'snappy, one letter', codec: 'snappy', size: BOMB, bytes: batchOf(2, snappyBomb()) },

@@ -1,4 +1,4 @@
-/** How pages load on a slow connection and a slow processor, with nothing cached; a table of `npm run bench:page`. */
+/** How pages load on a slow connection and a slow CPU, with nothing cached; a table of `npm run bench:page`. */
 // @ts-check
 /* global ClipboardEvent, DataTransfer, document, HTMLElement, PerformanceObserver, PointerEvent -- in functions that the browser runs */
 
@@ -14,14 +14,14 @@ const SCREENS = {
   phone: { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true },
 }
 /**
- * What is clicked or focused in a page, and what is there only after that had an effect. The HTML can have the first before
- * any script runs.
+ * `target` is clicked or focused, and `effect` appears once the page has reacted. The prerendered HTML can contain the
+ * target before any script runs.
  */
 const BYTES = { target: '[role=grid] .run', effect: '[role=treeitem][aria-selected=true]' }
 const SEARCH = { target: 'input[role=combobox]', effect: '.search-list' }
 const PAGES = { '': SEARCH, 'api/Fetch/': BYTES, 'api/Metadata/': BYTES, 'api/OffsetDelete/': BYTES }
 
-/** What is measured of a load, in ms except for the layout shift. @typedef {Record<string, number>} Figures */
+/** The measurements of one load, in ms except for the layout shift. @typedef {Record<string, number>} Figures */
 
 /** Runs in the page from its start: clicks and focuses the target until that has an effect. @param {typeof BYTES} use */
 function tryToUse({ target, effect }) {
@@ -34,7 +34,7 @@ function tryToUse({ target, effect }) {
     const { left, top } = element.getBoundingClientRect()
     const at = { bubbles: true, clientX: left + 2, clientY: top + 2 }
     element.focus()
-    // focus() sends focusin only the first time, when perhaps nobody listens yet.
+    // focus() dispatches focusin only the first time, perhaps before there is a listener.
     for (const type of ['pointerdown', 'click', 'focusin']) element.dispatchEvent(new PointerEvent(type, at))
   }
   setTimeout(tryToUse, 50, { target, effect })
@@ -56,7 +56,7 @@ function tryToEdit() {
   setTimeout(tryToEdit, 50)
 }
 
-/** Runs on the front page: pastes a request as a visitor does who has looked at the page for a moment. */
+/** Runs on the front page: pastes a request three seconds after the load, as a visitor would. */
 function tryToPaste() {
   const box = document.querySelector('textarea')
   const paste = () => {

@@ -1,12 +1,14 @@
 /**
- * Measures functions in turns by the CPU time of the whole process, with the garbage collector's threads. On a
- * machine with other work, this is steadier than wall time, whose minimum is given beside it.
+ * Measures functions alternately, by the CPU time of the whole process, which includes the garbage collector's threads.
+ * On a busy machine this is steadier than wall time, whose minimum is reported beside it.
  */
 // @ts-check
 
 const ROUNDS = 16
 const WARM_UP_MS = 400
-/** Short functions are called several times in each turn, so that each pays for most of its own garbage. */
+/**
+ * A short function is called repeatedly for about this long in each round, so that it pays for most of its own garbage.
+ */
 const SAMPLE_MS = 12
 
 /** @typedef {{ name: string, run: () => unknown, digest?: (result: any) => string }} Contender */

@@ -51,9 +51,9 @@ async function prepareTyping(page) {
   await session.send('Performance.enable', { timeDomain: 'threadTicks' })
   const field = page.locator(CLIENT_ID).getByRole('textbox')
   await field.click()
-  /** Presses a key and waits until the decoded row has so many letters. @param {string} key @param {number} length */
+  /** Presses a key and waits until the decoded row has `length` letters. @param {string} key @param {number} length */
   return async (key, length) => {
-    // What the last key started and nobody waits for, such as the URL, is not part of the next one.
+    // Deferred work of the previous keystroke, such as updating the URL, must not count for this one.
     await page.waitForTimeout(500)
     const before = await taskTime(session)
     await field.press(key)
@@ -84,7 +84,7 @@ async function measureKeys(browser, sites) {
     for (let typed = 1; typed <= KEYS; typed++)
       for (const { press, times, idle } of runs) {
         times.push(await press('a', typed))
-        // The measuring itself works in the page: as much as with a key that changes nothing.
+        // Measuring causes work in the page too. A key that changes nothing shows how much to subtract.
         idle.push(await press('Shift', typed))
       }
     for (const { build, page, times, idle } of runs) {

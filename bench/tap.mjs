@@ -1,6 +1,6 @@
 /**
  * `npm run bench:tap`: what the tap costs. The measure is CPU time, because other programs share the machine.
- * With `-- --frames 10000000`, so many frames pass through one tap, and its memory is printed on the way.
+ * With `-- --frames N`, N frames pass through one tap, and its memory is printed along the way.
  */
 // @ts-check
 import { fork, spawnSync } from 'node:child_process'
@@ -59,7 +59,10 @@ async function startBroker(response) {
   return { address: `127.0.0.1:${port}`, stop: () => server.close() }
 }
 
-/** Calls back for each frame with its start: of large frames only the first bytes are there. @param {import('node:net').Socket} socket @param {(start: Buffer) => void} onFrame */
+/**
+ * Calls `onFrame` with the first 12 bytes of each frame, and skips the rest.
+ * @param {import('node:net').Socket} socket @param {(start: Buffer) => void} onFrame
+ */
 function eachFrame(socket, onFrame) {
   let rest = Buffer.alloc(0)
   let left = 0
@@ -183,7 +186,7 @@ async function compare() {
   else console.log(problem)
 }
 
-/** Kafka's own performance tools, with and without the tap in turns. */
+/** Runs Kafka's own performance tools, alternately with and without the tap. */
 async function compareKafka() {
   const kafka = await startKafka()
   const broker = kafka.addresses[0] ?? ''

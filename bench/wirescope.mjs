@@ -7,7 +7,7 @@ const response = getMessage('MetadataResponse')
 /** @returns {object} a Layout with a row for every field of every record */
 export const decodeBatch = (bytes) => decodeRecords(bytes)
 
-/** The same, and also checks the CRC-32C, which otherwise happens only when somebody asks for the problems. */
+/** The same, and also checks the CRC-32C, which happens only when `problems` is read. */
 export const verifyBatch = (bytes) => decodeRecords(bytes).problems
 
 /** @returns {object} a Layout with a row for every field */

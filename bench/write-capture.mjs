@@ -4,7 +4,7 @@ import { closeSync, openSync, readFileSync, writeSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 
 const SOURCE = new URL('../codec/testdata/captures/java-client.pcap.gz', import.meta.url)
-/** Copies of the traffic that run at the same time. */
+/** How many copies of the traffic run at the same time. */
 const LANES = 16
 
 /** Repeats the packets of a capture with other clients and times. @param {string} name @param {number} size */

@@ -6,7 +6,7 @@
 let bytes = new Uint8Array(1 << 16)
 let view = new DataView(bytes.buffer)
 
-/** Each of these writes a value at a place and returns the next place. */
+/** Each of these writes a value at an offset and returns the next offset. */
 function int32(into, at, value) {
   into.setInt32(at, value)
   return at + 4

@@ -14,7 +14,7 @@ const CODEC_IDS = { gzip: 1, snappy: 2, lz4: 3, zstd: 4 }
 const BATCH_SIZES = [16e3, 16e3, 16e3, 64e3, 64e3, 250e3, 1e6]
 const BATCH_HEADER = 61
 const CRC_OFFSET = 17
-/** One batch in so many has a value with `RARE_TEXT`. */
+/** Every nth batch has a value with `RARE_TEXT`. */
 const RARE_EVERY = 43
 const CITIES = ['Lisbon', 'Osaka', 'Nairobi', 'Toronto', 'Tallinn', 'Lima', 'Auckland', 'Pune']
 const STATUSES = ['created', 'paid', 'packed', 'shipped', 'delivered']

@@ -1,4 +1,6 @@
-/** A connection to a broker, with nothing but this project's codec: one request at a time, and its response. */
+/**
+ * A minimal Kafka client connection on Wirescope's codec. It sends one request at a time, and waits for its response.
+ */
 import { once } from 'node:events'
 import { connect } from 'node:net'
 import { decodeFrame, encodeFrame, getApi, valueOf } from 'wirescope'
@@ -11,7 +13,7 @@ export async function openConnection(address, clientId) {
   const frames = framesFrom(socket)
   let correlationId = 0
 
-  /** Sends bytes, and gives those of the response. */
+  /** Sends an encoded frame, and returns the bytes of the response. */
   async function send(frame) {
     socket.write(frame)
     const { value: response } = await frames.next()
@@ -19,7 +21,7 @@ export async function openConnection(address, clientId) {
     return response
   }
 
-  /** Sends a request at a version, and gives the body of the response. */
+  /** Encodes and sends a request to the API `name`, and returns the decoded body of the response. */
   async function request(name, version, body) {
     const { apiKey } = getApi(name)
     const header = { correlationId: ++correlationId, clientId }
@@ -30,7 +32,7 @@ export async function openConnection(address, clientId) {
   return { request, send, close: () => socket.end() }
 }
 
-/** Each frame begins with its size, and arrives in any number of pieces. */
+/** Splits the TCP stream into frames. Each begins with its size as an int32, and can arrive in any number of chunks. */
 async function* framesFrom(socket) {
   let bytes = Buffer.alloc(0)
   for await (const chunk of socket) {

@@ -1,15 +1,22 @@
-/** How every client begins: it agrees with the broker on versions, then finds the broker that leads the topic. */
+/** How every client begins: it negotiates API versions with the broker, then finds the broker that leads the topic. */
 import { setTimeout } from 'node:timers/promises'
 import { getApi } from 'wirescope'
 import { openConnection } from './connection.mjs'
 
-/** The newest versions in which topics have names. Later ones use ids. */
+/**
+ * The highest versions that these programs use. From v13 on, Produce and Fetch would need topic ids instead of names.
+ */
 const MAX_VERSIONS = { Metadata: 12, Produce: 9, ListOffsets: 7, Fetch: 12 }
 
-/** A broker needs a moment to create a topic. One that must not create topics says each time that the topic does not exist. */
+/**
+ * A broker needs a moment to create a topic. With `auto.create.topics.enable=false` the topic never appears, so the
+ * retries must end.
+ */
 const MAX_TRIES = 50
 
-/** A connection to the leader of the topic's first partition, with the versions that both sides know. */
+/**
+ * Connects to the leader of the topic's first partition. Its `request` uses the newest version that both sides support.
+ */
 export async function findTopic(address, clientId, topic) {
   let connection = await openConnection(address, clientId)
   const { apiKeys } = await connection.request('ApiVersions', 3, {
@@ -31,7 +38,7 @@ export async function findTopic(address, clientId, topic) {
   return { request, close: () => connection.close() }
 }
 
-/** The first request for a topic that is missing creates it. */
+/** If the topic does not exist, the first Metadata request creates it. */
 async function findLeader(request, topic) {
   for (let tries = 1; ; tries++) {
     const { brokers, topics } = await request('Metadata', { topics: [{ name: topic }] })

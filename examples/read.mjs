@@ -4,9 +4,9 @@ import { findTopic } from './find-topic.mjs'
 
 const [address = 'localhost:9092', topic = 'letters'] = process.argv.slice(2)
 
-/** Asks for the first offset that is still there. */
+/** The ListOffsets timestamp that means "the earliest offset in the log". */
 const EARLIEST = -2n
-/** The bit in the attributes of a batch that a broker has written to end a transaction. */
+/** The attribute bit of a control batch, such as the marker that a broker writes at the end of a transaction. */
 const CONTROL = 0x20
 
 const broker = await findTopic(address, 'reader', topic)
@@ -25,7 +25,7 @@ for await (const { value } of recordsIn(responses[0].partitions[0].records))
   console.log(value === null ? 'null' : new TextDecoder().decode(value))
 broker.close()
 
-/** The records of all whole batches: the response can end in the middle of one. */
+/** The records of all complete batches: a Fetch response can end in the middle of a batch. */
 async function* recordsIn(bytes) {
   const layout = decodeRecords(bytes)
   const batches = valueOf(layout)

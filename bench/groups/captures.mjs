@@ -40,11 +40,11 @@ export async function rows() {
   }
 }
 
-/** The whole command, with the best of each figure. */
+/** Measures `wirescope summary` as a whole process. */
 function summarise(file) {
   const { seconds, megabytes } = bestUsage(['summary', file])
   const what = `wirescope summary, ${MEGABYTES} MB`
-  // The model of the cluster may cost half as much again.
+  // The cluster model may add 50% to the cost in release 0.4.0.
   return [
     { what, value: seconds, unit: 's', maxRatio: 1.5 },
     { what: `${what}: peak memory`, value: megabytes, unit: 'MB', maxRatio: 1.5 },

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { CLI, encodeFrame, encodeRecords } from '../build.mjs'
 
-/** Lets the process say at its end how much CPU time it took. */
+/** Makes the process print its CPU time when it exits. */
 const REPORT = 'data:text/javascript,process.on("exit",()=>process.stderr.write(JSON.stringify(process.cpuUsage())))'
 const ROUNDS = 7
 /** The large request takes ten times as long as the others. */
@@ -21,7 +21,7 @@ async function produceRequest(count) {
   return encodeFrame({ side: 'request', apiKey: 0, version: 9, body })
 }
 
-/** Seconds for the command. */
+/** CPU time and wall time of one run of the CLI, in seconds. */
 function run(args) {
   const start = performance.now()
   const { status, stderr } = spawnSync(process.execPath, ['--import', REPORT, CLI, ...args], {

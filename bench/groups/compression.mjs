@@ -29,7 +29,7 @@ export async function rows() {
     { codec: 'snappy', name: 'snappyjs', bytes: snappyjs.compress(content), read: snappyjs.uncompress, maxSlowdown: 1 },
     { codec: 'lz4', name: 'lz4js', bytes: lz4js.compress(content), read: lz4js.decompress, maxSlowdown: 1 },
   ]
-  // The command adds a checksum, and there is no encoder in JavaScript that compresses as well.
+  // The zstd program adds a checksum, and no encoder in JavaScript compresses as well.
   const zstd = spawnSync('zstd', ['-c'], { input: content, maxBuffer: SIZE * 2 })
   if (zstd.status === 0)
     peers.push({ codec: 'zstd', name: 'fzstd, which does not verify', bytes: zstd.stdout, read: fzstd, maxRatio: 1 })

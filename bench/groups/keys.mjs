@@ -1,4 +1,4 @@
-/** A key that is typed into a large document: the work of the page's main thread, measured by `npm run bench:page`. */
+/** The main thread's work for a keystroke in a small and a large document, measured by `npm run bench:page`. */
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'

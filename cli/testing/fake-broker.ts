@@ -15,7 +15,7 @@ export async function startServer(serve: (socket: Socket) => void, tls?: TlsOpti
   const accept = (socket: Socket): void => serve(socket.on('error', () => undefined))
   const options = { allowHalfOpen: true }
   const server: Server = tls ? createTlsServer({ ...options, ...tls }, accept) : createServer(options, accept)
-  // Also those whose handshake fails.
+  // This event also covers connections whose TLS handshake fails.
   server.on('connection', (socket: Socket) => {
     sockets.add(socket)
     socket.on('close', () => sockets.delete(socket))

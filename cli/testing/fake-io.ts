@@ -1,4 +1,4 @@
-/** Input and output for tests: reads from memory and keeps the output. */
+/** Input and output for tests: reads from memory and collects the output. */
 import type { Io } from '../io.ts'
 import { run } from '../run.ts'
 
@@ -12,7 +12,7 @@ export interface Outcome {
   readonly notes: string
 }
 
-/** Runs the command with this input and returns its status and output. */
+/** Runs the CLI with this input and returns its status and output. */
 export async function runWith(
   args: readonly string[],
   input: string | Uint8Array = '',

@@ -1,4 +1,7 @@
-/** A broker for tests of sending: a cluster of one node, which records the user's requests and responds as it is told. */
+/**
+ * A broker for tests of sending: a cluster of one node, which records the user's requests and responds as the test
+ * scripts it.
+ */
 import type { Socket } from 'node:net'
 import type { TlsOptions } from 'node:tls'
 import { API, decodeRequest, encodeFrame, getApi, listApis, type StructValue } from '../../codec/index.ts'
@@ -9,7 +12,7 @@ export interface ScriptedBroker {
   /** The user's requests, and the API keys of Wirescope's own. */
   readonly received: Buffer[]
   readonly lookups: number[]
-  /** Gives the body of the response, or undefined for none. */
+  /** Returns the body of the response, or undefined to send none. */
   respond: (socket: Socket) => StructValue | undefined
   readonly close: () => Promise<void>
 }

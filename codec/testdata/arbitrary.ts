@@ -20,7 +20,7 @@ import { encodeBatch } from '../records/encode.ts'
 export interface Subject {
   readonly schema: MessageSchema
   readonly version: number
-  /** Its name in a failure. */
+  /** How a failed property prints it. */
   readonly [fc.toStringMethod]: () => string
 }
 

@@ -1,7 +1,10 @@
-/** Reads the cases: small inputs from real reports, each with the right answer; README.md beside this file describes them. */
+/**
+ * Reads the cases: small inputs from real reports, each with the expected result; README.md beside this file describes
+ * them.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 
-/** One input that somebody had, and what a tool should show for it. */
+/** One reported input, and what a tool should show for it. */
 export interface CaseFile {
   readonly id: string
   readonly kind: 'frame' | 'batch' | 'value' | 'text-paste' | 'malformed' | 'stream'
@@ -39,7 +42,7 @@ export interface CaseExpectation {
   readonly alternative?: { readonly headerVersion: number; readonly decodesCleanly: boolean }
   /** The bytes after one of the fixes that are offered. */
   readonly fixedHex?: string
-  /** What no output of the command may contain, as text, in hexadecimal or in base64. */
+  /** What no output of the CLI may contain, as text, in hexadecimal or in base64. */
   readonly secrets?: readonly string[]
   readonly edit?: {
     readonly path: string

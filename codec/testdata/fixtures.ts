@@ -1,4 +1,7 @@
-/** Reads the packed fixtures: what Kafka's own code writes; README.md beside this file describes them. For tests only. */
+/**
+ * Reads the compressed fixtures: what Kafka's own code writes; README.md beside this file describes them. For tests
+ * only.
+ */
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import type { MessageSchema } from '../index.ts'

@@ -20,7 +20,7 @@ export interface Subject {
 }
 
 const NOTHING = new Uint8Array(0)
-/** One of this many vectors is used; all of them would take minutes. */
+/** Only every nth vector is used; all of them would take minutes. */
 const EVERY = 43
 
 const apiOf = (message: string) =>
@@ -49,7 +49,7 @@ function mutated(bytes: Uint8Array, ...changes: Splice[]): Uint8Array {
 const withSizeOf = (bytes: Uint8Array, size: Uint8Array): Uint8Array =>
   spliced(bytes, [{ start: 0, end: 4, bytes: size }])
 
-/** One of the places of a kind, a different one for each frame. */
+/** One of the sites of a kind, a different one for each frame. */
 function placeOf({ layout, bytes }: Subject, kind: SiteKind, filter: (site: Site) => boolean): Site | undefined {
   const places = sitesOf(layout).filter((site) => site.kind === kind && filter(site))
   return places[bytes.length % Math.max(1, places.length)]

@@ -14,7 +14,7 @@ import { storedInput } from './traffic/scripted.ts'
 export const incidentBytes = (name: string): Uint8Array<ArrayBuffer> =>
   new Uint8Array(gunzipSync(readFileSync(`codec/testdata/incidents/${name}.pcap.gz`)))
 
-/** Reads a capture once. `draw` lays it out, and words all rows. */
+/** Reads a capture once. `draw` lays it out, and describes all rows. */
 export async function analyseCapture(bytes: Uint8Array) {
   const stored = new StoredConversation()
   await stored.add(storedInput(bytes))

@@ -32,7 +32,7 @@ export async function startDrop(page: Page, name: string, bytes: Buffer, times =
     },
     [bytes.toString('base64'), name.split('/').at(-1)!, times] as const,
   )
-  // The page takes files a moment after it is painted.
+  // The page accepts dropped files only a moment after it is painted.
   await expect
     .poll(() =>
       transfer.evaluate(

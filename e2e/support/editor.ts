@@ -29,7 +29,7 @@ export async function expectHex(page: Page, side: Side, expected: string): Promi
 /** The tree row of a path. */
 export const row = (page: Page, side: Side, path: string): Locator => tree(page, side).locator(`[data-path="${path}"]`)
 
-/** Selects a row and gives its editor another text, as somebody does who clicks and types. */
+/** Selects a row and replaces the text in its editor, by clicking and typing. */
 export async function type(page: Page, side: Side, path: string, text: string): Promise<void> {
   // A table's cell has no name.
   await row(page, side, path)

@@ -10,7 +10,7 @@ const NO_BROWSER_MESSAGE =
   ' (`apt-get install chromium`), or set E2E_CHROMIUM to the path of one.'
 
 /**
- * @typedef {object} Environment what the search looks at; tests put their own in its place
+ * @typedef {object} Environment what the search depends on; tests override it
  * @property {Readonly<Record<string, string | undefined>>} env
  * @property {(path: string) => boolean} exists
  * @property {string} playwrightPath where Playwright's own full browser would lie

@@ -1,4 +1,4 @@
-/** Picks a port that nobody listens on, so that test runs side by side do not meet. */
+/** Picks a free port, so that parallel test runs do not collide. */
 import { createServer } from 'node:net'
 
 /** A port of 127.0.0.1 that was free a moment ago. */

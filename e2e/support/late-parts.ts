@@ -1,7 +1,7 @@
 /** Lets a spec decide when the scripts of a page arrive. */
 import { expect, type Page, type Route } from '@playwright/test'
 
-/** Holds back every script that the HTML of the page at `URL` does not name. Call it before going there. */
+/** Holds back every script that the HTML of the page at `url` does not name. Call it before going there. */
 export async function holdLaterScripts(page: Page, url: string): ReturnType<typeof holdScripts> {
   const html = await (await page.request.get(url)).text()
   const named = [...html.matchAll(/\ssrc="[^"]*?([^/"]+\.js)"/g)].map(([, name]) => name)

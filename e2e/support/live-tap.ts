@@ -38,7 +38,7 @@ export class LiveTap {
   readonly #readers = new Map<ServerResponse, PcapngWriter>()
   #server: Server | undefined
   #port = 0
-  /** Frames of the capture that were sent, and the first that was not cleared since. */
+  /** How many frames were sent, and the index of the first that has not been cleared. */
   #sent = 0
   #first = 0
 
@@ -77,11 +77,11 @@ export class LiveTap {
     this.#port = (server.address() as AddressInfo).port
   }
 
-  /** Frames of the capture. */
+  /** The number of frames in the capture. */
   get length(): number {
     return this.#frames.length
   }
-  /** Requests that were sent. */
+  /** The number of requests that were sent. */
   get exchanges(): number {
     return Array.from({ length: this.#sent }, (_, i) => this.#frames[i % this.length]!).filter((one) => !one.isResponse)
       .length

@@ -1,7 +1,7 @@
 /** Reads the documents that the site stores in IndexedDB. */
 import { expect, type Page } from '@playwright/test'
 
-/** Each document of the database as one line: what its list says, then all bytes and texts of its content. */
+/** Each stored document as one line: its title and description, then all bytes and strings of its content. */
 async function readStoredDocuments(page: Page): Promise<string[]> {
   return page.evaluate(async () => {
     const awaitResult = <T>(request: IDBRequest<T>): Promise<T> =>
@@ -19,7 +19,7 @@ async function readStoredDocuments(page: Page): Promise<string[]> {
     const lines: string[] = []
     for (const { name = '' } of await indexedDB.databases()) {
       const database = await awaitResult(indexedDB.open(name))
-      // Another page is just making it.
+      // A database without stores is still being created by another page.
       if (database.objectStoreNames.length > 0) {
         const infos = database.transaction('documents').objectStore('documents')
         for (const info of (await awaitResult(infos.getAll())) as { id: string; title: string; about: string }[]) {

@@ -165,7 +165,7 @@ public class Clients {
     }
   }
 
-  /** For a cluster of three brokers: a topic with copies on all of them gets records, and then loses one copy. */
+  /** For a cluster of three brokers: a topic with replicas on all of them gets records, and then loses one replica. */
   static void replicas() throws Exception {
     try (var admin = admin("replicas"); var producer = producer(Map.of("client.id", "for-replicas"))) {
       admin.createTopics(List.of(new NewTopic("copied", 1, (short) 3))).all().get();
@@ -177,7 +177,7 @@ public class Clients {
     }
   }
 
-  /** Waits for the result, which can also be an error: some requests are made for that. */
+  /** Waits for the result and ignores an error: some requests are meant to fail. */
   static void awaitResult(KafkaFuture<?> future) throws InterruptedException {
     try {
       future.get();

@@ -19,11 +19,18 @@ import { CACHE, javaArguments, kafkaProblem } from './installed.mjs'
  */
 
 /**
- * Starts brokers on free ports and waits until each of them reports that all are there.
- * @param {{ brokers?: number, controllers?: number, dedicated?: boolean, advertise?: (port: number, isController: boolean) => number | Promise<number>, cancelled?: Promise<unknown>, settings?: Record<string, string | number>, moreListeners?: string[] | ((index: number) => string[]), javaOptions?: string[] }} [options]
- *   with `dedicated`, the controllers are no brokers: they are the first nodes, and indexes count them too;
- *   `advertise` gives the port at which others reach a port of a broker, such as that of a proxy; `cancelled` ends a start;
- *   `settings` are more properties of each broker; `moreListeners` are of the first, such as `SSL://127.0.0.1:9094`, or a function gives those of each
+ * Starts brokers on free ports, and waits until each of them lists all brokers in its Metadata response.
+ * @param {object} [options]
+ * @param {number} [options.brokers]
+ * @param {number} [options.controllers]
+ * @param {boolean} [options.dedicated] the controllers are separate nodes; they come first, and indexes count them too
+ * @param {(port: number, isController: boolean) => number | Promise<number>} [options.advertise] returns the port to
+ * advertise for a node's own port, such as a proxy's
+ * @param {Promise<unknown>} [options.cancelled] aborts the start when it resolves
+ * @param {Record<string, string | number>} [options.settings] more properties of each node
+ * @param {string[] | ((index: number) => string[])} [options.moreListeners] such as `SSL://127.0.0.1:9094`: a list for
+ * the first node, or a function for each
+ * @param {string[]} [options.javaOptions]
  * @returns {Promise<Kafka>}
  */
 export async function startKafka({
@@ -145,7 +152,7 @@ function commonSettings(brokers) {
   const replicationFactor = Math.min(brokers, 3)
   return {
     'controller.listener.names': 'CONTROLLER',
-    // The internal topics of a small cluster need few copies and partitions; a group need not wait for more members.
+    // The internal topics of a small cluster need few replicas and partitions; a group need not wait for more members.
     'offsets.topic.replication.factor': replicationFactor,
     'offsets.topic.num.partitions': 1,
     'transaction.state.log.replication.factor': replicationFactor,
@@ -158,7 +165,7 @@ function commonSettings(brokers) {
   }
 }
 
-/** Ports that nobody uses now. @param {number} count @returns {Promise<number[]>} */
+/** Ports that are free at the moment. @param {number} count @returns {Promise<number[]>} */
 export async function freePorts(count) {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'))
   await Promise.all(servers.map((server) => once(server, 'listening')))

@@ -16,7 +16,7 @@ export async function capture(filter, run) {
   /** @type {Buffer[]} */
   const chunks = []
   tcpdump.stdout.on('data', (chunk) => chunks.push(chunk))
-  // The head of the file comes when the capture has begun.
+  // tcpdump writes the file header once it is capturing.
   await Promise.race([once(tcpdump.stdout, 'data'), closed])
   if (chunks.length === 0) throw new Error('tcpdump cannot capture; it says why above.')
   try {

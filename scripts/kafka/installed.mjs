@@ -1,4 +1,4 @@
-/** Whether this machine has the real Kafka and a Java for it, and how Java runs with it. */
+/** Checks that Apache Kafka and a JDK are installed, and builds Java command lines with Kafka's class path. */
 // @ts-check
 import { spawnSync } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 
 const HERE = fileURLToPath(new URL('.', import.meta.url))
 
-/** For the libraries, and for the storage of running brokers. */
+/** Holds Kafka's libraries, and the storage of running brokers. */
 export const CACHE = fileURLToPath(new URL('../../.cache/kafka/', import.meta.url))
 export const LIBRARIES = join(CACHE, 'libs')
 
@@ -15,7 +15,9 @@ export const LIBRARIES = join(CACHE, 'libs')
 export const POM = join(HERE, 'pom.xml')
 export const DOWNLOADED_POM = join(LIBRARIES, 'pom.xml')
 
-/** One sentence if there is no Java that can run Kafka and our programs, which are sources. @returns {string | undefined} */
+/**
+ * An error message if no JDK can run Kafka and our programs, which are run from source. @returns {string | undefined}
+ */
 export function javaProblem() {
   const { stdout } = spawnSync('javac', ['-version'], { encoding: 'utf8' })
   const version = /javac (\d+)/.exec(stdout ?? '')?.[1]
@@ -24,13 +26,13 @@ export function javaProblem() {
   return `Kafka needs a Java development kit, 17 or newer, and ${found}: install one (\`apt-get install default-jdk-headless\`).`
 }
 
-/** One sentence if the real Kafka cannot be started here. @returns {string | undefined} */
+/** An error message if Kafka cannot be started here. @returns {string | undefined} */
 export function kafkaProblem() {
   const complete = existsSync(DOWNLOADED_POM) && readFileSync(DOWNLOADED_POM, 'utf8') === readFileSync(POM, 'utf8')
   return complete ? javaProblem() : 'Apache Kafka is not downloaded: run `npm run kafka:download`.'
 }
 
-/** One sentence if the tests with the real Kafka cannot run here. @returns {string | undefined} */
+/** An error message if the tests against Kafka cannot run here. @returns {string | undefined} */
 export const kafkaTestsProblem = () =>
   kafkaProblem() ??
   (spawnSync('kcat', ['-V']).error && 'The client kcat was not found: install it (`apt-get install kcat`).')

@@ -1,4 +1,4 @@
-/** Proxies between clients and brokers that forward every byte unchanged and keep the frames of both directions. */
+/** Proxies between clients and brokers that forward every byte unchanged and record the frames of both directions. */
 // @ts-check
 import { once } from 'node:events'
 import { connect, createServer } from 'node:net'
@@ -12,7 +12,10 @@ import { connect, createServer } from 'node:net'
  * @property {number} time in milliseconds since 1970
  */
 
-/** `open` starts a proxy in front of a port of this machine and gives its own port, free or chosen. All proxies share one list of frames. */
+/**
+ * `open` starts a proxy in front of a local port, and returns the port that it listens on. All proxies share one list
+ * of frames.
+ */
 export function createProxies() {
   /** @type {ProxiedFrame[]} */
   const frames = []

@@ -60,7 +60,11 @@ const kcat = (broker, options, input = '') =>
 const login = (password, mechanism = 'PLAIN') =>
   `-L -t orders -m 2 -X security.protocol=SASL_PLAINTEXT -X sasl.mechanism=${mechanism} -X sasl.username=shop -X sasl.password=${password}`
 
-/** For what no real client does. @param {string} address @param {(broker: Awaited<ReturnType<typeof openConnection>>) => Promise<unknown>} run */
+/**
+ * Sends requests that no real client would send.
+ * @param {string} address
+ * @param {(broker: Awaited<ReturnType<typeof openConnection>>) => Promise<unknown>} run
+ */
 async function scripted(address, run) {
   const broker = await openConnection(address, 'shop')
   await broker.request('ApiVersions', 0, {})
@@ -91,7 +95,7 @@ async function sendWithKafkaJS(count, { key, idempotent } = {}) {
   await producer.disconnect()
 }
 
-/** By the code of the finding, and after a dot a variant. */
+/** Each key is the code of a finding, optionally followed by a dot and a variant. */
 const RECORDINGS = {
   'sasl-required': () => kcat(sasl, '-L -m 1'),
   'sasl-failed': () => kcat(sasl, login('wrong')),

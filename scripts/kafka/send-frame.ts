@@ -1,7 +1,9 @@
 /** Sends one frame to a broker and reads the response. For tests. */
 import { connect } from 'node:net'
 
-/** The frame of the response. Rejects if the broker closes the connection instead; `request` names it in that error. */
+/**
+ * Returns the response frame. Rejects if the broker closes the connection instead; `request` names it in that error.
+ */
 export async function sendFrame(address: string, frame: Uint8Array, request: string): Promise<Buffer> {
   const [host, port] = address.split(':')
   const socket = connect(Number(port), host)

@@ -25,7 +25,7 @@ const example = async (script, ...options) => {
 }
 
 const proxies = createProxies()
-// The address that newcomers know; the frames name it.
+// The recorded frames contain the broker's address, so it gets the port that readers know.
 const kafka = await startKafka({ advertise: (port, isController) => (isController ? port : proxies.open(port, 9092)) })
 try {
   const [address = ''] = kafka.addresses

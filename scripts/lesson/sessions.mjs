@@ -48,7 +48,7 @@ async function untilReady(send) {
   }
 }
 
-/** By the name of the chapter. */
+/** Each key is the name of a chapter. */
 export const SESSIONS = {
   /** A version that no broker has. */
   versions: (address) =>
@@ -135,7 +135,7 @@ export const SESSIONS = {
     }),
 }
 
-/** Kafka's own formats inside bytes begin with their version. */
+/** The consumer protocol's structures begin with their version, as an int16. */
 function versioned(version, bytes) {
   return Uint8Array.of(0, version, ...bytes)
 }

@@ -113,9 +113,7 @@ function appLayerOf(path) {
 /** @param {string} path the folder of a page, undefined elsewhere */
 const pageOf = (path) => /^app\/pages\/([^/]+)\//.exec(path)?.[1]
 
-/**
- * Files outside its folder that the command may import: the public API of the codec, and package.json for the version.
- */
+/** Files outside its folder that the CLI may import: the public API of the codec, and package.json for the version. */
 const CLI_TARGETS = ['codec/index.ts', 'package.json']
 
 /** @param {string} file @param {string} target */

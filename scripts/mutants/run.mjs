@@ -81,7 +81,9 @@ const survivorsOf = (results) => results.filter(({ status }) => status === 'Surv
 /** @param {Results} results */
 const percentKilled = (results) => 100 * (1 - survivorsOf(results).length / results.length)
 
-/** The place of a mutant that no test noticed, and its change. @param {Results[number]} survivor places count from 1 */
+/**
+ * The position of a surviving mutant, and its change. @param {Results[number]} survivor lines and columns count from 1
+ */
 function describe({ fileName, location: { start, end }, replacement }) {
   const lines = readFileSync(fileName, 'utf8')
     .split('\n')

@@ -24,7 +24,7 @@ async function record(file, { brokers, settings, topics, before, run }) {
   let port = 9092
   const kafka = await startKafka({
     brokers,
-    // Copies of partitions would add what brokers send to each other.
+    // Replicas would add the traffic between brokers to the recording.
     settings: {
       'offsets.topic.replication.factor': 1,
       'transaction.state.log.replication.factor': 1,
@@ -35,7 +35,7 @@ async function record(file, { brokers, settings, topics, before, run }) {
     advertise: (own, isController) => (isController ? own : proxies.open(own, port++)),
   })
   try {
-    // The broker makes a topic when somebody asks for it, and a moment later it has partitions.
+    // A Metadata request creates the topic, and a moment later it has partitions.
     const describe = (/** @type {string} */ topic) => start('kcat', ['-L', '-b', '127.0.0.1:9092', '-t', topic]).done
     for (const topic of [...topics, '__consumer_offsets', '__transaction_state'])
       while (!/ with [1-9]/.test(await describe(topic))) await sleep(100)

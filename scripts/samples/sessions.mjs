@@ -1,4 +1,4 @@
-/** What is recorded, by the file that it goes to. All clients belong to a small shop. */
+/** The sessions to record, keyed by their output file. All clients belong to a small shop. */
 // @ts-check
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
@@ -9,7 +9,7 @@ import { start } from '../kafka/sessions.mjs'
 
 /**
  * @typedef {object} Session
- * @property {number} [brokers] at ports 9092, 9093 and so on; one if it is not said
+ * @property {number} [brokers] at ports 9092, 9093 and so on; one by default
  * @property {Record<string, string | number>} [settings] of the brokers
  * @property {string[]} topics that exist before the clients start
  * @property {() => Promise<unknown>} [before] what clients do before the recording
@@ -18,7 +18,7 @@ import { start } from '../kafka/sessions.mjs'
 
 const BROKER = '127.0.0.1:9092'
 const ORDERS = 'order-1:tea\norder-2:coffee\norder-3:cocoa\n'
-/** How a broker advertises an address. @param {string} address */
+/** The setting that makes a broker advertise this address. @param {string} address */
 const advertised = (address) => ({ 'advertised.listeners': `PLAINTEXT://${address}` })
 
 /** A command-line tool of Apache Kafka, which uses the Java client. @param {string} name @param {string} clientId @param {string[]} options @param {string} [input] */
@@ -124,7 +124,7 @@ export const SESSIONS = {
     settings: advertised('10.255.255.1:9092'),
     topics: ['orders'],
     run: async () => {
-      // Packets to this address then stay on this machine, where nobody answers them.
+      // Packets to this address then stay on this machine, and get no reply.
       const route = ['10.255.255.1', 'dev', 'lo', 'src', '127.0.0.1']
       execFileSync('ip', ['route', 'add', ...route])
       try {

@@ -19,8 +19,8 @@ export async function sitePictures(): Promise<ReadonlyMap<string, Uint8Array>> {
 }
 
 /**
- * Gives the favicon with its drawing scaled and in the middle. In the favicon itself the drawing is lower, which only shows
- * at these sizes.
+ * Returns a function that draws the favicon scaled and centred. In the favicon itself the drawing sits lower, which
+ * only shows at these sizes.
  */
 function icons(favicon: string): (corners: 'round' | 'square', scale: number) => string {
   const parts = /^(<svg [^>]*viewBox="0 0 (\d+) \2">)\s*(<rect [^>]*>)(.*)<\/svg>\s*$/s.exec(favicon)

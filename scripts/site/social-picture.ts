@@ -18,7 +18,7 @@ const API = 'FindCoordinator'
 const VERSION = 3
 const LINE = 'Every byte Kafka sends, and why it is there'
 
-/** What the fields are called and mean, by their paths. Below the version is still the meaning of the API key. */
+/** The name and meaning of each field, by path. The API key's meaning runs on under the version, so that has none. */
 const LABELS: Readonly<Record<string, readonly [name: string, meaning: (value: unknown) => string]>> = {
   size: ['size', (value) => `${String(value)} bytes follow`],
   'header.apiKey': ['api key', () => `${API} v${VERSION}`],

@@ -42,7 +42,8 @@ export function pageFrom(template: string, { title, description, path, base, ...
     template
       // public/before-paint.js decides when they load.
       .replaceAll(/rel="preload"(?=\s+as="font")/g, 'rel="font"')
-      // The parser waits for this script, and browsers look no further ahead behind a policy. So it comes last.
+      // The parser waits for this script, and after a CSP meta tag browsers do not scan ahead for files to load. So it
+      // comes last.
       .replace(/(<script src="[^"]*before-paint.js"><\/script>)([^]*?)(?=<\/head>)/, `$2${styles.join('')}$1`)
       .replace('<html lang="en">', () => `<html lang="en"${parts.attributes ?? ''}>`)
       .replace(/(<meta charset="[^"]*" \/>)/, (charset: string) => charset + first)
@@ -197,9 +198,9 @@ export function staticPages(apis: readonly Api[]): Plugin {
         sitemap([...pages.keys()].flatMap((path) => /^(.*)index\.html$/.exec(path)?.[1] ?? [])),
       )
       await writeFile(join(folder, 'robots.txt'), `User-agent: *\nAllow: /\nSitemap: ${SITE_URL}sitemap.xml\n`)
-      // The licences of the bundled libraries and fonts ask for their notices in every copy.
+      // The licences of the bundled libraries and fonts require their notices in every copy.
       for (const file of ['LICENSE', 'NOTICE']) await copyFile(join(config.root, file), join(folder, `${file}.txt`))
-      // The last, because it knows the other files.
+      // Written last, because it lists and hashes the other files.
       await writeFile(join(folder, 'offline.js'), await offlineWorker(folder))
       config.logger.info(`${pages.size} pages`)
     },

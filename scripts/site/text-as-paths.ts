@@ -13,12 +13,12 @@ export interface TextStyle {
   readonly weight: number
   /** In pixels, like `font-size`. */
   readonly size: number
-  /** In parts of the size, like `letter-spacing` in `em`. */
+  /** As a fraction of the size, like `letter-spacing` in `em`. */
   readonly spacing?: number
 }
 
 export interface DrawnText {
-  /** Up to where the next character would start. */
+  /** The advance: up to where the next character would start. */
   readonly width: number
   /** The `d` of a path. Its baseline starts at 0, 0. */
   readonly path: string

@@ -36,7 +36,7 @@ export function resolveStory(name: string): Promise<ResolvedVariant> {
   return resolved.get(variant)!
 }
 
-/** The code and the links of a text name what it is about. */
+/** Search terms: the code spans and link labels of a text. */
 const termsOf = (text: string): string[] =>
   Array.from(text.matchAll(/`([^`]+)`|\[([^[\]]+)\]\(/g), ([, code, link]) => code ?? link!)
 

@@ -4,7 +4,7 @@ import type * as Stories from './load-stories.ts'
 
 const PREFIX = 'virtual:story'
 
-/** One for the site's build and that of its HTML. */
+/** Shared by the site's build and the build that prerenders its HTML. */
 let loading: Promise<typeof Stories> | undefined
 
 /** The URL of the first step that explains each API. Errors and findings are not in upper camel case. */

@@ -1,8 +1,10 @@
-/** Reads the packed fixtures beside this file: texts as people paste them, with the bytes that are in them. For tests only. */
+/**
+ * Reads the compressed fixtures beside this file: texts as people paste them, with the bytes that are in them. For
+ * tests only.
+ */
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 
-/** One text. */
 export interface PasteSample {
   readonly name: string
   readonly text: string

@@ -18,7 +18,7 @@ export interface PcapForm {
   readonly snapLength?: number
 }
 
-/** Bytes of numbers: positive ones have four bytes, `short` ones two. */
+/** Encodes integers in the file's byte order: `long` as four bytes each, `short` as two. */
 class Numbers {
   readonly #isBigEndian: boolean
   constructor(isBigEndian: boolean) {
@@ -52,12 +52,12 @@ export function pcapFile(packets: readonly Packet[], form: PcapForm = {}): Uint8
 }
 
 export interface PcapngForm extends Omit<PcapForm, 'isNano' | 'isOld'> {
-  /** As the file has it: a power of ten, or with the highest bit a power of two. */
+  /** The `if_tsresol` option: a negative power of ten, or of two if the highest bit is set. */
   readonly resolution?: number
   /** Seconds that are added to the times. */
   readonly offset?: number
   readonly packetBlock?: 'enhanced' | 'simple' | 'old'
-  /** Whether there are other blocks between the packets: names, statistics, and some that nobody knows. */
+  /** Whether there are other blocks between the packets: name resolution, statistics, and custom blocks. */
   readonly hasOtherBlocks?: boolean
   /** Interfaces before the one of the packets. */
   readonly otherInterfaces?: number

@@ -3,7 +3,7 @@ import { concat } from '../../bytes/byte-arrays.ts'
 import type { Endpoint, Segment } from './segments.ts'
 
 export interface Network {
-  /** The number that captures use (tcpdump.org/linktypes.html). */
+  /** The link type (tcpdump.org/linktypes.html). */
   readonly link: number
   /** Tags of VLANs, from the outside in. */
   readonly tags?: readonly number[]
@@ -14,7 +14,7 @@ export interface Network {
   readonly fragment?: number
   /** Whether the header of IPv4 has options. */
   readonly hasOptions?: boolean
-  /** Whether the length is 0, as where the network card divides packets. */
+  /** Whether the IPv4 total length is 0, as with TCP segmentation offload. */
   readonly isOffloaded?: boolean
 }
 
@@ -78,7 +78,7 @@ function ipv6Packet({ from, to }: Segment, { extensions = [] }: Network, tcp: Ui
 
 function inLink({ link, tags = [], isIpv6 = false }: Network, ip: Uint8Array): Uint8Array {
   const type = isIpv6 ? 0x86dd : 0x0800
-  // The type is behind the tags, and each tag is behind the type that says so.
+  // Each VLAN tag follows the EtherType that announces it, and the payload's EtherType follows the last tag.
   const types = [...tags.flatMap((tag, i) => [...uint16(i < tags.length - 1 ? 0x88a8 : 0x8100), ...uint16(tag)])]
   const address = [2, 0, 0, 0, 0, 1]
   switch (link) {

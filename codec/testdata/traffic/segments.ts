@@ -92,7 +92,7 @@ export const withPorts = (segments: readonly Segment[], change: (port: number) =
     to: { ...segment.to, port: change(segment.to.port) },
   }))
 
-/** After each segment, its sender asks whether the other side is still there: with an old byte, or without one. */
+/** Adds a TCP keep-alive after each segment, alternately with and without a garbage byte. */
 export const withKeepAlives = (segments: readonly Segment[]): Segment[] =>
   segments.flatMap((segment, i) =>
     (segment.flags & (SYN | FIN)) !== 0
@@ -113,7 +113,7 @@ export interface KnownFrame {
   readonly bytes: Uint8Array
   /** As `connectionOf` gives it. */
   readonly connection: string
-  /** Whether its sender sent a segment, to the same receiver. */
+  /** Whether a segment belongs to the same connection and direction. */
   readonly isBeside: (segment: Segment) => boolean
   /** Whether a segment has bytes of it. */
   readonly isIn: (segment: Segment) => boolean

@@ -131,7 +131,7 @@ public class Client {
     }
   }
 
-  /** A lag monitor without a pause to speak of. The admin client looks up the coordinator for each call. */
+  /** A lag monitor that hardly pauses. The admin client looks up the coordinator for each call. */
   static void watchOffsets() throws Exception {
     try (var admin = Admin.create(config)) {
       while (running) {

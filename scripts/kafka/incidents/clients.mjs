@@ -77,5 +77,5 @@ export function startClient(family, role, options) {
   }
 }
 
-/** Waits until all of the clients work. */
+/** Waits until every client has printed "ready". */
 export const ready = (...clients) => Promise.all(clients.map((client) => client.ready()))

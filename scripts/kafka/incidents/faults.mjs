@@ -4,7 +4,7 @@ import { ready } from './clients.mjs'
 import { PASSWORD } from './cluster.mjs'
 import { feed, SINGLE, startPair } from './healthy.mjs'
 
-/** A topic of one partition with 100 records, and one client that is recorded until some time after it works. */
+/** A topic of one partition with 100 records, and one client that is recorded until `ms` after it is ready. */
 const alone =
   (family, role, options, ms) =>
   async ({ cluster, start, record }) => {

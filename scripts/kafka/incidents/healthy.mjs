@@ -16,7 +16,7 @@ export const feed = ({ cluster, start }, topic, options) =>
     ...options,
   }).ready()
 
-/** Starts a producer and a consumer of a topic, and waits until both work. */
+/** Starts a producer and a consumer of a topic, and waits until both are ready. */
 export async function startPair(start, [producer, consumer], topic, options) {
   const clients = [
     start(producer, 'produce', { client: `${topic}-writer`, topic, ...options }),

@@ -19,12 +19,12 @@ class Stage {
   static String scene;
   static String listener;
 
-  /** Of the first broker. */
+  /** The address of a listener of the first broker. */
   static String address(String listener) {
     return System.getProperty("listener." + listener);
   }
 
-  /** Asks record.mjs for something, and waits until it is done. */
+  /** Sends a cue to record.mjs, and waits until it has been carried out. */
   static void cue(String text) {
     System.out.println("cue " + text);
     input.nextLine();
@@ -34,7 +34,7 @@ class Stage {
     cue("record " + scene);
   }
 
-  /** @param settings names and values in turn */
+  /** @param settings alternating names and values */
   static Map<String, Object> config(String clientId, Object... settings) {
     var config = new HashMap<String, Object>(Map.of(BOOTSTRAP, address(listener), "client.id", clientId, "enable.metrics.push", false));
     for (var i = 0; i < settings.length; i += 2) config.put((String) settings[i], settings[i + 1]);

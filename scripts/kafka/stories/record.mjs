@@ -82,7 +82,9 @@ const SETTINGS = {
   'broker.session.timeout.ms': 30_000,
 }
 
-/** Starts a cluster, plays the scenes in one JVM, and does what that asks for. @param {Cluster} cluster @param {string[]} names */
+/**
+ * Starts a cluster, plays the scenes in one JVM, and follows its cues. @param {Cluster} cluster @param {string[]} names
+ */
 async function play({ scenes, hasProxy, ...size }, names) {
   const proxies = createProxies()
   /** @type {Record<string, number[]>} */
