@@ -13,7 +13,7 @@ import { SASL_FRAME } from '../nested/sasl/frame.ts'
 import { CONFIG_MESSAGES, SECRET_FIELDS } from '../nested/secrets/secret-fields.ts'
 import { isSecretTopic, mayHaveSecretRecords, RECORD_MESSAGES } from '../nested/secrets/secret-records.ts'
 import type { FrameList } from './frame-list.ts'
-import { specOf } from './frame-spec-of.ts'
+import { specOf } from './listed-spec.ts'
 import type { Gap } from './kafka-stream.ts'
 
 /** Messages that can have secrets in any frame. An Envelope has another request in it. */

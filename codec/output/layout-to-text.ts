@@ -4,7 +4,7 @@
  */
 import { hexDigits } from '../bytes/hex.ts'
 import { visibleText } from '../bytes/visible-text.ts'
-import type { Descriptions } from '../catalog/words.ts'
+import type { Descriptions } from '../catalog/descriptions.ts'
 import type { Layout } from '../layout/layout.ts'
 import { formatProblem } from '../layout/format-problem.ts'
 import { fieldPathOf } from './field-path.ts'

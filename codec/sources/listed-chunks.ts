@@ -1,7 +1,7 @@
 /** The frames of a list as chunks of an input, so that a capture is decoded like a text that names each frame's API. */
 import { visibleText } from '../bytes/visible-text.ts'
 import type { Connection, FrameList } from '../conversation/frame-list.ts'
-import { specOf } from '../conversation/frame-spec-of.ts'
+import { specOf } from '../conversation/listed-spec.ts'
 import type { FrameSink } from '../conversation/kafka-stream.ts'
 import type { InputChunk } from '../input/parsed-input.ts'
 import { endpointsOf } from '../net/byte-stream.ts'

@@ -7,7 +7,7 @@ import { decodeAs } from '../../frame/decode.ts'
 import type { Layout } from '../../layout/layout.ts'
 import type { FieldSchema, Value } from '../../schema/types.ts'
 import type { FilterTerm } from './filter-terms.ts'
-import { specOf } from '../../conversation/frame-spec-of.ts'
+import { specOf } from '../../conversation/listed-spec.ts'
 import { type Exchange, firstFrameOf } from '../outcome.ts'
 
 export type Operator = '=' | '!=' | '<' | '<=' | '>' | '>='

@@ -1,7 +1,7 @@
 /** Fills each partition's index of batches from Produce exchanges, fetches and log segments. Only where history is kept. */
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { API } from '../../catalog/api-keys.ts'
-import { specOf } from '../../conversation/frame-spec-of.ts'
+import { specOf } from '../../conversation/listed-spec.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { listBatches, listRecords, type PlainRecord } from '../../records/walk-records.ts'

@@ -16,7 +16,7 @@ import {
 import { NO_SCHEMAS, type RecordPart, type Schemas } from '../../nested/values/types.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { Caveat } from '../../conversation/coverage.ts'
-import { lacksSize, partitionOfFile, specOf } from '../../conversation/frame-spec-of.ts'
+import { lacksSize, partitionOfFile, specOf } from '../../conversation/listed-spec.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
 import { errorName } from '../facts/frame-facts.ts'

@@ -1,6 +1,6 @@
 /** The states of each story in a recording of three Kafka 4.4.0 nodes. codec/testdata/state-text.ts explains the notation. */
 import { beforeAll, expect, it } from 'vitest'
-import { specOf } from '../../conversation/frame-spec-of.ts'
+import { specOf } from '../../conversation/listed-spec.ts'
 import {
   type ConversationAnalysis,
   decodeAs,

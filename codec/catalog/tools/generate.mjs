@@ -86,7 +86,7 @@ const sizes = [
   ),
   write(
     'words.ts',
-    `import type { ApiDescription } from '../words.ts'\n\nexport const SENTENCES = ${JSON.stringify(words.sentences)}\nexport const FIELDS = ${JSON.stringify(words.fields)}\n` +
+    `import type { ApiDescription } from '../descriptions.ts'\n\nexport const SENTENCES = ${JSON.stringify(words.sentences)}\nexport const FIELDS = ${JSON.stringify(words.fields)}\n` +
       `export const NODES: Readonly<Record<string, string>> = ${JSON.stringify(words.nodes)}\n` +
       `export const API_WORDS: Readonly<Record<string, ApiDescription>> = ${JSON.stringify(words.apis)}\n`,
   ),

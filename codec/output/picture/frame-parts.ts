@@ -6,7 +6,7 @@ import { contentStart } from '../../layout/read-value.ts'
 import type { Region } from '../../layout/shape.ts'
 import { plural } from '../../bytes/quantities.ts'
 import { labelValue } from '../labels.ts'
-import { explainValue } from '../value-words.ts'
+import { explainValue } from '../explain-value.ts'
 
 /** A field with bytes, or several elements of a long list. */
 export interface FramePart extends Range {

@@ -1,5 +1,5 @@
 /** Reads pcap files: a file header, then packets, each after a header with its time and length. */
-import { findRecord, readFileRecords, type RecordCheck } from '../read-records.ts'
+import { findRecord, readFileRecords, type RecordCheck } from '../file-records.ts'
 import type { FileSource, PacketFormat } from '../source.ts'
 import { pcapKind, type PcapKind } from './capture-form.ts'
 import { captureSource, damagedAt, truncatedAt } from './capture-source.ts'

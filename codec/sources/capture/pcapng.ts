@@ -1,6 +1,6 @@
 /** Reads pcapng files: blocks with a length at both ends. Interfaces and byte order can change within a file. */
 import { utf8Decode } from '../../bytes/utf8.ts'
-import { findRecord, readFileRecords, type RecordCheck } from '../read-records.ts'
+import { findRecord, readFileRecords, type RecordCheck } from '../file-records.ts'
 import type { FileSource, PacketFormat } from '../source.ts'
 import { captureForm } from './capture-form.ts'
 import { captureSource, damagedAt, truncatedAt } from './capture-source.ts'

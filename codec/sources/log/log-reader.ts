@@ -1,6 +1,6 @@
 /** Finds the batches and messages of a log segment, also after damage, and adds them to the list. */
 import type { Connection, FrameList, NewFrame } from '../../conversation/frame-list.ts'
-import type { FileRecordReader } from '../read-records.ts'
+import type { FileRecordReader } from '../file-records.ts'
 import { hasRightChecksum } from '../../records/walk-records.ts'
 import type { ReadOptions } from '../source.ts'
 import { ENTRY_HEAD, entrySize, mayBegin, timestampOf } from './entry.ts'

@@ -1,6 +1,6 @@
 /** The files of a real broker are read as Kafka's own DumpLogSegments reads them. */
 import { describe, expect, it } from 'vitest'
-import { specOf } from '../../conversation/frame-spec-of.ts'
+import { specOf } from '../../conversation/listed-spec.ts'
 import { FrameList } from '../../conversation/frame-list.ts'
 import type { Layout } from '../../index.ts'
 import { decodeAs, readAs } from '../../index.ts'

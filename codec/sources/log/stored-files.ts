@@ -1,6 +1,6 @@
 /** Recognises the files in a broker's log directory by name: their content, and their order within a partition. */
 import type { FrameKind } from '../../conversation/frame-list.ts'
-import { KIND_FORMATS, topicOfFile } from '../../conversation/frame-spec-of.ts'
+import { KIND_FORMATS, topicOfFile } from '../../conversation/listed-spec.ts'
 import type { Format } from '../../frame/frame-spec.ts'
 
 /** What follows the name while a file is replaced or deleted. */

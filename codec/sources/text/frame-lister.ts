@@ -1,7 +1,7 @@
 /** Adds the frames that were found in a text to a list, with their connections, times and partners. */
 import { int32At } from '../../bytes/numbers.ts'
 import type { Connection, FrameKind, FrameList } from '../../conversation/frame-list.ts'
-import { kindOfFormat } from '../../conversation/frame-spec-of.ts'
+import { kindOfFormat } from '../../conversation/listed-spec.ts'
 import { clientIdAt } from '../../conversation/frame-start.ts'
 import type { FoundFrame } from '../../diagnose/find/found-frame.ts'
 import type { InputConnection, PrintedPart } from '../../input/parsed-input.ts'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { listFormats } from '../index.ts'
 import { FRAME_KINDS, FrameList } from './frame-list.ts'
-import { specOf, topicOfFile } from './frame-spec-of.ts'
+import { specOf, topicOfFile } from './listed-spec.ts'
 
 const FRAME = {
   ...{ connection: 0, isResponse: false, isComplete: true, time: 0, size: 8 },

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { loadDescriptions } from './words.ts'
+import { loadDescriptions } from './descriptions.ts'
 import type { FieldSchema } from '../schema/types.ts'
 import { listMessages } from './all-messages.ts'
 import { listApis } from './apis.ts'

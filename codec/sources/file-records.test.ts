@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readFileRecords } from './read-records.ts'
+import { readFileRecords } from './file-records.ts'
 
 /** A record here is its length in four bytes, and that many more. */
 const lengthAt = (bytes: Uint8Array, at: number): number =>
