@@ -9,7 +9,7 @@ const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'e
 export const fillPlaceholders = (text: string, fill: (name: string, form?: string) => string): string =>
   text.replaceAll(PLACEHOLDER, (_, name: string, form?: string) => fill(name, form))
 
-/** The text with the values of the rows that it names. Throws if there is no such row. */
+/** Replaces each placeholder with the value of the row that it names. Throws if there is no such row. */
 export const fillText = (text: string, layout: Layout): string =>
   fillPlaceholders(text, (path, form) => {
     const row = layout.row(path)
@@ -29,7 +29,7 @@ export function formatRow(layout: Layout, row: number, form?: string): string {
       return numberWord(Number(layout.value(row)))
     case 'name':
       return explainValue(layout, row)?.name ?? formatRow(layout, row)
-    // For commands, which work on the bytes.
+    // These forms are for the shell commands of calculations, which work on the bytes.
     case 'start':
       return String(layout.start(row))
     case 'end':
@@ -40,7 +40,7 @@ export function formatRow(layout: Layout, row: number, form?: string): string {
       return `0x${hexEncode(layout.bytes.subarray(layout.start(row), layout.end(row)))}`
     case 'length':
       return String(layout.content(row)?.length ?? 0)
-    // One byte, which is enough for all texts of the lessons.
+    // A compact length of one byte, which is enough for every string in the lessons.
     case 'compact':
       return hexDigits((layout.content(row)?.length ?? 0) + 1, 2)
     case 'hex':

@@ -1,15 +1,15 @@
-/** The chapters behind the illustrated connection, and the APIs that each helps to understand. */
+/** The list of the chapters that follow the illustrated connection, and the APIs that each helps to understand. */
 
 export interface LessonInfo {
   /** Its name in URLs. */
   readonly id: string
   readonly title: string
-  /** What one can see there, in a sentence. */
+  /** A summary in one sentence. */
   readonly about: string
   readonly apis: readonly string[]
 }
 
-/** Those that help with every API. */
+/** The ids of the chapters that apply to every API. */
 const GENERAL: readonly string[] = ['headers', 'classic', 'tags']
 
 /** The chapters that help with an API, the special ones first. */
@@ -18,14 +18,14 @@ export const lessonsFor = (api: string): readonly LessonInfo[] => [
   ...LESSONS.filter(({ id }) => GENERAL.includes(id)),
 ]
 
-/** The story that comes before the chapters. */
+/** The first lesson, which comes before the chapters. */
 export const CONNECTION_LESSON = {
   id: undefined,
   title: 'The illustrated Kafka connection',
   about: 'A producer sends a record, a consumer fetches it: every message between them, with every byte explained.',
 } as const
 
-/** It stands below the table of contents. */
+/** The first lesson has no page of its own: it is below the table of contents. */
 export const CONNECTION_HREF = 'learn/#connection'
 
 export const LEARN_TITLE = 'Learn the Kafka protocol'

@@ -1,4 +1,4 @@
-/** Which schema a row belongs to, and the names of the fields that lead to it. Inside bytes: the schema of the nested format. */
+/** Finds a row's schema and its description. A row inside a nested format belongs to that format's schema. */
 import {
   headerReason,
   type HeaderReason,

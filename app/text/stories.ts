@@ -13,7 +13,7 @@ export interface StoryInfo {
 export interface VariantInfo {
   readonly id: string
   readonly label: string
-  /** The story's, with the label if there are several. */
+  /** The story's title, with the variant's label if the story has several variants. */
   readonly title: string
   readonly href: string
   /** More words for the search. */
@@ -35,7 +35,7 @@ export const STORY_STEPS = STORIES.flatMap(({ variants }) =>
   ),
 )
 
-/** The first such step of each variant. `name` is that of an API or an error, or the code of a finding. */
+/** The first step of each variant that explains `name`: an API's or error's name, or a finding's code. */
 export const stepsExplaining = (name: string) =>
   STORY_STEPS.filter(({ explains }) => explains.includes(name)).filter(
     ({ story }, i, all) => all[i - 1]?.story !== story,

@@ -4,7 +4,7 @@ declare module 'virtual:story-index' {
   export default stories
 }
 
-/** By `group/eager`. */
+/** A loader for each resolved variant, by story and variant id: `group/eager`. */
 declare module 'virtual:story-loaders' {
   const loaders: Readonly<Record<string, () => Promise<{ readonly default: unknown }>>>
   export default loaders

@@ -20,8 +20,8 @@ export type PageDescriptions = Record<string, string | undefined>
 let pageDescriptions: Descriptions | null = null
 
 /**
- * Provides them until all descriptions have loaded, so that the first render equals the HTML. The build passes
- * `source`, and `texts` then collects what the page looks up.
+ * Provides the page's descriptions until all descriptions have loaded, so that the first render equals the HTML. The
+ * build passes `source`, and `texts` then collects what the page looks up.
  */
 export function providePageDescriptions(texts: PageDescriptions | null, source?: Descriptions): void {
   const find = (key: string, text: string | undefined): string | undefined => (texts![key] ??= text)

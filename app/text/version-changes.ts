@@ -1,7 +1,7 @@
 /** Describes how a version of an API differs from the previous one, in a sentence for each side. */
 import { changesBetween, getMessage, type ApiInfo, type Change } from '../../codec/index.ts'
 
-/** Names of one kind of change that are listed before the rest is only counted. */
+/** How many field names are listed for one kind of change. The rest are only counted. */
 const MAX_NAMES = 3
 
 /** The text before and after the field names, for each kind of change. */
@@ -28,7 +28,7 @@ export function describeChanges(api: ApiInfo, version: number): string[] {
   return [request && `Request: ${request}`, response && `Response: ${response}`].filter((text) => text !== '')
 }
 
-/** How many names of one kind the short form lists: only one if together they are too long for a phone. */
+/** How many field names the short form lists for one kind of change. It lists one if they exceed `MAX_SHORT_CHARS`. */
 const MAX_SHORT_NAMES = 2
 const MAX_SHORT_CHARS = 28
 
@@ -66,7 +66,7 @@ function describeMessageChanges(message: string, version: number, headerVersion:
   return parts.join('; ')
 }
 
-/** For a struct that is new or gone: only the struct, not its fields. */
+/** Drops the paths inside another listed path, so that an added or removed struct is named without its fields. */
 const withoutInner = (paths: readonly string[]): string[] =>
   paths.filter((path) => !paths.some((other) => other !== path && path.startsWith(`${other}.`)))
 

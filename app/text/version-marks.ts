@@ -26,7 +26,7 @@ function groupTitle({ apiKey, brokerVersions, flexible }: ApiInfo, version: numb
   return removal === undefined ? 'Not supported by current brokers' : `Removed in Kafka ${removal}`
 }
 
-/** With `4.1` for `4.1.0`. */
+/** `describeLifetime` with short release numbers: `4.1` for `4.1.0`. */
 const shortLifetime = (apiKey: number, version: number): string =>
   describeLifetime(apiKey, version).replace(/(\d+\.\d+(?:\.\d+)?)\.0\b(?!\.)/g, '$1')
 

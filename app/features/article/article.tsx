@@ -11,7 +11,7 @@ interface ArticleProps<T> {
   readonly articles: readonly T[]
   /** Pages one folder below an article, such as `apis/Fetch`. The list leaves them out. */
   readonly subpages?: readonly T[]
-  /** Follows an article's title in the lists. */
+  /** Renders a mark after an article's title in the lists, such as the tick of a solved exercise. */
   readonly renderMark?: (id: string) => ReactNode
   readonly children: (article: T) => ReactNode
 }
@@ -24,7 +24,7 @@ export function Article<T extends ArticleInfo>(props: ArticleProps<T>) {
   const title = article?.title ?? 'Page not found'
   useEffect(() => {
     document.title = articleTitle(section, title)
-    // The browser has looked for the fragment before this page was rendered.
+    // Scroll to the URL's fragment: its target did not exist yet when the browser tried to.
     const target = document.getElementById(currentUrl().hash.slice(1))
     target?.closest('details')?.setAttribute('open', '')
     target?.scrollIntoView()

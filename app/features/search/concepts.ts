@@ -4,7 +4,7 @@ import { apiHref } from '../../routing/router.ts'
 
 export interface Concept {
   readonly name: string
-  /** Other search terms for it. */
+  /** Other search terms that find the concept, separated by spaces. */
   readonly terms: string
   readonly about: string
   readonly api: string
@@ -13,10 +13,10 @@ export interface Concept {
   readonly path: string
 }
 
-/** The message that shows most concepts. */
+/** The example message that most concepts link to. */
 export const PRODUCE = { api: 'Produce', version: 9 } as const
 const PARTITION = 'body.TopicData[0].PartitionData[0]'
-/** The paths of its first batch and first record. */
+/** The paths of the first batch and the first record in the Produce example. */
 export const BATCH_PATH = `${PARTITION}.Records.batch[0]`
 export const RECORD_PATH = `${BATCH_PATH}.records[0]`
 
@@ -200,7 +200,7 @@ export const CONCEPTS: readonly Concept[] = [
   },
 ]
 
-/** The example of an API with the field at `path` selected. */
+/** The URL of an API's example in the editor, with the field at `path` selected. */
 export const exampleHref = ({
   api,
   version,

@@ -5,8 +5,8 @@ import { exampleHref } from './concepts.ts'
 import type { IndexedField } from './search-index.ts'
 
 /**
- * Errors that the pages of these APIs do not explain, because others are more useful there. Kafka has no complete list; the
- * source is the comments of the response classes and schemas in kafka-clients 4.1.0.
+ * By API: errors that it can return, but that its help does not explain. Kafka has no complete list; the source is the
+ * comments of the response classes and schemas in kafka-clients 4.1.0.
  */
 const OTHER_ERRORS: Readonly<Record<string, string>> = {
   Produce:
@@ -70,13 +70,16 @@ const FIELD_ERRORS: readonly (readonly [error: RegExp, field: RegExp])[] = [
   [/^AddPartitionsToTxn \w*COORDINATOR|^ShareAcknowledge INVALID_REQUEST/, /Partition\w*\[0\]\.\w+$/],
 ]
 
-/** Errors about the whole request or its group. All others are about the innermost thing, such as a partition. */
+/**
+ * Errors about the whole request or its group. All others are in the most deeply nested error code, such as a
+ * partition's.
+ */
 const TOP_LEVEL_ERRORS =
   /SESSION|(CLUSTER|GROUP)_AUTHORIZATION|COORDINATOR|CONTROLLER|STALE|CLUSTER_ID|MEMBER|GROUP_ID|NON_EMPTY|TIMED_OUT|INVALID_REQUEST|UNSUPPORTED_VERSION|SECURITY|REBOOTSTRAP/
 
 export interface ErrorOccurrence {
   readonly api: ApiInfo
-  /** What it means there, where the page of the API explains it. */
+  /** What the error means in this API, if the API's help explains it. */
   readonly why: string | undefined
   /** Opens the API with the field selected. */
   readonly href: string

@@ -1,7 +1,7 @@
 /** Kafka Improvement Proposals that changed a message, with the version and the field that they brought. */
 import { RECORD_PATH, type Concept } from './concepts.ts'
 
-/** Those that added a whole API are in the catalog. */
+/** A KIP that changed a message. KIPs that added a whole API are in the catalog instead. */
 export interface Kip extends Omit<Concept, 'name' | 'terms'> {
   readonly kip: number
 }

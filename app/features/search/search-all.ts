@@ -15,17 +15,17 @@ import { searchSettings } from './search-settings.ts'
 
 export interface Match {
   readonly kind: 'api' | 'error' | 'idea' | 'lesson' | 'field' | 'kip' | 'page' | 'bytes'
-  /** What is before the name: a key or a code. */
+  /** An API key or error code, shown before the name. */
   readonly number?: number
   readonly name: string
-  /** The letters of the name that were typed. */
+  /** The indexes of the letters in `name` that match the query. */
   readonly letters: readonly number[]
   /** A short description, shown after the name. */
   readonly about: string
   readonly href: string
 }
 
-/** The headings of the kinds, in the order in which equally good ones are listed. */
+/** The heading for each kind of match. Kinds whose best matches rank equally are listed in this order. */
 export const KINDS: Readonly<Record<Match['kind'], string>> = {
   api: 'APIs',
   error: 'Error codes',
@@ -146,7 +146,10 @@ function rankOf(query: string, name: string, terms: string): Pick<Ranked, 'rank'
 
 const splitWords = (text: string): string[] => text.toLowerCase().match(/[a-z\d]+/g) ?? []
 
-/** The better rank of the query and of its singular. That must be whole words: `tls` is not about "throttle". */
+/**
+ * The better rank of the query and of its singular. The singular must match whole words, or `tls` would find
+ * "throttle".
+ */
 function rankWithPlural(query: string, name: string, terms: string): ReturnType<typeof rankOf> {
   const fit = rankOf(query, name, terms)
   const singular = query.replace(/(?<=ch)es\b|s\b/gi, '')
@@ -156,9 +159,9 @@ function rankWithPlural(query: string, name: string, terms: string): ReturnType<
   return other && (!fit || other.rank < fit.rank) ? other : fit
 }
 
-/** Errors by their code, their name, an older one, or their exception: `UnknownTopicOrPartitionException`. */
+/** Finds errors by code, name, former name or Java exception, such as `UnknownTopicOrPartitionException`. */
 function errorsFor(query: string, { errors }: SearchIndex): Ranked[] {
-  // Logs have the names of exceptions with those of their packages. Other dotted names are configs.
+  // Logs print an exception with its Java package, which is removed here. Other dotted names are settings.
   const wanted = query
     .trim()
     .replace(/^(error code\s|error\s|code\s|(?:org\.[\w.]*|[\w.]*(?:errors?|kafka\w*))\.(?=[a-z]))\s*(?=\S)/i, '')
@@ -180,7 +183,7 @@ function errorsFor(query: string, { errors }: SearchIndex): Ranked[] {
   })
 }
 
-/** Concepts by their names and search terms, also in the plural. */
+/** Finds concepts by name and search terms, also in the plural. */
 function conceptsFor(query: string): Ranked[] {
   return [...CONCEPTS, ...RECORD_CONCEPTS].flatMap((concept): Ranked[] => {
     const fit = rankWithPlural(query, concept.name, concept.terms)
@@ -193,7 +196,7 @@ function pagesFor(query: string): Ranked[] {
   return SEARCHED_PAGES.flatMap(([name, href, about]): Ranked[] => {
     if (squeeze(name) === squeeze(query)) return [{ kind: 'page', name, about, href, rank: 0, letters: [] }]
     const fit = rankWithPlural(query, name, about)
-    // After concepts and fields that match about as well.
+    // Pages rank behind concepts and fields that match about as well.
     return fit ? [{ kind: 'page', name, about, href, ...fit, rank: fit.rank + 5 }] : []
   })
 }
@@ -267,7 +270,7 @@ const lessonsFor = (query: string): Ranked[] =>
     return fit ? [{ kind: 'lesson', ...lesson, ...fit, rank: fit.rank + penalty }] : []
   })
 
-/** Fields by name; more words choose among the APIs: `Fetch TopicId`. */
+/** Finds fields by name. Further words narrow down the API: `Fetch TopicId`. */
 function fieldsFor(query: string, { fields }: SearchIndex): Ranked[] {
   const words = query.trim().split(/\s+/)
   const wanted = squeeze(query)
@@ -292,11 +295,11 @@ function fieldAndApi(words: readonly string[], field: string, api: string): Retu
   const own = words.filter((word) => api.toLowerCase().includes(word.toLowerCase()))
   const rest = words.filter((word) => !own.includes(word)).join('')
   const fit = own.length === 0 || rest === '' ? null : fitName(rest.toLowerCase(), field)
-  // Not a part from the middle of a word: `client id` is not ValidateOnly of AlterClientQuotas.
+  // Reject a match inside a word, or `client id` would find ValidateOnly of AlterClientQuotas.
   return fit && fit.rank < 6 ? fit : null
 }
 
-/** KIPs by number, and those that changed a message also by their description. */
+/** Finds KIPs by number. Those that changed a message are also found by their description. */
 function kipsFor(query: string, { descriptions }: SearchIndex): Ranked[] {
   const [, isNamed, digits] = /^(kip)?[\s-]*(\d+)$/i.exec(query.trim()) ?? []
   const number = Number(digits)

@@ -1,16 +1,16 @@
 /** Finds APIs by name, by the initials of a name, by the beginnings of its words, or by key; best first. */
 import type { ApiInfo } from '../../../codec/index.ts'
 
-/** One API that fits what was typed, with the letters of its name that do. */
+/** An API that matches the query. */
 export interface ApiMatch {
   readonly api: ApiInfo
-  /** Indexes into the name. */
+  /** The indexes of the letters in the API's name that match. */
   readonly letters: readonly number[]
   /** 0 is an exact match of name or key; higher is worse. */
   readonly rank: number
 }
 
-/** Everything that fits `query`, the closest first; all APIs by key where nothing was typed. */
+/** The APIs that match `query`, best first. An empty query gives all APIs, sorted by key. */
 export function searchApis(query: string, apis: readonly ApiInfo[]): ApiMatch[] {
   const wanted = query
     .trim()
@@ -37,7 +37,7 @@ function fitKey(digits: string, api: ApiInfo): Fit | null {
   return key.startsWith(digits) ? { rank: 1, letters: [] } : null
 }
 
-/** The beginnings of words of the name, in another order: `commit offset` finds OffsetCommit. */
+/** Matches the query's words against the words of the name, in any order: `commit offset` finds OffsetCommit. */
 function inAnyOrder(query: string, name: string): Fit | null {
   const words = query
     .trim()
@@ -47,7 +47,10 @@ function inAnyOrder(query: string, name: string): Fit | null {
   return found.length === words.length ? { rank: 5, letters: found.flatMap((fit) => fit?.letters ?? []) } : null
 }
 
-/** Ranks: the name itself, its beginning, its initials in a row, beginnings of its words, a part. Spaces do not count. */
+/**
+ * Matches a lower-case query without separators against a name. The rank is 0 for the whole name, 1 for a prefix, 2 or
+ * 3 for consecutive initials, 4 or 5 for the beginnings of words, and 6 for any substring. Null if nothing matches.
+ */
 export function fitName(wanted: string, name: string): Fit | null {
   const positions = Array.from(name.matchAll(/[^\s_-]/g), ({ index }) => index)
   const fit = fitLetters(wanted, name.replace(/[\s_-]/g, ''))
@@ -75,7 +78,10 @@ function wordStarts(name: string): number[] {
   return Array.from(name.matchAll(/[A-Z](?=[a-z])|(?<![A-Z])[A-Z]/g), (match) => match.index)
 }
 
-/** Splits `wanted` into beginnings of words of the name, in order: "desctop" takes Desc and Top. */
+/**
+ * Splits `wanted` into beginnings of the name's words, in order ("desctop" is Desc and Top), and returns the letters'
+ * indexes.
+ */
 function byWords(wanted: string, lower: string, starts: readonly number[]): number[] | null {
   const matchFrom = (from: number, word: number): number[] | null => {
     if (from === wanted.length) return []

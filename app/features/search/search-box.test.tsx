@@ -27,7 +27,7 @@ test('a search without a result says what to do', async () => {
 })
 
 test('the list has only what was found for the text as it is now', async () => {
-  // Both ideas lead to the same place.
+  // Both concepts link to the same field.
   const user = await search('co')
   await findOption(/^Control record/)
   await findOption(/^Compression/)

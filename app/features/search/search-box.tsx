@@ -9,23 +9,23 @@ import './search.css'
 
 const load = (what?: string) => loadCode(() => import('./search-combobox.tsx'), what)
 
-/** What the field says before anything is typed. */
+/** The placeholder and accessible name of the input. */
 const SEARCH_HINT = 'Find an API, field or error, or paste hex'
 
 interface SearchBoxProps {
-  /** The first box of the page is the one that the slash key goes to. */
+  /** The id of the input. The slash key focuses the first search box of the page. */
   readonly id: string
 }
 
-/** The field. Text that is typed before the combobox is loaded is kept. */
+/** Text that is typed while the combobox loads is handed over to it. */
 export function SearchBox({ id }: SearchBoxProps) {
-  // Not lazy and Suspense: their fallback would be another input, and the focus would be lost on the way.
+  // `lazy` and `Suspense` would mount a second input as their fallback, and the focus would be lost.
   const [Combobox, setCombobox] = useState<typeof SearchCombobox>()
   const [text, setText] = useState('')
   const input = useRef<HTMLInputElement>(null)
   const enter = async (): Promise<void> => {
     const loaded = (await load('The search')).default
-    // The focus does not return to a field that the user has left meanwhile.
+    // The combobox takes the focus, so it must not appear if the user has left the input meanwhile.
     if (document.activeElement === input.current) flushSync(() => setCombobox(() => loaded))
   }
   // The field may have got the focus before hydration.

@@ -1,4 +1,4 @@
-/** The search combobox: type a word or a number, choose with arrows or pointer, and what was found opens. */
+/** The search input with its list of matches. Choosing a match navigates to it. */
 import { useCombobox } from 'downshift'
 import { useEffect, useLayoutEffect, useState } from 'react'
 import { visibleText } from '../../../codec/index.ts'
@@ -12,20 +12,20 @@ import { loadIndex, type SearchIndex } from './search-index.ts'
 interface SearchComboboxProps {
   readonly id: string
   readonly hint: string
-  /** What was typed before this code had arrived. */
+  /** The text that was typed before this module had loaded. */
   readonly startText: string
 }
 
 /** The ARIA state while the list is empty, even if an entry was highlighted before. */
 const NO_LIST = { 'aria-activedescendant': undefined, 'aria-expanded': false } as const
 
-/** The field with its list; takes the focus when it appears, because a focused field is what it replaces. */
+/** Focuses its input on mount, because it replaces the plain input that had the focus. */
 export default function SearchCombobox({ id, hint, startText }: SearchComboboxProps) {
   const [text, setText] = useState(startText)
   const [index, setIndex] = useState<SearchIndex | null>(null)
   useEffect(() => {
     let isGone = false
-    // Until then, APIs are found.
+    // Until the index has loaded, only APIs are found.
     void loadCode(loadIndex).then((loaded) => isGone || setIndex(loaded))
     return () => {
       isGone = true
@@ -56,7 +56,7 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
   })
   const isUnmarked = combobox.isOpen && matches.length > 0 && combobox.highlightedIndex < 0
   const { setHighlightedIndex } = combobox
-  // The first match can come later than the text. Enter chooses it as soon as it is seen.
+  // Matches can appear later, when the index loads. Highlight the first before the paint, so that Enter chooses it.
   useLayoutEffect(() => {
     if (isUnmarked) setHighlightedIndex(0)
   }, [isUnmarked, setHighlightedIndex])
@@ -68,7 +68,7 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
 
   const input = combobox.getInputProps({
     'aria-label': hint,
-    // Here and not in onInputValueChange, which comes a moment later, when the next letter may have been typed.
+    // `onInputValueChange` would be too late: the next letter may have been typed by then.
     onChange: (event) => setText(event.currentTarget.value),
     onFocus: () => combobox.openMenu(),
     onKeyDown: (event) => {
@@ -123,7 +123,7 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
 
 interface ItemProps {
   readonly match: Match
-  /** Above the first of a kind. */
+  /** Set for the first match of each kind. */
   readonly heading: string | undefined
   readonly isActive: boolean
   readonly option: object
@@ -148,7 +148,7 @@ function Item({ match: { kind, number, name, letters, about }, heading, isActive
   )
 }
 
-/** The name with the letters that were found in bold. */
+/** Renders the name with the matched letters in bold. */
 function Marked({ name, letters }: { name: string; letters: readonly number[] }) {
   if (letters.length === 0) return name
   const marked = new Set(letters)

@@ -50,7 +50,7 @@ async function makeIndex(): Promise<SearchIndex> {
       .flatMap((api) =>
         SIDES.flatMap((side) => fieldsOf(api, side, getMessage(api[side]).fields, 'body', api.versions)),
       )
-      // Of several fields with one name, that of the version which the page opens with.
+      // The search shows the first of several fields with one name, so those of the API's default version come first.
       .sort((a, b) => Number(isOld(a)) - Number(isOld(b))),
     errors: errors.map(([code, meaning]) => [Number(code), meaning] as const).sort(([a], [b]) => a - b),
     descriptions,

@@ -10,7 +10,9 @@ export interface SettingMatch {
   readonly letters: readonly number[]
 }
 
-/** What the other client libraries call a setting of the Java client, where findings give a different name. */
+/**
+ * The names that other client libraries use for a setting of the Java client. They come from the advice of findings.
+ */
 export function listOtherNames(name: string): (readonly [client: string, name: string])[] {
   return Object.values(SETTING_NAMES).flatMap(([, java, ...others]) =>
     others.flatMap((other, i) => {
@@ -36,7 +38,7 @@ const LOGGED_NAMES: Readonly<Record<string, string>> = { 'min.insync.replicas': 
 
 const squeeze = (name: string): string => name.replace(/[\s._-]+/g, '').toLowerCase()
 
-/** Those that the query names as a whole, then those that have it as a part of their name. */
+/** Finds settings by name. A whole name ranks before a part of one. */
 export function searchSettings(query: string): SettingMatch[] {
   const typed = query.trim().replace(/^KAFKA_(?:CFG_)?|\s*=.*/g, '')
   const wanted = squeeze(typed)
@@ -46,7 +48,7 @@ export function searchSettings(query: string): SettingMatch[] {
     const positions = Array.from(name.matchAll(/[^.]/g), ({ index }) => index)
     const at = squeeze(name).indexOf(wanted)
     const letters = at < 0 ? [] : positions.slice(at, at + wanted.length)
-    // Without its dots it is more likely a field or a concept: `group id`, `ClientId`.
+    // Typed without dots, the name more likely means a field or a concept: `group id`, `ClientId`.
     if (squeeze(name) === wanted) return [{ name, about, letters, rank: /^[a-z.]+$|^[A-Z_]+$/.test(typed) ? 0 : 1 }]
     if (LOGGED_NAMES[name] === typed) return [{ name, about, letters, rank: 0 }]
     const other = listOtherNames(name).find(([, word]) => squeeze(word) === wanted)

@@ -1,4 +1,7 @@
-/** A group: its state, and for each topic a row of fixed slots for each member, so that a move is seen as a move. */
+/**
+ * The state of a consumer group. Each member has a row with a fixed slot for each partition of a topic, so that a
+ * partition that changes its owner visibly moves between rows.
+ */
 import { type GroupView, type Known, MAX_SLOTS, type MemberView, visibleText } from '../../../codec/index.ts'
 import { Figures, formatRanges, StatePart, SourceLink, StateValue, StateTable } from './state-value.tsx'
 

@@ -1,11 +1,14 @@
-/** One value of a state: a link to its field, filled with ink if the step has changed it, in italics if it is inferred. */
+/**
+ * The building blocks of the state panel. A value links to the field that it comes from; it is highlighted if the step
+ * has changed it, and in italics if it is inferred.
+ */
 import { createContext, type ReactNode, useContext } from 'react'
 import type { CellLocation, Known, ValueSource } from '../../../codec/index.ts'
 
 /** Opens a frame at a field, or at a record. */
 export type ShowSource = (frame: number, path?: string, record?: CellLocation) => void
 
-/** Without it, as in prerendered HTML, values are not links. */
+/** Provides the action of the values' links. Without a provider, as in prerendered HTML, values are plain text. */
 export const ShowContext = createContext<ShowSource | undefined>(undefined)
 
 interface LinkProps {
@@ -39,7 +42,7 @@ export function SourceLink({ source: { frame, path }, className = '', label, chi
 interface ValueProps<Value> {
   readonly of: Known<Value>
   readonly format?: (value: Value) => string
-  /** What comes before the value, inside the link. */
+  /** A label before the value, inside the link. */
   readonly name?: string
   readonly hidesBefore?: boolean
 }
@@ -122,7 +125,7 @@ export const StateTable = ({
 export const formatLeader = (node: number): string => (node < 0 ? 'none' : `Broker ${node}`)
 export const formatList = (all: readonly (number | string)[]): string => all.join(', ') || 'none'
 
-/** `0 to 2, 5`. */
+/** Formats sorted numbers as ranges: `0 to 2, 5`. */
 export const formatRanges = (all: readonly number[]): string =>
   all
     .map((n, i) =>

@@ -1,4 +1,4 @@
-/** Draws the state after a step. It only takes data, so that captures and stories share it. */
+/** Renders the cluster's state after a step. It gets plain data, so that captures and stories can share it. */
 import {
   errorName,
   type PartitionRef,

@@ -1,4 +1,14 @@
-/** The offset strip: a row of cells for each replica. The offsets that are exclusive bounds stand between cells, at three heights. */
+/**
+ * The offset strip: a partition's log as a row of cells, with a row for each follower and each consumer below it.
+ *
+ *                  high watermark |    | log end offset     pins
+ *     Broker 1     [ 0 ][ 1 ][ 2 ][ 3 ]                     the leader's cells
+ *     Broker 2     [   ][   ][   ]                          a follower
+ *     shipping               ^ position                     a consumer
+ *
+ * The log end offset, the high watermark and the last stable offset are exclusive bounds, so their pins stand between
+ * cells, each at its own height. A fold is one cell that stands for many batches, and opens on a click.
+ */
 import { useContext, useEffect, useRef } from 'react'
 import {
   formatCount,
@@ -14,7 +24,7 @@ import { Figures, formatLeader, formatList, ShowContext, StateValue } from './st
 import './state.css'
 import './strip.css'
 
-/** With more compacted batches, one sentence stands for all. */
+/** With more compacted batches than this, one note replaces their separate notes. */
 const MAX_THINNED_NOTES = 3
 
 const MEANINGS: Readonly<Record<RunKind, string>> = {
@@ -71,25 +81,30 @@ function describeCell({ first, end, kind, holds, batches, producerId, label }: S
 const COMPACT = new Intl.NumberFormat('en', { notation: 'compact' })
 const regionOf = (kind: StripCell['kind']): string => (COUNTED.includes(kind as RunKind) ? 'batch' : 'record')
 
-/** In cells from the left; undefined outside the strip. */
+/** The position of an offset, in cells from the left edge; undefined if it is outside the strip. */
 function locate(cells: readonly StripCell[], offset: number): number | undefined {
   const at = cells.findIndex(({ first, end }) => first <= offset && offset <= end)
   if (at < 0) return undefined
   const { first, end } = cells[at]!
   const share = (offset - first) / (end - first)
-  // Inside a cell, it must not look like its edge.
+  // An offset inside a cell stays away from the cell's edges, which stand for other offsets.
   return at + (share === 0 || share === 1 ? share : 0.15 + 0.7 * share)
 }
 
-/** `1 4` for 5. The policy forbids `style` attributes in prerendered HTML, so strip.css adds these up. */
+/**
+ * Splits a number into its bits: 5 gives `1 4`. The content security policy forbids `style` attributes in prerendered
+ * HTML, so numbers reach strip.css in a data attribute, and it adds the bits up again.
+ */
 const toBits = (number: number): string =>
   [1, 2, 4, 8, 16, 32, 64, 128].filter((bit) => Math.round(number) & bit).join(' ')
 
 export interface OffsetStripViewProps {
   readonly strip: OffsetStrip
-  /** Leaves out what says nothing new: unknown offsets, the leader of a lone replica, an LSO without transactions. */
+  /**
+   * Omits details: unknown offsets, the leader of a single replica, and the last stable offset without transactions.
+   */
   readonly isBrief?: boolean | undefined
-  /** Opens a fold; without a range, goes back to what was shown before. */
+  /** Called with a fold's range to open it, and without a range to close the innermost open fold. */
   readonly onRange?: ((range?: OffsetRange) => void) | undefined
 }
 
@@ -101,7 +116,7 @@ export function OffsetStripView({ strip, onRange, isBrief = false }: OffsetStrip
     hasMoved.current = true
     onRange?.(to)
   }
-  // The button that was pressed is gone.
+  // Opening or closing a fold removes the button that had the focus, so the cells get it.
   const shown = range?.join()
   useEffect(() => {
     if (hasMoved.current) root.current?.querySelector<HTMLElement>('.strip-cells')?.focus()
@@ -276,7 +291,7 @@ function Cell({ cell, onRange }: { readonly cell: StripCell } & Pick<OffsetStrip
   )
 }
 
-/** In at most two lines, which break after the first word or key. */
+/** Renders a record's label in at most two lines, with the break after the first word or the key. */
 function RecordLabel({ text }: { readonly text: string }) {
   const at = text.length > MAX_LINE_LETTERS ? text.search(/[ =@-]/) + 1 : 0
   return [text.slice(0, at), text.slice(at)].map((line, i) => line !== '' && <span key={i}>{line}</span>)

@@ -7,7 +7,8 @@ import { useConversationState } from '../conversation/conversation-store.ts'
 import { countStripCells } from './strip-view.tsx'
 
 /**
- * The latest result stays until the next one arrives. `key` must change whenever `query` would request something else.
+ * Runs `query`, and again whenever `key` changes or the worker reads further. The latest result stays until the next
+ * one arrives. `key` must change whenever `query` would request something else.
  */
 export function useStateQuery<Result>(key: string, query: () => Promise<Result>): Result | undefined {
   const progress = useConversationState(({ state }) => state && `${state.phase} ${state.searched} ${state.exchanges}`)

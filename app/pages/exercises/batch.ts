@@ -3,13 +3,13 @@ import { crc32c, encodeScalar, hexEncode } from '../../../codec/index.ts'
 import { parseTypedHex } from '../../text/typed-hex.ts'
 
 export const RECORD = { key: 'k', value: 'hello' } as const
-/** After a record's timestamp delta: offset delta 0, the key, the value and no headers. */
+/** The rest of the record after its timestamp delta: offset delta 0, the key, the value and no headers. */
 export const RECORD_END = '00 02 6b 0a 68656c6c6f 00'
 /** 2026-01-01, in milliseconds. */
 const TIMESTAMP = '0000019b76daa800'
-/** From the attributes to the base sequence, without a producer id. */
+/** The header fields that the CRC covers, from the attributes to the base sequence. The batch has no producer id. */
 const COVERED_HEADER = `0000 00000000 ${TIMESTAMP} ${TIMESTAMP} ffffffffffffffff ffff ffffffff`
-/** partitionLeaderEpoch, magic and crc. */
+/** The bytes that batchLength counts but the CRC does not cover: partitionLeaderEpoch, magic and crc. */
 const UNCOVERED_BYTES = 9
 
 export const countBytes = (hex: string): number => parseTypedHex(hex)!.length

@@ -24,23 +24,23 @@ import { Fields } from './response-rules.ts'
 import type { Stage } from './stages.ts'
 
 const SIZE_BYTES = 4
-/** The size and the correlation id. */
+/** The length of a response's size and correlation id. */
 export const HEAD_BYTES = 8
 
 export interface PastedResponse {
   readonly bytes: Uint8Array
   /** Whether the text has other frames too. */
   readonly isExcerpt?: boolean
-  /** Why the text gives no bytes. */
+  /** An error message, if no bytes could be read from the text. */
   readonly problem?: string
-  /** Set if the bytes were picked out of other text, where a mistyped digit loses some. */
+  /** A warning, if the hex was picked out of other text: a mistyped digit then drops bytes silently. */
   readonly caveat?: string
 }
 
 const int32At = (bytes: Uint8Array, offset: number, isLittleEndian = false): number =>
   new DataView(bytes.buffer, bytes.byteOffset).getInt32(offset, isLittleEndian)
 
-/** Empty unless the bytes are whole frames. */
+/** Splits bytes by their size prefixes. Returns no frames unless all of them are complete. */
 function splitFrames(bytes: Uint8Array): Uint8Array[] {
   const frames: Uint8Array[] = []
   for (let start = 0; start < bytes.length;) {
@@ -52,7 +52,7 @@ function splitFrames(bytes: Uint8Array): Uint8Array[] {
   return frames
 }
 
-/** Takes every form of the paste box. Of a conversation, it takes the response with the stage's correlation id. */
+/** Parses pasted text in any input form. From several frames, it picks the response with the stage's correlation id. */
 export function readResponse({ request, correlationId }: Stage, text: string): PastedResponse {
   const bytes = new Uint8Array()
   if (text.trim() === '') return { bytes }
@@ -106,7 +106,10 @@ function checkHead({ correlationId, request }: Stage, bytes: Uint8Array): Soluti
   return atId('The correlation id is not that of this request. Copy it from the request’s header.')
 }
 
-/** ApiVersions v1 added the throttle time, and v3 is flexible. */
+/**
+ * Whether the bytes are a valid ApiVersions response of a later version: v1 added the throttle time, and v3 is
+ * flexible.
+ */
 const fitsNewerVersion = ({ spec }: Stage, bytes: Uint8Array): boolean =>
   [1, 3].some((version) => listFaults(decodeAs(bytes, { ...spec, version })).length === 0)
 
@@ -139,7 +142,10 @@ export async function findResponseMistake(stage: Stage, bytes: Uint8Array): Prom
   return { cause: fault[1], place }
 }
 
-/** An encoder writes all numbers, or those of one type, in the wrong order. Flexible versions then still decode. */
+/**
+ * Whether the response would pass if all its integers, or those of one type, were byte-swapped. In flexible versions a
+ * little-endian response still decodes, so only the stage's rules reveal it.
+ */
 function passesByteSwapped({ spec, rules }: Stage, layout: Layout): boolean {
   return [/^int16$/, /^int32$/, /^int64$/, /^int(?:16|32|64)$/].some((type) => {
     const bytes = Uint8Array.from(layout.bytes)
@@ -149,7 +155,7 @@ function passesByteSwapped({ spec, rules }: Stage, layout: Layout): boolean {
     for (const row of rows) bytes.subarray(layout.start(row), layout.end(row)).reverse()
     const swapped = decodeAs(bytes, spec)
     if (listFaults(swapped).length > 0 || rows.some((row) => swapped.row(layout.path(row)) < 0)) return false
-    // Swapping makes a right number huge, and that can satisfy a rule too.
+    // Swapping makes a correct number huge, which can satisfy a rule too. So most numbers must have become smaller.
     const sizeIn = (one: Layout, row: number): number => Math.abs(Number(one.value(one.row(layout.path(row)))))
     const shrunk = rows.reduce((sum, row) => sum + Math.sign(sizeIn(layout, row) - sizeIn(swapped, row)), 0)
     return shrunk > 0 && rules!(new Fields([swapped])).next().done === true

@@ -1,4 +1,9 @@
-/** Checks a solution by decoding it. */
+/**
+ * Checks the solution of an exercise by decoding it, so that any correct encoding passes. In most exercises the learner
+ * types only a gap, and the rest of the frame is given:
+ *
+ *     size (computed) | around[0] | the gap | around[1]
+ */
 import {
   decodeAs,
   diagnose,
@@ -35,7 +40,9 @@ function isBareDump(text: string): boolean {
   return first.length === last?.length
 }
 
-/** Hex with optional comments, or a dump or literal as the learner's own program prints it. */
+/**
+ * Parses hex with optional comments, or a dump or literal that the learner's program printed. Null for anything else.
+ */
 function parseSolution(text: string): Uint8Array | null {
   const hex = parseTypedHex(text.replace(/(#|\/\/).*/g, ''))
   if (!isBareDump(text) && (hex || /^[\da-f\s]*$/i.test(text))) return hex
@@ -44,7 +51,7 @@ function parseSolution(text: string): Uint8Array | null {
   return input.skipped.some(({ why }) => why !== 'comment' && why !== 'code') ? null : input.chunks[0]!.bytes
 }
 
-/** The frame with the typed bytes in its gap; null if the text has none. */
+/** Builds the frame with the typed bytes in its gap; null if the text cannot be parsed. */
 export function buildFrame({ around }: Exercise, text: string): Uint8Array | null {
   const typed = parseSolution(text)
   if (!around || !typed) return typed
@@ -62,7 +69,9 @@ export function extractHex({ around }: Exercise, frame: Uint8Array): string {
   return hexEncode(frame.subarray(findGapOffset(around[0]), frame.length - parseTypedHex(around[1])!.length), ' ')
 }
 
-/** The exercise for a frame that was edited in the pane. After an edit outside the gap, the whole frame is typed. */
+/**
+ * Adapts the exercise to a frame that was edited in the pane: after an edit outside the gap, it has no gap any more.
+ */
 export function widenGap(exercise: Exercise, frame: Uint8Array): Exercise {
   const fits = sameBytes(buildFrame(exercise, extractHex(exercise, frame))!, frame)
   return fits ? exercise : withoutGap(exercise)
@@ -101,7 +110,7 @@ export async function findMistake(
   // The diagnosis cannot know that the given bytes are right.
   const blamesGiven = diagnosis.rootCause !== undefined && diagnosis.rootCause.offset > gapEnd
   const cause = slip ?? (blamesGiven ? MISALIGNED : mistake.cause)
-  // Only the gap can be wrong, wherever decoding stops, and the size around it follows by itself.
+  // Wherever decoding stopped, the mistake is in the gap: the other bytes are given, and the size is computed.
   if (around) return { cause, place: exercise.place ?? describeDifference(exercise, frame) }
   return { ...mistake, cause }
 }
@@ -115,7 +124,7 @@ function checkGap(exercise: Exercise, layout: Layout): SolutionMistake | undefin
   return layout.rowCount === rowCount ? undefined : { cause: MISALIGNED }
 }
 
-/** The first typed byte that differs from the solution. */
+/** Says which typed byte is the first to differ from the solution. */
 function describeDifference(exercise: Exercise, frame: Uint8Array): string {
   const typed = parseTypedHex(extractHex(exercise, frame))!
   const solution = parseTypedHex(exercise.solution!)!

@@ -97,7 +97,7 @@ function GrammarLink({ stage: { spec } }: { readonly stage: Stage }) {
   )
 }
 
-/** The stored answer, or else the start. */
+/** Restores the stored answer, or else the exercise's initial bytes. */
 function restoreDraft(original: Exercise) {
   const { text, isWholeFrame } = readEntry(original.id)
   const exercise = isWholeFrame ? withoutGap(original) : original
@@ -106,7 +106,7 @@ function restoreDraft(original: Exercise) {
   return { exercise: original, text: original.start, bytes: buildFrame(original, original.start)! }
 }
 
-/** The frame and the hex box, each following the other. */
+/** Keeps the frame in the pane and the text in the hex box in sync, and stores the answer. */
 function useSolution(original: Exercise) {
   const [draft, setDraft] = useState(() => restoreDraft(original))
   const [document] = useState(() => createByteDocument({ id: 'exercise', bytes: draft.bytes, spec: SPEC }))
@@ -132,11 +132,11 @@ function useSolution(original: Exercise) {
 function Attempt({ original }: { readonly original: Exercise }) {
   const { exercise, document, bytes, text, isReadable, setText } = useSolution(original)
   const { action, around, start, given } = exercise
-  // Cause and fix would give the solution away.
+  // No diagnosis: its cause and fix would give the solution away.
   const frames = useVerdicts(
     useMemo(() => [{ shown: { document, title: 'Request' }, name: 'Request', diagnoses: 'never' }], [document]),
   )
-  // The tasks name header fields and lengths, which have rows only there.
+  // The tasks name header fields and lengths, which have their own rows only if every field is shown.
   const [view] = useState(() => new PaneView([document], { isEveryField: true }))
   const selected = useSelection((state) => state.selected?.path)
   const solution = action === 'select' ? selected : text

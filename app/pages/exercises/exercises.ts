@@ -9,17 +9,17 @@ export interface Exercise extends ArticleInfo {
   readonly hint: string
   /** Whether the learner selects a field, edits the tree or types hex. */
   readonly action: 'select' | 'edit' | 'type'
-  /** The hex that it starts with. */
+  /** The initial hex: of the gap if there is one, otherwise of the whole frame. */
   readonly start: string
   /** Set if only a gap is typed: the hex before and after it, without the size. */
   readonly around?: readonly [before: string, after: string] | undefined
   /** One correct answer in hex, shown only on request. Every typed exercise has one. */
   readonly solution?: string
-  /** Bytes to work on. They replace the pane until the exercise is solved, since it would show the solution. */
+  /** Hex to work on. It is shown instead of the pane, which would reveal the solution, until the exercise is solved. */
   readonly given?: string
-  /** The second hint, where the first wrong byte would say nothing. */
+  /** The text for "Show where", if pointing at the first wrong byte would not help. */
   readonly place?: string
-  /** The path to select. */
+  /** The path of the field that the learner must select. */
   readonly field?: string
   /** The values that the frame must decode to, by path. Bytes are compared as UTF-8. */
   readonly values?: Readonly<Record<string, string | number | bigint | null>>
@@ -46,7 +46,7 @@ const produceHead = (batch: readonly string[]): string =>
 const ZIGZAG_END = `ab02 ${RECORD_END}`
 const ZIGZAG_BATCH = buildBatch(`1a 00 ${ZIGZAG_END}`)
 const [BATCH_HEAD, CRC, COVERED] = BATCH_PARTS
-/** What a learner gets who includes some of the batch's first fields, with zeros for the CRC or without it. */
+/** The wrong CRCs that result from also covering earlier fields of the batch, with or without a zeroed CRC field. */
 const CRCS_OF_WIDER_RANGES = [BATCH_HEAD, '00000000 02', '02', ''].flatMap((head) => [
   crcHex(`${head} 00000000 ${COVERED}`),
   crcHex(`${head} ${COVERED}`),

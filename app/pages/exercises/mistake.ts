@@ -1,4 +1,4 @@
-/** What is wrong with a solution, in three steps: the cause, the place, and the change. Only the last may give bytes away. */
+/** Explains a wrong solution in three steps: the cause, the location and the fix. Only the fix may give bytes away. */
 import {
   explanationTitle,
   formatProblem,
@@ -19,7 +19,10 @@ export interface SolutionMistake {
   readonly fix?: string
 }
 
-/** The codec's sentences name the place, and often the right value, so they are the last step. */
+/**
+ * Causes that give nothing away. The codec's own messages name the location and often the right value, so they are the
+ * fix.
+ */
 const CAUSES: Partial<Record<ProblemCode, string>> = {
   truncated: 'The bytes end before the last field does.',
   'length-exceeds': 'A length is larger than the bytes that are left.',
@@ -47,7 +50,7 @@ const CAUSES: Partial<Record<ProblemCode, string>> = {
 export const describeLocation = (path: string, offset: number): string =>
   withRowLabels(`Look at ${path === '' ? '' : `${path}, at `}offset 0x${hexDigits(offset)}.`)
 
-/** The location of a field. One inside a compressed batch has no offset in the frame. */
+/** Says where a field is. A field inside a compressed batch has no offset in the frame, so it gets only its path. */
 export const describeField = (layout: Layout, path: string): string =>
   layout.row(path) < 0 ? withRowLabels(`Look at ${path}.`) : describeLocation(path, layout.start(layout.row(path)))
 
@@ -63,7 +66,7 @@ export function explainProblem(problem: Problem): SolutionMistake {
   }
 }
 
-/** `problem` is the first fault of the diagnosis. */
+/** Turns a diagnosis into a mistake. `problem` is its first problem that fails the solution. */
 export function explainDiagnosis(
   { spec, rootCause, explanations: [best] }: Diagnosis,
   problem: Problem,

@@ -19,7 +19,7 @@ interface Stored {
   readonly entries?: Readonly<Record<string, Readonly<Record<string, unknown>> | null>> | null
 }
 
-/** Keeps the ticks of this visit where storage is forbidden or full. */
+/** The exercises solved since the page loaded, so that their ticks show even if storage is blocked or full. */
 const solvedNow = new Set<string>()
 const listeners = new Set<() => void>()
 
@@ -52,7 +52,7 @@ function update(id: string, change: Entry): void {
   )
 }
 
-/** `frame` is what the text stands for. An answer that is too long or has a secret is not stored. */
+/** Stores an answer, unless it is too long or has a secret. `frame` is the frame that `text` encodes. */
 export function saveAnswer(id: string, text: string | undefined, frame: Uint8Array, isWholeFrame = false): void {
   const isStored = text !== undefined && text.length <= MAX_ANSWER_LENGTH && !hasSecrets(decodeFrame(frame))
   update(id, { text: isStored ? text : undefined, isWholeFrame })

@@ -1,6 +1,6 @@
 /**
- * What each stage asks of a response that decodes. A rule rejects what the task or a client would, and what
- * contradicts the rest of the response. Everything else is free.
+ * The rules that a response must meet in each stage, once it decodes. A rule rejects what the task or a client would
+ * reject, and what contradicts the rest of the response. All other values are the learner's choice.
  */
 import { API, ERROR, utf8Decode, type Layout, type Value } from '../../../codec/index.ts'
 import { RECORD } from './batch.ts'
@@ -8,11 +8,11 @@ import { RECORD } from './batch.ts'
 export const TOPIC = 'orders'
 export const UNKNOWN_TOPIC = 'missing'
 const ZERO_UUID = 'AAAAAAAAAAAAAAAAAAAAAA'
-/** A name or an IP URL, without a scheme or a port. Only IPv6 has colons, and then at least two. */
+/** A host name or an IP address, without a scheme or a port. Only IPv6 has colons, and then at least two. */
 const HOST = /^(?:[\p{L}\p{N}._-]+|\[?[\da-f]*:[\da-f]*:[\da-f:.]*(?:%\w+)?\]?)$/iu
-/** From 2001 to 2286, in seconds. In milliseconds, these are a few months of 1970. */
+/** Timestamps in this range are probably in seconds (2001 to 2286): as milliseconds, they would be early in 1970. */
 const UNIX_SECONDS = { min: 1e9, max: 1e10 }
-/** The base offset and the batch length, which does not count them. */
+/** The bytes of baseOffset and batchLength, which batchLength does not count. */
 const LOG_OVERHEAD = 12
 const CONTROL_BIT = 0x20
 
@@ -28,7 +28,7 @@ export class Fields {
   number(path: string): number {
     return Number(this.value(path))
   }
-  /** Where a field of the frame itself starts and ends. */
+  /** The byte range of a field. The field must not be inside a compressed batch. */
   range(path: string): readonly [start: number, end: number] {
     const layout = this.layouts[0]!
     return [layout.start(layout.row(path)), layout.end(layout.row(path))]
@@ -44,7 +44,7 @@ export class Fields {
   }
 }
 
-/** The cause states the rule, and leaves the bytes to the learner. Only the first fault is read. */
+/** Yields the broken rules; callers read only the first. A cause states the rule, but not the right bytes. */
 type Faults = Generator<readonly [path: string, cause: string], void>
 export type ResponseRules = (fields: Fields) => Faults
 
@@ -240,7 +240,7 @@ export function* checkFetch(fields: Fields): Faults {
       at('HighWatermark'),
       'Consumers get only records below the high watermark: it is the next offset, not the last.',
     ]
-  // Only a batch below the high watermark may follow in part.
+  // A partial batch may follow the complete ones only if it is below the high watermark.
   if (watermark === next && fields.range(batches.at(-1)!)[1] < fields.range(at('Records'))[1])
     yield [at('Records'), 'Bytes follow the last batch, but the high watermark says that the log ends there.']
   for (const name of ['LastStableOffset', 'LogStartOffset']) yield* checkKnownOrUnknown(fields, at(name), 'An offset')

@@ -1,4 +1,6 @@
-/** Check, Reset and the verdict. A wrong solution gets its cause; the place and the bytes come only on request. */
+/**
+ * The Check and Reset buttons, and the verdict. A wrong solution shows its cause; location and bytes come on request.
+ */
 import { useState, type ReactNode } from 'react'
 import { articleHref } from '../../text/reference/articles.ts'
 import { Button } from '../../ui/button.tsx'
@@ -14,7 +16,7 @@ interface ResultProps {
   readonly solution: string | undefined
   readonly onCheck: () => void
   readonly onReset: () => void
-  /** More buttons. */
+  /** More buttons, placed between Check and Reset. */
   readonly children?: ReactNode
 }
 

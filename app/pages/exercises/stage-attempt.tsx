@@ -21,7 +21,7 @@ import { markSolved, MAX_ANSWER_LENGTH, readEntry, saveAnswer } from './progress
 import { Result } from './result.tsx'
 import type { Stage } from './stages.ts'
 
-/** The pasted text and the response, each following the other. */
+/** Keeps the pasted text and the response in the pane in sync, and stores the answer. */
 function useResponse(stage: Stage) {
   const read = (text: string) => ({ text, ...readResponse(stage, text) })
   const [draft, setDraft] = useState(() => read(readEntry(stage.id).text ?? ''))
@@ -29,7 +29,7 @@ function useResponse(stage: Stage) {
   const bytes = useDocument(document, (state) => state.bytes)
   const { text, problem, caveat, isExcerpt } = sameBytes(draft.bytes, bytes) ? draft : read(hexEncode(bytes, ' '))
   useEffect(() => {
-    // Other frames, and text that is no bytes, could hold secrets.
+    // Store only the response: other pasted frames, and text that could not be parsed, may hold secrets.
     if (problem === undefined) saveAnswer(stage.id, isExcerpt ? hexEncode(bytes, ' ') : text, bytes)
   }, [stage, text, problem, isExcerpt, bytes])
   usePageCommands(useMemo(() => ({ undo: (redo) => (redo ? document.redo() : document.undo()) }), [document]))
@@ -41,7 +41,7 @@ function useResponse(stage: Stage) {
   return { document, bytes, text, problem, caveat, setText }
 }
 
-/** The response is checked against the stage's request, so an edit of it is taken back. */
+/** The document of the stage's request. Edits are reverted, because the response is checked against the original. */
 function useRequest(stage: Stage) {
   const [document] = useState(() => createByteDocument({ id: 'stage-request', bytes: stage.request, spec: SPEC }))
   const bytes = useDocument(document, (state) => state.bytes)

@@ -21,7 +21,7 @@ export interface Stage extends ArticleInfo {
 const VERSION_OFFSET = 6
 const UNSUPPORTED_VERSION = 99
 
-/** Each stage has its own correlation id, so that a constant in the learner's program fails. */
+/** Encodes a stage's request and solution. Each stage has its own correlation id, so that a hard-coded one fails. */
 function exchange(apiKey: number, version: number, correlationId: number, request: Value, response: Value) {
   const header = { correlationId }
   return {

@@ -16,13 +16,13 @@ interface ChapterPageProps {
   readonly chapter: Chapter
 }
 
-/** Fields of the only frame of a chapter. */
+/** The id of a chapter's only frame, with which the anchors of its fields begin. */
 const FRAME = 'frame'
 
 export function ChapterPage({ visit, chapter }: ChapterPageProps) {
   const { id, lead, recording, side, caption, passages } = chapter
   const [anchor, setAnchor] = useAnchor(visit)
-  // One object for all renders: its rows are kept with it.
+  // The frame must stay the same object across renders, because it is the key of its cached layout.
   const { frame, opened } = useMemo(() => chapterFrame(chapter), [chapter])
   const edited = { ...opened, [side]: { ...frame, bytes: useFigure(frame).layout.bytes } }
   const at = LESSONS.findIndex((lesson) => lesson.id === id)

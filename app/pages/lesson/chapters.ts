@@ -245,7 +245,7 @@ export const CHAPTERS: readonly Chapter[] = [
   },
 ]
 
-/** A request with the same header and no fields, which is how ApiVersions began. */
+/** Re-encodes a request in another version, with the same header and an empty body, as ApiVersions v0 has. */
 function inVersion(request: RecordedFrame, version: number): RecordedFrame {
   const spec = { ...request.spec, version }
   const layout = decodeAs(request.bytes, request.spec)

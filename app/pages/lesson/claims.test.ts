@@ -17,7 +17,7 @@ import { EXPLAINED_FRAMES, type ExplainedFrame } from './testing/explained-frame
 const PRODUCED = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const FETCHED = 'body.Responses[0].Partitions[0].Records'
 
-/** Words of a lesson, and what must be below the bytes that they are about. */
+/** By frame: phrases of its text, and the values that the fields must have for each phrase to be true. */
 const CLAIMS: Readonly<Record<string, Readonly<Record<string, Readonly<Record<string, string>>>>>> = {
   'versions-of-the-writer/request': {
     'counts tagged fields: this request has none': { 'header._tags': '0' },

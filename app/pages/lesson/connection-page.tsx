@@ -52,13 +52,16 @@ const WORD = fillText(
   recordedLayout(RECORDED.at(-1)!.response),
 )
 
-/** What was open when the page was left: it is open again when the reader comes back. */
+/** The ids of the exchanges that were open when the reader left the page. They open again on return. */
 let lastOpen: ReadonlySet<string> = new Set()
 
-/** An exchange that is scrolled to begins above this. */
+/** The top of an exchange that has been scrolled to is less than this far from the top of the window. */
 const SCROLL_TOP_PX = 150
 
-/** The focused exchange if it is visible, otherwise the last one that begins above; -1 before the first. */
+/**
+ * The index of the focused exchange if it is visible, otherwise of the last one that begins above `SCROLL_TOP_PX`, or
+ * -1.
+ */
 function exchangeInView(): number {
   const boxes = CONNECTION_TEXT.map(({ id }) => document.getElementById(id)!)
   const focused = boxes.findIndex((box) => box.contains(document.activeElement))

@@ -4,9 +4,9 @@
 export interface Calculation {
   readonly title: string
   readonly text: string
-  /** Runs in a shell, in a folder with the saved frame; FILE is its name. */
+  /** A shell command. FILE stands for the name of the saved frame. */
   readonly command: string
-  /** What it prints. */
+  /** The command's output. */
   readonly result: string
 }
 
@@ -15,16 +15,16 @@ export interface Passage {
   readonly from: string
   readonly text: string
   readonly calculation?: Calculation
-  /** Set where the reader knows these fields from a frame before: they are shown as one. */
+  /** Set if an earlier frame has the same bytes. The fields are then collapsed into one, named "as before". */
   readonly isKnown?: boolean
 }
 
 export interface ExchangeText {
   /** Names the exchange in URLs. */
   readonly id: string
-  /** Filled from the request. */
+  /** Its placeholders name fields of the request. */
   readonly requestSummary: string
-  /** Filled from the response. */
+  /** Its placeholders name fields of the response. */
   readonly responseSummary: string
   readonly request: readonly Passage[]
   readonly response: readonly Passage[]

@@ -77,7 +77,7 @@ export function ExchangeItem({
 
 const upper = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
-/** Longer frames have longer lines, but not in proportion: all have to fit. */
+/** A frame's region strip. Its width grows with the logarithm of the frame's size, so that every strip fits. */
 function SizedStrip({ frame }: { readonly frame: RecordedFrame }) {
   const line = useStretches(recordedLayout(frame), 20)
   const size = Math.min(4, Math.max(1, Math.round(Math.log2(frame.bytes.length / 16))))
@@ -88,7 +88,7 @@ function SizedStrip({ frame }: { readonly frame: RecordedFrame }) {
   )
 }
 
-/** From the client to the broker and back, between the lines that run down the page. */
+/** Draws the request and response arrows between the lanes of the client and the broker. */
 function Arrow({ from }: { readonly from: string }) {
   return (
     <svg className="lanes" viewBox="0 0 103 44" width="103" height="44" aria-hidden="true" data-from={from}>

@@ -11,7 +11,7 @@ import type { Calculation, Passage } from './connection-text.ts'
 import type { RecordedFrame } from './recording.ts'
 import './frame-text.css'
 
-/** The parts of each passage: from its first field up to that of the next one. */
+/** Groups a frame's parts by passage. A passage reaches from its first field to the first field of the next one. */
 export function splitIntoPassages(layout: Layout, passages: readonly Passage[]): FramePart[][] {
   const starts = passages.map(({ from }) => {
     const row = layout.row(from)
@@ -25,7 +25,7 @@ export function splitIntoPassages(layout: Layout, passages: readonly Passage[]):
   )
 }
 
-/** All bytes from a part on, as one. */
+/** Merges the bytes from the start of `first` to `end` into one part. */
 const restOf = (first: FramePart, end: number): FramePart => ({
   ...first,
   name: 'as before',
@@ -36,7 +36,7 @@ const restOf = (first: FramePart, end: number): FramePart => ({
 
 const layouts = new WeakMap<RecordedFrame, Layout>()
 
-/** The rows over a recorded frame. */
+/** Decodes a recorded frame, once. */
 export function recordedLayout(frame: RecordedFrame): Layout {
   const known = layouts.get(frame) ?? decodeAs(frame.bytes, frame.spec)
   layouts.set(frame, known)
@@ -45,10 +45,10 @@ export function recordedLayout(frame: RecordedFrame): Layout {
 
 interface FrameTextProps extends FieldSelection {
   readonly frame: RecordedFrame
-  /** `Producer to broker`. */
+  /** Such as `Producer to broker`. */
   readonly title: string
   readonly passages: readonly Passage[]
-  /** Below the heading that is before it on the page. */
+  /** The element of the title: one level below the preceding heading of the page. */
   readonly heading: 'h2' | 'h3'
 }
 
@@ -95,7 +95,7 @@ export function FrameText({ frame, title, passages, heading: Heading, ...selecti
   )
 }
 
-/** The name under which a frame is saved. Another one for each, because a reader keeps them in one folder. */
+/** The file name of a saved frame. Each frame has its own, because a reader saves them all in one folder. */
 const savedFileName = ({ exchange, api, spec }: RecordedFrame): string => `${exchange}-${api}-${spec.side}.bin`
 
 interface CalculationNoteProps extends Calculation {

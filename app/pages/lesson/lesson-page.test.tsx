@@ -38,6 +38,6 @@ test.each(['50%', 'nowhere', 'produce/request/body.Nowhere'])('the unknown place
   const user = await renderApp(`learn/#${hash}`)
   await user.click(await screen.findByText('Open all'))
   expect([heading(), countOpen()]).toEqual(['Learn the Kafka protocol', 7])
-  // The lesson remembers them.
+  // The lesson remembers the open exchanges across visits.
   await user.click(screen.getByText('Close all'))
 })

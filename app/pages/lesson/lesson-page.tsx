@@ -1,4 +1,4 @@
-/** The lessons: the illustrated connection, and the chapters behind it. */
+/** The lesson pages: the illustrated connection, or the chapter that the URL names. */
 import { useEffect } from 'react'
 import type { Visit } from '../../routing/router.ts'
 import { LEARN_TITLE, LESSONS } from '../../text/lessons.ts'

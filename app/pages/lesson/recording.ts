@@ -4,9 +4,9 @@ import { base64Decode, getApi, type FrameSpec, type Side } from '../../../codec/
 /** A frame of a recording. */
 export interface RecordedFrame {
   readonly spec: FrameSpec & { readonly side: Side; readonly apiKey: number; readonly version: number }
-  /** `Produce`. */
+  /** The API's name. */
   readonly api: string
-  /** `ping-3`: its recording, and which of the exchanges there it belongs to. */
+  /** The recording's name and the exchange's number in it, such as `ping-3`. */
   readonly exchange: string
   readonly bytes: Uint8Array
 }
@@ -25,7 +25,7 @@ const FILES: Readonly<Record<string, string>> = import.meta.glob('../../../publi
 
 const FILE_HEADER = 24
 const PACKET_HEADER = 16
-/** IP and TCP, without options. */
+/** The length of the IPv4 and TCP headers, without options. */
 const PROTOCOL_HEADERS = 40
 const BROKER = 9092
 

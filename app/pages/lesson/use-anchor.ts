@@ -21,7 +21,7 @@ function parseAnchor(hash: string): LessonAnchor | null {
   return id === undefined ? null : { id, side: side as Side | undefined, path }
 }
 
-/** Scrolls to the field that is explained in an element, or to the element. */
+/** Scrolls to the selected field inside the element with this id, or else to the element itself. */
 function show(id: string): void {
   const element = document.getElementById(id)
   const field = element?.querySelector('.field.is-active')
@@ -33,7 +33,7 @@ function show(id: string): void {
 export function useAnchor(visit: Visit): readonly [LessonAnchor | null, (anchor: LessonAnchor | null) => void] {
   const [anchor, setAnchor] = useState<LessonAnchor | null>(null)
   const followed = useRef<LessonAnchor | null>(null)
-  // After its content is drawn.
+  // Scroll only after the anchor's exchange has been rendered open.
   useEffect(() => {
     if (followed.current) show(followed.current.id)
     followed.current = null

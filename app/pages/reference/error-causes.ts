@@ -1,7 +1,7 @@
 /** The usual cause of each error code. */
 import type { ErrorOccurrence } from '../../features/search/error-occurrences.ts'
 
-/** For errors that no API's help explains, or whose first API is not the typical one. */
+/** The causes of errors that no API's help explains, or for which the first API that does is not the typical one. */
 const CAUSES: Readonly<Record<string, string>> = {
   UNKNOWN_SERVER_ERROR: 'An unexpected exception, from a bug or from a plugin such as an authorizer.',
   CORRUPT_MESSAGE:

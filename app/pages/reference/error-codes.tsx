@@ -18,7 +18,7 @@ const MALFORMED_BATCHES: Readonly<Record<string, string>> = {
   UNKNOWN_SERVER_ERROR: 'A batch needs a known codec and intact compressed data.',
 }
 
-/** Each sentence with the APIs that it holds for. */
+/** The broker rules that lead to an error: each rule's sentence, with the APIs that it applies to. */
 function listRules(error: string): Map<string, Set<string>> {
   const rules = new Map<string, Set<string>>()
   if (error in MALFORMED_BATCHES) rules.set(MALFORMED_BATCHES[error]!, new Set(['Produce']))
@@ -31,7 +31,6 @@ function listRules(error: string): Map<string, Set<string>> {
   return rules
 }
 
-/** The rules of the verdict that lead to an error code. */
 function ErrorRules({ error }: { readonly error: string }) {
   const rules = [...listRules(error)]
   if (rules.length === 0) return null
@@ -50,7 +49,7 @@ function ErrorRules({ error }: { readonly error: string }) {
   )
 }
 
-/** `UnknownTopicIdException` is that of UNKNOWN_TOPIC_ID. */
+/** The name of an error's Java exception: `UnknownTopicIdException` for UNKNOWN_TOPIC_ID. */
 const exceptionOf = ({ name, exception }: MeaningValue): string =>
   exception ??
   `${name
@@ -59,7 +58,7 @@ const exceptionOf = ({ name, exception }: MeaningValue): string =>
     .replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase())}Exception`
 
 export function ErrorCodes(index: SearchIndex) {
-  // This is the largest page, so its HTML leaves the tooltips to the script.
+  // This is the largest page, so the tooltips are added after hydration and stay out of its HTML.
   const isHydrated = useIsHydrated()
   return (
     <>

@@ -31,7 +31,7 @@ function linkType(type: string) {
   return WIRE_TYPES.some((wire) => wire.name === name) ? <a href={`reference/types/#${name}`}>{name}</a> : type
 }
 
-/** `v1; v2 from version 9` */
+/** Lists the header versions that one side of an API uses: `v1; v2 from version 9`. */
 function describeHeaders(api: ApiInfo, side: Side): string {
   const { lo, hi } = api.versions
   let text = `v${headerVersionOf(api, side, lo)}`

@@ -1,4 +1,4 @@
-/** What stands beside the diagram of a story: its introduction, a step with its state and bytes, or its ending. */
+/** The panels beside a story's diagram: its introduction, each step with its state and bytes, and its ending. */
 import { type ReactNode, useMemo, useState } from 'react'
 import {
   base64Decode,
@@ -124,7 +124,7 @@ export const showSourceIn =
 const partsAt = (layout: Layout, paths: readonly string[]) =>
   paths.map((path) => layout.row(path)).flatMap((row) => frameParts(layout, layout.node(row), true))
 
-/** The credentials in the recordings were made to be thrown away, so nothing is masked. */
+/** Shows a step's fields in their frame. Nothing is masked: the recordings have only throwaway credentials. */
 function FrameBytes({ frame }: { readonly frame: ResolvedFrame }) {
   const [selected, setSelected] = useState<string>()
   const { source, ...excerpt } = useMemo(() => {

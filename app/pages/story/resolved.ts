@@ -16,11 +16,11 @@ export interface StateSource extends RecordedFrame {
 }
 
 export interface ResolvedFrame extends RecordedFrame {
-  /** `SyncGroup request`. */
+  /** Such as `SyncGroup request`. */
   readonly title: string
-  /** `from shipping-1`. */
+  /** The sender of a request or the receiver of a response, such as `from shipping-1`. */
   readonly party: string
-  /** The paths to outline, and those that are only shown. */
+  /** The paths of the outlined fields. Those in `context` are shown without an outline. */
   readonly fields: readonly string[]
   readonly context: readonly string[]
 }
@@ -36,11 +36,11 @@ export interface ResolvedStep {
 
 export interface ResolvedVariant {
   readonly recording: string
-  /** The `detail` of each is its role. */
+  /** The `detail` of each lane is its party's role in the story. */
   readonly lanes: readonly Lane[]
   readonly intro: readonly string[]
   readonly steps: readonly ResolvedStep[]
-  /** By frame number. */
+  /** The frames that the state links to, by their index in the recording. */
   readonly sources: Readonly<Record<number, StateSource>>
   readonly ending: Ending
 }

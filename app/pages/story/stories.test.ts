@@ -7,7 +7,7 @@ import { STORY_IDS } from '../../text/story-ids.ts'
 import { placeLabel, spreadLanes } from '../../viewer/sequence/geometry.ts'
 import { shortenRows } from './story-diagram.tsx'
 
-/** It names the code of every finding. */
+/** The manual's page that names the code of every finding. */
 const FINDINGS = readFileSync('docs/findings.md', 'utf8')
 const ERROR_NAMES = Array.from({ length: 200 }, (_, code) => errorName(code))
 

@@ -8,15 +8,15 @@ import type { ResolvedVariant } from './resolved.ts'
 import type { LinkTo } from './use-stepping.ts'
 import './story-diagram.css'
 
-/** In the prerendered HTML: what a window of 1280 px leaves. */
+/** The diagram's size until it is measured, as in the prerendered HTML: its width in a window of 1280 px. */
 const DEFAULT_ROOM = { width: 760, height: 0 }
-/** Above the first arrow of a step, as a share of a row. */
+/** The space above the first arrow of a step, as a fraction of a row's height. */
 const STEP_GAP = 0.3
 const [MIN_ROW_HEIGHT, MAX_ROW_HEIGHT] = [27, 40]
 
 interface StoryDiagramProps {
   readonly variant: ResolvedVariant
-  /** 0 is the introduction. */
+  /** The index of the current panel: 0 is the introduction, and the steps count from 1. */
   readonly at: number
   readonly go: (index: number) => void
   readonly linkTo: LinkTo
@@ -34,7 +34,9 @@ function withoutPartition(label: ArrowLabel | undefined): ArrowLabel | undefined
   return { ...label, parts: label.parts.toSpliced(isLast ? Math.max(0, at - 1) : at, 2) }
 }
 
-/** Labels need not name the only partition of a story, nor a response the API of the request directly above it. */
+/**
+ * Shortens the labels: they omit a story's only partition, and a response right below its request omits the API's name.
+ */
 export function shortenRows(steps: ResolvedVariant['steps']): SequenceRow[][] {
   const labels = steps.flatMap(({ rows }) =>
     rows.flatMap((row) => (row.kind === 'fold' ? [] : [row.request, row.response])),
@@ -69,7 +71,7 @@ export function StoryDiagram({ variant: { lanes, steps }, at, go, linkTo, captur
   useLayoutEffect(() => {
     const element = scroller.current!
     const measure = (): void => {
-      // In one column, its height follows its rows.
+      // In the one-column layout the element is as tall as its rows, so its height cannot decide theirs.
       const hasOwnHeight = getComputedStyle(element).flexGrow !== '0'
       if (element.clientWidth > 0)
         setRoom({ width: element.clientWidth, height: hasOwnHeight ? element.clientHeight : 0 })

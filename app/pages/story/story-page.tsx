@@ -9,7 +9,10 @@ import { asPage, lazyPart } from '../../ui/lazy-part.tsx'
 import type { ResolvedVariant } from './resolved.ts'
 import { StoryView } from './story-view.tsx'
 
-/** These URLs were those of one-frame chapters, whose anchors all begin with `#frame`. */
+/**
+ * Chapters that moved when a story took their URL, by the story's id. Old links to their `#frame` anchors are
+ * redirected.
+ */
 const MOVED_CHAPTERS: Readonly<Record<string, string>> = { group: 'assignment', transaction: 'marker' }
 
 const VARIANTS = STORIES.flatMap((story) =>
@@ -42,7 +45,7 @@ function StoryPage({ visit: { route } }: { readonly visit: Visit }) {
   return found ? <found.View /> : asPage('There is no such story.')
 }
 
-/** With the data of the current URL, so that React can take over its HTML at once. */
+/** Loads the page with the variant that the URL names, so that React can hydrate the prerendered HTML at once. */
 export async function loadStoryPage(): Promise<typeof StoryPage> {
   const route = routeOf(new URL(currentUrl().href))
   if (route.page === 'story') await preloadVariant(route.story, route.variant)

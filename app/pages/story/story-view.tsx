@@ -38,7 +38,7 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
   useEffect(() => {
     document.title = [steps[at - 1]?.title, info.title, 'Wirescope'].filter(Boolean).join(' · ')
   }, [steps, at, info])
-  // Without JavaScript, the values are no buttons.
+  // Before hydration, and without JavaScript, the state's values are plain text.
   const showSource = useMemo(() => (isHydrated ? showSourceIn(variant) : undefined), [isHydrated, variant])
   const captureHref = storyCaptureHref(recording)
   const classes = ['story-page', isHydrated && 'is-live', isPresenting && 'is-presenting']

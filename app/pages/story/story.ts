@@ -33,13 +33,13 @@ import type { Layout } from '../../../codec/index.ts'
 export interface Story {
   /** Its folder under `learn/`, and the name of its file. */
   readonly id: string
-  /** `A second consumer joins`. */
+  /** A statement, such as `A second consumer joins`. */
   readonly title: string
-  /** `What happens when a second consumer joins?` */
+  /** The question that the story explains, such as `What happens when a second consumer joins?` */
   readonly question: string
-  /** In Kafka's terms, for the table of contents and the search. */
+  /** The subject in Kafka's terms, for the table of contents and the search. */
   readonly topic: string
-  /** What it is the best answer to: a search for one of these lists it before fields and settings. */
+  /** A search for one of these terms lists the story before fields and settings. */
   readonly keywords: readonly string[]
   /** The first is at `learn/ID/`, the others at `learn/ID/VARIANT/`. */
   readonly variants: readonly [Variant, ...Variant[]]
@@ -47,19 +47,21 @@ export interface Story {
 
 export interface Variant {
   readonly id: string
-  /** On the switch: `Cooperative`. A story with one variant has no switch. */
+  /**
+   * The variant's name in the switch between variants, such as `Cooperative`. A story with one variant has no switch.
+   */
   readonly label: string
   /** `group-eager` for public/captures/stories/group-eager.pcap.gz. */
   readonly recording: string
   /** From left to right: a party, and its role in two or three words. Every party with an arrow needs one; five fit well. */
   readonly lanes: readonly (readonly [party: string, role: string])[]
-  /** What each step shows, unless it has its own. */
+  /** The sections of the state panel, for every step that has no `state` of its own. */
   readonly state: readonly StateSubject[]
-  /** What the cells of a partition say of their records: by default the key, or the value if there is none. */
+  /** The label of a record's cell in the offset strip: by default its key, or its value if it has no key. */
   readonly cells?: 'key' | 'value' | 'key=value'
-  /** Arrows leave out the clauses of their labels that begin so, because the story is not about them: `sequence`, `orders-0`. */
+  /** The arrows' labels omit the clauses that begin with one of these texts, such as `sequence` or `orders-0`. */
   readonly omit?: readonly string[]
-  /** Values that are not in one field, for placeholders. */
+  /** Computed values for placeholders, by name. */
   readonly values?: Readonly<Record<string, (arrow: ArrowLookup) => string | number>>
   /** The problem, in paragraphs. */
   readonly intro: readonly string[]
@@ -73,29 +75,32 @@ export interface Ending {
   readonly settings: readonly (readonly [name: string, effect: string])[]
 }
 
-/** `producer:` takes a client id, `transaction:` a transactional id, `share:` a share group. */
+/**
+ * Names a section of the state panel. `producer:` takes a client id, `transaction:` a transactional id, `share:` a
+ * share group.
+ */
 export type StateSubject = `${'group' | 'partition' | 'transaction' | 'producer' | 'share'}:${string}` | 'quorum'
 
 export interface StoryStep {
-  /** Its anchor. Once released, it stays. `intro` and `end` are taken. */
+  /** The step's anchor in URLs, so it must not change after a release. `intro` and `end` are reserved. */
   readonly id: string
   readonly title: string
   /** Two or three sentences. */
   readonly text: string
   /** A line in the diagram before the arrows, for what does not cross the wire: `The cleaner runs`. */
   readonly note?: string
-  /** Found in this order. */
+  /** The step's arrows, by name. They are searched for in this order. */
   readonly arrows: Readonly<Record<string, ArrowQuery>>
-  /** The fields that carry the point, of one or two frames. */
+  /** The fields that show the step's point, in one or two frames. */
   readonly bytes: readonly BytesQuery[]
-  /** A subject of which nothing is known yet is left out. */
+  /** Replaces the variant's `state`. A section about which nothing is known yet is left out. */
   readonly state?: readonly StateSubject[]
   /** API names, error names, and finding codes such as `duplicate-records`. Their pages link to this step. */
   readonly explains?: readonly string[]
 }
 
 export interface BytesQuery {
-  /** An arrow. */
+  /** The name of the arrow whose frame is shown, such as `join` or `join.response`. */
   readonly of: string
   /** Selectors of the fields to outline. A struct or array is shown with all that is in it. */
   readonly fields: readonly string[]
@@ -103,7 +108,10 @@ export interface BytesQuery {
   readonly context?: readonly string[]
 }
 
-/** By selector. Values are compared as text; an error code also equals its name. */
+/**
+ * The values that a frame's fields must have, by selector. They are compared as text; an error code also equals its
+ * name.
+ */
 export type Where = Readonly<Record<string, string | number | boolean | null | ((value: unknown) => boolean)>>
 
 interface Drawn {
@@ -122,9 +130,12 @@ interface Search extends Drawn {
   /** Excludes senders or receivers, as for "the other follower". */
   readonly notFrom?: string | readonly string[]
   readonly notTo?: string | readonly string[]
-  /** Searches after this arrow too. */
+  /** The match must also come after this arrow. */
   readonly after?: string
-  /** Searches from this arrow of the step before, for a race with the rest of that step. A match that early is drawn there. */
+  /**
+   * Starts the search after this arrow of the previous step, for an arrow that races with the rest of that step. A
+   * match that comes before the end of that step is drawn in it.
+   */
   readonly since?: string
   /** Takes the last match before this arrow, which must be named earlier. */
   readonly before?: string
@@ -132,7 +143,7 @@ interface Search extends Drawn {
 
 interface FrameSearch extends Search {
   readonly where?: Where
-  /** The same for the other side of the exchange. */
+  /** Like `where`, but for the other frame of the exchange. */
   readonly partner?: Where
   readonly test?: (candidate: Arrow, arrow: ArrowLookup) => boolean
 }

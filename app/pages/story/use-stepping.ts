@@ -1,4 +1,4 @@
-/** Where the reader is in a story and whether it is presented. Both are in the URL, and keys change them. */
+/** A story's current panel and its presentation mode. Both are stored in the URL, and both have keyboard shortcuts. */
 import { type MouseEvent, useEffectEvent, useLayoutEffect, useState } from 'react'
 import { currentEntry, currentUrl, pushUrl } from '../../routing/browser-history.ts'
 import { readPresent, writePresent } from '../../routing/router.ts'
@@ -37,7 +37,7 @@ export function useStepping(href: string, anchors: readonly string[], onStep: (i
   const present = (isOn: boolean): void => {
     setIsPresenting(isOn)
     writePresent(isOn ? '' : null)
-    // iPhones and frames refuse; the story then fills the window.
+    // iPhones and iframes refuse full screen; the story then fills the window.
     if (isOn && document.fullscreenEnabled) document.documentElement.requestFullscreen().catch(() => undefined)
     else if (document.fullscreenElement) void document.exitFullscreen()
   }
@@ -50,13 +50,13 @@ export function useStepping(href: string, anchors: readonly string[], onStep: (i
     const by = (isPresenting ? PRESENTER_STEPS : STEPS)[key.length === 1 ? key.toLowerCase() : key]
     if (by === undefined) return
     event.preventDefault()
-    // Not `chosen`: several keys can come before the next render.
+    // Read the URL, not `chosen`: several keystrokes can arrive before the next render.
     go(readPlace() + by)
   })
   const onFullscreen = useEffectEvent((): void => {
     if (!document.fullscreenElement) present(false)
   })
-  // Before the keys that were pressed in the prerendered HTML are repeated.
+  // A layout effect, so that the listener exists when the keystrokes buffered before hydration are replayed.
   useLayoutEffect(() => {
     const stop = new AbortController()
     document.addEventListener('keydown', (event) => onKey(event), { signal: stop.signal })

@@ -8,7 +8,7 @@ export interface ExplainedFrame {
   readonly name: string
   readonly frame: RecordedFrame
   readonly passages: readonly Passage[]
-  /** Sentences that are not about certain bytes. */
+  /** The texts outside the passages: a chapter's lead and caption. */
   readonly around: readonly string[]
 }
 

@@ -140,7 +140,7 @@ function Logs({ api }: { readonly api: ApiInfo }) {
   ))
 }
 
-/** Those of the body. Every header has the client.id. */
+/** The client settings that fill a field of the API's body. client.id is left out, because every header has it. */
 const listSettings = ({ name }: ApiInfo) =>
   listClientSettings().filter(({ api, path }) => api === name && path.startsWith('body.'))
 

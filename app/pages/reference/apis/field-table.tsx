@@ -19,11 +19,11 @@ const MARKS: Readonly<Record<FieldSpan['kind'], string>> = { absent: '', plain: 
 
 interface FieldRow {
   readonly field: FieldSchema
-  /** Schema names from the message down. */
+  /** The names of the enclosing fields, then its own. */
   readonly names: readonly string[]
-  /** Its first row in the editor. */
+  /** The path of the field's first occurrence in the editor. */
   readonly path: string
-  /** How it is written, for each version that has it and all the structs around it. */
+  /** The field's encoding, for each version that has the field and all its enclosing structs. */
   readonly spans: ReadonlyMap<number, FieldSpan>
 }
 
@@ -42,7 +42,7 @@ function listRows(schema: MessageSchema, fields: readonly FieldSchema[], parent?
   })
 }
 
-/** `v7+`, `v0–12`, `v3`. The versions are consecutive. */
+/** Formats consecutive versions: `v7+`, `v0–12` or `v3`. */
 function formatSpan({ versions: all }: ApiInfo, versions: readonly number[]): string {
   const [first, last] = [versions[0]!, versions.at(-1)!]
   return last === all.hi ? `v${first}+` : first === last ? `v${first}` : `v${first}–${last}`

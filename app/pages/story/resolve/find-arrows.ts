@@ -6,7 +6,7 @@ import { plainValue, type RecordedArrow, type Recording } from './recording.ts'
 
 export interface FoundArrow {
   readonly arrow: RecordedArrow
-  /** With its placeholders, which can name later arrows. */
+  /** The story's own label. Its placeholders are not filled yet, because they can name later arrows. */
   readonly label: string | undefined
   readonly isHeld: boolean
 }
@@ -27,7 +27,10 @@ export class ArrowFinder {
     private readonly values: Variant['values'],
   ) {}
 
-  /** The arrows of the next step, in the order of the recording. A query with `since` can add to those of the step before. */
+  /**
+   * Finds the arrows of the next step, and returns them in the order of the recording. An early match of a query with
+   * `since` is added to the array that was returned for the previous step.
+   */
   findStep(queries: Readonly<Record<string, ArrowQuery>>): FoundArrow[] {
     const found: FoundArrow[] = []
     const add = (name: string, one: FoundArrow, mayBeEarly: boolean): void => {
@@ -58,7 +61,7 @@ export class ArrowFinder {
     return found
   }
 
-  /** `join`, `join.response` or `joined.request`. */
+  /** Returns the arrow that a reference names: `join`, `join.response` or `joined.request`. */
   readonly lookUp = (reference: string): RecordedArrow => {
     const [name = '', side] = reference.split('.')
     const named = this.#named.get(name)

@@ -1,4 +1,4 @@
-/** A story's recording as a list of arrows whose fields can be asked for by selector. */
+/** A story's recording as a list of arrows, whose fields are looked up by selector. ../story.ts explains selectors. */
 import {
   type ArrowRow,
   buildSequence,
@@ -34,7 +34,7 @@ export class Recording {
     })
   }
 
-  /** `bytes` are those of a capture file that is not compressed. */
+  /** Reads and analyses an uncompressed capture file. */
   static async read(bytes: Uint8Array): Promise<Recording> {
     const stored = new StoredConversation()
     await stored.add({
@@ -53,7 +53,7 @@ export class Recording {
     return new Recording(analysis, frames)
   }
 
-  /** Nothing is folded, and no lane is shared. */
+  /** Builds the rows of a sequence diagram without folds, and with a separate lane for each party. */
   draw(options: SequenceOptions, exchanges?: Iterable<number>) {
     const sequence = buildSequence(this.analysis, { folds: [], expanded: this.#sections, ...options }, exchanges)
     const rows = describeRows(sequence, 0, Infinity, (frame) => this.frames[frame]) as ArrowRow[]
@@ -71,9 +71,9 @@ export class RecordedArrow implements Arrow {
   constructor(
     readonly recording: Recording,
     readonly row: ArrowRow,
-    /** -1 for a close. */
+    /** The index of the arrow's frame; -1 for a close. */
     readonly frame: number,
-    /** That of a close. */
+    /** The index of the connection that a close ends; -1 for a request or response. */
     readonly connection: number,
     readonly partition?: string,
   ) {}
@@ -97,7 +97,7 @@ export class RecordedArrow implements Arrow {
     return frame < 0 ? undefined : this.recording.arrows.find((one) => one.frame === frame)?.within(this.partition)
   }
 
-  /** The same arrow, whose selectors see only one partition. */
+  /** Returns a copy of this arrow whose selectors see only one partition. */
   within(partition = this.partition): RecordedArrow {
     return new RecordedArrow(this.recording, this.row, this.frame, this.connection, partition)
   }
@@ -129,7 +129,9 @@ export class RecordedArrow implements Arrow {
   }
 }
 
-/** The last parts are equal, and the other wanted ones come in order before. */
+/**
+ * Whether a path matches a selector: their last parts are equal, and the selector's other parts occur in order before.
+ */
 function isMatch(parts: readonly string[], wanted: readonly string[]): boolean {
   let next = 0
   for (const part of parts.slice(0, -1))

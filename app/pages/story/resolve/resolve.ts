@@ -1,4 +1,10 @@
-/** Resolves a variant of a story against its recording. It runs in the build and in tests; no browser loads it. */
+/**
+ * Resolves a variant of a story against its recording. It runs in the build and in tests; no browser loads it.
+ *
+ * First it finds the arrows of all steps, since a text can name a later arrow. Then it draws them as one diagram, and
+ * splits the rows among the steps. Last, each step gets the model's state after its last arrow, the bytes that it
+ * shows, and its texts with the placeholders filled. Whatever the recording lacks throws an error that names the step.
+ */
 import {
   base64Encode,
   type CellLocation,
@@ -18,7 +24,7 @@ import type { BytesQuery, Variant } from '../story.ts'
 import { ArrowFinder, type FoundArrow } from './find-arrows.ts'
 import { plainValue, type RecordedArrow, type Recording } from './recording.ts'
 
-/** As many as fit beside the diagram. */
+/** The number of offset strip cells that fit beside the diagram. */
 const MAX_CELLS = 10
 const [SHORT_WAIT_SECONDS, LONG_WAIT_SECONDS] = [0.05, 0.25]
 
@@ -41,7 +47,7 @@ export function resolveVariant(variant: Variant, recording: Recording): Resolved
       const own = rows.splice(0, found[i]!.length)
       const first = last + 1
       last = Math.max(last, ...own.map(({ stateFrame }) => stateFrame))
-      // Frames that are not drawn count too, so that a change is one from the step before.
+      // Include the frames that are not drawn, so that "changed" means changed since the previous step.
       const frames = Array.from({ length: last + 1 - first }, (_, n) => first + n)
       const state = (step.state ?? variant.state).flatMap(
         (name) =>
@@ -83,7 +89,11 @@ function findLanes(variant: Variant, recording: Recording, fill: (text: string) 
   return [...lanes.values()]
 }
 
-/** A broker that has just started is slow, so a short latency alone does not mean that it has waited for something. */
+/**
+ * Guesses whether the broker held a request: it sent a request of its own meanwhile, the latency is long, or the
+ * latency is moderate and another arrow lies between. A moderate latency alone proves nothing: a freshly started broker
+ * is slow.
+ */
 function seemsHeld(request: RecordedArrow, found: readonly FoundArrow[]): boolean {
   const response = request.row.kind === 'request' ? request.partner : undefined
   if (!response) return false
@@ -152,7 +162,7 @@ const parseLabel = (label: string, isFailed: boolean): LabelPart[] =>
     return { kind: i % 2 === 0 ? 'text' : isError ? 'error' : 'value', text }
   })
 
-/** The bars that are open before the next row run through it. */
+/** Builds the diagram row for a step's note. The bars of held requests that reach the next row run through it. */
 const noteRow = (title: string, next: SequenceRow | undefined): SequenceRow => ({
   kind: 'fold',
   title,
@@ -192,13 +202,16 @@ function storeFrame(recording: Recording, frame: number): RecordedFrame {
   }
 }
 
-/** The path of a record, or of its batch if the place names no record. */
+/** The path of a cell's record, or of its batch if the location names no record. */
 function pathOfPlace(layout: Layout, { batchStart, index }: CellLocation): string | undefined {
   const batch = layout.lineage(layout.at(batchStart)).find((row) => layout.shape(row).role === 'batch')
   return batch === undefined ? undefined : layout.path(batch) + (index < 0 ? '' : `.records[${index}]`)
 }
 
-/** Each kind of section nests its values differently, but all name their `frame`. */
+/**
+ * Collects the frames that the state's values link to. The kinds of section differ, so it looks for any `frame`
+ * property.
+ */
 function findSources(sections: readonly StateSection[], recording: Recording): ResolvedVariant['sources'] {
   const sources: Record<number, StateSource> = {}
   const visit = (value: unknown): void => {

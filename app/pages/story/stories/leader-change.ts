@@ -12,7 +12,7 @@ const leaderChange: Variant = {
     ['shipping', 'consumer'],
     ['{first.to}', 'old leader'],
     ['{resend.to}', 'new leader'],
-    // A client asks any broker for metadata.
+    // A client can send Metadata to any broker, so those brokers need lanes too.
     ['{metadata.to}', ''],
     ['{refresh.to}', ''],
   ],
