@@ -10,12 +10,12 @@ export interface LessonInfo {
 }
 
 /** The ids of the chapters that apply to every API. */
-const GENERAL: readonly string[] = ['headers', 'classic', 'tags']
+const GENERAL_CHAPTERS: readonly string[] = ['headers', 'classic', 'tags']
 
 /** The chapters that help with an API, the special ones first. */
 export const lessonsFor = (api: string): readonly LessonInfo[] => [
-  ...LESSONS.filter(({ id, apis }) => apis.includes(api) && !GENERAL.includes(id)),
-  ...LESSONS.filter(({ id }) => GENERAL.includes(id)),
+  ...LESSONS.filter(({ id, apis }) => apis.includes(api) && !GENERAL_CHAPTERS.includes(id)),
+  ...LESSONS.filter(({ id }) => GENERAL_CHAPTERS.includes(id)),
 ]
 
 /** The first lesson, which comes before the chapters. */

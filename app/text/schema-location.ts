@@ -24,10 +24,10 @@ const messageBelow = ({ struct }: NodeShape): ResolvedMessage | undefined =>
 
 /** Where a row is in its schema. A row that carries a structure belongs to the schema around it. */
 export function schemaLocation(layout: Layout, row: number): SchemaLocation {
-  const line = layout.lineage(row)
-  const from = line.findLastIndex((at) => at !== row && messageBelow(layout.shape(at)) !== undefined)
-  const message = from < 0 ? undefined : messageBelow(layout.shape(line[from]!))
-  const names = line.slice(from + 1).flatMap((at) => {
+  const lineage = layout.lineage(row)
+  const from = lineage.findLastIndex((at) => at !== row && messageBelow(layout.shape(at)) !== undefined)
+  const message = from < 0 ? undefined : messageBelow(layout.shape(lineage[from]!))
+  const names = lineage.slice(from + 1).flatMap((at) => {
     const { role, field } = layout.shape(at)
     return role === 'field' && field !== undefined ? [field.name] : []
   })

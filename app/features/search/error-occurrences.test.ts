@@ -6,9 +6,9 @@ import { loadIndex, type SearchIndex } from './search-index.ts'
 let index: SearchIndex
 beforeAll(async () => void (index = await loadIndex()))
 
-const places = (error: string): ErrorOccurrence[] => findOccurrences(error, index.fields)
+const occurrencesOf = (error: string): ErrorOccurrence[] => findOccurrences(error, index.fields)
 const fieldOf = (error: string, name: string): string | undefined =>
-  places(error)
+  occurrencesOf(error)
     .find(({ api }) => api.name === name)
     ?.href.replace(/.*&at=body\./, '')
 
@@ -21,11 +21,11 @@ it.each([
   ['KAFKA_STORAGE_ERROR', 'Produce'],
   ['COORDINATOR_LOAD_IN_PROGRESS', 'JoinGroup'],
 ])('%s occurs in %s', (error, api) => {
-  expect(places(error).map((place) => place.api.name)).toContain(api)
+  expect(occurrencesOf(error).map((place) => place.api.name)).toContain(api)
 })
 
 it('nearly every error has an API that returns it', () => {
-  const without = index.errors.filter(([, { name }]) => places(name).length === 0).map(([, { name }]) => name)
+  const without = index.errors.filter(([, { name }]) => occurrencesOf(name).length === 0).map(([, { name }]) => name)
   expect(without).toEqual([
     'UNKNOWN_SERVER_ERROR',
     'NONE',

@@ -88,17 +88,17 @@ export interface ErrorOccurrence {
 /** The APIs that return the error with this name. */
 export const findOccurrences = (error: string, fields: readonly IndexedField[]): ErrorOccurrence[] =>
   listApis().flatMap((api) => {
-    const usual = apiHelp(api.apiKey).errors.find(({ name }) => name === error)
-    if (!usual && !OTHER_ERRORS[api.name]?.split(' ').includes(error)) return []
+    const explained = apiHelp(api.apiKey).errors.find(({ name }) => name === error)
+    if (!explained && !OTHER_ERRORS[api.name]?.split(' ').includes(error)) return []
     // The field is of the default version, so the URL needs none.
     const { side, path } = errorField(api, error, fields)
-    return [{ api, why: usual?.why, href: exampleHref({ api: api.name, side, path }) }]
+    return [{ api, why: explained?.why, href: exampleHref({ api: api.name, side, path }) }]
   })
 
 /** The errors of an API that its help does not explain. */
 export const listOtherErrors = ({ name, apiKey }: ApiInfo): string[] =>
   (OTHER_ERRORS[name]?.split(' ') ?? [])
-    .filter((error) => apiHelp(apiKey).errors.every((usual) => usual.name !== error))
+    .filter((error) => apiHelp(apiKey).errors.every((explained) => explained.name !== error))
     .sort()
 
 function errorField(api: ApiInfo, error: string, fields: readonly IndexedField[]): IndexedField {
@@ -107,8 +107,8 @@ function errorField(api: ApiInfo, error: string, fields: readonly IndexedField[]
     .filter(({ version }) => version === defaultVersion(api))
     .toSorted((a, b) => depth(a) - depth(b))
   for (const [about, fieldPattern] of FIELD_ERRORS) {
-    const beside = about.test(`${api.name} ${error}`) && codes.find(({ path }) => fieldPattern.test(path))
-    if (beside) return beside
+    const specific = about.test(`${api.name} ${error}`) && codes.find(({ path }) => fieldPattern.test(path))
+    if (specific) return specific
   }
   return TOP_LEVEL_ERRORS.test(error) ? codes[0]! : codes.find((code) => depth(code) === depth(codes.at(-1)!))!
 }

@@ -16,7 +16,7 @@ const inRequest = (kip: number, about: string, api: string, version: number, pat
   version,
   path,
 })
-const inResponse = (...of: Parameters<typeof inRequest>): Kip => ({ ...inRequest(...of), side: 'response' })
+const inResponse = (...args: Parameters<typeof inRequest>): Kip => ({ ...inRequest(...args), side: 'response' })
 
 export const KIPS: readonly Kip[] = [
   inResponse(13, 'Byte-rate quotas: the response has the throttle time.', 'Produce', 1, 'body.ThrottleTimeMs'),

@@ -5,24 +5,24 @@ import { CONCEPTS } from './concepts.ts'
 import { KIPS } from './kips.ts'
 import { SEARCHED_PAGES } from './pages.ts'
 import { RECORD_CONCEPTS } from './record-concepts.ts'
-import { searchAll, type Match } from './search-all.ts'
+import { searchAll, type SearchMatch } from './search-all.ts'
 import { loadIndex, type SearchIndex } from './search-index.ts'
 
 let index: SearchIndex
 beforeAll(async () => void (index = await loadIndex()))
 
-const find = (query: string): Match[] => searchAll(query, index)
+const find = (query: string): SearchMatch[] => searchAll(query, index)
 const first = (query: string): string => {
   const [match] = find(query)
   return match ? `${match.kind} ${match.name}` : 'nothing'
 }
-const has = (query: string, kind: Match['kind'], name: string): boolean =>
+const has = (query: string, kind: SearchMatch['kind'], name: string): boolean =>
   find(query).some((match) => match.kind === kind && match.name === name)
 
 describe('the search', () => {
   it('takes no version and no address for an error code, and no single letter for a plural', () => {
     for (const query of ['3.5', '127.0.0.1']) expect(find(query).filter(({ kind }) => kind === 'error')).toEqual([])
-    expect(find('s').filter(({ kind, name }) => kind === 'idea' && !/s/i.test(name))).toEqual([])
+    expect(find('s').filter(({ kind, name }) => kind === 'concept' && !/s/i.test(name))).toEqual([])
   })
 
   it('lists every API where nothing is typed', () => {
@@ -112,19 +112,19 @@ describe('the search', () => {
 
   it('finds headers of requests, responses and records', () => {
     for (const name of ['Request header', 'Response header', 'Record header'])
-      expect(has('header', 'idea', name), name).toBe(true)
+      expect(has('header', 'concept', name), name).toBe(true)
   })
 
-  it('finds every idea by its plural', () => {
+  it('finds every concept by its plural', () => {
     const names = [...CONCEPTS, ...RECORD_CONCEPTS].map(({ name }) => name)
     const plural = (name: string): string => name.replace(/(ch)?s?$/, (end) => (end === 'ch' ? 'ches' : 's'))
-    expect(names.filter((name) => !has(plural(name), 'idea', name))).toEqual([])
+    expect(names.filter((name) => !has(plural(name), 'concept', name))).toEqual([])
   })
 
   it('explains every type that a field can have', () => {
     const types = new Set(index.fields.map(({ type }) => type.replace('[]', '')).filter((type) => /^[a-z]/.test(type)))
     expect(types.size).toBeGreaterThan(10)
-    expect([...types].filter((type) => !find(type).some(({ kind }) => kind === 'idea'))).toEqual([])
+    expect([...types].filter((type) => !find(type).some(({ kind }) => kind === 'concept'))).toEqual([])
   })
 
   it('does not take a part of a word for a field of an API', () => {
@@ -148,7 +148,7 @@ describe('the search', () => {
     expect(field?.href).toContain('api/Metadata/')
   })
 
-  it('leads to a place that the page has', () => {
+  it('links to a field that the page has', () => {
     const rare = ['NodeEndpoints', 'CurrentLeader', 'SnapshotId', 'TopicConfigErrorCode', 'ZkMigrationReady']
     const links = ['id', 'error', 'offset', 'name', 'epoch', 'a', ...rare]
       .flatMap(find)
@@ -167,7 +167,7 @@ describe('the search', () => {
   })
 })
 
-it('each idea and each proposal can be seen where its link leads', () => {
+it('each concept and each KIP can be seen where its link leads', () => {
   for (const { about, api, version, side = 'request', path } of [...CONCEPTS, ...RECORD_CONCEPTS, ...KIPS]) {
     const { apiKey } = getApi(api)!
     const layout = decodeFrame(exampleFrame(getApi(api)!, side, version, path), { side, apiKey, version })
@@ -175,7 +175,7 @@ it('each idea and each proposal can be seen where its link leads', () => {
   }
 })
 
-it('a proposal is listed with the first version that has its field', () => {
+it('a KIP is listed with the first version that has its field', () => {
   const late = KIPS.filter(({ api, version, path, ...rest }) => {
     const side: Side = rest.side ?? 'request'
     // What a value or a tagged field means can be newer than the field.

@@ -9,12 +9,12 @@ import { exampleHref, CONCEPTS } from './concepts.ts'
 import { KIPS } from './kips.ts'
 import { SEARCHED_PAGES } from './pages.ts'
 import { RECORD_CONCEPTS } from './record-concepts.ts'
-import { fitName, searchApis } from './search-apis.ts'
+import { matchName, searchApis } from './search-apis.ts'
 import type { SearchIndex } from './search-index.ts'
 import { searchSettings } from './search-settings.ts'
 
-export interface Match {
-  readonly kind: 'api' | 'error' | 'idea' | 'lesson' | 'field' | 'kip' | 'page' | 'bytes'
+export interface SearchMatch {
+  readonly kind: 'api' | 'error' | 'concept' | 'lesson' | 'field' | 'kip' | 'page' | 'bytes'
   /** An API key or error code, shown before the name. */
   readonly number?: number
   readonly name: string
@@ -26,10 +26,10 @@ export interface Match {
 }
 
 /** The heading for each kind of match. Kinds whose best matches rank equally are listed in this order. */
-export const KINDS: Readonly<Record<Match['kind'], string>> = {
+export const KIND_HEADINGS: Readonly<Record<SearchMatch['kind'], string>> = {
   api: 'APIs',
   error: 'Error codes',
-  idea: 'Types and concepts',
+  concept: 'Types and concepts',
   lesson: 'Lessons and stories',
   field: 'Fields',
   kip: 'KIPs',
@@ -37,10 +37,10 @@ export const KINDS: Readonly<Record<Match['kind'], string>> = {
   bytes: 'Bytes',
 }
 
-const MAX_MATCHES: Readonly<Record<Match['kind'], number>> = {
+const MAX_MATCHES: Readonly<Record<SearchMatch['kind'], number>> = {
   api: 100,
   error: 8,
-  idea: 6,
+  concept: 6,
   lesson: 5,
   field: 10,
   kip: 8,
@@ -55,13 +55,13 @@ const RETIRED_PENALTY = 10
  * All matches, the kind with the best match first. Without an index only APIs are found. If nothing matches, it
  * corrects one typo and searches again.
  */
-export function searchAll(typed: string, index: SearchIndex | null): Match[] {
+export function searchAll(typed: string, index: SearchIndex | null): SearchMatch[] {
   const found = matchesFor(typed, index)
-  const meant = found.length === 0 && index ? correctTypo(typed, index) : undefined
-  return meant === undefined ? found : matchesFor(meant, index)
+  const corrected = found.length === 0 && index ? correctTypo(typed, index) : undefined
+  return corrected === undefined ? found : matchesFor(corrected, index)
 }
 
-function matchesFor(typed: string, index: SearchIndex | null): Match[] {
+function matchesFor(typed: string, index: SearchIndex | null): SearchMatch[] {
   const query = typed
     .replace(/\s+/g, ' ')
     .replace(/\bkip[\s_]*(?=\d)/i, 'kip-')
@@ -107,21 +107,21 @@ function matchesFor(typed: string, index: SearchIndex | null): Match[] {
  * an error. Only the exact name of a concept comes before it, because there are few of those.
  */
 const rankKind = ({ kind, rank }: Ranked): number =>
-  kind === 'api' ? Math.max(0, rank - 5) : kind === 'idea' && rank === 0 ? -1 : rank
+  kind === 'api' ? Math.max(0, rank - 5) : kind === 'concept' && rank === 0 ? -1 : rank
 
-interface Ranked extends Match {
+interface Ranked extends SearchMatch {
   /** 0 is an exact match; higher is worse. */
   readonly rank: number
 }
 
-const squeeze = (name: string): string => name.replace(/[\s_-]+/g, '').toLowerCase()
+const normalize = (name: string): string => name.replace(/[\s_-]+/g, '').toLowerCase()
 
 /** The prefix of a name that is one typo away from the query: `fecth` gives `fetch`. */
 function correctTypo(typed: string, { errors, fields }: SearchIndex): string | undefined {
-  const wanted = squeeze(typed)
+  const wanted = normalize(typed)
   if (wanted.length < 4) return undefined
   const named = [...listApis(), ...CONCEPTS, ...RECORD_CONCEPTS, ...errors.map(([, meaning]) => meaning), ...fields]
-  for (const name of new Set(named.map((one) => squeeze(one.name)))) {
+  for (const name of new Set(named.map((one) => normalize(one.name)))) {
     let same = 0
     while (same < wanted.length && wanted[same] === name[same]) same++
     const [first = '', second = ''] = wanted.slice(same)
@@ -137,11 +137,11 @@ function correctTypo(typed: string, { errors, fields }: SearchIndex): string | u
 /** Ranks a name and its search terms against the query; undefined if they do not match. */
 function rankOf(query: string, name: string, terms: string): Pick<Ranked, 'rank' | 'letters'> | undefined {
   const wanted = query.trim().toLowerCase()
-  const fit = fitName(squeeze(query), name)
-  if (fit) return fit
+  const match = matchName(normalize(query), name)
+  if (match) return match
   const all = `${name} ${terms}`.toLowerCase()
-  const isThere = wanted.split(/\s+/).every((word) => all.includes(word))
-  return isThere ? { rank: all.split(/\s+/).includes(wanted) ? 3 : 7, letters: [] } : undefined
+  const hasAllWords = wanted.split(/\s+/).every((word) => all.includes(word))
+  return hasAllWords ? { rank: all.split(/\s+/).includes(wanted) ? 3 : 7, letters: [] } : undefined
 }
 
 const splitWords = (text: string): string[] => text.toLowerCase().match(/[a-z\d]+/g) ?? []
@@ -151,12 +151,12 @@ const splitWords = (text: string): string[] => text.toLowerCase().match(/[a-z\d]
  * "throttle".
  */
 function rankWithPlural(query: string, name: string, terms: string): ReturnType<typeof rankOf> {
-  const fit = rankOf(query, name, terms)
+  const match = rankOf(query, name, terms)
   const singular = query.replace(/(?<=ch)es\b|s\b/gi, '')
-  if (singular === query || singular.trim().length < 2) return fit
+  if (singular === query || singular.trim().length < 2) return match
   const words = splitWords(`${name} ${terms}`)
   const other = splitWords(singular).every((word) => words.includes(word)) ? rankOf(singular, name, terms) : undefined
-  return other && (!fit || other.rank < fit.rank) ? other : fit
+  return other && (!match || other.rank < match.rank) ? other : match
 }
 
 /** Finds errors by code, name, former name or Java exception, such as `UnknownTopicOrPartitionException`. */
@@ -165,16 +165,16 @@ function errorsFor(query: string, { errors }: SearchIndex): Ranked[] {
   const wanted = query
     .trim()
     .replace(/^(error code\s|error\s|code\s|(?:org\.[\w.]*|[\w.]*(?:errors?|kafka\w*))\.(?=[a-z]))\s*(?=\S)/i, '')
-  const word = squeeze(wanted).replace(/exception$/, '')
+  const word = normalize(wanted).replace(/exception$/, '')
   return errors.flatMap(([code, { name, about = '', exception = '', formerly = '' }]): Ranked[] => {
     const href = `reference/errors/#${name}`
     if (/^-?\d+$/.test(wanted))
       return Number(wanted) === code ? [{ kind: 'error', number: code, href, name, letters: [], about, rank: 0 }] : []
     const positions = Array.from(name.matchAll(/[^_]/g), ({ index }) => index)
-    const at = squeeze(name).indexOf(word)
+    const at = normalize(name).indexOf(word)
     if (word.length < 3) return []
     if (at < 0) {
-      const isOther = [exception, formerly].some((other) => squeeze(other).startsWith(word))
+      const isOther = [exception, formerly].some((other) => normalize(other).startsWith(word))
       return isOther ? [{ kind: 'error', number: code, href, name, letters: [], about, rank: 1 }] : []
     }
     const rank = word.length === positions.length ? 0 : at === 0 ? 1 : 6
@@ -186,18 +186,20 @@ function errorsFor(query: string, { errors }: SearchIndex): Ranked[] {
 /** Finds concepts by name and search terms, also in the plural. */
 function conceptsFor(query: string): Ranked[] {
   return [...CONCEPTS, ...RECORD_CONCEPTS].flatMap((concept): Ranked[] => {
-    const fit = rankWithPlural(query, concept.name, concept.terms)
-    return fit ? [{ kind: 'idea', name: concept.name, about: concept.about, href: exampleHref(concept), ...fit }] : []
+    const match = rankWithPlural(query, concept.name, concept.terms)
+    return match
+      ? [{ kind: 'concept', name: concept.name, about: concept.about, href: exampleHref(concept), ...match }]
+      : []
   })
 }
 
 function pagesFor(query: string): Ranked[] {
   if (!/[a-z]{3}/i.test(query)) return []
   return SEARCHED_PAGES.flatMap(([name, href, about]): Ranked[] => {
-    if (squeeze(name) === squeeze(query)) return [{ kind: 'page', name, about, href, rank: 0, letters: [] }]
-    const fit = rankWithPlural(query, name, about)
+    if (normalize(name) === normalize(query)) return [{ kind: 'page', name, about, href, rank: 0, letters: [] }]
+    const match = rankWithPlural(query, name, about)
     // Pages rank behind concepts and fields that match about as well.
-    return fit ? [{ kind: 'page', name, about, href, ...fit, rank: fit.rank + 5 }] : []
+    return match ? [{ kind: 'page', name, about, href, ...match, rank: match.rank + 5 }] : []
   })
 }
 
@@ -217,8 +219,8 @@ const REFERENCE_WORDS: Readonly<Record<string, string | undefined>> = {
 function referencesFor(query: string): Ranked[] {
   const [, name = '', version, word = ''] =
     /^(.*?)(?: v(\d+))?(?: (reference|fields|grammar|versions|errors))?$/.exec(query.trim().toLowerCase()) ?? []
-  const whole = getApi(squeeze(query))
-  const api = whole ?? getApi(squeeze(name))
+  const whole = getApi(normalize(query))
+  const api = whole ?? getApi(normalize(name))
   if (!api) return []
   const hasVersion = Number(version) >= api.versions.lo && Number(version) <= api.versions.hi
   const href = apiReferenceHref(
@@ -242,7 +244,7 @@ function bytesFor(query: string): Ranked[] {
 }
 
 /** Lessons, stories and story steps. `penalty` is added to the rank of a match. */
-const LESSON_ENTRIES: readonly (Pick<Match, 'name' | 'about' | 'href'> & {
+const LESSON_ENTRIES: readonly (Pick<SearchMatch, 'name' | 'about' | 'href'> & {
   readonly terms: string
   readonly penalty: number
   readonly keywords?: readonly string[]
@@ -254,7 +256,7 @@ const LESSON_ENTRIES: readonly (Pick<Match, 'name' | 'about' | 'href'> & {
   ...STORIES.flatMap(({ id, question, topic, keywords, variants }) =>
     variants.map(({ title, href, terms: own }) => {
       const terms = `story stories learn ${id} ${topic} ${question} ${keywords.join(' ')} ${own}`
-      return { name: title, about: question, href, terms, keywords: keywords.map(squeeze), penalty: 1 }
+      return { name: title, about: question, href, terms, keywords: keywords.map(normalize), penalty: 1 }
     }),
   ),
   ...STORY_STEPS.map(({ title, story, number, href, explains, terms }) => {
@@ -264,39 +266,41 @@ const LESSON_ENTRIES: readonly (Pick<Match, 'name' | 'about' | 'href'> & {
 
 const lessonsFor = (query: string): Ranked[] =>
   LESSON_ENTRIES.flatMap(({ terms, penalty, keywords = [], ...lesson }): Ranked[] => {
-    if (keywords.some((word) => [word, `${word}s`].includes(squeeze(query))))
+    if (keywords.some((word) => [word, `${word}s`].includes(normalize(query))))
       return [{ kind: 'lesson', ...lesson, letters: [], rank: 0 }]
-    const fit = query.trim().length < 3 ? undefined : rankOf(query, lesson.name, terms)
-    return fit ? [{ kind: 'lesson', ...lesson, ...fit, rank: fit.rank + penalty }] : []
+    const match = query.trim().length < 3 ? undefined : rankOf(query, lesson.name, terms)
+    return match ? [{ kind: 'lesson', ...lesson, ...match, rank: match.rank + penalty }] : []
   })
 
 /** Finds fields by name. Further words narrow down the API: `Fetch TopicId`. */
 function fieldsFor(query: string, { fields }: SearchIndex): Ranked[] {
   const words = query.trim().split(/\s+/)
-  const wanted = squeeze(query)
+  const wanted = normalize(query)
   // Many messages have a field of the same name.
-  const fits = new Map([...new Set(fields.map(({ name }) => name))].map((name) => [name, fitName(wanted, name)]))
+  const matchesByName = new Map(
+    [...new Set(fields.map(({ name }) => name))].map((name) => [name, matchName(wanted, name)]),
+  )
   const seen = new Set<string>()
   return fields.flatMap(({ name, api, side, path, type, version }): Ranked[] => {
-    const whole = fits.get(name)
-    const byWord = words.length < 2 ? null : fieldAndApi(words, name, `${api.name} ${side}`)
-    const fit = whole ?? byWord
+    const whole = matchesByName.get(name)
+    const byWord = words.length < 2 ? null : matchFieldAndApi(words, name, `${api.name} ${side}`)
+    const match = whole ?? byWord
     const key = `${name} ${api.name} ${side}`
-    if (!fit || seen.has(key)) return []
+    if (!match || seen.has(key)) return []
     seen.add(key)
     const search = `?v=${String(version)}&values=example&side=${side}&at=${path}`
     const about = `${type.replace('[]', 'array of ')} in ${api.name} ${side}`
-    const rank = api.brokerVersions ? fit.rank : fit.rank + RETIRED_PENALTY
-    return [{ kind: 'field', name, about, href: apiHref(api.name, search), ...fit, rank }]
+    const rank = api.brokerVersions ? match.rank : match.rank + RETIRED_PENALTY
+    return [{ kind: 'field', name, about, href: apiHref(api.name, search), ...match, rank }]
   })
 }
 
-function fieldAndApi(words: readonly string[], field: string, api: string): ReturnType<typeof fitName> {
+function matchFieldAndApi(words: readonly string[], field: string, api: string): ReturnType<typeof matchName> {
   const own = words.filter((word) => api.toLowerCase().includes(word.toLowerCase()))
   const rest = words.filter((word) => !own.includes(word)).join('')
-  const fit = own.length === 0 || rest === '' ? null : fitName(rest.toLowerCase(), field)
+  const match = own.length === 0 || rest === '' ? null : matchName(rest.toLowerCase(), field)
   // Reject a match inside a word, or `client id` would find ValidateOnly of AlterClientQuotas.
-  return fit && fit.rank < 6 ? fit : null
+  return match && match.rank < 6 ? match : null
 }
 
 /** Finds KIPs by number. Those that changed a message are also found by their description. */

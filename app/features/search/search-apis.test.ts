@@ -34,11 +34,11 @@ describe('searchApis', () => {
     expect(names('47')).toEqual(['OffsetDelete'])
   })
 
-  it('tells which letters of the name fit', () => {
+  it('reports which letters of the name match', () => {
     expect(searchApis('dtp', listApis())[0]?.letters).toEqual([0, 8, 13])
   })
 
-  it('finds nothing where nothing fits', () => {
+  it('finds nothing where nothing matches', () => {
     expect(names('zzz')).toEqual([])
     expect(names('999')).toEqual([])
   })

@@ -20,56 +20,58 @@ export function searchApis(query: string, apis: readonly ApiInfo[]): ApiMatch[] 
   if (wanted === '') return byKey.map((api) => ({ api, letters: [], rank: 0 }))
   const found: ApiMatch[] = []
   for (const api of byKey) {
-    const fit = /^\d+$/.test(wanted) ? fitKey(wanted, api) : (fitName(wanted, api.name) ?? inAnyOrder(query, api.name))
-    if (fit) found.push({ api, ...fit })
+    const match = /^\d+$/.test(wanted)
+      ? matchKey(wanted, api)
+      : (matchName(wanted, api.name) ?? matchInAnyOrder(query, api.name))
+    if (match) found.push({ api, ...match })
   }
   return found.sort((a, b) => a.rank - b.rank)
 }
 
-interface Fit {
+interface NameMatch {
   readonly rank: number
   readonly letters: readonly number[]
 }
 
-function fitKey(digits: string, api: ApiInfo): Fit | null {
+function matchKey(digits: string, api: ApiInfo): NameMatch | null {
   const key = String(api.apiKey)
   if (key === String(Number(digits))) return { rank: 0, letters: [] }
   return key.startsWith(digits) ? { rank: 1, letters: [] } : null
 }
 
 /** Matches the query's words against the words of the name, in any order: `commit offset` finds OffsetCommit. */
-function inAnyOrder(query: string, name: string): Fit | null {
+function matchInAnyOrder(query: string, name: string): NameMatch | null {
   const words = query
     .trim()
     .toLowerCase()
     .split(/[\s_-]+/)
-  const found = words.map((word) => fitName(word, name)).filter((fit) => fit !== null && fit.rank < 6)
-  return found.length === words.length ? { rank: 5, letters: found.flatMap((fit) => fit?.letters ?? []) } : null
+  const found = words.map((word) => matchName(word, name)).filter((match) => match !== null && match.rank < 6)
+  return found.length === words.length ? { rank: 5, letters: found.flatMap((match) => match?.letters ?? []) } : null
 }
 
 /**
  * Matches a lower-case query without separators against a name. The rank is 0 for the whole name, 1 for a prefix, 2 or
  * 3 for consecutive initials, 4 or 5 for the beginnings of words, and 6 for any substring. Null if nothing matches.
  */
-export function fitName(wanted: string, name: string): Fit | null {
+export function matchName(wanted: string, name: string): NameMatch | null {
   const positions = Array.from(name.matchAll(/[^\s_-]/g), ({ index }) => index)
-  const fit = fitLetters(wanted, name.replace(/[\s_-]/g, ''))
-  return fit && { ...fit, letters: fit.letters.map((at) => positions[at]!) }
+  const match = matchLetters(wanted, name.replace(/[\s_-]/g, ''))
+  return match && { ...match, letters: match.letters.map((at) => positions[at]!) }
 }
 
-function fitLetters(wanted: string, name: string): Fit | null {
+function matchLetters(wanted: string, name: string): NameMatch | null {
   const lower = name.toLowerCase()
-  const stretch = (start: number): number[] => Array.from(wanted, (_, i) => start + i)
-  if (lower === wanted) return { rank: 0, letters: stretch(0) }
-  if (lower.startsWith(wanted)) return { rank: 1, letters: stretch(0) }
+  const indexesFrom = (start: number): number[] => Array.from(wanted, (_, i) => start + i)
+  if (lower === wanted) return { rank: 0, letters: indexesFrom(0) }
+  if (lower.startsWith(wanted)) return { rank: 1, letters: indexesFrom(0) }
   const starts = wordStarts(name)
   const initials = starts.map((at) => lower[at]).join('')
   const run = initials.indexOf(wanted)
   if (wanted.length > 1 && run >= 0) return { rank: run === 0 ? 2 : 3, letters: starts.slice(run, run + wanted.length) }
-  const words = byWords(wanted, lower, starts)
+  const words = matchWordPrefixes(wanted, lower, starts)
   if (words) return { rank: 4 + (words[0] === 0 ? 0 : 1), letters: words }
   const part = lower.indexOf(wanted)
-  if (part >= 0) return { rank: 6, letters: stretch(part) }
+  if (part >= 0) return { rank: 6, letters: indexesFrom(part) }
   return null
 }
 
@@ -82,7 +84,7 @@ function wordStarts(name: string): number[] {
  * Splits `wanted` into beginnings of the name's words, in order ("desctop" is Desc and Top), and returns the letters'
  * indexes.
  */
-function byWords(wanted: string, lower: string, starts: readonly number[]): number[] | null {
+function matchWordPrefixes(wanted: string, lower: string, starts: readonly number[]): number[] | null {
   const matchFrom = (from: number, word: number): number[] | null => {
     if (from === wanted.length) return []
     for (let at = word; at < starts.length; at++) {

@@ -6,7 +6,7 @@ import { Icon } from '../../ui/icons.tsx'
 import { bufferKeys } from '../../ui/key-buffer.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { navigate } from '../../routing/router.ts'
-import { KINDS, searchAll, type Match } from './search-all.ts'
+import { KIND_HEADINGS, searchAll, type SearchMatch } from './search-all.ts'
 import { loadIndex, type SearchIndex } from './search-index.ts'
 
 interface SearchComboboxProps {
@@ -24,16 +24,16 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
   const [text, setText] = useState(startText)
   const [index, setIndex] = useState<SearchIndex | null>(null)
   useEffect(() => {
-    let isGone = false
+    let isUnmounted = false
     // Until the index has loaded, only APIs are found.
-    void loadCode(loadIndex).then((loaded) => isGone || setIndex(loaded))
+    void loadCode(loadIndex).then((loaded) => isUnmounted || setIndex(loaded))
     return () => {
-      isGone = true
+      isUnmounted = true
     }
   }, [])
   const matches = searchAll(text, index)
   const field = (): HTMLInputElement | null => document.querySelector(`input#${id}`)
-  const combobox = useCombobox<Match>({
+  const combobox = useCombobox<SearchMatch>({
     id: `${id}-list`,
     inputId: id,
     items: matches,
@@ -54,12 +54,12 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
       navigate(selectedItem.href)
     },
   })
-  const isUnmarked = combobox.isOpen && matches.length > 0 && combobox.highlightedIndex < 0
+  const needsHighlight = combobox.isOpen && matches.length > 0 && combobox.highlightedIndex < 0
   const { setHighlightedIndex } = combobox
   // Matches can appear later, when the index loads. Highlight the first before the paint, so that Enter chooses it.
   useLayoutEffect(() => {
-    if (isUnmarked) setHighlightedIndex(0)
-  }, [isUnmarked, setHighlightedIndex])
+    if (needsHighlight) setHighlightedIndex(0)
+  }, [needsHighlight, setHighlightedIndex])
   useLayoutEffect(() => {
     const input = document.querySelector<HTMLInputElement>(`input#${id}`)
     input?.focus()
@@ -105,7 +105,9 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
             <Item
               key={`${match.kind} ${match.name} ${match.href}`}
               match={match}
-              heading={text.trim() !== '' && match.kind !== matches[at - 1]?.kind ? KINDS[match.kind] : undefined}
+              heading={
+                text.trim() !== '' && match.kind !== matches[at - 1]?.kind ? KIND_HEADINGS[match.kind] : undefined
+              }
               isActive={at === combobox.highlightedIndex}
               option={combobox.getItemProps({ item: match, index: at })}
             />
@@ -122,7 +124,7 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
 }
 
 interface ItemProps {
-  readonly match: Match
+  readonly match: SearchMatch
   /** Set for the first match of each kind. */
   readonly heading: string | undefined
   readonly isActive: boolean
@@ -140,7 +142,7 @@ function Item({ match: { kind, number, name, letters, about }, heading, isActive
       <li {...option} className={`search-item is-${kind}${isActive ? ' is-active' : ''}`}>
         <span className="search-key">{number}</span>
         <span className="search-name">
-          <Marked name={name} letters={letters} />
+          <HighlightedName name={name} letters={letters} />
         </span>
         <span className="search-about">{about}</span>
       </li>
@@ -149,7 +151,7 @@ function Item({ match: { kind, number, name, letters, about }, heading, isActive
 }
 
 /** Renders the name with the matched letters in bold. */
-function Marked({ name, letters }: { name: string; letters: readonly number[] }) {
+function HighlightedName({ name, letters }: { name: string; letters: readonly number[] }) {
   if (letters.length === 0) return name
   const marked = new Set(letters)
   const runs: { text: string; bold: boolean }[] = []

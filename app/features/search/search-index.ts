@@ -51,13 +51,13 @@ async function makeIndex(): Promise<SearchIndex> {
         SIDES.flatMap((side) => fieldsOf(api, side, getMessage(api[side]).fields, 'body', api.versions)),
       )
       // The search shows the first of several fields with one name, so those of the API's default version come first.
-      .sort((a, b) => Number(isOld(a)) - Number(isOld(b))),
+      .sort((a, b) => Number(isNotInDefaultVersion(a)) - Number(isNotInDefaultVersion(b))),
     errors: errors.map(([code, meaning]) => [Number(code), meaning] as const).sort(([a], [b]) => a - b),
     descriptions,
   }
 }
 
-const isOld = ({ api, version }: IndexedField): boolean => version !== defaultVersion(api)
+const isNotInDefaultVersion = ({ api, version }: IndexedField): boolean => version !== defaultVersion(api)
 
 /** Lists fields recursively, each at the version nearest to the API's default that has the field and its parents. */
 function fieldsOf(
@@ -65,12 +65,12 @@ function fieldsOf(
   side: Side,
   fields: readonly FieldSchema[],
   parent: string,
-  around: ApiInfo['versions'],
+  parentVersions: ApiInfo['versions'],
 ): IndexedField[] {
   const { commonStructs } = getMessage(api[side])
   return fields.flatMap((field): IndexedField[] => {
-    const lo = Math.max(around.lo, field.versions?.lo ?? 0)
-    const hi = Math.min(around.hi, field.versions?.hi ?? around.hi)
+    const lo = Math.max(parentVersions.lo, field.versions?.lo ?? 0)
+    const hi = Math.min(parentVersions.hi, field.versions?.hi ?? parentVersions.hi)
     if (lo > hi) return []
     const path = `${parent}.${field.name}`
     const version = Math.max(lo, Math.min(hi, defaultVersion(api)))
@@ -79,7 +79,7 @@ function fieldsOf(
     const isArray = field.type.startsWith('[]')
     return [
       { name: field.name, api, side, path, type: field.type, version },
-      ...fieldsOf(api, side, inner, isArray ? `${path}[0]` : path, { ...around, lo, hi }),
+      ...fieldsOf(api, side, inner, isArray ? `${path}[0]` : path, { ...parentVersions, lo, hi }),
     ]
   })
 }

@@ -36,22 +36,22 @@ function listSettings(): Pick<SettingMatch, 'name' | 'about'>[] {
 /** The names that Kafka's logs use. */
 const LOGGED_NAMES: Readonly<Record<string, string>> = { 'min.insync.replicas': 'min.isr' }
 
-const squeeze = (name: string): string => name.replace(/[\s._-]+/g, '').toLowerCase()
+const normalize = (name: string): string => name.replace(/[\s._-]+/g, '').toLowerCase()
 
 /** Finds settings by name. A whole name ranks before a part of one. */
 export function searchSettings(query: string): SettingMatch[] {
   const typed = query.trim().replace(/^KAFKA_(?:CFG_)?|\s*=.*/g, '')
-  const wanted = squeeze(typed)
+  const wanted = normalize(typed)
   const isDotted = typed.includes('.')
   if (!/[a-z]{3}/.test(wanted)) return []
   return listSettings().flatMap(({ name, about }): SettingMatch[] => {
     const positions = Array.from(name.matchAll(/[^.]/g), ({ index }) => index)
-    const at = squeeze(name).indexOf(wanted)
+    const at = normalize(name).indexOf(wanted)
     const letters = at < 0 ? [] : positions.slice(at, at + wanted.length)
     // Typed without dots, the name more likely means a field or a concept: `group id`, `ClientId`.
-    if (squeeze(name) === wanted) return [{ name, about, letters, rank: /^[a-z.]+$|^[A-Z_]+$/.test(typed) ? 0 : 1 }]
+    if (normalize(name) === wanted) return [{ name, about, letters, rank: /^[a-z.]+$|^[A-Z_]+$/.test(typed) ? 0 : 1 }]
     if (LOGGED_NAMES[name] === typed) return [{ name, about, letters, rank: 0 }]
-    const other = listOtherNames(name).find(([, word]) => squeeze(word) === wanted)
+    const other = listOtherNames(name).find(([, word]) => normalize(word) === wanted)
     if (other) return [{ name, about: `${other[1]} in ${other[0]}. ${about}`, letters, rank: 5 }]
     if (at === 0) return [{ name, about, letters, rank: isDotted ? 1 : 7 }]
     const isPart = at > 0 && name[letters[0]! - 1] === '.'

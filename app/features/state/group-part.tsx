@@ -3,14 +3,14 @@
  * partition that changes its owner visibly moves between rows.
  */
 import { type GroupView, type Known, MAX_SLOTS, type MemberView, visibleText } from '../../../codec/index.ts'
-import { Figures, formatRanges, StatePart, SourceLink, StateValue, StateTable } from './state-value.tsx'
+import { Figures, formatRanges, StatePart, SourceLink, StateValueView, StateTable } from './state-value.tsx'
 
 const MAX_TOPICS = 3
 
 type Topic = GroupView['topics'][number]
 type Assigned = NonNullable<MemberView['assignment']>['value']
 
-const within = (topics: Assigned | undefined, name: string | undefined): readonly number[] =>
+const partitionsOf = (topics: Assigned | undefined, name: string | undefined): readonly number[] =>
   topics?.find(({ topic }) => topic === name)?.partitions ?? []
 const formatCommit = (offset: number): string => (offset < 0 ? 'none' : String(offset))
 
@@ -27,7 +27,7 @@ export function GroupPart({
   const others = commits.filter(({ topic }) => !shown.some((one) => one.name === topic && one.partitions <= MAX_SLOTS))
   const brief = (
     <>
-      <StateValue of={state} />, <StateValue of={generation} name={generation && counter.toLowerCase()} />
+      <StateValueView of={state} />, <StateValueView of={generation} name={generation && counter.toLowerCase()} />
     </>
   )
   return (
@@ -35,30 +35,30 @@ export function GroupPart({
       {note !== undefined && protocol && (
         <Figures
           figures={{
-            State: <StateValue of={state} />,
-            [counter]: <StateValue of={generation} />,
-            Assignor: protocol === 'classic' && <StateValue of={assignor} format={visibleText} />,
+            State: <StateValueView of={state} />,
+            [counter]: <StateValueView of={generation} />,
+            Assignor: protocol === 'classic' && <StateValueView of={assignor} format={visibleText} />,
             Protocol: protocol !== 'classic' && protocol,
           }}
         />
       )}
       {members.length > 0 &&
         (shown.length > 0 ? shown : [undefined]).map((topic) => (
-          <Owners key={topic?.name ?? ''} group={group} topic={topic} />
+          <MemberTable key={topic?.name ?? ''} group={group} topic={topic} />
         ))}
       {omittedMembers > 0 && <p className="state-note">{omittedMembers} more members are not shown.</p>}
       {topics.length > shown.length && (
         <p className="state-note">{topics.length - shown.length} more topics are not shown.</p>
       )}
       {others.length > 0 && (
-        <StateTable heads={['Partition', 'Committed offset']}>
+        <StateTable columns={['Partition', 'Committed offset']}>
           {others.map(({ topic, partition, offset }) => (
             <tr key={`${partition} ${topic}`}>
               <th scope="row">
                 {visibleText(topic)}-{partition}
               </th>
               <td>
-                <StateValue of={offset} format={formatCommit} />
+                <StateValueView of={offset} format={formatCommit} />
               </td>
             </tr>
           ))}
@@ -68,7 +68,7 @@ export function GroupPart({
   )
 }
 
-function Owners({ group, topic }: { readonly group: GroupView; readonly topic: Topic | undefined }) {
+function MemberTable({ group, topic }: { readonly group: GroupView; readonly topic: Topic | undefined }) {
   const hasEpochs = group.protocol !== 'classic'
   const slots = topic && topic.partitions <= MAX_SLOTS ? Array.from({ length: topic.partitions }, (_, i) => i) : []
   const commits = slots.map(
@@ -76,18 +76,20 @@ function Owners({ group, topic }: { readonly group: GroupView; readonly topic: T
   )
   const changed = commits.filter((one) => (one?.before ?? -1) >= 0).map((one) => formatCommit(one!.before!))
   return (
-    <StateTable heads={['Member', topic ? visibleText(topic.name) : 'Partitions', ...(hasEpochs ? ['Epoch'] : []), '']}>
+    <StateTable
+      columns={['Member', topic ? visibleText(topic.name) : 'Partitions', ...(hasEpochs ? ['Epoch'] : []), '']}
+    >
       {group.members.map((member) => (
         <tr key={member.id} className={member.status?.value === 'gone' ? 'is-gone' : undefined}>
           <th scope="row" title={visibleText(member.id)}>
             {visibleText(member.name)} {member.isLeader && <small>leader</small>}
           </th>
           <td>
-            <Owned member={member} topic={topic?.name} slots={slots} />
+            <AssignedPartitions member={member} topic={topic?.name} slots={slots} />
           </td>
           {hasEpochs && (
             <td>
-              <StateValue of={member.epoch} />
+              <StateValueView of={member.epoch} />
             </td>
           )}
           <td className="state-note">
@@ -103,7 +105,7 @@ function Owners({ group, topic }: { readonly group: GroupView; readonly topic: T
               {commits.map((offset, i) => (
                 <span key={i}>
                   {offset ? (
-                    <StateValue of={offset} format={(n) => (n < 0 ? '–' : String(n))} hidesBefore />
+                    <StateValueView of={offset} format={(n) => (n < 0 ? '–' : String(n))} hidesBefore />
                   ) : (
                     <abbr title="unknown">?</abbr>
                   )}
@@ -125,7 +127,11 @@ interface MemberProps {
   readonly topic: string | undefined
 }
 
-function Owned({ member: { assignment, owned, status }, topic, slots }: MemberProps & { readonly slots: number[] }) {
+function AssignedPartitions({
+  member: { assignment, owned, status },
+  topic,
+  slots,
+}: MemberProps & { readonly slots: number[] }) {
   const isGone = status?.value === 'gone'
   if (!assignment || isGone)
     return slots.length > 0 && status && status.value !== 'member' ? (
@@ -135,9 +141,9 @@ function Owned({ member: { assignment, owned, status }, topic, slots }: MemberPr
         ))}
       </span>
     ) : isGone ? null : (
-      <StateValue of={undefined} />
+      <StateValueView of={undefined} />
     )
-  const [now, before] = [within(assignment.value, topic), within(assignment.before, topic)]
+  const [now, before] = [partitionsOf(assignment.value, topic), partitionsOf(assignment.before, topic)]
   if (slots.length === 0) {
     const ranges: Known<readonly number[]> = {
       ...assignment,
@@ -145,9 +151,9 @@ function Owned({ member: { assignment, owned, status }, topic, slots }: MemberPr
       before: undefined,
       isChanged: assignment.isChanged && now.join() !== before.join(),
     }
-    return <StateValue of={ranges} format={formatRanges} />
+    return <StateValueView of={ranges} format={formatRanges} />
   }
-  const revoking = within(owned?.value, topic).filter((i) => !now.includes(i))
+  const revoking = partitionsOf(owned?.value, topic).filter((i) => !now.includes(i))
   return (
     <SourceLink source={assignment} className="state-slots" label={`Partitions: ${formatRanges(now)}`}>
       {slots.map((i) =>
@@ -165,16 +171,23 @@ function Owned({ member: { assignment, owned, status }, topic, slots }: MemberPr
 
 function MemberNote({ group, member, topic }: MemberProps & { readonly group: GroupView }) {
   const { status, assignment, owned } = member
-  if (status && status.value !== 'member') return <StateValue of={status} hidesBefore />
+  if (status && status.value !== 'member') return <StateValueView of={status} hidesBefore />
   const [now, before, has] = [assignment?.value, assignment?.before, owned?.value].map((topics) =>
-    within(topics, topic),
+    partitionsOf(topics, topic),
   )
   const revoking = assignment ? has!.filter((i) => !now!.includes(i)) : []
   if (revoking.length > 0) return <SourceLink source={assignment!}>must revoke {formatRanges(revoking)}</SourceLink>
   if (assignment?.isChanged === true && before!.join() !== now!.join())
     return before!.length > 0 ? `had ${formatRanges(before!)}` : `gets ${formatRanges(now!)}`
   if (owned?.isChanged === true && has!.length > 0)
-    return <StateValue of={owned} name="owns" format={(topics) => formatRanges(within(topics, topic))} hidesBefore />
+    return (
+      <StateValueView
+        of={owned}
+        name="owns"
+        format={(topics) => formatRanges(partitionsOf(topics, topic))}
+        hidesBefore
+      />
+    )
   return group.protocol === 'consumer' && group.state?.value === 'Reconciling' && assignment?.value.length === 0
     ? 'waits'
     : null

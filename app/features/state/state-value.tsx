@@ -9,7 +9,7 @@ import type { CellLocation, Known, ValueSource } from '../../../codec/index.ts'
 export type ShowSource = (frame: number, path?: string, record?: CellLocation) => void
 
 /** Provides the action of the values' links. Without a provider, as in prerendered HTML, values are plain text. */
-export const ShowContext = createContext<ShowSource | undefined>(undefined)
+export const ShowSourceContext = createContext<ShowSource | undefined>(undefined)
 
 interface LinkProps {
   readonly source: ValueSource
@@ -19,7 +19,7 @@ interface LinkProps {
 }
 
 export function SourceLink({ source: { frame, path }, className = '', label, children }: LinkProps) {
-  const show = useContext(ShowContext)
+  const show = useContext(ShowSourceContext)
   if (!show)
     return (
       <span className={`state-link ${className}`} {...(label !== undefined && { role: 'img', 'aria-label': label })}>
@@ -47,7 +47,7 @@ interface ValueProps<Value> {
   readonly hidesBefore?: boolean
 }
 
-export function StateValue<Value>({ of, format = String, name, hidesBefore }: ValueProps<Value>) {
+export function StateValueView<Value>({ of, format = String, name, hidesBefore }: ValueProps<Value>) {
   if (!of) return <span className="state-unknown">unknown</span>
   const { value, before, isChanged, isInferred } = of
   const text = format(value)
@@ -98,21 +98,21 @@ export const StatePart = ({ title, note, children }: PartProps) => (
 )
 
 export const StateTable = ({
-  heads,
+  columns,
   children,
 }: {
-  readonly heads: readonly string[]
+  readonly columns: readonly string[]
   readonly children: ReactNode
 }) => (
   <table className="state-table">
     <thead>
       <tr>
-        {heads.map((head, i) =>
-          head === '' ? (
+        {columns.map((column, i) =>
+          column === '' ? (
             <td key={i} />
           ) : (
             <th key={i} scope="col">
-              {head}
+              {column}
             </th>
           ),
         )}

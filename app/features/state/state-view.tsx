@@ -16,15 +16,15 @@ import {
   formatLeader,
   formatList,
   StatePart,
-  ShowContext,
+  ShowSourceContext,
   type ShowSource,
-  StateValue,
+  StateValueView,
   StateTable,
 } from './state-value.tsx'
 import { OffsetStripView, type OffsetStripViewProps } from './strip-view.tsx'
 import './state.css'
 
-const FIRST_PARTITIONS = 3
+const MIN_LISTED_PARTITIONS = 3
 
 interface StateViewProps extends Pick<OffsetStripViewProps, 'onRange'> {
   readonly state: ModelState
@@ -41,20 +41,20 @@ export function StateView({ state: { time, sections, partitions }, onShow, onPar
   const changed = others.findLastIndex(
     ({ leader, highWatermark }) => leader?.isChanged === true || highWatermark?.isChanged,
   )
-  const count = Math.max(FIRST_PARTITIONS, changed + 1)
+  const count = Math.max(MIN_LISTED_PARTITIONS, changed + 1)
   const more = others.length > count && (
     <button type="button" className="state-action" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
       {showsAll ? 'Fewer' : `${others.length - count} more`}
     </button>
   )
   return (
-    <ShowContext value={onShow}>
+    <ShowSourceContext value={onShow}>
       {sections.map((section, i) => (
         <StateSectionView key={`${section.kind} ${i}`} section={section} note={i === 0 ? when : ''} onRange={onRange} />
       ))}
       {others.length > 0 && (
         <StatePart title="Partitions" note={<>as last seen {more}</>}>
-          <StateTable heads={['Partition', 'Leader', 'High watermark']}>
+          <StateTable columns={['Partition', 'Leader', 'High watermark']}>
             {others.slice(0, showsAll ? undefined : count).map(({ topic, partition, name, leader, highWatermark }) => (
               <tr key={name}>
                 <th scope="row">
@@ -68,10 +68,10 @@ export function StateView({ state: { time, sections, partitions }, onShow, onPar
                   </button>
                 </th>
                 <td>
-                  <StateValue of={leader} format={formatLeader} />
+                  <StateValueView of={leader} format={formatLeader} />
                 </td>
                 <td>
-                  <StateValue of={highWatermark} />
+                  <StateValueView of={highWatermark} />
                 </td>
               </tr>
             ))}
@@ -87,7 +87,7 @@ export function StateView({ state: { time, sections, partitions }, onShow, onPar
           </>
         )}
       </p>
-    </ShowContext>
+    </ShowSourceContext>
   )
 }
 
@@ -126,26 +126,26 @@ function ProducerPart(producer: ProducerView & { readonly note: string } & Pick<
     >
       <Figures
         figures={{
-          State: isTransactional && <StateValue of={state} />,
-          'Producer id': <StateValue of={producerId} />,
-          Epoch: <StateValue of={epoch} />,
+          State: isTransactional && <StateValueView of={state} />,
+          'Producer id': <StateValueView of={producerId} />,
+          Epoch: <StateValueView of={epoch} />,
           Partitions: Boolean(partitions?.value.length) && (
-            <StateValue of={partitions} format={(names) => visibleText(formatSome(names))} hidesBefore />
+            <StateValueView of={partitions} format={(names) => visibleText(formatFirstNames(names))} hidesBefore />
           ),
         }}
       />
       {sequences.length > 0 && !isRoutine && (
-        <StateTable heads={['Partition', 'Sequence', 'Broker’s response']}>
+        <StateTable columns={['Partition', 'Sequence', 'Broker’s response']}>
           {sequences.map((row) => (
             <tr key={row.partition}>
               <th scope="row">{visibleText(row.partition)}</th>
               <td>
-                <StateValue of={row.sent} />{' '}
+                <StateValueView of={row.sent} />{' '}
                 <small>
                   {(row.epoch?.value !== epoch?.value || row.epoch?.before !== undefined) && (
-                    <StateValue of={row.epoch} name="epoch" hidesBefore />
+                    <StateValueView of={row.epoch} name="epoch" hidesBefore />
                   )}{' '}
-                  {(row.attempts?.value ?? 1) > 1 && <StateValue of={row.attempts} name="attempt" hidesBefore />}
+                  {(row.attempts?.value ?? 1) > 1 && <StateValueView of={row.attempts} name="attempt" hidesBefore />}
                 </small>
               </td>
               <td>
@@ -160,7 +160,7 @@ function ProducerPart(producer: ProducerView & { readonly note: string } & Pick<
 }
 
 const MAX_NAMES = 6
-const formatSome = (names: readonly string[]): string =>
+const formatFirstNames = (names: readonly string[]): string =>
   formatList(names.slice(0, MAX_NAMES)) + (names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '')
 
 function Outcome({ outcome, offset, acknowledged }: ProducerView['sequences'][number]) {
@@ -168,33 +168,33 @@ function Outcome({ outcome, offset, acknowledged }: ProducerView['sequences'][nu
   if (outcome?.value !== 0 || !offset)
     return (
       <small>
-        <StateValue of={outcome} format={(code) => (code === 'awaited' ? 'none' : errorName(code))} hidesBefore />
+        <StateValueView of={outcome} format={(code) => (code === 'awaited' ? 'none' : errorName(code))} hidesBefore />
       </small>
     )
   // With several requests in flight, the response can be to an earlier batch.
   const name = acknowledged && acknowledged.value >= 0 ? `sequence ${acknowledged.value} at offset` : 'offset'
-  return <StateValue of={{ ...offset, isChanged: offset.isChanged || outcome.isChanged }} name={name} hidesBefore />
+  return <StateValueView of={{ ...offset, isChanged: offset.isChanged || outcome.isChanged }} name={name} hidesBefore />
 }
 
 const QuorumPart = ({ epoch, leader, voters, note }: QuorumView & { readonly note: string }) => (
   <StatePart title="KRaft quorum" note={note}>
     <Figures
       figures={{
-        Leader: <StateValue of={leader} format={(node) => (node < 0 ? 'none' : `Node ${node}`)} />,
-        Epoch: <StateValue of={epoch} />,
+        Leader: <StateValueView of={leader} format={(node) => (node < 0 ? 'none' : `Node ${node}`)} />,
+        Epoch: <StateValueView of={epoch} />,
       }}
     />
-    <StateTable heads={['Voter', 'Role', 'Epoch', 'Votes from']}>
+    <StateTable columns={['Voter', 'Role', 'Epoch', 'Votes from']}>
       {voters.map(({ node, role, epoch: own, votes }) => (
         <tr key={node}>
           <th scope="row">Node {node}</th>
           <td>
-            <StateValue of={role} />
+            <StateValueView of={role} />
           </td>
           <td>
-            <StateValue of={own} />
+            <StateValueView of={own} />
           </td>
-          <td>{Boolean(votes?.value.length) && <StateValue of={votes} format={formatList} hidesBefore />}</td>
+          <td>{Boolean(votes?.value.length) && <StateValueView of={votes} format={formatList} hidesBefore />}</td>
         </tr>
       ))}
     </StateTable>
@@ -209,28 +209,28 @@ const SharePart = ({ group, partition, startOffset, ranges }: ShareView) => (
         on {visibleText(partition)}
         {startOffset && (
           <>
-            , <StateValue of={startOffset} name="start offset" hidesBefore />
+            , <StateValueView of={startOffset} name="start offset" hidesBefore />
           </>
         )}
       </>
     }
   >
-    <StateTable heads={['Offset', 'State', 'Deliveries', 'Ack']}>
+    <StateTable columns={['Offset', 'State', 'Deliveries', 'Ack']}>
       {ranges.map(({ first, last, state, deliveryCount, acknowledgement, client }) => (
         <tr key={first}>
           <th scope="row">{first === last ? first : `${first} to ${last}`}</th>
           <td>
-            <StateValue of={state} />{' '}
+            <StateValueView of={state} />{' '}
             {state?.value === 'acquired' && client !== undefined && <small>by {visibleText(client)}</small>}
           </td>
           <td>
-            <StateValue of={deliveryCount} />
+            <StateValueView of={deliveryCount} />
           </td>
           <td>
             {acknowledgement?.value === 'none' ? (
               <span className="state-unknown">none yet</span>
             ) : (
-              <StateValue of={acknowledgement} hidesBefore />
+              <StateValueView of={acknowledgement} hidesBefore />
             )}
           </td>
         </tr>

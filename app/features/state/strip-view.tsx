@@ -20,12 +20,12 @@ import {
   type StripCell,
   visibleText,
 } from '../../../codec/index.ts'
-import { Figures, formatLeader, formatList, ShowContext, StateValue } from './state-value.tsx'
+import { Figures, formatLeader, formatList, ShowSourceContext, StateValueView } from './state-value.tsx'
 import './state.css'
 import './strip.css'
 
 /** With more compacted batches than this, one note replaces their separate notes. */
-const MAX_THINNED_NOTES = 3
+const MAX_COMPACTION_NOTES = 3
 
 const MEANINGS: Readonly<Record<RunKind, string>> = {
   data: 'records',
@@ -45,9 +45,16 @@ const CELL_LABELS: Readonly<Partial<Record<StripCell['kind'], string>>> = {
   unseen: '?',
   removed: '–',
 }
-const COUNTED: readonly RunKind[] = ['commit', 'abort', 'control']
+const CONTROL_KINDS: readonly RunKind[] = ['commit', 'abort', 'control']
 
-const TRANSACTIONAL: readonly StripCell['kind'][] = ['committed', 'aborted', 'open', 'undecided', 'commit', 'abort']
+const TRANSACTIONAL_KINDS: readonly StripCell['kind'][] = [
+  'committed',
+  'aborted',
+  'open',
+  'undecided',
+  'commit',
+  'abort',
+]
 
 const LABEL_WIDTH = 72
 const MIN_CELL_WIDTH = 39
@@ -60,10 +67,10 @@ export const countStripCells = (width: number): number =>
 const formatOffsets = (first: number, end: number): string =>
   end - first === 1 ? `Offset ${first}` : `Offsets ${first} to ${end - 1}`
 
-function describeHeld(kind: RunKind, count: number): string {
+function describeCount(kind: RunKind, count: number): string {
   if (kind === 'data') return formatCount(count, 'record')
   if (kind === 'control') return formatCount(count, 'control record')
-  return COUNTED.includes(kind) ? formatCount(count, MEANINGS[kind]) : `${formatNumber(count)} ${MEANINGS[kind]}`
+  return CONTROL_KINDS.includes(kind) ? formatCount(count, MEANINGS[kind]) : `${formatNumber(count)} ${MEANINGS[kind]}`
 }
 
 /** `Offsets 0 to 99: 80 records, 20 removed by compaction`. */
@@ -71,24 +78,24 @@ function describeCell({ first, end, kind, holds, batches, producerId, label }: S
   const parts =
     kind !== 'fold' && kind !== 'data' && end - first === 1
       ? [MEANINGS[kind]]
-      : Object.entries(holds).map(([held, count]) => describeHeld(held as RunKind, count))
+      : Object.entries(holds).map(([contentKind, count]) => describeCount(contentKind as RunKind, count))
   if (label !== undefined) parts.unshift(visibleText(label))
   if (kind === 'fold') parts.push(formatCount(batches, 'batch', 'batches'))
   if (producerId !== undefined && kind !== 'removed') parts.push(`producer ${producerId}`)
   return `${formatOffsets(first, end)}: ${parts.join(', ')}`
 }
 
-const COMPACT = new Intl.NumberFormat('en', { notation: 'compact' })
-const regionOf = (kind: StripCell['kind']): string => (COUNTED.includes(kind as RunKind) ? 'batch' : 'record')
+const COMPACT_NUMBER = new Intl.NumberFormat('en', { notation: 'compact' })
+const regionOf = (kind: StripCell['kind']): string => (CONTROL_KINDS.includes(kind as RunKind) ? 'batch' : 'record')
 
 /** The position of an offset, in cells from the left edge; undefined if it is outside the strip. */
 function locate(cells: readonly StripCell[], offset: number): number | undefined {
   const at = cells.findIndex(({ first, end }) => first <= offset && offset <= end)
   if (at < 0) return undefined
   const { first, end } = cells[at]!
-  const share = (offset - first) / (end - first)
+  const fraction = (offset - first) / (end - first)
   // An offset inside a cell stays away from the cell's edges, which stand for other offsets.
-  return at + (share === 0 || share === 1 ? share : 0.15 + 0.7 * share)
+  return at + (fraction === 0 || fraction === 1 ? fraction : 0.15 + 0.7 * fraction)
 }
 
 /**
@@ -122,7 +129,7 @@ export function OffsetStripView({ strip, onRange, isBrief = false }: OffsetStrip
     if (hasMoved.current) root.current?.querySelector<HTMLElement>('.strip-cells')?.focus()
     hasMoved.current = false
   }, [shown])
-  const hasTransactions = cells.some(({ kind }) => TRANSACTIONAL.includes(kind))
+  const hasTransactions = cells.some(({ kind }) => TRANSACTIONAL_KINDS.includes(kind))
   const isStable = !hasTransactions && strip.lastStableOffset?.value === strip.highWatermark?.value
   const isAlone = strip.isr?.value.length === 1 && followers.length === 0 && strip.leader?.before === undefined
   // The metadata log is replicated among controllers too.
@@ -143,9 +150,11 @@ export function OffsetStripView({ strip, onRange, isBrief = false }: OffsetStrip
   const unknown = isInFiles || isBrief ? [] : bounds.filter(([, known]) => !known).map(([name]) => name)
   const kinds = new Set(cells.flatMap(({ kind }) => (kind === 'fold' ? [] : kind)))
   if (isBrief && kinds.size === 1) kinds.delete('data')
-  const thinned = cells.filter(({ kind, holds }) => kind !== 'fold' && kind !== 'removed' && holds.removed)
-  const hasManyThinned = thinned.length > MAX_THINNED_NOTES
-  const folds = range ? [] : cells.filter((cell) => cell.kind === 'fold' || (!hasManyThinned && thinned.includes(cell)))
+  const compacted = cells.filter(({ kind, holds }) => kind !== 'fold' && kind !== 'removed' && holds.removed)
+  const hasManyCompacted = compacted.length > MAX_COMPACTION_NOTES
+  const folds = range
+    ? []
+    : cells.filter((cell) => cell.kind === 'fold' || (!hasManyCompacted && compacted.includes(cell)))
   const meaningOf = (kind: RunKind): string =>
     kind === 'open' && isInFiles ? 'open at the end of these files' : MEANINGS[kind]
   return (
@@ -153,12 +162,12 @@ export function OffsetStripView({ strip, onRange, isBrief = false }: OffsetStrip
       {((isBrief ? !isAlone : !isInFiles || leader) || drawn.length < pins.length) && (
         <Figures
           figures={{
-            Leader: (!isInFiles || leader) && <StateValue of={leader} format={formatNode} />,
-            Epoch: strip.leaderEpoch && <StateValue of={strip.leaderEpoch} />,
-            ISR: strip.isr && <StateValue of={strip.isr} format={formatList} />,
-            'Log start': (strip.logStartOffset?.value ?? 0) > 0 && <StateValue of={strip.logStartOffset} />,
+            Leader: (!isInFiles || leader) && <StateValueView of={leader} format={formatNode} />,
+            Epoch: strip.leaderEpoch && <StateValueView of={strip.leaderEpoch} />,
+            ISR: strip.isr && <StateValueView of={strip.isr} format={formatList} />,
+            'Log start': (strip.logStartOffset?.value ?? 0) > 0 && <StateValueView of={strip.logStartOffset} />,
             ...Object.fromEntries(
-              pins.map(({ name, known, at }) => [name, at === undefined && <StateValue of={known} />]),
+              pins.map(({ name, known, at }) => [name, at === undefined && <StateValueView of={known} />]),
             ),
           }}
         />
@@ -176,7 +185,7 @@ export function OffsetStripView({ strip, onRange, isBrief = false }: OffsetStrip
         <div key={name} className="strip-row strip-pin" data-number={toBits(8 * at!)} data-below={drawn.length - i}>
           <div>
             <span className={at! < minLabelCells ? 'is-right' : undefined}>
-              <StateValue of={known} name={name} />
+              <StateValueView of={known} name={name} />
             </span>
           </div>
         </div>
@@ -208,9 +217,9 @@ export function OffsetStripView({ strip, onRange, isBrief = false }: OffsetStrip
               ))}
             </div>
             <p>
-              <StateValue of={logEndOffset} name="log end" hidesBefore />
+              <StateValueView of={logEndOffset} name="log end" hidesBefore />
               {logEndOffset.before !== undefined && <span aria-hidden>was {logEndOffset.before} </span>}
-              {highWatermark && <StateValue of={highWatermark} name="high watermark" hidesBefore />}
+              {highWatermark && <StateValueView of={highWatermark} name="high watermark" hidesBefore />}
             </p>
           </div>
         </div>
@@ -245,8 +254,8 @@ export function OffsetStripView({ strip, onRange, isBrief = false }: OffsetStrip
           {describeCell(cell)}.
         </p>
       ))}
-      {hasManyThinned && (
-        <p className="state-note">Compaction has removed offsets from {thinned.length} of the batches shown.</p>
+      {hasManyCompacted && (
+        <p className="state-note">Compaction has removed offsets from {compacted.length} of the batches shown.</p>
       )}
       {unknown.length > 0 && <p className="state-note">Unknown: {unknown.join(', ')}.</p>}
     </div>
@@ -254,7 +263,7 @@ export function OffsetStripView({ strip, onRange, isBrief = false }: OffsetStrip
 }
 
 function Cell({ cell, onRange }: { readonly cell: StripCell } & Pick<OffsetStripViewProps, 'onRange'>) {
-  const show = useContext(ShowContext)
+  const show = useContext(ShowSourceContext)
   const { first, end, kind, place, holds, isChanged, label } = cell
   const text = describeCell(cell)
   const unfold = onRange && (() => onRange([first, end]))
@@ -276,7 +285,7 @@ function Cell({ cell, onRange }: { readonly cell: StripCell } & Pick<OffsetStrip
         ) : (
           <RecordLabel text={visibleText(label)} />
         )}
-        {end - first > 1 && <small>×{COMPACT.format(count)}</small>}
+        {end - first > 1 && <small>×{COMPACT_NUMBER.format(count)}</small>}
       </>
     ),
   }
@@ -309,7 +318,7 @@ function Position({ name, known, cells }: PositionProps) {
   return (
     <div className={`strip-position ${at === undefined ? 'is-outside' : ''}`} data-number={toBits(8 * (at ?? 0))}>
       <span className={isLeft ? 'is-left' : undefined}>
-        <StateValue of={known} name={name} hidesBefore />
+        <StateValueView of={known} name={name} hidesBefore />
         {known.before !== undefined && <small aria-hidden> was {known.before}</small>}
       </span>
     </div>

@@ -14,13 +14,13 @@ export function useStateQuery<Result>(key: string, query: () => Promise<Result>)
   const progress = useConversationState(({ state }) => state && `${state.phase} ${state.searched} ${state.exchanges}`)
   const files = useConversationState((open) => open.files)
   const [result, setResult] = useState<Result>()
-  const calls = useRef({ asked: 0, answered: 0 })
+  const calls = useRef({ started: 0, shown: 0 })
   const run = useEffectEvent(() => {
-    const call = ++calls.current.asked
+    const call = ++calls.current.started
     query().then(
       (next) => {
-        if (call < calls.current.answered) return
-        calls.current.answered = call
+        if (call < calls.current.shown) return
+        calls.current.shown = call
         setResult(next)
       },
       // The conversation was closed, or the page reports the worker's failure.

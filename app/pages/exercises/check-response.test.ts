@@ -91,12 +91,12 @@ describe.each(STAGES)('$title', (stage) => {
   it('never accepts a truncated body, and gives no bytes away', async () => {
     for (const length of [0, 2, 6, hex.length - 18]) {
       const mistake = await check(stage, frameOf(stage, hex.slice(16, 16 + length)))
-      expect(mistake?.place).toMatch(/^Look at/)
+      expect(mistake?.location).toMatch(/^Look at/)
       expect(mistake?.cause).not.toMatch(/Insert|Write|\b[\da-f]{2} [\da-f]{2}\b/)
     }
   })
 
-  it('names no place and no bytes in the cause, whichever byte is wrong', async () => {
+  it('names no location and no bytes in the cause, whichever byte is wrong', async () => {
     for (let offset = 0; offset < solution.length; offset++)
       for (const byte of someOf([0x00, 0x7f, 0xff])) {
         const { cause = '' } = (await findResponseMistake(stage, solution.with(offset, byte))) ?? {}

@@ -20,7 +20,7 @@ import {
   listFaults,
   type SolutionMistake,
 } from './mistake.ts'
-import { Fields } from './response-rules.ts'
+import { ResponseFields } from './response-rules.ts'
 import type { Stage } from './stages.ts'
 
 const SIZE_BYTES = 4
@@ -80,10 +80,10 @@ export function readResponse({ request, correlationId }: Stage, text: string): P
 function checkHead({ correlationId, request }: Stage, bytes: Uint8Array): SolutionMistake | undefined {
   if (bytes.length === 0) return { cause: 'Paste your program’s response first.' }
   if (sameBytes(bytes, request)) return { cause: 'That is the request. Paste what your program responds to it.' }
-  const atSize = (cause: string): SolutionMistake => ({ cause, place: describeLocation('size', 0) })
+  const atSize = (cause: string): SolutionMistake => ({ cause, location: describeLocation('size', 0) })
   const atId = (cause: string): SolutionMistake => ({
     cause,
-    place: describeLocation('header.correlationId', SIZE_BYTES),
+    location: describeLocation('header.correlationId', SIZE_BYTES),
   })
   if (bytes.length >= SIZE_BYTES && int32At(bytes, 0) === correlationId)
     return atSize('The size is missing. Every frame starts with one.')
@@ -95,7 +95,7 @@ function checkHead({ correlationId, request }: Stage, bytes: Uint8Array): Soluti
   if (size !== rest && int32At(bytes, 0, true) === rest)
     return atSize('The size is little-endian. Kafka is big-endian.')
   if (size === rest - 1 && bytes.at(-1) === 0x0a)
-    return { cause: 'A newline follows the frame.', place: describeLocation('', bytes.length - 1) }
+    return { cause: 'A newline follows the frame.', location: describeLocation('', bytes.length - 1) }
   if (size !== rest) return atSize('The size is not the number of bytes that follow it.')
   const id = int32At(bytes, SIZE_BYTES)
   if (id === correlationId) return undefined
@@ -120,7 +120,7 @@ export async function findResponseMistake(stage: Stage, bytes: Uint8Array): Prom
   if (bytes.length === HEAD_BYTES)
     return {
       cause: 'The response ends after the correlation id, but this stage needs a body.',
-      place: describeLocation('', HEAD_BYTES),
+      location: describeLocation('', HEAD_BYTES),
     }
   const layout = decodeAs(bytes, stage.spec)
   const [problem] = listFaults(layout)
@@ -128,18 +128,18 @@ export async function findResponseMistake(stage: Stage, bytes: Uint8Array): Prom
     return {
       cause:
         'These bytes fit a newer version, but the response must be v0: a client cannot know which other one you chose.',
-      place: describeLocation(problem.path, problem.start),
+      location: describeLocation(problem.path, problem.start),
     }
   if (problem) return explainDiagnosis(diagnose(bytes, stage.spec), problem)
   const layouts = await openAllCompressed(layout)
   const [inner] = layouts.flatMap(listFaults)
   if (inner) return explainProblem(inner)
-  const [fault] = stage.rules(new Fields(layouts))
+  const [fault] = stage.rules(new ResponseFields(layouts))
   if (!fault) return undefined
-  const place = describeField(layout, fault[0])
+  const location = describeField(layout, fault[0])
   if (passesByteSwapped(stage, layout))
-    return { cause: 'Likely cause: little-endian numbers. Kafka is big-endian.', place }
-  return { cause: fault[1], place }
+    return { cause: 'Likely cause: little-endian numbers. Kafka is big-endian.', location }
+  return { cause: fault[1], location }
 }
 
 /**
@@ -157,7 +157,7 @@ function passesByteSwapped({ spec, rules }: Stage, layout: Layout): boolean {
     if (listFaults(swapped).length > 0 || rows.some((row) => swapped.row(layout.path(row)) < 0)) return false
     // Swapping makes a correct number huge, which can satisfy a rule too. So most numbers must have become smaller.
     const sizeIn = (one: Layout, row: number): number => Math.abs(Number(one.value(one.row(layout.path(row)))))
-    const shrunk = rows.reduce((sum, row) => sum + Math.sign(sizeIn(layout, row) - sizeIn(swapped, row)), 0)
-    return shrunk > 0 && rules!(new Fields([swapped])).next().done === true
+    const shrunkBalance = rows.reduce((sum, row) => sum + Math.sign(sizeIn(layout, row) - sizeIn(swapped, row)), 0)
+    return shrunkBalance > 0 && rules!(new ResponseFields([swapped])).next().done === true
   })
 }

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { applyEdit, crc32c, decodeFrame, hexEncode } from '../../../codec/index.ts'
 import { parseTypedHex } from '../../text/typed-hex.ts'
 import { int32Hex } from './batch.ts'
-import { buildFrame, extractHex, findGapOffset, findMistake, SPEC, widenGap, withoutGap } from './check.ts'
+import { buildFrame, extractHex, findGapOffset, findMistake, REQUEST_SPEC, widenGap, withoutGap } from './check.ts'
 import { EXERCISES } from './exercises.ts'
 
 function check(id: string, text: string) {
@@ -21,10 +21,10 @@ it.each(EXERCISES.filter(({ action }) => action === 'type'))('$id accepts its ow
   expect(await findMistake(whole, buildFrame(whole, whole.solution!)!)).toBeUndefined()
 })
 
-it('gives the cause, the place and the change separately', async () => {
+it('gives the cause, the location and the fix separately', async () => {
   expect(await check('repair', EXERCISES.find(({ id }) => id === 'repair')!.start)).toEqual({
     cause: 'Likely cause: tag buffer missing in the header.',
-    place: expect.stringContaining('0x0011') as string,
+    location: expect.stringContaining('0x0011') as string,
     fix: expect.stringContaining('Insert a byte 00 at 0x0011') as string,
   })
 })
@@ -32,8 +32,8 @@ it('gives the cause, the place and the change separately', async () => {
 it.each([
   ['0005 636166c3', 'Your bytes are right so far, but more must follow.'],
   ['0004 636166c3a9', 'Look at byte 2 of your answer, at offset 0x000d.'],
-])('points to the first wrong byte of %s', async (text, place) => {
-  expect((await check('string', text))?.place).toBe(place)
+])('points to the first wrong byte of %s', async (text, location) => {
+  expect((await check('string', text))?.location).toBe(location)
 })
 
 it('names the usual mistakes in a CRC, and never the CRC', async () => {
@@ -116,7 +116,7 @@ it.each([
   ['body.Topics[0].Name', 'food', '05 66 6f 6f 64'],
 ])('shows hex that gives the same frame after an edit of %s in the pane', async (path, value, gap) => {
   const exercise = EXERCISES.find(({ id }) => id === 'compact-string')!
-  const layout = decodeFrame(buildFrame(exercise, '05 66656564')!, SPEC)
+  const layout = decodeFrame(buildFrame(exercise, '05 66656564')!, REQUEST_SPEC)
   const frame = await applyEdit(layout, { op: 'set', path, value })
   const widened = widenGap(exercise, frame)
   const hex = extractHex(widened, frame)

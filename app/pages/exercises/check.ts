@@ -26,10 +26,10 @@ import { parseTypedHex } from '../../text/typed-hex.ts'
 import type { Exercise } from './exercises.ts'
 import { describeField, explainDiagnosis, explainProblem, listFaults, type SolutionMistake } from './mistake.ts'
 
-export const SPEC = { format: 'size+header+body', side: 'request' } as const
+export const REQUEST_SPEC = { format: 'size+header+body', side: 'request' } as const
 const SIZE_BYTES = 4
 /** Brokers respond with INVALID_REQUEST to any other software name or version (KIP-511). */
-const SOFTWARE = /^[a-z\d]([a-z\d.-]*[a-z\d])?$/i
+const SOFTWARE_NAME = /^[a-z\d]([a-z\d.-]*[a-z\d])?$/i
 
 /** Mistyped hex also fits these forms, but would turn into other bytes. */
 const AMBIGUOUS_FORM = /^base64|^decimal|text$/
@@ -82,7 +82,7 @@ export function withoutGap(exercise: Exercise): Exercise {
   return {
     ...exercise,
     around: undefined,
-    slips: [],
+    commonMistakes: [],
     solution: hexEncode(buildFrame(exercise, exercise.solution!)!, ' '),
   }
 }
@@ -93,25 +93,25 @@ export async function findMistake(
   frame: Uint8Array,
   selected?: string,
 ): Promise<SolutionMistake | undefined> {
-  const { field, slips = [], around } = exercise
+  const { field, commonMistakes: slips = [], around } = exercise
   const typed = extractHex(exercise, frame).replaceAll(' ', '')
   if (typed === '') return { cause: 'Write some bytes first.' }
-  const diagnosis = diagnose(frame, SPEC)
+  const diagnosis = diagnose(frame, REQUEST_SPEC)
   const { layout } = diagnosis
   if (field !== undefined) {
     if (selected === field) return undefined
     if (selected === undefined || layout.row(selected) < 0) return { cause: 'Select a byte first.' }
-    return { cause: describeSelection(layout, selected), place: describeField(layout, field) }
+    return { cause: describeSelection(layout, selected), location: describeField(layout, field) }
   }
   const mistake = (await checkFrame(exercise, diagnosis)) ?? checkGap(exercise, layout)
   if (!mistake) return undefined
-  const slip = slips.find(([pattern]) => pattern.test(typed))?.[1]
+  const knownCause = slips.find(([pattern]) => pattern.test(typed))?.[1]
   const gapEnd = around ? findGapOffset(around[0]) + typed.length / 2 : Infinity
   // The diagnosis cannot know that the given bytes are right.
   const blamesGiven = diagnosis.rootCause !== undefined && diagnosis.rootCause.offset > gapEnd
-  const cause = slip ?? (blamesGiven ? MISALIGNED : mistake.cause)
+  const cause = knownCause ?? (blamesGiven ? MISALIGNED : mistake.cause)
   // Wherever decoding stopped, the mistake is in the gap: the other bytes are given, and the size is computed.
-  if (around) return { cause, place: exercise.place ?? describeDifference(exercise, frame) }
+  if (around) return { cause, location: exercise.locationHint ?? describeDifference(exercise, frame) }
   return { ...mistake, cause }
 }
 
@@ -120,7 +120,7 @@ const MISALIGNED = 'The rest of the frame no longer fits: a length is wrong, or 
 /** Surplus bytes can make the given ones decode as something else, such as the data of a tagged field. */
 function checkGap(exercise: Exercise, layout: Layout): SolutionMistake | undefined {
   if (!exercise.around) return undefined
-  const { rowCount } = decodeAs(buildFrame(exercise, exercise.solution!)!, SPEC)
+  const { rowCount } = decodeAs(buildFrame(exercise, exercise.solution!)!, REQUEST_SPEC)
   return layout.rowCount === rowCount ? undefined : { cause: MISALIGNED }
 }
 
@@ -147,7 +147,7 @@ async function checkFrame({ values = {} }: Exercise, diagnosis: Diagnosis): Prom
     if (key !== wantedKey && getApi(key))
       return {
         cause: `The API key is ${key}, that of ${getApi(key)!.name}, not ${wantedKey}.`,
-        place: describeField(layout, 'header.apiKey'),
+        location: describeField(layout, 'header.apiKey'),
       }
   }
   // A wrong value in a batch breaks its CRC too, so values come first.
@@ -160,7 +160,7 @@ async function checkFrame({ values = {} }: Exercise, diagnosis: Diagnosis): Prom
       path,
       expected,
     )
-    if (cause !== undefined) return { cause: withRowLabels(cause), place: describeField(layout, path) }
+    if (cause !== undefined) return { cause: withRowLabels(cause), location: describeField(layout, path) }
   }
   return faults[0] ? explainProblem(faults[0]) : checkSoftware(layout)
 }
@@ -185,11 +185,11 @@ function compareValue(
 function checkSoftware(layout: Layout): SolutionMistake | undefined {
   const invalid = ['ClientSoftwareName', 'ClientSoftwareVersion'].find((name) => {
     const row = layout.row(`body.${name}`)
-    return row >= 0 && !SOFTWARE.test(layout.value(row) as string)
+    return row >= 0 && !SOFTWARE_NAME.test(layout.value(row) as string)
   })
   if (invalid === undefined) return undefined
   return {
     cause: `A broker rejects this ${invalid}: it needs letters or digits, with only dots and dashes between them.`,
-    place: describeField(layout, `body.${invalid}`),
+    location: describeField(layout, `body.${invalid}`),
   }
 }

@@ -16,11 +16,11 @@ import { useVerdicts } from '../../viewer/diagnosis/use-verdicts.ts'
 import { FramePane } from '../../features/pane/frame-pane.tsx'
 import { Legend } from '../../viewer/legend.tsx'
 import { PaneView } from '../../features/pane/pane-view.ts'
-import { buildFrame, extractHex, findGapOffset, findMistake, SPEC, widenGap, withoutGap } from './check.ts'
+import { buildFrame, extractHex, findGapOffset, findMistake, REQUEST_SPEC, widenGap, withoutGap } from './check.ts'
 import { EXERCISE_PAGES, EXERCISES, type Exercise } from './exercises.ts'
 import type { SolutionMistake } from './mistake.ts'
-import { markSolved, readEntry, saveAnswer, useIsSolved } from './progress.ts'
-import { Result } from './result.tsx'
+import { markSolved, readProgress, saveAnswer, useIsSolved } from './progress.ts'
+import { ExerciseResult } from './result.tsx'
 import { StageAttempt } from './stage-attempt.tsx'
 import { STAGES, TRACK, type Stage } from './stages.ts'
 import './exercises-page.css'
@@ -99,7 +99,7 @@ function GrammarLink({ stage: { spec } }: { readonly stage: Stage }) {
 
 /** Restores the stored answer, or else the exercise's initial bytes. */
 function restoreDraft(original: Exercise) {
-  const { text, isWholeFrame } = readEntry(original.id)
+  const { text, isWholeFrame } = readProgress(original.id)
   const exercise = isWholeFrame ? withoutGap(original) : original
   const bytes = text === undefined ? null : buildFrame(exercise, text)
   if (bytes) return { exercise, text: text!, bytes }
@@ -109,7 +109,7 @@ function restoreDraft(original: Exercise) {
 /** Keeps the frame in the pane and the text in the hex box in sync, and stores the answer. */
 function useSolution(original: Exercise) {
   const [draft, setDraft] = useState(() => restoreDraft(original))
-  const [document] = useState(() => createByteDocument({ id: 'exercise', bytes: draft.bytes, spec: SPEC }))
+  const [document] = useState(() => createByteDocument({ id: 'exercise', bytes: draft.bytes, spec: REQUEST_SPEC }))
   const bytes = useDocument(document, (state) => state.bytes)
   const isTyped = sameBytes(draft.bytes, bytes)
   const exercise = isTyped ? draft.exercise : widenGap(original, bytes)
@@ -190,7 +190,7 @@ function Attempt({ original }: { readonly original: Exercise }) {
       {action === 'select' && (
         <p className="exercise-hex">By keyboard: Tab to the bytes, move with the arrow keys and press Enter.</p>
       )}
-      <Result
+      <ExerciseResult
         id={original.id}
         verdict={verdict}
         solution={exercise.solution}

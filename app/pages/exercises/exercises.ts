@@ -18,13 +18,13 @@ export interface Exercise extends ArticleInfo {
   /** Hex to work on. It is shown instead of the pane, which would reveal the solution, until the exercise is solved. */
   readonly given?: string
   /** The text for "Show where", if pointing at the first wrong byte would not help. */
-  readonly place?: string
+  readonly locationHint?: string
   /** The path of the field that the learner must select. */
   readonly field?: string
   /** The values that the frame must decode to, by path. Bytes are compared as UTF-8. */
   readonly values?: Readonly<Record<string, string | number | bigint | null>>
   /** Hints for failed solutions, by a pattern for the typed hex. They add what the diagnosis cannot know: the intended value. */
-  readonly slips?: readonly (readonly [typed: RegExp, hint: string])[]
+  readonly commonMistakes?: readonly (readonly [typed: RegExp, hint: string])[]
 }
 
 /** Correlation id 7 and client id "lab". */
@@ -84,7 +84,7 @@ const UNNUMBERED: readonly Exercise[] = [
     around: ['0012 0000', '0003 6c6162'],
     solution: '00 00 03 e8',
     values: { 'header.correlationId': 1000, 'header.clientId': 'lab' },
-    slips: [
+    commonMistakes: [
       [/^e803/, 'That is little-endian, so it is not 1000 to Kafka. Put the most significant byte first.'],
       [/^(00)?03e8$/, 'That is the right number, but an INT32 always takes four bytes.'],
       [/^(00)*1000$/, 'The bytes are hex, and 0x1000 is 4096. Convert 1000 to hex first.'],
@@ -101,7 +101,7 @@ const UNNUMBERED: readonly Exercise[] = [
     around: ['0012 0000 00000007', ''],
     solution: '00 05 63 61 66 c3 a9',
     values: { 'header.clientId': 'café' },
-    slips: [
+    commonMistakes: [
       [/^0004636166c3a9$/, 'The length counts bytes, not characters, and é takes two.'],
       [/^0006636166c3a9$/, 'Only compact strings store their length plus one.'],
       [/^636166c3a9/, NO_LENGTH],
@@ -121,7 +121,7 @@ const UNNUMBERED: readonly Exercise[] = [
     around: [`${METADATA_V9} 02`, METADATA_V9_END],
     solution: '05 66 65 65 64',
     values: { [TOPIC]: 'feed' },
-    slips: [
+    commonMistakes: [
       [/^66656564/, NO_LENGTH],
       [/656400$/, NO_TERMINATOR],
     ],
@@ -137,7 +137,7 @@ const UNNUMBERED: readonly Exercise[] = [
     around: [`${METADATA_V9} 02`, `${'61'.repeat(200)} ${METADATA_V9_END}`],
     solution: 'c9 01',
     values: { [TOPIC]: 'a'.repeat(200) },
-    slips: [
+    commonMistakes: [
       [
         /^[89a-f].$/,
         'A varint byte holds only 7 bits. Its top bit says that another byte follows, so this length needs two.',
@@ -158,7 +158,7 @@ const UNNUMBERED: readonly Exercise[] = [
     around: [`${METADATA_V9} 01 01 00 00`, ''],
     solution: '01 05 02 68 69',
     values: { 'body._tags': 1, 'body._tags[0].tag': 5, 'body._tags[0].data': 'hi' },
-    slips: [
+    commonMistakes: [
       [
         /^(02050[23]|010503)6869$/,
         'Unlike compact lengths, the count and the size in a tag buffer are not stored plus one.',
@@ -202,7 +202,7 @@ const UNNUMBERED: readonly Exercise[] = [
     start: '',
     solution: '0000000a 0012 0000 00000001 ffff',
     values: { 'header.apiKey': 18 },
-    slips: [
+    commonMistakes: [
       [/^0012/, 'The size is missing. Start with an int32 that counts the bytes after it.'],
       [/^0000....0018/, 'The bytes are hex, and 0x18 is 24. Convert 18 to hex first.'],
     ],
@@ -218,7 +218,7 @@ const UNNUMBERED: readonly Exercise[] = [
     around: [`${produceHead(ZIGZAG_BATCH)} ${ZIGZAG_BATCH.join(' ').replace(ZIGZAG_END, '')}`, RECORD_END],
     solution: 'ab 02',
     values: { [`${BATCH}.records[0].timestampDelta`]: -150n },
-    slips: [
+    commonMistakes: [
       [/^9601$/, 'That is 150 as an unsigned varint. Apply zigzag first.'],
       [/^ac02$/, 'That is +150. Zigzag maps negative numbers to odd ones.'],
       [/^(ff)+6a$|^eafe/, 'That is two’s complement. Zigzag keeps the sign in the lowest bit instead.'],
@@ -239,8 +239,8 @@ const UNNUMBERED: readonly Exercise[] = [
     around: [`${produceHead(BATCH_PARTS)} ${BATCH_HEAD}`, COVERED],
     given: `${BATCH_HEAD} 00000000 ${COVERED}`,
     solution: CRC,
-    place: 'The CRC is at offset 17 of the batch. It covers the bytes from offset 21 to the end.',
-    slips: [
+    locationHint: 'The CRC is at offset 17 of the batch. It covers the bytes from offset 21 to the end.',
+    commonMistakes: [
       [/^2ac9d35d$/, 'That is the CRC-32 of zlib. Kafka uses CRC-32C, which has another polynomial.'],
       [
         new RegExp(`^${CRC.match(/../g)!.reverse().join('')}$`),

@@ -15,7 +15,7 @@ import { withRowLabels } from '../../text/row-labels.ts'
 export interface SolutionMistake {
   readonly cause: string
   /** Absent if there is nothing to look at yet; then the cause is all that is shown. */
-  readonly place?: string
+  readonly location?: string
   readonly fix?: string
 }
 
@@ -61,7 +61,7 @@ export const listFaults = ({ problems }: Pick<Layout, 'problems'>): Problem[] =>
 export function explainProblem(problem: Problem): SolutionMistake {
   return {
     cause: CAUSES[problem.code] ?? 'A field is not encoded as Kafka expects.',
-    place: describeLocation(problem.path, problem.start),
+    location: describeLocation(problem.path, problem.start),
     fix: withRowLabels(formatProblem(problem)),
   }
 }
@@ -72,10 +72,10 @@ export function explainDiagnosis(
   problem: Problem,
 ): SolutionMistake {
   if (!rootCause) return explainProblem(problem)
-  const place = describeLocation(rootCause.path, rootCause.offset)
+  const location = describeLocation(rootCause.path, rootCause.offset)
   const fix = withRowLabels(formatRootCause(rootCause, best))
   if (rootCause.code === 'foreign') return { cause: fix }
-  if (best?.code !== rootCause.code) return { ...explainProblem(rootCause.problem ?? problem), place, fix }
+  if (best?.code !== rootCause.code) return { ...explainProblem(rootCause.problem ?? problem), location, fix }
   // The usual advice, to decode the bytes as something else, is no option here.
   if (best.code === 'other-version') {
     const wanted = spec.side === 'response' ? 'the response must be' : 'the header says'
@@ -83,5 +83,5 @@ export function explainDiagnosis(
   }
   if (best.asIs && best.code.startsWith('other-')) return explainProblem(problem)
   const title = explanationTitle(best).replace(/^./, (first) => first.toLowerCase())
-  return { cause: `${best.doubt ? 'Possible' : 'Likely'} cause: ${title}.`, place, fix }
+  return { cause: `${best.doubt ? 'Possible' : 'Likely'} cause: ${title}.`, location, fix }
 }

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { exampleFrame, getApi } from '../../../codec/index.ts'
-import { markSolved, MAX_ANSWER_LENGTH, readEntry, saveAnswer } from './progress.ts'
+import { markSolved, MAX_ANSWER_LENGTH, readProgress, saveAnswer } from './progress.ts'
 
 const KEY = 'wirescope.exercises'
 const NO_BYTES = new Uint8Array()
@@ -18,15 +18,15 @@ afterEach(() => vi.unstubAllGlobals())
 it('reads version 1, and keeps a tick when the answer changes', () => {
   storage.set(KEY, '{"version":1,"entries":{"varint":{"isSolved":true,"text":"c9 01"},"string":{"text":"00"}}}')
   saveAnswer('varint', 'c8', NO_BYTES)
-  expect(readEntry('varint')).toMatchObject({ isSolved: true, text: 'c8' })
-  expect(readEntry('string')).toMatchObject({ isSolved: false, text: '00' })
+  expect(readProgress('varint')).toMatchObject({ isSolved: true, text: 'c8' })
+  expect(readProgress('string')).toMatchObject({ isSolved: false, text: '00' })
 })
 
 it.each(['{', 'null', '7', '{"version":1,"entries":{"crc":{"text":5}}}'])('recovers from %s', (stored) => {
   storage.set(KEY, stored)
-  expect(readEntry('crc').text).toBeUndefined()
+  expect(readProgress('crc').text).toBeUndefined()
   markSolved('crc')
-  expect(readEntry('crc').isSolved).toBe(true)
+  expect(readProgress('crc').isSolved).toBe(true)
 })
 
 it('leaves a newer format alone', () => {
@@ -38,5 +38,5 @@ it('leaves a newer format alone', () => {
 it('stores neither a secret nor a long answer', () => {
   saveAnswer('repair', 'secret', exampleFrame(getApi('SaslAuthenticate')!, 'request', 2))
   saveAnswer('crc', '0'.repeat(MAX_ANSWER_LENGTH + 1), NO_BYTES)
-  expect([readEntry('repair').text, readEntry('crc').text]).toEqual([undefined, undefined])
+  expect([readProgress('repair').text, readProgress('crc').text]).toEqual([undefined, undefined])
 })

@@ -7,31 +7,31 @@ const KEY = 'exercises'
 const VERSION = 1
 export const MAX_ANSWER_LENGTH = 65_536
 
-interface Entry {
+interface ExerciseProgress {
   readonly isSolved?: boolean
   readonly text?: string | undefined
   /** Whether the text is the whole frame, also where the exercise asks only for a gap. */
   readonly isWholeFrame?: boolean
 }
 
-interface Stored {
+interface StoredProgress {
   readonly version?: unknown
   readonly entries?: Readonly<Record<string, Readonly<Record<string, unknown>> | null>> | null
 }
 
 /** The exercises solved since the page loaded, so that their ticks show even if storage is blocked or full. */
-const solvedNow = new Set<string>()
+const solvedSinceLoad = new Set<string>()
 const listeners = new Set<() => void>()
 
-function readStored(): Stored {
+function readStored(): StoredProgress {
   try {
-    return (JSON.parse(readPreference(KEY) ?? '{}') as Stored | null) ?? {}
+    return (JSON.parse(readPreference(KEY) ?? '{}') as StoredProgress | null) ?? {}
   } catch {
     return {}
   }
 }
 
-export function readEntry(id: string): Entry {
+export function readProgress(id: string): ExerciseProgress {
   const { version, entries } = readStored()
   const { isSolved, text, isWholeFrame } = (version === VERSION ? entries?.[id] : undefined) ?? {}
   return {
@@ -42,13 +42,13 @@ export function readEntry(id: string): Entry {
 }
 
 /** Reads before it writes, since another tab may have changed other entries. A newer format is left alone. */
-function update(id: string, change: Entry): void {
+function update(id: string, change: ExerciseProgress): void {
   const { version, entries } = readStored()
   if (typeof version === 'number' && version > VERSION) return
   const stored = version === VERSION ? entries : undefined
   writePreference(
     KEY,
-    JSON.stringify({ version: VERSION, entries: { ...stored, [id]: { ...readEntry(id), ...change } } }),
+    JSON.stringify({ version: VERSION, entries: { ...stored, [id]: { ...readProgress(id), ...change } } }),
   )
 }
 
@@ -59,7 +59,7 @@ export function saveAnswer(id: string, text: string | undefined, frame: Uint8Arr
 }
 
 export function markSolved(id: string): void {
-  solvedNow.add(id)
+  solvedSinceLoad.add(id)
   update(id, { isSolved: true })
   for (const listener of listeners) listener()
 }
@@ -72,6 +72,6 @@ function subscribe(listener: () => void): () => void {
 export const useIsSolved = (id: string): boolean =>
   useSyncExternalStore(
     subscribe,
-    () => solvedNow.has(id) || readEntry(id).isSolved === true,
+    () => solvedSinceLoad.has(id) || readProgress(id).isSolved === true,
     () => false,
   )

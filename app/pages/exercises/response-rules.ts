@@ -17,7 +17,7 @@ const LOG_OVERHEAD = 12
 const CONTROL_BIT = 0x20
 
 /** The fields of a response by path, also inside compressed batches. */
-export class Fields {
+export class ResponseFields {
   constructor(private readonly layouts: readonly Layout[]) {}
 
   value(path: string): Value | undefined {
@@ -46,24 +46,24 @@ export class Fields {
 
 /** Yields the broken rules; callers read only the first. A cause states the rule, but not the right bytes. */
 type Faults = Generator<readonly [path: string, cause: string], void>
-export type ResponseRules = (fields: Fields) => Faults
+export type ResponseRules = (fields: ResponseFields) => Faults
 
 const hasDuplicates = (values: readonly unknown[]): boolean => new Set(values).size < values.length
 
-function* checkSuccess(fields: Fields, path: string, subject: string): Faults {
+function* checkSuccess(fields: ResponseFields, path: string, subject: string): Faults {
   if (fields.number(`${path}.ErrorCode`) !== 0)
     yield [`${path}.ErrorCode`, `${subject}, but the response has an error.`]
 }
 
-function* checkThrottle(fields: Fields): Faults {
+function* checkThrottle(fields: ResponseFields): Faults {
   if (fields.number('body.ThrottleTimeMs') < 0) yield ['body.ThrottleTimeMs', 'A throttle time cannot be negative.']
 }
 
-function* checkKnownOrUnknown(fields: Fields, path: string, subject: string): Faults {
+function* checkKnownOrUnknown(fields: ResponseFields, path: string, subject: string): Faults {
   if (fields.number(path) < -1) yield [path, `${subject} cannot be negative, except for the value that means unknown.`]
 }
 
-function* checkApiKeys(fields: Fields, checkOwn: (path: string) => Faults): Faults {
+function* checkApiKeys(fields: ResponseFields, checkOwn: (path: string) => Faults): Faults {
   const apis = fields.elements('body.ApiKeys')
   const keys = fields.numbers('body.ApiKeys', '.ApiKey')
   for (const api of apis) {
@@ -78,7 +78,7 @@ function* checkApiKeys(fields: Fields, checkOwn: (path: string) => Faults): Faul
   else yield* checkOwn(own)
 }
 
-export function* checkUnsupportedVersion(fields: Fields): Faults {
+export function* checkUnsupportedVersion(fields: ResponseFields): Faults {
   if (fields.number('body.ErrorCode') !== ERROR.UNSUPPORTED_VERSION)
     yield [
       'body.ErrorCode',
@@ -90,7 +90,7 @@ export function* checkUnsupportedVersion(fields: Fields): Faults {
   })
 }
 
-export function* checkApiVersions(fields: Fields): Faults {
+export function* checkApiVersions(fields: ResponseFields): Faults {
   yield* checkSuccess(fields, 'body', 'Your broker should support this version')
   yield* checkApiKeys(fields, function* (own) {
     if (fields.number(`${own}.MinVersion`) > 4 || fields.number(`${own}.MaxVersion`) < 4)
@@ -99,7 +99,7 @@ export function* checkApiVersions(fields: Fields): Faults {
   yield* checkThrottle(fields)
 }
 
-function* checkPartition(fields: Fields, path: string, brokers?: readonly number[]): Faults {
+function* checkPartition(fields: ResponseFields, path: string, brokers?: readonly number[]): Faults {
   yield* checkSuccess(fields, path, 'The partition has a leader')
   const leader = fields.number(`${path}.LeaderId`)
   const replicas = fields.numbers(`${path}.ReplicaNodes`)
@@ -118,7 +118,7 @@ function* checkPartition(fields: Fields, path: string, brokers?: readonly number
   yield* checkKnownOrUnknown(fields, `${path}.LeaderEpoch`, 'A leader epoch')
 }
 
-function* checkTopics(fields: Fields, brokers?: readonly number[]): Faults {
+function* checkTopics(fields: ResponseFields, brokers?: readonly number[]): Faults {
   const topics = fields.elements('body.Topics')
   const names = topics.map((path) => fields.value(`${path}.Name`))
   for (const name of [TOPIC, UNKNOWN_TOPIC])
@@ -144,7 +144,7 @@ function* checkTopics(fields: Fields, brokers?: readonly number[]): Faults {
   yield* checkThrottle(fields)
 }
 
-export function* checkMetadata(fields: Fields): Faults {
+export function* checkMetadata(fields: ResponseFields): Faults {
   const ids = fields.numbers('body.Brokers', '.NodeId')
   if (ids.length === 0) yield ['body.Brokers', 'No broker is listed, so a client has nowhere to connect.']
   if (hasDuplicates(ids)) yield ['body.Brokers', 'Two brokers have the same node id.']
@@ -163,7 +163,7 @@ export function* checkMetadata(fields: Fields): Faults {
     ]
 }
 
-export function* checkDescribeTopicPartitions(fields: Fields): Faults {
+export function* checkDescribeTopicPartitions(fields: ResponseFields): Faults {
   yield* checkTopics(fields)
   const topic = fields.elements('body.Topics').find((path) => fields.value(`${path}.Name`) === TOPIC)!
   if (fields.value(`${topic}.TopicId`) === ZERO_UUID)
@@ -173,7 +173,7 @@ export function* checkDescribeTopicPartitions(fields: Fields): Faults {
 }
 
 /** Produce and Fetch both respond for the one partition of the request, under different field names. */
-function* checkOnlyPartition(fields: Fields, name: string, partitions: string, index: string): Faults {
+function* checkOnlyPartition(fields: ResponseFields, name: string, partitions: string, index: string): Faults {
   const topic = 'body.Responses[0]'
   if (fields.elements('body.Responses').length !== 1)
     yield ['body.Responses', 'The request has one topic, so the response needs exactly one.']
@@ -187,7 +187,7 @@ function* checkOnlyPartition(fields: Fields, name: string, partitions: string, i
   yield* checkThrottle(fields)
 }
 
-export function* checkProduce(fields: Fields): Faults {
+export function* checkProduce(fields: ResponseFields): Faults {
   yield* checkOnlyPartition(fields, 'Name', 'PartitionResponses', 'Index')
   const at = (name: string): string => `body.Responses[0].PartitionResponses[0].${name}`
   const offset = fields.number(at('BaseOffset'))
@@ -207,7 +207,7 @@ export function* checkProduce(fields: Fields): Faults {
     yield [at('RecordErrors'), 'The batch was accepted, so none of its records has an error.']
 }
 
-export function* checkFetch(fields: Fields): Faults {
+export function* checkFetch(fields: ResponseFields): Faults {
   yield* checkSuccess(fields, 'body', 'The request is valid')
   if (fields.number('body.SessionId') !== 0)
     yield ['body.SessionId', 'The request’s session epoch of -1 asks for no fetch session, but the response opens one.']

@@ -8,7 +8,7 @@ import { CopiedLine } from '../../ui/copied-line.tsx'
 import { EXERCISE_PAGES } from './exercises.ts'
 import type { SolutionMistake } from './mistake.ts'
 
-interface ResultProps {
+interface ExerciseResultProps {
   readonly id: string
   /** Undefined until the present solution is checked. */
   readonly verdict: { readonly mistake: SolutionMistake | undefined } | undefined
@@ -20,7 +20,7 @@ interface ResultProps {
   readonly children?: ReactNode
 }
 
-export function Result({ id, verdict, solution, onCheck, onReset, children }: ResultProps) {
+export function ExerciseResult({ id, verdict, solution, onCheck, onReset, children }: ExerciseResultProps) {
   const next = EXERCISE_PAGES[EXERCISE_PAGES.findIndex((page) => page.id === id) + 1]
   return (
     <div className="exercise-actions">
@@ -52,7 +52,7 @@ export function Result({ id, verdict, solution, onCheck, onReset, children }: Re
 }
 
 function Hints({ mistake, solution }: { readonly mistake: SolutionMistake; readonly solution: string | undefined }) {
-  const { cause, place, fix } = mistake
+  const { cause, location, fix } = mistake
   const [step, setStep] = useState(0)
   const hasBytes = fix !== undefined || solution !== undefined
   // One button serves all steps, so that it keeps the focus.
@@ -62,9 +62,9 @@ function Hints({ mistake, solution }: { readonly mistake: SolutionMistake; reado
       <p className="bad-news">
         <b>Not yet.</b> {cause}
       </p>
-      {place !== undefined && (
+      {location !== undefined && (
         <div className="exercise-steps">
-          {step > 0 && <p>{place}</p>}
+          {step > 0 && <p>{location}</p>}
           {step > 1 && fix !== undefined && <p>{fix}</p>}
           {step > 1 && solution !== undefined && (
             <>

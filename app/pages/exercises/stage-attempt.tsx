@@ -14,17 +14,17 @@ import { say, warn } from '../../ui/messages.ts'
 import { save } from '../../ui/save-bytes.ts'
 import { useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { Legend } from '../../viewer/legend.tsx'
-import { SPEC } from './check.ts'
+import { REQUEST_SPEC } from './check.ts'
 import { findResponseMistake, HEAD_BYTES, readResponse } from './check-response.ts'
 import type { SolutionMistake } from './mistake.ts'
-import { markSolved, MAX_ANSWER_LENGTH, readEntry, saveAnswer } from './progress.ts'
-import { Result } from './result.tsx'
+import { markSolved, MAX_ANSWER_LENGTH, readProgress, saveAnswer } from './progress.ts'
+import { ExerciseResult } from './result.tsx'
 import type { Stage } from './stages.ts'
 
 /** Keeps the pasted text and the response in the pane in sync, and stores the answer. */
 function useResponse(stage: Stage) {
   const read = (text: string) => ({ text, ...readResponse(stage, text) })
-  const [draft, setDraft] = useState(() => read(readEntry(stage.id).text ?? ''))
+  const [draft, setDraft] = useState(() => read(readProgress(stage.id).text ?? ''))
   const [document] = useState(() => createByteDocument({ id: 'stage-response', bytes: draft.bytes, spec: stage.spec }))
   const bytes = useDocument(document, (state) => state.bytes)
   const { text, problem, caveat, isExcerpt } = sameBytes(draft.bytes, bytes) ? draft : read(hexEncode(bytes, ' '))
@@ -43,7 +43,9 @@ function useResponse(stage: Stage) {
 
 /** The document of the stage's request. Edits are reverted, because the response is checked against the original. */
 function useRequest(stage: Stage) {
-  const [document] = useState(() => createByteDocument({ id: 'stage-request', bytes: stage.request, spec: SPEC }))
+  const [document] = useState(() =>
+    createByteDocument({ id: 'stage-request', bytes: stage.request, spec: REQUEST_SPEC }),
+  )
   const bytes = useDocument(document, (state) => state.bytes)
   useEffect(() => {
     if (sameBytes(bytes, stage.request)) return
@@ -113,7 +115,7 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
           }}
         />
       </label>
-      <Result
+      <ExerciseResult
         id={stage.id}
         verdict={checked?.text === text ? checked : undefined}
         solution={hexEncode(stage.solution, ' ')}
@@ -126,7 +128,7 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
         <FileButton variant="line" label="A file with the response" onFiles={([file]) => void open(file!)}>
           Open a file
         </FileButton>
-      </Result>
+      </ExerciseResult>
       <div className="exercise-frame">
         <FramePane frames={frames} view={view} current={hasBody ? current : 0} onCurrent={setCurrent} isTabLocal />
         <Legend />

@@ -22,7 +22,7 @@ const VERSION_OFFSET = 6
 const UNSUPPORTED_VERSION = 99
 
 /** Encodes a stage's request and solution. Each stage has its own correlation id, so that a hard-coded one fails. */
-function exchange(apiKey: number, version: number, correlationId: number, request: Value, response: Value) {
+function buildExchange(apiKey: number, version: number, correlationId: number, request: Value, response: Value) {
   const header = { correlationId }
   return {
     correlationId,
@@ -37,13 +37,13 @@ const API_KEYS = [{ apiKey: API.ApiVersions, minVersion: 0, maxVersion: 4 }]
 
 /** The request has a complete body of the newest version, since some brokers parse it before they refuse it. */
 function unsupportedExchange(correlationId: number) {
-  const { request } = exchange(API.ApiVersions, 5, correlationId, SOFTWARE, {})
+  const { request } = buildExchange(API.ApiVersions, 5, correlationId, SOFTWARE, {})
   new DataView(request.buffer, request.byteOffset).setInt16(VERSION_OFFSET, UNSUPPORTED_VERSION)
-  return { ...exchange(API.ApiVersions, 0, correlationId, {}, { errorCode: 35, apiKeys: API_KEYS }), request }
+  return { ...buildExchange(API.ApiVersions, 0, correlationId, {}, { errorCode: 35, apiKeys: API_KEYS }), request }
 }
 
 const { TOPIC, UNKNOWN_TOPIC } = rules
-const ASKED_TOPICS = [{ name: UNKNOWN_TOPIC }, { name: TOPIC }]
+const REQUESTED_TOPICS = [{ name: UNKNOWN_TOPIC }, { name: TOPIC }]
 const TOPICS: Value = [
   { errorCode: 3, name: UNKNOWN_TOPIC },
   {
@@ -63,7 +63,7 @@ const UNNUMBERED: readonly Stage[] = [
       'Listen on port 9092, read this request, and respond with a size and the request’s correlation id. The body is not checked yet, so you can leave it out.',
     ],
     hint: 'Read four bytes of size, then that many more. In the [header](headers/#request), the correlation id follows two int16 fields. Your size counts only the bytes after it.',
-    ...exchange(API.ApiVersions, 4, 0x1a2b3c4d, SOFTWARE, {}),
+    ...buildExchange(API.ApiVersions, 4, 0x1a2b3c4d, SOFTWARE, {}),
     solution: parseTypedHex('00000004 1a2b3c4d')!,
   },
   {
@@ -87,7 +87,7 @@ const UNNUMBERED: readonly Stage[] = [
       'Respond to this ApiVersions v4 request without an error. List ApiVersions itself, and any other APIs that you like. The later stages use Metadata v12, DescribeTopicPartitions v0, Produce v11 and Fetch v12.',
     ],
     hint: 'The array is a [compact array](types/#COMPACT_ARRAY). Each element ends with a [tag buffer](types/#TAG_BUFFER), and so does the body, after the throttle time. Only in this API, the [response header](headers/#response) never has one.',
-    ...exchange(API.ApiVersions, 4, 0x3c4d5e6f, SOFTWARE, { apiKeys: API_KEYS }),
+    ...buildExchange(API.ApiVersions, 4, 0x3c4d5e6f, SOFTWARE, { apiKeys: API_KEYS }),
     rules: rules.checkApiVersions,
   },
   {
@@ -99,11 +99,11 @@ const UNNUMBERED: readonly Stage[] = [
       `Give your broker a topic “${TOPIC}” with at least one partition, and make it the leader. Respond to this Metadata v12 request, which also asks for “${UNKNOWN_TOPIC}”, a topic that does not exist. The ids, the host and the port are up to you.`,
     ],
     hint: 'From here on, the [response header](headers/#response) ends with a tag buffer. An unknown topic is listed too, with an [error](errors/) and no partitions. A leader is one of its partition’s replicas, and is in sync.',
-    ...exchange(
+    ...buildExchange(
       API.Metadata,
       12,
       0x4d5e6f70,
-      { topics: ASKED_TOPICS, allowAutoTopicCreation: false },
+      { topics: REQUESTED_TOPICS, allowAutoTopicCreation: false },
       { brokers: [{ nodeId: 1, host: 'localhost', port: 9092 }], controllerId: 1, topics: TOPICS },
     ),
     rules: rules.checkMetadata,
@@ -117,7 +117,7 @@ const UNNUMBERED: readonly Stage[] = [
       `Describe “${TOPIC}”, with a topic id of your choice, and “${UNKNOWN_TOPIC}”, which still does not exist. Put everything on one page.`,
     ],
     hint: 'A topic id is a [UUID](types/#UUID) of 16 bytes, and all zeros means none. NextCursor is a nullable struct: one signed byte says whether it follows, and -1 means null.',
-    ...exchange(API.DescribeTopicPartitions, 0, 0x5e6f7081, { topics: ASKED_TOPICS }, { topics: TOPICS }),
+    ...buildExchange(API.DescribeTopicPartitions, 0, 0x5e6f7081, { topics: REQUESTED_TOPICS }, { topics: TOPICS }),
     rules: rules.checkDescribeTopicPartitions,
   },
   {
@@ -129,7 +129,7 @@ const UNNUMBERED: readonly Stage[] = [
       `This Produce v11 request has one record for partition 0 of “${TOPIC}”. Append its batch to your log and acknowledge it. The next stage reads it back.`,
     ],
     hint: 'Repeat the topic name and the partition index. LogAppendTimeMs is -1 unless the broker replaces the timestamps. In this response, the throttle time comes after the topics.',
-    ...exchange(
+    ...buildExchange(
       API.Produce,
       11,
       0x6f708192,
@@ -151,7 +151,7 @@ const UNNUMBERED: readonly Stage[] = [
       `This Fetch v12 request reads partition 0 of “${TOPIC}” from offset 0, without a fetch session. Return the record of the last stage, with the key “${RECORD.key}” and the value “${RECORD.value}”, at offset 0. More records may follow it.`,
     ],
     hint: 'Records has a compact length that counts bytes, and then the [batches](record-batch/#batch). The CRC does not cover the base offset, so you can set that without computing it again.',
-    ...exchange(
+    ...buildExchange(
       API.Fetch,
       12,
       0x708192a3,

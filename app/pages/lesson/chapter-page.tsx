@@ -17,7 +17,7 @@ interface ChapterPageProps {
 }
 
 /** The id of a chapter's only frame, with which the anchors of its fields begin. */
-const FRAME = 'frame'
+const FRAME_ID = 'frame'
 
 export function ChapterPage({ visit, chapter }: ChapterPageProps) {
   const { id, lead, recording, side, caption, passages } = chapter
@@ -38,7 +38,7 @@ export function ChapterPage({ visit, chapter }: ChapterPageProps) {
         <Prose text={lead} />
       </p>
       <p className="chapter-caption">{caption} Click a boxed value to edit it.</p>
-      <div id={FRAME}>
+      <div id={FRAME_ID}>
         <Legend />
         <FrameText
           frame={frame}
@@ -46,7 +46,7 @@ export function ChapterPage({ visit, chapter }: ChapterPageProps) {
           passages={passages}
           heading="h2"
           selected={anchor?.path}
-          onSelect={(path) => setAnchor(path === undefined ? null : { id: FRAME, side, path })}
+          onSelect={(path) => setAnchor(path === undefined ? null : { id: FRAME_ID, side, path })}
         />
       </div>
       <p className="lesson-actions">

@@ -19,8 +19,8 @@ export interface Chapter {
   readonly passages: readonly Passage[]
 }
 
-const WRITTEN = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
-const READ = 'body.Responses[0].Partitions[0].Records'
+const PRODUCED = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
+const FETCHED = 'body.Responses[0].Partitions[0].Records'
 
 export const CHAPTERS: readonly Chapter[] = [
   {
@@ -133,25 +133,25 @@ export const CHAPTERS: readonly Chapter[] = [
     passages: [
       { from: 'size', text: 'A Produce request: size, header, topic and partition.' },
       {
-        from: WRITTEN,
+        from: PRODUCED,
         text: 'The base offset is that of the first record. The producer writes {body.TopicData[0].PartitionData[0].Records.batch[0].baseOffset}, and the broker assigns the real one. The CRC does not cover it, so it need not be recomputed.',
       },
       {
-        from: `${WRITTEN}.attributes`,
+        from: `${PRODUCED}.attributes`,
         text: 'The [attributes](record-batch/#attributes) say how the records are compressed and whether they belong to a transaction. Then come the last offset delta, the first and the largest timestamp, and the fields with which an [idempotent producer](glossary/#idempotent-producer) avoids duplicates.',
       },
       {
-        from: `${WRITTEN}.records[0]`,
+        from: `${PRODUCED}.records[0]`,
         text: 'The first record: “{body.TopicData[0].PartitionData[0].Records.batch[0].records[0].value}”, with a header.',
       },
       {
-        from: `${WRITTEN}.records[1]`,
+        from: `${PRODUCED}.records[1]`,
         text: 'The second one was written {body.TopicData[0].PartitionData[0].Records.batch[0].records[1].timestampDelta} ms later, and has the next offset. Both deltas are one-byte [varints](types/#VARINT).',
         calculation: {
           title: 'Zigzag',
           text: 'The timestamp delta, from its byte.',
-          command: `n=$(({${WRITTEN}.records[1].timestampDelta:first}))\necho $((n >> 1 ^ -(n & 1)))`,
-          result: `{${WRITTEN}.records[1].timestampDelta}`,
+          command: `n=$(({${PRODUCED}.records[1].timestampDelta:first}))\necho $((n >> 1 ^ -(n & 1)))`,
+          result: `{${PRODUCED}.records[1].timestampDelta}`,
         },
       },
       {
@@ -171,20 +171,20 @@ export const CHAPTERS: readonly Chapter[] = [
     passages: [
       { from: 'size', text: 'A Produce request: size, header, topic and partition.' },
       {
-        from: WRITTEN,
+        from: PRODUCED,
         text: 'The [batch header](record-batch/#batch) is never compressed, so offsets, CRC and record count can be read without decompressing.',
       },
       {
-        from: `${WRITTEN}.attributes`,
+        from: `${PRODUCED}.attributes`,
         text: 'The lowest three bits of the attributes name the codec: 0 is no compression, 1 is gzip, 2 is snappy, 3 is lz4, 4 is zstd. The batch has {body.TopicData[0].PartitionData[0].Records.batch[0].recordCount} records.',
       },
       {
-        from: `${WRITTEN}.compressedRecords`,
+        from: `${PRODUCED}.compressedRecords`,
         text: 'All records together are one gzip stream. Its first two bytes are always 1f 8b. Open the frame to see the records inside.',
         calculation: {
           title: 'Decompress it',
           text: 'How many bytes the records had before.',
-          command: `tail -c +$(({${WRITTEN}.compressedRecords:start} + 1)) FILE | head -c $(({${WRITTEN}.compressedRecords:end} - {${WRITTEN}.compressedRecords:start})) | gzip -dc | wc -c`,
+          command: `tail -c +$(({${PRODUCED}.compressedRecords:start} + 1)) FILE | head -c $(({${PRODUCED}.compressedRecords:end} - {${PRODUCED}.compressedRecords:start})) | gzip -dc | wc -c`,
           result: '220',
         },
       },
@@ -233,11 +233,11 @@ export const CHAPTERS: readonly Chapter[] = [
         text: 'The [last stable offset](glossary/#last-stable-offset) is where the first open transaction begins. None is open here, so it equals the high watermark, {body.Responses[0].Partitions[0].LastStableOffset}. A consumer with the [isolation level](glossary/#isolation-level) read_committed gets nothing from there on, and uses AbortedTransactions to skip aborted records.',
       },
       {
-        from: `${READ}.batch[0]`,
+        from: `${FETCHED}.batch[0]`,
         text: 'The batch of the transaction. Its attributes are {body.Responses[0].Partitions[0].Records.batch[0].attributes}, which means “transactional”, and the producer id says whose transaction it is. The record is “{body.Responses[0].Partitions[0].Records.batch[0].records[0].value}”.',
       },
       {
-        from: `${READ}.batch[1]`,
+        from: `${FETCHED}.batch[1]`,
         text: 'The marker is a [control batch](glossary/#control-batch), written by the broker. Its attributes are {body.Responses[0].Partitions[0].Records.batch[1].attributes}: “transactional” and “control”. It also takes an offset, so consumers see a gap in the offsets. The key of its record says that the transaction was committed.',
       },
       { from: 'body.Responses[0].Partitions[0]._tags', text: 'The partition, the topic and the message end here.' },

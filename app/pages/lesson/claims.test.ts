@@ -82,7 +82,7 @@ const CLAIMS: Readonly<Record<string, Readonly<Record<string, Readonly<Record<st
 const findFrame = (name: string): ExplainedFrame => EXPLAINED_FRAMES.find((frame) => frame.name === name)!
 const layoutOf = ({ frame }: ExplainedFrame): Layout => decodeAs(frame.bytes, frame.spec)
 const textOf = (frame: ExplainedFrame): string =>
-  [...frame.around, ...frame.passages.map(({ text }) => fillText(text, layoutOf(frame)))].join(' ')
+  [...frame.otherTexts, ...frame.passages.map(({ text }) => fillText(text, layoutOf(frame)))].join(' ')
 /** The bytes of a row with the rows below it. */
 const hexAt = (layout: Layout, path: string): string => {
   const row = layout.row(path)
@@ -90,9 +90,9 @@ const hexAt = (layout: Layout, path: string): string => {
 }
 
 describe.each(Object.entries(CLAIMS))('%s', (name, claims) => {
-  it.each(Object.entries(claims))('says “%s”, as the bytes do', (words, values) => {
+  it.each(Object.entries(claims))('says “%s”, as the bytes do', (phrase, values) => {
     const frame = findFrame(name)
-    expect(textOf(frame)).toContain(words)
+    expect(textOf(frame)).toContain(phrase)
     const parts = frameParts(layoutOf(frame))
     const shown = Object.keys(values).map((path) => [path, parts.find((part) => part.path === path)?.value])
     expect(Object.fromEntries(shown)).toEqual(values)
@@ -102,7 +102,7 @@ describe.each(Object.entries(CLAIMS))('%s', (name, claims) => {
 it('says “as before” only where the bytes are the same', () => {
   const known = EXPLAINED_FRAMES.flatMap(({ name, frame, passages }) =>
     splitIntoPassages(layoutOf(findFrame(name)), passages).flatMap((parts, i) =>
-      passages[i]!.isKnown === true ? parts.map(({ start, end }) => ({ name, bytes: frame.bytes, start, end })) : [],
+      passages[i]!.isRepeated === true ? parts.map(({ start, end }) => ({ name, bytes: frame.bytes, start, end })) : [],
     ),
   )
   expect(known).toHaveLength(3)
@@ -128,7 +128,7 @@ it('says in which responses the header has tagged fields', () => {
 })
 
 it('names the first versions with compact lengths, and the header versions', () => {
-  const changes = [...findFrame('classic').around[0]!.matchAll(/(\w+)(?: changed)? in version (\d+)/g)]
+  const changes = [...findFrame('classic').otherTexts[0]!.matchAll(/(\w+)(?: changed)? in version (\d+)/g)]
   expect(changes).toHaveLength(4)
   for (const [, name = '', version] of changes) {
     const api = getApi(name)!
@@ -148,7 +148,7 @@ it('names the methods of compression and the Kafka that responded', () => {
 })
 
 it('uses Kafka’s terms, and no paraphrases of them', () => {
-  const text = EXPLAINED_FRAMES.flatMap(({ around, passages }) => [
+  const text = EXPLAINED_FRAMES.flatMap(({ otherTexts: around, passages }) => [
     ...around,
     ...passages.map(({ text }) => text),
   ]).join(' ')

@@ -44,10 +44,13 @@ function ExamplePrograms() {
 }
 
 const RECORDED = recordedExchanges('ping')
-const BYTES = RECORDED.reduce((sum, { request, response }) => sum + request.bytes.length + response.bytes.length, 0)
+const TOTAL_BYTES = RECORDED.reduce(
+  (sum, { request, response }) => sum + request.bytes.length + response.bytes.length,
+  0,
+)
 
 /** The record's value, from the last response. */
-const WORD = fillText(
+const RECORD_VALUE = fillText(
   '{body.Responses[0].Partitions[0].Records.batch[0].records[0].value}',
   recordedLayout(RECORDED.at(-1)!.response),
 )
@@ -110,9 +113,9 @@ export function ConnectionPage({ visit }: { readonly visit: Visit }) {
       <TableOfContents />
       <h2 id="connection">{LESSON.title}</h2>
       <p className="lesson-lead">
-        A producer sends the record “{WORD}” to Apache Kafka, and a consumer fetches it. These are all the messages that
-        they exchange with the broker: {CONNECTION_TEXT.length} requests, {CONNECTION_TEXT.length} responses,{' '}
-        {formatNumber(BYTES)} bytes. Open an exchange, and click a boxed value to edit it.
+        A producer sends the record “{RECORD_VALUE}” to Apache Kafka, and a consumer fetches it. These are all the
+        messages that they exchange with the broker: {CONNECTION_TEXT.length} requests, {CONNECTION_TEXT.length}{' '}
+        responses, {formatNumber(TOTAL_BYTES)} bytes. Open an exchange, and click a boxed value to edit it.
       </p>
       <p className="lesson-actions">
         <button

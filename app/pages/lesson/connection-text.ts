@@ -16,7 +16,7 @@ export interface Passage {
   readonly text: string
   readonly calculation?: Calculation
   /** Set if an earlier frame has the same bytes. The fields are then collapsed into one, named "as before". */
-  readonly isKnown?: boolean
+  readonly isRepeated?: boolean
 }
 
 export interface ExchangeText {
@@ -216,12 +216,12 @@ print(time.strftime("%F %T", t))'`,
     ],
     response: [
       { from: 'size', text: 'The size, the header, and no error.' },
-      { from: 'body.ApiKeys', text: 'The same array as before.', isKnown: true },
+      { from: 'body.ApiKeys', text: 'The same array as before.', isRepeated: true },
       {
         from: 'body.FinalizedFeaturesEpoch',
         text: 'This epoch can be higher than before: it grows while the cluster runs.',
       },
-      { from: 'body._tags[2]', text: 'The rest is the same again.', isKnown: true },
+      { from: 'body._tags[2]', text: 'The rest is the same again.', isRepeated: true },
     ],
   },
   {
@@ -234,7 +234,7 @@ print(time.strftime("%F %T", t))'`,
       {
         from: 'body.Brokers',
         text: 'The same metadata as before. Clients cache it, and refresh it after an error such as [NOT_LEADER_OR_FOLLOWER](errors/#NOT_LEADER_OR_FOLLOWER).',
-        isKnown: true,
+        isRepeated: true,
       },
     ],
   },

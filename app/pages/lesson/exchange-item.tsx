@@ -79,11 +79,11 @@ const upper = (text: string): string => text.charAt(0).toUpperCase() + text.slic
 
 /** A frame's region strip. Its width grows with the logarithm of the frame's size, so that every strip fits. */
 function SizedStrip({ frame }: { readonly frame: RecordedFrame }) {
-  const line = useStretches(recordedLayout(frame), 20)
+  const strip = useStretches(recordedLayout(frame), 20)
   const size = Math.min(4, Math.max(1, Math.round(Math.log2(frame.bytes.length / 16))))
   return (
     <span className="region-strip" data-size={size}>
-      <StripPicture {...line} />
+      <StripPicture {...strip} />
     </span>
   )
 }

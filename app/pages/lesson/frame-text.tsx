@@ -21,12 +21,12 @@ export function splitIntoPassages(layout: Layout, passages: readonly Passage[]):
   const groups: FramePart[][] = passages.map(() => [])
   for (const part of frameParts(layout)) groups[starts.findLastIndex((start) => start <= part.start)]?.push(part)
   return groups.map((parts, i) =>
-    passages[i]!.isKnown === true && parts.length > 0 ? [restOf(parts[0]!, parts.at(-1)!.end)] : parts,
+    passages[i]!.isRepeated === true && parts.length > 0 ? [mergeRepeated(parts[0]!, parts.at(-1)!.end)] : parts,
   )
 }
 
 /** Merges the bytes from the start of `first` to `end` into one part. */
-const restOf = (first: FramePart, end: number): FramePart => ({
+const mergeRepeated = (first: FramePart, end: number): FramePart => ({
   ...first,
   name: 'as before',
   content: first.start,
@@ -38,9 +38,9 @@ const layouts = new WeakMap<RecordedFrame, Layout>()
 
 /** Decodes a recorded frame, once. */
 export function recordedLayout(frame: RecordedFrame): Layout {
-  const known = layouts.get(frame) ?? decodeAs(frame.bytes, frame.spec)
-  layouts.set(frame, known)
-  return known
+  const layout = layouts.get(frame) ?? decodeAs(frame.bytes, frame.spec)
+  layouts.set(frame, layout)
+  return layout
 }
 
 interface FrameTextProps extends FieldSelection {
@@ -56,13 +56,13 @@ export function FrameText({ frame, title, passages, heading: Heading, ...selecti
   const recorded = recordedLayout(frame)
   const { document, layout, isEdited, reset } = useFigure(frame)
   const groups = useMemo(() => splitIntoPassages(layout, passages), [layout, passages])
-  const line = useStretches(layout, 40)
+  const strip = useStretches(layout, 40)
   return (
     <section className="frame-text" aria-label={title.startsWith(`${frame.api} `) ? title : `${title}: ${frame.api}`}>
       <Heading className="frame-title">
         <span>{title}</span>
         <span className="region-strip">
-          <StripPicture {...line} />
+          <StripPicture {...strip} />
         </span>
         <button type="button" title="Save these bytes" onClick={() => save(layout.bytes, savedFileName(frame))}>
           {plural(layout.bytes.length, 'byte')}

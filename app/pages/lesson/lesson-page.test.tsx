@@ -34,10 +34,13 @@ test('each chapter has its frame, and links to the next', async () => {
   }
 })
 
-test.each(['50%', 'nowhere', 'produce/request/body.Nowhere'])('the unknown place #%s shows the story', async (hash) => {
-  const user = await renderApp(`learn/#${hash}`)
-  await user.click(await screen.findByText('Open all'))
-  expect([heading(), countOpen()]).toEqual(['Learn the Kafka protocol', 7])
-  // The lesson remembers the open exchanges across visits.
-  await user.click(screen.getByText('Close all'))
-})
+test.each(['50%', 'nowhere', 'produce/request/body.Nowhere'])(
+  'the unknown anchor #%s shows the story',
+  async (hash) => {
+    const user = await renderApp(`learn/#${hash}`)
+    await user.click(await screen.findByText('Open all'))
+    expect([heading(), countOpen()]).toEqual(['Learn the Kafka protocol', 7])
+    // The lesson remembers the open exchanges across visits.
+    await user.click(screen.getByText('Close all'))
+  },
+)

@@ -16,7 +16,7 @@ import { recordedExchanges, type RecordedFrame } from './recording.ts'
 import { CONNECTION_TEXT } from './connection-text.ts'
 import { EXPLAINED_FRAMES } from './testing/explained-frames.ts'
 
-const story = recordedExchanges('ping')
+const exchanges = recordedExchanges('ping')
 const HAS_PYTHON = spawnSync('python3', ['--version']).status === 0
 const HAS_BASH = spawnSync('bash', ['--version']).status === 0
 const layoutOf = ({ bytes, spec }: RecordedFrame): Layout => decodeAs(bytes, spec)
@@ -32,7 +32,7 @@ describe.each(EXPLAINED_FRAMES)('$name', ({ frame, passages }) => {
     expect(layoutOf(frame).problems).toEqual([])
   })
 
-  it('has words for each byte, and values for all places in them', () => {
+  it('has a passage for each byte, and a value for each placeholder', () => {
     const layout = layoutOf(frame)
     expect(layout.start(layout.row(passages[0]!.from))).toBe(0)
     for (const parts of splitIntoPassages(layout, passages)) expect(parts).not.toHaveLength(0)
@@ -55,14 +55,14 @@ describe.each(EXPLAINED_FRAMES)('$name', ({ frame, passages }) => {
       )
 })
 
-it('tells the whole conversation, and takes all values from it', () => {
-  expect(CONNECTION_TEXT).toHaveLength(story.length)
+it('covers the whole conversation, and takes all values from it', () => {
+  expect(CONNECTION_TEXT).toHaveLength(exchanges.length)
   for (const [
     i,
     { requestSummary: question, responseSummary: answer, request, response },
   ] of CONNECTION_TEXT.entries()) {
-    expect(fillText(question, layoutOf(story[i]!.request))).not.toContain('{')
-    expect(fillText(answer, layoutOf(story[i]!.response))).not.toContain('{')
+    expect(fillText(question, layoutOf(exchanges[i]!.request))).not.toContain('{')
+    expect(fillText(answer, layoutOf(exchanges[i]!.response))).not.toContain('{')
     for (const text of [question, answer, ...[...request, ...response].map((passage) => passage.text)])
       expect(text.replaceAll(/\{[^}]*\}/g, '')).not.toMatch(/\d|ping|letters/)
   }
@@ -78,7 +78,7 @@ it('has a chapter for each entry of the list, with at most 300 words and APIs th
 })
 
 it('has frames that open on the page of their API', () => {
-  for (const { request, response } of [...story, ...CHAPTERS.map((chapter) => chapterFrame(chapter).opened)]) {
+  for (const { request, response } of [...exchanges, ...CHAPTERS.map((chapter) => chapterFrame(chapter).opened)]) {
     for (const frame of [request, response])
       expect(isWholeFrame({ ...frame, formats: NO_FORMATS }), frame.api).toBe(true)
     expect(fillText('{header.correlationId}', layoutOf(response))).toBe(

@@ -23,11 +23,11 @@ const FILES: Readonly<Record<string, string>> = import.meta.glob('../../../publi
   eager: true,
 })
 
-const FILE_HEADER = 24
-const PACKET_HEADER = 16
+const FILE_HEADER_BYTES = 24
+const PACKET_HEADER_BYTES = 16
 /** The length of the IPv4 and TCP headers, without options. */
-const PROTOCOL_HEADERS = 40
-const BROKER = 9092
+const IP_AND_TCP_BYTES = 40
+const BROKER_PORT = 9092
 
 /** All exchanges of a recording, in the order of their responses. The recorder writes one frame into each packet. */
 export function recordedExchanges(name: string): RecordedExchange[] {
@@ -37,13 +37,13 @@ export function recordedExchanges(name: string): RecordedExchange[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const requests = new Map<string, RecordedFrame>()
   const exchanges: RecordedExchange[] = []
-  for (let at = FILE_HEADER; at < bytes.length;) {
-    const packet = at + PACKET_HEADER
-    const start = packet + PROTOCOL_HEADERS
+  for (let at = FILE_HEADER_BYTES; at < bytes.length;) {
+    const packet = at + PACKET_HEADER_BYTES
+    const start = packet + IP_AND_TCP_BYTES
     at = packet + view.getUint32(at + 8, true)
     const frame = bytes.subarray(start, at)
     const [from, to] = [view.getUint16(packet + 20), view.getUint16(packet + 22)]
-    if (to === BROKER) {
+    if (to === BROKER_PORT) {
       const spec = { side: 'request', apiKey: view.getInt16(start + 4), version: view.getInt16(start + 6) } as const
       const exchange = `${name}-${String(requests.size + 1)}`
       requests.set(`${String(from)} ${String(view.getInt32(start + 8))}`, frameOf(frame, spec, exchange))

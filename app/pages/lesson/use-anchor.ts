@@ -22,7 +22,7 @@ function parseAnchor(hash: string): LessonAnchor | null {
 }
 
 /** Scrolls to the selected field inside the element with this id, or else to the element itself. */
-function show(id: string): void {
+function scrollToAnchor(id: string): void {
   const element = document.getElementById(id)
   const field = element?.querySelector('.field.is-active')
   if (field) field.scrollIntoView({ block: 'center' })
@@ -32,17 +32,17 @@ function show(id: string): void {
 /** The anchor, and a setter that also updates the URL. It is null at first, as in the prerendered HTML. */
 export function useAnchor(visit: Visit): readonly [LessonAnchor | null, (anchor: LessonAnchor | null) => void] {
   const [anchor, setAnchor] = useState<LessonAnchor | null>(null)
-  const followed = useRef<LessonAnchor | null>(null)
+  const pendingScroll = useRef<LessonAnchor | null>(null)
   // Scroll only after the anchor's exchange has been rendered open.
   useEffect(() => {
-    if (followed.current) show(followed.current.id)
-    followed.current = null
+    if (pendingScroll.current) scrollToAnchor(pendingScroll.current.id)
+    pendingScroll.current = null
   }, [anchor])
   useEffect(() => {
     const follow = (): void => {
       const next = parseAnchor(currentUrl().hash)
       setAnchor(next)
-      followed.current = next
+      pendingScroll.current = next
     }
     follow()
     addEventListener('hashchange', follow)

@@ -1,7 +1,7 @@
 /** The parts that reference pages are made of. */
 import type { ReactNode } from 'react'
 
-interface EntryProps {
+interface ReferenceEntryProps {
   readonly page: string
   readonly id: string
   readonly title?: string
@@ -9,7 +9,7 @@ interface EntryProps {
 }
 
 /** A section whose heading links to its own URL. */
-export function Entry({ page, id, title = id, children }: EntryProps) {
+export function ReferenceEntry({ page, id, title = id, children }: ReferenceEntryProps) {
   return (
     <section id={id} className="reference-entry" tabIndex={-1}>
       <h2>

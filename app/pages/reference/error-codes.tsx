@@ -5,10 +5,10 @@ import type { SearchIndex } from '../../features/search/search-index.ts'
 import { ExplainedIn } from '../../text/explained-in.tsx'
 import { linkKips } from '../../text/kip-links.tsx'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
-import { Entry } from './entry.tsx'
+import { ReferenceEntry } from './entry.tsx'
 import { describeCause } from './error-causes.ts'
 
-const MAX_UNFOLDED = 12
+const MAX_UNFOLDED_RULES = 12
 const MAX_APIS = 3
 
 /** Mistakes in a batch's bytes, which the decoder finds without a rule. */
@@ -35,7 +35,7 @@ function ErrorRules({ error }: { readonly error: string }) {
   const rules = [...listRules(error)]
   if (rules.length === 0) return null
   return (
-    <details className="reference-rules" open={rules.length <= MAX_UNFOLDED}>
+    <details className="reference-rules" open={rules.length <= MAX_UNFOLDED_RULES}>
       <summary>{`${rules.length} ${rules.length === 1 ? 'rule leads' : 'rules lead'} to this error`}</summary>
       <ul>
         {rules.map(([sentence, apis]) => (
@@ -80,7 +80,7 @@ function ErrorEntries({ errors, fields }: SearchIndex) {
     const occurrences = findOccurrences(name, fields)
     const cause = describeCause(name, occurrences)
     return (
-      <Entry key={code} page="errors" id={name} title={`${code} ${name}`}>
+      <ReferenceEntry key={code} page="errors" id={name} title={`${code} ${name}`}>
         <p>
           {linkKips(`${about ?? ''} `)}
           {code !== 0 && <b>{retriable ? 'Retriable.' : 'Not retriable.'}</b>} <ExplainedIn name={name} isBrief />
@@ -105,7 +105,7 @@ function ErrorEntries({ errors, fields }: SearchIndex) {
             {formerly !== undefined && ` Its old name is ${formerly}.`}
           </p>
         )}
-      </Entry>
+      </ReferenceEntry>
     )
   })
 }

@@ -13,7 +13,7 @@ import { WIRE_TYPES } from '../../text/reference/wire-types.ts'
 import './reference-page.css'
 import { ApiIndex, ApiReference } from './apis/api-reference.tsx'
 import { Calculator } from './calculator.tsx'
-import { Entry, Table } from './entry.tsx'
+import { ReferenceEntry, Table } from './entry.tsx'
 import { ErrorCodes } from './error-codes.tsx'
 import { Settings } from './settings.tsx'
 import { Headers, RecordBatch } from './structures.tsx'
@@ -77,20 +77,20 @@ function WireTypes() {
           </a>
         ))}
       </p>
-      <Entry page="types" id="big-endian" title="Byte order">
+      <ReferenceEntry page="types" id="big-endian" title="Byte order">
         <p>
           Fixed-width numbers are big-endian: the most significant byte comes first, so 258 as an INT16 is{' '}
           <code>01 02</code>. Signed integers use two’s complement, so -1 is <code>ff ff</code>.
         </p>
-      </Entry>
+      </ReferenceEntry>
       {WIRE_TYPES.map((wire) => (
-        <Entry key={wire.name} page="types" id={wire.name}>
+        <ReferenceEntry key={wire.name} page="types" id={wire.name}>
           <p>
             {linkKips(wire.about)}{' '}
             {wire.name.endsWith('RECORDS') && <a href="reference/record-batch/">Record batch format</a>}
           </p>
           {wire.type !== undefined && <Calculator wire={wire} />}
-        </Entry>
+        </ReferenceEntry>
       ))}
     </>
   )
@@ -120,8 +120,8 @@ function Kips({ descriptions }: SearchIndex) {
 
 function Glossary() {
   return Object.entries(GLOSSARY).map(([term, about]) => (
-    <Entry key={term} page="glossary" id={termId(term)} title={term}>
+    <ReferenceEntry key={term} page="glossary" id={termId(term)} title={term}>
       <p>{linkKips(about)}</p>
-    </Entry>
+    </ReferenceEntry>
   ))
 }

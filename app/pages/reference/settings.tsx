@@ -7,7 +7,7 @@ import { listOtherNames } from '../../features/search/search-settings.ts'
 import { linkKips } from '../../text/kip-links.tsx'
 import { SETTINGS_BY_OWNER } from '../../text/reference/settings.ts'
 import { termId } from '../../text/reference/glossary.ts'
-import { Entry } from './entry.tsx'
+import { ReferenceEntry } from './entry.tsx'
 import { describeCause } from './error-causes.ts'
 
 /** Settings that fill no field of a request's body, so the catalog has no description for them. */
@@ -16,7 +16,7 @@ const OTHER_SETTINGS: Readonly<Record<string, string>> = {
   'compression.type': 'Bits 0–2 hold the codec: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.',
 }
 
-const SENT = 'Sent in requests'
+const SENT_TITLE = 'Sent in requests'
 
 /** For each dotted word in the texts on errors, the errors that mention it. */
 function indexErrors({ errors }: SearchIndex): Map<string, Set<string>> {
@@ -35,7 +35,7 @@ export function Settings(index: SearchIndex) {
   const mentions = indexErrors(index)
   const sent = [...new Set(listClientSettings().map(({ config }) => config))].sort()
   const groups = [
-    { title: SENT, entries: sent.map((name) => ({ name, content: <FilledFields name={name} index={index} /> })) },
+    { title: SENT_TITLE, entries: sent.map((name) => ({ name, content: <FilledFields name={name} index={index} /> })) },
     ...Object.entries(SETTINGS_BY_OWNER).map(([title, settings]) => ({
       title,
       entries: Object.entries<string>(settings).map(([name, about]) => ({ name, content: <p>{linkKips(about)}</p> })),
@@ -51,7 +51,7 @@ export function Settings(index: SearchIndex) {
         ))}
       </p>
       {groups.map(({ title, entries }) => (
-        <Entry key={title} page="settings" id={termId(title)} title={title}>
+        <ReferenceEntry key={title} page="settings" id={termId(title)} title={title}>
           <dl className="reference-settings">
             {entries.map(({ name, content }) => (
               <div key={name} id={name} tabIndex={-1}>
@@ -65,7 +65,7 @@ export function Settings(index: SearchIndex) {
               </div>
             ))}
           </dl>
-        </Entry>
+        </ReferenceEntry>
       ))}
     </>
   )

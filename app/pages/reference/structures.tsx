@@ -22,7 +22,7 @@ import { linkKips } from '../../text/kip-links.tsx'
 import { describeNode } from '../../text/schema-location.ts'
 import { WIRE_TYPES } from '../../text/reference/wire-types.ts'
 import { labelHeaderField } from './apis/grammar.ts'
-import { Entry, Table } from './entry.tsx'
+import { ReferenceEntry, Table } from './entry.tsx'
 
 const MAX_EXAMPLE_BYTES = 8
 
@@ -73,15 +73,15 @@ export function Headers({ descriptions }: { readonly descriptions: Descriptions 
         ])
         const tags = ['tagged_fields', linkType('TAG_BUFFER'), formatVersions(flexibleVersions), 'Usually empty: 00.']
         return (
-          <Entry key={side} page="headers" id={side} title={title}>
+          <ReferenceEntry key={side} page="headers" id={side} title={title}>
             <p>
               <Prose text={rule} />
             </p>
             <Table columns={['Field', 'Type', 'Header versions', 'Meaning']} rows={[...rows, tags]} />
-          </Entry>
+          </ReferenceEntry>
         )
       })}
-      <Entry page="headers" id="apis" title="Header versions by API">
+      <ReferenceEntry page="headers" id="apis" title="Header versions by API">
         <Table
           columns={['API', 'Request header', 'Response header']}
           rows={listApis().map((api) => [
@@ -91,7 +91,7 @@ export function Headers({ descriptions }: { readonly descriptions: Descriptions 
             ...SIDES.map((side) => describeHeaders(api, side)),
           ])}
         />
-      </Entry>
+      </ReferenceEntry>
     </>
   )
 }
@@ -143,22 +143,22 @@ export function RecordBatch({ descriptions }: { readonly descriptions: Descripti
         )}{' '}
         <a href={lessonHref('batch')}>See one byte by byte</a>.
       </p>
-      <Entry page="record-batch" id="batch" title="Batch header">
+      <ReferenceEntry page="record-batch" id="batch" title="Batch header">
         <p>
           These 61 bytes are never compressed. The records follow, compressed together if the attributes name a codec.
         </p>
         {tableOf(layout.row(BATCH_PATH))}
-      </Entry>
-      <Entry page="record-batch" id="attributes" title="Attributes">
+      </ReferenceEntry>
+      <ReferenceEntry page="record-batch" id="attributes" title="Attributes">
         <Table columns={['Bits', 'Meaning']} rows={ATTRIBUTES.map(([bits, meaning]) => [bits, linkKips(meaning)])} />
-      </Entry>
-      <Entry page="record-batch" id="record" title="Record">
+      </ReferenceEntry>
+      <ReferenceEntry page="record-batch" id="record" title="Record">
         <p>Its fields vary in size, so the byte positions are those of the example. Its headers come last.</p>
         {tableOf(layout.row(RECORD_PATH))}
-      </Entry>
-      <Entry page="record-batch" id="record-header" title="Record header">
+      </ReferenceEntry>
+      <ReferenceEntry page="record-batch" id="record-header" title="Record header">
         {tableOf(header)}
-      </Entry>
+      </ReferenceEntry>
     </>
   )
 }

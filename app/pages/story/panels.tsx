@@ -19,14 +19,14 @@ import { StateSectionView } from '../../features/state/state-view.tsx'
 import { listDescribedSettings } from '../../text/reference/settings.ts'
 import { STORIES, type StoryInfo, type VariantInfo } from '../../text/stories.ts'
 import { Excerpt } from '../../viewer/fields/figure.tsx'
-import type { RecordedFrame, ResolvedFrame, ResolvedStep, ResolvedVariant } from './resolved.ts'
+import type { StoryFrame, ResolvedFrame, ResolvedStep, ResolvedVariant } from './resolved.ts'
 import type { LinkTo } from './use-stepping.ts'
 
-interface Shown {
+interface PanelState {
   readonly isCurrent: boolean
 }
 
-const Panel = ({ id, isCurrent, children }: Shown & { readonly id: string; readonly children: ReactNode }) => (
+const Panel = ({ id, isCurrent, children }: PanelState & { readonly id: string; readonly children: ReactNode }) => (
   <div id={id} className={isCurrent ? 'story-panel is-current' : 'story-panel'}>
     {children}
   </div>
@@ -39,7 +39,7 @@ const Paragraphs = ({ texts }: { readonly texts: readonly string[] }) =>
     </p>
   ))
 
-interface IntroProps extends Shown {
+interface IntroProps extends PanelState {
   readonly story: StoryInfo
   readonly variant: ResolvedVariant
   readonly linkTo: LinkTo
@@ -67,7 +67,7 @@ export const IntroPanel = ({ story, variant, linkTo, isCurrent }: IntroProps) =>
   </Panel>
 )
 
-interface StepProps extends Shown {
+interface StepProps extends PanelState {
   readonly step: ResolvedStep
   readonly number: number
   readonly lanes: readonly Lane[]
@@ -105,7 +105,7 @@ export const StepPanel = ({ step: { id, title, text, rows, state, frames }, numb
   </Panel>
 )
 
-const sourceOf = ({ base64, spec, formats }: RecordedFrame) => ({
+const sourceOf = ({ base64, spec, formats }: StoryFrame) => ({
   bytes: base64Decode(base64)!,
   spec,
   formats: new Map(formats),
@@ -131,9 +131,9 @@ function FrameBytes({ frame }: { readonly frame: ResolvedFrame }) {
     const source = sourceOf(frame)
     const document = createByteDocument({ id: 'figure', ...source })
     const { layout } = document.store.getState()
-    const points = partsAt(layout, frame.fields)
-    const parts = [...points, ...partsAt(layout, frame.context)].sort((a, b) => a.row - b.row)
-    return { source, document, layout, parts, marked: new Set(points.map(({ row }) => row)) }
+    const outlined = partsAt(layout, frame.fields)
+    const parts = [...outlined, ...partsAt(layout, frame.context)].sort((a, b) => a.row - b.row)
+    return { source, document, layout, parts, marked: new Set(outlined.map(({ row }) => row)) }
   }, [frame])
   return (
     <div className="story-part">
@@ -158,14 +158,14 @@ function FrameBytes({ frame }: { readonly frame: ResolvedFrame }) {
   )
 }
 
-interface EndProps extends Shown {
+interface EndProps extends PanelState {
   readonly story: StoryInfo
   readonly info: VariantInfo
   readonly variant: ResolvedVariant
   readonly captureHref: string
 }
 
-const hasEntry = (name: string): boolean =>
+const hasReferenceEntry = (name: string): boolean =>
   listDescribedSettings().some((setting) => setting.name === name) ||
   listClientSettings().some(({ config }) => config === name)
 
@@ -183,7 +183,7 @@ export function EndPanel({ story, info, variant: { ending }, captureHref, isCurr
           {ending.settings.map(([name, effect]) => (
             <div key={name}>
               <dt>
-                <code>{hasEntry(name) ? <a href={`reference/settings/#${name}`}>{name}</a> : name}</code>
+                <code>{hasReferenceEntry(name) ? <a href={`reference/settings/#${name}`}>{name}</a> : name}</code>
               </dt>
               <dd>
                 <Prose text={effect} />

@@ -2,7 +2,7 @@
 import type { FrameSpec, Lane, SequenceRow, StateSection } from '../../../codec/index.ts'
 import type { Ending } from './story.ts'
 
-export interface RecordedFrame {
+export interface StoryFrame {
   readonly base64: string
   readonly spec: FrameSpec
   /** Nested formats by path, for the records of Kafka's own topics. */
@@ -10,12 +10,12 @@ export interface RecordedFrame {
 }
 
 /** A frame that a value or a cell of the state comes from. */
-export interface StateSource extends RecordedFrame {
+export interface StateSource extends StoryFrame {
   /** The paths of the cells' records, by `batchStart` and then by `index`. */
   readonly records: Readonly<Record<number, Readonly<Record<number, string>>>>
 }
 
-export interface ResolvedFrame extends RecordedFrame {
+export interface ResolvedFrame extends StoryFrame {
   /** Such as `SyncGroup request`. */
   readonly title: string
   /** The sender of a request or the receiver of a response, such as `from shipping-1`. */

@@ -9,7 +9,7 @@ import type { LinkTo } from './use-stepping.ts'
 import './story-diagram.css'
 
 /** The diagram's size until it is measured, as in the prerendered HTML: its width in a window of 1280 px. */
-const DEFAULT_ROOM = { width: 760, height: 0 }
+const DEFAULT_SIZE = { width: 760, height: 0 }
 /** The space above the first arrow of a step, as a fraction of a row's height. */
 const STEP_GAP = 0.3
 const [MIN_ROW_HEIGHT, MAX_ROW_HEIGHT] = [27, 40]
@@ -42,12 +42,13 @@ export function shortenRows(steps: ResolvedVariant['steps']): SequenceRow[][] {
     rows.flatMap((row) => (row.kind === 'fold' ? [] : [row.request, row.response])),
   )
   const partitions = new Set(labels.flatMap((label) => label?.parts.filter(isPartition).map(({ text }) => text) ?? []))
-  const hasOne = partitions.size === 1 && !steps.some(({ state }) => state.some(({ kind }) => kind === 'group'))
+  const hasOnePartition =
+    partitions.size === 1 && !steps.some(({ state }) => state.some(({ kind }) => kind === 'group'))
   return steps.map(({ rows }) =>
     rows.map((row, i) => {
       if (row.kind === 'fold') return row
       const before = rows[i - 1]
-      const short = hasOne
+      const short = hasOnePartition
         ? { ...row, request: withoutPartition(row.request), response: withoutPartition(row.response) }
         : row
       const isNamed = row.kind === 'response' && before?.kind === 'request' && before.exchange === row.exchange
@@ -58,7 +59,7 @@ export function shortenRows(steps: ResolvedVariant['steps']): SequenceRow[][] {
 
 export function StoryDiagram({ variant: { lanes, steps }, at, go, linkTo, captureHref }: StoryDiagramProps) {
   const scroller = useRef<HTMLDivElement>(null)
-  const [{ width, height }, setRoom] = useState(DEFAULT_ROOM)
+  const [{ width, height }, setSize] = useState(DEFAULT_SIZE)
   const rows = useMemo(() => shortenRows(steps), [steps])
   const geometry = useMemo(() => spreadLanes(lanes, rows.flat(), width), [lanes, rows, width])
   const fitting = (height - geometry.headHeight - 4) / (rows.flat().length + STEP_GAP * steps.length)
@@ -74,7 +75,7 @@ export function StoryDiagram({ variant: { lanes, steps }, at, go, linkTo, captur
       // In the one-column layout the element is as tall as its rows, so its height cannot decide theirs.
       const hasOwnHeight = getComputedStyle(element).flexGrow !== '0'
       if (element.clientWidth > 0)
-        setRoom({ width: element.clientWidth, height: hasOwnHeight ? element.clientHeight : 0 })
+        setSize({ width: element.clientWidth, height: hasOwnHeight ? element.clientHeight : 0 })
     }
     const observer = new ResizeObserver(measure)
     measure()

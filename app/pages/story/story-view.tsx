@@ -4,7 +4,7 @@
  */
 import { useEffect, useMemo, useRef } from 'react'
 import { storyCaptureHref } from '../../features/conversation/samples.ts'
-import { ShowContext } from '../../features/state/state-value.tsx'
+import { ShowSourceContext } from '../../features/state/state-value.tsx'
 import type { StoryInfo, VariantInfo } from '../../text/stories.ts'
 import { Button } from '../../ui/button.tsx'
 import { Icon } from '../../ui/icons.tsx'
@@ -67,11 +67,11 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
       <Stepper {...{ at, titles, linkTo }} />
       <div ref={side} className="story-side" role="region" aria-label="Story" tabIndex={0}>
         <IntroPanel {...{ story, variant, linkTo }} isCurrent={at === 0} />
-        <ShowContext value={showSource}>
+        <ShowSourceContext value={showSource}>
           {steps.map((step, i) => (
             <StepPanel key={step.id} {...{ step, lanes }} number={i + 1} isCurrent={at === i + 1} />
           ))}
-        </ShowContext>
+        </ShowSourceContext>
         <EndPanel {...{ story, info, variant, captureHref }} isCurrent={at > steps.length} />
       </div>
       <StoryDiagram {...{ variant, at, go, linkTo, captureHref }} />

@@ -56,7 +56,7 @@ export interface Variant {
   /** From left to right: a party, and its role in two or three words. Every party with an arrow needs one; five fit well. */
   readonly lanes: readonly (readonly [party: string, role: string])[]
   /** The sections of the state panel, for every step that has no `state` of its own. */
-  readonly state: readonly StateSubject[]
+  readonly state: readonly StateSectionName[]
   /** The label of a record's cell in the offset strip: by default its key, or its value if it has no key. */
   readonly cells?: 'key' | 'value' | 'key=value'
   /** The arrows' labels omit the clauses that begin with one of these texts, such as `sequence` or `orders-0`. */
@@ -79,7 +79,7 @@ export interface Ending {
  * Names a section of the state panel. `producer:` takes a client id, `transaction:` a transactional id, `share:` a
  * share group.
  */
-export type StateSubject = `${'group' | 'partition' | 'transaction' | 'producer' | 'share'}:${string}` | 'quorum'
+export type StateSectionName = `${'group' | 'partition' | 'transaction' | 'producer' | 'share'}:${string}` | 'quorum'
 
 export interface StoryStep {
   /** The step's anchor in URLs, so it must not change after a release. `intro` and `end` are reserved. */
@@ -94,7 +94,7 @@ export interface StoryStep {
   /** The fields that show the step's point, in one or two frames. */
   readonly bytes: readonly BytesQuery[]
   /** Replaces the variant's `state`. A section about which nothing is known yet is left out. */
-  readonly state?: readonly StateSubject[]
+  readonly state?: readonly StateSectionName[]
   /** API names, error names, and finding codes such as `duplicate-records`. Their pages link to this step. */
   readonly explains?: readonly string[]
 }
@@ -114,7 +114,7 @@ export interface BytesQuery {
  */
 export type Where = Readonly<Record<string, string | number | boolean | null | ((value: unknown) => boolean)>>
 
-interface Drawn {
+interface DrawingOptions {
   /** Replaces the words after the API's name, with values in backticks: 'owns `{join.OwnedPartitions:word}` partitions'. */
   readonly label?: string
   /** Selectors and the label see only this partition of the frame: `orders-0`. A frame without it does not match. */
@@ -123,7 +123,7 @@ interface Drawn {
   readonly isHeld?: true
 }
 
-interface Search extends Drawn {
+interface ArrowSearch extends DrawingOptions {
   /** Parties as the diagram names them: a client id, `Broker 2`, `Proxy`, or `{join.to}`. */
   readonly from?: string
   readonly to?: string
@@ -141,7 +141,7 @@ interface Search extends Drawn {
   readonly before?: string
 }
 
-interface FrameSearch extends Search {
+interface FrameSearch extends ArrowSearch {
   readonly where?: Where
   /** Like `where`, but for the other frame of the exchange. */
   readonly partner?: Where
@@ -156,10 +156,10 @@ export type ArrowQuery =
       readonly withResponse?: boolean | string
     })
   | (FrameSearch & { readonly response: string })
-  | (Drawn & { readonly responseTo: string })
-  | (Drawn & { readonly requestOf: string })
+  | (DrawingOptions & { readonly responseTo: string })
+  | (DrawingOptions & { readonly requestOf: string })
   /** The end of a connection; `from` is who closed it. */
-  | (Search & { readonly close: true })
+  | (ArrowSearch & { readonly close: true })
 
 /** An arrow of the recording. */
 export interface Arrow {

@@ -5,9 +5,9 @@ import { readPresent, writePresent } from '../../routing/router.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 
-const STEPS: Readonly<Record<string, number>> = { j: 1, ArrowRight: 1, k: -1, ArrowLeft: -1 }
+const STEP_BY_KEY: Readonly<Record<string, number>> = { j: 1, ArrowRight: 1, k: -1, ArrowLeft: -1 }
 /** Presenter remotes send Page Up and Page Down. */
-const PRESENTER_STEPS: Readonly<Record<string, number>> = { ...STEPS, PageDown: 1, PageUp: -1 }
+const PRESENTER_STEP_BY_KEY: Readonly<Record<string, number>> = { ...STEP_BY_KEY, PageDown: 1, PageUp: -1 }
 
 /** The props of a link to a panel of the story, by its index. */
 export type LinkTo = (index: number) => { readonly href: string; readonly onClick: (event: MouseEvent) => void }
@@ -16,12 +16,12 @@ export type LinkTo = (index: number) => { readonly href: string; readonly onClic
 export function useStepping(href: string, anchors: readonly string[], onStep: (index: number) => void) {
   const isHydrated = useIsHydrated()
   // Back and Forward begin a new visit, which reads the URL again.
-  const readPlace = (): number => Math.max(0, anchors.indexOf(currentUrl().hash.slice(1)))
-  const [chosen, setChosen] = useState(readPlace)
+  const readIndexFromUrl = (): number => Math.max(0, anchors.indexOf(currentUrl().hash.slice(1)))
+  const [chosen, setChosen] = useState(readIndexFromUrl)
   const [isPresenting, setIsPresenting] = useState(() => readPresent() !== null)
 
   const go = (index: number): void => {
-    if (index === readPlace() || anchors[index] === undefined) return
+    if (index === readIndexFromUrl() || anchors[index] === undefined) return
     pushUrl(new URL(`#${anchors[index]}`, currentUrl().href).href, { ...currentEntry(), scrollY: 0 })
     setChosen(index)
     onStep(index)
@@ -47,11 +47,11 @@ export function useStepping(href: string, anchors: readonly string[], onStep: (i
     if (ctrlKey || metaKey || altKey || shiftKey || event.defaultPrevented || isOverlayOpen()) return
     if (target instanceof Element && target.closest('input, textarea, select')) return
     if (key === 'Escape' && isPresenting) return present(false)
-    const by = (isPresenting ? PRESENTER_STEPS : STEPS)[key.length === 1 ? key.toLowerCase() : key]
+    const by = (isPresenting ? PRESENTER_STEP_BY_KEY : STEP_BY_KEY)[key.length === 1 ? key.toLowerCase() : key]
     if (by === undefined) return
     event.preventDefault()
     // Read the URL, not `chosen`: several keystrokes can arrive before the next render.
-    go(readPlace() + by)
+    go(readIndexFromUrl() + by)
   })
   const onFullscreen = useEffectEvent((): void => {
     if (!document.fullscreenElement) present(false)

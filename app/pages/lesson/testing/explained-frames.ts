@@ -9,20 +9,20 @@ export interface ExplainedFrame {
   readonly frame: RecordedFrame
   readonly passages: readonly Passage[]
   /** The texts outside the passages: a chapter's lead and caption. */
-  readonly around: readonly string[]
+  readonly otherTexts: readonly string[]
 }
 
 const recorded = recordedExchanges('ping')
 
 export const EXPLAINED_FRAMES: readonly ExplainedFrame[] = [
   ...CONNECTION_TEXT.flatMap(({ id, request, response }, i) => [
-    { name: `${id}/request`, frame: recorded[i]!.request, passages: request, around: [] },
-    { name: `${id}/response`, frame: recorded[i]!.response, passages: response, around: [] },
+    { name: `${id}/request`, frame: recorded[i]!.request, passages: request, otherTexts: [] },
+    { name: `${id}/response`, frame: recorded[i]!.response, passages: response, otherTexts: [] },
   ]),
   ...CHAPTERS.map((chapter) => ({
     name: chapter.id,
     frame: chapterFrame(chapter).frame,
     passages: chapter.passages,
-    around: [chapter.lead, chapter.caption],
+    otherTexts: [chapter.lead, chapter.caption],
   })),
 ]

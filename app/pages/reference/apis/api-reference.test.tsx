@@ -19,7 +19,7 @@ test('About leads from the editor to the reference, at the version shown', async
   expect(textOf(byId('v3'))).toContain('Version 3 is flexible')
   expect(textOf(byId('v3'))).toContain('always has header v0')
   expect(textOf(byId('v3'))).toContain('adds ClientSoftwareName, ClientSoftwareVersion')
-  expect(textOf(find('.api-facts'))).toMatch(/Added inKafka 0\.10/)
+  expect(textOf(find('.api-properties'))).toMatch(/Added inKafka 0\.10/)
 })
 
 test('a field names its versions, release, tag and default, and opens in the editor at a version that has it', async () => {

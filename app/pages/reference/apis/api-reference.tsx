@@ -9,7 +9,7 @@ import { linkKips } from '../../../text/kip-links.tsx'
 import { CONNECTION_HREF, lessonsFor, CONNECTION_LESSON } from '../../../text/lessons.ts'
 import { formatFlexibleRange, formatVersionRange } from '../../../text/version-ranges.ts'
 import { apiReferenceHref } from '../../../text/reference/articles.ts'
-import { Entry, Table } from '../entry.tsx'
+import { ReferenceEntry, Table } from '../entry.tsx'
 import { FieldTable } from './field-table.tsx'
 import { VersionList } from './version-list.tsx'
 import './api-reference.css'
@@ -21,7 +21,7 @@ interface ApiProps {
 
 export function ApiIndex({ descriptions }: { readonly descriptions: Descriptions }) {
   return groupedApis().map(({ id, title, apis }) => (
-    <Entry key={id} page="apis" id={id} title={title}>
+    <ReferenceEntry key={id} page="apis" id={id} title={title}>
       <div className="api-index">
         <Table
           columns={['API', 'Key', 'Versions', 'Purpose']}
@@ -35,7 +35,7 @@ export function ApiIndex({ descriptions }: { readonly descriptions: Descriptions
           ])}
         />
       </div>
-    </Entry>
+    </ReferenceEntry>
   ))
 }
 
@@ -62,7 +62,7 @@ export function ApiReference({ api, descriptions }: ApiProps) {
   return (
     <div className="prose api-reference">
       <p className="api-summary">{summary}</p>
-      <Facts api={api} descriptions={descriptions} />
+      <ApiProperties api={api} descriptions={descriptions} />
       <p>
         {linkKips(about)} <ExplainedIn name={api.name} />
       </p>
@@ -77,18 +77,18 @@ export function ApiReference({ api, descriptions }: ApiProps) {
         ))}
       </nav>
       {shown.map(([id, title, content]) => (
-        <Entry key={id} page={`apis/${api.name}`} id={id} title={title}>
+        <ReferenceEntry key={id} page={`apis/${api.name}`} id={id} title={title}>
           {content}
-        </Entry>
+        </ReferenceEntry>
       ))}
     </div>
   )
 }
 
-function Facts({ api, descriptions }: ApiProps) {
+function ApiProperties({ api, descriptions }: ApiProps) {
   const { since, kip } = descriptions.api(api.apiKey)
   const origin = [since && `Kafka ${since}`, kip && `KIP-${kip}`].filter(Boolean).join(', ')
-  const facts = [
+  const properties = [
     ['API key', String(api.apiKey)],
     ['Versions', formatVersionRange(api.versions)],
     ['Flexible', formatFlexibleRange(api.flexible, api.versions)],
@@ -97,8 +97,8 @@ function Facts({ api, descriptions }: ApiProps) {
     ['Formerly', api.formerNames.join(', ')],
   ].filter(([, value]) => value !== '')
   return (
-    <dl className="api-facts">
-      {facts.map(([name, value]) => (
+    <dl className="api-properties">
+      {properties.map(([name, value]) => (
         <div key={name}>
           <dt>{name}</dt>
           <dd>{linkKips(value)}</dd>

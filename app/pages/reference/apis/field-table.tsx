@@ -76,7 +76,9 @@ export function FieldTable({ api, side, descriptions }: FieldTableProps) {
   const versions = Array.from({ length: hi - lo + 1 }, (_, i) => lo + i)
   return (
     <>
-      <p className="reference-note api-key">By version: ● sent, C with a compact length, T as a tagged field.</p>
+      <p className="reference-note api-fields-legend">
+        By version: ● sent, C with a compact length, T as a tagged field.
+      </p>
       <table className="api-fields" aria-label={`${schema.name} by version`}>
         <thead>
           <tr>

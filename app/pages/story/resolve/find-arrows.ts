@@ -19,8 +19,8 @@ export class ArrowFinder {
   readonly #named = new Map<string, RecordedArrow>()
   readonly #used = new Set<number>()
   /** The index of the last arrow of the steps so far. */
-  #last = -1
-  #previous: FoundArrow[] = []
+  #lastIndex = -1
+  #previousStep: FoundArrow[] = []
 
   constructor(
     private readonly recording: Recording,
@@ -35,12 +35,12 @@ export class ArrowFinder {
     const found: FoundArrow[] = []
     const add = (name: string, one: FoundArrow, mayBeEarly: boolean): void => {
       const { index } = one.arrow.row
-      const isEarly = index < this.#last
+      const isEarly = index < this.#lastIndex
       if (this.#used.has(index)) throw new RangeError(`${name} is drawn twice.`)
       if (isEarly && !mayBeEarly)
         throw new RangeError(`${name} at ${one.arrow.time} s comes before the end of the step before.`)
       this.#used.add(index)
-      const arrows = isEarly ? this.#previous : found
+      const arrows = isEarly ? this.#previousStep : found
       arrows.push(one)
       arrows.sort((a, b) => a.arrow.row.index - b.arrow.row.index)
     }
@@ -56,8 +56,8 @@ export class ArrowFinder {
       const label = withResponse === true ? undefined : withResponse
       add(`${name}.response`, { arrow: this.lookUp(`${name}.response`), label, isHeld: false }, mayBeEarly)
     }
-    this.#previous = found
-    this.#last = found.at(-1)?.arrow.row.index ?? this.#last
+    this.#previousStep = found
+    this.#lastIndex = found.at(-1)?.arrow.row.index ?? this.#lastIndex
     return found
   }
 
@@ -73,7 +73,7 @@ export class ArrowFinder {
   readonly fill = (text: string): string =>
     fillPlaceholders(text, (placeholder, form) => {
       const [, reference, selector] = /^(\w+(?:\.request|\.response)?)\.(.+)$/.exec(placeholder) ?? []
-      if (reference !== undefined) return describe(this.lookUp(reference), selector!, form)
+      if (reference !== undefined) return formatField(this.lookUp(reference), selector!, form)
       const value = this.values?.[placeholder]?.(this.lookUp)
       if (value === undefined) throw new RangeError(`There is no value {${placeholder}}.`)
       return form === 'word' ? numberWord(Number(value)) : String(value)
@@ -87,7 +87,7 @@ export class ArrowFinder {
       name === undefined ? undefined : this.lookUp(name).row.index,
     )
     const candidates = this.recording.arrows
-      .slice(Math.max(since ?? this.#last, after ?? -1) + 1, before)
+      .slice(Math.max(since ?? this.#lastIndex, after ?? -1) + 1, before)
       .map((arrow) => arrow.within(partition))
     const isMatch = (arrow: RecordedArrow): boolean => !this.#used.has(arrow.row.index) && this.#isMatch(arrow, query)
     return before === undefined ? candidates.find(isMatch) : candidates.findLast(isMatch)
@@ -121,7 +121,7 @@ export class ArrowFinder {
   }
 }
 
-function describe(arrow: RecordedArrow, selector: string, form: string | undefined): string {
+function formatField(arrow: RecordedArrow, selector: string, form: string | undefined): string {
   if (selector === 'from' || selector === 'to') return arrow[selector]
   const { layout, partner } = arrow
   if (selector === 'size') return formatNumber(layout.bytes.length)

@@ -19,7 +19,7 @@ import {
   type StateSection,
   type StripCell,
 } from '../../../../codec/index.ts'
-import type { RecordedFrame, ResolvedFrame, ResolvedStep, ResolvedVariant, StateSource } from '../resolved.ts'
+import type { StoryFrame, ResolvedFrame, ResolvedStep, ResolvedVariant, StateSource } from '../resolved.ts'
 import type { BytesQuery, Variant } from '../story.ts'
 import { ArrowFinder, type FoundArrow } from './find-arrows.ts'
 import { plainValue, type RecordedArrow, type Recording } from './recording.ts'
@@ -31,19 +31,19 @@ const [SHORT_WAIT_SECONDS, LONG_WAIT_SECONDS] = [0.05, 0.25]
 export function resolveVariant(variant: Variant, recording: Recording): ResolvedVariant {
   const finder = new ArrowFinder(recording, variant.values)
   const { fill } = finder
-  const at = <Result>(place: string, resolve: () => Result): Result => {
+  const withContext = <Result>(context: string, resolve: () => Result): Result => {
     try {
       return resolve()
     } catch (cause) {
-      throw new RangeError(`${variant.recording}, ${place}: ${(cause as Error).message}`, { cause })
+      throw new RangeError(`${variant.recording}, ${context}: ${(cause as Error).message}`, { cause })
     }
   }
-  const found = variant.steps.map(({ id, arrows }) => at(id, () => finder.findStep(arrows)))
-  const lanes = at('lanes', () => findLanes(variant, recording, fill))
-  const rows = at('labels', () => drawRows(recording, found.flat(), lanes, fill, variant.omit))
+  const found = variant.steps.map(({ id, arrows }) => withContext(id, () => finder.findStep(arrows)))
+  const lanes = withContext('lanes', () => findLanes(variant, recording, fill))
+  const rows = withContext('labels', () => drawRows(recording, found.flat(), lanes, fill, variant.omit))
   let last = found.flat()[0]!.arrow.row.stateFrame - 1
   const steps = variant.steps.map((step, i) =>
-    at(step.id, (): ResolvedStep => {
+    withContext(step.id, (): ResolvedStep => {
       const own = rows.splice(0, found[i]!.length)
       const first = last + 1
       last = Math.max(last, ...own.map(({ stateFrame }) => stateFrame))
@@ -64,7 +64,7 @@ export function resolveVariant(variant: Variant, recording: Recording): Resolved
     }),
   )
   const { text, settings } = variant.ending
-  return at('intro or ending', () => ({
+  return withContext('intro or ending', () => ({
     recording: variant.recording,
     lanes,
     intro: variant.intro.map(fill),
@@ -149,11 +149,11 @@ function withoutClauses({ frame, parts }: ArrowLabel, omit: readonly string[]): 
   for (const part of parts)
     if (part.text === comma.text) clauses.push([])
     else clauses.at(-1)!.push(part)
-  const kept = clauses.filter((clause) => {
-    const words = clause.map(({ text }) => text).join('')
-    return !omit.some((start) => words.startsWith(start))
+  const remaining = clauses.filter((clause) => {
+    const clauseText = clause.map(({ text }) => text).join('')
+    return !omit.some((start) => clauseText.startsWith(start))
   })
-  return { frame, parts: kept.flatMap((clause, i) => (i === 0 ? clause : [comma, ...clause])) }
+  return { frame, parts: remaining.flatMap((clause, i) => (i === 0 ? clause : [comma, ...clause])) }
 }
 
 const parseLabel = (label: string, isFailed: boolean): LabelPart[] =>
@@ -193,7 +193,7 @@ function findBytes({ of, fields, context = [] }: BytesQuery, finder: ArrowFinder
   }
 }
 
-function storeFrame(recording: Recording, frame: number): RecordedFrame {
+function storeFrame(recording: Recording, frame: number): StoryFrame {
   const { bytes, subject } = recording.layoutOf(frame)
   return {
     base64: base64Encode(bytes),
@@ -203,7 +203,7 @@ function storeFrame(recording: Recording, frame: number): RecordedFrame {
 }
 
 /** The path of a cell's record, or of its batch if the location names no record. */
-function pathOfPlace(layout: Layout, { batchStart, index }: CellLocation): string | undefined {
+function pathOfCell(layout: Layout, { batchStart, index }: CellLocation): string | undefined {
   const batch = layout.lineage(layout.at(batchStart)).find((row) => layout.shape(row).role === 'batch')
   return batch === undefined ? undefined : layout.path(batch) + (index < 0 ? '' : `.records[${index}]`)
 }
@@ -221,7 +221,7 @@ function findSources(sections: readonly StateSection[], recording: Recording): R
     if (frame < 0) return
     const source = (sources[frame] ??= { ...storeFrame(recording, frame), records: {} })
     if (batchStart === undefined) return
-    const path = pathOfPlace(recording.layoutOf(frame), { frame, batchStart, index })
+    const path = pathOfCell(recording.layoutOf(frame), { frame, batchStart, index })
     if (path === undefined) return
     const records = { ...source.records, [batchStart]: { ...source.records[batchStart], [index]: path } }
     sources[frame] = { ...source, records }
@@ -233,10 +233,11 @@ function findSources(sections: readonly StateSection[], recording: Recording): R
 function withCellLabels(section: StateSection, recording: Recording, form: Variant['cells']): StateSection {
   if (section.kind !== 'strip' || section.topic.startsWith('__')) return section
   const withLabel = (cell: StripCell): StripCell => {
-    const { place, kind, first, end } = cell
-    if (!place || end - first > 1 || !['data', 'committed', 'aborted', 'open', 'undecided'].includes(kind)) return cell
-    const layout = recording.layoutOf(place.frame)
-    const record = pathOfPlace(layout, { ...place, index: Math.max(0, place.index) })
+    const { place: context, kind, first, end } = cell
+    if (!context || end - first > 1 || !['data', 'committed', 'aborted', 'open', 'undecided'].includes(kind))
+      return cell
+    const layout = recording.layoutOf(context.frame)
+    const record = pathOfCell(layout, { ...context, index: Math.max(0, context.index) })
     if (record === undefined) return cell
     const [key, value] = ['key', 'value'].map((name) => {
       const row = layout.row(`${record}.${name}`)

@@ -13,7 +13,7 @@ const SCENE = {
 
 const PROBLEM =
   'A broker, a server of a Kafka cluster, has to know who a client is before it can decide what the client may do. The client logs in with SASL, a framework in which both sides agree on a mechanism and then exchange that mechanism’s messages.'
-const OPENLY =
+const NO_TLS =
   'This recording has no TLS encryption and uses a throwaway password, so you see what an eavesdropper would.'
 
 const AUTHENTICATE = { request: 'SaslAuthenticate', from: 'checkout' } as const
@@ -58,7 +58,7 @@ const plain: Variant = {
   id: 'plain',
   label: 'PLAIN',
   recording: 'sasl-plain',
-  intro: [PROBLEM, `The simplest mechanism is PLAIN: a user name and a password. ${OPENLY}`],
+  intro: [PROBLEM, `The simplest mechanism is PLAIN: a user name and a password. ${NO_TLS}`],
   steps: [
     {
       id: 'versions',
@@ -130,7 +130,7 @@ const scram: Variant = {
   recording: 'sasl-scram',
   intro: [
     PROBLEM,
-    `[PLAIN](/learn/sasl/) simply sends the password. With SCRAM, the client proves that it knows the password without sending it. ${OPENLY}`,
+    `[PLAIN](/learn/sasl/) simply sends the password. With SCRAM, the client proves that it knows the password without sending it. ${NO_TLS}`,
   ],
   steps: [
     HANDSHAKE,

@@ -2,7 +2,7 @@
 import { useRef, useState } from 'react'
 import { type PartitionRef, visibleText } from '../../../../../codec/index.ts'
 import { useConversation } from '../../../../features/conversation/conversation-store.ts'
-import { ShowContext, type ShowSource } from '../../../../features/state/state-value.tsx'
+import { ShowSourceContext, type ShowSource } from '../../../../features/state/state-value.tsx'
 import { OffsetStripView } from '../../../../features/state/strip-view.tsx'
 import { useMaxCells, useOpenedFold, useStateQuery } from '../../../../features/state/use-state-query.ts'
 import type { OverviewData } from '../../../../workers/conversation/types.ts'
@@ -18,7 +18,9 @@ export function PartitionLog({ topic, partition, onShow }: PartitionRef & { read
   )
   return (
     <div ref={root} className="partition-log">
-      <ShowContext value={onShow}>{strip && <OffsetStripView strip={strip} onRange={onRange} />}</ShowContext>
+      <ShowSourceContext value={onShow}>
+        {strip && <OffsetStripView strip={strip} onRange={onRange} />}
+      </ShowSourceContext>
     </div>
   )
 }
