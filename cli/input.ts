@@ -1,6 +1,14 @@
 /** Connects the codec's file reader to files and standard input. */
-import { decompressFile, InputError, openContent, readAllBytes, textInBytes, type FileContent } from '../codec/index.ts'
-import { type Io, plainBytes } from './io.ts'
+import {
+  decompressFile,
+  InputError,
+  openContent,
+  plainBytes,
+  readAllBytes,
+  textInBytes,
+  type FileContent,
+} from '../codec/index.ts'
+import type { Io } from './io.ts'
 import type { ProgressLine } from './progress.ts'
 
 /** Text up to this length is read at once, so its frames are counted before the first is printed. */

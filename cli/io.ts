@@ -17,7 +17,7 @@ import { open as openFile, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { readAllBytes } from '../codec/index.ts'
+import { plainBytes, readAllBytes } from '../codec/index.ts'
 import { EXIT, UsageError } from './command.ts'
 import { hexAdvice } from './arguments.ts'
 import { Interrupt, markIdle, openPipe } from './live-input.ts'
@@ -209,10 +209,6 @@ const waitForDrain = (stream: NodeJS.WriteStream): Promise<void> =>
   })
 
 const EVENTS = ['drain', 'close', 'error'] as const
-
-/** The same bytes as a Uint8Array: the slice() of a Buffer does not copy, but the codec expects a copy. */
-export const plainBytes = ({ buffer, byteOffset, length }: Uint8Array): Uint8Array =>
-  new Uint8Array(buffer, byteOffset, length)
 
 /** The chunks of a stream. Throws UsageError if it cannot be read. */
 async function* readable(stream: AsyncIterable<unknown>, name: string | undefined): AsyncGenerator<Uint8Array> {

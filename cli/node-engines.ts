@@ -1,7 +1,6 @@
 /** What Node does natively for the codec: TLS ciphers, which the codec lacks, and decompression, which is faster here. */
 import type { CipherGCMTypes } from 'node:crypto'
-import type { Decompressor, Decompressors, TlsCrypto } from '../codec/index.ts'
-import { plainBytes } from './io.ts'
+import { plainBytes, type Decompressor, type Decompressors, type TlsCrypto } from '../codec/index.ts'
 import { node } from './node-modules.ts'
 
 const TAG_LENGTH = 16

@@ -1,8 +1,7 @@
 /** One connection to a broker, with one request at a time. */
 import type { Socket } from 'node:net'
-import { API, apiName, decodeFrame, encodeFrame, formatSize, getApi, partOf } from '../../codec/index.ts'
+import { API, apiName, decodeFrame, encodeFrame, formatSize, getApi, partOf, plainBytes } from '../../codec/index.ts'
 import type { BrokerAddress, SendFailure, StructValue, SupportedApi } from '../../codec/index.ts'
-import { plainBytes } from '../io.ts'
 import { formatBrokerAddress, connectTo, type TlsOptions } from '../broker/broker-link.ts'
 import { describeSocketError } from '../tap/forward/remarks.ts'
 import type { ConnectionWatcher, TapWatcher } from '../tap/tap-watcher.ts'

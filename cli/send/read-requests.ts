@@ -13,6 +13,7 @@ import {
   sameBytes,
   textInBytes,
   toKafkaJson,
+  plainBytes,
 } from '../../codec/index.ts'
 import { fileArgument, findApi, textOption } from '../arguments.ts'
 import { type Arguments, UsageError } from '../command.ts'
@@ -23,7 +24,7 @@ import { readEncodeOptions } from '../encode/encode.ts'
 import type { Inputs } from '../frames/open-input.ts'
 import { inputOptions, resolveInputs } from '../frames/input-options.ts'
 import { openInput, readAtMost } from '../input.ts'
-import { type Io, plainBytes } from '../io.ts'
+import type { Io } from '../io.ts'
 import { ProgressLine } from '../progress.ts'
 
 /** All of it is checked before anything is sent, so it is in memory. */

@@ -1,6 +1,5 @@
 /** Splits the bytes that go through the tap into frames, masks their secrets, and buffers them. */
-import { FrameList, KafkaStream, maskFrame, type PeerClose } from '../../codec/index.ts'
-import { plainBytes } from '../io.ts'
+import { FrameList, KafkaStream, maskFrame, plainBytes, type PeerClose } from '../../codec/index.ts'
 import { FrameBuffer } from './frame-buffer.ts'
 import type { ConnectionWatcher, TappedConnection, TapWatcher } from './tap-watcher.ts'
 

@@ -1,8 +1,11 @@
 /** CRC-32 of IEEE 802.3, used by gzip and by Kafka's messages of magic 0 and 1. */
 
-/** Eight tables of 256 entries for a reflected polynomial, so that the CRC is computed eight bytes at a time. */
-function crcTables(polynomial: number): Int32Array {
-  const tables = new Int32Array(8 * 256)
+/**
+ * `count` tables of 256 entries for a reflected polynomial, so that a CRC is computed `count` bytes at a time. Entry
+ * `256 * n + byte` is what a byte adds to the checksum when `n` more bytes follow it in the step.
+ */
+export function crcTables(polynomial: number, count: number): Int32Array {
+  const tables = new Int32Array(count * 256)
   for (let i = 0; i < 256; i++) {
     let crc = i
     for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ polynomial : crc >>> 1
@@ -15,32 +18,26 @@ function crcTables(polynomial: number): Int32Array {
   return tables
 }
 
+const TABLES = /* @__PURE__ */ crcTables(0xedb88320, 8)
+
 /**
  * The checksum of `bytes[start, end)` as an unsigned 32-bit number; `before` is the checksum of the bytes before these.
  */
-function crcOf(t: Int32Array, bytes: Uint8Array, start: number, end: number, before = 0): number {
+export function crc32(bytes: Uint8Array, start = 0, end = bytes.length, before = 0): number {
   let crc = ~before
   let at = start
   for (; at + 8 <= end; at += 8) {
     crc ^= bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)
     crc =
-      t[1792 + (crc & 0xff)]! ^
-      t[1536 + ((crc >>> 8) & 0xff)]! ^
-      t[1280 + ((crc >>> 16) & 0xff)]! ^
-      t[1024 + (crc >>> 24)]! ^
-      t[768 + bytes[at + 4]!]! ^
-      t[512 + bytes[at + 5]!]! ^
-      t[256 + bytes[at + 6]!]! ^
-      t[bytes[at + 7]!]!
+      TABLES[1792 + (crc & 0xff)]! ^
+      TABLES[1536 + ((crc >>> 8) & 0xff)]! ^
+      TABLES[1280 + ((crc >>> 16) & 0xff)]! ^
+      TABLES[1024 + (crc >>> 24)]! ^
+      TABLES[768 + bytes[at + 4]!]! ^
+      TABLES[512 + bytes[at + 5]!]! ^
+      TABLES[256 + bytes[at + 6]!]! ^
+      TABLES[bytes[at + 7]!]!
   }
-  for (; at < end; at++) crc = (crc >>> 8) ^ t[(crc ^ bytes[at]!) & 0xff]!
+  for (; at < end; at++) crc = (crc >>> 8) ^ TABLES[(crc ^ bytes[at]!) & 0xff]!
   return ~crc >>> 0
 }
-
-const TABLES = crcTables(0xedb88320)
-
-/**
- * The checksum of `bytes[start, end)` as an unsigned 32-bit number; `before` is the checksum of the bytes before these.
- */
-export const crc32 = (bytes: Uint8Array, start = 0, end = bytes.length, before = 0): number =>
-  crcOf(TABLES, bytes, start, end, before)

@@ -1,13 +1,7 @@
 /** CRC-32C (Castagnoli, RFC 3720 appendix B.4), used by RecordBatch v2. It is computed 16 bytes at a time. */
+import { crcTables } from './crc32.ts'
 
-/** Entry `256 * n + byte` is what a byte adds to the checksum when `n` more bytes follow it in the step. */
-const TABLES = new Int32Array(16 * 256)
-for (let i = 0; i < TABLES.length; i++) {
-  let crc = i < 256 ? i : TABLES[i - 256]!
-  if (i < 256) for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ 0x82f63b78 : crc >>> 1
-  else crc = (crc >>> 8) ^ TABLES[crc & 0xff]!
-  TABLES[i] = crc
-}
+const TABLES = /* @__PURE__ */ crcTables(0x82f63b78, 16)
 
 /** What the four bytes of a word add; `table` is that of the last one. */
 const four = (word: number, table: number): number =>

@@ -14,7 +14,6 @@ export const RESPONSE_HEAD = 8
 export const MAX_SIZE_PREFIX = 1 << 30
 /** Longer client ids are legal, but more likely a coincidence. */
 const MAX_CLIENT_ID_LENGTH = 1024
-const FETCH = 1
 /** Versions above the newest known one that a request may have. */
 const MAX_VERSIONS_AHEAD = 5
 
@@ -93,7 +92,7 @@ const MAX_RESPONSE_BYTES = [1 << 26, 1 << 23] as const
 /** Whether the response to a request of this API and version begins here, by its fields. */
 export function isResponseStart(bytes: Uint8Array, at: number, end: number, apiKey: number, version: number): boolean {
   const whole = SIZE_LENGTH + int32At(bytes, at)
-  if (whole < RESPONSE_HEAD || whole > MAX_RESPONSE_BYTES[apiKey === FETCH ? 0 : 1]) return false
+  if (whole < RESPONSE_HEAD || whole > MAX_RESPONSE_BYTES[apiKey === API.Fetch ? 0 : 1]) return false
   const { versions } = getApi(apiKey) ?? {}
   if (!versions || version < versions.lo || version > versions.hi) return true
   // A broker that lacks the requested version of ApiVersions responds with v0.

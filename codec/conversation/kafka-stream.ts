@@ -13,6 +13,7 @@
  * where the next frame starts. In addition, a new connection is on probation: its frames are held back until one shows
  * that it is Kafka, and which side is the client (probation.ts). Only then do they enter the `FrameList`.
  */
+import { API } from '../catalog/api-keys.ts'
 import { int32At } from '../bytes/numbers.ts'
 import { concat } from '../bytes/byte-arrays.ts'
 import { PendingRequests } from '../frame/pairing.ts'
@@ -42,8 +43,6 @@ export type { Gap, Origin }
 
 const NO_GAPS: readonly Gap[] = []
 const NO_BYTES: Uint8Array = new Uint8Array(0)
-const PRODUCE = 0
-const SASL_HANDSHAKE = 17
 /** A connection that starts with something else is still Kafka if one of the client's next segments starts a request. */
 const MAX_RETRIES = 16
 /** A larger first frame of an unknown API is taken for another protocol. */
@@ -218,13 +217,15 @@ export class KafkaStream implements ByteStream {
     half.clientId = checkClientId(data, at, end)
     // Brokers send the head of a Fetch response on its own. With a small correlation id, it fits a Produce without a client id.
     const mayBeResponse = (): boolean =>
-      int32At(data, at + SIZE_LENGTH) >> 16 === PRODUCE &&
+      int32At(data, at + SIZE_LENGTH) >> 16 === API.Produce &&
       half.clientId !== 'text' &&
       at + SIZE_LENGTH + int32At(data, at) > end
     const isClear =
       client === undefined
         ? (isRequestStart(data, at, end, false) && !mayBeResponse()) ||
-          (half.peer === this.#likelyClient && isRequestHeader(data, at, end) && data[at + SIZE_LENGTH + 1] !== PRODUCE)
+          (half.peer === this.#likelyClient &&
+            isRequestHeader(data, at, end) &&
+            data[at + SIZE_LENGTH + 1] !== API.Produce)
         : half.peer === client && half.clientId === 'text' && data[at] === 0
     if (isClear) this.#accept(half.peer)
   }
@@ -334,7 +335,7 @@ export class KafkaStream implements ByteStream {
       if (request !== undefined) this.#list.pair(request, index)
     } else {
       // Some clients send the first token before they have the response. After v1, a token without a header is a common mistake.
-      this.#hasTokens = apiKey === SASL_HANDSHAKE
+      this.#hasTokens = apiKey === API.SaslHandshake
       this.#pending.add(correlationId, index)
     }
     this.#sink?.(index, bytes, frame.gaps ?? NO_GAPS)

@@ -1,5 +1,5 @@
 /** How the bytes of a frame in the list are read. */
-import { API } from '../catalog/api-keys.ts'
+import { API, ERROR } from '../catalog/api-keys.ts'
 import type { Format, FrameSpec } from '../frame/frame-spec.ts'
 import { int32At, uint16At } from '../bytes/numbers.ts'
 import { specOfPrinted } from '../diagnose/find/printed-frames.ts'
@@ -28,8 +28,6 @@ export const KIND_FORMATS: Readonly<Record<Exclude<FrameKind, 'message'>, Format
 export const kindOfFormat = (format: Format): FrameKind | undefined =>
   (Object.keys(KIND_FORMATS) as (keyof typeof KIND_FORMATS)[]).find((kind) => KIND_FORMATS[kind] === format)
 
-const UNSUPPORTED_VERSION = 35
-
 /** Given the bytes, it also detects a response whose version differs from its request's. */
 export function specOf(list: FrameList, index: number, bytes?: Uint8Array): ListedSpec {
   const kind = list.kind(index)
@@ -49,7 +47,7 @@ export function specOf(list: FrameList, index: number, bytes?: Uint8Array): List
 
 /** How to read the response to a request. A broker that lacks the request's version of ApiVersions responds at v0. */
 export function responseSpec({ apiKey, version }: Pick<FrameSpec, 'apiKey' | 'version'>, bytes: Uint8Array): FrameSpec {
-  const isOldForm = apiKey === API.ApiVersions && uint16At(bytes, RESPONSE_HEAD) === UNSUPPORTED_VERSION
+  const isOldForm = apiKey === API.ApiVersions && uint16At(bytes, RESPONSE_HEAD) === ERROR.UNSUPPORTED_VERSION
   return { format: 'size+header+body', side: 'response', apiKey, version: isOldForm ? 0 : version }
 }
 

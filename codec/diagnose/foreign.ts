@@ -1,15 +1,10 @@
 /** Recognises the bytes of other protocols that reach a Kafka port, or a Kafka client, by mistake. */
+import { RECORD_TYPE_NAMES } from '../net/tls/record-splitter.ts'
 import { hexEncode } from '../bytes/hex.ts'
 import type { ExplanationDetails, Foreign, ForeignProtocol } from './diagnosis.ts'
 
 /** The methods of HTTP/1.1, each with the space after it. */
 const METHODS = ['GET ', 'POST ', 'PUT ', 'HEAD ', 'DELETE ', 'OPTIONS ', 'PATCH ', 'CONNECT ', 'TRACE ']
-const TLS_RECORDS: Readonly<Record<number, string>> = {
-  20: 'change cipher spec',
-  21: 'alert',
-  22: 'handshake',
-  23: 'application data',
-}
 const TLS_HANDSHAKES: Readonly<Record<number, string>> = { 1: 'ClientHello', 2: 'ServerHello', 11: 'Certificate' }
 const TLS_ALERTS: Readonly<Record<number, string>> = {
   0: 'close notify',
@@ -70,7 +65,7 @@ function detectByPrefix(bytes: Uint8Array, text: string): DetectedProtocol | und
 }
 
 function detectTls(bytes: Uint8Array): DetectedProtocol | undefined {
-  const record = TLS_RECORDS[bytes[0] ?? -1]
+  const record = RECORD_TYPE_NAMES[bytes[0] ?? -1]
   if (record === undefined || bytes[1] !== 3 || bytes.length < 4 || bytes[2]! > 4) return undefined
   const length = (bytes[3]! << 8) | (bytes[4] ?? 0)
   // No record is longer, and a Kafka frame with such a size would have hundreds of megabytes. A client that reads only a

@@ -1,4 +1,5 @@
 /** Remarks on bytes that decode cleanly: allowed, but not always expected. */
+import { ERROR } from '../catalog/api-keys.ts'
 import { hexDigits } from '../bytes/hex.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { Severity } from '../layout/problem.ts'
@@ -6,7 +7,6 @@ import { findExceededLimits } from '../rules/frame-rules.ts'
 import { checkFields } from '../rules/violations.ts'
 import type { FieldLocation } from './diagnosis.ts'
 import { severeProblems } from './severe-problems.ts'
-import { UNSUPPORTED_VERSION } from './hypotheses/versions.ts'
 
 export type RemarkCode =
   | 'secret' // a password or token in clear text
@@ -80,7 +80,11 @@ export function remarksOn(layout: Layout, expectedId?: number): Remark[] {
     if (role !== 'field') continue
     if (schema?.name === 'FetchResponse' && name === 'Records' && layout.value(row) === null)
       add('null-records', 'warning', row)
-    if (schema?.name === 'ApiVersionsResponse' && name === 'ErrorCode' && layout.value(row) === UNSUPPORTED_VERSION) {
+    if (
+      schema?.name === 'ApiVersionsResponse' &&
+      name === 'ErrorCode' &&
+      layout.value(row) === ERROR.UNSUPPORTED_VERSION
+    ) {
       if (version === 0) add('refused', 'info', row)
       else add('refused-as-asked', 'warning', row)
     }

@@ -1,8 +1,6 @@
 /** Whether bytes are frames, one after another, by their sizes or headers: the strongest sign that a text was read as it was meant. */
+import { int32At } from '../bytes/numbers.ts'
 import { getApi } from '../catalog/apis.ts'
-
-const int32At = (bytes: Uint8Array, at: number): number =>
-  (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!
 
 /** Whether the bytes are just a size prefix with the value `count`. */
 export const isSizeOf = (bytes: Uint8Array, count: number): boolean => bytes.length === 4 && int32At(bytes, 0) === count

@@ -2,17 +2,9 @@
  * Rules for topics and partitions that cannot exist, and for reading them: `KafkaApis`, `FetchManager`,
  * `ReplicaManager`, `DescribeTopicPartitionsRequestHandler`.
  */
+import { ZERO_UUID } from '../bytes/uuid.ts'
 import type { RequestField } from './field.ts'
-import {
-  inApis,
-  isEmpty,
-  isIllegalTopic,
-  isNegative,
-  isNull,
-  TOPIC_NAME_SENTENCE,
-  ZERO_UUID,
-  type BrokerRule,
-} from './rule.ts'
+import { inApis, isEmpty, isIllegalTopic, isNegative, isNull, TOPIC_NAME_SENTENCE, type BrokerRule } from './rule.ts'
 
 const INTERNAL_TOPICS: readonly unknown[] = ['__consumer_offsets', '__transaction_state', '__share_group_state']
 const ADMIN_CLIENT_ID = '__admin_client'

@@ -30,8 +30,6 @@ export interface BrokerRule extends RuleText {
   readonly isBroken: Condition
 }
 
-export const ZERO_UUID = 'A'.repeat(22)
-
 /** `Topic.validate`. */
 const TOPIC_NAME = /^(?!\.\.?$)[a-zA-Z0-9._-]{1,249}$/
 

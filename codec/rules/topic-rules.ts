@@ -1,4 +1,5 @@
 /** Rules of creating, changing and deleting topics: `ControllerApis`, `ReplicationControlManager`. */
+import { ZERO_UUID } from '../bytes/uuid.ts'
 import type { RequestField } from './field.ts'
 import {
   hasNoElements,
@@ -10,7 +11,6 @@ import {
   isRepeatedElement,
   isRepeatedKey,
   TOPIC_NAME_SENTENCE,
-  ZERO_UUID,
   type BrokerRule,
 } from './rule.ts'
 

@@ -18,7 +18,6 @@ export interface WaitingRequest {
 
 /** The size, API key, version and correlation id. */
 const HEAD_BYTES = 12
-const PRODUCE = 0
 /** A version that no broker knows. */
 const UNKNOWN_VERSION = 0x7fff
 
@@ -66,7 +65,7 @@ export class RequestStream {
       bytes[at + 6] = UNKNOWN_VERSION >> 8
       bytes[at + 7] = UNKNOWN_VERSION & 0xff
     }
-    if (apiKey === PRODUCE && isKnownVersion(apiKey, version)) this.#acks = this.#acksOf(request)
+    if (apiKey === API.Produce && isKnownVersion(apiKey, version)) this.#acks = this.#acksOf(request)
   }
 
   /** With acks=0, the broker does not respond. */
@@ -84,7 +83,7 @@ const starts = new Map<number, readonly ResolvedStruct[]>()
 function upToAcks(version: number): readonly ResolvedStruct[] {
   let start = starts.get(version)
   if (!start) {
-    const api = getApi(PRODUCE)!
+    const api = getApi(API.Produce)!
     const message = resolveMessage(messageOf(api, 'request'), version)
     const count = message.fields.findIndex(({ name }) => name === 'Acks') + 1
     start = [resolveHeader('request', headerVersionOf(api, 'request', version)), splitStruct(message, count)[0]]

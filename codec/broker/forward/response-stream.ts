@@ -14,7 +14,7 @@
  * APIs that name brokers, they offer no newer version.
  */
 import { int32At } from '../../bytes/numbers.ts'
-import { API } from '../../catalog/api-keys.ts'
+import { API, ERROR } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { apisNamingBrokers, brokerPlan, isKnownVersion, responsePlan, type ResponsePlan } from './broker-plans.ts'
 import { FramePieces } from './frame-pieces.ts'
@@ -23,9 +23,6 @@ import { FieldReader, type ReadField } from './field-reader.ts'
 import { type Broker, type BrokerAddress, findBrokers, withAddresses, withAddressesInPlace } from './named-brokers.ts'
 import { RequestStream, type WaitingRequest } from './request-stream.ts'
 import { PendingRequests } from '../../frame/pairing.ts'
-
-/** The error for an ApiVersions request of a version that the broker does not know. That response is always v0. */
-const UNSUPPORTED_VERSION = 35
 
 /**
  * The body of an ApiVersions response, limited to known versions of the APIs that name brokers. Undefined if it is
@@ -46,7 +43,8 @@ function limitVersions(body: Uint8Array, version: number): Uint8Array | undefine
   let [key, lowest]: (ReadField | undefined)[] = []
   const reader = new FieldReader([responsePlan(API.ApiVersions, version).tail], {
     field: (read) => {
-      if (read.field.name === 'ErrorCode') isRefusal = read.value === UNSUPPORTED_VERSION
+      // A broker that does not know the request's version refuses it, always with a v0 response.
+      if (read.field.name === 'ErrorCode') isRefusal = read.value === ERROR.UNSUPPORTED_VERSION
       if (key?.field.name === 'ApiKey' && lowest && read.field.name === 'MaxVersion') {
         // After a refusal, the client retries with the version that it finds here.
         const isLimited = apisNamingBrokers().has(key.value) || (isRefusal && key.value === API.ApiVersions)

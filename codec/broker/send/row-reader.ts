@@ -1,4 +1,5 @@
 /** Reads the fields of a message by name, as far as they were decoded, and formats them for a sentence. */
+import { ZERO_UUID } from '../../bytes/uuid.ts'
 import { formatNumber } from '../../bytes/quantities.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import type { Layout } from '../../layout/layout.ts'
@@ -6,7 +7,6 @@ import { valueMeaningOf } from '../../output/value-meaning.ts'
 import type { Value } from '../../schema/types.ts'
 
 const MAX_NAMES = 5
-const ZERO_UUID = 'A'.repeat(22)
 
 /** `a, b, c, d, e and 7 more`. */
 export function shortenList(items: readonly string[], max = MAX_NAMES): string {

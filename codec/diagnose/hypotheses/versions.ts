@@ -2,6 +2,7 @@
  * Hypotheses: the bytes are another version of the same API, or its other side; a metadata record has a wrong frame
  * version.
  */
+import { ERROR } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { messageOf } from '../../frame/header.ts'
 import { encodeBody } from '../../message/encode.ts'
@@ -28,9 +29,6 @@ export function* wrongFrameVersion({ spec, bytes }: Probe): Iterable<FixAttempt>
     facts: { found, signed: found | 0, low: found & 0xffff },
   }
 }
-
-/** UNSUPPORTED_VERSION. */
-export const UNSUPPORTED_VERSION = 35
 
 export function* otherVersion(probe: Probe): Iterable<FixAttempt> {
   if (!isFrame(probe.spec)) return
@@ -67,7 +65,7 @@ export function* otherVersion(probe: Probe): Iterable<FixAttempt> {
 }
 
 const startsWithUnsupported = (probe: Probe, body: number): boolean =>
-  body >= 0 && body + 2 <= probe.bytes.length && probe.int16(body) === UNSUPPORTED_VERSION
+  body >= 0 && body + 2 <= probe.bytes.length && probe.int16(body) === ERROR.UNSUPPORTED_VERSION
 
 /** The body of a refused request stops after its error code. */
 export function* onlyErrorCode(probe: Probe): Iterable<FixAttempt> {
@@ -86,7 +84,7 @@ export function* onlyErrorCode(probe: Probe): Iterable<FixAttempt> {
     spec: { ...spec, version, headerVersion: undefined },
     changes: [{ start: bytes.length, end: bytes.length, bytes: rest }],
     at: { offset: bytes.length, end: bytes.length, path: path.replace(/\.length$/, '') },
-    facts: { version, errorCode: UNSUPPORTED_VERSION },
+    facts: { version, errorCode: ERROR.UNSUPPORTED_VERSION },
   }
 }
 

@@ -1,4 +1,5 @@
 /** Converts between versions of a message that express the same thing in other fields or with other values. */
+import { ZERO_UUID } from '../../bytes/uuid.ts'
 import type { StructValue, Value } from '../../schema/types.ts'
 import { isArrayValue, isSameValue, isStructValue, type MemberValue } from './carry-over.ts'
 
@@ -65,7 +66,6 @@ function inEach(array: string, conversion: Conversion): Conversion {
  * fields.
  */
 const NO_TOPICS = '"no topics" (an empty Topics array means all)'
-const ZERO_UUID = 'A'.repeat(22)
 const UPGRADE = 1
 const SAFE_DOWNGRADE = 2
 

@@ -1,4 +1,5 @@
 /** Understands texts without bytes: the output of kafka-dump-log, and messages about a size that is not a size. */
+import { RECORD_TYPE_NAMES } from '../../net/tls/record-splitter.ts'
 import type { InputFact, SizeMeaning, Understood } from '../parsed-input.ts'
 import { type FormReader, problemAt } from '../recovery.ts'
 import type { SourceText } from '../source-text.ts'
@@ -20,12 +21,6 @@ const STARTS: Partial<Record<string, SizeMeaning['protocol']>> = {
   AMQP: 'amqp',
 }
 
-const TLS_RECORDS: Partial<Record<number, string>> = {
-  20: 'change cipher spec',
-  21: 'alert',
-  22: 'handshake',
-  23: 'application data',
-}
 const TLS_VERSIONS = ['SSL 3.0', 'TLS 1.0', 'TLS 1.1', 'TLS 1.2', 'TLS 1.3']
 
 /** The meaning of an int32, big-endian as on the wire, or undefined where it may be a real number. */
@@ -34,7 +29,7 @@ function sizeMeaning(size: number): SizeMeaning | undefined {
   const hex = hexEncode(Uint8Array.from(bytes))
   const text = String.fromCharCode(...bytes)
   if (text === '\r\n\r\n') return { protocol: 'line-breaks', text, hex }
-  const record = TLS_RECORDS[bytes[0]!]
+  const record = RECORD_TYPE_NAMES[bytes[0]!]
   const version = TLS_VERSIONS[bytes[2]!]
   if (record !== undefined && bytes[1] === 3 && version !== undefined)
     return { protocol: 'tls', text: record, version, hex }

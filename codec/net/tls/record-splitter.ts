@@ -7,6 +7,12 @@ export const CHANGE_CIPHER_SPEC = 20
 export const ALERT = 21
 export const HANDSHAKE = 22
 export const APPLICATION_DATA = 23
+export const RECORD_TYPE_NAMES: Partial<Record<number, string>> = {
+  [CHANGE_CIPHER_SPEC]: 'change cipher spec',
+  [ALERT]: 'alert',
+  [HANDSHAKE]: 'handshake',
+  [APPLICATION_DATA]: 'application data',
+}
 const MAX_FRAGMENT = (1 << 14) + 2048
 
 export interface RecordSink {

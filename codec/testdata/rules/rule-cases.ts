@@ -1,6 +1,6 @@
 /** For every field of every rule, a change that breaks the rule in the API's sound request. */
 import { getApi, getMessage } from '../../index.ts'
-import { ZERO_UUID } from '../../rules/rule.ts'
+import { ZERO_UUID } from '../../bytes/uuid.ts'
 import { BROKER_RULES } from '../../rules/violations.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 import type { ResolvedType } from '../../schema/types.ts'

@@ -1,7 +1,7 @@
 /** For each API with rules, a request that a broker accepts, and the requests that prepare the broker for it. */
 import { getApi, getMessage, encodeFrame, encodeRecords, utf8Encode } from '../../index.ts'
 import type { RecordBatch, StructValue, Value } from '../../index.ts'
-import { ZERO_UUID } from '../../rules/rule.ts'
+import { ZERO_UUID } from '../../bytes/uuid.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 import type { ResolvedType } from '../../schema/types.ts'
 
