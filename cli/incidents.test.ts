@@ -71,12 +71,12 @@ interface Line {
   hex: string
 }
 
-describe.each(Object.entries(INCIDENTS))('%s', (name, [kind, words]) => {
+describe.each(Object.entries(INCIDENTS))('%s', (name, [kind, pattern]) => {
   it('is one finding, with the field that proves it', async () => {
     const summary = await summaryOf(name)
     const { severity, code, message, filter, frames, path, start, end } = summary.findings[0]!
     expect(`${severity} ${code}`).toBe(kind)
-    expect(message).toMatch(words)
+    expect(message).toMatch(pattern)
     expect(alarmsOf(summary).slice(1)).toEqual([])
     expect(0 <= start! && start! <= end! && end! <= summary.duration!).toBe(true)
     for (const { cause, severity } of summary.findings.filter(({ cause }) => cause !== null))
@@ -191,7 +191,7 @@ it('finds a transaction that is open at the end of a log segment', async () => {
 it.each([
   ['retry-idempotent', 'closed-by-broker', /^127\.0\.0\.1:\d+, probably a proxy for broker 1, closed/],
   ['kraft', 'broker-down', /^Controller \d .* went down/],
-])('the story %s has a finding %s that names the party for what it is', async (name, code, words) => {
+])('the story %s has a finding %s that names the party for what it is', async (name, code, pattern) => {
   const { out } = await runWith(['summary', '-f', 'json'], readFileSync(`public/captures/stories/${name}.pcap.gz`))
-  expect((JSON.parse(out) as Summary).findings.find((one) => one.code === code)?.message).toMatch(words)
+  expect((JSON.parse(out) as Summary).findings.find((one) => one.code === code)?.message).toMatch(pattern)
 })

@@ -54,10 +54,10 @@ describe('picture', () => {
   it.each([
     [['--to', 'Acks'], '--to needs --at'],
     [['--at', 'TimeoutMs', '--to', 'Acks'], '"Acks" is before "TimeoutMs"'],
-  ])('refuses %j', async (options, said) => {
+  ])('refuses %j', async (options, message) => {
     const { status, out, notes } = await picture(produce(), ...options)
     expect({ status, out }).toEqual({ status: 2, out: '' })
-    expect(notes).toContain(said)
+    expect(notes).toContain(message)
   })
 
   it('has the look, theme, width and caption that are asked for', async () => {
@@ -90,10 +90,10 @@ describe('picture', () => {
     ['TopicData[7].Name', 'Did you mean body.TopicData[0].Name'],
     ['request_api_key', 'Did you mean header.apiKey?'],
     ['xyz', '"wirescope decode --format hex" prints its paths'],
-  ])('says for the unknown path %s what there is', async (path, said) => {
+  ])('says for the unknown path %s what there is', async (path, message) => {
     const { status, out, notes } = await picture(produce(), '--at', path)
     expect({ status, out }).toEqual({ status: 2, out: '' })
-    expect(notes).toContain(said)
+    expect(notes).toContain(message)
   })
 
   it('refuses a structure without bytes', async () => {

@@ -2,15 +2,15 @@ import { expect, it } from 'vitest'
 import { ProgressLine } from './progress.ts'
 
 const reportsAt = (times: readonly number[]): string[] => {
-  const said: string[] = []
+  const lines: string[] = []
   let time = 0
-  const progress = new ProgressLine({ status: (text) => void said.push(text) }, () => time)
+  const progress = new ProgressLine({ status: (text) => void lines.push(text) }, () => time)
   for (const at of times) {
     time = at
     progress.step(`at ${at}`)
   }
   progress.clear()
-  return said
+  return lines
 }
 
 it('says nothing about work that takes less than a second', () => {

@@ -55,10 +55,10 @@ describe('wirescope', () => {
     [['picture', '--look', 'grid'], 'not one of: fields, diagram'],
     [['picture', '--width', '10'], '--width must be an integer from 320 to'],
     [['picture', '--frame', '0'], '--frame must be an integer from 1'],
-  ])('says what is wrong with %j, and ends with 2', async (args, said) => {
+  ])('says what is wrong with %j, and ends with 2', async (args, message) => {
     const { status, out, notes } = await runWith(args, '{}')
     expect({ status, out }).toEqual({ status: 2, out: '' })
-    expect(notes).toContain(said)
+    expect(notes).toContain(message)
     expect(notes).toMatch(/\nTry: wirescope .*--help$/)
   })
 

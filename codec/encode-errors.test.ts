@@ -9,7 +9,7 @@ import { runs } from './testdata/runs.ts'
 
 type Keys = readonly (string | number)[]
 
-interface Place {
+interface Slot {
   readonly keys: Keys
   readonly path: string
   readonly field: ResolvedField
@@ -18,30 +18,30 @@ interface Place {
 }
 
 /** Every field and element within a value, by its keys and its path. */
-function placesIn(struct: ResolvedStruct, value: Value, keys: Keys, path: string): Place[] {
+function slotsIn(struct: ResolvedStruct, value: Value, keys: Keys, path: string): Slot[] {
   return [...struct.fields, ...struct.tagged].flatMap((field) => {
     const inner = (value as StructValue)[field.key] as Value
     const at: Keys = [...keys, field.key]
-    return placesOf(
+    return slotsOf(
       { keys: at, path: `${path}.${field.name}`, field, type: field.type, nullable: field.nullable },
       inner,
     )
   })
 }
 
-function placesOf(place: Place, value: Value): Place[] {
-  const { keys, path, type } = place
-  if (value === null) return [place]
-  if (type.kind === 'struct') return [place, ...placesIn(type.struct, value, keys, path)]
-  if (type.kind !== 'array') return [place]
+function slotsOf(slot: Slot, value: Value): Slot[] {
+  const { keys, path, type } = slot
+  if (value === null) return [slot]
+  if (type.kind === 'struct') return [slot, ...slotsIn(type.struct, value, keys, path)]
+  if (type.kind !== 'array') return [slot]
   const elements = (value as readonly Value[]).flatMap((element, i) =>
-    placesOf({ ...place, keys: [...keys, i], path: `${path}[${i}]`, type: type.element, nullable: false }, element),
+    slotsOf({ ...slot, keys: [...keys, i], path: `${path}[${i}]`, type: type.element, nullable: false }, element),
   )
-  return [place, ...elements]
+  return [slot, ...elements]
 }
 
 /** Values that are not valid in any field of the type. */
-function misfits({ type, nullable }: Place): Value[] {
+function misfits({ type, nullable }: Slot): Value[] {
   const always: Value[] = nullable ? [] : [null]
   switch (type.kind) {
     case 'bool':
@@ -79,15 +79,15 @@ describe('a value that does not fit', () => {
 
   it('is refused with the path of its field, wherever it is in any message', () => {
     fc.assert(
-      fc.property(anyDocument, fc.nat(), fc.nat(), ([subject, value], whichPlace, whichMisfit) => {
-        const places = placesIn(resolved(subject), value, [], 'body')
-        fc.pre(places.length > 0)
-        const place = places[whichPlace % places.length]!
-        const choices = misfits(place)
+      fc.property(anyDocument, fc.nat(), fc.nat(), ([subject, value], whichSlot, whichMisfit) => {
+        const slots = slotsIn(resolved(subject), value, [], 'body')
+        fc.pre(slots.length > 0)
+        const slot = slots[whichSlot % slots.length]!
+        const choices = misfits(slot)
         fc.pre(choices.length > 0)
         const misfit = choices[whichMisfit % choices.length]!
-        const broken = changed(value, place.keys, () => misfit)
-        const path = isStranger(misfit) ? `${place.path}.thereIsNoSuchField` : place.path
+        const broken = changed(value, slot.keys, () => misfit)
+        const path = isStranger(misfit) ? `${slot.path}.thereIsNoSuchField` : slot.path
         expect(() => encodeMessage(subject.schema, subject.version, broken)).toThrow(EncodeError)
         expect(() => encodeMessage(subject.schema, subject.version, broken)).toThrow(
           expect.objectContaining({ path }) as Error,

@@ -33,10 +33,10 @@ test('the filter applies as one types, and the URL has it and the selection', as
   await page.goto('')
   await drop(page, 'kcat-group-sll.pcap')
   const list = page.getByRole('listbox', { name: 'Exchanges' })
-  const place = await list.boundingBox()
+  const listBox = await list.boundingBox()
   await page.getByRole('searchbox', { name: filter }).pressSequentially('Fetch topic:orders')
   await expect(page.getByText(/^\d+ exchanges$/)).toBeVisible()
-  expect(await list.boundingBox()).toEqual(place)
+  expect(await list.boundingBox()).toEqual(listBox)
   await expect(exchanges(page).filter({ hasNotText: 'Fetch' })).toHaveCount(0)
   await exchanges(page).first().click()
   await expect(page).toHaveURL(/capture=kcat-group-sll\.pcap&filter=Fetch\+topic%3Aorders&exchange=\d+/)
@@ -123,11 +123,11 @@ test('reading can be cancelled, and what was read can be used', async ({ page })
 
 test('packed and empty files are taken too, or the page says what is wrong', async ({ page }) => {
   await page.goto('')
-  const packed = gzipSync(captureBytes('kcat-group-sll.pcap'))
-  await drop(page, 'trace.pcap.gz', packed.subarray(0, packed.length - 500))
+  const gzipped = gzipSync(captureBytes('kcat-group-sll.pcap'))
+  await drop(page, 'trace.pcap.gz', gzipped.subarray(0, gzipped.length - 500))
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('trace.pcap')
   await expect(
-    page.getByText(`trace.pcap.gz: The gzip data is truncated at offset ${packed.length - 500}.`),
+    page.getByText(`trace.pcap.gz: The gzip data is truncated at offset ${gzipped.length - 500}.`),
   ).toBeVisible()
   await page.getByRole('button', { name: 'Close the file' }).click()
   await page
@@ -170,14 +170,14 @@ test('an exchange opens in the editor, and back leads to the same place', { tag:
 })
 
 test('the front page opens each sample in one click', async ({ page }) => {
-  for (const [title, words] of [
+  for (const [title, finding] of [
     ['A first record', 'web-shop'],
     ['A rebalance', 'shipping-2'],
     ['Where are the records?', 'open transaction'],
   ] as const) {
     await page.goto('')
     await page.getByRole('link', { name: title }).click()
-    await expect(page.getByRole('tabpanel', { name: 'Overview' })).toContainText(words)
+    await expect(page.getByRole('tabpanel', { name: 'Overview' })).toContainText(finding)
   }
 })
 

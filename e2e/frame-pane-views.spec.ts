@@ -15,18 +15,18 @@ async function print(page: Page): Promise<void> {
 }
 
 /** The classes of all elements that cut off a part of one of these elements, or that scroll it. */
-const cutBy = (inner: Locator): Promise<string[]> =>
+const clippedBy = (inner: Locator): Promise<string[]> =>
   inner.evaluateAll((elements) => {
-    const cut = new Set<string>()
+    const clipping = new Set<string>()
     for (const element of elements) {
       const { top, bottom } = element.getBoundingClientRect()
       for (let outer = element.parentElement; outer; outer = outer.parentElement) {
         const box = outer.getBoundingClientRect()
         if (getComputedStyle(outer).overflowY !== 'visible' && (box.top > top + 1 || box.bottom < bottom - 1))
-          cut.add(outer.className)
+          clipping.add(outer.className)
       }
     }
-    return [...cut]
+    return [...clipping]
   })
 
 /** Whether all of an element is on the screen and nothing covers it. */
@@ -47,9 +47,9 @@ test('paper has every row of grid and tree, of both sides, and the whole inspect
   for (const side of ['request', 'response'] as const)
     for (const rows of [grid(page, side).locator('.byte-row'), tree(page, side).locator('.tree-row')]) {
       await expect(rows.last()).toBeVisible()
-      expect(await cutBy(rows)).toEqual([])
+      expect(await clippedBy(rows)).toEqual([])
     }
-  expect(await cutBy(inspector(page).locator('.node-steps'))).toEqual([])
+  expect(await clippedBy(inspector(page).locator('.node-steps'))).toEqual([])
 })
 
 test('paper also has the rows of a long message that the screen does not draw', async ({ page }) => {
@@ -63,8 +63,8 @@ test('paper also has the rows of a long message that the screen does not draw', 
   await expect(last).toBeVisible()
   const rows = grid(page, 'request').locator('.byte-row')
   await expect(rows).toHaveCount(Math.ceil(frame.length / 16))
-  expect(await cutBy(last)).toEqual([])
-  expect(await cutBy(rows.last())).toEqual([])
+  expect(await clippedBy(last)).toEqual([])
+  expect(await clippedBy(rows.last())).toEqual([])
   // The screen is as before.
   await page.emulateMedia({ media: 'screen' })
   await page.evaluate(() => dispatchEvent(new Event('afterprint')))
@@ -78,7 +78,7 @@ test('at 200 % zoom the page scrolls as a whole, and a clicked byte stays in vie
   for (const api of ['Produce', 'Fetch', 'AlterPartitionReassignments']) {
     await openApi(page, api, '?values=example')
     const rows = page.locator('.is-current :is(.byte-row, .tree-row)')
-    expect(await cutBy(rows), api).toEqual([])
+    expect(await clippedBy(rows), api).toEqual([])
     const run = grid(page, 'request').locator('.run').nth(3)
     await run.click()
     await expect(inspector(page).locator('.crumbs')).toContainText('correlation_id')
@@ -91,7 +91,7 @@ test('at 200 % zoom the page scrolls as a whole, and a clicked byte stays in vie
   await page.getByText('A typical mistake').click()
   await expect(page.getByRole('button', { name: 'Apply fix' })).toBeVisible()
   await expect(page.locator('.is-current .tree-row').last()).toBeVisible()
-  expect(await cutBy(page.locator('.is-current :is(.byte-row, .tree-row)'))).toEqual([])
+  expect(await clippedBy(page.locator('.is-current :is(.byte-row, .tree-row)'))).toEqual([])
 })
 
 test('in a low window the inspector is brief, and all of it opens on demand', async ({ page }) => {
@@ -132,8 +132,8 @@ test('a selected byte stays in view when a phone is turned', async ({ page }) =>
   await fill(page, 'request')
   await grid(page, 'request').press('ControlOrMeta+End')
   const mark = page.locator('.mark.selected').first()
-  await expect.poll(() => cutBy(mark)).toEqual([])
+  await expect.poll(() => clippedBy(mark)).toEqual([])
   await page.setViewportSize({ width: 390, height: 844 })
   await expect.poll(() => grid(page, 'request').evaluate((scroller) => scroller.scrollTop)).toBeGreaterThan(0)
-  await expect.poll(() => cutBy(mark)).toEqual([])
+  await expect.poll(() => clippedBy(mark)).toEqual([])
 })

@@ -23,7 +23,7 @@ async function openLarge(page: Page): Promise<void> {
 }
 
 const field = (page: Page) => row(page, 'request', VALUE).getByRole('textbox', { name: 'value as hex' })
-const place = (page: Page) => row(page, 'request', VALUE).getByRole('textbox', { name: 'from' })
+const offsetInput = (page: Page) => row(page, 'request', VALUE).getByRole('textbox', { name: 'from' })
 
 /** The inspector counts the value with its length, which takes three bytes. */
 const expectSize = (page: Page, size: number): Promise<void> =>
@@ -47,15 +47,15 @@ test('a click on a large value puts a part of it into the page, and the others a
 test('what is typed into a part changes no other byte of the value', async ({ page }) => {
   await openLarge(page)
   await row(page, 'request', VALUE).locator('.row-value').click()
-  await place(page).fill(String(SIZE - 2))
-  await place(page).press('Enter')
+  await offsetInput(page).fill(String(SIZE - 2))
+  await offsetInput(page).press('Enter')
   // 899,998 is 3585 times 251 and 163.
   await expect(field(page)).toHaveValue('a3 a4')
   await field(page).fill('a3 a4 ff')
   await expectSize(page, SIZE + 1)
   await expect(row(page, 'request', BATCH)).toContainText('CRC matches')
-  await place(page).fill('0')
-  await place(page).press('Enter')
+  await offsetInput(page).fill('0')
+  await offsetInput(page).press('Enter')
   await expect(field(page)).toHaveValue(/^00 01 02 /)
 
   await page.getByRole('button', { name: 'Undo' }).click()

@@ -53,8 +53,8 @@ for (const width of [390, 1440])
     await openApi(page, 'Metadata', '?values=example')
     await row(page, 'request', 'body.Topics[0].Name').click()
     // On a phone the selected row is the inspector.
-    const place = width < 500 ? '.row-extent' : '.node-extent'
-    for (const part of ['.stepper-now', '.is-selected .editor-input', place])
+    const extent = width < 500 ? '.row-extent' : '.node-extent'
+    for (const part of ['.stepper-now', '.is-selected .editor-input', extent])
       await expect(page.locator(part).first(), part).toBeInViewport({ ratio: 1 })
   })
 
@@ -69,9 +69,9 @@ test.describe('with a finger', () => {
         controls
           .filter((control) => {
             const { x, y, width, height } = control.getBoundingClientRect()
-            const takes = (by: number): boolean =>
+            const isHitAt = (by: number): boolean =>
               control.contains(document.elementFromPoint(x + width / 2, y + height / 2 + by))
-            return takes(0) && !(takes(-11) && takes(11))
+            return isHitAt(0) && !(isHitAt(-11) && isHitAt(11))
           })
           .map((control) => control.textContent),
       )

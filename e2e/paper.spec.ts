@@ -24,18 +24,18 @@ async function layOut(page: Page): Promise<void> {
 }
 
 /** What is wider or higher than its place. Browsers make all text of a sheet smaller if one line is too wide. */
-const cut = (page: Page): Promise<string[]> =>
+const overflowing = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
-    const isCut = (inner: Element, outer: Element | null): boolean => {
+    const overflows = (inner: Element, outer: Element | null): boolean => {
       const [a, b] = [inner.getBoundingClientRect(), outer!.getBoundingClientRect()]
       return a.right > b.right + 1 || a.bottom > b.bottom + 1 || inner.scrollWidth > inner.clientWidth + 1
     }
     const all = (selector: string): Element[] => [...document.querySelectorAll(selector)]
     return [
       ...all('body').filter((page) => page.scrollWidth > page.clientWidth),
-      ...all('.byte-row').filter((bytes) => isCut(bytes, bytes.closest('.byte-grid'))),
+      ...all('.byte-row').filter((bytes) => overflows(bytes, bytes.closest('.byte-grid'))),
       ...all('.row-field, .row-value, .row-type, .row-description').filter((part) =>
-        isCut(part, part.closest('.row-main')),
+        overflows(part, part.closest('.row-main')),
       ),
     ].map(({ tagName, className, textContent }) => `${tagName} ${className} ${textContent.slice(0, 40)}`)
   })
@@ -55,7 +55,7 @@ for (const [name, query, count] of SMALL)
     }
     await expect(page.getByRole('list', { name: 'Legend' })).toBeVisible()
     await expect(page.getByRole('button')).toHaveCount(0)
-    expect(await cut(page)).toEqual([])
+    expect(await overflowing(page)).toEqual([])
   })
 
 test('a long value has several lines, and an editor looks like its value', async ({ page }) => {
@@ -67,7 +67,7 @@ test('a long value has several lines, and an editor looks like its value', async
   await expect(acks.getByRole('textbox')).toBeVisible()
   await layOut(page)
   await expect(row(page, 'request', 'header.clientId')).toContainText(clientId)
-  expect(await cut(page)).toEqual([])
+  expect(await overflowing(page)).toEqual([])
   await expect(acks.getByRole('combobox')).toBeHidden()
   await expect(acks).toContainText('all in-sync replicas')
 })
@@ -102,7 +102,7 @@ test('both frames have their whole descriptions, also behind a tab', { tag: '@ma
     await expect(description).toBeVisible()
     await expect(description).toHaveText(text)
   }
-  expect(await cut(page)).toEqual([])
+  expect(await overflowing(page)).toEqual([])
 })
 
 test('the matrix of releases has all its APIs and columns', async ({ page }) => {
@@ -118,5 +118,5 @@ test('the matrix of releases has all its APIs and columns', async ({ page }) => 
     box.scrollHeight - box.clientHeight,
   ])
   expect(overflow).toEqual([0, 0])
-  expect(await cut(page)).toEqual([])
+  expect(await overflowing(page)).toEqual([])
 })

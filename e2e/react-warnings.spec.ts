@@ -22,9 +22,9 @@ test('React finds nothing to warn about when it takes over the pages', async ({ 
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
     const root = `http://127.0.0.1:${String((server.address() as AddressInfo).port)}/`
     const paths = ['', ...apis.map(({ name }) => `api/${name}/`)]
-    const said: string[] = []
+    const messages: string[] = []
     let url = ''
-    const note = (text: string) => said.push(`${url}: ${text}`)
+    const note = (text: string) => messages.push(`${url}: ${text}`)
     page.on('console', (message) => note(message.text()))
     page.on('pageerror', (error) => note(error.message))
     for (url of paths) {
@@ -35,8 +35,8 @@ test('React finds nothing to warn about when it takes over the pages', async ({ 
     }
     // Only React with its checks recommends its tools.
     const isAdvice = (line: string) => line.includes('React DevTools')
-    expect(said.filter(isAdvice)).toHaveLength(paths.length)
-    expect(said.filter((line) => !isAdvice(line))).toEqual([])
+    expect(messages.filter(isAdvice)).toHaveLength(paths.length)
+    expect(messages.filter((line) => !isAdvice(line))).toEqual([])
   } finally {
     server.close()
     rmSync(folder, { recursive: true })

@@ -17,8 +17,8 @@ test.describe('without scripts', () => {
         await expect(grid(page, side).locator('.run').last()).toBeVisible()
         await expect(tree(page, side).getByRole('treeitem').last()).toBeVisible()
         // Nothing scrolls by itself: the end would be out of reach on paper.
-        const cut = await tree(page, side).evaluate((element) => element.scrollHeight - element.clientHeight)
-        expect(cut).toBeLessThanOrEqual(1)
+        const overflow = await tree(page, side).evaluate((element) => element.scrollHeight - element.clientHeight)
+        expect(overflow).toBeLessThanOrEqual(1)
       }
       for (const [side, path] of [
         ['request', 'body.MaxWaitMs'],
@@ -67,9 +67,9 @@ async function openWithoutScripts(page: Page, url: string): Promise<() => void> 
 
 for (const url of someOf(['api/Fetch/', '', 'api/SaslAuthenticate/', 'api/AddPartitionsToTxn/?v=5']))
   test(`React hydrates the elements of "${url}" without a message and without a move`, async ({ page }) => {
-    const said: string[] = []
-    page.on('console', (message) => said.push(message.text()))
-    page.on('pageerror', (error) => said.push(error.message))
+    const messages: string[] = []
+    page.on('console', (message) => messages.push(message.text()))
+    page.on('pageerror', (error) => messages.push(error.message))
     const release = await openWithoutScripts(page, url)
     const heading = page.getByRole('heading', { level: 1 })
     const before = await heading.evaluateHandle((element) => element)
@@ -86,7 +86,7 @@ for (const url of someOf(['api/Fetch/', '', 'api/SaslAuthenticate/', 'api/AddPar
     expect(await heading.evaluate((element, old) => element === old, before)).toBe(true)
     expect(await heading.boundingBox()).toEqual(box)
     expect(await isWide(page)).toBe(true)
-    expect(said).toEqual([])
+    expect(messages).toEqual([])
   })
 
 test('a URL with another version shows no bytes until they are the right ones', async ({ page }) => {

@@ -118,7 +118,7 @@ async function showText(page: Page): Promise<void> {
 }
 
 /** The middle of a byte's digits, or of its letter. */
-async function placeOf(page: Page, offset: number, of: 'bytes' | 'ascii' = 'bytes') {
+async function pointOf(page: Page, offset: number, of: 'bytes' | 'ascii' = 'bytes') {
   return (await page.evaluate<ReturnType<typeof locateByte>>(`(${String(locateByte)})(${String(offset)}, '${of}')`))!
 }
 
@@ -133,7 +133,7 @@ test('bytes are selected with the mouse: by a drag, by Shift and a click, and a 
     await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(text)
   }
   const drag = async (from: number, to: number, of?: 'ascii'): Promise<void> => {
-    const [a, b] = [await placeOf(page, from, of), await placeOf(page, to, of)]
+    const [a, b] = [await pointOf(page, from, of), await pointOf(page, to, of)]
     await page.mouse.move(a.x, a.y)
     await page.mouse.down()
     await page.mouse.move(b.x, b.y, { steps: 5 })
@@ -144,7 +144,7 @@ test('bytes are selected with the mouse: by a drag, by Shift and a click, and a 
   await enterAt(page, CLIENT)
   await drag(0x0e, 0x11)
   await expectCopied('73 68 6f 70')
-  const { x, y } = await placeOf(page, 0x0f)
+  const { x, y } = await pointOf(page, 0x0f)
   await page.keyboard.down('Shift')
   await page.mouse.click(x, y)
   await page.keyboard.up('Shift')
@@ -160,7 +160,7 @@ test('after a click on a letter, keys write text; after one on a digit, hexadeci
   await showText(page)
   await enterAt(page, CLIENT)
   const click = async (of: 'bytes' | 'ascii'): Promise<void> => {
-    const { x, y } = await placeOf(page, 0x0e, of)
+    const { x, y } = await pointOf(page, 0x0e, of)
     await page.mouse.click(x, y)
   }
   await click('ascii')

@@ -12,8 +12,8 @@ describe('routeOf', () => {
   })
 
   it('takes a URL with bytes for the page of pasted ones', () => {
-    for (const address of ['?paste', '#hex=00', '#HEX=00', '#base64url=AA', '?paste&hex=00'])
-      expect(route(address), address).toEqual({ page: 'paste' })
+    for (const url of ['?paste', '#hex=00', '#HEX=00', '#base64url=AA', '?paste&hex=00'])
+      expect(route(url), url).toEqual({ page: 'paste' })
   })
 
   it('reads the name of an API, whatever the URL carries behind it', () => {

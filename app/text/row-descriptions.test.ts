@@ -42,14 +42,14 @@ it('a row is described by the description of its field', async () => {
 })
 
 it('an error code is named, with whether clients try again', () => {
-  const wordsOf = (errorCode: number) => {
+  const describeError = (errorCode: number) => {
     const layout = metadata(errorCode)
     return explainValue(layout, layout.row(`${TOPIC}.ErrorCode`))
   }
-  expect(wordsOf(5)).toMatchObject({ name: 'LEADER_NOT_AVAILABLE' })
-  expect(wordsOf(5)?.about).toMatch(/\. Retriable\.$/)
-  expect(wordsOf(29)).toMatchObject({ name: 'TOPIC_AUTHORIZATION_FAILED' })
-  expect(wordsOf(29)?.about).toMatch(/\. Not retriable\.$/)
+  expect(describeError(5)).toMatchObject({ name: 'LEADER_NOT_AVAILABLE' })
+  expect(describeError(5)?.about).toMatch(/\. Retriable\.$/)
+  expect(describeError(29)).toMatchObject({ name: 'TOPIC_AUTHORIZATION_FAILED' })
+  expect(describeError(29)?.about).toMatch(/\. Not retriable\.$/)
   const layout = metadata(5)
   expect(explainValue(layout, layout.row(`${TOPIC}.Name`))).toBeUndefined()
 })

@@ -295,8 +295,8 @@ it('a problem is said once, also where it is the mistake', async () => {
   const whole = '00000019001200030000000700066d792d617070000461626304312e3000'
   for (const length of [20, 30, 40, 50]) {
     const { out } = await runWith(['decode'], whole.slice(0, length))
-    const said = out.split('\n').filter((line) => /^(?:error|incomplete|The mistake): /.test(line))
-    const sentences = said.map((line) => line.replace(/^[\w ]+: /, ''))
+    const problemLines = out.split('\n').filter((line) => /^(?:error|incomplete|The mistake): /.test(line))
+    const sentences = problemLines.map((line) => line.replace(/^[\w ]+: /, ''))
     expect(sentences).not.toEqual([])
     expect(new Set(sentences).size).toBe(sentences.length)
   }

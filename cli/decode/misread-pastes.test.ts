@@ -72,9 +72,9 @@ function expectDecoded(result: Outcome, expected: Expected): void {
   const certain = frames.filter(({ confidence }) => confidence === 'certain')
   if (notCertain !== undefined) expect(valuesAt(notCertain, certain)).toEqual([])
   const messages = frames.flatMap(({ problems, rootCause }) => [...problems, rootCause].map((one) => one?.message))
-  const said = [...messages, ...frames.map(({ readings }) => readings[0]?.why), result.notes].join('\n')
-  for (const pattern of [...says, onlyApi]) expect(said).toMatch(new RegExp(pattern, 'i'))
-  for (const pattern of saysNot) expect(said).not.toMatch(new RegExp(pattern, 'i'))
+  const output = [...messages, ...frames.map(({ readings }) => readings[0]?.why), result.notes].join('\n')
+  for (const pattern of [...says, onlyApi]) expect(output).toMatch(new RegExp(pattern, 'i'))
+  for (const pattern of saysNot) expect(output).not.toMatch(new RegExp(pattern, 'i'))
   if (!anyOf) return
   const failures = anyOf.flatMap((one) => {
     try {

@@ -76,9 +76,9 @@ describe('encode', () => {
     ['{"groupId":5,"topics":[]}', 'GroupId'],
     ['{"groupId":"g","topics":[],"more":1}', 'more'],
     ['{"groupId":', 'JSON text'],
-  ])('says what does not fit in %s, and ends with 1', async (json, said) => {
+  ])('says what does not fit in %s, and ends with 1', async (json, message) => {
     const { status, out, notes } = await runWith(['encode', ...OPTIONS], json)
     expect({ status, out }).toEqual({ status: 1, out: '' })
-    expect(notes).toContain(said)
+    expect(notes).toContain(message)
   })
 })

@@ -5,9 +5,9 @@ import { encodeFrame, encodeMessage, encodeRecords, frameLine, getMessage } from
 import { runWith, type Outcome } from '../testing/fake-io.ts'
 import { OutputClosed, type Io } from '../io.ts'
 
-const packed = (name: string): Buffer =>
+const gzipped = (name: string): Buffer =>
   readFileSync(new URL(`../../codec/testdata/captures/${name}.gz`, import.meta.url))
-const capture = (name: string): Buffer => gunzipSync(packed(name))
+const capture = (name: string): Buffer => gunzipSync(gzipped(name))
 
 const frames = (input: Uint8Array | string, ...args: string[]): Promise<Outcome> => runWith(['frames', ...args], input)
 const linesOf = ({ out }: Outcome): string[] => out.split('\n').slice(0, -1)
@@ -57,9 +57,9 @@ describe('wirescope frames', () => {
 
   it('says of a frame with missing bytes what is missing, and does not count it', async () => {
     const all = objectsOf(await frames(capture('kcat-snaplen192.pcap'), '-f', 'jsonl'))
-    const cut = all.filter(({ complete }) => complete === false)
-    expect(cut.length).toBeGreaterThan(0)
-    for (const { n, hex, size, problems } of cut) {
+    const truncated = all.filter(({ complete }) => complete === false)
+    expect(truncated.length).toBeGreaterThan(0)
+    for (const { n, hex, size, problems } of truncated) {
       expect(n).toBeNull()
       expect((hex as string).length / 2).toBeLessThan(size as number)
       expect(String(problems)).toMatch(/lacks/)
@@ -102,7 +102,7 @@ describe('wirescope frames', () => {
   })
 
   it('reads several files and folders, as one list of connections', async () => {
-    const world = files({ 'a.pcap': session, 'b.pcap.gz': packed('kcat-tls-opaque.pcap'), 'c.pcap': session }, 'all')
+    const world = files({ 'a.pcap': session, 'b.pcap.gz': gzipped('kcat-tls-opaque.pcap'), 'c.pcap': session }, 'all')
     const one = objectsOf(await frames(session, '-f', 'jsonl'))
     for (const args of [['a.pcap', 'b.pcap.gz', 'c.pcap'], ['all']]) {
       const outcome = await runWith(['frames', '-f', 'jsonl', ...args], '', world)
@@ -173,10 +173,10 @@ describe('wirescope frames', () => {
     [['--filter', 'colour:red'], 'no filter "colour:"'],
     [['--filter', '>100'], 'needs a unit'],
     [['--nonsense'], '--nonsense'],
-  ])('says what is wrong with %j', async (args, said) => {
+  ])('says what is wrong with %j', async (args, message) => {
     const { status, out, notes } = await frames(session, ...args)
     expect({ status, out }).toEqual({ status: 2, out: '' })
-    expect(notes).toContain(said)
+    expect(notes).toContain(message)
   })
 
   it.each(['', 'hello world'])('says that there is no frame in %j', async (input) => {

@@ -15,9 +15,9 @@ async function parse(text: string) {
     ...svg.matchAll(new RegExp(`<text class="${kind}[^>]*data-id="([^"]+)"[^>]*>([^<]*)<`, 'g')),
   ]
   const names = new Map(texts('actor').map(([, id, name]) => [id!, decode(name!)]))
-  const arrows = texts('messageText').map(([, id, words]) => {
+  const arrows = texts('messageText').map(([, id, label]) => {
     const [from, to] = id!.match(/p\d+/g)!
-    return `${names.get(from)!} > ${names.get(to!)!}: ${decode(words!)}`
+    return `${names.get(from)!} > ${names.get(to!)!}: ${decode(label!)}`
   })
   return { names: [...names.values()], arrows }
 }

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { encodeRecords, findFrames, hexEncode, utf8Encode } from '../../codec/index.ts'
 import { type Packet, pcapFile, pcapngSection } from '../../codec/testdata/traffic/files.ts'
 import { exchanges, readSteps, scripted, toPackets } from '../../codec/testdata/traffic/scripted.ts'
-import { cutInto } from '../../codec/testdata/traffic/segments.ts'
+import { splitSegments } from '../../codec/testdata/traffic/segments.ts'
 import { runWith } from '../testing/fake-io.ts'
 import type { Io } from '../io.ts'
 
@@ -16,8 +16,8 @@ const capture = (name: string): Uint8Array =>
 /** Two clients with the same correlation ids, whose segments alternate. */
 const TWO_CLIENTS = toPackets(
   [
-    cutInto(scripted([...exchanges(1, 2), ['broker', 'RST']]), 20),
-    cutInto(scripted([...exchanges(1, 2), ['client', 'FIN']], { clientPort: 40_001 }), 20),
+    splitSegments(scripted([...exchanges(1, 2), ['broker', 'RST']]), 20),
+    splitSegments(scripted([...exchanges(1, 2), ['client', 'FIN']], { clientPort: 40_001 }), 20),
   ]
     .flatMap((segments, client) => segments.map((segment, i) => ({ ...segment, time: 1.7e15 + i * 1000 + client })))
     .sort((a, b) => a.time - b.time),

@@ -73,9 +73,9 @@ it.each([
   ['--topic-name', `orders=${ORDERS_ID}`, 'needs ID=NAME'],
   ['--topic-name', `${ORDERS_ID}=a b`, 'is no topic name'],
   ['--topic-names', 'topics.txt', 'kafka-topics.sh --describe'],
-])('refuses %s %s', async (option, value, words) => {
+])('refuses %s %s', async (option, value, message) => {
   const { status, notes } = await runOn(topicIdCaptures.neverNamed(), ['frames', option, value], 'orders\n')
-  expect([status, notes]).toEqual([2, expect.stringContaining(words)])
+  expect([status, notes]).toEqual([2, expect.stringContaining(message)])
 })
 
 it('prefers the name in a frame, and says so', async () => {

@@ -107,14 +107,14 @@ describe('wirescope tap', () => {
   })
 
   it('leaves a file as it was if it cannot start', async () => {
-    const taken = await start([await aBroker()])
+    const occupant = await start([await aBroker()])
     const created: string[] = []
-    const port = taken.address.split(':')[1]!
+    const port = occupant.address.split(':')[1]!
     const create = (name: string): Promise<never> => Promise.reject(new Error(String(created.push(name))))
     const second = start([await aBroker(), '--port', port, '--write', 'all.pcapng'], { create })
     await expect(second).rejects.toThrow(port)
     expect(created).toEqual([])
-    await taken.stop()
+    await occupant.stop()
   })
 
   it('says of clients with TLS what is wrong, once for each host', async () => {
@@ -168,10 +168,10 @@ describe('wirescope tap', () => {
     [['kafka-1:9092', '--listen', '192.0.2.1'], 'cannot listen'],
     [['kafka-1:9092', '--port', '70000'], '--port must be'],
     [['kafka-1:9092', '--filter', 'size:9'], 'size'],
-  ])('refuses %j', async (args, said) => {
+  ])('refuses %j', async (args, message) => {
     const { status, out, notes } = await runWith(['tap', ...args])
     expect({ status, out }).toEqual({ status: 2, out: '' })
-    expect(notes).toContain(said)
+    expect(notes).toContain(message)
   })
 })
 

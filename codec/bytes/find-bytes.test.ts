@@ -37,10 +37,10 @@ it('finds every place of any bytes, overlapping ones too', () => {
   fc.assert(
     fc.property(few, fc.uint8Array({ min: 0, max: 2, minLength: 1, maxLength: 3 }), (bytes, pattern) => {
       const hex = Buffer.from(pattern).toString('hex')
-      const places: number[] = []
+      const offsets: number[] = []
       for (let at = 0; at + pattern.length <= bytes.length; at++)
-        if (pattern.every((byte, i) => byte === bytes[at + i])) places.push(at)
-      expect(findBytes(bytes, hex, 'hex').map(({ start }) => start)).toEqual(places)
+        if (pattern.every((byte, i) => byte === bytes[at + i])) offsets.push(at)
+      expect(findBytes(bytes, hex, 'hex').map(({ start }) => start)).toEqual(offsets)
     }),
   )
 })

@@ -126,7 +126,7 @@ describe.each(ofKind('stream'))('the case %s', (_, file) => {
 
 describe('without a context', () => {
   /** What the bytes show without a context. */
-  const SAYS = {
+  const EXPECTED_SPECS = {
     'cc-dtp-request-ok': { format: 'size+header+body', side: 'request', apiKey: 75, version: 0 },
     'cc-dtp-response-ok': { format: 'size+header+body', side: 'response', apiKey: 75, version: 0 },
     'kprs-4-request-without-size': { format: 'header+body', side: 'request', apiKey: 18, version: 3 },
@@ -145,9 +145,9 @@ describe('without a context', () => {
     'cc-int32-array-in-flexible-version': { format: 'size+header+body', side: 'response', apiKey: 18 },
     'cc-size-counts-itself': { format: 'size+header+body', side: 'response', apiKey: 18 },
   }
-  it.each(Object.entries(SAYS))('%s is recognised', (id, says) => {
+  it.each(Object.entries(EXPECTED_SPECS))('%s is recognised', (id, expected) => {
     const file = all.find((one) => one.id === id)
     const bytes = bytesOf(file?.expect.hex ?? '')
-    expect(diagnose(bytes).spec).toMatchObject(says)
+    expect(diagnose(bytes).spec).toMatchObject(expected)
   })
 })

@@ -105,8 +105,8 @@ const KINDS: readonly {
     side: 'request',
     maxWrongPerMille: 0,
     make: (sample) => {
-      const places = sitesOf(decodePlain(sample.bytes, { format: 'size+header+body', side: 'request' }))
-      const lengths = places.filter(({ kind, offset, end }) => LENGTHS.has(kind) && end > offset)
+      const sites = sitesOf(decodePlain(sample.bytes, { format: 'size+header+body', side: 'request' }))
+      const lengths = sites.filter(({ kind, offset, end }) => LENGTHS.has(kind) && end > offset)
       return lengths.length === 0 ? undefined : inOtherForm(sample.bytes, oneOf(lengths))
     },
   },

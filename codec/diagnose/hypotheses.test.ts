@@ -59,10 +59,10 @@ function explanation(
   code: ExplanationCode,
 ): Explanation & { fixed: string } {
   const { explanations } = diagnose(bytes, context)
-  const place = explanations.findIndex((one) => one.code === code)
-  expect(place, `${code} among ${explanations.map((one) => one.code).join()}`).toBeGreaterThanOrEqual(0)
-  expect(place).toBeLessThan(3)
-  const found = explanations[place]!
+  const rank = explanations.findIndex((one) => one.code === code)
+  expect(rank, `${code} among ${explanations.map((one) => one.code).join()}`).toBeGreaterThanOrEqual(0)
+  expect(rank).toBeLessThan(3)
+  const found = explanations[rank]!
   return { ...found, fixed: found.fix ? hexEncode(spliced(bytes, found.fix.changes)) : '' }
 }
 

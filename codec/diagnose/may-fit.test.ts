@@ -19,8 +19,8 @@ const broken = fc
     fc.array(fc.tuple(fc.nat(), fc.constantFrom(0, 1, 2, 0x7f, 0x80, 0xff)), { maxLength: 2 }),
     fc.boolean(),
   )
-  .map(([frame, place, changes, isCut]) => {
-    const bytes = frame.slice(0, isCut ? 8 + (place % (frame.length - 7)) : frame.length)
+  .map(([frame, position, changes, isTruncated]) => {
+    const bytes = frame.slice(0, isTruncated ? 8 + (position % (frame.length - 7)) : frame.length)
     for (const [at, value] of changes) bytes[at % bytes.length] = value
     return bytes
   })
@@ -41,8 +41,8 @@ it('refuses no layout that the decoder reads to the last byte, or up to a missin
         if (mayFit(bytes, spec, isSized ? size : undefined)) continue
         refused++
         const layout = decodePlain(bytes, spec)
-        const isCut = severeProblems(layout).every(({ severity }) => severity === 'incomplete')
-        expect({ clean: decodesCleanly(layout), isCut: isSized && isCut }).toEqual({ clean: false, isCut: false })
+        const isTruncated = severeProblems(layout).every(({ severity }) => severity === 'incomplete')
+        expect({ clean: decodesCleanly(layout), isCut: isSized && isTruncated }).toEqual({ clean: false, isCut: false })
       }
     }),
     { numRuns: runs(1000) },

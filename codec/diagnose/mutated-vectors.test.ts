@@ -26,10 +26,10 @@ describe.each(Object.entries(MISTAKES))('a frame with %s', (mistake, make) => {
     let tried = 0
     for (const subject of mutatedSubjects) {
       const broken = make(subject)
-      const place = broken && rank(subject, broken, mistake)
-      if (place === undefined) continue
+      const position = broken && rank(subject, broken, mistake)
+      if (position === undefined) continue
       tried++
-      if (place < 0 || place > 2) missed.push(`${subject.name}: ${String(place)}`)
+      if (position < 0 || position > 2) missed.push(`${subject.name}: ${String(position)}`)
     }
     expect(tried).toBeGreaterThan(20)
     expect(missed.length / tried, missed.join('\n')).toBeLessThanOrEqual(0.05)

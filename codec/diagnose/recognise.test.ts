@@ -35,8 +35,8 @@ const anyRequest = anyFrameSubject
 describe('a request by itself', () => {
   it('is recognised wherever it is truncated after the first letters of its client id', () => {
     fc.assert(
-      fc.property(anyRequest, fc.double({ min: 0, max: 1, noNaN: true }), ({ apiKey, version, bytes }, place) => {
-        const end = 17 + Math.floor(place * (bytes.length - 17))
+      fc.property(anyRequest, fc.double({ min: 0, max: 1, noNaN: true }), ({ apiKey, version, bytes }, position) => {
+        const end = 17 + Math.floor(position * (bytes.length - 17))
         const [found, ...more] = identifyFrames([{ bytes: bytes.subarray(0, end) }])
         expect(more).toEqual([])
         expect(found).toMatchObject({ side: 'request', apiKey, version, format: 'size+header+body', sure: true })
@@ -141,8 +141,8 @@ describe('a request of an API that is newer than the catalog', () => {
 describe('a diagnosis', () => {
   it('names a request with a byte 00 in its client id as identifyFrames does', () => {
     fc.assert(
-      fc.property(anyRequest, fc.nat(20), ({ bytes, idEnd }, place) => {
-        const at = 14 + (place % (idEnd - 14))
+      fc.property(anyRequest, fc.nat(20), ({ bytes, idEnd }, position) => {
+        const at = 14 + (position % (idEnd - 14))
         const longer = spliced(bytes, [{ start: at, end: at, bytes: new Uint8Array(1) }])
         const broken = spliced(longer, [{ start: 0, end: 4, bytes: int32Bytes(longer.length - 4) }])
         const [found] = identifyFrames([{ bytes: broken }])

@@ -51,7 +51,7 @@ function batches(magic: number, codec: number): RecordBatch[] {
 }
 
 /** The path of the middle one, and of a record in it as in a batch without compression. */
-const placesOf = (magic: number) =>
+const pathsOf = (magic: number) =>
   magic === 2
     ? {
         batch: 'records.batch[1]',
@@ -91,7 +91,7 @@ async function edited(bytes: Uint8Array, edit: Edit, batch: string): Promise<{ o
 }
 
 describe.each(FORMATS)('in a batch of $title', ({ magic, codec }) => {
-  const { batch, record, list } = placesOf(magic)
+  const { batch, record, list } = pathsOf(magic)
   const encoded = encodeRecords(batches(magic, codec))
 
   it('a value is set, and the others stay', async () => {
@@ -144,7 +144,7 @@ describe.each(FORMATS)('in a batch of $title', ({ magic, codec }) => {
 })
 
 describe.each(FORMATS.filter(({ magic }) => magic === 2))('only in a batch of $title', ({ codec }) => {
-  const { batch, record } = placesOf(2)
+  const { batch, record } = pathsOf(2)
   const encoded = encodeRecords(batches(2, codec))
 
   it('a header is set, inserted and removed', async () => {
@@ -190,7 +190,7 @@ describe.each(FORMATS.filter(({ magic }) => magic === 2))('only in a batch of $t
 })
 
 describe('another compression', () => {
-  const { batch, record } = placesOf(2)
+  const { batch, record } = pathsOf(2)
 
   it.each(FORMATS.filter(({ magic }) => magic === 2))(
     'is chosen by setting the attributes: $title',

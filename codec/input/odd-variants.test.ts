@@ -82,10 +82,10 @@ describe('dumps', () => {
   const digits = (row: string): string => row.slice(10, 58).replaceAll(' ', '')
 
   it('keep rows that were truncated as a hole wherever they were', () => {
-    for (const cut of [1, 2]) {
-      const rest = ROWS.filter((_, i) => i !== cut)
-      const text = ROWS.map((row, i) => (i === cut ? '...' : row)).join('\n')
-      expect(read(text)).toBe(`${rest.map(digits).join('')} ${16 * cut}+16`)
+    for (const omitted of [1, 2]) {
+      const rest = ROWS.filter((_, i) => i !== omitted)
+      const text = ROWS.map((row, i) => (i === omitted ? '...' : row)).join('\n')
+      expect(read(text)).toBe(`${rest.map(digits).join('')} ${16 * omitted}+16`)
     }
   })
 

@@ -152,14 +152,14 @@ describe('logs', () => {
   })
 
   it('without bytes are understood', () => {
-    const say = (text: string): string => formatUnderstood(parsed(text).understood!).join(' ')
-    expect(say('InvalidReceiveException: Invalid receive (size = 1213486160 larger than 104857600)')).toContain(
+    const explain = (text: string): string => formatUnderstood(parsed(text).understood!).join(' ')
+    expect(explain('InvalidReceiveException: Invalid receive (size = 1213486160 larger than 104857600)')).toContain(
       '"HTTP"',
     )
-    expect(say('Invalid message size: 369296128')).toContain('TLS 1.2')
-    expect(say('size 352518912')).toContain('alert')
-    expect(say('1195725856')).toContain('"GET "')
-    expect(say('frame of length 218762506')).toContain('CR LF CR LF')
+    expect(explain('Invalid message size: 369296128')).toContain('TLS 1.2')
+    expect(explain('size 352518912')).toContain('alert')
+    expect(explain('1195725856')).toContain('"GET "')
+    expect(explain('frame of length 218762506')).toContain('CR LF CR LF')
   })
 
   it('without anything are a problem that says what to do', () => {

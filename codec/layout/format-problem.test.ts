@@ -41,12 +41,12 @@ describe('formatProblem', () => {
   })
 
   it('lists the known record types when one is unknown', () => {
-    const said = (bytes: readonly number[], format: string): string | undefined =>
+    const messageOf = (bytes: readonly number[], format: string): string | undefined =>
       decodeAs(Uint8Array.from(bytes), { format: `reading:${format}` }).problems.map(formatProblem)[0]
-    expect(said([0, 99, 1], 'OffsetCommitKey')).toContain(
+    expect(messageOf([0, 99, 1], 'OffsetCommitKey')).toContain(
       'names record type 99, which is unknown; the known types are 1.',
     )
-    expect(said([1, 100, 0], 'metadata-record')).toMatch(
+    expect(messageOf([1, 100, 0], 'metadata-record')).toMatch(
       /names record type 100, .* known types are 0, 1, 2, .*\d\. Check/,
     )
   })

@@ -14,8 +14,8 @@ it.each([
   ['["a\\x"]', 'a value or ] at column 2 of the JSON text, but found an unterminated or invalid string'],
   ['{"a":', 'a value at column 6 of the JSON text, but found its end'],
   ['{} {}', 'nothing more at column 4 of the JSON text, but found {'],
-])('says what is wrong in %s, and where', (text, said) => {
-  expect(() => parseExactJson(text, 'body.Topics')).toThrow(`body.Topics: expected ${said}`)
+])('says what is wrong in %s, and where', (text, expected) => {
+  expect(() => parseExactJson(text, 'body.Topics')).toThrow(`body.Topics: expected ${expected}`)
 })
 
 it('finds a mistake in every text that is not JSON', () => {

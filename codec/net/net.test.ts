@@ -15,7 +15,7 @@ import {
   stepTexts,
   toPackets,
 } from '../testdata/traffic/scripted.ts'
-import { cutInto } from '../testdata/traffic/segments.ts'
+import { splitSegments } from '../testdata/traffic/segments.ts'
 import { formatSkipped, type SkippedCounts } from './skipped.ts'
 
 const hex = (text: string): Uint8Array => hexDecode(text)!
@@ -131,14 +131,17 @@ describe('preludes', () => {
   const proxy: Step = ['client', utf8Encode('PROXY TCP4 192.0.2.7 192.0.2.2 5000 9092\r\n')]
   const connect: Step = ['client', utf8Encode('CONNECT kafka:9092 HTTP/1.1\r\nHost: kafka\r\n\r\n')]
   const established: Step = ['broker', utf8Encode('HTTP/1.1 200 OK\r\n\r\n')]
-  const inTurn = (...messages: readonly string[]): Step[] =>
+  const alternating = (...messages: readonly string[]): Step[] =>
     messages.map((text, i) => [i % 2 === 0 ? 'client' : 'broker', hex(text)])
 
   it.each<[SkippedCounts, Step[]]>([
     [{ 'proxy-v1': 1 }, [proxy]],
-    [{ 'proxy-v2': 1 }, inTurn('0d0a0d0a000d0a515549540a21110010c0000207c00002021388238404000100')],
-    [{ socks5: 1 }, inTurn('050100', '0500', '05010001c00002022384', '05000001000000000000')],
-    [{ socks5: 1 }, inTurn('05020002', '0502', '010175027077', '0100', '05010003016b2384', '05000004'.padEnd(44, '0'))],
+    [{ 'proxy-v2': 1 }, alternating('0d0a0d0a000d0a515549540a21110010c0000207c00002021388238404000100')],
+    [{ socks5: 1 }, alternating('050100', '0500', '05010001c00002022384', '05000001000000000000')],
+    [
+      { socks5: 1 },
+      alternating('05020002', '0502', '010175027077', '0100', '05010003016b2384', '05000004'.padEnd(44, '0')),
+    ],
     [{ 'proxy-v1': 1, 'http-connect': 1 }, [proxy, connect, established]],
     [
       { 'http-connect': 2 },
@@ -147,7 +150,7 @@ describe('preludes', () => {
   ])('%j are stepped over, in segments of any size', async (skipped, prelude) => {
     const steps = [...prelude, ...TALK]
     for (const size of [1, 2, 5, 17, 1000])
-      await expectTalk(pcapFile(toPackets(cutInto(scripted(steps), size))), skipped)
+      await expectTalk(pcapFile(toPackets(splitSegments(scripted(steps), size))), skipped)
     await expectTalk(pcapFile(toPackets(scripted(steps, { hasHandshake: false }))), skipped)
   })
 
@@ -283,7 +286,7 @@ describe('everything is accounted for', () => {
         fc.integer({ min: 3, max: 60 }),
         fc.nat(20),
         async (sent, hasHandshake, size, lost) => {
-          const segments = cutInto(scripted(sent, { hasHandshake }), size).toSpliced(lost, 1)
+          const segments = splitSegments(scripted(sent, { hasHandshake }), size).toSpliced(lost, 1)
           const { list, steps } = await readSteps(pcapFile(toPackets(segments)))
           const framed = steps.reduce((sum, step) => sum + step.split(' ')[1]!.length / 2, 0)
           const captured = segments.reduce((sum, { payload }) => sum + payload.length, 0)

@@ -57,8 +57,8 @@ describe('the meanings of values', () => {
     ['SubscriptionInfoData', 11, { errorCode: 4 }, 'errorCode', 'SHUTDOWN_REQUESTED'],
     ['ZkMigrationStateRecord', 0, { zkMigrationState: 2 }, 'ZkMigrationState', 'PRE_MIGRATION'],
     ['ControlRecordTypeSchema', 0, { type: 1 }, 'Type', 'COMMIT, the marker that ends a transaction'],
-  ] as const)('of %s v%i with %o, %s is %s', (message, version, value, path, words) => {
-    expect(meaning(body(message, version, value), path)).toBe(words)
+  ] as const)('of %s v%i with %o, %s is %s', (message, version, value, path, expected) => {
+    expect(meaning(body(message, version, value), path)).toBe(expected)
   })
 
   it('explains fields inside arrays, elements, and the same number differently in different fields', () => {

@@ -49,12 +49,12 @@ const damaged = fc.asyncProperty(
     const [now, then] = [atOnce(bytes), later(bytes)]
     expect(layoutFault(then)).toBeUndefined()
     expect(rowsOf(withRecords(then))).toEqual(rowsOf(now))
-    const problems = now.problems.toSorted(byPlace)
-    expect(then.problems.toSorted(byPlace)).toEqual(problems)
-    expect(withRecords(then).problems.toSorted(byPlace)).toEqual(problems)
+    const problems = now.problems.toSorted(byPosition)
+    expect(then.problems.toSorted(byPosition)).toEqual(problems)
+    expect(withRecords(then).problems.toSorted(byPosition)).toEqual(problems)
   },
 )
-const byPlace = (a: { start: number; code: string; path: string }, b: typeof a): number =>
+const byPosition = (a: { start: number; code: string; path: string }, b: typeof a): number =>
   a.start - b.start || `${a.code}${a.path}`.localeCompare(`${b.code}${b.path}`)
 
 describe('records that are laid out later', () => {

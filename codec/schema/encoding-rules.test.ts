@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { getMessage, listMessages, resolveMessage, rulesParagraph } from '../index.ts'
 import { planMessage } from '../message/plan.ts'
 
-const WORDS: Readonly<Record<string, string>> = {
+const DESCRIPTIONS: Readonly<Record<string, string>> = {
   string: 'strings',
   bytes: 'byte arrays',
   records: 'records',
@@ -13,14 +13,14 @@ const WORDS: Readonly<Record<string, string>> = {
 function lengthsIn(name: string, version: number): { readonly compact: string[]; readonly fixed: string[] } {
   const { table } = planMessage(resolveMessage(getMessage(name), version), 'request')
   const codes = new Set(table.filter(({ field }) => field).map(({ code }) => code.toLowerCase()))
-  const kinds = Object.keys(WORDS)
+  const kinds = Object.keys(DESCRIPTIONS)
   return {
     compact: kinds.filter((kind) => codes.has(`compact${kind}`)),
     fixed: kinds.filter((kind) => codes.has(kind)),
   }
 }
 
-const describeKinds = (kinds: readonly string[]): string[] => kinds.map((kind) => WORDS[kind] ?? '').sort()
+const describeKinds = (kinds: readonly string[]): string[] => kinds.map((kind) => DESCRIPTIONS[kind] ?? '').sort()
 const split = (text: string | undefined): string[] => (text ? text.split(/, | and /).sort() : [])
 
 it('mentions the kinds of lengths that the decoder reads, for every message and version', () => {

@@ -33,11 +33,11 @@ export interface CaseExpectation {
   readonly fields: readonly CaseField[]
   readonly checks?: readonly CaseCheck[]
   /** Where a strict read from left to right stops; null where it does not stop, `any` where it depends on the reader. */
-  readonly breaksAt?: CasePlace | 'any' | null
+  readonly breaksAt?: CaseLocation | 'any' | null
   /** The same in a records field of a frame that is correct otherwise. */
-  readonly breaksInRecords?: CasePlace
+  readonly breaksInRecords?: CaseLocation
   /** Where the mistake really is, and what the output must say about it. */
-  readonly rootCause?: CasePlace & { readonly convey: readonly string[] }
+  readonly rootCause?: CaseLocation & { readonly convey: readonly string[] }
   /** Another explanation that fits. */
   readonly alternative?: { readonly headerVersion: number; readonly decodesCleanly: boolean }
   /** The bytes after one of the fixes that are offered. */
@@ -73,7 +73,7 @@ export interface CaseCheck {
   readonly computed: string
 }
 
-export interface CasePlace {
+export interface CaseLocation {
   readonly offset?: number
   readonly path?: string
   /** For a text that is not bytes: the character. */

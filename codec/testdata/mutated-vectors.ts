@@ -50,13 +50,13 @@ const withSizeOf = (bytes: Uint8Array, size: Uint8Array): Uint8Array =>
   spliced(bytes, [{ start: 0, end: 4, bytes: size }])
 
 /** One of the sites of a kind, a different one for each frame. */
-function placeOf({ layout, bytes }: Subject, kind: SiteKind, filter: (site: Site) => boolean): Site | undefined {
-  const places = sitesOf(layout).filter((site) => site.kind === kind && filter(site))
-  return places[bytes.length % Math.max(1, places.length)]
+function pickSite({ layout, bytes }: Subject, kind: SiteKind, filter: (site: Site) => boolean): Site | undefined {
+  const sites = sitesOf(layout).filter((site) => site.kind === kind && filter(site))
+  return sites[bytes.length % Math.max(1, sites.length)]
 }
 
 const emptyTags = (subject: Subject): Site | undefined =>
-  placeOf(subject, 'tags', ({ offset }) => subject.bytes[offset] === 0)
+  pickSite(subject, 'tags', ({ offset }) => subject.bytes[offset] === 0)
 
 /** The offset after the fields that every header of a side has. */
 const headerFieldsEnd = ({ layout, spec }: Subject): number =>
@@ -81,7 +81,7 @@ export const MISTAKES: Readonly<Record<string, (subject: Subject) => Uint8Array 
       : mutated(bytes, { start: bytes.length, end: bytes.length, bytes: Uint8Array.of(0) }),
   'a compact length without the plus one': (subject) => {
     const { bytes } = subject
-    const at = placeOf(subject, 'compact', ({ offset }) => bytes[offset]! > 0)?.offset
+    const at = pickSite(subject, 'compact', ({ offset }) => bytes[offset]! > 0)?.offset
     if (at === undefined) return undefined
     const raw = uvarintAt(bytes, at)
     return mutated(bytes, { start: at, end: at + uvarintSize(raw), bytes: uvarintBytes(raw - 1) })

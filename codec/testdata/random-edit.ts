@@ -135,13 +135,13 @@ function tagOffers(layout: Layout, row: number): Offer[] {
 /** For a struct that can have tagged fields: a known one that is not sent, and one that is not in the schema. */
 function structOffers(layout: Layout, row: number, struct: ResolvedStruct, at: readonly Key[]): Offer[] {
   const path = layout.path(row)
-  const taken = layout
+  const usedTags = layout
     .children(row)
     .filter((child) => layout.shape(child).role === 'tag')
     .map((entry) => layout.value(entry + 1))
-  const absent = struct.tagged.filter(({ tag }) => !taken.includes(tag))
+  const absent = struct.tagged.filter(({ tag }) => !usedTags.includes(tag))
   const addTag: Offer = (draw) => {
-    const free = (tag: number): boolean => !taken.includes(tag) && struct.tagged.every((field) => field.tag !== tag)
+    const free = (tag: number): boolean => !usedTags.includes(tag) && struct.tagged.every((field) => field.tag !== tag)
     const tag = draw(() => fc.oneof(fc.nat({ max: 200 }), fc.nat()).filter(free))
     const data = draw(() => fc.uint8Array({ maxLength: 200 }))
     return {

@@ -164,8 +164,14 @@ describe('the pages of every API say without a script', () => {
       const text = textOf(readPage(referenceOf(api)).replaceAll(/<\/?a\b[^>]*>|<!-- -->/g, ''))
       const { summary = '?', about = '?' } = words.api(api.name)
       const { sentBy, errors, logs } = apiHelp(api.apiKey)
-      for (const said of [summary, about, sentBy, ...errors.map(({ name }) => name), ...logs.map(({ text }) => text)])
-        expect(text, api.name).toContain(said.replaceAll(/\s+/g, ' '))
+      for (const sentence of [
+        summary,
+        about,
+        sentBy,
+        ...errors.map(({ name }) => name),
+        ...logs.map(({ text }) => text),
+      ])
+        expect(text, api.name).toContain(sentence.replaceAll(/\s+/g, ' '))
       for (let version = api.versions.lo; version <= api.versions.hi; version++)
         for (const side of SIDES) expect(text).toContain(formatGrammar(api, side, version).replaceAll(/\s+/g, ' '))
     }

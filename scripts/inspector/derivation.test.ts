@@ -123,12 +123,12 @@ function leadsElsewhere(layout: Layout, row: number, leads: bigint | undefined):
 }
 
 /** For a group: its parts, which cover all its bytes. */
-function partsElsewhere(layout: Layout, row: number, said: string): string | undefined {
+function partsElsewhere(layout: Layout, row: number, summary: string): string | undefined {
   if (layout.shape(row).code !== 'none' || layout.isLeaf(row)) return undefined
   const parts = layout.children(row)
   const sum = parts.reduce((size, part) => size + layout.end(part) - layout.start(part), 0)
-  const right = said.startsWith(`in ${String(parts.length)} part`) && sum === layout.end(row) - layout.start(row)
-  return right ? undefined : `${layout.path(row)}: ${said}`
+  const right = summary.startsWith(`in ${String(parts.length)} part`) && sum === layout.end(row) - layout.start(row)
+  return right ? undefined : `${layout.path(row)}: ${summary}`
 }
 
 async function faults(layouts: readonly Layout[]): Promise<string[]> {
@@ -208,9 +208,9 @@ it('reveals nothing of a secret', () => {
   const context = { side: 'request' as const, apiKey: sasl.apiKey, version: 2 }
   const authBytes = Uint8Array.from(Buffer.from('\0alice\0pa55word'))
   const layout = decodeFrame(encodeFrame({ ...context, body: { authBytes } }), context)
-  const said = Array.from({ length: layout.rowCount }, (_, row) =>
+  const texts = Array.from({ length: layout.rowCount }, (_, row) =>
     JSON.stringify(derivation(layout, row, layout.shape(row).secret === true).steps),
   ).join()
-  expect(said).toContain('masked until secrets are shown')
-  expect(said).not.toMatch(/pa55|70…64/)
+  expect(texts).toContain('masked until secrets are shown')
+  expect(texts).not.toMatch(/pa55|70…64/)
 })

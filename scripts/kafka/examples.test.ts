@@ -80,13 +80,13 @@ it(
       const chosen = new Map<string, string>()
       const exchange = async (name: string, frame: Uint8Array, version: number): Promise<StructValue> => {
         const text = [...chosen].reduce((hex, [ours, theirs]) => hex.replaceAll(ours, theirs), hexEncode(frame))
-        for (let turn = 0; ; turn++) {
-          const address = kafka.addresses[turn % kafka.addresses.length]!
+        for (let attempt = 0; ; attempt++) {
+          const address = kafka.addresses[attempt % kafka.addresses.length]!
           const response = await sendFrame(address, hexDecode(text)!, name)
           const layout = decodeFrame(response, { side: 'response', apiKey: getApi(name)!.apiKey, version })
           expect(layout.problems, name).toEqual([])
           const { body } = valueOf(layout) as { body: StructValue }
-          if (turn === 300 || !errorsIn(body).some((code) => LATER.has(code))) return body
+          if (attempt === 300 || !errorsIn(body).some((code) => LATER.has(code))) return body
           await sleep(100)
         }
       }

@@ -86,8 +86,8 @@ describe('the icons', () => {
 
   it('have the whole drawing in the part of the maskable icon that is always shown', () => {
     const icon = picture('icon-maskable-512.png')
-    const mayBeCut = (x: number, y: number): boolean => Math.hypot(x - 255.5, y - 255.5) > 0.4 * 512
-    expect([...count(icon, mayBeCut).keys()]).toEqual(['#16181b'])
+    const mayBeCropped = (x: number, y: number): boolean => Math.hypot(x - 255.5, y - 255.5) > 0.4 * 512
+    expect([...count(icon, mayBeCropped).keys()]).toEqual(['#16181b'])
     expect(count(icon).size).toBeGreaterThan(5)
   })
 })

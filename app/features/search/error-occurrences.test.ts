@@ -21,7 +21,7 @@ it.each([
   ['KAFKA_STORAGE_ERROR', 'Produce'],
   ['COORDINATOR_LOAD_IN_PROGRESS', 'JoinGroup'],
 ])('%s occurs in %s', (error, api) => {
-  expect(occurrencesOf(error).map((place) => place.api.name)).toContain(api)
+  expect(occurrencesOf(error).map((occurrence) => occurrence.api.name)).toContain(api)
 })
 
 it('nearly every error has an API that returns it', () => {

@@ -11,12 +11,12 @@ const createTopic = (name: string): Uint8Array =>
   request('CreateTopics', 7, { topics: [{ name, numPartitions: 1, replicationFactor: 1 }], timeoutMs: 1000 })
 
 it('asks before a write that breaks a rule, and sends it only if confirmed', async () => {
-  for (const answer of [false, true]) {
+  for (const isConfirmed of [false, true]) {
     const isSent = confirmSend(createTopic('my orders'))
     const { confirmation } = brokerStore.getState()
     expect(confirmation?.rejection).toContain('INVALID_TOPIC_EXCEPTION')
-    confirmation!.respond(answer)
-    expect(await isSent).toBe(answer)
+    confirmation!.respond(isConfirmed)
+    expect(await isSent).toBe(isConfirmed)
   }
 })
 

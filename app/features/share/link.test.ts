@@ -6,7 +6,7 @@ import { decodeLink, encodeLink } from './link.ts'
 import { MAX_LINK_BYTES } from '../../document/link-fragment.ts'
 
 const follow = (hash: string, search = '?v=9', pathname = '/sub/api/Produce/') => decodeLink({ pathname, search, hash })
-const packed = (bytes: Uint8Array): string => `#1.${Buffer.from(deflateRaw(bytes)).toString('base64url')}`
+const fragmentOf = (bytes: Uint8Array): string => `#1.${Buffer.from(deflateRaw(bytes)).toString('base64url')}`
 
 describe('a link', () => {
   test('carries version, side, selection and the bytes of edited sides', () => {
@@ -68,17 +68,17 @@ describe('a link', () => {
     ['letters that are not base64url', () => follow('#1.ab*d'), /base64url/],
     [
       'a stream that is cut short',
-      () => follow(packed(new Uint8Array(900).fill(3)).slice(0, -3)),
+      () => follow(fragmentOf(new Uint8Array(900).fill(3)).slice(0, -3)),
       /truncated|decompress/,
     ],
-    ['a bomb', () => follow(packed(new Uint8Array(MAX_LINK_BYTES * 8))), /1 MiB/],
-    ['a block of no side', () => follow(packed(Uint8Array.of(9, 0, 0, 0, 0))), /no request or response/],
+    ['a bomb', () => follow(fragmentOf(new Uint8Array(MAX_LINK_BYTES * 8))), /1 MiB/],
+    ['a block of no side', () => follow(fragmentOf(Uint8Array.of(9, 0, 0, 0, 0))), /no request or response/],
     [
       'a block longer than what is there',
-      () => follow(packed(Uint8Array.of(0, 0xff, 0xff, 0xff, 0xff, 1))),
+      () => follow(fragmentOf(Uint8Array.of(0, 0xff, 0xff, 0xff, 0xff, 1))),
       /no request or response/,
     ],
-    ['one side twice', () => follow(packed(Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 0, 0, 0))), /no request or response/],
+    ['one side twice', () => follow(fragmentOf(Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 0, 0, 0))), /no request or response/],
   ])('with %s is broken, and says how', (_, followed, sentence) => {
     expect(followed()).toMatchObject({ broken: expect.stringMatching(sentence) as string })
   })
@@ -88,7 +88,7 @@ describe('a link', () => {
       fc.string(),
       fc.base64String().map((text) => `#1.${text}`),
       fc.uint8Array({ maxLength: 200 }).map((bytes) => `#1.${Buffer.from(bytes).toString('base64url')}`),
-      fc.uint8Array({ maxLength: 200 }).map(packed),
+      fc.uint8Array({ maxLength: 200 }).map(fragmentOf),
     )
     fc.assert(
       fc.property(fragment, fc.string(), fc.string(), (hash, search, path) => {

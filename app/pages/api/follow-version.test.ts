@@ -7,10 +7,10 @@ test.each([
   [4, 18, 'since v7'],
   [4, 7, 'new in v7'],
   [6, 7, 'new in v7'],
-])('a step from Fetch v%i to v%i says when SessionId came', (from, to, words) => {
+])('a step from Fetch v%i to v%i says when SessionId came', (from, to, label) => {
   const exchange = createExchange(getApi('Fetch')!, from)
   followVersion(exchange)
   exchange.setVersion(to)
   const { layout } = exchange.request.store.getState()
-  expect(exchange.store.getState().steps.request?.(layout, layout.row('body.SessionId'))?.label).toBe(words)
+  expect(exchange.store.getState().steps.request?.(layout, layout.row('body.SessionId'))?.label).toBe(label)
 })

@@ -30,8 +30,8 @@ test('an error code has its name and sentence, and beside it what the field is f
   await waitFor(() => expect(textOf(find('.node-meaning', inspector()))).toContain('Not retriable.'))
   await waitFor(() => expect(textOf(find('.node-meaning .is-field', inspector()))).not.toBe(''))
   await user.click(find('.row-name', row('response', 'body.ThrottleTimeMs')))
-  const words = find('.row-meaning', row('response', 'body.ErrorCode'))
-  await waitFor(() => expect(textOf(words)).toBe('REBALANCE_IN_PROGRESS'))
+  const meaning = find('.row-meaning', row('response', 'body.ErrorCode'))
+  await waitFor(() => expect(textOf(meaning)).toBe('REBALANCE_IN_PROGRESS'))
 })
 
 test('an error code of 0 is named too, and keeps its description', async () => {

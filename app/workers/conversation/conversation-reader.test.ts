@@ -75,9 +75,9 @@ describe.each(['kcat-group-sll.pcap', 'java-client.pcap', 'kafkajs-admin-txn.pca
       const again = await opened(new File([saved], 'saved.pcapng'))
       const shown = ({ reader }: Page) => reader.setView(0, 10_000)
       for (const one of [page, again]) shown(one)
-      const wordsOf = ({ rows }: Page) =>
+      const textsOf = ({ rows }: Page) =>
         rows.flatMap((row) => (row.kind === 'exchange' ? [`${row.name} v${String(row.version)} ${row.about}`] : []))
-      expect(wordsOf(again).sort()).toEqual(wordsOf(page).sort())
+      expect(textsOf(again).sort()).toEqual(textsOf(page).sort())
     })
   },
 )

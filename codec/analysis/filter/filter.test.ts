@@ -180,8 +180,8 @@ describe('a filter', () => {
     ['api:Fetsh', 'no API'],
     ['(Fetch', 'parenthesis'],
     ['('.repeat(99), 'nested'],
-  ])('says what is wrong with %j', (text, said) => {
-    expect(parseFilter(text).problem).toContain(said)
+  ])('says what is wrong with %j', (text, message) => {
+    expect(parseFilter(text).problem).toContain(message)
   })
 })
 

@@ -109,11 +109,11 @@ describe('a response', () => {
   it('goes on unchanged if its bytes are something else', async () => {
     const change = fc.tuple(fc.nat(), fc.integer({ min: 1, max: 255 }))
     await fc.assert(
-      fc.asyncProperty(anyNaming, change, anyCuts, async ([{ apiKey, version }, body], [place, flip], cuts) => {
+      fc.asyncProperty(anyNaming, change, anyCuts, async ([{ apiKey, version }, body], [offset, flip], cuts) => {
         const { requests, responses, unread, asked: resolved } = connection()
         const { request, response } = exchange(apiKey, version, 1, body)
         requests.push(request)
-        if (response.length > 8) response[8 + (place % (response.length - 8))]! ^= flip
+        if (response.length > 8) response[8 + (offset % (response.length - 8))]! ^= flip
         const received = await through(responses, response, cuts)
         if (unread.length > 0 || resolved.length === 0) expect(Buffer.from(received).equals(response)).toBe(true)
       }),

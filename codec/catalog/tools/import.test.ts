@@ -32,14 +32,14 @@ afterEach(() => {
 })
 
 const run = (...options: string[]) => {
-  const said: string[] = []
-  const complained: string[] = []
+  const stdout: string[] = []
+  const stderr: string[] = []
   const status = importCatalog(
     [folder, '--catalog', catalog, ...options],
-    (text) => said.push(text),
-    (text) => complained.push(text),
+    (text) => stdout.push(text),
+    (text) => stderr.push(text),
   )
-  return { status, stdout: said.join('\n'), stderr: complained.join('\n') }
+  return { status, stdout: stdout.join('\n'), stderr: stderr.join('\n') }
 }
 
 const files = (root: string) =>

@@ -205,11 +205,17 @@ it('gets the same bytes back from kcat -J that was copied as Latin-1', () => {
 
 it.each(Object.entries(TOOLS))('never throws on damaged output of %s', (_, { print }) => {
   fc.assert(
-    fc.property(records, fc.nat(), fc.nat(30), fc.constantFrom(...TRICKY, '{', '['), (sent, place, length, insert) => {
-      const text = print(sent)
-      const at = place % text.length
-      expect(() => parseInput(text.slice(0, at) + insert + text.slice(at + length), { spans: true })).not.toThrow()
-    }),
+    fc.property(
+      records,
+      fc.nat(),
+      fc.nat(30),
+      fc.constantFrom(...TRICKY, '{', '['),
+      (sent, position, length, insert) => {
+        const text = print(sent)
+        const at = position % text.length
+        expect(() => parseInput(text.slice(0, at) + insert + text.slice(at + length), { spans: true })).not.toThrow()
+      },
+    ),
     RUNS,
   )
 })

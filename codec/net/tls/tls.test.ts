@@ -21,7 +21,7 @@ import {
 import { runs, someOf } from '../../testdata/runs.ts'
 import { pcapFile } from '../../testdata/traffic/files.ts'
 import { storedInput, toPackets } from '../../testdata/traffic/scripted.ts'
-import { connectionOf, cutInto, FIN, type Segment, segmentsOf, SYN } from '../../testdata/traffic/segments.ts'
+import { connectionOf, splitSegments, FIN, type Segment, segmentsOf, SYN } from '../../testdata/traffic/segments.ts'
 import { sendOverTls } from '../../testdata/traffic/tls-pair.mjs'
 import { RecordIndex } from './record-index.ts'
 
@@ -115,7 +115,7 @@ it('finds records beyond 4 GiB of plaintext', () => {
 })
 
 it('reads records that are split anywhere', async () => {
-  const { stored, frames } = await read(toFile(cutInto(PRODUCER_12, 3)))
+  const { stored, frames } = await read(toFile(splitSegments(PRODUCER_12, 3)))
   expect(frames).toEqual((await read(toFile(PRODUCER_12))).frames)
   expect(await readEachAgain(stored)).toEqual(frames)
 })
@@ -200,7 +200,7 @@ describe.each([
   const isRetransmitted = (one: Segment, i: number): boolean =>
     one.payload.length > 0 &&
     whole.slice(0, i).some(({ payload }) => sameBytes(payload, one.payload) && payload[0] === 23)
-  const segments = cutInto(
+  const segments = splitSegments(
     whole.filter((one, i) => !isRetransmitted(one, i)),
     4000,
   )
@@ -267,7 +267,7 @@ it('lists no ciphertext if the capture starts inside a record', async () => {
     Buffer.from('17030301000000000000000007', 'hex'),
     new Uint8Array(248).fill(99),
   ])
-  const { frames, remarks } = await read(toFile(cutInto([{ ...first, payload }], 261)))
+  const { frames, remarks } = await read(toFile(splitSegments([{ ...first, payload }], 261)))
   expect(frames).toEqual([])
   expect(remarks).toContain('handshake was not captured')
 })

@@ -9,32 +9,32 @@ interface Variant {
   readonly size: bigint
   readonly primes: readonly [bigint, bigint, bigint, bigint, bigint]
   /** How far a lane is rotated in a round, and the lanes when they are added. */
-  readonly turn: bigint
-  readonly turns: readonly bigint[]
+  readonly rotation: bigint
+  readonly rotations: readonly bigint[]
   readonly shifts: readonly [bigint, bigint, bigint]
 }
 
 const BITS_32: Variant = {
   size: 32n,
   primes: [0x9e3779b1n, 0x85ebca77n, 0xc2b2ae3dn, 0x27d4eb2fn, 0x165667b1n],
-  turn: 13n,
-  turns: [1n, 7n, 12n, 18n],
+  rotation: 13n,
+  rotations: [1n, 7n, 12n, 18n],
   shifts: [15n, 13n, 16n],
 }
 const BITS_64: Variant = {
   size: 64n,
   primes: [0x9e3779b185ebca87n, 0xc2b2ae3d27d4eb4fn, 0x165667b19e3779f9n, 0x85ebca77c2b2ae63n, 0x27d4eb2f165667c5n],
-  turn: 31n,
-  turns: [1n, 7n, 12n, 18n],
+  rotation: 31n,
+  rotations: [1n, 7n, 12n, 18n],
   shifts: [33n, 29n, 32n],
 }
 
 /** Both variants as the specification describes them, with bigints. */
-function plainHash(bytes: Uint8Array, { size, primes, turn, turns, shifts }: Variant): number {
+function plainHash(bytes: Uint8Array, { size, primes, rotation, rotations, shifts }: Variant): number {
   const [p1, p2, p3, p4, p5] = primes
   const wrap = (value: bigint): bigint => BigInt.asUintN(Number(size), value)
   const rotate = (value: bigint, by: bigint): bigint => wrap((value << by) | (wrap(value) >> (size - by)))
-  const round = (lane: bigint, word: bigint): bigint => wrap(rotate(wrap(lane + word * p2), turn) * p1)
+  const round = (lane: bigint, word: bigint): bigint => wrap(rotate(wrap(lane + word * p2), rotation) * p1)
   const wordAt = (at: number, length: number): bigint =>
     bytes.subarray(at, at + length).reduceRight((word, byte) => (word << 8n) | BigInt(byte), 0n)
   const width = Number(size) / 8
@@ -44,7 +44,7 @@ function plainHash(bytes: Uint8Array, { size, primes, turn, turns, shifts }: Var
     const lanes = [wrap(p1 + p2), p2, 0n, wrap(-p1)]
     for (; at + 4 * width <= bytes.length; at += 4 * width)
       lanes.forEach((lane, i) => (lanes[i] = round(lane, wordAt(at + i * width, width))))
-    hash = wrap(lanes.reduce((sum, lane, i) => sum + rotate(lane, turns[i]!), 0n))
+    hash = wrap(lanes.reduce((sum, lane, i) => sum + rotate(lane, rotations[i]!), 0n))
     if (size === 64n) for (const lane of lanes) hash = wrap((hash ^ round(0n, lane)) * p1 + p4)
   }
   hash = wrap(hash + BigInt(bytes.length))

@@ -23,10 +23,10 @@ const FORMS: Readonly<Record<string, (packets: readonly Packet[]) => Uint8Array>
 describe.each(Object.entries(FORMS))('a damaged file: %s', (_, write) => {
   const file = write(packets)
   /** Where each packet begins, and the end. */
-  const places = Array.from({ length: packets.length + 1 }, (_, i) => write(packets.slice(0, i)).length)
+  const offsets = Array.from({ length: packets.length + 1 }, (_, i) => write(packets.slice(0, i)).length)
   /** The frames of connections without a packet in a range, or directly behind it. */
   const untouched = (from: number, to: number): string[] => {
-    const touched = segments.filter((_, i) => places[i]! < to && places[Math.min(i + 2, packets.length)]! > from)
+    const touched = segments.filter((_, i) => offsets[i]! < to && offsets[Math.min(i + 2, packets.length)]! > from)
     const frames = known.filter(({ connection }) => !touched.some((segment) => connection === connectionOf(segment)))
     return frames.map(({ bytes }) => frameText(bytes))
   }
@@ -37,12 +37,12 @@ describe.each(Object.entries(FORMS))('a damaged file: %s', (_, write) => {
     expect(texts.filter((text) => !found.has(text)).length).toBeLessThanOrEqual(2)
     expect(remarks.length).toBeLessThan(10)
   }
-  const anyPlace = fc.integer({ min: places[0]!, max: file.length - 1 })
+  const anyOffset = fc.integer({ min: offsets[0]!, max: file.length - 1 })
   const anyChunk = fc.constantFrom(1 << 20, 4000, 700)
 
   it('has the frames of other packets when bytes are changed', async () => {
     await fc.assert(
-      fc.asyncProperty(anyPlace, fc.uint8Array({ minLength: 1, maxLength: 40 }), anyChunk, async (at, put, chunk) => {
+      fc.asyncProperty(anyOffset, fc.uint8Array({ minLength: 1, maxLength: 40 }), anyChunk, async (at, put, chunk) => {
         const bytes = concat([file.subarray(0, at), put, file.subarray(at + put.length)])
         await expectFrames(bytes, untouched(at, at + put.length), chunk)
       }),
@@ -52,7 +52,7 @@ describe.each(Object.entries(FORMS))('a damaged file: %s', (_, write) => {
 
   it('has the frames around zeros', async () => {
     await fc.assert(
-      fc.asyncProperty(anyPlace, fc.integer({ min: 1, max: 20_000 }), anyChunk, async (at, length, chunk) => {
+      fc.asyncProperty(anyOffset, fc.integer({ min: 1, max: 20_000 }), anyChunk, async (at, length, chunk) => {
         const bytes = file.slice()
         bytes.fill(0, at, at + length)
         await expectFrames(bytes, untouched(at, at + length), chunk)
@@ -64,7 +64,7 @@ describe.each(Object.entries(FORMS))('a damaged file: %s', (_, write) => {
   it('has the frames around bytes that are missing or too many', async () => {
     await fc.assert(
       fc.asyncProperty(
-        anyPlace,
+        anyOffset,
         fc.nat(3000),
         fc.uint8Array({ maxLength: 30 }),
         anyChunk,
@@ -80,7 +80,7 @@ describe.each(Object.entries(FORMS))('a damaged file: %s', (_, write) => {
   it('has the frames before the truncation', async () => {
     await fc.assert(
       fc.asyncProperty(fc.nat(file.length - 1), anyChunk, async (length, chunk) => {
-        const touched = length < places[0]! ? [] : untouched(length, Infinity)
+        const touched = length < offsets[0]! ? [] : untouched(length, Infinity)
         await expectFrames(file.subarray(0, length), touched, chunk)
       }),
       { numRuns: runs(60) },

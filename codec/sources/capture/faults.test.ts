@@ -5,7 +5,7 @@ import { byDirection, readFrames, type Reading } from '../../testdata/traffic/fo
 import { packetsOf } from '../../testdata/traffic/packets.ts'
 import { runs } from '../../testdata/runs.ts'
 import {
-  cutInto,
+  splitSegments,
   partOf,
   segmentsOf,
   SYN,
@@ -48,7 +48,7 @@ describe('all frames are found', () => {
   it('in segments of any size', async () => {
     await fc.assert(
       fc.asyncProperty(anySource, fc.integer({ min: 5, max: 3000 }), async ({ segments, expected }, size) => {
-        expect(byDirection((await read(cutInto(segments, size))).frames)).toEqual(expected)
+        expect(byDirection((await read(splitSegments(segments, size))).frames)).toEqual(expected)
       }),
       { numRuns: runs(40) },
     )
@@ -87,7 +87,7 @@ describe('all frames are found', () => {
           // Without a start, the first segment that comes is the first one.
           const starts = segments.filter(({ flags }) => (flags & SYN) !== 0)
           const others = segments.filter(({ flags }) => (flags & SYN) === 0)
-          const sent = [...starts, ...delayed(cutInto(others, size), delays)]
+          const sent = [...starts, ...delayed(splitSegments(others, size), delays)]
           expect(byDirection((await read(sent)).frames)).toEqual(expected)
         },
       ),

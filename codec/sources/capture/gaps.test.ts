@@ -4,7 +4,13 @@ import { pcapFile } from '../../testdata/traffic/files.ts'
 import { frameText, readFrames, type Found } from '../../testdata/traffic/found-frames.ts'
 import { packetsOf } from '../../testdata/traffic/packets.ts'
 import { runs } from '../../testdata/runs.ts'
-import { cutInto, knownFrames, segmentsOf, type KnownFrame, type Segment } from '../../testdata/traffic/segments.ts'
+import {
+  splitSegments,
+  knownFrames,
+  segmentsOf,
+  type KnownFrame,
+  type Segment,
+} from '../../testdata/traffic/segments.ts'
 
 const CAPTURES = ['kafkajs-session', 'kcat-produce-codecs', 'java-client', 'kcat-bigfetch-mtu1500'] as const
 const sources = CAPTURES.map((name) => {
@@ -47,11 +53,11 @@ describe('where packets are missing', () => {
         fc.constantFrom(...sources),
         fc.integer({ min: 60, max: 1500 }),
         fc.array(fc.nat(1000), { minLength: 1, maxLength: 5 }),
-        async ({ segments, known }, size, places) => {
-          const all = cutInto(segments, size)
-          const gone = [...new Set(places.map((place) => all[place % all.length]!))]
+        async ({ segments, known }, size, positions) => {
+          const all = splitSegments(segments, size)
+          const gone = [...new Set(positions.map((position) => all[position % all.length]!))]
           const frames = await read(all.filter((segment) => !gone.includes(segment)))
-          expect(notFound(frames, known, (frame) => !gone.some(frame.isBeside))).toEqual([])
+          expect(notFound(frames, known, (frame) => !gone.some(frame.isSameDirection))).toEqual([])
           count += known.length
           lost += notFound(frames, known, (frame) => !gone.some(frame.isIn)).length
         },
@@ -77,7 +83,7 @@ describe('where packets are missing', () => {
   it('finds all whole frames of a capture that begins and ends anywhere', async () => {
     await fc.assert(
       fc.asyncProperty(fc.constantFrom(...sources), fc.nat(), fc.nat(), async ({ segments, known }, a, b) => {
-        const all = cutInto(segments, 1448)
+        const all = splitSegments(segments, 1448)
         const [from, to] = [a % all.length, b % all.length].sort((x, y) => x - y) as [number, number]
         const gone = [...all.slice(0, from), ...all.slice(to)]
         const captured = all.slice(from, to)

@@ -51,9 +51,9 @@ const factsOf = ({ list, frames }: Read): unknown[] =>
 /** Packets that follow one another can lack parts of the same gap. */
 const joined = (gaps: readonly Gap[]): Gap[] => {
   const at = [...new Set(gaps.map((gap) => gap.at))]
-  return at.map((place) => ({
-    at: place,
-    length: gaps.filter((gap) => gap.at === place).reduce((sum, { length }) => sum + length, 0),
+  return at.map((offset) => ({
+    at: offset,
+    length: gaps.filter((gap) => gap.at === offset).reduce((sum, { length }) => sum + length, 0),
   }))
 }
 

@@ -121,9 +121,9 @@ describe('whatever happens to a file', () => {
           // A batch that lost its first byte can seem to begin with the last byte of the one before it.
           let end = 0
           const whole = batches.filter((batch) => {
-            const place = Buffer.from(bytes).indexOf(batch, end)
-            if (place >= 0) end = place + batch.length
-            return place >= 0
+            const offset = Buffer.from(bytes).indexOf(batch, end)
+            if (offset >= 0) end = offset + batch.length
+            return offset >= 0
           })
           expect(found).toEqual(expect.arrayContaining(whole.map(hex)))
           for (let i = 1; i < list.length; i++)

@@ -25,7 +25,7 @@ const bytesOf = (...parts: readonly (readonly number[] | Uint8Array)[]): Uint8Ar
 
 const TCP = 6
 /** The smallest Ethernet frame, without its checksum. */
-const SMALLEST = 60
+const MIN_ETHERNET_BYTES = 60
 
 /** One packet, or several if it becomes fragments. `id` is different for each segment. */
 export function packetsOf(segment: Segment, network: Network, id: number): Uint8Array[] {
@@ -88,7 +88,9 @@ function inLink({ link, tags = [], isIpv6 = false }: Network, ip: Uint8Array): U
       return bytesOf([0, 0, 0, isIpv6 ? 24 : 2], ip)
     case 1: {
       const frame = bytesOf(address, address, types, uint16(type), ip)
-      return frame.length < SMALLEST ? bytesOf(frame, new Uint8Array(SMALLEST - frame.length)) : frame
+      return frame.length < MIN_ETHERNET_BYTES
+        ? bytesOf(frame, new Uint8Array(MIN_ETHERNET_BYTES - frame.length))
+        : frame
     }
     case 113:
       return bytesOf([0, 0, 0, 1, 0, 6, ...address, 0, 0], types, uint16(type), ip)

@@ -69,7 +69,7 @@ export const partOf = (segment: Segment, start: number, end: number): Segment =>
 })
 
 /** Segments with at most `size` bytes each. */
-export const cutInto = (segments: readonly Segment[], size: number): Segment[] =>
+export const splitSegments = (segments: readonly Segment[], size: number): Segment[] =>
   segments.flatMap((segment) =>
     Array.from({ length: Math.max(1, Math.ceil(segment.payload.length / size)) }, (_, i) =>
       partOf(segment, i * size, (i + 1) * size),
@@ -114,7 +114,7 @@ export interface KnownFrame {
   /** As `connectionOf` gives it. */
   readonly connection: string
   /** Whether a segment belongs to the same connection and direction. */
-  readonly isBeside: (segment: Segment) => boolean
+  readonly isSameDirection: (segment: Segment) => boolean
   /** Whether a segment has bytes of it. */
   readonly isIn: (segment: Segment) => boolean
 }
@@ -134,7 +134,7 @@ export function knownFrames(segments: readonly Segment[]): KnownFrame[] {
       frames.push({
         bytes: bytes.subarray(start, end),
         connection: connectionOf(sent[0]!),
-        isBeside: (segment) => sideOf(segment) === side,
+        isSameDirection: (segment) => sideOf(segment) === side,
         isIn: (segment) => {
           const from = (segment.sequence - first) | 0
           return sideOf(segment) === side && from < end && from + segment.payload.length > start
