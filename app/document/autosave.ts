@@ -43,7 +43,7 @@ export function createAutosave(
       const known = (await documents.list()).find((info) => info.id === id)
       if (known === undefined || known.changedAt === readAt) return id
     }
-    // Another tab has written it, or may do so.
+    // Another tab has written the document, or may do so, so this tab saves a copy.
     const copy = rename()
     await claim(copy)
     return copy
@@ -54,8 +54,8 @@ export function createAutosave(
     const now = await draft()
     let isStored = false
     if (now === null || now === 'secret') {
-      // What this page wrote can hold the start of the secret. What was stored before stays: an earlier release may not
-      // have recognised it as a secret.
+      // What this page wrote can hold the start of the secret, so it is removed. A version stored before this page
+      // stays: an earlier release may not have recognised its secret.
       if (now === null || hasWritten) await documents.remove([own])
     } else {
       hasWritten = true

@@ -8,7 +8,7 @@ export interface SendAttempt {
   /** The request as it was sent. */
   readonly bytes: Uint8Array
   readonly cancel: () => void
-  /** Undefined while it is pending. */
+  /** The result of the send; undefined while the response is pending. */
   readonly result?: SendResult
 }
 
@@ -20,7 +20,7 @@ export interface Confirmation extends Consequence {
 }
 
 interface BrokerState {
-  /** False on the static site. */
+  /** Whether the CLI serves this page with a broker to send to. It is false on the static site. */
   readonly isEnabled: boolean
   readonly cluster?: Cluster
   readonly isLoading: boolean

@@ -92,7 +92,7 @@ export const HIGHLIGHT_MS = 4000
 
 /** An edit, and the rows before it. Keystrokes in one field are one edit. */
 export interface LastEdit extends Pick<DocumentState, 'layout' | 'opened'> {
-  /** `write` is typing in the grid. */
+  /** The kind of edit. `write` is typing in the grid. */
   readonly op: Edit['op'] | 'write'
   readonly path: string
 }
@@ -106,7 +106,10 @@ export interface DocumentState extends DocumentSource {
   readonly was: { readonly path: string; readonly text: string } | null
   /** The edit that led to these bytes; null if something else did, such as an undo. */
   readonly lastEdit: LastEdit | null
-  /** The last edit that did not fit its field, until one fits or the field is left; the bytes did not change. */
+  /**
+   * Why the last edit was refused, which left the bytes unchanged. It is cleared when an edit fits or the field is
+   * left.
+   */
   readonly refusal: { readonly path: string; readonly message: string } | null
   /** The compressed rows whose content is open, in the order in which they were opened. */
   readonly opened: readonly OpenedRow[]
@@ -145,7 +148,7 @@ export interface ByteDocument {
   openSmall(): Promise<void>
   /** Closes a compressed row, even while it is being opened. */
   close(path: string): void
-  /** Decodes keys and values again if the schemas have changed. It is no edit. */
+  /** Decodes keys and values again if the schemas have changed. It adds no undo step. */
   applySchemas(): void
   undo(): boolean
   redo(): boolean
@@ -205,7 +208,8 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
   }
 
   /**
-   * If more than `maxHighlightedBytes` changed, it is another document rather than an edit, and nothing is highlighted.
+   * Decodes `next`, publishes it, and highlights its differences from `before`. If more than `maxHighlightedBytes`
+   * changed, it is a replacement rather than an edit, and nothing is highlighted.
    */
   const show = (
     next: DocumentSource,

@@ -30,7 +30,7 @@ export function createDatabaseStorage(name: string): DocumentStorage {
     read: async (id) => (await run('readonly', (_, contents) => contents.get(id) as IDBRequest<unknown>)).result,
     write: (info, content) =>
       run('readwrite', (infos, contents) => {
-        // The content first: if the browser cannot copy it, this throws and there is no info without it.
+        // Store the content first: if the browser cannot clone it, this throws before any metadata is written.
         contents.put(content, info.id)
         infos.put(info)
       }),
@@ -53,7 +53,8 @@ function openDatabase(name: string, onClose: () => void): Promise<IDBDatabase> {
     opening.onsuccess = () => {
       const database = opening.result
       if (isLate) {
-        // The next call opens it again, and at once.
+        // This call has timed out already. Close the database, so that the next call opens it again, now without a
+        // delay.
         database.close()
         onClose()
       }
@@ -78,7 +79,7 @@ function openDatabase(name: string, onClose: () => void): Promise<IDBDatabase> {
  * holds it, or if the browser has no locks.
  */
 export function acquireLock(name: string): Promise<boolean> {
-  // Pages that are not served by HTTPS have none.
+  // Pages that are not served over HTTPS have no Web Locks.
   const { locks } = navigator as { readonly locks?: LockManager }
   if (!locks) return Promise.resolve(false)
   return new Promise((resolve) => {

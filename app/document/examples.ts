@@ -4,7 +4,7 @@ import { exampleFrame, smallestFrame, type ApiInfo, type Side } from '../../code
 /** `smallest` has zeros and empty strings; `example` has what an ordinary client and broker send. */
 export type Filling = 'smallest' | 'example'
 
-/** For use in sentences. */
+/** The name of each filling, for use in sentences. */
 export const FILLING_LABELS: Readonly<Record<Filling, string>> = {
   smallest: 'the smallest instance',
   example: 'the example',

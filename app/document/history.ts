@@ -13,7 +13,7 @@ export interface Undoable {
   restore(source: DocumentSource): void
 }
 
-/** Steps to undo and steps to redo. The documents hold the present state. */
+/** The undo and redo stacks. The present state is not in them: the documents hold it. */
 export interface UndoHistory {
   readonly store: StoreApi<{ readonly canUndo: boolean; readonly canRedo: boolean }>
   /**

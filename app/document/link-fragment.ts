@@ -29,7 +29,7 @@ const BLOCK_HEAD = 5
 const HAS_CHECKSUM = Uint8Array.of(0, 0, 0, 0xff, 0xff)
 const CHECKSUM_SIZE = 4
 
-/** The fragment without its `#`; null where the sides have more than `limit` bytes. */
+/** Encodes edited frames as a URL fragment, without its `#`; null if they have more than `limit` bytes. */
 export function encodeFragment(sides: EditedSides, limit = MAX_LINK_BYTES): string | null {
   const blocks = SIDES.flatMap((side, number) => {
     const bytes = sides[side]

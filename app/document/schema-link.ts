@@ -11,7 +11,9 @@ export interface LinkedSchemas {
   readonly fragment: string | null
 }
 
-/** Only what these documents use: other schemas of the user stay private. */
+/**
+ * Collects the schemas for a link: only those that these documents use, so that the user's other schemas stay private.
+ */
 export function linkSchemas(states: readonly WithLayouts[]): LinkedSchemas {
   const { sources } = schemaStore.getState()
   const uses = states.flatMap(listSchemaUses).filter(({ files }) => files.length > 0)

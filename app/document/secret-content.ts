@@ -4,7 +4,7 @@ import type { DocumentState } from './byte-document.ts'
 
 /** Whether a document holds secrets, in what is open of its compressed rows too. */
 export const documentHasSecrets = ({ layout, formats, opened }: DocumentState): boolean =>
-  // What was chosen by hand can be in a compressed row that is closed by now.
+  // A SASL format that the user chose counts too: it can be in a compressed row that is closed by now.
   [...formats.values()].some((format) => format.startsWith('sasl')) ||
   hasSecrets(layout) ||
   opened.some((row) => row.layout !== null && hasSecrets(row.layout))
@@ -16,11 +16,11 @@ export const documentSecrets = (state: DocumentState, layout = state.layout): Ra
     state.opened.flatMap((row) => row.layout ?? []),
   )
 
-/** The bytes for a URL, an embed or a file. */
+/** The bytes for a URL, an embed or a file, with secrets masked unless `showSecrets` is set. */
 export const sharedBytes = (state: DocumentState, showSecrets: boolean): Uint8Array =>
   showSecrets ? state.bytes : maskBytes(state.bytes, documentSecrets(state))
 
-/** What Save and Share offer. The first is the default. */
+/** The choices for secrets that Save and Share offer. The first is the default. */
 export const SECRET_CHOICES = [
   { value: 'mask', label: 'Mask secrets' },
   { value: 'include', label: 'Include secrets' },

@@ -68,5 +68,7 @@ export const createSelectionStore = () =>
 /** The selection of the page. */
 export const selectionStore = createSelectionStore()
 
-/** A part of the selection; pick narrowly, since hover changes with every move of the pointer. */
+/**
+ * Subscribes to a part of the selection. Pick as little as possible, since the hover changes with every pointer move.
+ */
 export const useSelection = <T>(pick: (state: SelectionState) => T): T => useStore(selectionStore, pick)

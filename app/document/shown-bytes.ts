@@ -38,7 +38,7 @@ export interface Fault {
 /** How a row differs from the version before. */
 export interface RowStep {
   readonly kind: 'added' | 'encoded' | 'dropped'
-  /** `new in v13`. */
+  /** The text of the row's badge, such as `new in v13`. */
   readonly label: string
 }
 

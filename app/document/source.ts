@@ -51,7 +51,7 @@ export interface DocumentSource {
   readonly formats: Formats
 }
 
-/** Limited because every keystroke decodes them again. */
+/** The most rows for decoded keys and values. Every keystroke decodes them again. */
 const MAX_VALUE_ROWS = 2 ** 20
 
 /** Decodes a source, including its nested formats and its record keys and values. */

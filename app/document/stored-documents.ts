@@ -3,9 +3,9 @@
  * them.
  */
 
-/** Counted from the last change of a document. */
+/** How long a document is stored after its last change. */
 export const RETENTION_MS = 30 * 24 * 60 * 60 * 1000
-/** For all documents together. */
+/** The size limit for all documents together. */
 export const MAX_TOTAL_BYTES = 200_000_000
 export const MAX_DOCUMENT_BYTES = 50_000_000
 
@@ -40,7 +40,7 @@ export interface DocumentStorage {
   remove(ids: readonly string[]): Promise<void>
 }
 
-/** If the browser has no storage, the list is empty and nothing rejects. */
+/** The stored documents, with retention applied. Nothing rejects: if the browser has no storage, the list is empty. */
 export interface StoredDocuments {
   /** All documents, the newest first. */
   list(): Promise<readonly StoredInfo[]>
@@ -83,7 +83,7 @@ export function createStoredDocuments(storage: DocumentStorage): StoredDocuments
         (await put()
           .catch(makeRoom)
           .catch(() => false))
-      // A stored copy would be older than what the page shows.
+      // Remove the previous version, which would be older than what the page shows.
       if (!isStored) await remove([info.id])
       await list()
       return isStored

@@ -10,7 +10,10 @@ type Content = string | undefined
 const findContent = ({ opened }: DocumentState, path = ''): Content =>
   opened.find(({ layout }) => (layout?.row(path) ?? -1) > 0)?.path
 
-/** Opens small batches. The grid follows the selection into and out of them, until the user switches it. */
+/**
+ * Returns what the grid shows, and a setter. The grid follows the selection into and out of decompressed batches until
+ * the user switches it. This hook also opens the small batches.
+ */
 export function useGridContent({ document, counterpart }: ShownBytes): [Content, (content: Content) => void] {
   const layout = useDocument(document, (state) => state.layout)
   useEffect(() => void document.openSmall(), [document, layout])
@@ -23,14 +26,14 @@ export function useGridContent({ document, counterpart }: ShownBytes): [Content,
   const [seen, setSeen] = useState({ selection, selectedContent })
   if (selection !== seen.selection || selectedContent !== seen.selectedContent) {
     setSeen({ selection, selectedContent })
-    // Selecting all decompressed bytes names their batch, but stays in that grid.
+    // Selecting all decompressed bytes selects the batch's own path, which must not switch the grid back to the wire.
     if (selection && (selection.from !== 'grid' || selectedContent !== undefined)) setContent(selectedContent)
   }
   const isOpen = useDocument(document, ({ opened }) => opened.some(({ path, layout }) => path === content && layout))
   return [isOpen ? content : undefined, setContent]
 }
 
-/** The open batch that has the selection, or else the first. */
+/** The path of the open batch that has the selection, or else of the first open batch. */
 export function findNearestContent({ store }: ByteDocument): Content {
   const { opened } = store.getState()
   const selected = selectionStore.getState().selected?.path ?? ''

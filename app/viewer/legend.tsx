@@ -7,7 +7,7 @@ import './legend.css'
 interface LegendProps {
   /** Whether the page has a grid, with ticks and corners. */
   readonly hasMarks?: boolean
-  /** By default all. */
+  /** The regions to list; by default all. */
   readonly regions?: readonly Region[]
   /** Key hints, shown while no grid is in use. */
   readonly children?: ReactNode

@@ -19,7 +19,7 @@ import type { SelectedBytes, Selection } from '../../document/selection.ts'
 
 export type CopyForm = ByteForm | 'fields' | 'text' | 'json' | 'markdown'
 
-/** A range of bytes, and the row that has exactly these, or -1. */
+/** The selected part of a frame: its byte range, and the row with exactly these bytes, or -1 if there is none. */
 export interface SelectedPart extends Range {
   readonly row: number
   readonly name: string
@@ -38,7 +38,7 @@ export function partOfFrame(
   return { start: layout.start(row), end: layout.end(row), row, name: layout.name(row) }
 }
 
-/** A part of a frame in the requested form. Throws an error for the user if it has no such form. */
+/** Formats a part of a frame for the clipboard. Throws an error for the user if the part has no such form. */
 export function copyOf(form: CopyForm, layout: Layout, part: SelectedPart, spec: FrameSpec): string {
   const bytes = layout.bytes.subarray(part.start, part.end)
   switch (form) {
@@ -71,7 +71,7 @@ function rowOf({ row }: SelectedPart, what: string): number {
   return row
 }
 
-/** Undefined where a part could not be read. */
+/** The Kafka JSON of a row; undefined if some of it could not be decoded. */
 function jsonOf(layout: Layout, row: number): unknown {
   const isWhole = !layout.problems.some(
     ({ start }) => row >= 0 && start >= layout.start(row) && start <= layout.end(row),
@@ -83,14 +83,14 @@ function jsonOf(layout: Layout, row: number): unknown {
   }
 }
 
-/** The URL of a page with only these frames. Any program can build one. */
+/** The URL of the paste page with these frames. Its format is simple, so that any program can build one. */
 export function bytesHref(...frames: readonly Uint8Array[]): string {
   const isLong = frames.reduce((sum, { length }) => sum + length, 0) > 1000
   const texts = frames.map((bytes) => (isLong ? base64UrlEncode(bytes) : hexEncode(bytes)))
   return new URL(`./?paste#${isLong ? 'base64' : 'hex'}=${texts.join('%20')}`, document.baseURI).href
 }
 
-/** `Produce-v9-request.bin`. */
+/** The file name for a download, such as `Produce-v9-request.bin`. */
 export function fileNameOf({ apiKey, version, side }: FrameSpec, part: string): string {
   const api = apiKey === undefined ? undefined : getApi(apiKey)
   const parts = api ? [api.name, version !== undefined && `v${String(version)}`, side, part] : ['kafka', 'bytes', part]

@@ -12,7 +12,7 @@ import { say, warn } from '../../ui/messages.ts'
 import { useView } from '../../ui/view-store.ts'
 import { copyOf, fileNameOf, partOfFrame, type CopyForm } from './copy-forms.ts'
 
-/** Languages that many clients are written in. The CLI has more. */
+/** The languages that the menu offers: those of common clients. The CLI has more. */
 const LANGUAGES = LITERAL_LANGUAGES.filter((language) => !['node', 'erlang', 'elixir'].includes(language))
 
 export function CopyMenu(labels: MenuLabels) {
@@ -24,7 +24,7 @@ export function CopyMenu(labels: MenuLabels) {
 
 interface CopyGroups {
   readonly groups: readonly MenuGroup[]
-  /** Everything that can be copied now. */
+  /** The choices of what to copy: the frame, its decompressed content, or the selection. */
   readonly subjects: MenuSubject['options']
 }
 
@@ -40,7 +40,7 @@ export function useCopyGroups(subject: string): CopyGroups {
   const layout = subject === 'frame' || !selection ? state.layout : selectedLayout
   const part = (subject === 'selection' && selection) || { start: 0, end: layout.bytes.length, row: 0, name: '' }
 
-  /** Masked bytes must not leave the page. Returns true, and shows a message, if these contain any. */
+  /** Masked bytes must not leave the page. Returns true, and shows a message, if the bytes have a masked secret. */
   const refuses = (done: 'copied' | 'saved', hasSecret: boolean): boolean => {
     const isRefused = hasSecret && !secretsShown
     if (isRefused) say(`Not ${done}: these bytes hold a password or a token. Show it first`)

@@ -7,7 +7,7 @@ export interface RowCopy {
   readonly copy: () => void
 }
 
-/** A masked secret has only the path, and a group has no value. */
+/** Lists what can be copied from a row. A masked secret offers only its path, and a group has no value. */
 export function rowCopies(layout: Layout, row: number, showSecrets: boolean): RowCopy[] {
   const isMasked = !showSecrets && secretsIn(layout, row).length > 0
   const hasValue = Boolean(layout.content(row)) || layout.value(row) !== undefined

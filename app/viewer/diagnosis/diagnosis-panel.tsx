@@ -288,7 +288,7 @@ function Findings({ diagnosis, layout, shownText, violations, onStep, onSelectLo
   )
 }
 
-/** How far the bytes decode. */
+/** Says how much of the input decodes. */
 function Progress({
   diagnosis: { breaksAt, severity, foreign },
   layout,
@@ -298,7 +298,7 @@ function Progress({
 }) {
   const total = formatNumber(layout.bytes.length)
   if (foreign) return <p className="diagnosis-verdict">Not Kafka</p>
-  // The same offset as the bar in the grid.
+  // This is the offset at which the grid draws its stop mark.
   const stop = breaksAt ? findStop(layout) : -1
   if (stop === 0) return <p className="diagnosis-verdict">Nothing decodes</p>
   if (stop > 0)

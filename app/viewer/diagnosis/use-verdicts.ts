@@ -35,7 +35,7 @@ interface Known extends DiagnosisState {
 const NOT_YET: DiagnosisState = { diagnosis: null, failure: null }
 
 /**
- * Has the worker diagnose `bytes` decoded with `spec`; pass null to skip it. A running diagnosis is aborted when they
+ * Diagnoses `bytes` in the worker, decoded with `spec`; pass null to skip it. A running diagnosis is aborted when they
  * change, so an unchanged `spec` has to be the same object.
  */
 function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec, expectedCorrelationId?: number): DiagnosisState {
@@ -53,7 +53,7 @@ function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec, expectedCorrela
           if (!(error instanceof Stopped)) report({ diagnosis: null, failure: String(error) })
         },
       )
-    // After the page has drawn the bytes: the worker gets a copy of them.
+    // Wait until the page has drawn the bytes, because sending them to the worker copies them.
     const timer = setTimeout(request)
     return () => {
       clearTimeout(timer)
@@ -66,26 +66,26 @@ function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec, expectedCorrela
 /** One frame of a pane, and what its page knows about it. */
 export interface PaneFrame {
   readonly shown: ShownBytes
-  /** On its tab, such as `Request`. */
+  /** The label of the frame's tab, such as `Request`. */
   readonly name: string
-  /** Follows the name in its heading. */
+  /** Shown after the name in the frame's heading. */
   readonly heading?: ReactNode
-  /** Stays in view in the bar or the heading, such as where a response came from. */
+  /** A short note that stays in view in the bar or the heading, such as where a response came from. */
   readonly badge?: ReactNode
-  /** Below its bytes. */
+  /** Shown below the frame's bytes. */
   readonly notes?: ReactNode
   /** `always` also diagnoses bytes that decode; `never` gives neither cause nor fix. By default only problems are diagnosed. */
   readonly diagnoses?: 'always' | 'never' | undefined
   readonly expectedCorrelationId?: number | undefined
   /** Whether the spec is only a guess, because the bytes do not identify themselves. */
   readonly isGuess?: boolean | undefined
-  /** The sentence about bytes of another protocol. */
+  /** Set if the bytes are of another protocol: the sentence that says which. */
   readonly foreign?: string | undefined
   /** Other ways to decode the bytes, for Details. */
   readonly alternatives?: ReactNode
-  /** Follows an explanation or a fix. By default it replaces the document's content. */
+  /** Called when the user applies an explanation or a fix. By default, the document's content is replaced. */
   readonly onStep?: (next: NextStep) => void
-  /** The frame before any edit, if it is not what the document began with. */
+  /** Returns the frame before any edit. It is needed only if the document was created with edited bytes. */
   readonly findOriginal?: () => DocumentSource
   /** The request of a response, or the response of a request. */
   readonly partner?: ByteDocument | undefined
@@ -98,14 +98,20 @@ export interface JudgedFrame extends PaneFrame, DiagnosisState {
   readonly hasDetails: boolean
 }
 
-/** One or two frames, which must stay the same objects between renders. `shown` gets the verdict's fault and cause. */
+/**
+ * Adds a verdict to each of one or two frames, which must stay the same objects between renders. The `shown` of each
+ * result has the verdict's fault and cause.
+ */
 export function useVerdicts([first, second]: readonly PaneFrame[]): readonly JudgedFrame[] {
   const a = useVerdict(first!, true)
   const b = useVerdict(second ?? first!, second !== undefined)
   return useMemo(() => (second ? [a, b] : [a]), [a, b, second])
 }
 
-/** A selector for the verdict on well-formed bytes. An equal verdict is the same object, so typing causes no render. */
+/**
+ * Returns a store selector for the broker rules' verdict. An equal verdict is the same object, so typing causes no
+ * render.
+ */
 function useRuleVerdict(isUsed: boolean): (state: JudgedState) => FrameVerdict {
   const last = useRef(WELL_FORMED)
   const describe = ({ title, note, fault }: FrameVerdict): string => [title, note, fault?.path, fault?.fix].join('\n')
@@ -119,7 +125,7 @@ function useRuleVerdict(isUsed: boolean): (state: JudgedState) => FrameVerdict {
 function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
   const { shown, diagnoses, isGuess, foreign, alternatives } = frame
   const { document } = shown
-  // Null for well-formed bytes, so that a keystroke renders nothing here.
+  // The state is null for well-formed bytes, so that a keystroke renders nothing here.
   const state = useDocument(
     document,
     useShallow(({ bytes, spec, layout, opened }) => {

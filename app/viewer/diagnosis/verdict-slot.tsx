@@ -9,7 +9,7 @@ import type { JudgedFrame } from './use-verdicts.ts'
 import type { FrameVerdict } from './verdict.ts'
 import './verdict-slot.css'
 
-/** In place of the sentence, where the slot is too narrow for it. */
+/** Shown instead of the sentence when the slot is too narrow for it. */
 const SHORT_TITLES = { ok: 'Well-formed', warning: 'Warning', error: 'Malformed' } as const
 
 /** Applies a fix, or decodes the frame in another way, as one step of undo. */
@@ -43,7 +43,7 @@ export function VerdictSlot({ frame, namesFrame, isOpen, onToggle }: VerdictSlot
   const isOk = level === 'ok'
   const onFix = (): void => {
     if (fix) applyFix(frame, fix)
-    // The button goes away, and would take the focus with it.
+    // The button is about to unmount, which would lose the focus.
     sentence.current?.focus()
   }
   return (

@@ -45,16 +45,16 @@ export interface FrameVerdict {
   readonly level: 'ok' | 'warning' | 'error'
   /** Brokers would not accept the frame, but the user made no mistake. The level is `ok`. */
   readonly isCalm?: true
-  /** A few words. */
+  /** The verdict in a few words. */
   readonly title: string
-  /** One word for a narrow screen, if that of the level would say too little. */
+  /** A one-word title for narrow screens. The default depends on `level`. */
   readonly shortTitle?: string | undefined
   /** A second sentence, shown if there is room. */
   readonly note?: string | undefined
   readonly fault?: Fault | undefined
   /** The bytes that caused the error, if they come before the offset where decoding stops. */
   readonly cause?: Range | undefined
-  /** Other bytes, or edits of these. */
+  /** What Apply fix does: replace the bytes and their spec, or make these edits. */
   readonly fix?: NextStep | readonly Edit[] | undefined
 }
 
@@ -63,7 +63,7 @@ export type JudgedState = Pick<DocumentState, 'bytes' | 'spec' | 'layout' | 'ope
 export interface Evidence {
   /** Null until the worker has responded. */
   readonly diagnosis: WorkerDiagnosis | null
-  /** The bytes with the right lengths and checksums, if those were typed over. */
+  /** Set if the user typed over lengths or checksums: the same bytes with the correct ones. */
   readonly repaired?: Uint8Array | undefined
   /** Whether the spec is only a guess, because the bytes do not identify themselves. */
   readonly isGuess?: boolean | undefined
@@ -80,7 +80,7 @@ export const listProblems = (state: JudgedState): Problem[] =>
     .flatMap(({ problems }) => problems.filter((problem) => !isValueProblem(problem)))
     .sort(bySeverity)
 
-/** What is wrong with a key or value that is shown by itself. */
+/** The first warning about a record key or value that is shown on its own, outside a frame. */
 export const findValueWarning = ({ layout }: JudgedState): Problem | undefined =>
   layout.subject.kind === 'value'
     ? layout.problems.find((problem) => problem.severity === 'warning' && isValueProblem(problem))
@@ -103,7 +103,7 @@ export function judgeState(state: JudgedState, isGuess = false): LayoutVerdict {
   return { status: verdict.status === 'malformed' ? 'malformed' : 'valid', violations: [] }
 }
 
-/** The rule and the reaction. */
+/** The broken rule, followed by the broker's reaction. */
 export const describeViolation = ({ rule, reaction }: Violation): string =>
   reaction ? `${rule} ${formatReaction(reaction)}` : rule
 
@@ -165,7 +165,7 @@ function findSmallestInstance({ subject: { apiKey = -1, version = 0 } }: Layout)
   return smallestInstances.get(key)
 }
 
-/** Without the rules of brokers. */
+/** Judges only whether the bytes are well-formed, ignoring the broker rules. */
 function judgeBytes(state: JudgedState, { diagnosis, repaired, isGuess }: Evidence): FrameVerdict {
   const problems = listProblems(state).filter(({ severity }) => severity !== 'info')
   const [worst] = problems
@@ -233,7 +233,7 @@ function judgeDiagnosis(
   }
 }
 
-/** Nothing if the bytes could be part of a secret. */
+/** The bytes before and after a fix, for display; undefined if they could be part of a secret. */
 function showChange(state: JudgedState, { start, end, bytes }: Splice, secrets: readonly Range[]): Fault['change'] {
   if (secrets.length > 0 || hasSecrets(state.layout)) return undefined
   return { before: state.bytes.subarray(start, end), after: bytes }
@@ -248,13 +248,13 @@ function judgeProblem(state: JudgedState, problem: Problem): FrameVerdict {
   }
 }
 
-/** The path if it has a row, else that of the row at the offset. */
+/** Returns `path` if the layout has such a row, and otherwise the path of the row at `offset`. */
 export function findPath(layout: Layout, path: string, offset: number): string {
   const named = path === '' ? -1 : layout.row(path)
   return layout.path(Math.max(0, named >= 0 ? named : layout.at(Math.min(offset, layout.bytes.length - 1))))
 }
 
-/** `$` is the field's name. */
+/** The verdict's title for each problem code. `$` is replaced by the field's name. */
 const TITLES: Partial<Record<ProblemCode, string>> = {
   truncated: '$ is truncated.',
   'negative-length': '$ has a negative length.',
@@ -313,7 +313,7 @@ const TITLES: Partial<Record<ProblemCode, string>> = {
 
 export function describeBriefly(layout: Layout, { code, path, severity }: Problem): string {
   const row = path === '' ? -1 : layout.row(path)
-  // A length that cannot be right has no row, and its field says more than the word "length".
+  // An invalid length has no row, so name the field that it belongs to instead of just "length".
   const field = code === 'record-length' ? path : path.replace(/\.length$/, '')
   const name = (row > 0 ? layout.name(row) : withRowLabels(field).replace(/^.*\./, '')) || 'The input'
   return (TITLES[code] ?? (isBroken(severity) ? '$ does not decode.' : '$ is unusual.')).replace('$', () => name)

@@ -1,7 +1,10 @@
 /** The tagged fields that could be added to a struct. */
 import type { Layout, ResolvedField } from '../../../codec/index.ts'
 
-/** Tagged fields that the schema knows in the struct at `row` and the bytes do not hold. None if its tags were not all read. */
+/**
+ * The tagged fields that the schema defines for the struct at `row`, but the bytes lack. Empty if its tag buffer is
+ * broken.
+ */
 export function absentTagged(layout: Layout, row: number): readonly ResolvedField[] {
   const present: unknown[] = []
   let count: unknown

@@ -19,7 +19,7 @@ interface BytesEditorProps {
   readonly isNull?: boolean
 }
 
-/** Characters that fit beside the choice of form in a column of values. */
+/** The longest text that fits in the value column beside the format selector. */
 const MAX_INLINE_CHARS = 18
 
 /** The input with its choice of format, and the size in bytes. */

@@ -20,7 +20,7 @@ interface ChoiceProps<T> {
   readonly unnamed?: string
 }
 
-/** Tab goes on to the next field, so the list of names needs a key of its own. */
+/** A key handler that focuses the editor's select on Alt+ArrowDown. Tab cannot, because it moves to the next field. */
 export function openChoices(event: KeyboardEvent): void {
   const list = event.currentTarget.querySelector('select')
   if (!list || event.target === list || !event.altKey || event.key !== 'ArrowDown') return
@@ -29,7 +29,7 @@ export function openChoices(event: KeyboardEvent): void {
   list.focus()
 }
 
-/** A value without a name is listed too. */
+/** If the current value is not among the options, it is added as one. */
 export function Choice<T extends number | bigint | string>(props: ChoiceProps<T>) {
   const { path, label, value, options, onChoose, first = true, unnamed = String(value) } = props
   const host = useEditorHost()

@@ -16,7 +16,7 @@ interface DraftFieldProps {
   readonly children?: ReactNode
 }
 
-/** Characters per line, and lines before the textarea scrolls. */
+/** The characters per line of the textarea, and how many lines it shows before it scrolls. */
 const COLUMNS = 64
 const MAX_LINES = 8
 

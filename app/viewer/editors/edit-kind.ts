@@ -9,10 +9,13 @@ export type EditKind = 'line' | 'list' | 'bool' | 'bytes' | 'bits' | 'magic' | '
 
 const EDITABLE = new Set<NodeShape['role']>(['field', 'element', 'tagData', 'nullContent'])
 
-/** Fields that are picked elsewhere on the page. */
+/** These fields have no editor, because the page's API and version selectors set them. */
 const PICKED = new Set(['header.apiKey', 'header.apiVersion'])
 
-/** A computed row, such as a length, has an editor only while it `isWrong`. */
+/**
+ * The kind of editor for a row, or null for none. A computed row, such as a length, has an editor only while it
+ * `isWrong`.
+ */
 export function editKind(shape: NodeShape, path: string, isWrong = false): EditKind | null {
   if (isWrong && whyFixed(shape, path) !== null) return 'line'
   if (!EDITABLE.has(shape.role) || PICKED.has(path)) return null

@@ -20,21 +20,23 @@ export function splitElementPath(path: string): ElementPath | null {
 
 export const removeElement = (path: string): Edit => ({ op: 'remove', path })
 
-/** A copy right after the element. */
+/** The edit that inserts a copy of an element right after it; null if the row is not an element. */
 export function duplicateElement(layout: Layout, row: number, path: string): Edit | null {
   const element = splitElementPath(path)
   if (element === null) return null
   return { op: 'insert', path: insertPath(element.list), index: element.index + 1, value: rowContent(layout, row) }
 }
 
-/** One position up (-1) or down (1); null at either end. */
+/** The edit that moves an element one position up (-1) or down (1); null at either end of its list. */
 export function moveElement(path: string, by: -1 | 1, count: number): Edit | null {
   const element = splitElementPath(path)
   const to = (element?.index ?? -1) + by
   return element === null || to < 0 || to >= count ? null : { op: 'move', path, to }
 }
 
-/** Inserts an element, by default at the end. A batch is given as bytes; the codec creates other elements. */
+/**
+ * The edit that inserts an element, by default at the end. A batch is given as bytes; the codec creates other elements.
+ */
 export const addElement = (list: string, value?: Uint8Array, index?: number): Edit => ({
   op: 'insert',
   path: insertPath(list),
@@ -42,7 +44,7 @@ export const addElement = (list: string, value?: Uint8Array, index?: number): Ed
   value,
 })
 
-/** Batches have no list of their own in paths: they are put into the records field. */
+/** The path that an insert edit takes for a list. Batches are inserted into the records field itself. */
 const insertPath = (list: string): string => list.replace(/\.batch$/, '')
 
 /** The path of an element of the same list. */

@@ -72,7 +72,7 @@ interface BitsEditorProps {
   readonly path: string
   readonly label: string
   readonly value: number
-  /** Whether they belong to a legacy message, which has fewer bits. */
+  /** Whether these are the attributes of a legacy message, which has fewer flags than a batch. */
   readonly ofMessage: boolean
 }
 
@@ -113,13 +113,13 @@ interface FieldEditorProps {
   readonly path: string
   readonly label: string
   readonly value: Value | undefined
-  /** Without it there is no null switch: the host has its own way to null, and typing replaces a null. */
+  /** Enables the null switch. A host that omits it has its own way to set null, and typing replaces a null. */
   readonly onNull?: ((isNull: boolean) => void) | undefined
 }
 
 const NO_BYTES = new Uint8Array(0)
 
-/** The switch and the editor side by side; a null has only the switch. */
+/** Renders the null switch and the editor side by side. A null value has only the switch. */
 export function FieldEditor({ kind, shape, path, label, value: given, onNull }: FieldEditorProps) {
   const isNull = given === null
   const value = isNull && !onNull ? (kind === 'bytes' ? NO_BYTES : '') : given

@@ -6,10 +6,13 @@
 /** Whitespace, then a string (perhaps still open), a punctuation mark, or any other word. */
 const TOKEN = /(\s*)("(?:[^"\\\n]|\\.)*"?|[{}[\],:]|[^\s{}[\],:"]+|$)/g
 const STARTS_AS_JSON = /^\s*[[{]/
-/** Keeps the formatted text linear in size. */
+/** The deepest indentation. Without a limit, deeply nested JSON would grow quadratically. */
 const MAX_INDENT = 32
 
-/** The last token is empty, and has the trailing whitespace. */
+/**
+ * Splits JSON into tokens, each with the whitespace before it. The last token is empty, and has the trailing
+ * whitespace.
+ */
 function tokenize(text: string): { readonly gap: string; readonly token: string }[] {
   const tokens = Array.from(text.matchAll(TOKEN), ([, gap = '', token = '']) => ({ gap, token }))
   return tokens.slice(0, tokens.findIndex(({ token }) => token === '') + 1)
@@ -24,7 +27,7 @@ export function isJsonContainer(text: string): boolean {
   }
 }
 
-/** One member per line. Text that is not JSON stays as it is. */
+/** Indents JSON, with one member per line. Text that is not JSON is returned unchanged. */
 export function formatJson(text: string): string {
   if (!isJsonContainer(text)) return text
   let [formatted, previous, depth] = ['', '', 0]

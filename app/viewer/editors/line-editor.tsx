@@ -37,7 +37,7 @@ interface NamedValueProps {
 /** The list of named values beside the input. */
 function NamedValue({ path, label, value, choices, unnamed, onChoose }: NamedValueProps) {
   if (typeof value !== 'number' && typeof value !== 'bigint' && typeof value !== 'string') return null
-  // A text that is its own name is not repeated.
+  // A string value that equals its name is shown only once.
   const options = choices.map((choice) => ({
     value: choice.value,
     label: choice.name === String(choice.value) ? choice.name : `${choice.name} (${String(choice.value)})`,
@@ -65,7 +65,7 @@ interface LineEditorProps {
 }
 
 const TEXTUAL = new Set<NodeShape['code']>(['string', 'compactString', 'rawText'])
-/** Characters of a text that an input shows whole. */
+/** Longer strings are edited in a textarea. */
 const MAX_INLINE_CHARS = 24
 /** What the editor shows of a value; objects have other editors. */
 const asText = (value: Value): string => (typeof value === 'object' ? '' : String(value))
@@ -119,7 +119,7 @@ export function LineEditor({ shape, path, label, value, isNull = false }: LineEd
     set: (next) => (textual ? part.set(next as string) : host.set(path, next)),
     setLong: textual ? (next) => part.set(next as string).then(() => part.go(part.start)) : undefined,
   })
-  // An input drops line breaks. It never changes back from a textarea, because that would lose the focus.
+  // An input drops line breaks, so text with one needs a textarea. Switching back would lose the focus.
   const [long, setLong] = useState(textual && part.value.length > MAX_INLINE_CHARS)
   if (!long && textual && /[\n\r]/.test(draft.text)) setLong(true)
   return (

@@ -12,7 +12,9 @@ interface ListEditorProps {
   readonly label: string
 }
 
-/** The elements in a text. Brackets and a last comma are optional, and so are quotes if no string has any. */
+/**
+ * Parses a comma-separated list. Brackets and a trailing comma are optional, and so are quotes if no string has any.
+ */
 export function parseList(code: ValueCode, text: string): Parsed {
   const inner = text
     .trim()

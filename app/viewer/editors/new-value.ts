@@ -19,7 +19,9 @@ export function valueInsteadOfNull(shape: NodeShape): Value | Promise<Value> {
   return zeroOf(shape.role === 'element' && type.kind === 'array' ? type.element : type)
 }
 
-/** A value that is not the field's default, since a tagged field at its default is not written. */
+/**
+ * The initial value of an added tagged field. It differs from the default, since a field at its default is not written.
+ */
 export function valueToShow(field: ResolvedField): Value {
   const { type, default: standard } = field
   const zero = zeroOf(type)
@@ -44,7 +46,7 @@ export function valueToShow(field: ResolvedField): Value {
   }
 }
 
-/** The first field of a struct at something other than its default. */
+/** Values for a struct that set its first field to something other than its default. */
 function firstOf(struct: ResolvedStruct): { [key: string]: Value } {
   const field = struct.fields[0] ?? struct.tagged[0]
   return field === undefined ? {} : { [field.key]: valueToShow(field) }

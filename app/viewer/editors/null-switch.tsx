@@ -4,7 +4,7 @@ import { useEditorHost } from './editor-host.ts'
 interface NullSwitchProps {
   readonly label: string
   readonly isNull: boolean
-  /** What there is when it is not null: text, bytes, array. */
+  /** The label of the non-null side: `text`, `bytes`, `array` and so on. */
   readonly word: string
   readonly onChange: (isNull: boolean) => void
 }

@@ -22,7 +22,7 @@ const RANGES: Partial<Record<ValueCode, readonly [name: string, lowest: bigint, 
   sfixed64: ['sfixed64', -(2n ** 63n), 2n ** 63n - 1n],
 }
 
-/** Those whose values are bigint. */
+/** The types whose values are bigint. */
 const BIGINT_CODES = new Set<ValueCode>(['int64', 'varlong', 'uvarlong', 'signedVarlong', 'fixed64', 'sfixed64'])
 
 /** Parses `text` for a row of type `code`. Integers may be hex with 0x; those of 64 bits are bigint. */

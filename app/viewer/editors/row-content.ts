@@ -3,7 +3,10 @@ import type { Layout, Value } from '../../../codec/index.ts'
 
 type Content = { [key: string]: Value }
 
-/** The value of `row`: of a struct by its fields' keys, of a record or its header by the names of its rows, of a batch its bytes. */
+/**
+ * The value of a row: for a struct an object by field key, for a record or record header an object by row name, and for
+ * a batch its bytes.
+ */
 export function rowContent(layout: Layout, row: number): Value {
   const shape = layout.shape(row)
   if (shape.role === 'element' && layout.shape(layout.parent(row)).joinElements)

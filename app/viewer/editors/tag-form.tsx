@@ -17,7 +17,7 @@ interface TagFormProps {
   readonly onClose: () => void
 }
 
-/** Known fields as buttons, then number and bytes of an unknown one. */
+/** Shows a button for each known tagged field that is absent, then inputs for the tag and bytes of an unknown one. */
 export function TagForm({ layout, path, row, onClose }: TagFormProps) {
   const host = useEditorHost()
   const absent = absentTagged(layout, row)

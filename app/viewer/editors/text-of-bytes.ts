@@ -12,7 +12,7 @@ import {
 export type BytesForm = 'text' | 'hex' | 'base64'
 export const BYTES_FORMS: readonly BytesForm[] = ['text', 'hex', 'base64']
 
-/** Text where the bytes are text, hex otherwise. */
+/** The form in which bytes are first shown: text if they are printable, hex otherwise. */
 export const naturalForm = (bytes: Uint8Array): BytesForm => (printable(bytes) === null ? 'hex' : 'text')
 
 export function textOfBytes(form: BytesForm, bytes: Uint8Array): string {

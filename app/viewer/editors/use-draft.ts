@@ -37,7 +37,7 @@ export function withLineEndings(before: string, typed: string): string {
   let line = 0
   return typed.replace(/\n/g, (_, at: number) => {
     const ending = endings[line++]!
-    // A CR before an LF would be one ending where there are two.
+    // A lone CR followed by an LF would merge two line endings into one.
     return ending === '\r' && typed[at + 1] === '\n' && endings[line] === '\n' ? '\r\n' : ending
   })
 }
@@ -61,14 +61,14 @@ interface DraftOptions {
   readonly waits?: ((value: Value) => boolean) | undefined
   /** Sets the value in the document; resolves when it is shown or refused. */
   readonly set: (value: Value) => Promise<void>
-  /** The same with a value that is too long for the field. */
+  /** Like `set`, for a pasted value that is too long to pass through the input. */
   readonly setLong?: ((value: Value) => Promise<void>) | undefined
 }
 
 /** What an input needs: its text, its error message, and its handlers. */
 export type FieldDraft = ReturnType<typeof useDraft>
 
-/** Longer pasted text bypasses the input. */
+/** Pasted text that is longer than this bypasses the input. */
 const MAX_PASTED_CHARS = 16_384
 
 type TextField = HTMLInputElement | HTMLTextAreaElement

@@ -2,7 +2,7 @@
 import { useRef, useState } from 'react'
 import { spliced } from '../../../codec/index.ts'
 
-/** Characters or bytes that a field shows at once. */
+/** How many characters or bytes an editor shows at once. */
 export const PART_SIZE = 4096
 
 export interface ValuePart<T> {
@@ -19,7 +19,8 @@ export interface ValuePart<T> {
 
 /** The visible part of `whole`, initially its beginning. `set` replaces the whole value. */
 export function usePart<T extends string | Uint8Array>(whole: T, set: (whole: T) => Promise<void>): ValuePart<T> {
-  // After an edit, its end is counted from the end of the whole, so that it grows with typing and shrinks with undo.
+  // After an edit, `behind` counts the part's end from the end of the whole, so that the part grows with typing and
+  // shrinks with undo.
   const [bounds, setBounds] = useState<{ readonly start: number; readonly behind?: number }>({ start: 0 })
   const change = useRef(Promise.resolve())
   const { length } = whole

@@ -35,13 +35,13 @@ export interface Bracket {
   readonly region: Region
 }
 
-/** Longer meanings are left to the inspector. */
+/** A value's meaning that is longer than this is shown only in the inspector. */
 const MAX_NOTE_LENGTH = 30
 const DATE = /^(\d{4}-\d\d-\d\d)T(.*)Z$/
 const COUNTS = new Set(['count', 'compactCount'])
 const LENGTHS = new Set([...COUNTS, 'measure', 'compactMeasure', 'tagCount', 'prefix'])
 
-/** Elements and lengths are named after their array. */
+/** The name of a row's cell. Elements and lengths are named after their array. */
 function nameOf(layout: Layout, row: number): string {
   if (row === 0 && layout.origin) return 'decompressed'
   const { role, name } = layout.shape(row)
@@ -60,7 +60,7 @@ function describeValue(line: Line, row: number, path: string, showsSecrets: bool
   if (role === 'tagCount' && text === '0') return ['none', '']
   if (path === 'header.apiKey') return [[text, getApi(Number(text))?.name].filter(Boolean).join(', '), '']
   if (encoding === 'zigzag') {
-    // Notes on only some values would put the records of a frame out of line.
+    // Note all lengths alike: notes on only some would misalign the records of a frame.
     const isNoted = role === 'measure' || role === 'prefix' || (line.parts !== undefined && text !== '0')
     return [text.replace(/ bytes?$/, ''), isNoted ? '(zigzag)' : '']
   }
@@ -116,7 +116,10 @@ function listOf(layout: Layout, count: number): string | null {
   return listPath(layout.shape(parent), layout.path(parent))
 }
 
-/** Arrays have none: their count comes first, and their elements have brackets. */
+/**
+ * Whether a bracket is drawn around a row's children. Arrays have none: their count comes first, and their elements
+ * have brackets.
+ */
 function hasBracket(layout: Layout, row: number): boolean {
   const { role, name, code } = layout.shape(row)
   if (role === 'root') return layout.origin !== undefined

@@ -12,7 +12,10 @@ interface EmbedFigureProps {
   readonly document: ByteDocument
   /** The path of what is shown; empty for the whole frame. A single field is explained from the start. */
   readonly path: string
-  /** Only these bytes, of the layout that has the path. They cannot be edited, because that would move them. */
+  /**
+   * Limits the figure to this range of the layout that has `path`. It is then read-only, because an edit would move the
+   * bytes.
+   */
   readonly bytes?: Range | undefined
   readonly isReadOnly?: boolean
 }
@@ -28,7 +31,7 @@ export function EmbedFigure({ document, path, bytes, isReadOnly = false }: Embed
     const from = start === end && row > 0 ? layout.start(row - 1) : start
     return frameParts(layout, { start: from, end })
   }, [layout, row, start, end])
-  // The view itself shows the problems in its bytes.
+  // Only problems outside the range need a note: the Fields view shows those inside it.
   const [problem] = layout.problems
     .filter((one) => isBroken(one.severity) && (one.start < start || (one.start >= end && end < layout.bytes.length)))
     .sort(bySeverity)

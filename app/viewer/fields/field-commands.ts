@@ -58,7 +58,7 @@ export class FieldCommands implements EditorHost {
     if (position && this.#state.lines[position.line]) this.select(this.#cellAt(position).path)
   }
 
-  /** To the next field or the one before; an infinite step goes to the end. */
+  /** Selects the next field (1) or the previous one (-1). An infinite step selects the last or the first. */
   step(by: number): void {
     const { lines } = this.#state
     const position = this.#position()
@@ -97,7 +97,7 @@ export class FieldCommands implements EditorHost {
     if (outer !== undefined) this.select(layout.path(outer))
   }
 
-  /** Enter, or a click on a value or on its button. */
+  /** Handles Enter or a click on a cell: opens its editor, adds an element to its list, or decompresses it. */
   activate(cell: Cell): void {
     const { layout, row, path, kind, list } = cell
     const { role } = layout.shape(row)

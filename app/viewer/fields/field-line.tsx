@@ -28,7 +28,7 @@ const MAX_WIDTH = 560
 function CellEditor({ cell, commands }: { readonly cell: Cell; readonly commands: FieldCommands }) {
   const { layout, row, path, kind, name } = cell
   const box = useRef<HTMLDivElement>(null)
-  // Bytes are not copied for an editor.
+  // `content` is a view of the bytes, where `value` would copy them.
   const value = kind === 'line' ? layout.value(row) : (layout.content(row) ?? layout.value(row))
   const isNull = value === null
   useLayoutEffect(() => {
@@ -37,7 +37,7 @@ function CellEditor({ cell, commands }: { readonly cell: Cell; readonly commands
     else commands.focus()
     if (input instanceof HTMLInputElement || (input instanceof HTMLTextAreaElement && input.rows === 1)) input.select()
   }, [commands, isNull])
-  // It stays inside the view's right edge.
+  // Shift the editor to the left if it would cross the view's right edge.
   useLayoutEffect(() => {
     const editor = box.current
     const bounds = editor?.closest('.field-line')?.getBoundingClientRect()
@@ -73,11 +73,13 @@ function CellEditor({ cell, commands }: { readonly cell: Cell; readonly commands
   )
 }
 
-/** Bytes that are shown whole, that are shown of a longer value, and that are shown of a selected one. */
+/**
+ * A value of up to `MAX_BYTES` is shown whole. A longer one is truncated to `TRUNCATED_BYTES`, unless it is selected.
+ */
 const MAX_BYTES = 16
 const TRUNCATED_BYTES = 7
 const MAX_SELECTED_BYTES = 64
-/** An excerpt has room for more. */
+/** Replaces `MAX_BYTES` in an excerpt, which has more room. */
 const MAX_EXCERPT_BYTES = 32
 
 /** What all lines share. */
@@ -98,11 +100,11 @@ interface FieldLineProps extends LineContext {
   /** The selected row, if any of it is in this line. */
   readonly selectedRow: number | undefined
   readonly isEditing: boolean
-  /** In an excerpt: where the line before ends. */
+  /** In an excerpt: the offset at which the previous line ends, so that skipped bytes can be marked. */
   readonly previousEnd: number | undefined
 }
 
-/** A problem at the end of the bytes belongs to the last field. */
+/** The problems that start in a cell. One at the end of the bytes belongs to the last field. */
 const problemsOf = ({ layout, start, end }: Cell): Problem[] =>
   layout.problems.filter((problem) => {
     const offset = Math.min(problem.start, layout.bytes.length - 1)

@@ -7,7 +7,7 @@ import type { DocumentState } from '../../document/byte-document.ts'
 
 export interface Line {
   readonly layout: Layout
-  /** One for each cell. */
+  /** The layout row of each cell. */
   readonly rows: readonly number[]
   /** In an excerpt: the shown parts, by row. */
   readonly parts?: ReadonlyMap<number, FramePart> | undefined
@@ -20,14 +20,14 @@ export interface Position {
   readonly index: number
 }
 
-/** Smaller elements share a line. */
+/** An element with fewer rows than this does not start a new line. */
 const MIN_ELEMENT_ROWS = 8
-/** A longer line ends at the next element, and at twice this anywhere. */
+/** A line with this many cells ends at the next element. With twice as many, it ends at once. */
 const MAX_CELLS = 60
 const RECORDS = new Set(['record', 'message'])
 const ELEMENTS = new Set(['element', 'batch'])
 
-/** A key or value with nested fields is one cell while it is selected. */
+/** Whether the row is a record key or value with nested fields. While it is selected, it is shown as one cell. */
 export const isEditedWhole = (layout: Layout, row: number): boolean =>
   row >= 0 && !layout.isLeaf(row) && layout.shape(row).format === 'record-value' && layout.shape(row).nullable === true
 
@@ -39,7 +39,7 @@ function splitLines(layout: Layout, selected: string | undefined, parts?: Line['
     if (rows.length > 0) lines.push({ layout, rows, parts })
     rows = []
   }
-  /** By depth: the row after the last element there. */
+  /** For each depth: the row that follows the last element seen at that depth. */
   const previous: number[] = []
   let recordEnd = 0
   for (let row = 0; row < layout.rowCount;) {
@@ -71,7 +71,7 @@ function splitLines(layout: Layout, selected: string | undefined, parts?: Line['
   return lines
 }
 
-/** The whole frame, with its decompressed records. */
+/** The lines of a whole frame, including its decompressed records. */
 export function frameLines({ layout, opened }: Pick<DocumentState, 'layout' | 'opened'>, selected?: string): Line[] {
   const lines = splitLines(layout, selected)
   if (opened.length === 0) return lines
@@ -85,14 +85,14 @@ export function frameLines({ layout, opened }: Pick<DocumentState, 'layout' | 'o
   ])
 }
 
-/** Only these parts of a frame. */
+/** The lines that show only the given parts of a frame. */
 export const excerptLines = (layout: Layout, parts: readonly FramePart[], selected?: string): Line[] =>
   splitLines(layout, selected, new Map(parts.map((part) => [part.row, part])))
 
-/** These say nothing about the fields inside them. */
+/** Struct names that are too generic to help identify a field. */
 const PLAIN_STRUCTS = /^(?:Topics?|Partitions?|Responses?|Groups|body|header)(?:Data|Responses)?$/
 
-/** The rows around a field that it needs beside its own name: elements of lists with several, or else its struct. */
+/** The enclosing rows that identify a field: elements of lists that have several, or else the field's struct. */
 export function namingRows(layout: Layout, row: number): number[] {
   const roleOf = (one: number): string => layout.shape(one).role
   const around = layout.lineage(row).slice(1, -1)
@@ -107,7 +107,7 @@ export function namingRows(layout: Layout, row: number): number[] {
   return PLAIN_STRUCTS.test(layout.shape(named).name) ? [] : [struct]
 }
 
-/** Fields from all over a frame, with a line for each bracket. */
+/** The lines for fields from all over a frame: one line for each run of fields in the same bracket. */
 export function scatteredLines(layout: Layout, parts: readonly FramePart[], marked: ReadonlySet<number>): Line[] {
   const all = excerptLines(layout, parts)
   const lines: (Line & { readonly rows: number[]; readonly outer: number | undefined })[] = []
@@ -124,7 +124,7 @@ export function scatteredLines(layout: Layout, parts: readonly FramePart[], mark
 export const rangeOf = ({ layout, parts }: Line, row: number): Range =>
   parts?.get(row) ?? { start: layout.start(row), end: layout.end(row) }
 
-/** The cell of a path, or else the one with its first byte. */
+/** Finds the cell of a path. A row without a cell of its own gets the cell with its first byte. */
 export function locateCell(lines: readonly Line[], path: string | undefined): Position | undefined {
   if (path === undefined) return undefined
   const layout = [...new Set(lines.map((line) => line.layout))].find((one) => one.row(path) >= 0)

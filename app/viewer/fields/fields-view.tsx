@@ -22,7 +22,7 @@ import { FieldLine } from './field-line.tsx'
 import { countCells, locateCell, rangeOf, type Line } from './field-lines.ts'
 import './fields.css'
 
-/** With more cells, a view that scrolls renders only the lines in sight. */
+/** With more cells than this, a scrolling view renders only the lines in sight. */
 const MAX_PLAIN_CELLS = 200
 /** After a jump, lines move for a few frames while their estimated heights are replaced by measured ones. */
 const SETTLE_FRAMES = 6
@@ -43,7 +43,7 @@ interface FieldsViewProps extends FieldSelection {
   readonly ref?: Ref<Pick<FieldCommands, 'step' | 'focus'>> | undefined
 }
 
-/** Finds the secrets of each layout once. */
+/** Returns a function that finds a layout's secrets and caches them. */
 function secretFinder(document: ByteDocument): (layout: Layout) => readonly Range[] {
   const found = new WeakMap<Layout, readonly Range[]>()
   return (layout) => {

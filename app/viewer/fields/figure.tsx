@@ -28,12 +28,12 @@ interface ExcerptProps extends FieldSelection {
   readonly document: ByteDocument
   /** The document's current layout, or that of one of its opened rows. */
   readonly layout: Layout
-  /** What to show. Gaps between them are marked. */
+  /** The parts of the frame to show. Gaps between them are marked. */
   readonly parts: readonly FramePart[]
   readonly label: string
   readonly isReadOnly?: boolean
   readonly showsSecrets?: boolean
-  /** The rows that carry the point, among scattered parts. */
+  /** The rows to outline. With it, the parts are laid out as scattered fields. */
   readonly marked?: ReadonlySet<number>
 }
 

@@ -13,7 +13,7 @@ export function useFrameFields(document: ByteDocument): FrameFields {
   const layout = useDocument(document, (state) => state.layout)
   const opened = useDocument(document, (state) => state.opened)
   const selected = useSelection(({ selected }) => (selected?.document === document.id ? selected.path : undefined))
-  // Other selections leave the lines as they are.
+  // The lines depend on the selection only if it collapses a key or value into one cell.
   const whole = useDocument(document, (state) => {
     const inner = layoutWith(state, selected ?? '')
     return selected !== undefined && isEditedWhole(inner, inner.row(selected)) ? selected : undefined

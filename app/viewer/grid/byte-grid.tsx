@@ -34,7 +34,7 @@ interface ChunkWindow {
   readonly end: number
 }
 
-/** Chunks of the first render, which does not know how much is in view. */
+/** How many chunks the first render draws, before the grid's height is known. */
 const FIRST_CHUNKS = 1024 / CHUNK_BYTES
 
 /** A frame up to this size is drawn whole, so that scrolling it renders nothing. */
@@ -90,7 +90,7 @@ const MAX_DRAWN_BYTES = 450_000 * 8
 const MAX_CLICK_DRIFT_PX = 4
 /** The column heads: the last digit of each offset. */
 const COLUMN_HEADS = Array.from('0123456789ABCDEF', (digit) => <span key={digit}>{digit}</span>)
-/** How a grid is arranged until it is measured. */
+/** The grid's geometry until it is measured. */
 const UNMEASURED: GridSize = {
   columns: 16,
   gutter: 38,

@@ -114,7 +114,7 @@ export const ByteRows = memo(function ByteRows({ layout, secretsShown, chunk }: 
   )
 })
 
-/** A label in rows of sixteen bytes, and of eight. */
+/** A run's label, placed for rows of sixteen bytes (`wide`) and of eight (`narrow`). */
 interface RunLabel {
   readonly isElement: boolean
   readonly wide: PlacedLabel
@@ -140,7 +140,7 @@ function runElement(
   ]
   return (
     <span
-      // Not its offset: an insertion before it would replace the element.
+      // A constant key: with the offset as its key, an insertion before the run would replace the element.
       key="run"
       className={classes.filter(Boolean).join(' ')}
       data-region={run.region ?? undefined}

@@ -86,7 +86,7 @@ export class ByteWriter {
     const repaired = writeBytes(this.#repairedLayout ?? base, change, 'mend').bytes
     if (!sameBytes(repaired, written.bytes)) repairedBytes.set(written.bytes, repaired)
     const path = base.at(change.start)
-    // First, so that the document's new bytes are known to be these.
+    // Update this store before the document, so that the subscriber above recognises the new bytes as its own.
     this.store.setState({
       writing: { ...next, ...written },
       repaired: sameBytes(repaired, written.bytes) ? null : repaired,

@@ -3,17 +3,17 @@
 /** Bytes per row: sixteen, or eight if sixteen do not fit. */
 export type Columns = 16 | 8
 
-/** In pixels, as `--gap` in byte-grid.css. */
+/** The gap after the eighth byte. It must equal `--gap` in byte-grid.css. */
 const GAP_PX = 5
 
 /** The distance from the left edge of the first cell to that of `column`. */
 export const columnX = (column: number, cell: number): number => column * cell + (column >= 8 ? GAP_PX : 0)
 
-/** The width of `count` cells from column `from` on. */
+/** The width in pixels of `count` cells, starting at column `from`. */
 export const spanWidth = (from: number, count: number, cell: number): number =>
   count === 0 ? 0 : columnX(from + count - 1, cell) + cell - columnX(from, cell)
 
-/** Digits of the offsets of a document of `length` bytes, four at least. */
+/** How many hex digits the offsets of `length` bytes need; at least four. */
 export const offsetDigits = (length: number): number => Math.max(4, Math.max(0, length - 1).toString(16).length)
 
 /** The column at `x` pixels from the left edge of the first cell, or -1 outside the cells. The gap belongs to its neighbours. */
@@ -23,7 +23,7 @@ export function columnAt(x: number, columns: Columns, cell: number): number {
   return column >= 0 && column < columns ? column : -1
 }
 
-/** A stretch of one row of the grid that a range of bytes covers. */
+/** The part of one grid row that a byte range covers. */
 export interface RowBox {
   /** The row, counted from 0. */
   readonly row: number

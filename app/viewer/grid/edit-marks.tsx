@@ -15,7 +15,7 @@ interface EditMarksProps extends MarkArea {
 
 const NO_WRITER = createStore(() => ({ writing: null as Writing | null }))
 
-/** What is being written; null if nothing is, or if these bytes cannot be written over. */
+/** The current write; null if there is none, or if the bytes are read-only. */
 export const useWriting = (editor: GridEditor): Writing | null =>
   useStore(editor.writer?.store ?? NO_WRITER, ({ writing }) => writing)
 
@@ -53,7 +53,7 @@ function Boxes({ range, className, ...area }: MarkArea & { readonly range: Range
   ))
 }
 
-/** More changes than this are another document rather than an edit. */
+/** At most this many overwritten bytes are shown. More would be a replacement rather than an edit. */
 const MAX_OLD_BYTES = 256
 
 /** Each overwritten byte, struck out above the new one. Only shown if the length has not changed. */
@@ -82,7 +82,7 @@ interface CaretProps extends MarkArea {
   readonly inserts: boolean
 }
 
-/** On one hex digit or one character of the text column; between two bytes in insert mode. */
+/** Draws the caret on one hex digit or one character of the text column, or between two bytes in insert mode. */
 function Caret({ offset, low, isText, inserts, ...area }: CaretProps) {
   const { columns, layout } = area
   const column = offset % columns

@@ -42,6 +42,6 @@ export function pasteIntoGrid(editor: GridEditor, text: string): void {
       if (!(error instanceof LoadFailure)) warn(error instanceof Error ? error.message : String(error))
     },
   )
-  // What is typed meanwhile belongs after these bytes.
+  // Keys that are typed while the paste is parsed belong after its bytes, so they wait.
   bufferKeys(written)
 }

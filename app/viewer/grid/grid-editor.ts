@@ -151,7 +151,7 @@ export class GridEditor {
     selectionStore.setState({ range: range && { document: document.id, ...(row !== undefined && { row }), ...range } })
   }
 
-  /** Selects the bytes from one to another, both included; the caret is on the second. */
+  /** Selects the bytes from `from` to `to`, both included, and puts the caret on `to`. */
   select(from: number, to: number): void {
     this.endWrite()
     this.go(Math.min(to, this.getView().length - 1), from)
@@ -162,7 +162,7 @@ export class GridEditor {
     if (this.writer && this.mode.getState().isText !== isText) this.mode.setState({ isText, low: false })
   }
 
-  /** A move by the user, which ends the current write. */
+  /** Moves the caret for a navigation key, which ends the current write. */
   #move(offset: number, isExtending: boolean): void {
     const anchor = isExtending ? (this.cursor.getState().anchor ?? this.caret()) : null
     this.endWrite()
@@ -305,7 +305,7 @@ export class GridEditor {
     this.#publishRange()
   }
 
-  /** Shows a message if these bytes are read-only. */
+  /** Whether the bytes can be written. If they are read-only, it shows a message. */
   canWrite(): boolean {
     if (this.writer) return true
     say('These bytes are compressed in the frame. Edit their fields in the tree')
@@ -344,7 +344,7 @@ export class GridEditor {
     return true
   }
 
-  /** `back` is how far the caret stays before the end of the new bytes. */
+  /** Replaces `[start, end)`, and puts the caret `back` bytes before the end of the new bytes. */
   #put(start: number, end: number, bytes: Uint8Array, back = 0): void {
     this.#goInNewBytes(this.writer!.put(start, end, bytes) - back)
   }

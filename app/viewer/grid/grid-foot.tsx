@@ -19,7 +19,7 @@ import { handedSearches, useSearch } from './use-search.ts'
 interface GridFootProps {
   readonly editor: GridEditor
   readonly layout: Layout
-  /** Bytes that the grid draws. */
+  /** The number of bytes that the grid draws. */
   readonly length: number
 }
 
@@ -37,7 +37,7 @@ export function GridFoot({ editor, layout, length }: GridFootProps) {
     let before = 0
     const observer = new ResizeObserver(([entry]) => {
       const { height } = entry!.contentRect
-      // The bytes have less room now, and the caret can be in the last row.
+      // A bar has opened and left the bytes less room, which can hide the caret.
       if (height > before && editor.cursor.getState().caret !== null) editor.getView().show(editor.caret())
       before = height
     })

@@ -65,7 +65,7 @@ export function findLabels(layout: Layout, start: number, end: number): GridLabe
 const EMS_PER_CELL = 2.06
 const PADDING_EMS = 0.38
 
-/** In cells. */
+/** How much narrower a region's label may be than its estimate, in cells. */
 const REGION_SLACK = 0.25
 
 function measureLetter(letter: string): number {
@@ -75,11 +75,14 @@ function measureLetter(letter: string): number {
   return letter >= 'A' && letter <= 'Z' ? 0.61 : 0.53
 }
 
-/** In cells. */
+/** Estimates the width of a label, in cells. */
 export const measureLabel = (text: string): number =>
   Array.from(text).reduce((ems, letter) => ems + measureLetter(letter), PADDING_EMS) / EMS_PER_CELL
 
-/** Places labels in rows of `columns` bytes, so that none leaves the grid or touches another label or a tick. By offset. */
+/**
+ * Places labels in rows of `columns` bytes, so that none leaves the grid or touches another label or a tick. The result
+ * is keyed by offset.
+ */
 export function placeLabels(labels: readonly GridLabel[], columns: Columns): Map<number, PlacedLabel> {
   const placed = new Map<number, PlacedLabel>()
   const elements = labels.filter(({ isElement }) => isElement)

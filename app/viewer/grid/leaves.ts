@@ -21,11 +21,11 @@ export function leafAt(layout: Layout, offset: number): number {
   return row >= 0 && layout.isLeaf(row) && layout.end(row) > offset ? row : -1
 }
 
-/** The length that is a row of its own before `row`, as before a record's key; -1 if there is none. */
+/** The row of the length prefix of `row`, if that is a separate row, as before a record's key; otherwise -1. */
 export const prefixRow = (layout: Layout, row: number): number =>
   row > 0 && layout.shape(row - 1).role === 'prefix' && layout.depth(row - 1) === layout.depth(row) ? row - 1 : -1
 
-/** Where a field starts, with its length. */
+/** The offset at which a field starts, including its length prefix. */
 export function fieldStart(layout: Layout, row: number): number {
   const prefix = prefixRow(layout, row)
   return layout.start(prefix < 0 ? row : prefix)

@@ -26,7 +26,7 @@ export interface GridTools {
 interface MarksAndKeysProps extends MarkArea {
   readonly cursor: StoreApi<GridCursor>
   readonly scroller: RefObject<HTMLElement | null>
-  /** Bytes that the grid draws. */
+  /** The number of bytes that the grid draws. */
   readonly length: number
   /** The byte under the pointer, or -1. */
   readonly offsetAt: (event: MouseEvent) => number
@@ -34,7 +34,7 @@ interface MarksAndKeysProps extends MarkArea {
   readonly onReady: (tools: GridTools | null) => void
 }
 
-/** Screen readers read it when the grid gets the focus. */
+/** The grid's keyboard help, which screen readers read when it gets the focus. */
 const KEYS =
   'Arrow keys go by byte and row, [ and ] by field, Enter goes to the tree. Hexadecimal digits overwrite the bytes. ' +
   'I inserts bytes, T writes text, G goes to an offset, Control F finds, Escape reverts.'
@@ -90,7 +90,7 @@ export function MarksAndKeys({ cursor, scroller, length, offsetAt, show, onReady
     },
     [editor],
   )
-  // The caret follows what is selected elsewhere.
+  // Render again when the selection changes, because the caret follows it.
   useSelection(({ selected }) => selected)
   return (
     <div className="byte-marks" aria-hidden="true">

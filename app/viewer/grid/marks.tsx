@@ -154,7 +154,7 @@ function HoverMark(area: MarkArea) {
   return node === null ? null : <NodeBoxes {...area} range={node.range} name={node.name} kind="hovered" />
 }
 
-/** A box in each of many rows would look like stripes, so they get one outline. */
+/** A selection over more rows than this gets one outline: a box in each row would look like stripes. */
 const MAX_BOXED_ROWS = 3
 
 /** The box of the selected node. */

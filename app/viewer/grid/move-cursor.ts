@@ -2,12 +2,12 @@
 import { printable } from '../../../codec/index.ts'
 import type { Columns } from './columns.ts'
 
-/** What a move depends on. */
+/** The size of the grid, as far as caret movement needs it. */
 export interface GridExtent {
   readonly columns: Columns
-  /** Bytes of the document. */
+  /** The number of bytes. */
   readonly length: number
-  /** Rows that Page Up and Page Down pass over. */
+  /** How many rows Page Up and Page Down move. */
   readonly pageRows: () => number
 }
 

@@ -5,9 +5,9 @@ import { columnX, spanWidth } from './columns.ts'
 import type { GridSize } from './use-grid-size.ts'
 
 export interface RangeOutline {
-  /** The path of a closed line in pixels from the first byte's row on. */
+  /** The SVG path around the range, in pixels from the top of the grid. */
   readonly path: string
-  /** The line before the first byte and the one behind the last. */
+  /** The SVG path of two vertical lines: before the first byte and after the last. */
   readonly ends: string
 }
 
@@ -57,12 +57,12 @@ const boxAt = ({ rowHeight, runHeight }: GridSize, row: number, left: number, wi
 export const cellBox = (size: GridSize, row: number, from: number, count: number): CSSProperties =>
   boxAt(size, row, size.gutter + columnX(from, size.cell), spanWidth(from, count, size.cell))
 
-/** The same bytes in the text column. */
+/** Like `cellBox`, but in the text column. */
 export const textBox = (size: GridSize, row: number, from: number, count: number): CSSProperties =>
   boxAt(size, row, textX(size) + from * size.ch, count * size.ch)
 
-/** In pixels, as in `.byte-row`. */
+/** The gap before the text column, in pixels. It must equal that of `.byte-row` in byte-grid.css. */
 const TEXT_GAP = 16
 
-/** Where the text column begins. */
+/** The x at which the text column begins. */
 export const textX = ({ gutter, columns, cell }: GridSize): number => gutter + spanWidth(0, columns, cell) + TEXT_GAP

@@ -68,7 +68,7 @@ export function hexOf(bytes: Uint8Array, start: number, end: number): string {
   return text
 }
 
-/** As wide as `hexOf`, but reveals nothing. */
+/** Dots in place of a secret's hex, with the same width as `hexOf`. */
 export const maskedHex = (start: number, end: number): string =>
   Array(end - start)
     .fill('\u2022\u2022')

@@ -27,7 +27,7 @@ function isWholeField(layout: Layout, { start, end }: ByteMatch): boolean {
   const row = leafAt(layout, start)
   if (row < 0) return true
   if (end > layout.end(row)) return false
-  // The value of bytes and texts would be a copy for each match.
+  // Test for bytes and strings first: `value` would copy them for each match.
   if (layout.content(row) !== undefined) return true
   const isNumber = ['number', 'bigint'].includes(typeof layout.value(row))
   return !isNumber || (start === layout.start(row) && end === layout.end(row))
@@ -38,18 +38,18 @@ const SLICE_MS = 20
 
 export interface SearchSpaces {
   readonly wire: Layout
-  /** By the row of their compressed bytes. */
+  /** The decompressed layouts, by the row of their compressed bytes. */
   readonly contents: ReadonlyMap<number, Layout>
   /** What could not be searched, as a sentence; empty if nothing. */
   readonly skipped: string
 }
 
 export interface SpaceMatch extends ByteMatch {
-  /** The compressed row whose content has it; undefined on the wire. */
+  /** The compressed row whose content has the match; undefined for a match on the wire. */
   readonly holder?: number
 }
 
-/** The records of a large batch that is not compressed are among the bytes on the wire. */
+/** Lists the compressed rows. A large uncompressed batch is left out: its records are among the bytes on the wire. */
 function listHolders(layout: Layout): number[] {
   const rows: number[] = []
   for (let row = 0; row < layout.rowCount; row++) {
@@ -60,7 +60,7 @@ function listHolders(layout: Layout): number[] {
   return rows
 }
 
-/** Undefined if it was aborted. */
+/** Decompresses every batch for the search, in time slices. Resolves to undefined if it is aborted. */
 export async function openSpaces(wire: Layout, signal: AbortSignal): Promise<SearchSpaces | undefined> {
   const contents = new Map<number, Layout>()
   const broken = new Set(

@@ -45,14 +45,14 @@ export function selectByPointer(
     },
     { signal },
   )
-  // Bytes are selected, not the letters that show them.
+  // Prevent the browser's text selection: a drag selects bytes.
   element.addEventListener('selectstart', (event) => from >= 0 && event.preventDefault(), { signal })
   element.addEventListener(
     'click',
     (event) => {
-      // Not on the press: the bar of the text mode would move the rows under the pointer.
+      // Switch the mode on the click, not on the press: the text mode's bar would move the rows under the pointer.
       if (from >= 0 && isText !== null) editor.setTextMode(isText)
-      // What was selected stays selected.
+      // After a drag, the grid's own click handler must not clear the range.
       if (isRange) event.stopPropagation()
       from = -1
     },

@@ -25,7 +25,7 @@ export function useStretches(
   }, [layout, maxSegments])
 }
 
-/** Hidden from screen readers, since the text beside it has the same information. */
+/** Draws the stretches. It is hidden from screen readers, since the text beside it has the same information. */
 export function StripPicture({ stretches, width }: ReturnType<typeof useStretches>) {
   return (
     <svg viewBox={`0 0 ${String(width)} 1`} preserveAspectRatio="none" aria-hidden="true">

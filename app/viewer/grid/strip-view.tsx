@@ -6,16 +6,19 @@ import { measureGrid } from './use-grid-size.ts'
 interface StripViewportProps {
   readonly grid: RefObject<HTMLElement | null>
   readonly stretches: readonly Stretch[]
-  /** Where the last stretch ends. */
+  /** The width of all stretches together, in the strip's units. */
   readonly width: number
 }
 
-/** Scrolling renders nothing, it only moves the frame. For the keyboard, the grid itself scrolls. */
+/**
+ * Scrolling moves the viewport's frame directly, without a render. It has no keys of its own: the grid scrolls by
+ * keyboard.
+ */
 export function StripViewport({ grid, stretches, width }: StripViewportProps) {
   const map = useRef<HTMLDivElement>(null)
   const frame = useRef<HTMLDivElement>(null)
   const size = useRef({ columns: 16, rowHeight: 30 })
-  /** From the left edge of the frame to the pointer that drags it. */
+  /** During a drag: the distance from the frame's left edge to the pointer. */
   const grip = useRef(0)
 
   /** Convert between the grid's scroll position and the x of its first visible byte. */
@@ -24,7 +27,7 @@ export function StripViewport({ grid, stretches, width }: StripViewportProps) {
   const scrollTopAtX = (x: number): number => (offsetAt(stretches, x) / size.current.columns) * size.current.rowHeight
 
   const draw = useEffectEvent((): void => {
-    // The grid can still be observed for a moment after both are gone.
+    // The observer can fire once more after the grid and the frame have unmounted.
     if (!grid.current || !frame.current) return
     const { scrollTop, clientHeight } = grid.current
     const left = xAtScrollTop(scrollTop)
@@ -39,12 +42,12 @@ export function StripViewport({ grid, stretches, width }: StripViewportProps) {
     const shown = map.current!
     const measure = (): void => {
       size.current = measureGrid(scroller)
-      // Both are rounded.
+      // Both heights are rounded, so allow one pixel of difference.
       shown.hidden = scroller.scrollHeight <= scroller.clientHeight + 1
       if (!shown.hidden) draw()
     }
     const onScroll = (): void => draw()
-    // Observing begins with a call after the next layout. To measure here would make a layout of its own for each edit.
+    // The observer first fires after the next layout. Measuring here would force an extra layout for each edit.
     const observer = new ResizeObserver(measure)
     observer.observe(scroller)
     observer.observe(scroller.firstElementChild!)
@@ -64,7 +67,7 @@ export function StripViewport({ grid, stretches, width }: StripViewportProps) {
       ref={map}
       className="strip-view"
       hidden
-      // The focus stays where it is.
+      // A press on the strip must not move the focus.
       onMouseDown={(event) => event.preventDefault()}
       onPointerDown={(event) => {
         if (event.button !== 0) return
@@ -72,7 +75,7 @@ export function StripViewport({ grid, stretches, width }: StripViewportProps) {
         const x = pointerX(event)
         const scroller = grid.current!
         if (event.target !== frame.current) {
-          // The row of these bytes comes to the middle, with whole rows above it.
+          // Centre the row under the pointer, and align the top to a whole row.
           const { rowHeight } = size.current
           scroller.scrollTop = Math.round((scrollTopAtX(x) - scroller.clientHeight / 2) / rowHeight) * rowHeight
         }

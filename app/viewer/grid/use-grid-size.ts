@@ -5,18 +5,18 @@ import type { Columns } from './columns.ts'
 
 export interface GridSize {
   readonly columns: Columns
-  /** The rest is in pixels. The width of the offsets. */
+  /** The width of the offset column. It and the sizes below are in pixels. */
   readonly gutter: number
-  /** The width of a byte, and of a character. */
+  /** The width of a byte's cell. `ch` is the width of a character. */
   readonly cell: number
   readonly ch: number
-  /** The height of a row, and of its bytes below the labels. */
+  /** The height of a row. `runHeight` is the height of its bytes, without the labels above them. */
   readonly rowHeight: number
   readonly runHeight: number
   readonly hasText: boolean
 }
 
-/** The ruler of a grid has three hidden boxes, one of which any rearrangement resizes. */
+/** Finds a grid's ruler: three hidden boxes, at least one of which resizes whenever the geometry changes. */
 const findRuler = (scroller: Element): Element => scroller.parentElement!.querySelector('.byte-ruler')!
 
 /** Measures the grid of `scroller`. This forces a layout. */
@@ -35,7 +35,9 @@ export function measureGrid(scroller: Element): GridSize {
   }
 }
 
-/** Null before the first measurement, so that the first render needs none. */
+/**
+ * The grid's geometry, updated when it changes. It is null in the first render, which must work without a measurement.
+ */
 export function useGridSize(scroller: RefObject<HTMLElement | null>): GridSize | null {
   const [size, setSize] = useState<GridSize | null>(null)
   useLayoutEffect(() => {

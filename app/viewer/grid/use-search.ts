@@ -10,7 +10,7 @@ import { findInSpaces, openSpaces, type SearchSpaces, type SpaceMatch } from './
 interface Query {
   readonly text: string
   readonly form: SearchForm
-  /** The match that was stepped to. */
+  /** The index of the current match, once the user has stepped to one. */
   readonly index?: number
 }
 

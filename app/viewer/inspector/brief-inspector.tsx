@@ -31,7 +31,10 @@ function findLengthKind(layout: Layout, row: number): keyof typeof LENGTH_KINDS 
 /** Longer content is not checked for being text. */
 const MAX_TEXT_BYTES = 4096
 
-/** Hex is in backticks. Undefined for rows without a length of their own, and for those with rows inside. */
+/**
+ * Explains the length prefix of a string or byte array, with hex in backticks. Undefined for rows without a length
+ * prefix, and for rows with children.
+ */
 function describeLength(layout: Layout, row: number, isMasked: boolean): string | undefined {
   const kind = layout.isLeaf(row) ? findLengthKind(layout, row) : undefined
   const content = layout.content(row)

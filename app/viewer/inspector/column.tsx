@@ -5,7 +5,7 @@ import type { Fault } from '../../document/shown-bytes.ts'
 import { KipText } from '../../text/kip-text.tsx'
 import type { SideEffect } from './side-effects.ts'
 
-/** Characters that fit below a heading in a window of 1280 px. */
+/** How many characters fit in two and in three lines below a heading, in a window of 1280 px. */
 const MAX_TWO_LINES = 130
 const MAX_THREE_LINES = 180
 
@@ -36,7 +36,7 @@ export function TextColumn({ title, text }: { readonly title: string; readonly t
   )
 }
 
-/** Cause and Fix. */
+/** The Cause and Fix columns for a fault. */
 export function FaultColumns({ fault }: { readonly fault: Fault }) {
   return (
     <>
@@ -59,7 +59,7 @@ export function FaultChange({ before, after }: NonNullable<Fault['change']>) {
   )
 }
 
-/** This many fit below the heading. */
+/** How many side effects fit below the heading as an aligned list. */
 const MAX_ALIGNED_EFFECTS = 6
 
 interface SideEffectsProps {

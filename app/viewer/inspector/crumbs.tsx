@@ -18,7 +18,7 @@ interface Crumb {
   readonly path: string
 }
 
-/** From the frame down to the row. For decompressed content, the path continues from its batch. */
+/** The breadcrumbs from the frame down to the row. For decompressed content, they continue from its batch. */
 function crumbsOf(layout: Layout, root: string, row: number): Crumb[] {
   const line = layout.lineage(row).filter((at) => at === row || layout.shape(at).name !== 'body')
   const crumbs = line.map((at) => ({ name: crumbName(layout, at), path: layout.path(at) }))
@@ -27,7 +27,7 @@ function crumbsOf(layout: Layout, root: string, row: number): Crumb[] {
   return [...crumbsOf(origin.layout, root, origin.layout.parent(origin.row)), ...crumbs.slice(1)]
 }
 
-/** For an element: only its number, because the array is before it. */
+/** A row's name in the breadcrumbs. An element has only its index, because the crumb before it names the array. */
 const crumbName = (layout: Layout, row: number): string =>
   layout.shape(row).role === 'element' ? `[${String(layout.indexOf(row))}]` : layout.name(row)
 
@@ -64,7 +64,7 @@ export function Crumbs({ bytes, layout, row }: InspectedNode) {
   )
 }
 
-/** Only the row and what it is in, as text: `Record[0] / key`. */
+/** Short breadcrumbs as plain text: only the row and its parent, such as `Record[0] / key`. */
 export function ShortCrumbs({ bytes, layout, row }: InspectedNode) {
   const parent = layout.shape(row).role === 'element' ? layout.parent(layout.parent(row)) : layout.parent(row)
   const { origin } = layout

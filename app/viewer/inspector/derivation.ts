@@ -39,7 +39,7 @@ export function derivation(layout: Layout, row: number, hidden = false): Derivat
   }
 }
 
-/** Numbers, booleans and UUIDs. */
+/** Derives a number, a boolean or a UUID. */
 function deriveScalar(subject: DerivationInput): Derivation {
   const { bytes } = subject
   switch (subject.layout.shape(subject.row).code) {
@@ -126,7 +126,7 @@ function then(stored: Integer, next: (stored: bigint) => Integer): Integer {
   return { steps: [...stored.steps, ...steps], value }
 }
 
-/** A string or bytes with a length prefix. */
+/** Derives a string or bytes with a length prefix. */
 function derivePrefixed(subject: DerivationInput): Derivation {
   const { layout, row, bytes, hidden } = subject
   const { code } = layout.shape(row)
@@ -139,7 +139,7 @@ function derivePrefixed(subject: DerivationInput): Derivation {
   return { steps: [...steps, ...(opened ?? bytesSteps(inside, hidden))], result: inside }
 }
 
-/** A string or bytes without a length prefix of their own. */
+/** Derives a string or bytes without a length prefix of their own. */
 function deriveUnprefixed(subject: DerivationInput): Derivation {
   const { layout, row, bytes, hidden } = subject
   const { code, role } = layout.shape(row)
@@ -166,7 +166,7 @@ function nestedSteps(layout: Layout, row: number, first: number): DerivationStep
   return carries === undefined ? [parts] : [{ about: 'Format', text: `${carries}.` }, parts]
 }
 
-/** A count and elements, or a length and record batches. */
+/** Derives an array from its count and elements, or a records field from its length and batches. */
 function deriveList({ layout, row, bytes }: DerivationInput): Derivation {
   if (layout.isLeaf(row)) return { steps: [], result: undefined }
   if (layout.shape(row).joinElements) return { steps: [partsStep(layout, row)], result: layout.value(row) }
@@ -180,7 +180,7 @@ function deriveList({ layout, row, bytes }: DerivationInput): Derivation {
   return { steps, result: ofRecords ? bytes.subarray(layout.end(row + 1) - layout.start(row)) : stated }
 }
 
-/** A struct, or a group that has no value of its own. */
+/** Derives a struct, or a group that has no value of its own. */
 function deriveStruct(subject: DerivationInput): Derivation {
   const { layout, row, bytes } = subject
   const { nullable = false, code } = layout.shape(row)

@@ -6,7 +6,7 @@ export interface FieldSpan {
   readonly from: number
   readonly to: number
   readonly kind: 'absent' | 'plain' | 'flexible' | 'tagged'
-  /** `compact length, may be null`. */
+  /** The encoding in words, such as `compact length, nullable`. */
   readonly description: string
 }
 
@@ -33,7 +33,7 @@ function encodingAt(
   version: number,
 ): Pick<FieldSpan, 'kind' | 'description'> {
   if (!within(version, field.versions)) return { kind: 'absent', description: describeAbsence(field, message, version) }
-  // Null says that the field is never compact, whatever the message is.
+  // A field's own `flexibleVersions` overrides the message's. Null means that it is never compact.
   const own = field.flexibleVersions
   const flexible = within(version, own === undefined ? message.flexibleVersions : own)
   const parts: string[] = []
@@ -73,6 +73,6 @@ function siblingsOf(field: FieldSchema, message: MessageSchema): readonly FieldS
   return undefined
 }
 
-/** `3`, `0 to 8`. */
+/** Formats a span's versions: `3`, or `0 to 8`. */
 export const spanVersions = ({ from, to }: FieldSpan): string =>
   from === to ? String(from) : `${String(from)} to ${String(to)}`

@@ -22,7 +22,7 @@ export function countShares(layout: Layout): Share[] {
   return [...shares, { region: null, size: rest }].filter(({ size }) => size > 0)
 }
 
-/** Undefined for bytes without a schema or a record format. */
+/** Describes how a frame encodes lengths, in a sentence; undefined for bytes without a schema or a record format. */
 export function describeEncoding(layout: Layout): string | undefined {
   const { schema, version, readAs, kind } = layout.subject
   if (schema && version !== undefined)
@@ -36,14 +36,14 @@ export function describeEncoding(layout: Layout): string | undefined {
     : undefined
 }
 
-/** A sentence around the name of a row. */
+/** A suggested edit: the row, and the text before and after its name. */
 export interface Suggestion {
   readonly row: number
   readonly before: string
   readonly after: string
 }
 
-/** The first fields of a frame are enough to choose from. */
+/** Only this many rows are searched for a field to suggest. */
 const MAX_SEARCHED_ROWS = 2000
 
 /** An edit that shows something about the encoding, if the frame has a field to edit. */

@@ -16,7 +16,9 @@ const MOVES = [
 const select = ({ bytes, layout }: InspectedNode, row: number): void =>
   selectionStore.getState().select(bytes.document.id, layout.path(row), 'inspector')
 
-/** Grid, tree and editors take precedence if they handle the same key. */
+/**
+ * Handles the keys of `MOVES` anywhere on the page. Grid, tree and editors take precedence if they handle the same key.
+ */
 export function useGoToKeys(node: InspectedNode | undefined): void {
   const onKey = useEffectEvent((event: KeyboardEvent): void => {
     const move = MOVES.find(({ key }) => key === event.key)
@@ -33,7 +35,7 @@ export function useGoToKeys(node: InspectedNode | undefined): void {
   }, [])
 }
 
-/** The three buttons. */
+/** The buttons that select the previous, the next and the parent field. */
 export function GoTo(node: InspectedNode) {
   const moves = MOVES.map((move) => ({ ...move, to: move.find(node.layout, node.row) }))
   return (

@@ -51,7 +51,7 @@ export function IdleInspector({ bytes: { document }, isMissing }: IdleInspectorP
   )
 }
 
-/** So that a region of a few bytes can be seen. */
+/** The smallest share of the strip that a region gets, so that one of a few bytes is visible. */
 const MIN_SHARE = 1 / 100
 
 function Shares({ shares, size }: { readonly shares: readonly Share[]; readonly size: number }) {

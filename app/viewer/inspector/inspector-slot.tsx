@@ -88,7 +88,7 @@ export function InspectorSlot({ shown }: InspectorSlotProps) {
   )
 }
 
-/** The keys of a value's editor while one has the focus. */
+/** Key hints for the legend. They change while a value's editor has the focus. */
 function KeyHints() {
   const [isEditing, setEditing] = useState(false)
   useEffect(() => {

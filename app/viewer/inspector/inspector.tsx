@@ -36,7 +36,7 @@ function NodeCopies({ layout, row }: { readonly layout: Layout; readonly row: nu
 }
 
 interface InspectorProps {
-  /** The first is the current one. */
+  /** The documents on the page, the current one first. */
   readonly shown: readonly ShownBytes[]
   readonly isExpanded: boolean
 }
@@ -49,7 +49,7 @@ function useNode(shown: readonly ShownBytes[], ref: Place | null): InspectedNode
   return bytes && row >= 0 ? { bytes, layout, row } : undefined
 }
 
-/** The last edit with the rows after it, as long as the selection is where the edit was made. */
+/** The last edit and the layouts after it; null once the selection has left the field where the edit was made. */
 function useFreshEdit({ document }: ShownBytes, path: string | undefined) {
   const state = useDocument(
     document,

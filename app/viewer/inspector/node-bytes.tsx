@@ -4,7 +4,7 @@ import { formatJson, isJsonContainer } from '../editors/json-text.ts'
 import { fieldStart, prefixLength } from '../grid/leaves.ts'
 import { useView } from '../../ui/view-store.ts'
 
-/** Bytes that are shown, with those of the length. */
+/** How many bytes are shown, including the length prefix. */
 const MAX_BYTES = 16
 
 interface NodeBytesProps {
@@ -52,7 +52,7 @@ function formattedJson(bytes: Uint8Array | null | undefined): string | undefined
 
 const LEADS = new Set(['measure', 'compactMeasure', 'count', 'compactCount', 'marker'])
 
-/** Bytes of a length, count or marker in front, which below an opened row are a row of their own. */
+/** The size of the length, count or marker at the start of a row. If the row has children, that is its first child. */
 function leadLength(layout: Layout, row: number): number {
   if (layout.isLeaf(row)) return prefixLength(layout, row)
   const { role } = layout.shape(row + 1)

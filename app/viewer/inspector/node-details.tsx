@@ -70,7 +70,7 @@ interface NodeProps {
   readonly row: number
 }
 
-/** The columns; those with nothing to say are left out. */
+/** The columns for derivation, meaning and versions. An empty one is left out. */
 export function NodeDetails(props: NodeProps) {
   const secretsShown = useView((view) => view.secretsShown)
   const masked = !secretsShown && secretsIn(props.layout, props.row).length > 0
@@ -86,7 +86,7 @@ export function NodeDetails(props: NodeProps) {
 function Derivation({ layout, row, masked }: NodeProps & { readonly masked: boolean }) {
   const prefix = prefixRow(layout, row)
   const own = derivation(layout, row, masked).steps
-  // The steps of the length say the same as the first one of its content.
+  // The length prefix has steps of its own, which replace the content's step "Length".
   const steps =
     prefix < 0 ? own : [...derivation(layout, prefix).steps, ...own.filter(({ about }) => about !== 'Length')]
   if (steps.length === 0) return null

@@ -68,13 +68,13 @@ export function otherTypes(bytes: Uint8Array, code: ValueCode, maxCount = 4): Ot
 const asText = (bytes: Uint8Array): string | null =>
   bytes.every((byte) => byte >= 0x20 && byte < 0x7f) ? String.fromCharCode(...bytes) : null
 
-/** The meaning is complete without it, so a failure to load it is not reported. */
+/** The link to a story is optional, so a failure to load it is not reported. */
 const ExplainedIn = lazyPart(
   async () => (await import('../../text/explained-in.tsx')).ExplainedIn,
   '',
   () => null,
 )
-/** Not NONE, which most responses have. */
+/** Matches error names other than NONE, which most responses have. */
 const ERROR_NAME = /^[A-Z]+_[A-Z_]+$/
 
 interface NodeMeaningProps {
@@ -89,7 +89,7 @@ interface Meaning {
   readonly value: ReturnType<typeof explainValue>
 }
 
-/** Nothing until the descriptions have arrived. */
+/** The description of a row and the meaning of its value. Both are undefined until the descriptions have loaded. */
 export function useMeaning(layout: Layout, row: number, masked: boolean): Meaning {
   const descriptions = useDescriptions()
   // The derivation has already spelt out checksums, attributes, compression and deltas.
@@ -123,7 +123,7 @@ export function MeaningText({ description, value }: Meaning) {
   )
 }
 
-/** The last column; nothing where there is nothing to say. */
+/** The column with a row's meaning and its bytes as other types. It renders nothing if both are empty. */
 export function NodeMeaning({ layout, row, masked }: NodeMeaningProps) {
   const { description, value } = useMeaning(layout, row, masked)
   const shape = layout.shape(row)

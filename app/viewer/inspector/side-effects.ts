@@ -12,13 +12,16 @@ export interface SideEffect {
 }
 
 const COMPUTED = new Set(['count', 'compactCount', 'measure', 'compactMeasure', 'prefix', 'checksum', 'tagCount'])
-/** Fields of a batch that follow its records. */
+/** Fields of a batch header that are recomputed when its records change. */
 const FOLLOW_RECORDS = new Set(['batch.lastOffsetDelta', 'batch.maxTimestamp', 'batch.baseTimestamp'])
 /** Rows that a parent can have many of. */
 const REPEATED = new Set(['element', 'record', 'batch', 'message', 'tag', 'recordHeader', 'entry'])
 const PREFIXED = new Set(['string', 'compactString', 'bytes', 'compactBytes'])
 
-/** From the edited field outwards. A compressed batch that is still being opened shows its previous content. */
+/**
+ * Lists an edit's side effects, from the edited field outwards. A compressed batch that is still being opened shows its
+ * previous content.
+ */
 export function findSideEffects(edit: LastEdit, now: Pick<DocumentState, 'layout' | 'opened'>): SideEffect[] {
   const inner = now.opened.flatMap(({ path, layout }) => {
     const before = edit.opened.find((old) => old.path === path)?.layout
@@ -83,7 +86,7 @@ function splitChildren(layout: Layout, row: number): { readonly single: number[]
   return children
 }
 
-/** The count of an array and the length of a field go by the name of what they belong to. */
+/** The name of a changed row. An array's count and a field's length are named after the array or field. */
 function nameOf(layout: Layout, row: number): string {
   const parent = layout.parent(row)
   const isLead = layout.shape(row).name === 'length' && !['record', 'root'].includes(layout.shape(parent).role)

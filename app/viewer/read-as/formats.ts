@@ -44,7 +44,7 @@ export function chooseFormat(document: ByteDocument, path: string, name: string)
   document.replace({ formats })
 }
 
-/** The same choice as a submenu; undefined for a row that has only one reading. */
+/** The "Read as" choices as a submenu; undefined for a row that can be read in only one way. */
 export function readAsGroups(document: ByteDocument, layout: Layout, row: number): MenuGroup[] | undefined {
   const kind = readableKind(layout, row)
   if (kind === null) return undefined
@@ -66,14 +66,14 @@ const bytesAt = (layout: Layout, row: number): Uint8Array =>
 
 /** Up to this size, formats that the bytes resemble are offered first. Scanning more would block the page. */
 const MAX_SCANNED_BYTES = 128 * 1024
-/** Bytes up to which every format is tried before it is offered as fitting. */
+/** Up to this size, a format is offered first only if the bytes decode in it without a problem. */
 const MAX_TRIED_BYTES = 64 * 1024
 
 /** Whether the bytes can be read in this format without a problem. */
 const readsToEnd = (bytes: Uint8Array, name: string): boolean =>
   decodeAs(bytes, { format: `reading:${name}` }).problems.every(({ severity }) => severity === 'info')
 
-/** What fits first, then the rest by their groups. */
+/** Groups the formats for these bytes: those that fit come first, then the rest by category. */
 function groupsFor(bytes: Uint8Array): ReadingGroup[] {
   const likely = bytes.length > MAX_SCANNED_BYTES ? [] : formatsFor(bytes)
   const fitting = likely.filter(({ name }) => bytes.length > MAX_TRIED_BYTES || readsToEnd(bytes, name))

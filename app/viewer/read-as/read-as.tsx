@@ -1,4 +1,4 @@
-/** The choice of what bytes are read as: the browser's own select, since there are many. */
+/** The "Read as" selector for nested formats. It is a native select, because the list is long. */
 import { useState } from 'react'
 import type { Layout } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'

@@ -4,7 +4,10 @@ import type { Layout } from '../../../codec/index.ts'
 const BYTES = new Set<string>(['bytes', 'compactBytes', 'rawBytes'])
 const ROLES = new Set<string>(['field', 'element', 'tagData'])
 
-/** Bytes hold a structure; records, and what holds them, belong to a topic. */
+/**
+ * How a row can be read differently: `bytes` in a nested format, `records` as those of an internal topic, or not at
+ * all.
+ */
 export function readableKind(layout: Layout, row: number): 'bytes' | 'records' | null {
   if (row < 0 || row >= layout.rowCount) return null
   const { code, role } = layout.shape(row)

@@ -37,9 +37,9 @@ const MAX_PITCH = 132
 const MIN_NARROW_PITCH = 20
 const SECTION_GAP = 8
 const MIN_GAP = 16
-/** Brokers have arrows and bars between them. */
+/** The smallest width of a broker's lane. It is wider than a client's, because arrows and bars run between brokers. */
 const BROKER_PITCH = 92
-/** Lanes widen only while labels have this much. */
+/** Lanes are widened only as long as this width remains for labels. */
 const FULL_LABEL_WIDTH = 440
 const LABEL_MARGIN = 16
 const END_MARGIN = 14
@@ -47,7 +47,7 @@ const LETTER_WIDTH = 6.4
 /** How far an arrow from a lane to itself reaches out. */
 export const LOOP = 22
 const BAR_CLEARANCE = 6
-/** As bad as a label that is this many pixels out of place. */
+/** The cost of a label that hides a bar, on the scale of pixels by which a label is out of place. */
 const HIDDEN_BAR_COST = 600
 const GAP_MOVES = [96, 48, 24, 8]
 
@@ -94,14 +94,14 @@ export function measureLanes(lanes: readonly Lane[], room: number): Geometry {
   }
 }
 
-/** An estimate in pixels, because the build has no fonts to measure. */
+/** Estimates the width of a row's label in pixels. It cannot be measured, because the build has no fonts. */
 function labelWidthOf({ title, request, response }: ArrowRow): number {
   const code = [request, response].flatMap((label) => label?.parts.filter(({ kind }) => kind !== 'text') ?? [])
   const letters = code.reduce((count, { text }) => count + text.length, 0)
   return 7 * (title.length + letters) + 5.7 * ((labelText(request) + labelText(response)).length - letters) + 14
 }
 
-/** For a few lanes: neighbours stand as far apart as the labels between them need. */
+/** The geometry for a few lanes, as in a story: neighbours stand as far apart as the labels between them need. */
 export function spreadLanes(lanes: readonly Lane[], rows: readonly SequenceRow[], room: number): Geometry {
   if (room < NARROW_WIDTH) return { ...measureNarrow(lanes, room), isSpread: true }
   const [start, end] = [LANES_START + 66, room - 66]
@@ -153,7 +153,10 @@ function improveGaps(gaps: readonly number[], minGap: number, costOf: (gaps: rea
   return best.gaps
 }
 
-/** Among spread lanes, a label begins at the left end of its arrow. It moves aside rather than hide a bar or leave the picture. */
+/**
+ * Places a label among spread lanes. It begins at the left end of its arrow, but moves aside rather than hide a bar or
+ * leave the picture.
+ */
 export function placeLabel(row: ArrowRow, { x, barPitch, labelStart, labelEnd }: Geometry) {
   const [left, right] = [x[Math.min(row.from, row.to)]!, x[Math.max(row.from, row.to)]!]
   const width = labelWidthOf(row)

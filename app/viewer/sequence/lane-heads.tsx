@@ -53,7 +53,7 @@ export function LaneHeads({ lanes, geometry, onExpand }: LaneHeadsProps) {
   )
 }
 
-/** For a few lanes: each name over its `detail`, without sections. */
+/** The lane heads for a few lanes: each name over its `detail`, without sections. */
 export function LaneRoles({ lanes, geometry: { x, pitch, width, isNarrow } }: LaneHeadsProps) {
   const height = isNarrow ? 62 : 50
   return (

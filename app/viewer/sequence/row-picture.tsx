@@ -27,7 +27,7 @@ const ARROW_BOTTOM = 8
 const BAR_GAP = 2
 const TIP = 8
 
-/** Seconds, to the millisecond while that fits. */
+/** Formats microseconds as seconds, with three decimals while they fit. */
 export const stepTime = (micros: number): string => (micros / 1e6).toFixed(micros < 1e9 ? 3 : micros < 1e11 ? 1 : 0)
 
 export function RowPicture({ row, lanes, geometry, onUnfold }: RowPictureProps) {

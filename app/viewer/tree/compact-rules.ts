@@ -1,9 +1,9 @@
 /** What the compact tree leaves out, which row stands for it, and what starts folded. All of it depends only on the frame. */
 import type { Layout, NodeShape, Role } from '../../../codec/index.ts'
 
-/** Struct elements at the start of an array that are open. */
+/** How many struct elements at the start of an array are open by default. */
 const MAX_OPEN_ELEMENTS = 3
-/** The longest array of scalars that is open. */
+/** An array of scalars with more elements than this starts folded. */
 const MAX_OPEN_SCALARS = 4
 
 const COMPUTED = new Set<Role>(['count', 'compactCount', 'measure', 'compactMeasure', 'prefix', 'marker', 'tagCount'])
@@ -25,7 +25,10 @@ export function isOmitted(layout: Layout, row: number, parent: NodeShape): boole
   return COMPUTED.has(role) && !LISTED.has(words)
 }
 
-/** The unfolded header shows its tag count, and so does a body that has no rows for absent tagged fields. */
+/**
+ * Whether the compact tree lists a struct's tag count: it does for the header, and for a body whose schema has no
+ * tagged fields.
+ */
 const listsTagCount = (parent: NodeShape): boolean =>
   isHeaderGroup(parent) || ((parent.words === 'body' || parent.role === 'root') && !parent.struct?.tagged.length)
 
@@ -36,7 +39,7 @@ export function isUnwrapped(layout: Layout, row: number): boolean {
   return words === 'body' || (role === 'root' && code === 'none' && !layout.isLeaf(row))
 }
 
-/** The field in the row of a tag, after number and size; -1 if the schema does not know the tag. */
+/** The row of the field inside a tag's row, after its number and size; -1 if the schema does not know the tag. */
 export function knownTagField(layout: Layout, tag: number): number {
   return tag + 3 < layout.subtreeEnd(tag) && layout.shape(tag + 3).role === 'field' ? tag + 3 : -1
 }

@@ -6,15 +6,15 @@ import { describeNode, headerReasonAt, schemaLocation } from '../../text/schema-
 import type { FlatTree } from './flat-tree.ts'
 
 export interface RowTexts {
-  /** Empty where the value says it all. */
+  /** The meaning of the value; empty if the value needs no explanation. */
   readonly meaning: string
-  /** Empty if there is none, or if many rows would repeat it. */
+  /** The field's description; empty if there is none, or if many rows would repeat it. */
   readonly about: string
   /** Why it cannot be edited; null if it can. */
   readonly fixed: string | null
 }
 
-/** Until the descriptions are loaded, `about` is mostly empty. */
+/** The texts of a tree entry. Until the descriptions have loaded, `about` is mostly empty. */
 export function describeEntry(flat: FlatTree, entry: number, descriptions: Descriptions | null): RowTexts {
   const layout = flat.layoutOf(entry)
   const row = flat.row(entry)

@@ -19,7 +19,7 @@ export function dragElement(
   const tree = commands.getView().element
   if (element === null || tree === null || event.button !== 0) return
   event.preventDefault()
-  // The handle stays as long as its row is selected.
+  // Select the row, because its handle stays mounted only while it is selected or hovered.
   commands.go(entry, false)
   const handle = event.currentTarget
   handle.setPointerCapture(event.pointerId)

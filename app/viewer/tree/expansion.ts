@@ -17,18 +17,21 @@ export const ALL_OPEN: Expansion = { open: true, chosen: new Map() }
 /** Only the root is open. */
 export const ALL_CLOSED: Expansion = { open: false, chosen: new Map([['', true]]) }
 
-/** The key of a row: its path, unless it adds no segment to that. */
+/** The key of a row is its path. A nameless group shares its parent's path, so its label is appended. */
 export const rowKey = ({ name, role, label = '' }: NodeShape, path: string): string =>
   name === '' && role === 'group' ? `${path}/${label}` : path
 
-/** The same with the rows of `keys` opened or closed; itself where they already are. */
+/** Returns the expansion with the rows of `keys` opened or closed, or the same object if they already are. */
 export function withOpen(expansion: Expansion, keys: readonly string[], open: boolean): Expansion {
   const changed = keys.filter((key) => (expansion.chosen.get(key) ?? expansion.open) !== open)
   if (changed.length === 0) return expansion
   return { ...expansion, chosen: new Map([...expansion.chosen, ...changed.map((key) => [key, open] as const)]) }
 }
 
-/** Tests by row, so that walking the tape needs no paths. */
+/**
+ * Returns a function that says whether a row was opened or closed. It maps the keys to rows once, so that walking the
+ * tape needs no paths.
+ */
 export function openTest({ open, chosen }: Expansion): (layout: Layout, row: number) => boolean | undefined {
   const chosenRows = new Map<Layout, ReadonlyMap<number, boolean>>()
   return (layout, row) => {

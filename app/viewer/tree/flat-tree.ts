@@ -27,9 +27,9 @@ export interface FlatTreeParts {
   readonly isCompact: boolean
   readonly length: number
   readonly slots: Int32Array
-  /** The number of children of each entry, after that of the top level. */
+  /** The number of children of each entry, at the index `entry + 1`. Index 0 is for the top level. */
   readonly sizes: Int32Array
-  /** By the entry of the array. */
+  /** The plan of each table, by the entry of its array. */
   readonly tables: ReadonlyMap<number, TablePlan>
 }
 
@@ -109,7 +109,7 @@ export class FlatTree {
   absent(entry: number): ResolvedField | undefined {
     return this.#has(entry, FLAG.absent) ? this.shape(entry).struct?.tagged[this.ordinal(entry)] : undefined
   }
-  /** -1 at the top level. */
+  /** The parent's entry; -1 at the top level. */
   parent(entry: number): number {
     return this.#slot(entry, SLOT.parent)
   }
@@ -164,7 +164,7 @@ export class FlatTree {
     return path
   }
 
-  /** Unlike the path, never the same for two entries. */
+  /** The entry's key in an `Expansion`. Unlike its path, it is unique. */
   key(entry: number): string {
     const path = this.isSizeAndHeader(entry) ? '' : this.path(entry)
     return this.absent(entry) ? path : rowKey(this.shape(entry), path)

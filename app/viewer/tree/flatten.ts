@@ -26,7 +26,7 @@ export interface FlattenOptions {
   readonly isCompact?: boolean
   readonly expansion?: Expansion
   readonly contents?: DecompressedLayouts
-  /** Pixels for a table at the top level; 0 for no tables. */
+  /** The width in pixels that a table at the top level may have; 0 for no tables. */
   readonly tableWidth?: number
   /** Paths that are always listed, also below a folded row. */
   readonly pinned?: readonly string[]
@@ -47,7 +47,7 @@ interface ListedLayout {
   wanted: number
 }
 
-/** The rows to show. */
+/** Lists the visible rows of a layout. */
 export function flatten(layout: Layout, options: FlattenOptions = {}): FlatTree {
   return new Lister(layout, options).run()
 }
@@ -157,7 +157,7 @@ class Lister {
     return end > row + 1 && Boolean(shape.struct?.tagged.length)
   }
 
-  /** The batch's row has its header; its records are beside it. */
+  /** Lists the fields of a batch's header below its entry, and its records beside it. */
   #listBatch(source: ListedLayout, batch: number, entry: number, isOpen: boolean): void {
     const { layout } = source
     const parent = this.#slots[entry * ENTRY_STRIDE + SLOT.parent]!

@@ -25,7 +25,7 @@ export interface GrowingList {
   readonly noun: string
 }
 
-/** Roles of rows in place of elements; nothing can be added beside them. */
+/** The roles of rows that stand for undecoded elements. Nothing can be added to a list that ends in one. */
 const UNREAD = new Set<string>(['undecoded', 'opaqueMessage'])
 
 /** The list that adding to this row makes longer. In the compact tree, a records field adds to its last batch. */
@@ -50,14 +50,17 @@ export function listPath(shape: NodeShape, path: string): string | null {
   return isArray(shape) ? path : null
 }
 
-/** What the list that `listPath` names consists of. */
+/** The noun for the elements of the list that `listPath` names, such as `record`. */
 function addedNoun(shape: NodeShape): string {
   if (shape.role === 'batch' || shape.words === 'opaque.content') return 'record'
   if (shape.role === 'record' || isHeaderCount(shape)) return 'header'
   return isRecords(shape) ? 'batch' : elementNoun(shape.name)
 }
 
-/** `3 records`, `12 records in 4 batches`, as the batches declare them. Undefined for older formats, which declare none. */
+/**
+ * Counts the records that a records field's batches declare: `3 records`, `12 records in 4 batches`. Undefined for
+ * older formats, which declare none.
+ */
 export function formatRecordCount(layout: Layout, row: number): string | undefined {
   let [records, batches] = [0, 0]
   for (const batch of layout.children(row).slice(1)) {

@@ -47,7 +47,10 @@ const findNewRow = ({ target }: MouseEvent): Element | null =>
     ? null
     : (target as Element).closest('.tree-row:not(.is-selected)')
 
-/** Empty room in pixels before the first row (negative) or after the last, for what scrolling cannot make up. */
+/**
+ * Adds empty space before the first row (negative pixels) or after the last, where scrolling alone cannot keep a row in
+ * place.
+ */
 const setSlack = (tree: HTMLElement, slack: number): void => tree.style.setProperty('--slack', `${slack}px`)
 
 /**
@@ -83,7 +86,8 @@ function usePinnedRow(element: RefObject<HTMLElement | null>) {
   }
 
   const handlers = {
-    // The editor keeps the focus until the click: its error message would go, and the release would hit another row.
+    // The editor keeps the focus until the click. Otherwise its error message would disappear, and the release would
+    // hit another row.
     onMouseDown: (event: MouseEvent): void => {
       if (leavesEditor(event)) event.preventDefault()
     },
@@ -95,14 +99,14 @@ function usePinnedRow(element: RefObject<HTMLElement | null>) {
     onKeyDownCapture: (): void => void (pinned.current = null),
     onPointerLeave: (event: PointerEvent<HTMLElement>): void => {
       pinned.current = null
-      // A finger leaves before its click.
+      // A touch fires `pointerleave` before its click, when the slack is still needed.
       if (event.pointerType === 'mouse') setSlack(event.currentTarget, 0)
     },
   }
   return { handlers, restore }
 }
 
-/** Pixels of a row, before it is measured. */
+/** The estimated height of a row in pixels, until it is measured. */
 const ROW_HEIGHT = 25
 
 interface LongTreeProps {
@@ -132,7 +136,7 @@ function LongTree({ entries, row, active, ref }: LongTreeProps) {
 /** With more rows and cells than this, only those in view are mounted. */
 const MAX_RENDERED_ENTRIES = 400
 
-/** Screen readers read it once when the tree gets the focus. */
+/** The tree's keyboard help, which screen readers read when it gets the focus. */
 const KEYS =
   'Enter edits a value. Delete removes an element, a record or a tagged field, and makes a nullable field null. ' +
   'Insert adds an element. Control D duplicates one, Alt with the up or down arrow moves it. Shift F10 opens a menu.'
@@ -149,7 +153,7 @@ interface ObjectTreeProps {
   readonly ref?: Ref<TreeHandle>
 }
 
-/** The head with its columns, and the tree. */
+/** Renders the column headings and the tree. */
 export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProps): ReactElement {
   const bytes = useShownBytes()
   const { stepOf } = bytes
@@ -193,7 +197,7 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
   const pin = usePinnedRow(element)
   const follow = useEffectEvent((to: Selection) =>
     pin.restore(() => {
-      // What was clicked does not move, unless its editor would be cut off.
+      // A row that was clicked in the tree is not scrolled, unless its editor would be clipped.
       const isHere = to.from === 'tree'
       if (selected < 0 || (isHere && !element.current?.querySelector('.is-editing'))) return
       if (to.focusTree) element.current?.focus({ preventScroll: true })
@@ -206,10 +210,10 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
   const keepInView = (): void => {
     if (selected >= 0) scrollTo(selected)
   }
-  // Rows get their height with the descriptions.
+  // The descriptions change the heights of the rows when they load.
   const onDescriptions = useEffectEvent(keepInView)
   useEffect(() => onDescriptions(), [descriptions])
-  // Something else in the pane was opened or closed.
+  // The tree is resized when something else in the pane opens or closes.
   useResized(element, keepInView)
 
   const popupAt = useMemo(() => {
@@ -280,6 +284,6 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
   )
 }
 
-/** Where a row begins within everything that its tree can scroll to. */
+/** The top of a row, measured from the top of the tree's scrollable content. */
 const topIn = (tree: HTMLElement, row: HTMLElement): number =>
   row.getBoundingClientRect().top - tree.getBoundingClientRect().top - tree.clientTop + tree.scrollTop

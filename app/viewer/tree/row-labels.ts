@@ -6,7 +6,7 @@ import type { FlatTree } from './flat-tree.ts'
 /** Bytes of a record batch before its records. */
 const BATCH_HEADER_SIZE = 61
 
-/** For an element: only its number, because its type is beside it. */
+/** The name that a row shows. An element has only its index, because its type is beside it. */
 export function rowName(flat: FlatTree, entry: number): string {
   const shape = flat.shape(entry)
   const { role, name, label = name } = shape
@@ -28,13 +28,13 @@ export function rowName(flat: FlatTree, entry: number): string {
   }
 }
 
-/** The bytes that the row stands for. */
+/** The number of bytes that the row stands for. */
 export function rowSize(flat: FlatTree, entry: number): number {
   const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
   return layout.end(flat.isSizeAndHeader(entry) ? layout.row('header') : row) - layout.start(row)
 }
 
-/** The wire type. A group of the compact tree has its size there. */
+/** The text in a row's type column: its wire type, or for a group of the compact tree its size. */
 export function rowType(flat: FlatTree, entry: number): string {
   const shape = flat.shape(entry)
   const { role, code, nullable } = shape
@@ -63,7 +63,7 @@ const NAME_WIDTHS = [14, 17, 20, 23, 26, 29, 32, 35, 38, 42, 46]
 const TYPE_WIDTHS = [8, 12, 16]
 /** A level's indentation, in characters. */
 const INDENT = 1.6
-/** Lines that are measured. Later ones repeat them. */
+/** How many lines are measured for the column widths. Later ones mostly repeat their names. */
 const MAX_MEASURED = 400
 
 /** The widths of the columns for names and types, in characters. */
@@ -75,6 +75,6 @@ export function measureColumns(flat: FlatTree, lines: readonly number[]): { name
   }
   const roundUp = (widths: readonly number[], minWidth: number): number =>
     widths.find((one) => one >= minWidth) ?? widths.at(-1)!
-  // Sizes in the compact tree grow while one types.
+  // The compact tree's type column shows sizes, which grow during typing, so it starts wider.
   return { name: roundUp(NAME_WIDTHS, name), type: roundUp(TYPE_WIDTHS, flat.isCompact ? Math.max(type, 12) : type) }
 }

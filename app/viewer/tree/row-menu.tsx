@@ -42,7 +42,7 @@ function taggedStruct(flat: FlatTree, entry: number): number {
   return [row, layout.parent(row)].find((at) => at >= 0 && hasTags(at)) ?? -1
 }
 
-/** The items for which `when` holds. */
+/** Builds a menu group from the items whose condition holds. */
 const group = (...items: readonly (readonly [when: unknown, item: MenuItem])[]): MenuGroup => ({
   items: items.filter(([when]) => Boolean(when)).map(([, item]) => item),
 })
@@ -107,7 +107,7 @@ function menuGroups(flat: FlatTree, entry: number, commands: TreeCommands): Menu
   ]
 }
 
-/** At the end of the hovered or selected line. */
+/** The menu button and the drag handle, at the end of the hovered or selected line. */
 export function RowActions({ flat, entry }: EntryProps): ReactElement {
   const commands = useTreeCommands()
   const line = flat.lineOf(entry)

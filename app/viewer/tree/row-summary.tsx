@@ -7,7 +7,7 @@ import { holdsScalars, isArray, isHeaderCount, isOmitted, isUnwrapped, knownTagF
 import type { FlatTree } from './flat-tree.ts'
 import { stop, useTreeCommands } from './tree-commands.ts'
 
-/** More would not fit into a line. */
+/** The most fields, and the most scalars, that a summary lists. More would not fit in a line. */
 const MAX_PARTS = 8
 const MAX_SCALARS = 24
 
@@ -17,7 +17,7 @@ interface SummaryPart {
   readonly value?: string
 }
 
-/** `[1, 2, 3]`. */
+/** Formats an array of scalars: `[1, 2, 3]`. */
 export function formatScalars(layout: Layout, row: number, showSecrets: boolean): string {
   if (layout.value(row) === null) return 'null'
   const texts: string[] = []
@@ -94,7 +94,7 @@ interface RowSummaryProps {
   readonly entry: number
 }
 
-/** One line. That of a batch begins with the choice of its compression. */
+/** The one-line summary of a folded row. For a batch, it begins with the compression selector. */
 export function RowSummary({ flat, entry }: RowSummaryProps): ReactElement {
   const showSecrets = useView((view) => view.secretsShown)
   return (

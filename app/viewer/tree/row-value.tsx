@@ -61,7 +61,7 @@ export function useRowContent(flat: FlatTree, entry: number, isSelected: boolean
 
 const choiceShapes = new WeakMap<NodeShape, boolean>()
 
-/** Whether the editor offers a list of names. */
+/** Whether the row's editor offers a list of named values. */
 function hasChoices(layout: Layout, row: number): boolean {
   const shape = layout.shape(row)
   if (!choiceShapes.has(shape))
@@ -80,7 +80,7 @@ interface RowValueProps {
   readonly meaning: string
 }
 
-/** A click on an editable value focuses its editor. */
+/** Renders a row's value, or its editor while it is being edited. A click on an editable value focuses the editor. */
 export function RowValue({ flat, entry, content, isSelected, fixed, meaning }: RowValueProps): ReactElement {
   const commands = useTreeCommands()
   const { shown, kind, isMasked, isEditing } = content
@@ -138,7 +138,7 @@ interface AddButtonProps {
   readonly onAdd: () => unknown
 }
 
-/** For the pointer; Insert or Enter does the same from the tree. */
+/** The Add button of a row. It is no tab stop, because Insert or Enter does the same in the tree. */
 export function AddButton({ what, onAdd }: AddButtonProps): ReactElement {
   const commands = useTreeCommands()
   return (

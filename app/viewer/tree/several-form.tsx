@@ -16,7 +16,7 @@ interface SeveralFormProps {
   readonly entry: number
 }
 
-/** Opens below the row of the list. */
+/** The form opens below the row of the list. */
 export function SeveralForm({ flat, entry }: SeveralFormProps) {
   const commands = useTreeCommands()
   const [count, setCount] = useState('10')
@@ -89,7 +89,7 @@ export function SeveralForm({ flat, entry }: SeveralFormProps) {
   )
 }
 
-/** What such an array looks like, from the first element that is there. */
+/** An example JSON array for the placeholder, made from the list's first element. */
 function exampleOf(flat: FlatTree, entry: number): string {
   const layout = flat.layoutOf(entry)
   if (listOf(flat, entry)?.noun === 'record') return '[{"key": "a", "value": "b"}]'

@@ -34,7 +34,7 @@ const ERROR_WIDTH = 10
 const isScalar = ({ kind }: ResolvedField['type']): boolean => kind !== 'array' && kind in VALUE_WIDTHS
 const fitsCell = ({ type }: ResolvedField): boolean => isScalar(type.kind === 'array' ? type.element : type)
 
-/** `compact_string?`, `int32`, `array`. */
+/** A column's type as text, such as `compact_string?`, `int32` or `array`. */
 export function fieldType({ type, compact, nullable }: ResolvedField): string {
   const isMeasured = ['string', 'bytes', 'records', 'array'].includes(type.kind)
   return labelType({ type: compact && isMeasured ? `compact_${type.kind}` : type.kind, nullable })

@@ -20,7 +20,7 @@ export interface RowPopup {
   readonly left?: number | undefined
 }
 
-/** Clicks in an editor or a form are not meant for the row around it. */
+/** Stops an event from propagating: clicks in an editor or a form are not meant for the row around it. */
 export const stop = (event: SyntheticEvent): void => event.stopPropagation()
 
 /** The editor of an entry. A computed row has one only while it is wrong, and an array only as a cell of a table. */
@@ -40,7 +40,7 @@ export interface TreeView {
   /** The paths of the rows with a problem. */
   readonly wrong: readonly string[]
   readonly changeExpansion: (change: (expansion: Expansion) => Expansion) => void
-  /** Makes an entry active that no selection can name. */
+  /** Makes an entry active by its key, if no selection can name it: an absent field or a nameless group. */
   readonly point: (key: string | null) => void
   /** Opens a form or the menu at a row, or closes it. */
   readonly openPopup: (popup: RowPopup | null) => void
@@ -169,7 +169,7 @@ export class TreeCommands implements EditorHost {
     this.getView().element?.focus({ preventScroll: true })
   }
 
-  /** The next row (or the one before, with -1) that has an editor to type in; false at the end. */
+  /** Focuses the editor of the next editable row, or with -1 the previous one. Returns false at the end. */
   editNext(from: string, by: 1 | -1): boolean {
     const { flat } = this.getView()
     const start = flat.find(from)
@@ -231,7 +231,7 @@ export class TreeCommands implements EditorHost {
     return this.change((flat) => edits.remove(this, flat, entry))
   }
 
-  /** Keys that are pressed meanwhile are buffered, because they are meant for the rows after the change. */
+  /** Runs an edit, and buffers the keys that are pressed meanwhile: they are meant for the rows after the change. */
   private change(make: (flat: FlatTree) => Promise<void>): Promise<void> {
     const done = make(this.getView().flat)
     bufferKeys(done)

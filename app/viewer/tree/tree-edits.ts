@@ -62,7 +62,7 @@ export async function addSeveral(
   await maker.edit({ op: 'insert', path: list, index, values }, `${list}[${index}]`)
 }
 
-/** A copy of an element right after it. */
+/** Inserts a copy of an element right after it, and selects the copy. */
 export async function duplicate(maker: EditMaker, flat: FlatTree, entry: number): Promise<void> {
   const path = flat.path(entry)
   const edit = duplicateElement(flat.layoutOf(entry), flat.row(entry), path)

@@ -1,4 +1,7 @@
-/** Above the rows: the names of the columns, those of a table that has scrolled under it, and on a phone the path. */
+/**
+ * The area above the tree's rows: the column names, the headings of a table that has scrolled under it, and on a phone
+ * the path.
+ */
 import { useEffect, useState, type ReactElement, type RefObject } from 'react'
 import type { FlatTree } from './flat-tree.ts'
 import { rowName } from './row-labels.ts'
@@ -50,7 +53,7 @@ export function TreeHead({ flat, marks, selected, tree }: TreeHeadProps): ReactE
   )
 }
 
-/** `TopicData[0] / PartitionData[0] / Records`: the rows above an entry. */
+/** Formats the ancestors of an entry: `TopicData[0] / PartitionData[0] / Records`. */
 function formatPath(flat: FlatTree, entry: number): string {
   const names: string[] = []
   for (let at = entry < 0 ? -1 : flat.parent(entry); at >= 0; at = flat.parent(at)) names.unshift(rowName(flat, at))
@@ -58,7 +61,7 @@ function formatPath(flat: FlatTree, entry: number): string {
   return names.join(' / ').replaceAll(' / [', '[')
 }
 
-/** The entry of the table's line at the top of the scrolled tree; -1 for any other row. */
+/** The entry of the table line that is at the top of the scrolled tree; -1 if that row is not in a table. */
 function useTopTableLine(tree: RefObject<HTMLElement | null>): number {
   const [top, setTop] = useState(-1)
   useEffect(() => {

@@ -65,7 +65,7 @@ export function itemAttributes(flat: FlatTree, entry: number, commands: TreeComm
     'aria-setsize': flat.siblings(entry),
     'aria-posinset': flat.position(entry),
     onClick: () => commands.go(entry, false),
-    // Not on entering: rows that scroll under a resting pointer must not take over the inspector.
+    // Not `onMouseEnter`: rows that scroll under a resting pointer must not change the inspector.
     onMouseMove: () => commands.hover(entry),
     onContextMenu: (event: MouseEvent) => {
       // A text field keeps the browser's menu, and so does any row with Shift.

@@ -136,7 +136,7 @@ export const TreeRow = memo(function TreeRow({ flat, entry, marks, active, selec
   )
 })
 
-/** One space for each level above, with a guide in it. */
+/** The indentation of a row: one space for each ancestor, with a vertical guide in it. */
 export function RowGuides({ level }: { readonly level: number }): ReactElement {
   return <span className="row-guides">{' '.repeat(level - 1)}</span>
 }
@@ -170,7 +170,10 @@ const RowTwist = memo(function RowTwist({
   )
 })
 
-/** A record's headers are added at their count, and in the compact tree a batch's records at the records field. */
+/**
+ * The Add button for a row, if it has one. A record's headers are added at their count, and in the compact tree a
+ * batch's records at the records field.
+ */
 function RowAdd({ flat, entry }: { readonly flat: FlatTree; readonly entry: number }): ReactElement | null {
   const commands = useTreeCommands()
   const { role } = flat.shape(entry)
@@ -182,14 +185,14 @@ function RowAdd({ flat, entry }: { readonly flat: FlatTree; readonly entry: numb
   return list ? <AddButton what={list.noun} onAdd={() => commands.add(entry)} /> : null
 }
 
-/** What the last version step did. */
+/** A badge that says what the last version step did to a row. */
 export function StepBadge({ step }: { readonly step: RowStep | undefined }): ReactElement | null {
   return step ? <span className={`row-step is-${step.kind}`}>{step.label}</span> : null
 }
 
 interface RowDescriptionProps {
   readonly step: RowStep | undefined
-  /** Undefined where the value takes the room. */
+  /** The description; undefined if the value needs its room. */
   readonly about: string | undefined
 }
 

@@ -22,7 +22,7 @@ export interface Listing {
   readonly selected: number
   /** Whether that entry is the selected row itself. */
   readonly isExact: boolean
-  /** Bytes of the longest layout. */
+  /** The size in bytes of the longest layout, which decides the width of the offsets. */
   readonly maxLength: number
   readonly setExpansion: Dispatch<SetStateAction<Expansion>>
   /** Selects an entry that no path names, by its key. */
@@ -48,7 +48,7 @@ export function useListing(isCompact: boolean, element: RefObject<HTMLElement | 
     () => new Map([...contents.values(), layout].flatMap((one) => [...problemsByPath(one)])),
     [layout, contents],
   )
-  // A row stays while it is being corrected.
+  // A selected row that had a problem stays listed while the user corrects it.
   const [held, setHeld] = useState<string>()
   const faultPath = fault?.path
   const wrong = useMemo(() => {
@@ -124,7 +124,7 @@ function findContents(layout: Layout, opened: readonly OpenedRow[]): Decompresse
   return contents
 }
 
-/** The worst problem of each path; of a path that no row has, at the nearest row above. */
+/** The most severe problem of each path. One whose path has no row belongs to the nearest ancestor that has. */
 function problemsByPath(layout: Layout): ReadonlyMap<string, Problem> {
   const worst = new Map<string, Problem>()
   for (const problem of layout.problems) {

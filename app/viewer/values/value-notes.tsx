@@ -36,7 +36,7 @@ const SCHEMA_CODES: readonly ProblemCode[] = [
   'trailing-zeros',
 ]
 
-/** Also keeps the document in step with the schemas. */
+/** Renders the notes. It also decodes the document again when the schemas change. */
 export function ValueNotes() {
   const { document } = useShownBytes()
   const schemas = useStore(schemaStore, (state) => state.schemas)
@@ -82,7 +82,7 @@ export function ValueNotes() {
   )
 }
 
-/** The whole page accepts a dropped file. This drop zone shows that, where the fields would be. */
+/** A drop zone for a missing schema. It is only a hint: the whole page accepts a dropped file. */
 function SchemaDrop({
   title,
   onAdd,

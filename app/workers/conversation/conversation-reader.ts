@@ -205,7 +205,7 @@ export class ConversationReader {
     this.#sendMinimap()
   }
 
-  /** The bytes of an exchange. */
+  /** Reads the bytes of the exchange that has this frame. */
   read(frame: number): Promise<ReadExchange | null> {
     return readExchange(this.#stored, this.#visible, frame)
   }
@@ -307,7 +307,7 @@ export class ConversationReader {
         hasSecrets: isSecret,
         unnamedTopics: [...this.#analysis.topics.unnamed],
       },
-      // Several exchanges are one rebalance.
+      // A rebalance spans several exchanges, so it has a count of its own.
       counts: {
         ...counts,
         rebalance: rebalances,

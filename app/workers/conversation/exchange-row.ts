@@ -32,7 +32,10 @@ const KIND_LABELS: Readonly<Partial<Record<ReturnType<FrameList['kind']>, string
   'other-bytes': 'Bytes',
 }
 
-/** Rebalances have a row of their own, and fetch sessions are nothing unusual. */
+/**
+ * The marks that notes give a row. Rebalances get none because they have their own row, nor do fetch sessions, which
+ * are routine.
+ */
 const NOTE_MARKS: Readonly<Partial<Record<NoteKind, string>>> = {
   retry: 'retry',
   leader: 'new leader',
@@ -40,7 +43,7 @@ const NOTE_MARKS: Readonly<Partial<Record<NoteKind, string>>> = {
   transaction: 'open transaction',
 }
 
-/** From the frame list, and from the facts that are known so far. */
+/** Builds an exchange's row from the frame list and from the facts that are known so far. */
 export function exchangeRow(exchange: Exchange, inspection: Inspection): ExchangeRow {
   const { list, request, response } = exchange
   const frame = request >= 0 ? request : response
@@ -94,7 +97,7 @@ function aboutOf(facts: readonly FrameFacts[], hasReasons: boolean, topicName: (
     .join(' · ')
 }
 
-/** What deserves attention, a sentence each. */
+/** The notes of an exchange, a sentence each: routine errors, the analysis' notes, and throttling. */
 function notesOf(exchange: Exchange): string[] {
   const facts = exchange.facts()
   const throttle = Math.max(0, ...facts.map((one) => one.throttle))
@@ -106,7 +109,10 @@ function notesOf(exchange: Exchange): string[] {
   ]
 }
 
-/** Chromium takes seconds to wrap a word of 30,000 characters. The frame's fields have the whole text. */
+/**
+ * Longer names are truncated: Chromium takes seconds to wrap a word of 30,000 characters. The frame's fields have the
+ * whole text.
+ */
 const MAX_NAME_LENGTH = 255
 const shortName = (name: string): string => (name.length > MAX_NAME_LENGTH ? quotedText(name, MAX_NAME_LENGTH) : name)
 

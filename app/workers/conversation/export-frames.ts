@@ -10,16 +10,16 @@ import {
 } from '../../../codec/index.ts'
 import type { ExportForm } from './types.ts'
 
-/** Frames that are read at once, before they are written. */
+/** How many frames are read at once, before they are written. */
 const BATCH_SIZE = 2000
 
-/** Frames are written in the order of the list. Failed connection attempts are written only to captures. */
+/** Writes frames to a blob, in the order of the list. Failed connection attempts are written only to captures. */
 export async function exportFrames(
   stored: StoredConversation,
   options: {
     readonly format: ExportForm
     readonly showSecrets: boolean
-    /** Is given every frame that is written. */
+    /** Learns from every frame that is written, so that the caller can tell which topic names the file lacks. */
     readonly saved: FactReader
     readonly factsOf: (frame: number) => FrameFacts | undefined
   },
@@ -28,7 +28,7 @@ export async function exportFrames(
 ): Promise<Blob> {
   const { list } = stored
   const writer = new ConversationWriter(list, options)
-  // The browser can move blobs to disk.
+  // Collect the output as blobs, which the browser can move to disk.
   const parts: Blob[] = []
   const flush = (): void => void parts.push(new Blob([new Uint8Array(writer.output())]))
   // Frames with missing bytes would lead readers of raw frames to a wrong offset.
@@ -37,7 +37,7 @@ export async function exportFrames(
   for (const index of wanted) lastFrames.set(list.connection(index), index)
   for (let at = 0; at < wanted.length; at += BATCH_SIZE) {
     const batch = [...wanted.subarray(at, at + BATCH_SIZE)]
-    // They arrive in file order, and those of a tap can be dropped meanwhile.
+    // Frames arrive in file order, so they are collected first. Those of a tap can be dropped meanwhile.
     const found = new Map<number, readonly [Uint8Array, readonly Gap[]]>()
     await stored.readFrames(batch, (index, bytes, gaps) => found.set(index, [bytes.slice(), gaps]))
     for (const index of batch) {

@@ -47,7 +47,7 @@ export class FileLoader implements Loader {
       ({ tls }) => tls?.problem === 'no-key' || tls?.problem === 'wrong-key',
     ).length
     if (this.#lacksCiphers && this.#withoutKey > 0) this.#parts.remark(NO_CIPHERS)
-    // A reset connection ends a little later.
+    // A reset connection is reported a little late, so sort the closes by time.
     analysis.closes.sort((a, b) => a.closed!.time - b.closed!.time)
     shown.grow()
     this.#phase = 'searching'
@@ -99,7 +99,10 @@ export class FileLoader implements Loader {
     }
   }
 
-  /** The newest key log comes first, so that it replaces a damaged one. */
+  /**
+   * Reads the key logs, and loads the ciphers if there may be keys. The newest key log comes first, so that it replaces
+   * a damaged one.
+   */
   async #prepareDecryption(keyLogs: readonly File[]): Promise<Decryption | undefined> {
     const { remark } = this.#parts
     const keys = new KeyLog()

@@ -13,7 +13,7 @@ import {
 import type { ListAnalysis } from './list-analysis.ts'
 import { pause, TIME_SLICE_MS } from './time-slices.ts'
 
-/** Exchanges whose bytes are read together. */
+/** How many exchanges are read from the file at once. */
 const BATCH_SIZE = 500
 
 export interface FilterParts {
@@ -108,7 +108,7 @@ export class FilterRun {
     return { isSliceOver: false, unread }
   }
 
-  /** Those of the exchanges whose bytes match too. */
+  /** Reads the bytes of these exchanges, and returns those that match the whole filter. */
   async #withBytes(exchanges: readonly number[]): Promise<ReadonlySet<number>> {
     if (exchanges.length === 0) return new Set()
     const { stored, analysis } = this.#parts

@@ -22,7 +22,7 @@ import { MINIMAP_MARKS } from './types.ts'
 
 /** Larger frames are not read ahead of the search. */
 const MAX_PREVIEW_BYTES = 1 << 18
-/** Exchanges whose preview is cached. */
+/** How many previews are cached. */
 export const MAX_PREVIEWS = 5000
 
 interface Preview {

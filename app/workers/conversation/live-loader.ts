@@ -80,7 +80,7 @@ export class LiveLoader implements Loader {
   #status: TapState['status'] = 'connecting'
   #isPaused = false
   #waiting = 0
-  /** The number of new frames in each recent update, and the length of the list at the last one. */
+  /** The number of new frames in each recent update. `#counted` is the length of the list at the last one. */
   #recentCounts: number[] = []
   #counted = 0
   /** Whether there are remarks or closes that the page does not have yet. */
@@ -131,13 +131,13 @@ export class LiveLoader implements Loader {
     try {
       await this.#read(readInTimeSlices(response.body))
     } catch {
-      // The connection broke, which is an end too.
+      // A broken connection ends the stream like a normal close.
     }
     clearInterval(timer)
     // A newer connection has replaced this one.
     if (this.#tap !== tap) return
     this.#recentCounts = []
-    // No more frames come, so those that wait are shown, and the filter sees them before it ends.
+    // No more frames will come, so unpause: the waiting ones are shown, and the filter sees them before it ends.
     this.#isPaused = false
     this.#setStatus('ended')
   }
@@ -166,7 +166,7 @@ export class LiveLoader implements Loader {
     this.#dropBefore(list.length, offset)
   }
 
-  /** Undefined if there is no response. */
+  /** Sends an HTTP request to the tap. Resolves to undefined if the tap does not respond. */
   #request(path: string, method = 'GET'): Promise<Response | undefined> {
     const { url, secret } = this.#tap
     const headers = { 'X-Wirescope-Secret': secret }

@@ -17,9 +17,9 @@ import { pause, TIME_SLICE_MS } from './time-slices.ts'
 import type { OverviewData } from './types.ts'
 
 const INTERVALS = 120
-/** The first overview has only these, so that it appears at once. */
+/** The first overview covers only this many exchanges, so that it appears at once. */
 const FIRST_ROWS = 200
-/** In microseconds. Time ranges are whole milliseconds. */
+/** The shortest interval of the timeline, in microseconds. Time ranges in filters are whole milliseconds. */
 const MIN_STEP = 1000
 /** While input arrives, the worker rests this many times as long as a run took. */
 const REST_FACTOR = 4
@@ -40,13 +40,16 @@ export class OverviewRun {
     private readonly isFinal: () => boolean,
   ) {}
 
-  /** Nothing is computed unless the page shows it. */
+  /** Turns the overview on or off. Nothing is computed unless the page shows it. */
   watch(isWatched: boolean): void {
     this.#isWatched = isWatched
     this.update(true)
   }
 
-  /** An urgent update abandons the current run, and does not wait. */
+  /**
+   * Marks the overview as stale, and schedules a run. An urgent update abandons the current run, and skips the rest
+   * between runs.
+   */
   update(isUrgent = this.isFinal()): void {
     this.#isStale = true
     this.#isUrgent ||= isUrgent
@@ -102,7 +105,10 @@ export class OverviewRun {
     }
   }
 
-  /** The timeline always covers the whole capture, so that a selected range can be changed. */
+  /**
+   * Counts all exchanges by time, ignoring the filter: the timeline covers the whole capture, so that a selected range
+   * can be changed.
+   */
   #countByTime(): { readonly scale?: TimeScale; readonly totals: number[] } {
     const { list } = this.inspection
     const { exchanges } = this.shown

@@ -10,7 +10,7 @@ export class Participants {
 
   constructor(private readonly inspection: Inspection) {}
 
-  /** Log segments and most pasted text have neither. */
+  /** Counts the clients and brokers on these connections. Log segments and most pasted text have neither. */
   count(connections: ReadonlySet<number>): { readonly clients: number; readonly brokers: number } {
     const { parties, brokers } = this.inspection.model
     const counted = this.#counted?.connections === connections ? this.#counted.size : 0

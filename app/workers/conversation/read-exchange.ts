@@ -18,7 +18,7 @@ import type { FoundFrame } from '../paste-types.ts'
 import type { ReadExchange } from './types.ts'
 import type { VisibleRows } from './visible-rows.ts'
 
-/** Null if the list has no such frame; `frame` can be either side. */
+/** Reads the exchange that has `frame` as its request or response; null if the list has no such frame. */
 export async function readExchange(
   stored: StoredConversation,
   visible: VisibleRows,

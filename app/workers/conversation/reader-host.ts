@@ -18,7 +18,10 @@ export class ReaderHost {
     this.reader = this.#createReader(emit)
   }
 
-  /** Resolves when the analysis is complete. */
+  /**
+   * Replaces the reader with one for these frames. Its updates are held back until it is done, or for `MAX_HOLD_MS`.
+   * Resolves when the analysis is complete.
+   */
   async openPaste(frames: readonly FoundFrame[], filter: string): Promise<void> {
     let held: ConversationReply[] | undefined = []
     let isRead = false
@@ -45,7 +48,7 @@ export class ReaderHost {
     releaseIfComplete()
   }
 
-  /** Updates from a reader that was replaced are ignored. */
+  /** Creates a reader whose updates are ignored once it has been replaced. */
   #createReader(emit: Emit): ConversationReader {
     const reader: ConversationReader = new this.Reader((reply) => {
       if (this.reader === reader) emit(reply)

@@ -24,16 +24,16 @@ import type { LoaderState } from './loader.ts'
 import { RecordRun } from './record-run.ts'
 
 export interface RecordsState {
-  /** Changes with each filter. */
+  /** Identifies the current listing. It changes with each filter. */
   readonly run: number
   /** Changes whenever rows may have changed. */
   readonly revision: number
   /** The number of the first row; above 0 when live traffic has dropped some. */
   readonly first: number
-  /** Rows, and those of them that count as records: no control records, and none of a truncated batch. */
+  /** The number of rows. `counted` excludes control records and the records of a truncated batch. */
   readonly count: number
   readonly counted: number
-  /** From 0 to 1. */
+  /** The share of the frames that are indexed, from 0 to 1. */
   readonly progress: number
   readonly status: 'listing' | 'done' | 'cancelled'
   readonly notes: readonly string[]
@@ -47,7 +47,7 @@ export interface RecordCell {
   readonly schema: string
   readonly problem?: string | undefined
   readonly missingId?: string | number | undefined
-  /** What a schema can be chosen for. */
+  /** The ids and topics for which the user can choose a schema, such as `id:12` and `value:orders`. */
   readonly targets: readonly string[]
 }
 
@@ -98,7 +98,7 @@ export class RecordList {
     this.#origins = new RecordOrigins(parts.stored.list)
   }
 
-  /** Without a filter, it starts again with the current one. */
+  /** Lists the records again, by default with the current filter. */
   restart(filter = this.#filter): void {
     if (this.#run) {
       this.#run.isStopped = true
@@ -133,7 +133,7 @@ export class RecordList {
     this.#emit(this.#run)
   }
 
-  /** To be called when more frames are known. */
+  /** Indexes the frames that have become known since the last call. */
   update(): void {
     const { stored, analysis, onFailure, reading } = this.parts
     if (!this.#run && !this.#isWanted()) return
@@ -161,7 +161,9 @@ export class RecordList {
     return rows
   }
 
-  /** One part of a file. Rejects if the filter has changed since `run`. */
+  /**
+   * Writes the rows from `from` to before `to` as one part of a file. Rejects if the filter has changed since `run`.
+   */
   async export(run: number, from: number, to: number, format: RecordFormat, isFirst: boolean): Promise<Blob> {
     if (run !== this.#runs) throw new Error('The filter changed while the records were being saved. Save them again.')
     const writer = new RecordWriter(format, isFirst)

@@ -16,9 +16,9 @@ import {
 import type { ListAnalysis } from './list-analysis.ts'
 import { pause, TIME_SLICE_MS } from './time-slices.ts'
 
-/** What is read from the file at once. */
+/** The most exchanges, and bytes, that are read from the file at once. */
 const MAX_GROUP = { exchanges: 2000, bytes: 4 << 20 }
-/** Records between two checks of the time. */
+/** How many records are indexed between two checks of the time slice. */
 const CLOCK_STEP = 512
 
 export class RecordRun {

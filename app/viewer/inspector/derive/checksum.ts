@@ -8,13 +8,13 @@ interface Checked {
   readonly computed: bigint | undefined
 }
 
-/** The stored number. Only the digits of a checksum matter. */
+/** The step for a stored checksum. It shows hex digits, because the decimal value means nothing. */
 export const checksumStored = (bytes: Uint8Array): DerivationStep => ({
   about: 'Big-endian',
   text: `unsigned 0x${hexText(bytes).replaceAll(' ', '')}.`,
 })
 
-/** The range, and whether its checksum is the `stored` one. */
+/** The steps that name the covered bytes, and say whether their checksum equals `stored`. */
 export function checksumSteps(layout: Layout, row: number, stored: bigint): Checked {
   const ofBatch = layout.shape(row).words === 'batch.crc'
   const from = layout.end(row)

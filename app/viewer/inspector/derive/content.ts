@@ -2,7 +2,7 @@
 import { base64UrlEncode, hexDigits, utf8Decode, visibleText, hexText } from '../../../../codec/index.ts'
 import { count, type DerivationStep, type DerivationInput } from './step.ts'
 
-/** Text in UTF-8; where a character takes several bytes, the first that does. */
+/** The steps for UTF-8 text. If it has multi-byte characters, the first is shown as an example. */
 export function textSteps(content: Uint8Array, hidden: boolean): DerivationStep[] {
   if (content.length === 0) return [{ about: 'Empty', text: 'string.' }]
   if (hidden) return [{ about: count(content.length, 'byte'), text: 'of UTF-8, masked until secrets are shown.' }]
@@ -20,7 +20,7 @@ export function textSteps(content: Uint8Array, hidden: boolean): DerivationStep[
   return [{ about: 'UTF-8', text: `one to four bytes per character: ${example}.` }]
 }
 
-/** Bytes as they are. */
+/** The step for raw bytes, which have no further encoding. */
 export const bytesSteps = (content: Uint8Array, hidden: boolean): DerivationStep[] =>
   content.length === 0
     ? [{ about: 'Empty', text: 'but not null.' }]

@@ -7,7 +7,7 @@ interface Sum {
   readonly computed: bigint
 }
 
-/** The base that the number at `row` is added to, and the sum; undefined for other numbers. */
+/** Adds the delta at `row` to its base offset or base timestamp; undefined if the row is not a delta. */
 export function addedToBase(layout: Layout, row: number, value: bigint): Sum | undefined {
   switch (layout.shape(row).words) {
     case 'record.offsetDelta':
@@ -73,7 +73,10 @@ function time(batch: LayoutRow | undefined, value: bigint): Sum | undefined {
   }
 }
 
-/** Messages in a wrapper of magic 1 count from the first of them, and the wrapper has the offset of the last. */
+/**
+ * The absolute offset of a legacy message in a compressed wrapper of magic 1. Inner offsets are relative to the first
+ * message, and the wrapper has the absolute offset of the last.
+ */
 function wrapped(layout: Layout, value: bigint): Sum | undefined {
   const { origin } = layout
   if (!origin) return undefined

@@ -79,7 +79,7 @@ function tagText(layout: Layout, row: number): string {
   return known === undefined ? 'is unknown at this version.' : `is ${layout.name(known)}.`
 }
 
-/** The length in front of text or bytes, and where the content begins; -1 for null. */
+/** The steps for the length prefix of a string or bytes, and the offset at which the content begins (-1 for null). */
 export function prefixSteps({ layout, row, bytes }: DerivationInput): { steps: DerivationStep[]; content: number } {
   const shape = layout.shape(row)
   const { code, nullable = false } = shape

@@ -30,7 +30,7 @@ export function fixedInteger(bytes: Uint8Array, sign: boolean, written: 'big' | 
   return { steps: [{ about, text: `${first}${weights(order)}${String(value)}.` }], value }
 }
 
-/** `117 × 256 + 48 = `, big-endian; empty if one term is enough. */
+/** Writes big-endian bytes as a sum, such as `117 × 256 + 48 = `; empty if one term is enough. */
 function weights(bytes: Uint8Array): string {
   const terms = Array.from(bytes, (byte, i) => [byte, bytes.length - 1 - i] as const)
     .filter(([byte]) => byte !== 0)
@@ -45,7 +45,7 @@ interface FloatSteps {
   readonly value: number
 }
 
-/** Bits of exponent and fraction, by the bytes of the number. */
+/** The bits of exponent and fraction in IEEE 754, by the number's size in bytes. */
 const FORMS: Readonly<Record<number, readonly [exponent: number, fraction: number]>> = { 4: [8, 23], 8: [11, 52] }
 
 /** A floating-point number of four or eight bytes. */
@@ -92,7 +92,7 @@ export function floatingPoint(bytes: Uint8Array, written: 'big' | 'little'): Flo
 
 const realText = (value: number): string => (Object.is(value, -0) ? '−0' : signed(value))
 
-/** One byte for true or false. */
+/** The step for a boolean. */
 export const boolStep = (bytes: Uint8Array): DerivationStep => ({
   about: 'Boolean',
   text: bytes[0] === 0 ? '0 is false.' : 'Anything but 0 is true.',

@@ -17,7 +17,7 @@ export function partsStep(layout: Layout, row: number, noun = 'part', first = 0)
   return { about: size, text: `in ${count(parts.length, noun)}: ${list}.` }
 }
 
-/** For an element: only its number. */
+/** A part's name. An element has only its index. */
 const partName = (layout: Layout, row: number): string => {
   const { role } = layout.shape(row)
   const name = layout.name(row)
@@ -34,7 +34,7 @@ export function partNoun(layout: Layout, row: number): string {
       : 'part'
 }
 
-/** How decompressed bytes were made; undefined for other roots. */
+/** The step that says which codec produced a decompressed layout; undefined for other layouts. */
 export function openedStep({ origin, bytes }: Layout): DerivationStep | undefined {
   if (!origin) return undefined
   const { layout, row } = origin

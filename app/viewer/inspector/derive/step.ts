@@ -25,15 +25,15 @@ export interface DerivationInput {
   readonly hidden: boolean
 }
 
-/** Eight digits a byte. */
+/** Formats bytes in binary, eight digits each. */
 export const binary = (bytes: Uint8Array): string =>
   Array.from(bytes, (byte) => byte.toString(2).padStart(8, '0')).join(' ')
 
-/** `1 byte`, `3 bytes`, `2 entries`. */
+/** Formats a count with its noun: `1 byte`, `3 bytes`, `2 entries`. */
 export const count = (n: number | bigint, noun: string): string =>
   `${String(n)} ${n === 1 || n === 1n ? noun : noun.endsWith('y') ? `${noun.slice(0, -1)}ies` : `${noun}s`}`
 
-/** With the typographic minus. */
+/** Formats a number with a typographic minus sign. */
 export const signed = (n: number | bigint): string => String(n).replace('-', '−')
 
 /** `2¹⁶`, `256`: a power as it is written by hand; `1` for the exponent 0. */
