@@ -65,8 +65,14 @@ export function frameJson(frame: DiagnosedFrame, showSecrets: boolean): Record<s
     readings: [
       ...explanations.map((explanation) => explanationJson(explanation, bytes, secretsIn(layout), showSecrets)),
       ...otherFits(frame).map(({ what, why, spec }) => ({
-        ...{ what, why, apiKey: spec.apiKey ?? null, version: spec.version ?? null, side: spec.side ?? null },
-        ...{ headerVersion: spec.headerVersion ?? null, problems: [], fix: null },
+        what,
+        why,
+        apiKey: spec.apiKey ?? null,
+        version: spec.version ?? null,
+        side: spec.side ?? null,
+        headerVersion: spec.headerVersion ?? null,
+        problems: [],
+        fix: null,
       })),
     ],
   }
@@ -160,7 +166,10 @@ function explanationJson(
   return {
     what: explanationTitle(explanation),
     why: formatExplanation(explanation),
-    ...{ apiKey, version, side, headerVersion },
+    apiKey,
+    version,
+    side,
+    headerVersion,
     problems: problems.map((problem) => problemJson(problem)),
     fix: fix ? { start: fix.start, end: fix.end, hex: fixHex(fix, bytes, secrets, showSecrets) } : null,
   }

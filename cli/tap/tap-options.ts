@@ -38,7 +38,10 @@ export async function forwardOptions(
   const transparent = example !== undefined || flagOption(args, 'transparent')
   const memory = port === undefined || transparent ? undefined : nodeMemory(io.env, port, brokers)
   return {
-    ...{ brokers, listen, transparent, memory },
+    brokers,
+    listen,
+    transparent,
+    memory,
     ...(port !== undefined && { port }),
     ...(tls && { tls }),
   }

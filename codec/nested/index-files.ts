@@ -15,7 +15,10 @@ type Fields = Readonly<Record<string, readonly [type: string, about: string]>>
 const entry = (name: string, fields: Fields): MessageSchema =>
   parseSchema(
     JSON.stringify({
-      ...{ type: 'data', name, validVersions: '0', flexibleVersions: 'none' },
+      type: 'data',
+      name,
+      validVersions: '0',
+      flexibleVersions: 'none',
       fields: Object.entries(fields).map(([field, [type, about]]) => ({ name: field, type, versions: '0', about })),
     }),
   )

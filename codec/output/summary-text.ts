@@ -73,7 +73,9 @@ export function labelTables({ clients, apis, topics, brokers }: TrafficTables): 
     key: string,
     values: readonly string[],
   ): LabelledRow => ({
-    ...{ figures, name, detail },
+    figures,
+    name,
+    detail,
     filter: values.map((value) => `${key}=${quoteFilterValue(value)}`).join(' || '),
   })
   return [

@@ -48,8 +48,19 @@ export interface FrameFacts {
 
 /** The facts of a frame that cannot be read. */
 export const NO_FACTS: FrameFacts = {
-  ...{ clientId: undefined, topics: [], groups: [], errors: [], records: 0, contents: [], reasons: [], brokers: [] },
-  ...{ throttle: 0, maxWait: 0, isReadCommitted: false, openOffsets: 0, isOneWay: false },
+  clientId: undefined,
+  topics: [],
+  groups: [],
+  errors: [],
+  records: 0,
+  contents: [],
+  reasons: [],
+  brokers: [],
+  throttle: 0,
+  maxWait: 0,
+  isReadCommitted: false,
+  openOffsets: 0,
+  isOneWay: false,
 }
 
 /** The records that a frame was sent with, also if some are truncated. */

@@ -224,7 +224,13 @@ function frameOf(
   }
   const layout = known ?? decodePlain(bytes, spec)
   return {
-    ...{ bytes, start, chunk, spec, sure, candidates, layout },
+    bytes,
+    start,
+    chunk,
+    spec,
+    sure,
+    candidates,
+    layout,
     ...inspectNested(layout, secrets),
     ...(foreign && { worst: 'error' as const }),
     holes: holes.filter(({ at }) => at >= start && at <= end).map(({ at }) => at - start),
@@ -327,8 +333,17 @@ async function* framesOfLog(
       }
     }
     yield {
-      ...{ start: 0, sure: true, candidates: [], ...inspectNested(layout, secrets), leftOut },
-      ...{ bytes, chunk: firstChunk + entry, spec, correlationId, layout, holes: holes.map(({ at }) => at) },
+      start: 0,
+      sure: true,
+      candidates: [],
+      ...inspectNested(layout, secrets),
+      leftOut,
+      bytes,
+      chunk: firstChunk + entry,
+      spec,
+      correlationId,
+      layout,
+      holes: holes.map(({ at }) => at),
       ...(frame.size !== undefined && { incomplete: { size: frame.size, holes } }),
       ...(direction !== undefined && { direction }),
       ...(partner !== undefined && { partner }),

@@ -23,8 +23,15 @@ const MAX_NAMED_FIELD_NUMBER = 4096
 const UNKNOWN: Readonly<Record<number, Kind>> = { 0: 'uint64', 1: 'fixed64', 3: 'message', 5: 'fixed32' }
 /** The wire type of each kind; all others are varints. */
 const WIRE_TYPES: Readonly<Partial<Record<Kind, number>>> = {
-  ...{ fixed64: 1, sfixed64: 1, double: 1, fixed32: 5, sfixed32: 5, float: 5 },
-  ...{ string: 2, bytes: 2, message: 2 },
+  fixed64: 1,
+  sfixed64: 1,
+  double: 1,
+  fixed32: 5,
+  sfixed32: 5,
+  float: 5,
+  string: 2,
+  bytes: 2,
+  message: 2,
 }
 export const wireTypeOf = (kind: Kind): number => WIRE_TYPES[kind] ?? 0
 

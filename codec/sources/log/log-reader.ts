@@ -137,7 +137,9 @@ export class LogReader {
       isComplete: true,
       time: timestamp !== undefined ? timestamp * 1000 - list.start : last < 0 ? 0 : list.time(last),
       size,
-      ...{ apiKey: -1, version: -1, correlationId: 0 },
+      apiKey: -1,
+      version: -1,
+      correlationId: 0,
       place: fileOffset,
       mark: 0,
     }

@@ -69,10 +69,18 @@ export const STORED_FILE: FileSource = {
       options.onProgress?.(size)
     }
     const index = list.add({
-      ...{ connection, kind: storedKind(input.name)!, size, isResponse: false, isComplete: true },
+      connection,
+      kind: storedKind(input.name)!,
+      size,
+      isResponse: false,
+      isComplete: true,
       // These files have no time of their own: they belong to the segment before them.
       time: list.length === 0 ? 0 : list.time(list.length - 1),
-      ...{ apiKey: -1, version: -1, correlationId: 0, place: 0, mark: 0 },
+      apiKey: -1,
+      version: -1,
+      correlationId: 0,
+      place: 0,
+      mark: 0,
     })
     options.sink?.(index, concat(chunks), [])
   },
