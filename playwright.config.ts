@@ -30,7 +30,7 @@ export default defineConfig({
   use: {
     baseURL: site,
     browserName: 'chromium',
-    // It answers requests that tests want to see or to stop; offline.spec.ts allows it.
+    // It would serve requests that tests want to see or to block; offline.spec.ts allows it.
     serviceWorkers: 'block',
     // Room for the list of APIs and both sides.
     viewport: { width: 1440, height: 900 },

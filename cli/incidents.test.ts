@@ -12,7 +12,7 @@ const summaryOf = async (name: string): Promise<Summary> =>
   JSON.parse((await runWith(['summary', '-f', 'json'], read(name))).out) as Summary
 const alarmsOf = ({ findings }: Summary) => findings.filter(({ severity }) => severity !== 'info')
 
-/** The severity, code and words of the first finding. */
+/** The severity, code and message of the first finding. */
 const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   'broker-frozen': ['warning slow-broker', /^Broker 2 stalled for 4\.8 s/],
   'broker-killed': ['warning broker-down', /^Broker 3 .* at 9\.3 s.* stalled for 12\.0 s\. orders-2 moved to broker 1/],

@@ -54,7 +54,7 @@ it('stops a bomb at the default limit', () => {
   expect([bytes.length, problem?.code]).toEqual([64 << 20, 'over-limit'])
 })
 
-it('does not ask a host about a truncated zstd frame, which Node reads without an error', async () => {
+it('does not use the host decompressor for a truncated zstd frame, which Node reads without an error', async () => {
   const stream = await compress('zstd', Buffer.from('kettle, teapot '.repeat(20_000)))
   const decompressors = { zstd: () => Uint8Array.of(1) }
   expect(decompressContent('zstd', stream, { decompressors })).toEqual({ bytes: Uint8Array.of(1) })
@@ -64,7 +64,7 @@ it('does not ask a host about a truncated zstd frame, which Node reads without a
   }
 })
 
-it('does not ask a host about damaged Huffman streams of zstd, which Node reads as wrong bytes', () => {
+it('does not use the host decompressor for damaged Huffman streams of zstd, which Node reads as wrong bytes', () => {
   // 400 random letters through `zstd --no-check`. Our own compressor writes no Huffman streams.
   const stream = Buffer.from(
     'KLUv/QBYFQcAtlg2DsDlASRSsuUKKbmqqk4PMgAxADEADRaJeU4rgt12vQJciQ0HDCSR9I2rbTabe2ESnLdABIg10D4Hz/8vmio88RqDGjTq' +

@@ -60,7 +60,7 @@ describe('picture', () => {
     expect(notes).toContain(message)
   })
 
-  it('has the look, theme, width and caption that are asked for', async () => {
+  it('has the requested look, theme, width and caption', async () => {
     const { out } = await picture(HELLO, '--look', 'diagram', '--theme', 'dark', '--width', '700', '--caption', 'A & B')
     expect(out).toContain('width="700"')
     expect(out).toContain('fill="#16181b"')

@@ -13,7 +13,7 @@ const framesOf = (capture: string): RecordsFrame[] => frames.filter((frame) => f
 const read = ({ hex, side, apiKey, version }: RecordsFrame): Layout =>
   decodeFrame(bytesOf(hex), { side, apiKey, version })
 
-/** Captures whose frames have no records: one with only TLS, and a cut between two Fetches of an idle topic. */
+/** Captures whose frames have no records: one with only TLS, and an excerpt between two Fetches of an idle topic. */
 const WITHOUT_RECORDS = ['kcat-tls-opaque', 'midstream-cut']
 
 it('has frames of every capture with records', () => {

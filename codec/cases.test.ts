@@ -30,7 +30,7 @@ it('has all cases', () => {
 })
 
 describe.each(ofKind('batch', 'value'))('the case %s', (_, file) => {
-  it('has its fields at their places', async () => {
+  it('has its fields at their offsets', async () => {
     const read = await readCase(file)
     expect(file.expect.fields.map((field) => foundField(read, field))).toEqual(file.expect.fields)
   })
@@ -80,7 +80,7 @@ describe.each(all.flatMap((file) => (file.expect.edit ? [[file.id, file, file.ex
 )
 
 describe.each(ofKind('frame'))('the frame %s', (_, file) => {
-  it('has its fields at their places', async () => {
+  it('has its fields at their offsets', async () => {
     const read = await readCase(file)
     expect(file.expect.fields.map((field) => foundField(read, field))).toEqual(file.expect.fields)
   })

@@ -91,7 +91,7 @@ describe('the example of every API at every version', () => {
     expect(compared.length).toBeGreaterThan(150)
   })
 
-  it('repeats groups, transactions and producers as they were asked for', () => {
+  it('repeats groups, transactions and producers as they were requested', () => {
     for (const name of [/\.GroupId$/, /\.TransactionalId$/, /\.ProducerId$/])
       expect(
         faults(({ request, response }) => {
@@ -121,7 +121,7 @@ describe('the example of every API at every version', () => {
   })
 })
 
-it('has any field that one asks for, also one that an ordinary message leaves out', () => {
+it('has any requested field, also one that an ordinary message leaves out', () => {
   const missing = listApis().flatMap((api) =>
     SIDES.flatMap((side) => {
       const version = api.versions.hi
@@ -255,7 +255,7 @@ it('a broker, a controller and a client have ids of their own', () => {
   expect(new Set(ids.map(String)).size).toBe(3)
 })
 
-it('a record without a value is there where somebody asks for it', () => {
+it('a record without a value is included on request', () => {
   const path = 'body.TopicData[0].PartitionData[0].Records.batch[0].records[3]'
   const layout = decodeFrame(exampleFrame(getApi('Produce')!, 'request', 9, `${path}.value`), {
     side: 'request',

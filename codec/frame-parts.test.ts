@@ -27,7 +27,7 @@ describe('partOf', () => {
     expect(partOf(layout, 'body')).toMatchObject({ acks: -1 })
   })
 
-  it('gives only the header of a frame that is cut off in its body', async () => {
+  it('gives only the header of a frame that is truncated in its body', async () => {
     const layout = read((await produce()).subarray(0, 40))
     expect(partOf(layout, 'header')).toMatchObject({ correlationId: 5 })
     expect(partOf(layout, 'body')).toBeUndefined()

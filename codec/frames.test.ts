@@ -166,7 +166,7 @@ describe('the header of a frame', () => {
   })
 })
 
-describe('a frame that is not what was asked for', () => {
+describe('a frame that does not match the given context', () => {
   const smallest = (api: number, version: number): Uint8Array =>
     bytesOf(
       whole.find(

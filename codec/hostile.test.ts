@@ -38,7 +38,7 @@ function expectSound(layout: Layout): void {
 const anyDamage = fc.array(
   fc.record({
     kind: fc.constantFrom('cut', 'flip', 'overwrite', 'extreme', 'insert', 'delete', 'repeat'),
-    // Half of the places are near the start, where lengths and counts are.
+    // Half of the offsets are near the start, where lengths and counts are.
     place: fc.oneof(fc.double({ min: 0, max: 1, noNaN: true }), fc.double({ min: 0, max: 0.1, noNaN: true })),
     byte: fc.integer({ min: 0, max: 255 }),
     count: fc.integer({ min: 1, max: 9 }),
@@ -147,7 +147,7 @@ describe('damaged bytes', () => {
     )
   })
 
-  it('of every vector, cut anywhere, give a correct layout', () => {
+  it('of every vector, truncated anywhere, give a correct layout', () => {
     for (const { hex } of recordSets().filter(({ hex }) => hex.length < 400)) {
       const bytes = bytesOf(hex)
       for (let length = 0; length <= bytes.length; length++) expectSound(decodeRecords(bytes.slice(0, length)))

@@ -133,7 +133,7 @@ describe('a message', () => {
     expect(first(patched(v0, 17, 6))).toMatchObject({ code: 'not-opened', severity: 'error' })
   })
 
-  it('cut off anywhere shows the fields that are whole', () => {
+  it('truncated anywhere shows the fields that are whole', () => {
     for (const bytes of [v0, v1])
       for (let end = 1; end < bytes.length; end++) {
         const layout = decodeRecords(bytes.subarray(0, end))

@@ -22,7 +22,7 @@ import { layoutFault } from './testdata/layout-fault.ts'
 import { runs } from './testdata/runs.ts'
 import { valueAt as at } from './testdata/value-at.ts'
 
-/** Rows below `row` except lengths: path from there on, type, value and place. */
+/** Rows below `row` except lengths: path from there on, type, value and position. */
 function rowsBelow(layout: Layout, row: number): object[] {
   const [top, first] = [layout.path(row), layout.children(row)[0] ?? row]
   const skipped = layout.shape(first).role.toLowerCase().endsWith('measure') && layout.shape(first).name === 'length'
@@ -164,7 +164,7 @@ describe('a structure that Kafka wrote', () => {
     )
   })
 
-  it('shows its problem where it is cut or damaged, and does not change the rows outside', async () => {
+  it('shows its problem where it is truncated or damaged, and does not change the rows outside', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.constantFrom(...structures),

@@ -246,7 +246,7 @@ describe('record batches', () => {
     expect(recordSet('magic2-sequence-wraps').problems).toEqual([])
   })
 
-  it('that are cut off at the end are normal, but a wrong count is an error', () => {
+  it('that are truncated at the end are normal, but a wrong count is an error', () => {
     expect(recordSet('truncated-in-records').problems).toMatchObject([{ severity: 'info' }])
     expect(recordSet('count-too-large').problems).toMatchObject([{ severity: 'error' }])
   })

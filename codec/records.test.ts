@@ -150,7 +150,7 @@ describe('a batch that cannot be right', () => {
   })
 })
 
-describe('a batch that is cut off', () => {
+describe('a truncated batch', () => {
   it.each(['truncated-in-records', 'truncated-in-batch-header', 'truncated-before-magic', 'truncated-in-length'])(
     '%s is normal at the end of a record set, and says how many bytes it needs',
     (name) => {
@@ -202,7 +202,7 @@ describe('zeros after the last batch', () => {
     expect(codes(decodeRecords(new Uint8Array(100)))).toEqual(['info zero-padding'])
   })
 
-  it('are a batch that is cut off where they are fewer, and not one where other bytes follow them', () => {
+  it('are a truncated batch where they are fewer, and not one where other bytes follow them', () => {
     expect(codes(padded(11))).toEqual(['info partial-batch'])
     const followed = Uint8Array.of(...batch, ...new Uint8Array(40), 1)
     expect(codes(decodeRecords(followed))).toEqual(['error record-length'])
@@ -245,7 +245,7 @@ it.each(
   expect(hexEncode(await encodeRecords(batches))).toBe(hex)
 })
 
-it('shows a records field inside a frame at its place, with the same rows', () => {
+it('shows a records field inside a frame at its offset, with the same rows', () => {
   const records = bytesOf(named('magic2-headers').hex)
   const schema = getMessage('ProduceRequest')
   const body = encodeMessage(schema, 9, {

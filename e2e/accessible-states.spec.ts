@@ -7,7 +7,7 @@ import { BROKEN, paste, showFix } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 import { grid, more, openApi, row, rowMenu, valuesMenu } from './support/editor.ts'
 
-// axe looks at each of some thousand elements.
+// axe checks each of several thousand elements.
 test.describe.configure({ timeout: 300_000 })
 
 const WELL = '00000012 0012 0000 00000007 0008 64656d6f2d617070'

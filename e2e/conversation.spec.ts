@@ -121,7 +121,7 @@ test('reading can be cancelled, and what was read can be used', async ({ page })
   await expect(frame(page, 'Response')).toContainText('ApiVersions')
 })
 
-test('packed and empty files are taken too, or the page says what is wrong', async ({ page }) => {
+test('compressed and empty files are accepted too, or the page says what is wrong', async ({ page }) => {
   await page.goto('')
   const gzipped = gzipSync(captureBytes('kcat-group-sll.pcap'))
   await drop(page, 'trace.pcap.gz', gzipped.subarray(0, gzipped.length - 500))

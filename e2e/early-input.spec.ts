@@ -162,7 +162,7 @@ test('a dialog that comes late does not open over what the reader turned to', as
 })
 
 for (const width of [1440, 390])
-  test(`neither typefaces nor words that come late move bytes and rows at ${width} px`, async ({ page }) => {
+  test(`neither fonts nor descriptions that load late move bytes and rows at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height: 900 })
     const typefaces: Route[] = []
     await page.route('**/*.woff2', (route) => void typefaces.push(route))

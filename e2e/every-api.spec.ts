@@ -22,7 +22,7 @@ for (let first = 0; first < sampled.length; first += AT_ONCE) {
     })
     page.on('pageerror', (error) => faults.push(`${page.url()}: ${error.message}`))
     page.on('requestfailed', (request) => {
-      // What was still loading when the next page was asked for is aborted, and nobody's fault.
+      // Going to the next page aborts whatever was still loading, which is no error.
       if (request.failure()?.errorText !== 'net::ERR_ABORTED') faults.push(`${page.url()}: ${request.url()} failed`)
     })
     page.on('response', (response) => {

@@ -66,7 +66,7 @@ for (const [url, name] of [
     await expect(page).toHaveURL(new RegExp(`/api/${name}/`))
   })
 
-test('a link with an anchor shows its place before the scripts, and all the time while they arrive', async ({
+test('a link with an anchor shows its target before the scripts, and all the time while they arrive', async ({
   page,
 }) => {
   for (const url of ['reference/errors/#UNKNOWN_TOPIC_ID', 'manual/site/#slides']) {

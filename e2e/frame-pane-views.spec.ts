@@ -14,7 +14,7 @@ async function print(page: Page): Promise<void> {
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')))
 }
 
-/** The classes of all elements that cut off a part of one of these elements, or that scroll it. */
+/** The classes of all elements that clip a part of one of these elements, or that scroll it. */
 const clippedBy = (inner: Locator): Promise<string[]> =>
   inner.evaluateAll((elements) => {
     const clipping = new Set<string>()

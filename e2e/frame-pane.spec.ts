@@ -8,7 +8,7 @@ import { fill, grid, more, openApi, row, tree } from './support/editor.ts'
 const WIDTHS = [390, 768, 1440, 2560] as const
 const CLICKS = 4
 
-/** Centres of elements that are not covered, spread over all that `selector` finds, and the last, which the edge may cut off. */
+/** Centres of elements that are not covered, spread over all that `selector` finds, and the last, which the edge may clip. */
 const centres = (page: Page, selector: string): Promise<{ x: number; y: number }[]> =>
   page.evaluate(
     ([selector, maxCount]) => {
@@ -45,7 +45,7 @@ const pin = (page: Page, x: number, y: number) =>
     },
     [x, y] as const,
   )
-/** The row of an editor that was cut off may also stand at the edge of its tree: there the editor is just whole. */
+/** The row of an editor that was clipped may also stand at the edge of its tree: there the editor is just whole. */
 const moved = (page: Page) =>
   page.evaluate(() => {
     const { pinned, pinnedAt } = window as unknown as { readonly pinned: Element; readonly pinnedAt: number }

@@ -49,7 +49,7 @@ test('little that comes to much is taken apart by a worker too', async ({ page }
   await expect(compressed(page)).toContainText(/8,388,6\d\d bytes/)
 })
 
-test('what is over the limit is said, and read further when asked for', async ({ page }) => {
+test('what is over the limit is reported, and read on request', async ({ page }) => {
   await openApi(page, 'Produce', await linkTo(new Uint8Array(65 * MIB)))
   await open(page)
   await expect(tree(page, 'request')).toContainText(/67,?108,?864|64 MiB/)

@@ -119,7 +119,7 @@ test('the calculations are a narrow column beside the bytes', async ({ page }) =
   expect(note!.x + note!.width).toBeCloseTo(whole!.x + whole!.width, 0)
 })
 
-test('on a phone nothing is cut', async ({ page }) => {
+test('on a phone nothing is clipped', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto('learn/')
   await page.getByRole('button', { name: 'Open all' }).click()

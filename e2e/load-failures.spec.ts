@@ -56,7 +56,7 @@ for (const [name, script, open, arrived] of [
     await expectHex(page, 'request', EDITED)
   })
 
-test('a dialog that could not be loaded can be given up and asked for again', async ({ page }) => {
+test('a dialog that could not be loaded can be dismissed and opened again', async ({ page }) => {
   const bringBack = await lose(page, 'site-dialog')
   await openApi(page, 'OffsetDelete')
   await page.getByRole('heading', { level: 1 }).click()

@@ -23,7 +23,7 @@ async function layOut(page: Page): Promise<void> {
   await page.emulateMedia({ media: 'print' })
 }
 
-/** What is wider or higher than its place. Browsers make all text of a sheet smaller if one line is too wide. */
+/** Elements that overflow their container. Browsers make all text of a sheet smaller if one line is too wide. */
 const overflowing = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
     const overflows = (inner: Element, outer: Element | null): boolean => {

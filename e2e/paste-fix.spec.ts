@@ -31,7 +31,7 @@ test(
   },
 )
 
-test('the place of the mistake selects its bytes', async ({ page }) => {
+test('the location of the mistake selects its bytes', async ({ page }) => {
   await paste(page, BROKEN)
   await showFix(page)
   await page.getByRole('button', { name: '0x000a body.ApiKeys' }).first().click()

@@ -32,7 +32,7 @@ test('a bad token is pointed at by line and column, and selected in the text', {
   ).toBe('256')
 })
 
-test('what was skipped is listed with its places', async ({ page }) => {
+test('what was skipped is listed with its positions', async ({ page }) => {
   await page.goto('')
   await box(page).fill(
     '# the request\n00 00 00 1a 00 2f 00 00 00 00 00 00 00 00 00 00\n00 00 00 01 00 00 00 00 00 01 00 00 00 00\n',

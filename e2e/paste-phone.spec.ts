@@ -37,7 +37,7 @@ test('the opened diagnosis gives the room back when it is closed, and when a fix
   await expect(verdict(page).getByRole('status')).toBeFocused()
 })
 
-test('a place in the opened diagnosis leads to its bytes', async ({ page }) => {
+test('a location in the opened diagnosis leads to its bytes', async ({ page }) => {
   await paste(page, BROKEN)
   const diagnosis = page.getByRole('region', { name: 'Diagnosis' })
   const sentence = diagnosis.getByRole('heading', { level: 3 })

@@ -8,7 +8,7 @@ import { build } from 'vite'
 import apis from '../codec/catalog/apis.json' with { type: 'json' }
 import { createStaticServer } from '../cli/server/static-server.mjs'
 
-test('React finds nothing to warn about when it takes over the pages', async ({ page }) => {
+test('React finds nothing to warn about when it hydrates the pages', async ({ page }) => {
   // A build and 96 pages: 200 seconds where two processors are slow.
   test.setTimeout(1_200_000)
   const folder = mkdtempSync(join(tmpdir(), 'wirescope-checked-'))

@@ -69,7 +69,7 @@ test('a password is masked in row, bytes and inspector until it is asked for', {
   await expect(password).toContainText('••••••••')
 })
 
-test('a wrong CRC is said and set right by one button', { tag: '@main' }, async ({ page }) => {
+test('a wrong CRC is reported, and corrected by one button', { tag: '@main' }, async ({ page }) => {
   await openApi(page, 'Produce', '?v=9')
   const frame = Buffer.from(await hex(page, 'request'), 'hex')
   const crc = frame.indexOf(Buffer.from('595fb7dd', 'hex'))

@@ -138,7 +138,7 @@ test('a picture has the chosen look, theme and caption, as SVG and as PNG', { ta
   expect(shown).toBeGreaterThan(20)
 })
 
-test('the page and the command make the same picture', async ({ page }) => {
+test('the page and the CLI make the same picture', async ({ page }) => {
   await openApi(page, 'ApiVersions', '?v=3&values=example')
   const frame = await hex(page, 'request')
   await share(page, 'Picture', 'Request')

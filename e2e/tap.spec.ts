@@ -1,4 +1,4 @@
-/** The command `tap` as people use it: it forwards a live client, and its own page shows the frames as they come. */
+/** `wirescope tap` as people use it: it forwards a live client, and its own page shows the frames as they come. */
 import type { ChildProcessWithoutNullStreams } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -13,7 +13,7 @@ let pageUrl: string
 
 test.beforeEach(async () => {
   home = mkdtempSync(join(tmpdir(), 'wirescope-tap-'))
-  // The secret that the command keeps for the next start must not be that of the person who runs the tests.
+  // The token that the tap stores for the next start must not be that of the person who runs the tests.
   const env = { ...process.env, HOME: home, XDG_STATE_HOME: home }
   const { child, url } = await startCli(['tap', '--example'], { env })
   tap = child

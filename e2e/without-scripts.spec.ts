@@ -1,4 +1,4 @@
-/** The HTML of the pages: what a reader without scripts gets, and how React takes it over. */
+/** The HTML of the pages: what a reader without scripts gets, and how React hydrates it. */
 import { expect, test, type Locator, type Page } from '@playwright/test'
 import { someOf } from '../codec/testdata/runs.ts'
 import { grid, row, tree } from './support/editor.ts'

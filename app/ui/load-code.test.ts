@@ -7,7 +7,7 @@ const START = 'index-1.js'
 const reload = vi.fn()
 let html: string | undefined
 
-/** A load that fails so many times, as Chromium says it. */
+/** A load that fails a given number of times, with Chromium's error message. */
 function failing(times: number) {
   return vi.fn(() =>
     times-- > 0

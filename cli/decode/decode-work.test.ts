@@ -1,4 +1,4 @@
-/** The work of `wirescope decode` for each row, counted by how often it asks the tape of a layout where rows are. */
+/** The work of `wirescope decode` for each row, counted by how often it looks up row positions in the tape of a layout. */
 import { expect, it } from 'vitest'
 import { decodeRecords, encodeFrame, encodeRecords, utf8Encode, type Layout } from '../../codec/index.ts'
 import { runWith } from '../testing/fake-io.ts'

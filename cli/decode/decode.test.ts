@@ -110,7 +110,7 @@ describe('decode --format json', () => {
     expect(nodeAt(frame, 'records.batch[0].maxTimestamp')!.value).toBe(0)
   })
 
-  it('keeps header and nodes of a frame that is cut off, and has no body for it', async () => {
+  it('keeps header and nodes of a truncated frame, and has no body for it', async () => {
     const { status, json } = await decode(produce.subarray(0, -5))
     expect(status).toBe(1)
     expect(json.frames[0]).toMatchObject({ header: { correlationId: 7 }, body: null })
@@ -175,7 +175,7 @@ describe('secrets', () => {
     for (const text of ['"pa55wd"', secret, secret.replace(/..(?=.)/g, '$& '), base64]) expect(out).not.toContain(text)
   })
 
-  it('are shown if somebody asks for them', async () => {
+  it('are shown on request', async () => {
     const { json } = await decode(SASL, '--show-secrets')
     expect(nodeAt(json.frames[0], 'body.AuthBytes.password')!.value).toBe('pa55wd')
     expect(json.frames[0]).toMatchObject({ hex: SASL, body: { authBytes: base64 } })

@@ -31,7 +31,7 @@ async function fixesOf(hex: string, ...options: string[]): Promise<{ reading: Re
   )
 }
 
-it('a response that does not fit the API that was asked for is compared with all others', async () => {
+it('a response that does not fit the given API is compared with all others', async () => {
   const body = sampleValue(getMessage('MetadataResponse'), 7, 'populated')
   const metadata = encodeFrame({ side: 'response', apiKey: 3, version: 7, body })
   const { out } = await runWith(['decode', '--api', 'Fetch', '--version', '12', '--side', 'response'], metadata)

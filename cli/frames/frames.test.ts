@@ -95,7 +95,7 @@ describe('wirescope frames', () => {
     expect(await frames(input)).toEqual(await frames(session))
   })
 
-  it('reads what is there of a gzip file that is cut', async () => {
+  it('reads what is there of a truncated gzip file', async () => {
     const outcome = await frames(gzipSync(session).subarray(0, 6000))
     expect(outcome.notes).toContain('The gzip data is truncated at offset')
     expect(linesOf(outcome).length).toBeGreaterThan(15)

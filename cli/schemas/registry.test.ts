@@ -53,7 +53,7 @@ describe('Confluent', () => {
     { id: 3, subject: ':.prod:state', schema: states('NEW', 'CANCELLED'), isDeleted: true },
   ])
 
-  it('gives each subject the schema of its own context, and asks once', async () => {
+  it('gives each subject the schema of its own context, and requests it once', async () => {
     const { values, notes, requests } = await list(
       contexts,
       ['orders', 'users', 'orders'].map((topic) => produce(topic, withId(1))),
@@ -103,7 +103,7 @@ describe('Confluent', () => {
   it.each([
     [1, 'id', /^$/],
     [2, undefined, /it closed the connection/],
-  ])('asks once more after a closed connection (%i closed)', async (count, match, note) => {
+  ])('retries once after a closed connection (%i closed)', async (count, match, note) => {
     let closed = 0
     const flaky: typeof contexts = (path, query) => (closed++ < count ? 0 : contexts(path, query))
     const { values, notes } = await list(flaky, [produce('users', withId(1))])
@@ -148,7 +148,7 @@ describe('Confluent', () => {
     expect([values[0], notes]).toEqual([[{ age: 1 }, 'id'], ''])
   })
 
-  it('says when it stops asking a registry that keeps failing', async () => {
+  it('says when it stops querying a registry that keeps failing', async () => {
     const { notes, requests } = await list(
       () => '<html>',
       [1, 2, 3, 4, 5, 6, 7].map((id) => produce('a', withId(id))),

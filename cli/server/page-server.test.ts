@@ -116,13 +116,13 @@ describe('the server of the page', () => {
     }
   })
 
-  it('sends one page for all addresses of pages, and says of missing files that they are missing', async () => {
+  it('sends one page for all page URLs, and says of missing files that they are missing', async () => {
     expect(await sendRequest('/api/Fetch/?v=3')).toMatchObject({ status: 200, text: 'the page' })
     expect(await sendRequest('/learn/groups')).toMatchObject({ status: 200, text: 'the page' })
     expect(await sendRequest('/assets/old.js')).toMatchObject({ status: 404 })
   })
 
-  it('leads a browser to the page once, without the secret in the address that others can see', async () => {
+  it('leads a browser to the page once, without the token in the URL that others can see', async () => {
     const ticket = page.createOneTimeUrl()
     expect(ticket).not.toContain(secret)
     const { pathname } = new URL(ticket)

@@ -30,11 +30,11 @@ interface Running {
   readonly address: string
   readonly notes: readonly string[]
   readonly written: Uint8Array[]
-  /** Ends the command as Ctrl+C does. */
+  /** Stops the tap as Ctrl+C does. */
   readonly stop: () => Promise<Outcome>
 }
 
-/** Starts the command, and resolves when it listens. */
+/** Starts the tap, and resolves when it listens. */
 function start(args: readonly string[], world: Partial<Io> = {}): Promise<Running> {
   return new Promise((resolve, reject) => {
     const notes: string[] = []
@@ -131,7 +131,7 @@ describe('wirescope tap', () => {
     await tap.stop()
   })
 
-  it('opens the browser at an address without the secret, and continues if no browser can be opened', async () => {
+  it('opens the browser at a URL without the token, and continues if no browser can be opened', async () => {
     const opened: string[] = []
     const openUrl = (address: string): Promise<boolean> => Promise.resolve(opened.push(address) < 0)
     const tap = await start([await aBroker(), '--open'], { openUrl: openUrl })

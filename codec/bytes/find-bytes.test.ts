@@ -32,7 +32,7 @@ it('reads the search text only in the chosen form', () => {
   expect(find('31 30 10 0a', '10', 'text')).toEqual(['0-2 text'])
 })
 
-it('finds every place of any bytes, overlapping ones too', () => {
+it('finds every occurrence of any bytes, overlapping ones too', () => {
   const few = fc.uint8Array({ min: 0, max: 2, minLength: 1, maxLength: 60 })
   fc.assert(
     fc.property(few, fc.uint8Array({ min: 0, max: 2, minLength: 1, maxLength: 3 }), (bytes, pattern) => {

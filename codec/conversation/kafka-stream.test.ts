@@ -94,7 +94,7 @@ it('does not take frames for responses whose numbers do not rise', () => {
   expect(list.length).toBe(1)
 })
 
-it('looks at each place only once for the next frame', () => {
+it('scans each offset only once for the next frame', () => {
   const list = new FrameList()
   const stream = new KafkaStream(list, list.connect())
   const origin = { time: 0, place: 0, mark: 0 }

@@ -1,4 +1,4 @@
-/** A place is called the mistake only where no other place explains the bytes as well. */
+/** A position is blamed for the mistake only if no other position explains the bytes as well. */
 import { expect, it } from 'vitest'
 import { spliced } from '../bytes/byte-arrays.ts'
 import { decodePlain } from '../frame/decode.ts'
@@ -15,7 +15,7 @@ const NOTHING = new Uint8Array(0)
 /** One of this many frames is used. */
 const EVERY = 7
 
-/** Frames of Kafka, each with the place of a tag count before the end of its body. */
+/** Frames of Kafka, each with the offset of a tag count before the end of its body. */
 const subjects = messageVectors()
   .filter(({ frame }) => frame !== undefined)
   .filter((_, i) => i % EVERY === 0)
@@ -37,7 +37,7 @@ const subjects = messageVectors()
 it.each([
   ['corrected', (bytes: Uint8Array) => spliced(bytes, [{ start: 0, end: 4, bytes: int32Bytes(bytes.length - 4) }])],
   ['left as it was', (bytes: Uint8Array) => bytes],
-])('a missing tag count is never certainly in the wrong place, with the size %s', (_, sized) => {
+])('a missing tag count is never located wrongly and called certain, with the size %s', (_, sized) => {
   const wrong: string[] = []
   let certain = 0
   for (const { name, bytes, spec, at } of someOf(subjects)) {

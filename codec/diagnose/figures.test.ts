@@ -77,7 +77,7 @@ const HEADER_MISTAKES: readonly ((bytes: Uint8Array) => Splice)[] = [
   (bytes) => ({ start: 12, end: 14 + bytes[13]!, bytes: new Uint8Array(0) }), // no client id
 ]
 
-/** Each makes an input from a frame; undefined where the frame has no place for it. */
+/** Each makes an input from a frame; undefined where it does not apply to the frame. */
 const KINDS: readonly {
   readonly name: string
   readonly side?: Side

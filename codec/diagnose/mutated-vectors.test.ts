@@ -11,7 +11,7 @@ import type { Explanation } from './diagnosis.ts'
 const undoes = ({ fix }: Explanation, broken: Uint8Array, right: Uint8Array): boolean =>
   fix !== undefined && hexEncode(spliced(broken, fix.changes)) === hexEncode(right)
 
-/** Its place among the explanations; -1 where it is missing, undefined where the bytes decode cleanly in spite of the mistake. */
+/** Its rank among the explanations; -1 where it is missing, undefined where the bytes decode cleanly in spite of the mistake. */
 function rank({ bytes, spec }: Subject, broken: Uint8Array, mistake: string): number | undefined {
   const unsized = mistake === 'no size'
   const { format, ...known } = spec

@@ -163,7 +163,7 @@ describe.each(FORMATS.filter(({ magic }) => magic === 2))('only in a batch of $t
     expect(at(removed.inner, `${record(1)}.headers[0].key`)).toBe('second')
   })
 
-  it('records change places', async () => {
+  it('records are reordered', async () => {
     const { inner } = await edited(await encoded, { op: 'move', path: record(0), to: 2 }, batch)
     expect(at(inner, `${record(2)}.key`)).toEqual(text('key 0'))
     expect(at(inner, `${record(0)}.key`)).toEqual(text('key 1'))

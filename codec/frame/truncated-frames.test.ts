@@ -150,7 +150,7 @@ describe('a count', () => {
   it.each([
     ['a whole frame', '0000000f', '00000004'],
     ['a truncated frame', '0000001e', '00000040'],
-  ])('is an error if %s cannot hold so many', (_, size, count) => {
+  ])('is an error if %s cannot hold that many', (_, size, count) => {
     const { problems } = groups(size, count)
     expect(problems.at(-1)).toMatchObject({ code: 'count-exceeds', severity: 'error', path: 'body.Groups.length' })
   })

@@ -1,4 +1,4 @@
-/** Forms as they really come from terminals, consoles and source code: with colours, comments, cuts and typing errors. */
+/** Forms as they really come from terminals, consoles and source code: with colours, comments, omitted rows and typing errors. */
 import { describe, expect, it } from 'vitest'
 import { hexEncode } from '../bytes/hex.ts'
 import type { InputForm } from './parsed-input.ts'
@@ -40,7 +40,7 @@ describe('what a terminal adds', () => {
     )
   })
 
-  it('problems point at the place in the pasted text', () => {
+  it('problems point at the position in the pasted text', () => {
     const text = '\u001b[32m00 00 00 15\u001b[0m\n\u001b[32m00 1G 00 02 00 00 00 00\u001b[0m'
     expect(read(text)).toBe('bad-character 2:10 G')
   })

@@ -67,7 +67,7 @@ describe('layoutToText', () => {
     expect(collapse(layoutToText(frame('response', 47, 0)))).toBe(collapse(RESPONSE))
   })
 
-  it('adds a description after each row when the words are loaded', async () => {
+  it('adds a description after each row when descriptions are loaded', async () => {
     const text = layoutToText(frame('request', 47, 0), await loadWords())
     expect(text).toMatch(/GroupId string = "" \(int16 len=0\) \[0x000e, 2B\] \S+/)
     expect(text).toMatch(/\+-- size int32 = 26 \[0x0000, 4B\] \S+/)

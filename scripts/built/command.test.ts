@@ -1,4 +1,4 @@
-/** Tests the packed command as a process in an empty folder, with only Node. */
+/** Tests the packaged CLI as a process in an empty folder, with only Node. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
@@ -41,7 +41,7 @@ it("decodes a frame without loading Node's modules for TLS, HTTP, ciphers or chi
 const manifest = () => JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Record<string, unknown>
 const command = () => join(root, (manifest().bin as { wirescope: string }).wirescope)
 
-/** Runs the packed command outside this project, where it cannot find modules or settings. */
+/** Runs the packaged CLI outside this project, where it cannot find modules or settings. */
 function wirescope(args: readonly string[], input: string | Uint8Array = '') {
   const env = { PATH: process.env.PATH }
   const { status, stdout, stderr } = spawnSync(process.execPath, [command(), ...args], { cwd: folder, input, env })
@@ -76,7 +76,7 @@ describe('the package', () => {
   })
 })
 
-describe('the packed tap', () => {
+describe('the packaged tap', () => {
   const startExample = () =>
     startCli(['tap', '--example', '--format', 'jsonl'], {
       cli: command(),
@@ -115,7 +115,7 @@ describe('the packed tap', () => {
   })
 })
 
-describe('the packed command', () => {
+describe('the packaged CLI', () => {
   it('prints its version and its help', () => {
     expect(wirescope(['--version'])).toMatchObject({ status: 0, out: `${packageJson.version}\n` })
     expect(wirescope(['decode', '--help']).out).toContain('Examples:')

@@ -47,7 +47,7 @@ const textOf = (html: string): string =>
     .replaceAll(/\s+/g, ' ')
 
 describe('the pages', () => {
-  it('are the front page, one per API, lesson and article, one for wrong addresses, and one for the time without a network', () => {
+  it('are the front page, one per API, lesson and article, one for unknown URLs, and one for offline use', () => {
     const apis = readdirSync('codec/catalog/messages').flatMap((file) => /^(.*)Request\.json$/.exec(file)?.[1] ?? [])
     expect(apis).toContain('Fetch')
     const expected = [
@@ -58,7 +58,7 @@ describe('the pages', () => {
     expect(pagePaths().sort()).toEqual(expected.sort())
   })
 
-  it('follow the Content-Security-Policy and use relative addresses', () => {
+  it('follow the Content-Security-Policy and use relative URLs', () => {
     for (const page of pagePaths()) expect(policyViolations(readPage(page)), page).toEqual([])
   })
 
@@ -189,7 +189,7 @@ describe('for search engines and previews of links', () => {
     expect(named.sort()).toEqual([...OTHER_PAGES, ...listApis().map(({ name }) => `api/${name}/`)].sort())
   })
 
-  it('every page of an API names its own address and the picture', () => {
+  it('every page of an API names its own URL and the picture', () => {
     for (const api of listApis()) {
       const html = readPage(pageOf(api))
       expect(html).toContain(`<link rel="canonical" href="./api/${api.name}/" />`)

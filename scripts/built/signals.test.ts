@@ -1,4 +1,4 @@
-/** Tests Ctrl+C on the built command while it reads a pipe. */
+/** Tests Ctrl+C on the built CLI while it reads a pipe. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { fileURLToPath } from 'node:url'
@@ -8,7 +8,7 @@ import { exchanges, scripted, toPackets } from '../../codec/testdata/traffic/scr
 
 const COMMAND = fileURLToPath(new URL('../../lib/cli/wirescope.js', import.meta.url))
 const PACKETS = toPackets(scripted(exchanges(1, 2)))
-/** More than a pipe holds, so that the command is reading once they are written. They are not IP. */
+/** More than a pipe holds, so that the CLI is reading once they are written. They are not IP. */
 const FILLER = Array.from({ length: 1000 }, () => ({ time: PACKETS[0]!.time, bytes: new Uint8Array(1400) }))
 const CAPTURE = pcapFile([...FILLER, ...PACKETS, FILLER[0]!])
 

@@ -51,13 +51,13 @@ const REFUSED: Readonly<Record<string, readonly [code: number, why: string]>> = 
   UnregisterController: [136, 'broker 3 is not a controller'],
 }
 
-/** The first requests to a coordinator. Its topic is created when somebody looks for it. */
+/** The first requests to a coordinator. Its topic is created at the first lookup. */
 const COORDINATED: Readonly<Record<string, StructValue>> = {
   InitProducerId: { keyType: 1, coordinatorKeys: ['billing-1'] },
   InitializeShareGroupState: { keyType: 2, coordinatorKeys: [`shop-packing:${EXAMPLE_CLUSTER.topic[0].id}:0`] },
 }
 
-/** Errors that pass: the broker does not know the topic yet, or another broker is asked. */
+/** Transient errors: the broker does not know the topic yet, or the request belongs to another broker. */
 const LATER = new Set([-1, 3, 6, 14, 15, 16, 51, 100])
 
 /** All error codes in a value that are not 0. */

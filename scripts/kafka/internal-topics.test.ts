@@ -54,7 +54,7 @@ it('creates internal topics only for the requests that the manual names', { time
   const describeOffsets = (topics: StructValue[] | null) =>
     send('DescribeShareGroupOffsets', requestOf('DescribeShareGroupOffsets', 0, { groups: [{ groupId: 'g', topics }] }))
   await describeOffsets(null)
-  // The controller creates topics in turn, so an earlier one would be there too.
+  // The controller creates topics in order, so an earlier one would be there too.
   await createTopic('sentinel')
   expect(await topicNames()).toEqual(['orders', 'sentinel'])
 

@@ -103,7 +103,7 @@ beforeAll(async () => {
       .topicId as string
     const partitionData = [0, 1].map((index) => ({ index, records: [batch()] }))
     await sendRequest('Produce', 9, { acks: 1, topicData: [{ name: TOPIC, partitionData }] })
-    // Each coordinator's topic is created when somebody first looks for it.
+    // Each coordinator's topic is created at the first lookup.
     for (const keyType of [0, 1, 2])
       await sendRequest('FindCoordinator', 6, { keyType, coordinatorKeys: [`a:${topicId}:0`] })
   })

@@ -154,7 +154,7 @@ describe('while a broker restarts and leaders change', () => {
 
       await expect.poll(readers.java.output, { timeout: TIMEOUT_MS }).not.toBe('')
       await kafka.restart(1)
-      // A client that asks for Metadata at the right moment does not use the old leader. Then the next change counts.
+      // A client that requests Metadata at the right moment does not use the old leader. Then the next change counts.
       const redirectingAfterChange = async () => {
         await changeLeaders()
         return [...redirecting].sort()

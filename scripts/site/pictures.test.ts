@@ -72,14 +72,14 @@ describe('the picture for links', () => {
     expect(areaOf('tags') / areaOfByte).toBeCloseTo(2, 0)
   })
 
-  it('has margins that a preview can cut off', () => {
+  it('has margins that a preview can crop', () => {
     const inMargin = (x: number, y: number): boolean => x < 60 || x >= 1140 || y < 50 || y >= 580
     expect([...count(social, inMargin).keys()]).toEqual([colour('bg')])
   })
 })
 
 describe('the icons', () => {
-  it('have round corners only where no system cuts them', () => {
+  it('have round corners only where no system crops them', () => {
     const corners = [...pictures.keys()].slice(1).map((name) => picture(name).at(0, 0))
     expect(corners).toEqual(['transparent', 'transparent', '#16181b', '#16181b'])
   })

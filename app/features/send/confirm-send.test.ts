@@ -1,4 +1,4 @@
-/** The question before a write that breaks a broker's rule. */
+/** The confirmation before a write that breaks a broker's rule. */
 import { expect, it } from 'vitest'
 import { encodeFrame, getApi, type StructValue } from '../../../codec/index.ts'
 import { brokerStore } from '../../document/broker-store.ts'

@@ -53,7 +53,7 @@ describe('a link', () => {
     expect(omitted).toMatch(/more than a link/)
   })
 
-  test('has no fragment where the bytes are more than the limit that is asked for', () => {
+  test('has no fragment where the bytes exceed the given limit', () => {
     const state = { api: 'Fetch', version: 4, response: new Uint8Array(100) }
     expect(encodeLink(state, 104).hash).toBe('')
     expect(encodeLink(state, 105)).toEqual(encodeLink(state))

@@ -13,7 +13,7 @@ import {
 } from '../../testing/render-app.tsx'
 
 test('the page of ApiVersions shows each key by name', async () => {
-  // Filling one side keeps the tree of the small frames, so the table is asked for.
+  // Filling one side keeps the tree of the small frames, so the test switches to the table.
   const user = await renderApp('api/ApiVersions/?v=3&tree=compact')
   await fill(user, 'response')
   const keys = findAll('[data-path^="body.ApiKeys["][data-path$=".ApiKey"]')

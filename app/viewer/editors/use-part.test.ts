@@ -5,7 +5,7 @@ import { replaceRange, safeBoundary } from './use-part.ts'
 
 const texts = fc.string({ unit: fc.constantFrom('a', 'é', '漢', '😀', '\r\n', '\n'), maxLength: 20 })
 
-it('cuts a text inside no character and no line ending, as bytes and as characters', () => {
+it('never splits a character or a line ending, as bytes and as characters', () => {
   fc.assert(
     fc.property(texts, fc.nat(60), (text, at) => {
       const bytes = utf8Encode(text)

@@ -45,7 +45,7 @@ function readAll(socket: Socket): Promise<Buffer> {
   })
 }
 
-/** Where nobody listens. */
+/** An address at which nothing listens. */
 async function freeAddress(): Promise<BrokerAddress> {
   const { address, close } = await startServer(() => undefined)
   await close()

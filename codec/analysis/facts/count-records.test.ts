@@ -1,4 +1,4 @@
-/** Counting by batch headers agrees with the records that were encoded and with those listed, in every format and at any cut. */
+/** Counting by batch headers agrees with the records that were encoded and with those listed, in every format and however truncated. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { concat } from '../../bytes/byte-arrays.ts'

@@ -255,7 +255,7 @@ it.each([
   ['producer-1', 'max.request.size'],
   ['rdkafka', 'message.max.bytes'],
   ['shop', 'the maximum size of a request'],
-])('gives %s advice in its own words', (client, setting) => {
+])('gives %s advice in its own terms', (client, setting) => {
   const scene = new Scene()
   scene.connect(client).call(0, 'Produce v9', produce(ten), produced(-1, 18))
   expect(scene.summary().findings[0]!.advice).toBe(

@@ -33,7 +33,7 @@ const commit = (offset: number): Call => [
   { topics: [{ name: 'orders', partitions: [{ partitionIndex: 0 }] }] },
 ]
 
-/** The offsets that it asks for, and the high watermarks that it gets, by partition. */
+/** The offsets that it requests, and the high watermarks that it gets, by partition. */
 function fetch(
   sessionEpoch: number,
   fetchOffsets: Record<number, number>,

@@ -36,7 +36,7 @@ function changes(kind: StateSection['kind'], follow: string, from: number, to: n
 }
 const head = (section: StateSection): string => sectionText(section).split(';')[0]!
 
-it('moves the high watermark once both followers have fetched the next offset, and tells them one response later', () => {
+it('moves the high watermark once both followers have fetched the next offset, and reports it to them one response later', () => {
   expect(changes('strip', 'partition:letters-0', 30.5, 32.5)).toMatchInlineSnapshot(`
     [
       "Fetch< leader 1 end *1 hw 0 lso 0; *0 data; node 2 at 0 hw 0; node 3 at 0 hw 0; reader at 0 committed ?",

@@ -49,7 +49,7 @@ function exchange(apiKey: number, version: number, correlationId: number, body: 
   return { request, response }
 }
 
-/** Sends the bytes in pieces that end at these places, and gives what goes on. */
+/** Sends the bytes in chunks that end at these offsets, and returns what is forwarded. */
 async function through(stream: ResponseStream, bytes: Uint8Array, cuts: readonly number[]): Promise<Uint8Array> {
   const offsets = [...new Set([0, ...cuts.map((cut) => cut % (bytes.length + 1)), bytes.length])].sort((a, b) => a - b)
   const out: Uint8Array[] = []

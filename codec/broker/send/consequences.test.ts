@@ -19,7 +19,7 @@ describe('findConsequence', () => {
     )
   })
 
-  it('names targets in every version of every example that it asks about', () => {
+  it('names targets in every version of every example that needs confirmation', () => {
     for (const api of listApis())
       for (let version = api.versions.lo; version <= api.versions.hi; version++) {
         const found = findConsequence(exampleFrame(api, 'request', version))

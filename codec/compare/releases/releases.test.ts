@@ -51,7 +51,7 @@ test('a broker with a capped API and without telemetry still looks like its rele
   })
 })
 
-test.each(['0.10.0', '0.10.1', '0.10.2'])('Kafka %s is told from its neighbours', (name) => {
+test.each(['0.10.0', '0.10.1', '0.10.2'])('Kafka %s is distinguished from its neighbours', (name) => {
   const apiKeys = findRelease(name)!.apis.map(({ apiKey, minVersion, maxVersion }) => ({
     apiKey,
     minVersion,

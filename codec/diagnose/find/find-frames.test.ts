@@ -112,7 +112,7 @@ describe('findFrames', () => {
     expect(steps.slice(1)).toEqual(conversation.map((_, done) => ({ stage: 'frames', done, total: 80 })))
   })
 
-  it('lets other events have their turn between the frames of a long input', async () => {
+  it('yields to the event loop between the frames of a long input', async () => {
     // With more records, they would be laid out later.
     const records = Array.from({ length: 20_000 }, () => ({ key: null, value: new Uint8Array(1) }))
     const set = await encodeRecords([{ records }])

@@ -148,7 +148,7 @@ describe('records in which a writer put numbers into another form', () => {
     expectRepaired(['length'], (value) => varint(value + varint(value).length))
   })
 
-  it('are named with their place and the right bytes', () => {
+  it('are named with their position and the right bytes', () => {
     const record = { key: utf8Encode('key1'), value: utf8Encode('value-one') }
     const broken = batchWith(encodeBatch({ records: [record] }), [
       written(record, 0, ['keyLength', 'valueLength'], unsigned),

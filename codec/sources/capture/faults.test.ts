@@ -37,7 +37,7 @@ const sources = await Promise.all(
 )
 const anySource = fc.constantFrom(...sources.map((source) => ({ ...source, [fc.toStringMethod]: () => source.name })))
 
-/** Moves each element back by at most as many places as the numbers say. */
+/** Moves each element back by at most as many positions as the numbers say. */
 const delayed = <T>(all: readonly T[], delays: readonly number[]): T[] =>
   all
     .map((one, i) => ({ one, at: i + (delays[i % delays.length] ?? 0) }))
@@ -126,7 +126,7 @@ describe('all frames are found', () => {
         }
   })
 
-  it('among questions whether the other side is still there', async () => {
+  it('among keep-alive probes', async () => {
     for (const { segments, expected } of sources)
       expect(byDirection((await read(withKeepAlives(segments))).frames)).toEqual(expected)
   })

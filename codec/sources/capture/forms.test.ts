@@ -121,7 +121,7 @@ describe('packets of a network', () => {
     expect(frames).toEqual(source)
   })
 
-  it('are left out with a remark if nobody knows their headers', async () => {
+  it('are left out with a remark if their headers are unknown', async () => {
     const { frames, remarks } = await readFrames(pcapFile(ethernet, { link: 147 }))
     expect(frames).toEqual([])
     expect(remarks.join()).toContain('link type 147')

@@ -16,7 +16,7 @@ function smallest(name: string, version: number): Layout {
   return decodeFrame(encodeFrame({ side: 'request', apiKey, version, body }), { side: 'request', apiKey, version })
 }
 
-describe('schema places', () => {
+describe('schema locations', () => {
   it('leads from a field to its first row, and back', () => {
     const layout = smallest('Produce', 9)
     const row = rowOfField(layout, ['TopicData', 'PartitionData', 'Index'])
