@@ -50,7 +50,7 @@ export interface Io {
   readonly isFile?: (name: string) => boolean
   /** The absolute path without links. */
   readonly realPath?: (name: string) => string
-  /** The current size of such a file. */
+  /** The current size of a regular file, in bytes. */
   readonly sizeOf?: (name: string) => number | undefined
   /** Writes to standard output; resolves when more can be written. */
   readonly write: (text: string | Uint8Array) => Promise<void>
@@ -64,7 +64,7 @@ export interface Io {
   readonly stopped: () => Promise<void>
   /** From now on, the first Ctrl+C ends the input of a pipe instead of the process. */
   readonly endInputOnSignal?: () => void
-  /** Whether that has happened. */
+  /** Whether Ctrl+C has ended the input, after `endInputOnSignal`. */
   readonly isInterrupted?: () => Promise<boolean>
   /** Whether output is discarded, so that it need not be made. */
   readonly isOutputClosed?: () => boolean

@@ -25,7 +25,7 @@ export const CERTIFICATE_HELP = [
 /** Options with files in PEM format. */
 const PEM_OPTIONS = ['ca', 'cert', 'key'] as const
 
-/** Undefined without any of the options. */
+/** Reads the TLS options and the PEM files that they name; undefined if none is given. */
 export async function readTlsOptions(args: Arguments, io: Io): Promise<TlsOptions | undefined> {
   const servername = textOption(args, 'servername')
   let tls: TlsOptions = servername === undefined ? {} : { servername }

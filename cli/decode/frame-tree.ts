@@ -39,7 +39,7 @@ class Indent {
     return indent
   }
 
-  /** Rails, name and type. */
+  /** The start of a row's line: the tree lines, then its name and type. */
   label(layout: Layout, row: number, paint: Paint): string {
     const shape = layout.shape(row)
     const name = layout.name(row)

@@ -71,7 +71,7 @@ export async function* readJsonDocuments(text: AsyncIterable<string>): AsyncGene
   }
 }
 
-/** Undefined for the start of a single JSON text. */
+/** Parses a section as JSON Lines or as one JSON text. Undefined if it is only the start of such a text. */
 function parseValues({ source, line, isLast }: TextSection): unknown[] | undefined {
   const lines = Array.from({ length: source.lineCount }, (_, i) => source.line(i).trim())
   const [first = '', second = ''] = lines.filter((text) => text !== '')

@@ -38,7 +38,7 @@ export interface Encoded {
   readonly isMasked?: boolean
 }
 
-/** Decodes only bytes that have an asterisk. */
+/** Whether a secret in the frame was replaced by asterisks. Frames without an asterisk are not decoded. */
 const wasMasked = (bytes: Uint8Array, decode: (bytes: Uint8Array) => Layout): boolean =>
   bytes.includes(ASTERISK) && isMasked(decode(bytes))
 

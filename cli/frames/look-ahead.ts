@@ -18,7 +18,7 @@ import { type Inputs, openInputs } from './open-input.ts'
 const HEAD_BYTES = 24
 
 interface LookAheadOptions {
-  /** Gets the names. */
+  /** Receives the topic names that are found. */
   readonly topics: TopicIndex
   readonly progress: ProgressLine
   readonly onFrame?: (frame: RecordFrame) => void

@@ -29,10 +29,10 @@ export class MermaidDiagram {
     this.#analysis = new ConversationAnalysis(list)
   }
 
-  /** Takes every frame. */
+  /** Must be called for every frame, so that the model is complete. */
   readonly addFrame: FrameSink = (index, bytes, gaps) => this.#analysis.search(index, bytes, gaps)
 
-  /** Takes the exchanges that match. */
+  /** Called for each exchange that matches the filter. */
   readonly addExchange = ({ request, response, bytes }: Exchange): void => {
     const frames = [request, response].filter((frame) => frame >= 0)
     this.#exchanges.push(frames[0]!)

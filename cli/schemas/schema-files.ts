@@ -87,7 +87,7 @@ function listImports(text: string, folder: string, io: Io): string[] {
   })
 }
 
-/** Undefined if it is no folder. */
+/** Lists the schema files in a folder and its subfolders; undefined if `root` is not a folder. */
 async function listFolder(root: string, io: Io): Promise<FoundFile[] | undefined> {
   const entries = await io.filesIn(root)
   if (!entries) return undefined

@@ -7,7 +7,7 @@ import type { Connection, FrameList } from '../../codec/index.ts'
 
 /** What happened between two frames. */
 export interface TapEvent {
-  /** The index of the next frame. */
+  /** The index of the frame that follows the event. */
   readonly at: number
   /** The connection that ended. */
   readonly closed?: Connection

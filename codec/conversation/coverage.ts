@@ -1,4 +1,4 @@
-/** What a result rests on: how much was read, and how much is truncated, encrypted, corrupt, guessed or skipped. */
+/** The coverage of a result: how much was read, and how much is truncated, encrypted, corrupt, guessed or skipped. */
 import { listSkipped, type SkippedCounts } from '../net/skipped.ts'
 import type { FrameList } from './frame-list.ts'
 import { formatCount } from '../bytes/quantities.ts'

@@ -90,7 +90,7 @@ export class KafkaStream implements ByteStream {
     this.#likelyClient = likelyClient
   }
 
-  /** Says that the connection begins with the next bytes, and who opened it. */
+  /** Marks the start of the connection, which `client` opened. Both directions are then in sync. */
   begin(client: Peer): void {
     if (!this.#probation) return
     this.#connection.client = this.#client = client
@@ -240,7 +240,7 @@ export class KafkaStream implements ByteStream {
     else if (probation.frames.splice(0).some(({ peer }) => peer === opener)) this.#reject('other')
   }
 
-  /** It is Kafka: adds the frames that have waited for that. */
+  /** Ends the probation, and adds the frames that were held back to the list. */
   #accept(client: Peer): void {
     const { frames } = this.#probation!
     this.#probation = undefined

@@ -10,7 +10,7 @@ import { type ClientIdCheck, isRequest, REQUEST_HEAD, SIZE_LENGTH } from './fram
 /** A frame whose side may be unknown. */
 export interface FrameHead {
   readonly peer: Peer
-  /** With the size field. */
+  /** The declared length of the frame, including its size prefix. */
   readonly size: number
   /** The captured bytes of the frame, and of its head. */
   readonly length: number

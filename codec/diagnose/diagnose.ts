@@ -241,7 +241,7 @@ function otherExplanations(probe: Probe, known: readonly Candidate[], chosen: Ch
     .map(({ spec, score }) => otherExplanation(probe, spec, score))
 }
 
-/** A lower score may be chance. */
+/** With a lower score, the bytes may fit another API or format by chance. */
 const MIN_ALTERNATIVE_SCORE = 20
 
 function otherExplanation({ spec, bytes }: Probe, other: FrameSpec, score: number): Explanation {

@@ -156,7 +156,7 @@ export interface Diagnosis {
   readonly consequences?: readonly number[]
   /** Best first. */
   readonly explanations: readonly Explanation[]
-  /** Things that are allowed, but worth knowing. */
+  /** What is legal but unusual. */
   readonly remarks: readonly Remark[]
   readonly foreign?: Foreign
   /** The cost of the diagnosis: steps and reads of everything that was tried. */

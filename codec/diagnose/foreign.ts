@@ -88,7 +88,7 @@ function detectPostgres(bytes: Uint8Array): DetectedProtocol | undefined {
   return { protocol: 'postgres', facts: { message, code: view.getInt32(4) } }
 }
 
-/** The start of a long text is enough. */
+/** Only the start of a long text is checked. */
 const MAX_SCANNED_BYTES = 512
 
 /** The text that the bytes begin with: printable ASCII, tabs and line breaks. */
@@ -101,6 +101,6 @@ function leadingText(bytes: Uint8Array): string {
   return text
 }
 
-/** Text with names for its line breaks. */
+/** The text with its line breaks written as CR and LF. */
 const spelled = (text: string): string =>
   text.replaceAll('\r', ' CR ').replaceAll('\n', ' LF ').replace(/ {2}/g, ' ').trimStart()

@@ -123,7 +123,7 @@ const startsRequest = (bytes: Uint8Array): boolean =>
 export interface IdentifyStep {
   /** As in `Layout.steps`. */
   readonly steps: number
-  /** Reads that were tried. */
+  /** How many times the bytes were decoded. */
   readonly tried: number
   readonly found?: Identified
 }

@@ -31,9 +31,9 @@ export interface Remark extends FieldLocation {
   readonly expected?: number
 }
 
-/** How many rows are all checked. */
+/** Up to this row, every row is checked. */
 const MAX_ROWS = 20_000
-/** Beyond that, only rows of at least this size are entered. */
+/** After `MAX_ROWS`, only rows of at least this size are entered. */
 const LARGE_ROW_BYTES = 20_000
 
 /** Rules that were released as remarks, and so stay in `Diagnosis.remarks` and in `frames`. The verdict has all rules. */

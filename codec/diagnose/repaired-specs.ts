@@ -10,7 +10,7 @@ import { Probe } from './probe.ts'
 import { type SearchLimits, searchRepairs, netScore } from './repair/search.ts'
 import { tryHypotheses } from './try-attempts.ts'
 
-/** Only the candidate that wins gets a full search. */
+/** The decode budget for scoring one candidate. It is small, because the winner gets a full search later. */
 const MAX_READS = 120
 
 /** The plausibility after the best fix, minus the cost of its mistakes; -Infinity without a fix. */

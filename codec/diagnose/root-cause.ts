@@ -10,7 +10,7 @@ import { TRUNCATION_CODES } from './plausibility.ts'
 import { splitFrames } from './split-frames.ts'
 import { batchLengthOf, brokenPath, entriesBefore, isEntryLengthProblem } from './strict-break.ts'
 
-/** Undefined where nothing is wrong. */
+/** The mistake behind the problems of a layout; undefined if nothing is wrong. */
 export function rootCauseOf(
   layout: Layout,
   explanations: readonly Explanation[],

@@ -11,7 +11,7 @@ export interface Breaks {
   readonly breaksInRecords?: Break
 }
 
-/** Both are undefined if all bytes are used. */
+/** Where a strict decoder stops, in the frame and in its records. Both are undefined if it reads all bytes. */
 export function strictBreaks(layout: Layout, foreign: Foreign | undefined): Breaks {
   const { bytes } = layout
   if (foreign)

@@ -133,7 +133,7 @@ function tryAttempt(probe: Probe, attempt: FixAttempt, isFollowUp: boolean): Tri
   }
 }
 
-/** The layout, where reading uses up all bytes. */
+/** Decodes the bytes; undefined unless that ends exactly at the last byte without an error. */
 function readCleanly(probe: Probe, bytes: Uint8Array, spec: FrameSpec): Layout | undefined {
   if (!probe.meter.mayTry) return undefined
   const layout = probe.read(bytes, spec)
@@ -153,7 +153,7 @@ interface Repaired {
   readonly layout: Layout
   readonly fix: Fix
   readonly also: readonly Cause[]
-  /** Besides the cost of the attempt. */
+  /** The cost of the further corrections, which is added to that of the attempt. */
   readonly cost: number
 }
 

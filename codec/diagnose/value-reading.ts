@@ -22,7 +22,7 @@ const CONCLUSIVE_SCORE = 400
 const NO_EVIDENCE = -100
 
 const MAX_BYTES = 8 << 20
-/** Bytes in which strings are looked for. */
+/** Only this many bytes at the start are searched for strings. */
 const MAX_SCANNED_BYTES = 256
 const MIN_STRING_LENGTH = 4
 

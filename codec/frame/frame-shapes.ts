@@ -28,10 +28,10 @@ const ODD_SIZES = (['uvarint', 'int16', 'int32'] as const).map((code): readonly 
   },
 ])
 
-/** The shapes of such a size of `width` bytes. */
+/** The shapes for a size prefix that was wrongly written with `width` bytes. */
 export const oddSizeShapes = (width: number): readonly NodeShape[] => ODD_SIZES[width === 4 ? 2 : width === 2 ? 1 : 0]!
 
-/** The table of one frame. */
+/** The table of shapes for the size, header and body of one frame. */
 export function frameShapes(
   side: Side,
   name: string,

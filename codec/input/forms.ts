@@ -107,7 +107,7 @@ export const listInputForms = (): InputFormInfo[] =>
 
 const PEM_PRIVATE_KEY = /^-----BEGIN ((?:[A-Z]{2,9} )?PRIVATE KEY)-----[ \t\r]*$/m
 
-/** Their hex or base64 must not be shown as frames. */
+/** Refuses TLS key logs and private keys, whose hex or base64 must not be shown as frames. */
 const refuseKeys: FormReader = (source) => {
   const keyLog = KEY_LOG_LINE.exec(source.text)
   const match = keyLog ?? PEM_PRIVATE_KEY.exec(source.text)

@@ -21,7 +21,7 @@ const MAX_LINE_LENGTH = 4000
 
 interface Line {
   readonly start: number
-  /** The same as the start for a line without a time. */
+  /** Where the timestamp ends; equal to `start` for a line without one. */
   readonly timeEnd: number
   /** Where the bytes begin that are the rest of the line. */
   readonly bytesStart: number
@@ -31,7 +31,7 @@ interface Line {
   readonly isHex: boolean
 }
 
-/** Undefined for a text without such lines. */
+/** Removes the prefixes; undefined if no line has one. */
 export function withoutLogPrefixes(source: SourceText): ChangedText | undefined {
   const lines: Line[] = []
   for (let line = 0; line < source.lineCount; line++) {

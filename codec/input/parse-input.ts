@@ -40,7 +40,7 @@ import { findApiMentions } from './prose/api-mentions.ts'
 const NESTED = /\\\\(?:x[\da-f]{2}|u00|u\{|[0-3][0-7]{2}|0)/i
 /** A quotation mark that is still open at the end. */
 const OPEN_QUOTE = /(?:^|\W)[bB]?["'`][^"'`]{0,400}$/
-/** What is before the marks of a literal of bytes. */
+/** The `b` before the quotation mark of a bytes literal. */
 const BYTES_PREFIX = /(?:^|\W)[bB]$/
 /** The first address of a dump. Backslashes in its rows are characters, also those that od -c shows before a number. */
 const FIRST_ROW = /(?:^|\W|\\[nt])(?:0x)?0{4,16}[:|│]?\s+(?:[\da-f]{2}|\\)/i
@@ -97,7 +97,7 @@ function unescapeString(text: string, at: number, extent: QuotedExtent, inner: s
 
 /** A line number. Unlike bytes and addresses, it has no leading zeros. */
 const NUMBER = /^(0|[1-9]\d{0,8})(?:([.)])(?=\s)|[:|](?=\s)|\t)/
-/** The numbers of a table with one row are values. */
+/** A line numbered 0 or 1. With a tab it needs a second line, because in a single row the number is a value. */
 const HAS_LINE_NUMBERS = /^[ \t]{0,20}[01](?:[:.)|]|\t.*\n\s*\S)/m
 
 /** Removes line numbers and list numbering, such as in `1) 0x00, 0x15`. Undefined if there are none. */

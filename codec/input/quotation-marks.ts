@@ -33,7 +33,7 @@ const QUOTATION = /(?<!\w)([bBuUL$]?)["'`]/g
  */
 const OUTER = /(["'`])(?:(?:\s*\w*\(\s*)?(?=[bB$]?["'`])|[^"'`\\\n]{0,80}\W(?=[bB$]?(?:(?!\1)["'`]|\1\\)))/y
 
-/** Cells of `od -c`. Marks among them are bytes. */
+/** Cells of `od -c`. A quotation mark among them is a byte of the dump. */
 export const CHARACTER_CELLS = /(?:\s{2}\\[0abtnvfr]|\s{3}[!-~]|\s[0-3][0-7]{2}){4}/
 
 /** `"b'\x00'"` without the outer marks. */

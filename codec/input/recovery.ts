@@ -22,7 +22,7 @@ const NOTHING = new Uint8Array(0)
 
 /** The spans of this many bytes are always recorded, to point at the headers of a packet. */
 const MIN_SPANS = 160
-/** One star in a dump can stand for many more bytes. */
+/** Limits the recorded spans, because one `*` line in a dump can stand for any number of bytes. */
 const MAX_SPANS = 1 << 18
 
 /** Collects bytes one by one, and where they are in the text. */

@@ -7,7 +7,7 @@ import type { ExampleValue, ExampleRow } from './example-cluster.ts'
 /** `at` is matched against `Message Struct.Field:kind version`. */
 export interface ValueRule {
   readonly at: RegExp
-  /** The elements of an array cycle through them. */
+  /** The elements of an array use these values in turn. */
   readonly values: readonly ExampleValue[]
   /**
    * Instead of `values`, a column of the example cluster: `topic.id`. If the elements of an array identify rows of a

@@ -5,7 +5,7 @@ import { hashIpv6, newSegment } from './segment.ts'
 import type { SkippedReason } from './skipped.ts'
 
 interface Fragment {
-  /** Addresses and identification. */
+  /** The addresses and the identification field, which the fragments of one packet share. */
   readonly key: string
   readonly offset: number
   readonly isLast: boolean
@@ -23,7 +23,7 @@ interface Reassembled {
 
 interface Incomplete {
   readonly inputOffset: number
-  /** By offset. */
+  /** Sorted by offset. */
   readonly fragments: Fragment[]
   length: number | undefined
 }

@@ -9,7 +9,7 @@ export type Prelude = 'proxy-v1' | 'proxy-v2' | 'socks5' | 'http-connect'
 type State = 'start' | 'socks-method' | 'socks' | 'socks-reply' | 'http-reply'
 
 interface Message {
-  /** It can exceed the bytes at hand. */
+  /** The length of the message, which can exceed the bytes received so far. */
   readonly length: number
   readonly next: State
   readonly starts?: Prelude
@@ -157,7 +157,10 @@ function matchHttpReply(bytes: Uint8Array): Match {
   return { length: head.length + Number(/^content-length: *(\d{1,9})/im.exec(head)?.[1] ?? 0), next: 'http-reply' }
 }
 
-/** It has no signature, so without the TCP handshake it must be a segment of its own. */
+/**
+ * Matches the list of methods that opens SOCKS5. It has no signature, so without the TCP handshake it must be a segment
+ * of its own.
+ */
 function matchSocksGreeting(bytes: Uint8Array, isAtStart: boolean): Match {
   const methods = bytes[1] ?? 1
   const length = 2 + methods

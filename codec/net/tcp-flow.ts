@@ -22,7 +22,7 @@ export const MAX_WINDOW = 16 << 20
 export const isNear = (from: number, to: number): boolean => Math.abs(distance(from, to)) <= MAX_WINDOW
 
 export class TcpFlow {
-  /** By sequence number; never empty. */
+  /** The segments that wait for a gap to be filled, sorted by sequence number; undefined instead of empty. */
   held: Held[] | undefined
   heldBytes = 0
   /** How much the receiver has acknowledged. */

@@ -81,7 +81,7 @@ function withSchema(part: DecodedPart | null): string {
   return schema === '' ? partToText(part) : `${partToText(part)} (${schema})`
 }
 
-/** Up to the number of the offset. */
+/** The start of a record's line, up to and including `offset=`. It is the same for all records of a batch. */
 export function formatLineStart({ topic, topicId, partition, caveats }: BatchContext, apiName?: string): string {
   const api = apiName === undefined || apiName === 'RecordBatch' || caveats ? '' : `${apiName.padEnd(7)} `
   return `${api}${partition === null && (!caveats || topic === null) ? '' : `${visibleText(topic ?? topicId ?? '?')}[${partition ?? '?'}] `}offset=`

@@ -8,7 +8,7 @@ import { childRows } from '../message/value.ts'
 
 const MAX_TOKEN_LENGTH = 160
 
-/** Undefined for all other rows. */
+/** The text for message indexes or a JSON token; undefined for all other rows. */
 export function summarizeRow(layout: Layout, row: number): string | undefined {
   const { words, type, code } = layout.shape(row)
   if (words === 'registry.indexes') {

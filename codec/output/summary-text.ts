@@ -54,7 +54,7 @@ export const formatFigure = (figures: TrafficFigures, { key, format }: FigureCol
 export interface LabelledRow {
   readonly name: string
   readonly detail: string
-  /** Selects its exchanges. */
+  /** The filter that selects the exchanges of this row. */
   readonly filter: string
   readonly figures: TrafficFigures
 }

@@ -33,7 +33,7 @@ interface NoteAdvice {
 
 export class WriterRecords {
   readonly reader: RecordReader
-  /** Learns only the frames that are written. */
+  /** Reads only the frames that are written, so it knows what a reader of the output will know. */
   readonly #saved: FactReader
   readonly notes = new RecordNotes()
 

@@ -30,7 +30,7 @@ export const HEAD_SIZES: readonly (readonly number[])[] = [
   [8, 4, 4, 1, 1],
   [8, 4, 4, 1, 1, 8],
 ]
-/** The index of the checksum among them. */
+/** The index of the checksum among the header fields above. */
 export const CRC_INDEX = 2
 
 export const KEY_LENGTH = number('record', 'message', 'keyLength', 'int32', 'prefix')

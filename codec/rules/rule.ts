@@ -50,10 +50,10 @@ export const isNotIn =
   ({ value }: RequestField): boolean =>
     !allowed.includes(value)
 
-/** For an element of an array of values. */
+/** Whether an element of an array of scalars occurs in it more than once. */
 export const isRepeatedElement: Condition = (element, isRepeated) => isRepeated(element.parent, element.value)
 
-/** For the field that identifies an element of an array of structs. */
+/** Whether the field that identifies an element of an array of structs has the same value in another element. */
 export const isRepeatedKey: Condition = (field, isRepeated) =>
   field.value !== null && isRepeated(field.parent.parent, field.value)
 

@@ -9,7 +9,7 @@ export interface OrderedInputs<Input> {
   readonly captures: readonly Input[]
   /** Files of a broker, by partition and offset. */
   readonly stored: readonly Input[]
-  /** As they were given. */
+  /** All other inputs, in the order in which they were given. */
   readonly others: readonly Input[]
 }
 
@@ -33,7 +33,7 @@ export async function orderInputs<Input extends { readonly name: string }>(
   return { captures: captures.map(({ input }) => input), stored, others }
 }
 
-/** Undefined for what is not a capture. */
+/** The time of the first packet; undefined if the input is not a capture. */
 async function readStartTime(input: SourceInput): Promise<number | undefined> {
   const list = new FrameList()
   const sink: PacketSink = { hasStart: false, addPacket: () => undefined, nameHost: () => undefined }

@@ -53,7 +53,7 @@ export interface ReadOptions {
 }
 
 export interface FrameSource {
-  /** `pcap`. */
+  /** The name of the file type, such as `pcap`. */
   readonly name: string
   /** Whether an input with this name begins like one of this source. */
   readonly accepts: (head: Uint8Array, name: string) => boolean
@@ -93,7 +93,7 @@ export interface PacketFormat extends Omit<FrameSource, 'read'> {
 export interface FileSource extends FrameSource, Partial<Pick<PacketFormat, 'readPackets'>> {
   /** Whether `reread` needs the frames in memory, because the file does not hold them as bytes. */
   readonly buffersFrames?: boolean
-  /** `frames` are near each other, and in the order of their places. */
+  /** Reads the bytes of frames again. `frames` are near each other, and sorted by their offset in the input. */
   readonly reread: (
     part: StoredPart,
     list: FrameList,

@@ -6,7 +6,7 @@ import { stateFile } from '../state-file.ts'
 import { formatBrokerAddress } from '../../broker/broker-link.ts'
 
 export interface KnownNode extends Broker {
-  /** The port of the tap that leads to it. */
+  /** The tap's local port for this node. */
   readonly at: number
 }
 

@@ -81,7 +81,7 @@ export interface Tap {
 
 /** A broker that a response has named, in this run or the previous one. */
 interface Node {
-  /** Where it was when it was last named. */
+  /** The address that a response has advertised for it most recently. */
   address: BrokerAddress
   readonly port: Promise<number>
 }

@@ -20,7 +20,7 @@ const FIX_LISTENERS =
 
 interface Advertisement extends Advertised {
   readonly path: string | undefined
-  /** The responses that have it. */
+  /** The responses that advertise this address. */
   readonly frames: number[]
 }
 

@@ -58,7 +58,7 @@ export const LONG_DELAY_MICROS = 2.5e6
  * A failure that takes this long to repair is a long delay too. Clients back off for up to a second between attempts.
  */
 export const LONG_RECOVERY_MICROS = 5e6
-/** How far an effect can be from its cause. */
+/** The longest time between a cause and a finding that is reported as its effect. */
 export const EFFECT_MARGIN_MICROS = 5e6
 
 /** The codes of the findings that a client gets when its connections keep failing. */

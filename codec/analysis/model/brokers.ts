@@ -42,7 +42,7 @@ interface Endpoint {
 interface NodeFields {
   readonly brokerId: number
   readonly controllerId: number
-  /** The receiver. */
+  /** The node id of the voter that the request is sent to. */
   readonly voterId: number
   readonly listeners: readonly Endpoint[]
   readonly leaderEndpoints: readonly Endpoint[]

@@ -17,7 +17,7 @@ export interface Assignment {
   readonly member: string
   readonly client: string
   readonly topics: readonly AssignedTopic[]
-  /** The frame that has it. */
+  /** The frame that carries the assignment. */
   readonly frame: number
   readonly from: number
   /** Null if it lasts to the end of the input. */
@@ -76,7 +76,7 @@ export class Group {
   /** The generation of a classic group; otherwise the highest epoch of a member. */
   readonly generation = new Observed<number>()
   readonly assignor = new Observed<string>()
-  /** The member id. */
+  /** The member id of the group's leader. */
   readonly leader = new Observed<string>()
   /** The current members, by member id. */
   readonly current = new Map<string, GroupMember>()

@@ -12,7 +12,7 @@ export interface Outage {
   readonly listener: Listener
   readonly node: number | null
   readonly start: number
-  /** Its next response; undefined if there is none. */
+  /** The time of the broker's next response; undefined if there is none. */
   readonly end: number | undefined
   /** Whether the capture has a response from before. */
   readonly hasWorked: boolean

@@ -25,7 +25,7 @@ export class Sequences {
 
 export class Producer {
   readonly id = new Observed<number>()
-  /** The highest so far. */
+  /** The highest producer epoch seen so far. */
   readonly epoch = new Observed<number>()
   readonly client = new Observed<string>()
   transactionalId: string | undefined

@@ -44,7 +44,7 @@ const ONLY_ROW = { place: 0 }
 const rowOf = (body: Partial<QuorumFields> | undefined) => body?.topics?.[0]?.partitions[0] ?? {}
 
 export class Quorum {
-  /** The highest so far, and its leader. */
+  /** The highest leader epoch seen so far, and the leader in that epoch. */
   readonly epoch = new Observed<number>()
   readonly leader = new Observed<number>()
   readonly voters = new Map<number, Voter>()

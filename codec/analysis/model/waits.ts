@@ -10,7 +10,7 @@ export interface Wait {
   readonly session: Session
   readonly request: number
   readonly apiKey: number
-  /** From when the response was due. */
+  /** When the response became due. */
   readonly start: number
   readonly end: number
   /** Whether the broker waits for the followers before it responds. */
@@ -18,7 +18,7 @@ export interface Wait {
   readonly isAnswered: boolean
 }
 
-/** Shorter waits are not kept. */
+/** Shorter waits are not recorded. */
 export const MIN_WAIT_MICROS = 1e6
 /** A client would have closed the connection by then, so the capture has lost sight of it. */
 const MAX_OPEN_WAIT_MICROS = 120e6

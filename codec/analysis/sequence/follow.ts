@@ -83,9 +83,9 @@ function partitionScope(
     isWhole &&
     frame >= 0 &&
     logs.some(({ leader, isr }) => leader.at(frame)?.frame === frame || isr.at(frame)?.frame === frame)
-  /** Connections whose fetch session has it. */
+  /** The connections whose fetch session includes the followed subject. */
   const sessions = new Set<number>()
-  /** A bit for each way in which the frames name it. */
+  /** A bit for each kind of `Mention` by which the frames name the followed subject. */
   let found = 0
   let rowCount = 0
   const visit = (subject: MentionedSubject, how: Mention): void => {

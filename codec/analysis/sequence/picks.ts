@@ -113,7 +113,7 @@ export const field =
     return [...(name === '' ? [] : [text(`${name} `)]), valueAt(context, row, content)]
   }
 
-/** Only the value. */
+/** Shows a field's value without the field's name, and nothing if it is empty. */
 export const name = (names: string): Picker => field(names, { as: '', unless: ['""', ''] })
 
 /** A boolean as a word. */

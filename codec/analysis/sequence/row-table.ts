@@ -7,7 +7,7 @@ export type SequenceRowKind = (typeof ROW_KINDS)[number]
 
 /** At this interval the open bars are stored, so that finding a row's bars does not start at the top. */
 const CHECKPOINT_ROWS = 256
-/** Further bars lie on the last one. */
+/** How many bars of held requests stand side by side in a lane. Further ones are drawn over the last. */
 const MAX_SLOTS = 4
 
 interface Slot {
@@ -22,7 +22,7 @@ export class RowTable {
   readonly lasts = new Ints()
   /** The number of exchanges or closes that a row stands for. */
   readonly counts = new Ints()
-  /** Exchanges that were folded just before it. */
+  /** For each row, the number of exchanges that were folded just before it. */
   readonly folded = new Ints()
   /**
    * The low three bits are the kind. The rest is 0, or 1 plus the key of the slot in which the row's bar starts or

@@ -27,7 +27,7 @@ import { type SequenceRowKind, RowTable } from './row-table.ts'
 export interface SequenceOptions extends LaneOptions {
   readonly follow?: Followed | undefined
   readonly folds?: readonly FoldKind[]
-  /** Nothing is folded in these. They do not overlap. */
+  /** The ranges in which nothing is folded. They do not overlap. */
   readonly unfolded?: readonly FrameRange[]
   /** Whether a quick exchange has two arrows too. */
   readonly splitsAll?: boolean

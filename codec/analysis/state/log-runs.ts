@@ -31,7 +31,7 @@ const RUN_BYTES = 17
 /** Allocating megabytes at each step would start a garbage collection each time. */
 let scratch = new ArrayBuffer(0)
 
-/** Valid until the next one is made. */
+/** A partition's log as runs of offsets. Its arrays are reused, so it is valid only until the next one is created. */
 export class LogRuns {
   /** Runs are at the positions from `from` to `to`; `firsts[to]` is the end of the last. */
   from: number

@@ -13,7 +13,7 @@ export interface PartitionRef {
 
 export interface PartitionView extends PartitionRef {
   readonly name: string
-  /** -1 if it has none. */
+  /** The leader's node id; -1 if the partition has no leader. */
   readonly leader: Known<number>
   readonly highWatermark: Known<number>
 }

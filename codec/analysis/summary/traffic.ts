@@ -164,7 +164,7 @@ export const intervalAt = ({ start, step, count }: TimeScale, time: number): num
 
 /** A broker's lane on the timeline: its requests and errors in each interval. */
 export interface BrokerLane {
-  /** As findings name it. */
+  /** The broker's name, in the same form as in findings. */
   readonly name: string
   readonly requests: number[]
   readonly errors: number[]

@@ -44,7 +44,7 @@ export function findBrokers(bytes: Uint8Array, struct: ResolvedStruct): NamedBro
   const arrays: Range[] = []
   const hasBrokers = (start: number): boolean => brokers.length > 0 && brokers.at(-1)!.start >= start
   let areControllers = false
-  /** The last two fields. */
+  /** The two fields that were read last. Before a port, they are the node id and the host. */
   let [id, host]: (ReadField | undefined)[] = []
   const reader = new FieldReader([struct], {
     field: (read) => {

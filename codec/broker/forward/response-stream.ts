@@ -39,7 +39,7 @@ function withKnownVersions(body: Uint8Array, version: number): Uint8Array | unde
 function limitVersions(body: Uint8Array, version: number): Uint8Array | undefined {
   const limited = body.slice()
   let isRefusal = false
-  /** The last two fields. */
+  /** The two fields that were read last. Before MaxVersion, they are ApiKey and MinVersion. */
   let [key, lowest]: (ReadField | undefined)[] = []
   const reader = new FieldReader([responsePlan(API.ApiVersions, version).tail], {
     field: (read) => {

@@ -16,7 +16,7 @@ export interface ReleaseGuess {
   readonly differences: readonly string[]
 }
 
-/** Fewer are an error response or an excerpt. */
+/** A response that lists fewer APIs is an error response or an excerpt, so no release is guessed from it. */
 const MIN_ANNOUNCED = 10
 /** A listener omits APIs for many reasons, so that says less than another range. */
 const MISSING_API_WEIGHT = 0.2

@@ -60,7 +60,7 @@ export interface FoundFrame extends InputContext {
 
 /** An entry of a request log that does not fit its schema. */
 export interface RefusedEntry {
-  /** From 1. */
+  /** The line number, counted from 1. */
   readonly line: number
   readonly reason: string
 }

@@ -44,7 +44,7 @@ export function* nullFields(probe: Probe): Iterable<FixAttempt> {
 
 /** This many of the best repairs are verified and scored by the decoder. */
 const MAX_VERIFIED = 12
-/** In fewer bytes nearly any mistake fits. */
+/** Shorter frames are not searched, because nearly any mistake would explain them. */
 const MIN_BYTES = 8
 /** Missing fields and other integer widths cost more. Without a correct size, they look the same as truncation. */
 const MAX_UNSIZED_COST = 17

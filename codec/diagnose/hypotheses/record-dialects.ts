@@ -38,7 +38,7 @@ export interface MisencodedNumber extends WrittenNumber {
 
 export interface DialectRecords {
   readonly records: readonly RecordValue[]
-  /** At least one. */
+  /** The numbers that were written in the dialect; never empty. */
   readonly misencoded: readonly MisencodedNumber[]
   /** The number of suspicious values. It decides between dialects that fit the same bytes. */
   readonly doubts: number

@@ -15,7 +15,7 @@ export interface SearchLimits {
 
 /** Rare mistakes would explain nearly any bytes if two of them were allowed. */
 const MAX_PAIRED_COST = 13
-/** No pair is looked for if one mistake of this cost leaves only plausible values. */
+/** Pairs of mistakes are not searched if one mistake of at most this cost leaves only plausible values. */
 const MAX_COMMON_COST = 10
 /** A second mistake is looked for in this many slots before the one that does not fit. */
 const LOOK_BACK_SLOTS = 40

@@ -13,7 +13,7 @@ import { bytesIn, readRow, type DumpStyle } from './style.ts'
 
 interface OdFormat {
   readonly form: InputForm
-  /** How wide a cell is with the space before it. */
+  /** The width of a cell in characters, including the space before it. */
   readonly column: number
   readonly style: DumpStyle
 }

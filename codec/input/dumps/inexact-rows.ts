@@ -28,7 +28,7 @@ const FORMATS: readonly Format[] = [
 ]
 const MAX_LINE_LENGTH = 2000
 
-/** Undefined for a text without such rows. */
+/** Finds the rows of `od -a` or `od -f`, with the error to report for them; undefined if there are none. */
 export function findInexactRows(source: SourceText): Unread | undefined {
   const format = FORMATS.find(({ signature }) => signature.test(source.text))
   if (!format) return undefined

@@ -32,7 +32,7 @@ export function readBlocks(source: SourceText, skips: Skips, hint?: StyleHint): 
   const between: number[] = []
   const repeats = { left: MAX_REPEATED_BYTES }
   let reader: BlockReader | undefined
-  /** The last line of words since the last block. */
+  /** The last line of prose since the previous block, which becomes the next block's heading; -1 if there is none. */
   let headingLine = -1
   for (let line = 0; line < source.lineCount; line++) {
     if (reader?.consume(line)) continue

@@ -13,7 +13,7 @@ const END_OF_CODE = /(?:^|[,;[\]{}()<>+=\\"'`/]|\d\w*|\b[\da-f]{2,})$/i
 
 const MAIL_SIGNATURE = '-- '
 
-/** Undefined for a text without comments. */
+/** Removes the comments of source code, and notes beside the values of a list; undefined if there are none. */
 export function withoutComments(source: SourceText): ChangedText | undefined {
   const { text } = source
   if (CHARACTER_CELLS.test(text) && !text.includes(',')) return undefined

@@ -194,7 +194,7 @@ class Reader {
     this.#open.delete(value)
   }
 
-  /** A value that the schema does not have. */
+  /** Skips the value of a field that the schema does not have. */
   #other(follows: Follows): void {
     for (const end = Math.min(this.#limit, this.#at + MAX_STRING_LENGTH); this.#at < end; this.#at++)
       if (follows(this.#at)) return

@@ -8,7 +8,7 @@ const PRINTED = /\b(?:[A-Z]\w{1,60}(?:Request|Response)(?:Data|_v\d{1,3})|Reques
 /** Brackets, and the blank line after which there is another text. */
 const BRACKET_OR_BLANK_LINE = /[()]|\n\s*\n/g
 
-/** Undefined for a text without such messages. */
+/** The ranges of those messages, with the error to report for them; undefined if there are none. */
 export function findUnreadMessages(source: SourceText): Unread | undefined {
   const { text } = source
   const parts: Range[] = []

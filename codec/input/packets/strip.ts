@@ -39,7 +39,9 @@ interface Stripped {
 
 const plainChunk = ({ sink, heading }: DumpedPiece): InputChunk => sink.chunk(directionFromText(heading))
 
-/** The chunks that some pieces make. */
+/**
+ * Turns dumped pieces into chunks: packets lose their headers and are joined by connection, other pieces stay whole.
+ */
 export function stripPackets(pieces: readonly DumpedPiece[], skips: Skips): Stripped {
   const dumped: { readonly piece: DumpedPiece; readonly link: number }[] = []
   const views = new Map<number, ByteSink[]>()

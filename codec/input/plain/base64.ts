@@ -50,7 +50,7 @@ export const readBrokenBase64: FormReader = (source) => {
   return problemAt(source, 'base64-character', { start: at, end: at + 1 }, details)
 }
 
-/** Words of base64 among others. */
+/** Reads base64 that is surrounded by other text. */
 export const readBase64InText: FormReader = (source) => readWords(source, false)
 
 /** A word that begins with a zero byte, and that can also be hexadecimal. */
@@ -187,7 +187,7 @@ function isOneBlock(source: SourceText, start: number, end: number): boolean {
   return end > start
 }
 
-/** Several zero bytes. */
+/** The base64 of several zero bytes, which frames have and prose does not. */
 const BASE64_ZERO_BYTES = /^AA|AAAA|AAA.{1,20}AAA/s
 
 function areFramesIn(text: string, start: number, end: number): boolean {

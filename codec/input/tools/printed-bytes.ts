@@ -10,7 +10,7 @@ import { findMember, isNullLiteral, type Literal, matchAt } from './literal.ts'
 import type { PrintedEncoding } from './shapes.ts'
 
 export interface PrintedBytes {
-  /** Null for a null, and if the tool printed no bytes. */
+  /** Null if the key or value is null, or if the tool did not print its bytes. */
   readonly sink: ByteSink | null
   readonly caveat?: PartCaveat | undefined
 }

@@ -40,7 +40,7 @@ export class ConsoleEscaper {
   #hasLineBreak = false
   #isBinary = false
 
-  /** Takes a line with its LF, or a part of a long one. */
+  /** Escapes one line including its LF, or one part of a long line. */
   escape(line: Uint8Array): string {
     const isNewRecord = this.#isFirst || (this.#hasLineBreak && startsWithConsoleLabel(line))
     if (this.#hasLineBreak && /^Processed a total of \d+ messages\s*$/.test(headOf(line))) return ''

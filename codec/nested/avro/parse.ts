@@ -107,7 +107,7 @@ export class AvroParser {
     )
   }
 
-  /** The document's own references come before theirs. */
+  /** Searches the referenced documents breadth first, so direct references win over indirect ones. */
   #findReferenced(document: SchemaDocument, defines: (other: SchemaDocument) => boolean): SchemaDocument[] {
     const seen = new Set([document])
     for (let level = [document]; level.length > 0;) {

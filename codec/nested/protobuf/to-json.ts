@@ -179,7 +179,7 @@ class JsonReader {
   }
 }
 
-/** It can be a message or an enum. */
+/** Whether the field's type is in a missing file, so that it may be a message or an enum. */
 const isUnresolved = ({ kind, fields }: ProtobufField): boolean => kind === 'message' && !fields
 
 function formatScalar({ kind, names, message }: ProtobufField, bytes: Uint8Array, start: number, end: number): string {

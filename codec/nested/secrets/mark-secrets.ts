@@ -70,7 +70,6 @@ function marked(tape: Tape, rows: readonly number[]): Tape {
 /** Messages with the token of a login. */
 const LOGINS = ['SaslAuthenticateRequest', 'SaslAuthenticateResponse']
 
-/** Says whether content is a secret. */
 type SecretTest = (content: Uint8Array) => boolean
 
 const FIELDS: ReadonlySet<string> = new Set(Object.values(SECRET_FIELDS).flat())

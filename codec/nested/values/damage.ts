@@ -16,7 +16,7 @@ export interface Suffix {
   readonly start: number
 }
 
-/** Tests of topologies start their clock at 0. */
+/** Whether a time can start a Kafka Streams window. Small ones count too: topology tests start their clock at 0. */
 const isWindowTime = (ms: number): boolean => isRecentTime(ms) || (ms > 0 && ms < 2 ** 32 && ms % 1000 === 0)
 
 const MAX_NEWLINE_BYTES = 4

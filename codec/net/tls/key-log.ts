@@ -41,7 +41,7 @@ export class KeyLog {
     this.#deferred.push(load)
   }
 
-  /** Says that a session has started. */
+  /** Notes a new session. If its keys are missing, `mustLoad` tells the reader to run the deferred sources. */
   expect(clientRandom: string): void {
     const has = (label: SecretLabel): boolean => this.find(label, clientRandom) !== undefined
     if (has('CLIENT_RANDOM') || (has('CLIENT_TRAFFIC_SECRET_0') && has('SERVER_TRAFFIC_SECRET_0'))) return

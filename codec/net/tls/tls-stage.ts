@@ -69,7 +69,7 @@ export class FailureDetector {
 
 export interface Decryption {
   readonly keys: KeyLog
-  /** Without it nothing is decrypted. */
+  /** The cipher implementations. Without them nothing is decrypted. */
   readonly crypto?: TlsCrypto | undefined
   /** Receives an index of each peer's records, for reading frames again. */
   readonly indexes?: Map<Connection, readonly [RecordIndex, RecordIndex]> | undefined

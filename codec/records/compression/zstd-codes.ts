@@ -74,7 +74,7 @@ const twos = (count: number): number[] => Array.from({ length: count }, () => 2)
 
 let tables: { literals: FseTable; offsets: FseTable; matches: FseTable } | undefined
 
-/** The distributions that need no description. */
+/** The predefined FSE tables, which a block can use without describing them (RFC 8878, section 3.1.1.3.2.2). */
 export function predefined(): { literals: FseTable; offsets: FseTable; matches: FseTable } {
   tables ??= {
     literals: buildTable([4, 3, ...twos(11), 1, 1, 1, ...twos(9), 3, 2, ...ones(5), ...lows(4)], 6),

@@ -14,7 +14,7 @@ const KINDS: ReadonlyMap<number, Omit<PcapKind, 'isLittleEndian'>> = new Map([
   [0xa1b2cd34, { resolution: 1e6, packetHeader: 24 }],
 ])
 
-/** The same in both byte orders. */
+/** The magic number of pcapng, which reads the same in both byte orders. */
 const PCAPNG = 0x0a0d0d0a
 
 export function pcapKind(head: Uint8Array): PcapKind | undefined {

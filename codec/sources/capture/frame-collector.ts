@@ -61,7 +61,7 @@ class WantedFrame extends Collected {
     this.flow = new TcpFlow(this, peer, start)
   }
 
-  /** The frame in what was collected. */
+  /** The frame's bytes: those collected, or for TLS their plaintext. */
   toPlaintext(): Collected {
     if (!this.#encrypted) return this
     const { position: start, records } = this.#encrypted
@@ -93,7 +93,7 @@ export class FrameCollector implements SegmentSink {
   /** Whether no later segment can have more of the frames. */
   isDone = false
 
-  /** `frames` are in the order of their places. */
+  /** `frames` are sorted by their offset in the capture. */
   constructor(list: FrameList, frames: readonly number[], tls?: Decryption) {
     this.#list = list
     this.#frames = frames.map((index) => new WantedFrame(list, index, tls))
@@ -141,7 +141,10 @@ export class FrameCollector implements SegmentSink {
     }
   }
 
-  /** Segments before a frame's place can be of an earlier connection between the same ports. */
+  /**
+   * Starts the frames that begin at or before this packet. Earlier segments can be of another connection between the
+   * same ports.
+   */
   #activate(packetOffset: number): void {
     for (; this.#started < this.#frames.length; this.#started++) {
       const frame = this.#frames[this.#started]!

@@ -32,7 +32,7 @@ interface Interface {
   readonly snapLength: number
   /** Seconds per timestamp unit. */
   readonly unit: number
-  /** Seconds to add. */
+  /** Seconds to add to each timestamp (if_tsoffset). */
   readonly offset: number
 }
 

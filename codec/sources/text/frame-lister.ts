@@ -32,7 +32,7 @@ export class FrameLister {
   readonly #listsAll: boolean
   readonly #firstConnection: number
   readonly #connections = new Map<number | undefined, Connection>()
-  /** Connections that only keep a number free. */
+  /** Placeholder connections, which reserve the numbers that the text has not used yet. */
   readonly #unused = new Set<number>()
   /** The index in the list of each found frame; -1 if it is not listed. */
   readonly #indexes: number[] = []

@@ -7,7 +7,7 @@ import { skipSpace, SourceText } from '../../input/source-text.ts'
 import { TOOL_FORMS } from '../../input/tools/shapes.ts'
 import { type FileContent, InputError, readAllBytes } from '../read-file.ts'
 
-/** Lengths are in characters. */
+/** The usual length of a section. This and the following lengths are in characters. */
 const SECTION_LENGTH = 1 << 20
 /** A section that cannot end is tried again at four times its length, up to this. After that it lasts to the end of the text. */
 const MAX_RETRY_LENGTH = 1 << 23
