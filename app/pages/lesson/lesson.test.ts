@@ -57,13 +57,10 @@ describe.each(EXPLAINED_FRAMES)('$name', ({ frame, passages }) => {
 
 it('covers the whole conversation, and takes all values from it', () => {
   expect(CONNECTION_TEXT).toHaveLength(exchanges.length)
-  for (const [
-    i,
-    { requestSummary: question, responseSummary: answer, request, response },
-  ] of CONNECTION_TEXT.entries()) {
-    expect(fillText(question, layoutOf(exchanges[i]!.request))).not.toContain('{')
-    expect(fillText(answer, layoutOf(exchanges[i]!.response))).not.toContain('{')
-    for (const text of [question, answer, ...[...request, ...response].map((passage) => passage.text)])
+  for (const [i, { requestSummary, responseSummary, request, response }] of CONNECTION_TEXT.entries()) {
+    expect(fillText(requestSummary, layoutOf(exchanges[i]!.request))).not.toContain('{')
+    expect(fillText(responseSummary, layoutOf(exchanges[i]!.response))).not.toContain('{')
+    for (const text of [requestSummary, responseSummary, ...[...request, ...response].map((passage) => passage.text)])
       expect(text.replaceAll(/\{[^}]*\}/g, '')).not.toMatch(/\d|ping|letters/)
   }
 })
