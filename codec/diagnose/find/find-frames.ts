@@ -6,27 +6,25 @@ import { utf8Encode } from '../../bytes/utf8.ts'
 import { diagnose, MAX_READS_PER_FRAME } from '../diagnose.ts'
 import type { Diagnosis, Foreign } from '../diagnosis.ts'
 import { foreignProtocol } from '../foreign.ts'
-import type { Identified } from '../identify.ts'
-import { identify, IdentifyState, splitChunks } from '../identify.ts'
+import { type Identified, identify, IdentifyState, splitChunks } from '../identify.ts'
 import { requestAt } from '../possible-specs.ts'
 import { isValueSpec, readAsValue } from '../value-reading.ts'
 import { PendingByConnection } from '../../frame/pairing.ts'
 import { parseInput } from '../../input/parse-input.ts'
-import type {
-  InputChunk,
-  InputConnection,
-  InputContext,
-  InputForm,
-  InputProblem,
-  ParsedInput,
-  RequestLogEntry,
+import {
+  type InputChunk,
+  type InputConnection,
+  type InputContext,
+  type InputForm,
+  type InputProblem,
+  isInputProblem,
+  type ParsedInput,
+  type RequestLogEntry,
 } from '../../input/parsed-input.ts'
-import { isInputProblem } from '../../input/parsed-input.ts'
 import { textInBytes } from '../../input/text-in-bytes.ts'
 import { withEchoes } from '../../frame/choose-format.ts'
 import { decodePlain } from '../../frame/decode.ts'
-import type { Format, FrameSpec } from '../../frame/frame-spec.ts'
-import { bareSpec } from '../../frame/frame-spec.ts'
+import { bareSpec, type Format, type FrameSpec } from '../../frame/frame-spec.ts'
 import { opened } from '../../frame/nested-formats.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { worstOf } from '../../layout/problem.ts'
@@ -35,11 +33,9 @@ import { KnownSecrets } from '../../nested/secrets/echoed-secrets.ts'
 import { isJsonDocument } from '../../nested/values/is-json.ts'
 import { findKafkaJsonFits } from '../../nested/values/detect-kafka-json.ts'
 import { NO_SCHEMAS } from '../../nested/values/types.ts'
-import type { FindOptions, FoundFrame, FoundInput, RefusedEntry } from './found-frame.ts'
-import type { LoggedFrame } from './log-entry.ts'
-import { encodeLogEntry } from './log-entry.ts'
+import type { FindOptions, FoundFrame, FoundInput, RefusedEntry, StopSignal } from './found-frame.ts'
+import { encodeLogEntry, type LoggedFrame } from './log-entry.ts'
 import { toPrintedFrame } from './printed-frames.ts'
-import { TimeSlicer } from './time-slicer.ts'
 
 /**
  * Recognises text, or bytes that may be text, and gives the frames in it. Never rejects on input: a text without bytes has
@@ -350,5 +346,30 @@ async function* framesOfLog(
       ...contextOf(frame),
     }
     await slicer.after(layout.steps)
+  }
+}
+
+/** The work in one slice, counted as in `Layout.steps`: about ten milliseconds. */
+const STEPS_PER_SLICE = 500_000
+
+/** Divides long work into time slices. Between them a page can draw, a click can cancel and output can be written. */
+class TimeSlicer {
+  #steps = 0
+
+  constructor(readonly signal: StopSignal | undefined) {}
+
+  /** Counts work, and yields when the slice is used up. Rejects if the signal is aborted. */
+  async after(steps: number): Promise<void> {
+    this.#steps += steps
+    if (this.#steps >= STEPS_PER_SLICE) await this.next()
+    else this.signal?.throwIfAborted()
+  }
+
+  /** Ends the slice: everything that waits in the event loop runs first. */
+  async next(): Promise<void> {
+    this.signal?.throwIfAborted()
+    this.#steps = 0
+    await new Promise<void>((resolve) => setTimeout(resolve, 0))
+    this.signal?.throwIfAborted()
   }
 }

@@ -2,13 +2,12 @@
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { Graft, shapeIndex } from '../../layout/graft.ts'
 import { messageOfShape, type NodeShape } from '../../layout/shape.ts'
-import { readContent } from '../../layout/read-value.ts'
+import { readContent, readValue } from '../../layout/read-value.ts'
 import type { Tape } from '../../layout/tape.ts'
 import { findNamedSecrets, isErrorMessage } from './echoed-secrets.ts'
 import { loginRows } from './login-rows.ts'
 import { isPlainText } from '../row-helpers.ts'
-import { secretConfigs } from './secret-configs.ts'
-import { CONFIG_MESSAGES, SECRET_FIELDS, SECRET_WORD } from './secret-fields.ts'
+import { CONFIG_MESSAGES, SECRET_CONFIG, SECRET_FIELDS, SECRET_WORD } from './secret-fields.ts'
 import { findSecretRecords, RECORD_MESSAGES } from './secret-records.ts'
 
 /** Context that the tape alone does not give. */
@@ -96,3 +95,32 @@ const TOKEN = /\0\P{Cc}+\0\P{Cc}+\0?$|\p{Cc}auth=/u
 const MAX_TOKEN_BYTES = 65536
 
 const endsWithToken: SecretTest = (content) => TOKEN.test(utf8Decode(content.subarray(-MAX_TOKEN_BYTES)))
+
+const CONFIG_FIELDS: ReadonlySet<string> = new Set(['Name', 'Value', 'IsSensitive'])
+
+/** The rows with the values of secret configs, recognised by their name or by the broker's IsSensitive flag. */
+function secretConfigs(tape: Tape): Set<number> {
+  const rows = new Set<number>()
+  const names = tape.shapes.map(({ field, name }) => (field && CONFIG_FIELDS.has(name) ? name : undefined))
+  let isNamed = false
+  let latest = -1
+  /** The depth of the current sensitive config. Deeper values belong to its synonyms. */
+  let sensitive = Infinity
+  for (let row = 0; row < tape.length; row++) {
+    const name = names[shapeIndex(tape, row)]
+    if (name === undefined) continue
+    const depth = tape.depthOf(row)
+    if (name === 'Name') {
+      const value = readValue(tape, row)
+      isNamed = typeof value === 'string' && SECRET_CONFIG.test(value)
+      if (depth <= sensitive) sensitive = Infinity
+    } else if (name === 'Value') {
+      latest = row
+      if (isNamed || depth > sensitive) rows.add(row)
+    } else if (readValue(tape, row) === true) {
+      sensitive = depth
+      rows.add(latest)
+    }
+  }
+  return rows
+}
