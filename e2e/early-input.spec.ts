@@ -8,7 +8,7 @@ const SMALLEST = '0000001a 002f 0000 00000000 0000 0000 00000001 0000 00000001 0
 const withGroup = (size: string, group: string): string =>
   `${size} 002f 0000 00000000 0000 ${group} 00000001 0000 00000001 00000000`
 
-/** Opens the page with nothing but its first script, and gives the way to let the rest arrive. */
+/** Opens the page with only its first script. Returns a function that lets the other scripts load. */
 async function openEarly(page: Page, url = PAGE_URL): Promise<() => Promise<void>> {
   const release = await holdLaterScripts(page, url)
   await page.goto(url, { waitUntil: 'commit' })

@@ -1,4 +1,4 @@
-/** The focus never falls on the body: whoever uses the keyboard goes on where they were. */
+/** The focus never falls back to the body, so keyboard users continue where they were. */
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
 import { fill, grid, hex, more, openApi, pick, row, tree } from './support/editor.ts'

@@ -6,7 +6,7 @@ const EDITED = '0000001e 002f 0000 00000000 0000 000473686f70 00000001 0000 0000
 
 const message = (page: Page): Locator => page.locator('.message')
 
-/** Lets requests for scripts of this name fail, as without a network. Returns the way back. */
+/** Makes requests for scripts of this name fail, as without a network. Returns a function that undoes it. */
 async function lose(page: Page, script: string): Promise<() => Promise<void>> {
   const files = new RegExp(`/${script}-[\\w-]+\\.js$`)
   await page.route(files, (route) => route.abort())
@@ -134,7 +134,7 @@ test('a page that broke can be drawn again, with its edits and their undo', asyn
   await openEdited(page)
   await page.evaluate(() => {
     const whole = Object.getOwnPropertyDescriptor(String.prototype, 'repeat')!
-    // Each row of the tree indents with it.
+    // Each row of the tree calls `repeat` for its indentation.
     String.prototype.repeat = () => {
       throw new Error('Broken for a test')
     }

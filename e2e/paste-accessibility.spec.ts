@@ -7,7 +7,7 @@ import { test } from './support/shared-tab.ts'
 for (const colorScheme of someOf(['light', 'dark'] as const))
   test(`axe finds nothing serious on a broken paste in the ${colorScheme} theme`, async ({ page }) => {
     await page.emulateMedia({ colorScheme })
-    // A frame that is well and one that is not, and a fix that is looked at.
+    // A valid frame, a broken one, and an opened fix.
     await paste(page, `${BROKEN} 00000012 0012 0000 00000007 0008 64656d6f2d617070`)
     await page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option').first().click()
     await showFix(page)

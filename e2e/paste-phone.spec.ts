@@ -55,7 +55,7 @@ test('a long diagnosis scrolls by itself, and the page does not', async ({ page 
   const diagnosis = page.getByRole('region', { name: 'Diagnosis' })
   await openDetails(page)
   await expect(diagnosis.locator('ins').first()).toBeVisible()
-  // The heading has given way, and the page stays there.
+  // The heading has scrolled out of view, and the page stays there.
   const pageTop = () => page.evaluate(() => document.scrollingElement!.scrollTop)
   await expect(page.getByRole('heading', { level: 1 })).not.toBeInViewport()
   const top = await pageTop()

@@ -1,4 +1,4 @@
-/** What the built site cannot say: its React is silent about most mistakes, so this builds the site with React's own checks. */
+/** React's production build is silent about most mistakes, so this builds the site with React's development checks. */
 import { mkdtempSync, rmSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -9,7 +9,7 @@ import apis from '../codec/catalog/apis.json' with { type: 'json' }
 import { createStaticServer } from '../cli/server/static-server.mjs'
 
 test('React finds nothing to warn about when it hydrates the pages', async ({ page }) => {
-  // A build and 96 pages: 200 seconds where two processors are slow.
+  // A build and 96 pages take 200 seconds on two slow cores.
   test.setTimeout(1_200_000)
   const folder = mkdtempSync(join(tmpdir(), 'wirescope-checked-'))
   const server = createStaticServer(folder, '/')
@@ -33,7 +33,7 @@ test('React finds nothing to warn about when it hydrates the pages', async ({ pa
       await page.locator('#search').focus()
       await expect(page.locator('.search-list')).toBeVisible()
     }
-    // Only React with its checks recommends its tools.
+    // Only the development build recommends React's DevTools, so this shows that it ran.
     const isAdvice = (line: string) => line.includes('React DevTools')
     expect(messages.filter(isAdvice)).toHaveLength(paths.length)
     expect(messages.filter((line) => !isAdvice(line))).toEqual([])

@@ -65,7 +65,7 @@ for (const [width, height] of [
     await page.mouse.up()
     expect(stops).toEqual([...new Set(stops)].sort((a, b) => b - a))
     expect((await framed(page)).from).toBeCloseTo(from - 0.2, 1)
-    // The button is up.
+    // With the button released, moving the pointer does not scroll.
     await page.mouse.move(...at(0.9))
     expect(await scrolled(page)).toBe(stops.at(-1))
   })

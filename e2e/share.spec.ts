@@ -146,7 +146,7 @@ test('the page and the CLI make the same picture', async ({ page }) => {
   expect(bytes.toString()).toBe((await runWith(['picture'], frame)).out)
 })
 
-/** What the embed shows that the dialog has the code of. Closes the dialog. */
+/** What the embed shows whose code is in the dialog. Closes the dialog. */
 async function embedded(page: Page): Promise<string> {
   const [embed] = await Promise.all([
     page.waitForEvent('popup'),

@@ -37,7 +37,7 @@ test.describe('without scripts', () => {
       const version = page.getByRole('group', { name: 'Version' })
       await expect(version).toBeVisible()
       await expect(version).toHaveAttribute('data-text', /^v\d+$/)
-      // What does nothing is not offered.
+      // Controls that need scripts are not shown.
       await expect(page.getByRole('button')).toHaveCount(0)
       await expect(page.getByRole('tab')).toHaveCount(0)
     })
@@ -52,7 +52,7 @@ test.describe('without scripts', () => {
   })
 })
 
-/** Opens a page and lets its scripts wait. The result lets them come. */
+/** Opens a page and holds back its scripts. Returns a function that lets them load. */
 async function openWithoutScripts(page: Page, url: string): Promise<() => void> {
   let release = (): void => undefined
   const held = new Promise<void>((resolve) => (release = resolve))

@@ -6,7 +6,7 @@ import { bytesOf } from '../../codec/testdata/fixtures.ts'
 import { MISTAKES, mutatedSubjects } from '../../codec/testdata/mutated-vectors.ts'
 import { runWith } from '../testing/fake-io.ts'
 
-/** The test uses one of this many frames. */
+/** Only every nth frame is used. */
 const EVERY = 8
 
 interface Reading {

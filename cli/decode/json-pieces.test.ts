@@ -1,4 +1,4 @@
-/** JSON in pieces is the same text as JSON at once. */
+/** JSON that is written in chunks is the same text as JSON that is written at once. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { visibleJson } from '../../codec/index.ts'
@@ -6,7 +6,7 @@ import { type Json, jsonPieces } from './json-pieces.ts'
 
 const anyJson = fc.jsonValue({ maxDepth: 4, stringUnit: 'binary' }) as fc.Arbitrary<Json>
 
-/** The same value with lists that can be gone through only once. */
+/** The same value with lists that can be iterated only once. */
 function late(value: Json): Json {
   if (Array.isArray(value)) return (value as Json[]).map(late).values()
   if (typeof value !== 'object' || value === null) return value

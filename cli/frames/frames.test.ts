@@ -262,7 +262,7 @@ it('masks a password in the metadata log, as text and as JSON', async () => {
   const raw = await runWith(['frames', name, '-f', 'raw'], '', world)
   expect(raw.out).toContain('*******')
   expect(raw.out).not.toContain('hunter2')
-  // It was never sent.
+  // A log segment is not traffic, so it cannot be written as a capture.
   expect(await runWith(['frames', name, '-f', 'pcapng'], '', world)).toMatchObject({ status: 2, out: '' })
   const json = await runWith(['frames', name, '-f', 'jsonl'], '', world)
   expect(json.out).not.toContain(Buffer.from('hunter2').toString('hex'))

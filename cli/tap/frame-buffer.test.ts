@@ -6,7 +6,7 @@ import { type BufferEntry, FrameBuffer, readBuffer } from './frame-buffer.ts'
 
 const LIMIT = 64 << 10
 
-/** Keeps one more frame, whose bytes say which one it is. */
+/** Adds one more frame, whose bytes identify it. */
 function add(buffer: FrameBuffer, size: number): void {
   const index = buffer.list.add({
     ...{ connection: 0, isResponse: false, isComplete: true, time: 0, size, apiKey: 3, version: 0 },

@@ -12,7 +12,7 @@ import { formatRootCause } from './format-diagnosis.ts'
 import { sitesOf } from './sites.ts'
 
 const NOTHING = new Uint8Array(0)
-/** One of this many frames is used. */
+/** Only every nth frame is used. */
 const EVERY = 7
 
 /** Frames of Kafka, each with the offset of a tag count before the end of its body. */

@@ -81,7 +81,7 @@ const HEADER_MISTAKES: readonly ((bytes: Uint8Array) => Splice)[] = [
 const KINDS: readonly {
   readonly name: string
   readonly side?: Side
-  /** Most inputs of 1,000 that may be wrong and certain. */
+  /** How many inputs in 1,000 may be read wrongly and still be called certain. */
   readonly maxWrongPerMille: number
   readonly make: (sample: Sample) => Uint8Array | undefined
 }[] = [

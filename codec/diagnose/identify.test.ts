@@ -11,7 +11,7 @@ const joined = (...parts: Uint8Array[]): Uint8Array => Uint8Array.from(parts.fla
 
 const apiOf = (message: string) =>
   listApis().find(({ request, response }) => request === message || response === message)
-/** One of this many vectors is used. */
+/** Only every nth vector is used. */
 const EVERY = 17
 const framed = messageVectors().filter(({ frame }) => frame !== undefined)
 

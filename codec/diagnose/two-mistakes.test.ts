@@ -37,7 +37,7 @@ it.each<[string, Splice]>([
 })
 
 it('leave the bytes behind a size that is too small with their request', () => {
-  // An API key of 0 shows nothing.
+  // API key 0 is left out, because zero bytes are no evidence of a request.
   for (const right of requests.filter((frame) => frame[5] !== 0)) {
     // The writer counted the length of the client id as an int16 and wrote it as an int32.
     const bytes = spliced(right, [{ start: 12, end: 14, bytes: int32Bytes(ID.length) }])

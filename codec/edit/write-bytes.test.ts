@@ -33,7 +33,7 @@ describe('bytes written by hand', () => {
         const value = layout.value(row)
         if (role !== 'field' || !field || !/string/i.test(code) || (value !== null && typeof value !== 'string'))
           continue
-        // Behind the length of null, a text begins.
+        // For a null string, the text would begin right after its length.
         const text = value ?? ''
         const from = value === null ? layout.end(row) : contentStart(layout.shape(row), layout.bytes, layout.start(row))
         for (const index of new Set([0, text.length >> 1, text.length])) {
@@ -167,7 +167,7 @@ describe('bytes written by hand', () => {
           const end = Math.min(start + size, layout.bytes.length)
           const written = writeBytes(layout, { start, end, bytes }, around)
           if (around !== 'mend') expect(written.bytes.slice(written.at, written.at + bytes.length)).toEqual(bytes)
-          // Also over what they left.
+          // Writing over the result must not throw either.
           writeBytes(layout.subject.read(written.bytes), { start: 0, end: Math.min(4, written.bytes.length), bytes })
         },
       ),

@@ -7,7 +7,7 @@ import { FRAME, WRITERS } from '../testdata/paste/writers.ts'
 import { runs } from '../testdata/runs.ts'
 import { isInputProblem, parseInput } from './parse-input.ts'
 
-/** With the size that they have. */
+/** Frames whose size prefix is correct. */
 const WHOLE = FRAME.map((bytes) => Uint8Array.from([0, 0, 0, bytes.length - 4, ...bytes.subarray(4)]))
 
 function read(text: string): { chunks: string[]; skipped: string } {

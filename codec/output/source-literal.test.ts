@@ -21,7 +21,7 @@ describe('sourceLiteral', () => {
         fc.uint8Array({ minLength: 1, maxLength: 60 }),
         fc.constantFrom(...LITERAL_LANGUAGES),
         (bytes, language) => {
-          // Ruby has no word before the numbers: up to three of them are not taken for bytes.
+          // Ruby has no keyword before the numbers, so up to three of them are not recognised as bytes.
           fc.pre(language !== 'ruby' || bytes.length > 3)
           expect(read(sourceLiteral(bytes, language, 'Fetch response v12'))).toEqual([...bytes])
         },

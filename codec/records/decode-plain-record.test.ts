@@ -1,4 +1,4 @@
-/** The fast loop for records adds the rows of the plain way, also for damaged bytes. */
+/** The fast path for records adds the same rows as the general decoder, also for damaged bytes. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { Tape } from '../layout/tape.ts'
@@ -10,7 +10,7 @@ import { encodeBatch } from './encode.ts'
 import { RECORD_SHAPES } from './shapes.ts'
 import { BATCH_HEADER } from './value.ts'
 
-/** Rows and end of as many records as the fast loop reads, once by itself and once by the plain way. */
+/** The rows and end offset of the records that the fast path reads: once from it, and once from the general decoder. */
 function bothWays(bytes: Uint8Array, maxRecords: number) {
   const [fast, plain] = [new Tape(bytes), new Tape(bytes)]
   const base = fast.use(RECORD_SHAPES)

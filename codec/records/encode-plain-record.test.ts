@@ -1,4 +1,4 @@
-/** The fast way to write a record gives the bytes of the plain way, or leaves the record to it. */
+/** The fast path writes a record with the same bytes as the general encoder, or leaves the record to it. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { hexEncode } from '../index.ts'
@@ -9,7 +9,7 @@ import { encodeRecord } from './encode.ts'
 import { writePlainRecord } from './encode-plain-record.ts'
 import type { RecordValue } from './value.ts'
 
-/** What the fast way writes behind other bytes; undefined if it leaves the record to the plain way. */
+/** What the fast path writes after other bytes; undefined if it leaves the record to the general encoder. */
 function fast(record: RecordValue, index: number): string | undefined {
   const writer = new Writer(4)
   writer.int32(7)

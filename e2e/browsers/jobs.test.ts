@@ -181,7 +181,7 @@ describe.each(['Firefox', 'WebKit'] as const)('%s', (name) => {
   test('step through exchanges after the limit on history writes is spent', async () => {
     await page.goto('')
     await page.chooseFile(resolve('public/captures/samples/rebalance.pcap'))
-    // The tabs move up when the line of progress goes.
+    // The tabs move up when the progress bar disappears.
     await expectText('.traffic-table', 'shipping-1')
     await expect.poll(() => page.text('.list-progress')).toBe('')
     await page.click('[role=tab]', 'Exchanges')

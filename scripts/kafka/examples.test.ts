@@ -20,7 +20,7 @@ import { startKafka } from './brokers.mjs'
 
 const TIMEOUT_MS = 600_000
 
-/** APIs whose examples need what others bring, in this order, and those that take it away again. */
+/** APIs whose examples create what others need, in this order, and those that delete it again. */
 const FIRST =
   'CreateTopics Metadata Produce Fetch FindCoordinator JoinGroup SyncGroup Heartbeat OffsetCommit InitProducerId AddPartitionsToTxn AddOffsetsToTxn TxnOffsetCommit DescribeTransactions WriteTxnMarkers EndTxn LeaveGroup AlterUserScramCredentials InitializeShareGroupState ReadShareGroupState WriteShareGroupState ReadShareGroupStateSummary DeleteShareGroupState'
 const LAST =

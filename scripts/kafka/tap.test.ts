@@ -146,8 +146,8 @@ describe('while a broker restarts and leaders change', () => {
           const [own, ...others] = ['kafkajs', 'kcat', 'java'].map((name) => `${name}-${String(written.length)}`)
           written.push(own!, ...others)
           for (const [i, input] of Object.values(inputs).entries()) input.write(`${others[i]!}\n`)
-          // Without a partition, kafkajs chooses one anew when it sends a record again. Then it is there twice, and the
-          // broker takes the next record for the one that it has already.
+          // Without a partition, kafkajs chooses a new one when it retries a record. The record is then stored twice,
+          // and the broker mistakes the next one for a duplicate.
           await producer.send({ topic, messages: [{ value: own!, partition: written.length % 3 }] })
         }
       })()

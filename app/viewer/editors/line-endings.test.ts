@@ -40,7 +40,7 @@ it('keeps every byte around a word that is typed', () => {
   fc.assert(
     fc.property(texts, texts, (left, right) => {
       const typed = `${inTextarea(left)}new${inTextarea(right)}`
-      // One ending that the word now parts was one before.
+      // Otherwise the word would split a CRLF, which was a single line ending.
       fc.pre(!(left.endsWith('\r') && right.startsWith('\n')))
       expect(withLineEndings(left + right, typed)).toBe(`${left}new${right}`)
     }),

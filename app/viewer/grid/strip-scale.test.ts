@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { offsetAt, xOfOffset, type Stretch } from './strip-scale.ts'
 
-/** Stretches one after another, of these lengths and widths. */
+/** Consecutive stretches with these lengths and widths. */
 function stretchesOf(sizes: readonly (readonly [length: number, width: number])[]): Stretch[] {
   let [start, x] = [0, 0]
   return sizes.map(([length, width]) => {

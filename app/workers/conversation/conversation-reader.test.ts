@@ -25,7 +25,7 @@ class Page {
     return this.states.at(-1)!
   }
 
-  /** The rows for a filter, when all of it was searched. */
+  /** The rows that match a filter, once the search is complete. */
   async filtered(text: string): Promise<readonly ConversationRow[]> {
     this.reader.filter(text)
     while (this.state.isFiltering) await new Promise((resolve) => setTimeout(resolve, 1))
@@ -153,7 +153,7 @@ it('says so when the file cannot be read any more, and still serves what it has 
   const file = fileOf('kcat-group-sll.pcap')
   let reads = 0
   const whole = fileOf('kcat-group-sll.pcap')
-  // The first time all is there, and then the file is gone.
+  // The first read succeeds, and every later one fails.
   Object.defineProperty(file, 'stream', {
     value: () => {
       if (++reads > 1) throw new Error('network error')

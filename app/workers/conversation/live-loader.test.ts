@@ -58,7 +58,7 @@ class FakeTap {
     this.sent.push(new Uint8Array(bytes))
     this.#stream!.enqueue(bytes.slice())
   }
-  /** Sends frames; connections are others in each round. */
+  /** Sends frames, on new connections in each round. */
   frames(frames: readonly Frame[], round = 0): void {
     for (const { connection, isResponse, bytes, time } of frames) {
       const own = { index: connection.index + 1000 * round, names: connection.names, client: connection.client ?? 0 }

@@ -99,7 +99,7 @@ describe('a connection through the tap', () => {
       before = sent
       await sleep(300)
     }
-    // What the operating system keeps for three connections is most of it.
+    // Most of it is in the operating system's buffers for three connections.
     expect(sent).toBeLessThan(40e6)
     client.destroy()
   })
@@ -281,7 +281,7 @@ describe('the port of a broker', () => {
     const second = { nodeId: 2, ...other.address, at: (await freeAddress()).port }
     let retained: readonly KnownNode[] = []
     const memory = {
-      // Nobody names the second one here, and the next tap still needs it.
+      // No response names the second node here, but the next tap still needs it.
       nodes: [{ nodeId: 1, ...other.address, at }, second],
       save: (nodes: readonly KnownNode[]) => void (retained = nodes),
     }

@@ -214,7 +214,7 @@ describe('lines of other programs', () => {
     const [metadata] = parsed(old).chunks
     expect(hexEncode(metadata!.bytes)).toBe('00030001' + '00000001' + '000174')
     expect(metadata!.holes).toEqual([{ at: 0, length: 4 }, { at: 4 }, { at: 4 }])
-    // It is read as what it is: only these two are missing.
+    // The frame is still recognised: only the correlation id and the client id are missing.
     const { frames } = await findFrames(old)
     for await (const { correlationId, layout } of frames) {
       expect(correlationId).toBeUndefined()

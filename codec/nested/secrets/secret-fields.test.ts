@@ -109,7 +109,7 @@ describe('a frame', () => {
     const broken = (name: string): string => {
       const resources = [{ resourceType: 4, resourceName: '1', configs: [{ name, value: SECRET }] }]
       const bytes = encodeFrame({ side: 'request', apiKey: 33, version: 1, body: { resources, validateOnly: false } })
-      // The highest byte of the number of resources.
+      // The most significant byte of the resource count.
       bytes[bytes.indexOf(4, 16) - 4] = 1
       return maskedText(bytes, { format: 'size+header+body', side: 'request' })
     }

@@ -171,7 +171,7 @@ describe('tshark', () => {
   const FAULTS = 'not tcp or tcp.analysis.flags or ip.checksum.status == 0 or tcp.checksum.status == 0'
   const there = spawnSync('tshark', ['--version']).status === 0
   const linesOf = (file: Uint8Array, options: string): string[] => {
-    // It cannot read the socket that is the standard input of a process of Node.
+    // Node's standard input for a child is a socket, which tshark cannot read; `cat` makes it a pipe.
     const command = `cat | tshark -r - -o ip.check_checksum:TRUE -o tcp.check_checksum:TRUE ${options}`
     const { status, stdout } = spawnSync(command, { shell: true, input: file, maxBuffer: 1 << 26 })
     expect(status).toBe(0)
@@ -205,7 +205,7 @@ describe('tshark', () => {
   })
 
   it.runIf(there)('finds the same frames, and none malformed', async () => {
-    // It calls newer versions of messages malformed, because it does not know them. This capture has none.
+    // tshark calls message versions that it does not know malformed. This capture has none.
     const source = await captured('kcat-bigfetch-mtu1500.pcap.gz')
     const file = write(source)
     const sizes = linesOf(file, '-Y kafka -T fields -e kafka.len').flatMap((line) => line.split(','))
