@@ -4,6 +4,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest'
 import { COUNTED_TERMS, FrameList, PcapngWriter, readConversation, type Connection } from '../../../codec/index.ts'
 import { chunksOf } from '../../../codec/testdata/traffic/found-frames.ts'
 import { ConversationReader } from './conversation-reader.ts'
+import { NewestBytes } from './live-loader.ts'
 import { type ConversationReply, type ConversationRow, type ConversationState, type TapInfo } from './types.ts'
 
 afterEach(() => vi.unstubAllGlobals())
@@ -286,4 +287,21 @@ it.each([
   const page = new Page()
   await page.reader.connect({ ...TAP_ENDPOINT, secret: 'spoon' }, '')
   expect(page.state).toMatchObject({ phase: 'done', exchanges: 0, tap: { status } })
+})
+
+it('the newest bytes of a stream can be read from any offset, and older ones are gone', () => {
+  const all = Uint8Array.from({ length: 5_000_000 }, (_, i) => (i * 7919) >> 3)
+  const bytes = new NewestBytes()
+  for (let at = 0; at < all.length; at += 77_777) bytes.push(all.subarray(at, at + 77_777))
+  const isSame = (start: number, end: number): boolean =>
+    Buffer.compare(bytes.read(start, end), all.subarray(start, end)) === 0
+  expect([bytes.size, isSame(0, 10), isSame(1_000_000, 3_300_000), isSame(4_999_990, 9_999_999)]).toEqual([
+    ...[5_000_000, true, true, true],
+  ])
+  bytes.dropBefore(3_000_000)
+  expect(isSame(3_000_000, 5_000_000)).toBe(true)
+  expect(bytes.read(0, 1000).length).toBe(0)
+  bytes.dropBefore(5_000_000)
+  bytes.push(all.subarray(0, 100))
+  expect(Buffer.compare(bytes.read(5_000_000, 5_000_100), all.subarray(0, 100))).toBe(0)
 })
