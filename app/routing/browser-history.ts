@@ -27,7 +27,7 @@ const INTERVAL_MS = 500
 
 let pending: Write | undefined
 let timer: ReturnType<typeof setTimeout> | undefined
-/** When the whole burst is available again. */
+/** The time at which a whole burst of writes is allowed again. */
 let restedAt = 0
 
 export const currentUrl = (): PageUrl => pending?.url ?? location
@@ -55,11 +55,13 @@ export function pushUrl(href: string, entry: HistoryEntry | null = null): void {
 
 export function goBack(): void {
   if (!pending?.isPush) return history.back()
-  // The browser is still at the entry before.
+  // The push is still pending, so the browser is at the previous entry already. Only the page has to go back.
   dispatchEvent(new PopStateEvent('popstate'))
 }
 
-/** For when the browser has moved to another entry, which a delayed write must not change. */
+/**
+ * Drops the pending write. Call it when the browser has moved to another entry, which a delayed write must not change.
+ */
 export function resetHistoryWrites(): void {
   clearTimeout(timer)
   timer = pending = undefined
@@ -85,5 +87,5 @@ function tryWrite({ url, entry, isPush }: Write): boolean {
   return (['pathname', 'search', 'hash'] as const).every((part) => location[part] === url[part])
 }
 
-// A microtask later, because other writers change the URL first.
+// Flush a microtask later, so that the other writers can change the URL first.
 onFlushWrites(() => Promise.resolve().then(flush))

@@ -15,7 +15,10 @@ export function findBytesInUrl(part: string): BytesInUrl | undefined {
   return /^#[\w-]+=/.test(part) ? { form: null, text: decodeLeniently(part.slice(1)) } : undefined
 }
 
-/** Some programs escape characters that need no escape, and others write a plain percent sign. */
+/**
+ * Percent-decodes a text, or returns it unchanged if that fails: some programs escape needlessly, and others write a
+ * plain percent sign.
+ */
 function decodeLeniently(text: string): string {
   try {
     return decodeURIComponent(text)

@@ -23,7 +23,7 @@ export const requestsExample = (query: string): boolean => /[?&]values=example\b
 export function routeOf(url: URL, root: URL = rootUrl): Route {
   const path = url.pathname.startsWith(root.pathname) ? url.pathname.slice(root.pathname.length) : url.pathname
   const parts = path.split('/').filter((part) => part !== '' && part !== 'index.html')
-  // A query and not a folder: a separate page would be empty after a reload.
+  // The paste page is a query on the root, not a folder of its own, which would be empty after a reload.
   if (parts.length === 0) {
     const isPaste = /[?&](paste|capture|live|serve)\b/.test(url.search) || Boolean(findBytesInUrl(url.hash)?.form)
     return { page: isPaste ? 'paste' : 'front' }

@@ -41,7 +41,7 @@ export interface Visit {
 /** The URL of an API's page from the root of the site, which every page has as its `<base>`; `search` begins with a question mark. */
 export const apiHref = (name: string, search = ''): string => `api/${encodeURIComponent(name)}/${search}`
 
-/** The URL of the illustrated connection, or of a chapter behind it. */
+/** The URL of the illustrated connection, or of one of the chapters that follow it. */
 export const lessonHref = (chapter?: string): string => (chapter === undefined ? 'learn/' : `learn/${chapter}/`)
 
 export const FRONT_HREF = './'
@@ -126,7 +126,7 @@ function startVisit(handover: Handover = {}): void {
   for (const listener of listeners) listener()
 }
 
-/** The page table fills it, because pages are a layer above. */
+/** The loader of each page's code. The page table fills this map, because pages are a layer above. */
 export const pageLoaders = new Map<string, (() => Promise<unknown>) | undefined>()
 
 /** What features do on navigation. `page-table.tsx` sets them, because the router is the layer below. */
@@ -136,7 +136,7 @@ export const navigationHooks: {
   prepareUrl?: () => Promise<void> | undefined
 } = {}
 
-/** Resolves when going to a page shows it at once, or shows why it cannot be loaded. */
+/** Loads a page's code. Once it resolves, navigating there shows the page at once, or why it cannot be loaded. */
 export const loadPage = (page: Visit['route']['page']): Promise<unknown> =>
   pageLoaders.get(page)?.() ?? Promise.resolve()
 
@@ -178,7 +178,7 @@ export function writePresent(value: string | null): void {
   replaceUrl({ search: withPresent(currentUrl().search, value) })
 }
 
-/** Leaves the other parameters as they are written. */
+/** Sets or removes `present` in a query, and leaves the other parameters as they are written. */
 function withPresent(search: string, value: string | null): string {
   const parts = search.split(/^\?|&/).filter((part) => part !== '' && !/^present(?:=|$)/.test(part))
   if (value !== null) parts.push(value === '' ? 'present' : `present=${encodeURIComponent(value)}`)
@@ -215,10 +215,10 @@ export function listenForNavigation(): () => void {
     if (preparing) return void preparing.finally(onPop)
     const entry = currentEntry()
     startVisit()
-    // A link to a place of the same page has made a new entry, and the page goes there itself.
+    // A link to an anchor of the same page has made a new entry, and the page scrolls there itself.
     if (!entry) return
     const { scrollY: y = 0 } = entry
-    // Two frames: the page of the entry has to be laid out before it can be scrolled.
+    // Wait two animation frames: the page of the entry has to be laid out before it can be scrolled.
     requestAnimationFrame(() => requestAnimationFrame(() => scrollTo(0, y)))
   }
   let timer = 0

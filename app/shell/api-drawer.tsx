@@ -11,7 +11,7 @@ interface ApiDrawerProps {
   readonly onClose: () => void
 }
 
-/** Open while it is mounted; following a link closes it. */
+/** Following a link closes the drawer. */
 export function ApiDrawer({ current, onClose }: ApiDrawerProps) {
   const isNarrow = useMedia(NARROW)
   return (

@@ -35,7 +35,6 @@ const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: str
 // Apple keyboards use Command instead of Ctrl.
 const APPLE = /Mac|iPhone|iPad/.test(navigator.userAgent)
 
-/** Open while it is mounted. */
 export function ShortcutsDialog({ onClose }: { onClose: () => void }) {
   return (
     <Dialog title="Keyboard shortcuts" onClose={onClose}>

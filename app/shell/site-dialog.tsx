@@ -15,7 +15,7 @@ interface SiteDialogProps {
   readonly onClose: () => void
 }
 
-/** Open while it is mounted. */
+/** Renders the dialog with this name. */
 export function SiteDialog({ name, current, onClose }: SiteDialogProps) {
   switch (name) {
     case 'apis':

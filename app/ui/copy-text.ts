@@ -17,7 +17,7 @@ export async function copyText(text: string): Promise<boolean> {
   }
 }
 
-/** The part of a document that lib.dom calls deprecated. */
+/** The `execCommand` method of a document, without the deprecation mark that lib.dom gives it. */
 export interface OldDocument {
   readonly execCommand: (command: string, showUi?: boolean, text?: string) => boolean
 }

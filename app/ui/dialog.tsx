@@ -15,8 +15,10 @@ interface DialogProps {
   readonly children: ReactNode
 }
 
-/** Open as long as it is mounted. Radix keeps the focus inside and gives it back; Radix's overlay is left out because
-    it writes a style element, which the page's security policy refuses. */
+/**
+ * The dialog is open as long as it is mounted. Radix traps the focus and returns it. Radix's overlay is left out
+ * because it writes a style element, which the page's security policy refuses.
+ */
 export function Dialog({ title, shape = 'box', onClose, children }: DialogProps) {
   useOverlay()
   // Without a trigger of its own Radix does not know where the focus came from.
@@ -34,7 +36,8 @@ export function Dialog({ title, shape = 'box', onClose, children }: DialogProps)
           }}
           onCloseAutoFocus={(event) => {
             event.preventDefault()
-            // Unless the focus has moved on, such as to the heading of the page that the dialog led to.
+            // Return the focus to the opener, unless it has moved on, such as to the heading of the page that the
+            // dialog led to.
             const isFree = document.activeElement === document.body
             if (isFree && opener instanceof HTMLElement) opener.focus({ preventScroll: true })
           }}

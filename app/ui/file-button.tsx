@@ -29,7 +29,7 @@ export function FileButton({ variant, label, isFolder = false, onFiles, children
         aria-label={label}
         onChange={(event) => {
           const files = [...(event.target.files ?? [])]
-          // The same file can be chosen again.
+          // Clear the input, so that choosing the same file again fires `change`.
           event.target.value = ''
           if (files.length > 0) onFiles(files)
         }}

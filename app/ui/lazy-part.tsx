@@ -11,12 +11,13 @@ export type LazyPart<P> = ComponentType<P> & {
 }
 
 /**
- * Where a failure is shown: in place of the part, wrapped by the function; or, for dialogs and menus, `away` in a
- * message. `Awaited` is mounted while those load, and cancels them when that message is closed.
+ * Where a failure to load is shown: a function wraps the notice in place of the part, and `message`, for dialogs and
+ * menus, puts it in the message area. `PendingOverlay` is mounted while those load, and cancels them when that message
+ * is closed.
  */
 type FailureDisplay = 'away' | ((notice: ReactNode) => ReactNode)
 
-/** For whole pages. */
+/** A failure display for whole pages. */
 export const asPage = (notice: ReactNode): ReactNode => (
   <main id="main" className="page-empty" tabIndex={-1}>
     {notice}
@@ -35,7 +36,7 @@ export function lazyPart<P extends object>(
   let Part: ComponentType<P> | undefined
   let running: Promise<unknown> | undefined
 
-  /** Resolves to undefined, or to the error. Instances that render at the same time share it. */
+  /** Starts loading, once for all instances that render at the same time. Resolves to undefined, or to the error. */
   const begin = (): Promise<unknown> =>
     (running ??= start().then(
       (loaded) => void (Part = loaded),
@@ -44,7 +45,7 @@ export function lazyPart<P extends object>(
   const start = (): Promise<ComponentType<P>> =>
     display === 'away' ? loadCode(load, what).catch(giveUp) : tryToLoad(load)
   const forget = (): void => (running = undefined)
-  /** Nobody waits for the part any more. The next request loads it again. */
+  /** The user has closed the failure message, so the part stays suspended. The next use loads it again. */
   const giveUp = (error: unknown): Promise<never> => {
     if (!(error instanceof LoadFailure)) throw error
     forget()
@@ -52,7 +53,7 @@ export function lazyPart<P extends object>(
   }
 
   function Lazy(props: P) {
-    // Part can be set between two runs of one render, and React asks for the same hooks in both. So `running` decides.
+    // `Part` can be set between two runs of one render, and React needs the same hooks in both, so `running` decides.
     const [{ attempt, tries }, setAttempt] = useState(() => ({
       attempt: Part && !running ? undefined : begin(),
       tries: 1,

@@ -57,7 +57,7 @@ export async function loadCode<T>(load: () => Promise<T>, what?: string): Promis
       return await tryToLoad(load)
     } catch (error) {
       if (!(error instanceof LoadFailure)) throw error
-      // The files of an old release do not come back.
+      // Retrying is useless after a new release, whose deployment has removed the old files, so the user is prompted.
       await (what === undefined && error.site !== 'newer' ? backOff(tries) : promptRetry(what ?? '', error, tries))
     }
   }
@@ -76,7 +76,7 @@ function promptRetry(what: string, failure: LoadFailure, tries: number): Promise
   const response =
     prompts.get(what) ??
     new Promise<void>((resolve, reject) => {
-      // The user needs the keyboard for the prompt.
+      // Stop buffering keys, because the user needs the keyboard for the prompt.
       discardKeys()
       const { text, actions } = adviceOn(what, failure, tries, resolve)
       warn(text, { actions, onClose: () => reject(failure) })

@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react'
 import { Icon, type IconName } from './icons.tsx'
 
-/** Also passed to the open menu, which renders the same button. */
+/** The texts of a menu's button. They are also passed to the open menu, which renders the same button. */
 export interface MenuLabels {
   /** The text on the button. May be empty if there is an icon. */
   readonly label: string

@@ -27,13 +27,13 @@ export interface MenuItem {
   readonly groups?: readonly MenuGroup[] | undefined
   /** Whether `onSelect` moves the focus. It then runs once the menu has closed and returned the focus. */
   readonly movesFocus?: boolean | undefined
-  /** For one of several checkboxes that are often changed together. */
+  /** Keeps the menu open after a click, for checkboxes that are often changed together. */
   readonly staysOpen?: boolean | undefined
   readonly onSelect?: (() => void) | undefined
 }
 
 export interface MenuGroup {
-  /** Above the items. */
+  /** A heading above the items. */
   readonly title?: string
   readonly items: readonly MenuItem[]
 }
@@ -53,7 +53,7 @@ interface MenuContentProps extends MenuLabels {
   readonly align?: 'start' | 'end'
 }
 
-/** Takes the place of the plain button, with its menu open. */
+/** The menu with its button, initially open. It replaces the plain button once its code has loaded. */
 export function MenuContent({ groups, subject, align = 'end', ...labels }: MenuContentProps) {
   const button = useRef<HTMLButtonElement>(null)
   return (
@@ -95,7 +95,7 @@ interface ContextMenuProps {
   readonly onClose: () => void
 }
 
-/** Opens at once. */
+/** A menu without a visible button. It opens when it is mounted. */
 export function ContextMenu({ name, groups, anchorClass, onClose }: ContextMenuProps) {
   return (
     <Dropdown.Root defaultOpen modal={false}>
@@ -192,7 +192,7 @@ function Item({ item, select }: ItemProps) {
   )
 }
 
-/** A phone has no room beside a menu, so there it unfolds in place. */
+/** A submenu. A phone has no room beside a menu, so there it unfolds in place. */
 function Submenu({ item: { label, disabled = false }, groups, select }: ItemProps & GroupsProps) {
   const isNarrow = useMedia(NARROW)
   const [isUnfolded, setUnfolded] = useState(false)
@@ -238,7 +238,7 @@ function Submenu({ item: { label, disabled = false }, groups, select }: ItemProp
   )
 }
 
-/** Mounted only while the menu is open. */
+/** Mounted only while the menu is open: it registers the overlay, and returns the focus on close. */
 function WhileOpen({ returnFocus }: { readonly returnFocus: (() => void) | undefined }) {
   useOverlay()
   // Radix returns the focus only after a timeout, and a key pressed until then would be lost.

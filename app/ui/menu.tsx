@@ -5,7 +5,7 @@ import { menuButtonProps, type MenuLabels } from './menu-button.tsx'
 import { Awaited } from './overlay.ts'
 import './menu.css'
 
-/** The open menu. It brings Radix with it. */
+/** The open menu, loaded lazily because it imports Radix. */
 export const MenuContent = lazyPart(async () => (await import('./menu-content.tsx')).MenuContent, 'The menu', 'away')
 
 /** A menu without a button of its own, such as that of a right click. */
@@ -14,11 +14,11 @@ export const ContextMenu = lazyPart(async () => (await import('./menu-content.ts
 export type { MenuLabels }
 
 interface MenuProps extends MenuLabels {
-  /** `MenuContent` with its items. */
+  /** The component for the open menu: a `MenuContent` with its items. */
   readonly Open: ComponentType<MenuLabels>
 }
 
-/** The button, closed until it is first used. */
+/** Renders a plain button until it is first pressed, and then `Open`. */
 export const Menu = memo(function Menu({ Open, ...labels }: MenuProps) {
   const [wanted, setWanted] = useState(false)
   // Until the menu is there, the button stays and keeps the focus.

@@ -24,7 +24,7 @@ export function MessageArea() {
   )
 }
 
-/** Stays while it is hovered or focused. */
+/** One message. It does not time out while it is hovered or focused. */
 function ShownMessage({ message }: { readonly message: Message }) {
   const { id, text, isWarning, progress, actions, onClose } = message
   const [held, setHeld] = useState(false)

@@ -1,4 +1,4 @@
-/** Whether a dialog or a menu is open over the page, so that the page's own keys wait. */
+/** Tracks whether a dialog or a menu is open over the page, so that the page's own shortcuts are off meanwhile. */
 import { useEffect, useLayoutEffect } from 'react'
 
 let open = 0
@@ -28,7 +28,7 @@ export function Awaited({ onLeave }: { readonly onLeave: () => void }) {
     }
     const onKey = (event: KeyboardEvent): void => {
       if (event.key !== 'Escape') return
-      // Nothing else closes with it.
+      // This Escape cancels only the overlay that is loading.
       event.stopPropagation()
       onLeave()
     }

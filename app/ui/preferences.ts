@@ -11,11 +11,11 @@ export function readPreference(key: string): string | null {
   }
 }
 
-/** Without storage, the choice lasts until the page is closed. */
+/** Stores a preference. Without storage, the choice lasts until the page is closed. */
 export function writePreference(key: string, text: string): void {
   try {
     localStorage.setItem(PREFIX + key, text)
   } catch {
-    // Forbidden or full: nothing depends on it.
+    // The storage is blocked or full. The page works without the preference.
   }
 }

@@ -10,7 +10,7 @@ export function saveBlob(blob: Blob, name: string): void {
   link.href = url
   link.download = name
   link.click()
-  // The browser may still be reading it.
+  // Revoke the URL later, because the browser may still be reading the blob.
   setTimeout(() => URL.revokeObjectURL(url), 60_000)
   say(`${name} is saved`)
 }

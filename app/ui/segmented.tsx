@@ -12,7 +12,7 @@ export interface SegmentedOption<T extends string> {
 interface SegmentedProps<T extends string> {
   readonly label: string
   readonly options: readonly SegmentedOption<T>[]
-  /** The pressed one, if there is one. */
+  /** The value of the pressed button, if there is one. */
   readonly value: T | undefined
   readonly onChange: (value: T) => void
 }

@@ -13,7 +13,7 @@ import './splitter.css'
 /** CSS lengths by splitter name, relative to the window: `38.5vw`. */
 type Splits = Readonly<Record<string, string | undefined>>
 
-/** With the version of its format. public/before-paint.js reads it too. */
+/** The preference key, which includes the version of its format. public/before-paint.js reads it too. */
 const STORAGE_KEY = 'splits.1'
 const KEY_STEP_PX = 30
 
@@ -52,7 +52,7 @@ interface SplitterProps {
   readonly resizes?: 'previousElementSibling' | 'nextElementSibling' | 'parentElement'
 }
 
-/** Arrow keys, Home and End move it; Enter or a double click restores the default. */
+/** Arrow keys, Home and End move the splitter; Enter or a double click restores the default. */
 export function Splitter({ name, label, orientation, resizes = 'previousElementSibling' }: SplitterProps) {
   const axis = AXES[orientation]
   const direction = resizes === 'previousElementSibling' ? 1 : -1

@@ -6,7 +6,7 @@ import { flushSync } from 'react-dom'
 export function usePrinting(): boolean {
   const [isPrinting, setPrinting] = useState(false)
   useEffect(() => {
-    // The browser does not wait for a later render.
+    // Render synchronously, because the browser does not wait for a later render before it prints.
     const begin = (): void => flushSync(() => setPrinting(true))
     const end = (): void => setPrinting(false)
     addEventListener('beforeprint', begin)

@@ -4,7 +4,7 @@
  */
 import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState, type RefObject } from 'react'
 
-/** Firefox ends at 17.8 million pixels. */
+/** The greatest height of the list's element. Firefox's limit is 17.8 million pixels. */
 const MAX_HEIGHT_PX = 8_000_000
 /** This long after scrolling ends, the scroll bar moves to its proportional position. */
 const SETTLE_DELAY_MS = 200

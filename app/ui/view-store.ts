@@ -35,7 +35,7 @@ export interface ViewState {
   readonly unfoldGroup: (id: string) => void
 }
 
-// The groups that most users need are open.
+// The API groups that start folded. Those that most users need are open.
 const FOLDED_AT_FIRST = ['share-groups', 'streams-groups', 'transactions', 'security', 'quorum', 'telemetry', 'retired']
 
 const isTheme = (text: string | null): text is ThemeChoice => text === 'system' || text === 'light' || text === 'dark'

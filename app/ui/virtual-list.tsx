@@ -97,7 +97,7 @@ export function VirtualList(props: VirtualListProps) {
 }
 
 function useFollowing(isLive: boolean, count: number, moved: number, selected: number | null) {
-  /** The list when it stopped following; null while it follows. */
+  /** The list's `count` and `moved` when it stopped following its end; null while it follows. */
   const [stopped, setStopped] = useState<{ readonly count: number; readonly moved: number } | null>(null)
   // Scroll events can come before the next render.
   const isFollowing = useRef(isLive)

@@ -4,12 +4,14 @@ import { decompress, type Decompress, decompressFile, InputError } from '../../c
 import { readInTimeSlices } from './conversation/time-slices.ts'
 
 export interface DecompressedFile {
-  /** Undefined if it cannot be decompressed. */
+  /** The decompressed file; undefined if it cannot be decompressed. */
   readonly content: Blob | undefined
   readonly problem: string | undefined
 }
 
-/** The browser can move blobs to disk, so only this much has to be in memory. */
+/**
+ * The output is collected in blobs of this size. The browser can move them to disk, so only one has to be in memory.
+ */
 const PART_BYTES = 16 << 20
 const NO_ROOM =
   'The decompressed file does not fit in the browser’s memory. Decompress it first, or use wirescope frames.'
@@ -26,7 +28,7 @@ async function file(compressed: Blob): Promise<DecompressedFile> {
   let problem: string | undefined
   let bytesRead = 0
   async function* read(): AsyncGenerator<Uint8Array> {
-    // In small steps, because a chunk can be all of a file that compresses well.
+    // Feed the decompressor in small steps, because one chunk can be all of a file that compresses well.
     for await (const chunk of readInTimeSlices(compressed.stream()))
       for (let at = 0; at < chunk.length; at += 1 << 16) {
         const step = chunk.subarray(at, at + (1 << 16))
@@ -40,7 +42,7 @@ async function file(compressed: Blob): Promise<DecompressedFile> {
   const store = async (): Promise<void> => {
     const part = new Blob(buffered.splice(0))
     length = 0
-    // A blob that found no room fails only when it is read.
+    // A blob that found no room fails only when it is read, so read its last byte.
     await part.slice(-1).arrayBuffer()
     parts.push(part)
   }

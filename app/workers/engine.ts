@@ -60,7 +60,7 @@ export async function readInput(
     frames.push({ ...asMessage(frame), ...(input.length <= MAX_COLOURED_TEXT && { regions: listRegions(frame) }) })
   }
   return {
-    // The frames have the bytes.
+    // The chunks are sent without their bytes, which the frames have.
     parsed: { ...parsed, chunks: parsed.chunks.map(({ bytes: _, ...chunk }) => chunk) },
     frames,
     skippedLines: typeof input === 'string' ? countSkippedLines(new SourceText(input), parsed) : 0,
@@ -122,7 +122,7 @@ export function namedSpec({ spec, layout: { subject } }: FrameWithRows): FrameSp
   return { ...spec, ...(apiKey !== undefined && { apiKey }), ...(version !== undefined && { version }) }
 }
 
-/** The layout stays in the worker; the page decodes its own. */
+/** Diagnoses a frame. The result has no layout, because the page decodes its own. */
 export function diagnoseFrame(
   bytes: Uint8Array,
   spec: Partial<FrameSpec>,

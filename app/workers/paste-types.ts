@@ -17,10 +17,10 @@ export const MAX_COLOURED_TEXT = 20_000
 
 /** What other frames, or the folder of a segment, say about the topics of a frame. */
 export interface KnownTopics {
-  /** By topic id. */
+  /** Topic names by topic id. */
   readonly names: ReadonlyMap<string, string>
   readonly partitionCounts: ReadonlyMap<string, number>
-  /** Only for a log segment. */
+  /** The partition of a log segment. */
   readonly partition?: number | undefined
 }
 
@@ -31,7 +31,7 @@ export type FoundFrame = Omit<FrameWithRows, 'layout'> & {
   readonly regions?: readonly (Range & { readonly region: Region })[]
 }
 
-/** The records in a tool's output. */
+/** Counts the records in a tool's output. A record's key and value are separate frames. */
 export const countPrintedRecords = (frames: readonly FoundFrame[]): number =>
   new Set(frames.map(({ printed }) => printed?.record)).size
 
@@ -46,7 +46,7 @@ export interface InputResult {
   readonly frames: readonly FoundFrame[]
   /** Entries of a request log that could not be encoded, a sentence each. */
   readonly refused: readonly string[]
-  /** Lines that are not blank and gave no bytes. */
+  /** The number of lines that are not blank and gave no bytes. */
   readonly skippedLines?: number
   /** Whether there is a password, a token or a key in it. */
   readonly hasSecrets: boolean

@@ -37,7 +37,7 @@ async function run<T>(job: (api: Remote<PasteApi>) => Promise<T>, { signal, onSt
   }
 }
 
-/** The frames in a text or a file. */
+/** Finds the frames in a text or a file, in the paste worker. */
 export const readInWorker = (
   input: string | Blob,
   form: InputForm | undefined,
@@ -59,7 +59,7 @@ export const diagnoseInWorker = (
 const startDecompressor = (): WorkerClient<DecompressApi, number> =>
   new WorkerClient(new Worker(new URL('./decompress-worker.ts', import.meta.url), { type: 'module' }))
 
-/** The content of a gzip or zstd file. `onProgress` gets a share between 0 and 1. */
+/** Decompresses a gzip or zstd file. `onProgress` gets a share between 0 and 1. */
 export const decompressFileInWorker = (
   file: Blob,
   signal: AbortSignal,
@@ -71,11 +71,11 @@ export const decompressFileInWorker = (
     return client.call((api) => api.file(file), signal).finally(() => client.close())
   }, 'The decompressor')
 
-/** Has the same interface as the codec's `decompress`. */
+/** Returns a function with the interface of the codec's `decompress` that runs in a worker. */
 export const decompressInWorker =
   (signal: AbortSignal): Decompress =>
   (codec, bytes, options) => {
     const client = startDecompressor()
-    // A view would clone its whole buffer.
+    // Send a copy: a view would clone its whole buffer.
     return client.call((api) => api.batch(codec, bytes.slice(), options), signal).finally(() => client.close())
   }

@@ -5,7 +5,7 @@ import { workerError } from '../ui/load-code.ts'
 /** The worker was closed before it had finished. */
 export class Stopped extends Error {}
 
-/** `Api` is what the worker exposes, and `Update` what it pushes through `wrap(self)`. */
+/** A handle on one worker. `Api` is what the worker exposes, and `Update` what it pushes through `wrap(self)`. */
 export class WorkerClient<Api, Update = never> {
   onUpdate: ((update: Update) => void) | undefined
   readonly #worker: Worker
@@ -16,7 +16,8 @@ export class WorkerClient<Api, Update = never> {
   constructor(worker: Worker) {
     this.#worker = worker
     this.#remote = wrap<Api>(worker)
-    // On the worker's own port, so that updates and results arrive in order. A proxied callback would get another port.
+    // Receive updates on the worker's own port, so that they and the results arrive in order. A proxied callback would
+    // get another port.
     expose((update: Update) => this.onUpdate?.(update), worker)
     worker.addEventListener('error', (event) => this.close(workerError(event)))
   }
@@ -25,7 +26,10 @@ export class WorkerClient<Api, Update = never> {
     return this.#error !== undefined
   }
 
-  /** `signal` terminates the worker, because synchronous work cannot be interrupted otherwise. */
+  /**
+   * Calls the worker. Aborting `signal` terminates the worker, because synchronous work cannot be interrupted
+   * otherwise.
+   */
   call<T>(send: (remote: Remote<Api>) => Promise<T>, signal?: AbortSignal): Promise<T> {
     const stop = (): void => this.close()
     if (signal?.aborted) stop()

@@ -8,14 +8,17 @@ import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { Twist } from '../../ui/icons.tsx'
 import { groupedApis } from './grouped-apis.ts'
 
-/** The values of the last API page. The list's links keep them, also in a new tab or after other pages. */
+/**
+ * The filling (smallest or example) of the last API page. The list's links keep it, also in a new tab or after other
+ * pages.
+ */
 export const listedValues = createStore<{ readonly filling: Filling }>(() => ({ filling: 'smallest' }))
 
-/** A page with edits keeps its own values. */
+/** The link to an API's page with this filling. A page with edits keeps its own values instead. */
 const hrefWith = (name: string, filling: Filling): string =>
   apiHref(name, filling === 'example' && !editedDocuments.has(absoluteUrl(apiHref(name))) ? '?values=example' : '')
 
-/** All groups; the one that holds `current` is opened when that API's page is. */
+/** Renders all groups. The one that holds `current`, the API on the page, is opened. */
 export function ApiGroups({ current }: { current: string }) {
   const folded = useView((view) => view.foldedGroups)
   const toggle = useView((view) => view.toggleGroup)

@@ -7,7 +7,10 @@ export interface ListedApiGroup {
   readonly apis: readonly ApiInfo[]
 }
 
-/** What every client sends first. Their `group` in the catalog is published, so it stays as it is. */
+/**
+ * The APIs that every client sends first. They get a group of their own only here, because `group` in the catalog is
+ * published.
+ */
 const CONNECTING = ['ApiVersions', 'Metadata', 'SaslHandshake', 'SaslAuthenticate']
 
 let groups: readonly ListedApiGroup[] | undefined

@@ -7,7 +7,7 @@ import { useView } from '../../ui/view-store.ts'
 import { ApiGroups } from './api-groups.tsx'
 import './sidebar.css'
 
-/** As in sidebar.css, which decides before the scripts have run. */
+/** The same query as in sidebar.css, which decides before the scripts have run. */
 const PINNED_BY_DEFAULT = '(min-width: 1680px)'
 
 function useIsPinned(): boolean {

@@ -7,13 +7,16 @@ import { say, warn } from '../../ui/messages.ts'
 import { isWholeFrame, type WholeFrame } from '../share/open-exchange.ts'
 import { COMPARE_HREF, navigate } from '../../routing/router.ts'
 
-/** Outlives pages, so that frames of different captures or pastes can be compared. */
+/**
+ * The frame that the user has marked. It outlives pages, so that frames of different captures or pastes can be
+ * compared.
+ */
 const markStore = createStore<{ readonly marked?: DocumentSource }>()(() => ({}))
 
 /** The conversion that each document's bytes came from, which has the values that their version lacks. */
 const conversions = new WeakMap<Uint8Array, VersionChange>()
 
-/** The same values at another version; undefined, after a warning, if they cannot be converted. */
+/** Converts a frame to another version. If that fails, it shows a warning and returns undefined. */
 export function convertFrame(frame: WholeFrame, version: number): DocumentSource | undefined {
   const converted = convert(frame, version)
   if (!converted) warn(`This ${frame.spec.side} cannot be converted to v${version}. Fix its errors first.`)

@@ -30,7 +30,7 @@ export type CaptureTab = (typeof CAPTURE_TABS)[number]
 
 export interface OpenConversation {
   readonly tab: CaptureTab
-  /** Null until it has been computed. */
+  /** The data of the Overview tab; null until it has been computed. */
   readonly overview: OverviewData | null
   readonly records: RecordsState | null
   readonly sequence: SequenceState | null
@@ -46,7 +46,7 @@ export interface OpenConversation {
     readonly path: string | undefined
     readonly record?: RecordLocation
   } | null
-  /** Empty for live traffic and for a paste. */
+  /** The open files; empty for live traffic and for a paste. */
   readonly files: readonly File[]
   readonly isLive: boolean
   /** Null until the worker's first report. */
@@ -75,7 +75,7 @@ const NO_CONVERSATION: OpenConversation = {
   topicNames: new Map(),
 }
 
-/** What is shown of a conversation at first. */
+/** The initial tab, filter and selection of a conversation. */
 export interface FirstView {
   readonly tab?: CaptureTab
   readonly filter: string
@@ -104,7 +104,10 @@ export class Conversation {
   #isOpen = false
   #stopSchemas: (() => void) | undefined
   #stopKeyLogs: (() => void) | undefined
-  /** Once anything was selected, the exchange of the URL no longer is. */
+  /**
+   * Whether anything has been selected. After that, the exchange that the URL names is no longer selected
+   * automatically.
+   */
   #hasSelected = false
   #steps = Promise.resolve()
   #stepOverride: ((by: number) => void) | undefined
@@ -203,7 +206,7 @@ export class Conversation {
     this.filter(filter)
   }
 
-  /** Shows the sequence of one subject, such as `partition:orders-2`; with an empty string, of everything. */
+  /** Shows the sequence of one subject, such as `partition:orders-2`, or with an empty string that of everything. */
   follow(follow: string): void {
     this.store.setState({ follow, tab: 'sequence' })
   }
@@ -227,7 +230,7 @@ export class Conversation {
     this.#send((reader) => reader.nameTopics(topicNames))
   }
 
-  /** The clients, topics, groups and brokers so far. */
+  /** The names of the clients, topics, groups and brokers seen so far, for completing a filter. */
   names(): Promise<FilterNames> {
     return this.#call((reader) => reader.names())
   }
@@ -243,7 +246,7 @@ export class Conversation {
       const found = await this.#call((reader) => (left === 0 ? reader.find(from) : reader.step(from, left)))
       if (found) void this.select(found.frame, found)
     }
-    // Keystrokes can come faster than results, and each continues from the one before.
+    // Steps are queued: keystrokes can come faster than results, and each continues from the one before.
     this.#steps = this.#steps.then(move).catch(this.#fail)
   }
 
@@ -289,7 +292,7 @@ export class Conversation {
     this.#send((reader) => reader.clear())
   }
 
-  /** The exchanges of the list as a file, or only one. */
+  /** Writes the exchanges of the list, or only one, as a file. */
   export(...options: Parameters<ConversationReader['export']>): Promise<Blob> {
     return this.#call((reader) => reader.export(...options))
   }
@@ -306,7 +309,10 @@ export class Conversation {
     return this.#call((reader) => call(reader.sequence as unknown as Remote<SequenceRun>))
   }
 
-  /** Comlink forwards calls on a property too, though its types say that the property is copied. */
+  /**
+   * Calls the worker's reader. Comlink forwards calls on a property too, though its types say that the property is
+   * copied.
+   */
   #call<T>(call: Call<T>): Promise<T> {
     if (!this.#client || !this.#isOpen) return Promise.reject(new Stopped('Nothing is open'))
     return this.#client.call((host) => call(host.reader as unknown as Remote<ConversationReader>))
@@ -365,12 +371,12 @@ export const captureConversation = new Conversation()
 
 const Context = createContext(captureConversation)
 
-/** Gives the components inside another conversation than the capture's. */
+/** Provides a conversation to the components inside. Without it, they use `captureConversation`. */
 export const ConversationProvider = Context.Provider
 
 /** The conversation around the calling component. */
 export const useConversation = (): Conversation => useContext(Context)
 
-/** Selects from the state of that conversation. */
+/** Subscribes to a part of the state of the conversation around the calling component. */
 export const useConversationState = <T>(pick: (state: OpenConversation) => T): T =>
   useStore(useConversation().store, pick)

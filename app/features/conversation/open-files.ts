@@ -15,7 +15,7 @@ export function popPendingFiles(): readonly File[] | undefined {
   return files
 }
 
-/** The tab of a URL that names none. One with a filter or an exchange has always shown the list, and so do log segments. */
+/** The tab for a URL that names none. URLs with a filter, an exchange or log segments have always opened the list. */
 export const defaultTab = (search: URLSearchParams): CaptureTab =>
   search.has('filter') || search.has('exchange') || storedKind(search.get('capture') ?? '')
     ? 'exchanges'
@@ -33,12 +33,13 @@ export function readViewFromUrl(search = new URLSearchParams(currentUrl().search
 
 export function openFiles(files: readonly File[], chosen?: CaptureTab): void {
   const { name } = files[0]!
-  // Log segments begin with their offset strip. Old URLs without a tab still show the list.
+  // Log segments that are opened now start on the overview, with their offset strip. Old URLs without a tab still show
+  // the list.
   const hasSegments = storedKind(name) !== undefined && files.some((file) => /\d{20}\.log/.test(file.name))
   const tab = chosen ?? (hasSegments ? 'overview' : undefined)
   // The URL may already name this file, with a filter and a selected exchange.
   const isInUrl = new URLSearchParams(currentUrl().search).get('capture') === name
-  // The worker reads while the page is being drawn.
+  // Open the files before navigating, so that the worker reads while the page is drawn.
   captureConversation.open(
     files,
     readViewFromUrl(isInUrl ? undefined : new URLSearchParams({ capture: name, ...(tab && { tab }) })),

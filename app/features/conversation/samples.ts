@@ -6,7 +6,7 @@ export interface Sample {
   readonly name: string
   readonly title: string
   readonly why: string
-  /** Whether `NAME.schemas.json` is beside it. It then opens at its records. */
+  /** Whether a `NAME.schemas.json` is beside the capture. Such a sample opens on the Records tab. */
   readonly hasSchemas?: boolean
 }
 
@@ -39,7 +39,7 @@ export const findSample = (name: string): Sample | undefined => SAMPLES.find((sa
 /** The URL of a conversation by the name of its file. */
 export const captureHref = (name: string): string => `./?capture=${encodeURIComponent(name)}`
 
-/** The recording of a story, on the Sequence tab. */
+/** The URL that opens a story's recording on the Sequence tab. */
 export const storyCaptureHref = (recording: string): string => `${captureHref(`story-${recording}`)}&tab=sequence`
 
 /** The path of a capture that comes with the site; undefined for any other name. */

@@ -7,7 +7,7 @@ import { givenTopicNames } from './conversation-store.ts'
 import { rememberFiles } from './stored-files.ts'
 import { fetchFromCli } from './tap-secret.ts'
 
-/** Which view shows the files, and the visit to give it. */
+/** The page that shows the served files, capture or paste, and the visit to pass to that page. */
 export interface ServedView {
   readonly kind: 'capture' | 'paste'
   readonly visit: Visit
@@ -18,10 +18,10 @@ const ERRORS = {
   size: 'The file is empty or too large for the page. Try wirescope frames.',
 }
 
-/** By document, so that Back and Forward do not fetch the files again. */
+/** The kind of page that each document was opened in, so that Back and Forward do not fetch the files again. */
 const opened = new Map<string, ServedView['kind']>()
 
-/** Rejects with a message for the user. */
+/** Fetches and opens the files of a visit. Rejects with a message for the user. */
 export async function openServedFiles(visit: Visit, signal: AbortSignal): Promise<ServedView> {
   const { document } = visit
   const known = opened.get(document)

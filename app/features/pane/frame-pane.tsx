@@ -33,20 +33,20 @@ export interface FramePaneProps {
   /** The index of the frame that is shown, or that commands act on in Both. */
   readonly current?: number
   readonly onCurrent?: (index: number) => void
-  /** The splitter between two frames. */
+  /** The name and label of the splitter between two frames. */
   readonly split?: { readonly name: string; readonly label: string }
   /** Whether the grids have their text column unless the visitor decides. By default they have it if there is room. */
   readonly showsText?: boolean
-  /** False where the page has a tree of its own. */
+  /** Whether the pane shows trees. False if the page has a tree of its own. */
   readonly hasTree?: boolean
   /** Whether the visitor's choice of tab is for this page only. */
   readonly isTabLocal?: boolean
   readonly send?: { readonly request: ByteDocument; readonly onSend: () => void } | undefined
   /** The page's own buttons, before Copy. A phone hides them. */
   readonly tools?: ReactNode
-  /** The page's own items in "…". It is called as a hook while that menu exists. */
+  /** Returns the page's own items for the "…" menu. It is called as a hook while that menu exists. */
   readonly usePageItems?: (isPhone: boolean) => readonly MenuItem[]
-  /** The message schema of a frame, which takes the place of its tree. */
+  /** Renders the message schema of a frame, in place of its tree. */
   readonly renderSchema?: (index: number, onClose: () => void) => ReactNode
 }
 
@@ -63,7 +63,8 @@ export function FramePane(props: FramePaneProps) {
   const element = useRef<HTMLDivElement>(null)
   const frame = frames[current]!
   const idOf = (index: number): string => frames[index]!.shown.document.id
-  // Other frames have come, as with each keystroke in a pasted text. Details stays open while there is a problem.
+  // The frames were replaced, as happens at each keystroke in a pasted text. Details stays open while there is a
+  // problem.
   if (panel && !frames.some((_, index) => idOf(index) === panel.id))
     setPanel(panel.kind === 'details' && frame.verdict.level !== 'ok' ? { ...panel, id: idOf(current) } : undefined)
 
@@ -96,13 +97,13 @@ export function FramePane(props: FramePaneProps) {
     title: name,
     mark: level !== 'ok' && (isBoth || index !== current) ? level : undefined,
   }))
-  // In Both, a problem of the other side matters more than that this one has none.
+  // In Both, show the other side's verdict if that has a problem and this side has none.
   const other = frames.find(({ verdict }) => verdict.level !== 'ok') ?? frames.find(({ verdict }) => verdict.isCalm)
   const judged = (isBoth && frame.verdict.level === 'ok' && other) || frame
   const request = frames.find(({ shown }) => shown.document === send?.request) ?? frame
   const judgedId = judged.shown.document.id
   const showsDetails = panel?.kind === 'details' && panel.id === judgedId
-  // On a phone the heading gives way as soon as the visitor scrolls the frame, but not when a tap does.
+  // On a phone, scrolling the frame also scrolls the page's heading away. A scroll caused by a tap does not.
   const isSwiping = useRef(false)
   const hideHeading = ({ target }: UIEvent): void => {
     const isInTree = (target as Element).matches('.tree-part *, .parts > :not(.parts-inside)')
@@ -110,7 +111,7 @@ export function FramePane(props: FramePaneProps) {
   }
   const toggleDetails = (): void => {
     setPanel(showsDetails ? undefined : { kind: 'details', id: judgedId })
-    // Details needs the heading's room too.
+    // On a phone, scroll the heading away to make room for Details.
     if (!showsDetails && matchMedia(NARROW).matches) element.current?.scrollIntoView()
   }
   // On a phone the bar has no room for the badge.

@@ -19,7 +19,7 @@ const DiagnosisPanel = lazyPart(
 
 export type Panel = 'details' | 'schema'
 
-/** What the pane's menu does with a frame. */
+/** The actions that the pane's menu can perform on one frame. */
 export interface SideHandle extends GridHandle, TreeHandle {
   isDecompressed(): boolean
   showDecompressed(isShown: boolean): void
@@ -109,7 +109,10 @@ export function FrameSide({ frame, panel, showsFields, hasTree, onClosePanel, re
 
 const Tree = memo(ObjectTree)
 
-/** A grid above its tree grows with the bytes. The tree then scrolls by as much, so that the field being typed in stays. */
+/**
+ * A ref callback for the grid's box. When a grid above its tree grows, it scrolls the tree by as much, so that the
+ * field being edited stays in place.
+ */
 function holdTree(box: HTMLElement | null): (() => void) | undefined {
   if (!box) return undefined
   let before = 0

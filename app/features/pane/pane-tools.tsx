@@ -33,7 +33,7 @@ interface PaneToolsProps extends FramePaneProps {
   readonly frame: JudgedFrame
   readonly side: RefObject<SideHandle | null>
   readonly onSchema: (() => void) | undefined
-  /** Closes what has taken the place of the tree. */
+  /** Closes the panel, Details or the schema, that is shown in place of the tree. */
   readonly onShowTree: () => void
 }
 
@@ -85,7 +85,10 @@ export function PaneTools(props: PaneToolsProps) {
   )
 }
 
-/** For the pages that have the share dialog, of which Present is a mode. `frame` is an index into the pane's frames. */
+/**
+ * The menu item Present, for pages with the share dialog, of which it is a mode. `frame` is an index into the pane's
+ * frames.
+ */
 export const createPresentItem = (frame: number): MenuItem => ({
   label: 'Present',
   hint: 'full screen',
@@ -102,7 +105,7 @@ const isItem = (item: MenuItem | false | undefined): item is MenuItem => Boolean
 
 const groupOf = (...items: (MenuItem | false | undefined)[]): MenuGroup => ({ items: items.filter(isItem) })
 
-/** On a phone it also has what the bar has no room for. */
+/** The "…" menu. On a phone it also has the tools that the bar has no room for. */
 function MoreMenu(labels: MenuLabels) {
   const tools = useContext(ToolsContext)!
   const { frame, side, view, send, onSchema, hasTree = true, usePageItems = useNoItems } = tools
@@ -117,7 +120,7 @@ function MoreMenu(labels: MenuLabels) {
   const compare = useCompareGroups(state, frame.findOriginal?.() ?? document.original)
   const copyFrame = useCopyGroups('frame')
   const copySelection = useCopyGroups('selection')
-  // Read when the menu opens, because the style sheet and the selection change them too.
+  // The grid's state is read when the menu opens, because the style sheet and the selection can change it too.
   const [grid, setGrid] = useState(readGrid)
   function readGrid() {
     return { hasText: side.current?.hasText() ?? false, isDecompressed: side.current?.isDecompressed() ?? false }
@@ -125,7 +128,7 @@ function MoreMenu(labels: MenuLabels) {
   const hasText = showsText ?? tools.showsText ?? grid.hasText
   const hasBatches = state.layout.tape.shapes.some(({ role }) => role === 'batch')
   const storyHref = STORY_LINKS[getApi(state.spec.apiKey ?? -1)?.name ?? '']
-  /** These commands need grid and tree. */
+  /** These wrappers leave the Fields view before they run a command that needs the grid or the tree. */
   const inGrid = (run: (handle: SideHandle) => void) => (): void => {
     flushSync(() => view.store.setState({ showsFields: false }))
     if (side.current) run(side.current)

@@ -18,7 +18,7 @@ export interface PaneViewState {
   readonly showsText: boolean | undefined
 }
 
-/** What a URL or the visitor has decided. */
+/** The view settings that a URL or the visitor has chosen explicitly. */
 export type ViewChoice = Partial<Pick<PaneViewState, 'isBoth' | 'isEveryField' | 'showsFields'>>
 
 export const areSmall = (documents: readonly ByteDocument[]): boolean =>
@@ -34,13 +34,13 @@ export class PaneView {
   readonly store: StoreApi<PaneViewState>
   readonly #minWidth: number
   #choice: ViewChoice
-  /** Whether M has left Both, so that Escape returns to it. */
+  /** Whether the M key has switched from Both to one side, so that Escape switches back. */
   #isMaximized = false
 
   /** `minWidth` is the width of the window from which small frames open in Both. */
   constructor(documents: readonly ByteDocument[], choice: ViewChoice = {}, minWidth = 1280) {
     const isSmall = areSmall(documents)
-    // The first state is that of the prerendered HTML.
+    // The store's initial state must equal the prerendered HTML, so the choices are applied after it.
     this.store = createStore<PaneViewState>()(() => ({
       isBoth: isSmall,
       isEveryField: isSmall,
@@ -53,14 +53,19 @@ export class PaneView {
     this.load(documents)
   }
 
-  /** Fits tab and tree to frames that have just been loaded, unless they were chosen. */
+  /**
+   * Chooses the tab and the kind of tree by the size of newly loaded frames, unless the URL or the visitor has chosen
+   * them.
+   */
   load(documents: readonly ByteDocument[]): void {
     const isWide = typeof matchMedia === 'undefined' || matchMedia(`(min-width: ${this.#minWidth}px)`).matches
     if (this.#choice.isBoth === undefined) this.store.setState({ isBoth: areSmall(documents) && isWide })
     this.loadTree(documents)
   }
 
-  /** The same for the tree alone. */
+  /**
+   * Chooses between the compact tree and every field by the size of the frames, unless that was chosen. The tab stays.
+   */
   loadTree(documents: readonly ByteDocument[]): void {
     this.store.setState({ isEveryField: this.#choice.isEveryField ?? areSmall(documents) })
   }
@@ -69,7 +74,7 @@ export class PaneView {
     return this.#choice.isBoth !== undefined
   }
 
-  /** The visitor's choice of Both or of one side. */
+  /** Records the visitor's choice between Both and one side. */
   chooseBoth(isBoth: boolean, isRemembered = true): void {
     this.#isMaximized = false
     if (isBoth === this.store.getState().isBoth) return
@@ -82,7 +87,7 @@ export class PaneView {
     this.#choose({ isEveryField })
   }
 
-  /** M switches between one side and Both for this page only. */
+  /** Switches between one side and Both, for the M key. The choice is not stored. */
   toggleBoth(): void {
     const { isBoth } = this.store.getState()
     this.#isMaximized = isBoth

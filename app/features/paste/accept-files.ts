@@ -24,7 +24,7 @@ import type { PasteState } from './paste-store.ts'
 
 /** Larger files are refused, except those that are streamed as conversations. */
 const MAX_FILE_BYTES = 64 << 20
-/** Bytes by which a file is recognised. */
+/** How many bytes at the start of a file are used to recognise it. */
 const HEAD_BYTES = 1 << 16
 /** Longer logs, traces, packet dumps, JSON Lines and hex lines are streamed into the list, not put into the box. */
 const MAX_BOX_LOG_BYTES = 1 << 20
@@ -33,11 +33,11 @@ const LINE_BASED =
 const TOOL_OUTPUT = /^\{"topic":|ConsumerRecord\(topic|^(?:CreateTime|LogAppendTime|Partition|Offset):\d+\t/m
 
 interface FileTarget extends Pick<PasteState, 'setText' | 'setFile'> {
-  /** Larger binary files go to `setFile`. */
+  /** A binary file up to this size is put into the box as hex. A larger one goes to `setFile`. */
   readonly maxAsText: number
 }
 
-/** Resolves to whether the content went into the paste box. */
+/** Opens each file according to its kind. Resolves to whether the content went into the paste box. */
 export async function acceptFiles(from: readonly File[], open: typeof openFiles, box: FileTarget): Promise<boolean> {
   try {
     const files: File[] = []
@@ -46,7 +46,7 @@ export async function acceptFiles(from: readonly File[], open: typeof openFiles,
       if (content && !(await acceptKeyLog(content))) files.push(content)
     }
     const rest = await acceptSchemaFiles(files)
-    // What else lies in a folder of schemas, such as a README, must not replace what is open.
+    // Other files in a folder of schemas, such as a README, must not replace what is open.
     const isInFolder = rest.length < files.length && rest.every(({ name }) => name.includes('/'))
     if (!isInFolder || (await Promise.all(rest.map(isConversation))).includes(true))
       return await openOrPaste(rest, open, box)
@@ -59,7 +59,7 @@ export async function acceptFiles(from: readonly File[], open: typeof openFiles,
   }
 }
 
-/** False if the file is something else. */
+/** Adds a TLS key log to this tab. Resolves to false if the file is not a key log. */
 async function acceptKeyLog(file: File): Promise<boolean> {
   const head = await readHead(file)
   const text = textInBytes(head) ?? ''
@@ -67,7 +67,7 @@ async function acceptKeyLog(file: File): Promise<boolean> {
   if (!KEY_LOG_LINE.test(text)) warn(`${file.name} has no secrets yet. Add it again after the client has connected.`)
   else if (file.size > MAX_FILE_BYTES) warn(`${file.name} is larger than 64 MiB, the limit for a key log.`)
   else {
-    // A running client appends to its log, and browsers refuse to read a file that has changed.
+    // Copy the log: a running client appends to it, and browsers refuse to read a file that has changed.
     const copy = new File([await file.arrayBuffer()], file.name)
     keyLogStore.setState(({ keyLogs }) => ({ keyLogs: [...keyLogs, copy] }))
     say(`Added the key log ${file.name}. It decrypts the captures that you open in this tab.`)
@@ -119,7 +119,10 @@ async function isConversation(file: File): Promise<boolean> {
   return text !== undefined && (file.size > MAX_FILE_BYTES || LINE_BASED.test(text) || TOOL_OUTPUT.test(text))
 }
 
-/** The file itself unless it is compressed. Undefined after a warning. Rejects with Stopped if the user cancels. */
+/**
+ * Decompresses a file, or returns it unchanged if it is not compressed. Undefined after a warning; rejects with Stopped
+ * if the user cancels.
+ */
 async function decompress(file: File): Promise<File | undefined> {
   if (detectCompression(await readHead(file)) === undefined) return file
   const controller = new AbortController()

@@ -6,7 +6,7 @@ import { openFiles } from '../conversation/open-files.ts'
 import { addPastedSchema } from '../schemas/accept-schemas.ts'
 import { pasteStore } from './paste-store.ts'
 
-/** Binary data up to this is put into the box as hexadecimal, where it can be changed. */
+/** Binary data up to this size is put into the box as hex, where it can be edited. */
 const MAX_HEX_TEXT_BYTES = 1 << 20
 
 type PasteTarget = Pick<ReturnType<typeof pasteStore.getState>, 'setText' | 'setFile'>
@@ -48,5 +48,5 @@ export async function acceptInput(
   return acceptFiles(from, open, { setText, setFile: box.setFile, maxAsText: MAX_HEX_TEXT_BYTES })
 }
 
-/** A text box does the same, and offsets in its text must match those in the store. */
+/** Normalises line endings to LF, as a textarea does, so that offsets in its text match those in the store. */
 const withLineFeeds = (text: string): string => text.replace(/\r\n?/g, '\n')

@@ -27,17 +27,20 @@ async function listFiles(entries: readonly FileSystemEntry[]): Promise<File[]> {
   return (await Promise.all(lists)).flat()
 }
 
-/** Without hidden files such as `.lock`, which the user does not see in the folder either. */
+/** Lists a folder, without hidden files such as `.lock`, which the user does not see there either. */
 async function readFolder(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
   const reader = folder.createReader()
   const next = (): Promise<FileSystemEntry[]> => new Promise((resolve, reject) => reader.readEntries(resolve, reject))
   const entries: FileSystemEntry[] = []
-  // Chromium gives 100 at a time.
+  // Chromium returns at most 100 entries for each call.
   for (let batch = await next(); batch.length > 0; batch = await next()) entries.push(...batch)
   return entries.filter(({ name }) => !name.startsWith('.'))
 }
 
-/** It is named by its path, because only the folder tells the partition of a segment. */
+/**
+ * Opens a file of a dropped folder. It is named by its path, because only the folder's name gives a segment's
+ * partition.
+ */
 async function openFile(entry: FileSystemFileEntry): Promise<File> {
   const file = await new Promise<File>((resolve, reject) => entry.file(resolve, reject))
   return new File([file], entry.fullPath.slice(1))
@@ -61,12 +64,12 @@ export function listenForPasteAndDrop(isTyping: (target: EventTarget | null) => 
       !(types.includes('Files') || (types.includes('text/plain') && !isTyping(event.target)))
     )
       return
-    // Without it the browser would leave the page to show the file.
+    // Without this, the browser would leave the page to show the file.
     event.preventDefault()
     if (!isPrepared && types.includes('Files')) {
       isPrepared = true
       captureConversation.prepare()
-      // The drop reports a failure.
+      // Preload the code. If that fails, the drop tries again and reports it.
       tryToLoad(() => import('./accept-files.ts')).catch(() => undefined)
     }
   }

@@ -11,7 +11,9 @@ import { acceptAndShow } from './paste-and-drop.ts'
 import { acceptInput } from './accept-input.ts'
 import './paste-box.css'
 
-/** For this box and for that of the paste page. Only one of them is in the page at a time. */
+/**
+ * The textarea's props, shared with the paste page. The id is unique because only one of the boxes is shown at a time.
+ */
 export const PASTE_FIELD_PROPS = {
   id: PASTE_FIELD,
   'aria-label': 'Bytes in any form',
@@ -31,7 +33,7 @@ export const PASTE_FIELD_PROPS = {
 
 export function PasteBox({ autoFocus = false }: { readonly autoFocus?: boolean }) {
   const area = useRef<HTMLTextAreaElement>(null)
-  // What was typed before the page was hydrated.
+  // Hand over any text that was typed before the page was hydrated.
   useLayoutEffect(() => void handOver(area.current, true), [])
   return (
     <div className="paste-box">
@@ -67,7 +69,7 @@ export function PasteBox({ autoFocus = false }: { readonly autoFocus?: boolean }
   )
 }
 
-/** The box stays until the page can replace it at once, so that no keystroke is lost between them. */
+/** Moves the box's text to the paste page. It loads that page's code first, so that no keystroke is lost in between. */
 async function handOver(box: HTMLTextAreaElement | null, isTyping: boolean): Promise<void> {
   if (!box?.value.trim()) return
   await loadPage('paste')

@@ -10,7 +10,7 @@ import { readInWorker } from '../../workers/run-job.ts'
 const DEBOUNCE_MS = 250
 const MAX_SHORT_TEXT_LENGTH = 20_000
 
-/** What was pasted, and what is shown of it. */
+/** A paste: its input, the result of reading it, and the selected frame. */
 export interface Pasted {
   readonly text: string
   /** Binary data that is too large to be shown as text, in place of a text. */
@@ -22,18 +22,18 @@ export interface Pasted {
   readonly failure: string
   /** The result for the current text; while that is being read, the result for the previous text. */
   readonly found: InputResult | null
-  /** Which of the frames is shown. */
+  /** The index of the frame that is shown. */
   readonly selected: number
 }
 
 export interface PasteState extends Pasted {
-  /** What is being done while reading. */
+  /** The progress message while the input is being read. */
   readonly step: string
   /** Whether it holds a password or a token, and so is not stored. */
   readonly hasSecrets: boolean
   /** Whether the bytes of a frame differ from those in the text. */
   readonly isEdited: boolean
-  /** Whether the user is typing in another page's box, and goes on in that of the paste page. */
+  /** Whether the user was typing in another page's box, and so continues in the paste page's box. */
   readonly isTyping: boolean
   /** Sets the text and reads it. With `isNew`, the chosen input format and frame are reset. */
   readonly setText: (text: string, isNew?: boolean) => void
@@ -52,7 +52,7 @@ export interface PasteState extends Pasted {
   readonly settled: () => Promise<boolean>
 }
 
-/** Before anything is pasted. */
+/** The state before anything is pasted. */
 export const EMPTY_PASTE: Pasted = {
   text: '',
   file: null,
@@ -63,7 +63,7 @@ export const EMPTY_PASTE: Pasted = {
   selected: 0,
 }
 
-/** The first faulty frame, or else the first one. A record opens at its value. */
+/** The index of the frame to show first: the first faulty one, or else the first. A record opens at its value. */
 function findFirstShown(frames: readonly FoundFrame[]): number {
   const faulty = frames.findIndex(
     ({ worst, expectedCorrelationId }) => isBroken(worst) || expectedCorrelationId !== undefined,
@@ -76,7 +76,7 @@ function findFirstShown(frames: readonly FoundFrame[]): number {
 export const pasteStore = createStore<PasteState>()((set, get) => {
   let timer: ReturnType<typeof setTimeout> | undefined
   let running: { stop: AbortController; done: Promise<void> } | undefined
-  /** Whether a read is running that ends sooner than a new worker would start. */
+  /** Whether a short read is running. It is not aborted, because it ends sooner than a new worker would start. */
   let isBriefRead = false
   /** The frame count of the last text that had frames. While it stays the same, so does the selection. */
   let frameCount = 0
@@ -117,7 +117,7 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
     return done
   }
 
-  // Bytes that were not recognised can be a value of a new schema.
+  // Read the text again when the schemas change: bytes that were not recognised may be a value of a new schema.
   schemaStore.subscribe((now, before) => {
     const { found, isEdited, text } = get()
     if (

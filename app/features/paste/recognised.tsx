@@ -24,7 +24,7 @@ import { usePaste } from './paste-store.ts'
 import { PASTE_FIELD } from './show-paste-box.ts'
 import { countPrintedRecords, type InputResult, type RecognisedInput } from '../../workers/paste-types.ts'
 
-/** A log can have thousands of skipped parts. */
+/** How many skipped parts are listed. A log can have thousands. */
 const MAX_LISTED_SKIPS = 100
 
 /** Progress appears only after this time, so that it does not flash at each keystroke. */
@@ -94,7 +94,7 @@ function selectText(start: number, end: number): void {
   box.setSelectionRange(start, end)
 }
 
-/** `148 bytes, one frame`. */
+/** Describes the amount of input, such as `148 bytes, 1 frame`. */
 function describeAmount(
   { parsed, frames }: InputResult,
   bytes = frames.reduce((sum, frame) => sum + frame.bytes.length, 0),

@@ -57,7 +57,10 @@ export const PASTE_SAMPLES: readonly PasteSample[] = [
 /** A text that still starts with this much of a sample is that sample. */
 const SAMPLE_PREFIX_LENGTH = 18
 
-/** Resolves to the sample's text. Its schema is lent until another text replaces it, whose ids mean other schemas. */
+/**
+ * Resolves to the sample's text. Its schema is borrowed only until another text replaces it, in which the same ids
+ * would mean other schemas.
+ */
 export async function loadSample({ text, schema }: PasteSample): Promise<string> {
   if (!schema) return text
   const library = await loadSchemaLibrary()

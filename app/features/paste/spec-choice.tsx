@@ -122,7 +122,7 @@ export function SpecChoice({ document }: { readonly document: ByteDocument }) {
   )
 }
 
-/** The same format has two names; the one in use stays. */
+/** The value of a format's option. `value:NAME` and `reading:NAME` are the same format, so the name in use is kept. */
 const valueOf = (name: string, now: Format): Format => (now === `value:${name}` ? now : `reading:${name}`)
 
 const inRange = ({ lo, hi }: { readonly lo: number; readonly hi: number }, version = hi): number =>

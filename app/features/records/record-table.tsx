@@ -15,10 +15,12 @@ interface RecordTableProps {
   readonly filter: string
   /** Whether a table that is scrolled to its end stays there as it grows. */
   readonly isLive: boolean
-  /** The exchange of the one record that the page shows. Without it, the table keeps its own selection. */
+  /**
+   * The exchange of the one record that the page shows below the table. Without it, the table keeps its own selection.
+   */
   readonly shown?: number | undefined
   readonly onView: (from: number, to: number) => void
-  /** When the arrow keys reach a row. */
+  /** Called when the arrow keys reach a row. */
   readonly onPreview?: ((row: RecordRow) => void) | undefined
   readonly onOpen: (row: RecordRow) => void
 }
@@ -28,12 +30,12 @@ export function RecordTable(props: RecordTableProps) {
   const { first, count } = state
   const id = useId()
   const rowHeight = useMedia(NARROW) ? ROW_HEIGHT.narrow : ROW_HEIGHT.wide
-  /** The row that a key or click went to. It counts until the page shows another record. */
+  /** The row that the user chose by key or click. It stays active until the page shows another record. */
   const [choice, setChoice] = useState<{ readonly row: number; readonly shown: number | undefined }>()
   const [wanted, setWanted] = useState<{ readonly row: number } | null>(null)
   const shownRow = rows.find(({ exchange }) => exchange === shown)?.row
   const active = (choice && choice.shown === shown ? choice.row : (shownRow ?? choice?.row)) ?? null
-  // The row that a key went to can still be on its way.
+  // The chosen row may not have arrived from the worker yet.
   const activeRow = rows.find(({ row }) => row === active)
   const preview = useEffectEvent(() => activeRow && onPreview?.(activeRow))
   const previewed = useRef(wanted)
@@ -42,7 +44,7 @@ export function RecordTable(props: RecordTableProps) {
     previewed.current = wanted
     preview()
   }, [activeRow, wanted])
-  // The page has followed the choice, so coming back to the record before it is a change too.
+  // The page now shows another record. Store that, so that a return to the previous one counts as a change too.
   if (choice && choice.shown !== shown && shownRow !== undefined) setChoice({ row: shownRow, shown })
 
   const step = (by: number): void => {
@@ -134,7 +136,7 @@ function PartCell({
   showsSchema = false,
 }: PartCellProps) {
   const isBad = problem !== undefined && missingId === undefined
-  // A GUID is recognised by its start.
+  // A schema GUID is shortened to its first eight characters.
   const label = schema.replace(/schema id (\w{8})[\w-]{8,}/, 'id $1…').replace('schema id', 'id')
   return (
     <span role="gridcell" className="record-part" title={[problem ?? schema, text].filter(Boolean).join('\n')}>

@@ -1,4 +1,7 @@
-/** The records of the conversation around it: their table, progress, what could not be read, and the exports. */
+/**
+ * The records of the enclosing conversation: their table, the progress, notes on what could not be read, and the
+ * exports.
+ */
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { formatNumber } from '../../../codec/index.ts'
 import type { RecordFormat } from '../../../codec/index.ts'
@@ -26,10 +29,10 @@ const NOT_STARTED: RecordsState = {
 const EXPORT_ROWS = 20_000
 
 interface RecordsViewProps {
-  /** The page shows one of the records below, and has its own count and advice on schemas. */
+  /** Set on the paste page, which shows one of the records below, and has its own count and advice on schemas. */
   readonly isPasted?: boolean
   readonly shown?: number
-  /** At the start of the bar. */
+  /** Controls at the start of the bar. */
   readonly children?: ReactNode
   readonly onPreview?: ((row: RecordRow) => void) | undefined
   readonly onOpen: (row: RecordRow) => void
@@ -56,7 +59,7 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
   const cells = rows.flatMap(({ key, value }) => [key, value])
   const missing = isPasted ? [] : [...new Set(cells.flatMap(({ missingId }) => missingId ?? []))]
   const isListing = status === 'listing'
-  // A paste is listed within a moment.
+  // A paste is listed so quickly that progress would only flicker.
   const showsProgress = status !== 'done' && (!isPasted || count > 0)
   return (
     <div className="records">

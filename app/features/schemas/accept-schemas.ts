@@ -33,7 +33,7 @@ async function isSchemaFile(file: File): Promise<boolean> {
 export async function acceptSchemaFiles(files: readonly File[]): Promise<File[]> {
   const marks = await Promise.all(files.map(isSchemaFile))
   if (!marks.includes(true)) return [...files]
-  // In a folder of schemas, all JSON belongs to them.
+  // In a folder with any schema, every JSON file counts as a schema file.
   const isSchema = (file: File, i: number): boolean =>
     marks[i]! || (pathOf(file).includes('/') && isSchemaFileName(file.name))
   await addSchemaFiles(files.filter(isSchema))
@@ -67,7 +67,10 @@ export async function addSchemaFiles(given: readonly File[]): Promise<void> {
   if (read.length > 0) await addAndReport(await loadCode(() => emptySkippedFiles(read), 'The schema reader'))
 }
 
-/** With the stored files, because a union of their types looks like any list of strings. */
+/**
+ * Empties the files of a folder that are not schemas. It compiles them with the stored files, because a union of stored
+ * types looks like any list of strings.
+ */
 const emptySkippedFiles = async (files: readonly SchemaFile[]): Promise<SchemaFile[]> =>
   files.some(({ name }) => /\/.*\.(?:json|avdl)$/i.test(name))
     ? emptySkipped(files, await loadSchemas({ files: [...files, ...listOtherFiles(files)] }))
@@ -76,7 +79,7 @@ const emptySkippedFiles = async (files: readonly SchemaFile[]): Promise<SchemaFi
 const listOtherFiles = (files: readonly SchemaFile[]): SchemaFile[] =>
   schemaStore.getState().sources.files.filter(({ name }) => !files.some((file) => file.name === name))
 
-/** Resolves to the error of a schema that was refused. */
+/** Adds a pasted schema. Resolves to an error message if it is refused. */
 export async function addPastedSchema(text: string): Promise<string | undefined> {
   const { files } = schemaStore.getState().sources
   const isJson = /^\s*(?:(?:```|~~~).*\s*)?["[{]/.test(text)

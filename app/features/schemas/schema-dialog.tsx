@@ -83,7 +83,10 @@ function describeTarget(target: string): string {
   return visibleText(`${kind === 'key' ? 'Keys' : 'Values'} ${name === '' ? 'without a topic' : `of ${name}`}`)
 }
 
-/** A prefix names its Protobuf message, so only a topic needs one chosen. */
+/**
+ * The schemas that can be chosen for a target. A schema id's prefix names its Protobuf message, so only for a topic is
+ * one chosen.
+ */
 const listOptions = ({ all }: Schemas, target: string): { file: string; message?: string }[] =>
   all.flatMap(({ kind, file, select }) =>
     kind === 'protobuf' && !target.startsWith('id:')
@@ -93,7 +96,7 @@ const listOptions = ({ all }: Schemas, target: string): { file: string; message?
 
 function Choices() {
   const { sources, schemas, targets } = useStore(schemaStore)
-  // A choice that is removed keeps its row, and so the focus.
+  // A choice that the user removes keeps its row, so that the focus is not lost.
   const [earlier] = useState(() => sources.bindings.map(({ target }) => target))
   const all = [...new Set([...targets, ...earlier])]
   if (all.length === 0) return null

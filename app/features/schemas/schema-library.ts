@@ -33,7 +33,7 @@ addEventListener('storage', ({ key }) => {
 
 const has = ({ files }: SchemaSet, file: string): boolean => files.some(({ name }) => isOfFile(file, name))
 
-/** The schemas in one response of a registry are named `file#1`, `file#2`. */
+/** Whether a schema comes from a file. The schemas in one response of a registry are named `file#1`, `file#2`. */
 export const isOfFile = (schema: string, file: string): boolean => schema === file || schema.startsWith(`${file}#`)
 
 export const originOf = (file: string): SchemaSet['origin'] => (has(borrowed, file) ? borrowed.origin : undefined)
@@ -68,15 +68,16 @@ export const returnBorrowed = async (): Promise<void> =>
 export interface Displaced {
   /** The stored files that had the name of a new one and other content. */
   readonly names: readonly string[]
-  /** Where they are now; undefined if they were replaced. */
+  /** The folder that they were moved to; undefined if they were replaced. */
   readonly folder?: string
 }
 
 const topOf = (name: string): string => name.split('/')[0]!
 
 /**
- * A file replaces one of the same name. But an id never changes its schema, so a file with an id is not an older copy. It
- * moves to a folder of its own, with the files that were dropped with it, and the two are then reported as ambiguous.
+ * Adds the user's files. A file replaces one of the same name, unless that has a schema id: an id never changes its
+ * schema, so it is not an older copy. It moves to a folder of its own, with the files that were dropped with it, and
+ * the two are then reported as ambiguous.
  */
 export async function addFiles(added: readonly SchemaFile[]): Promise<Displaced> {
   const texts = new Map(added.map(({ name, text }) => [name, text]))
@@ -102,7 +103,7 @@ export async function addFiles(added: readonly SchemaFile[]): Promise<Displaced>
   return tops.size > 0 ? { names, folder } : { names }
 }
 
-/** A borrowed file can hide one of the user's own, which then stays. */
+/** Removes files by name. If a borrowed file hides one of the user's own, only the borrowed one is removed. */
 export const removeFiles = (names: readonly string[]): Promise<void> =>
   change((set) => {
     const removed = names.filter((name) => set !== own || !has(borrowed, name))
@@ -113,7 +114,7 @@ export const removeFiles = (names: readonly string[]): Promise<void> =>
     }
   })
 
-/** Without a schema, the choice is removed. */
+/** Chooses the schema for a target, such as `id:12` or `value:orders`. Without a schema, it removes the choice. */
 export function chooseSchema(target: string, schema?: Omit<SchemaBinding, 'target'>): Promise<void> {
   const holder = schema && (has(borrowed, schema.file) ? borrowed : own)
   return change((set) => {

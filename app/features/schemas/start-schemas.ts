@@ -1,4 +1,4 @@
-/** Loads the schema library when there is something for it, so that other visits do not pay for its code. */
+/** Loads the schema library only when there are schemas, so that other visits do not download its code. */
 import { schemaStore } from '../../document/schema-store.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { SCHEMA_MARK } from '../../document/schema-link.ts'
@@ -18,7 +18,10 @@ export function consumeLinkedSchemas(): Promise<void> | undefined {
 const hasStoredSchemas = (): boolean =>
   readSchemaSet('localStorage').files.length + readSchemaSet('sessionStorage').files.length > 0
 
-/** At the start of the page. Undefined if there is nothing to wait for. */
+/**
+ * Loads the schemas of the CLI, the link or the storage when the page starts. Undefined if there is nothing to wait
+ * for.
+ */
 export function startSchemas(): Promise<void> | undefined {
   if (/[?&](?:serve|live|schemas)\b/.test(currentUrl().search))
     return loadSchemaLibrary().then((library) => library.borrowFromCli())
@@ -28,7 +31,7 @@ export function startSchemas(): Promise<void> | undefined {
   )
 }
 
-/** The ids of a link or a sample mean other schemas in the user's own traffic. */
+/** Drops the schemas of a link or a sample, because their ids mean other schemas in the user's own traffic. */
 export async function returnBorrowedSchemas(): Promise<void> {
   if (schemaStore.getState().sources.files.length > 0) await (await loadSchemaLibrary()).returnBorrowed()
 }

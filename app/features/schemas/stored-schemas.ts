@@ -1,10 +1,10 @@
-/** Schemas as JSON in storage and links, where anything can have been written. */
+/** Reads and writes schemas as JSON. Storage and links can contain anything, so the JSON is validated. */
 import { MAX_SCHEMA_FILES, type SchemaSources } from '../../../codec/index.ts'
 
 export const SCHEMAS_KEY = 'wirescope.schemas.1'
 
 export interface SchemaSet extends Required<SchemaSources> {
-  /** Undefined for the user's own. */
+  /** Where borrowed schemas come from; undefined for the user's own. */
   readonly origin?: 'link' | 'sample' | 'CLI' | undefined
 }
 
@@ -37,7 +37,7 @@ export function readSchemaSet(storage: StorageName): SchemaSet {
   }
 }
 
-/** False if the storage is full or forbidden. */
+/** Stores a set. Returns false if the storage is full or blocked. */
 export function writeSchemaSet(storage: StorageName, set: SchemaSet): boolean {
   try {
     if (set.files.length === 0) window[storage].removeItem(SCHEMAS_KEY)

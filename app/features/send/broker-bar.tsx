@@ -76,7 +76,7 @@ function SendStatus({ request, onSend }: BrokerBarProps) {
     ? outcome !== undefined && !['response', 'sent', 'cancelled'].includes(outcome)
     : problem !== undefined
   const idle = isLoading ? 'Connecting…' : (problem ?? describeSupport(cluster, spec))
-  /** The button goes away, and would take the focus with it. */
+  /** The pressed button is about to unmount, so the status line takes the focus. */
   const withFocus = (act: () => void): void => {
     status.current?.focus()
     act()
@@ -105,7 +105,7 @@ function SendStatus({ request, onSend }: BrokerBarProps) {
   )
 }
 
-/** A line must not break inside an option such as --allow-writes. */
+/** Wraps CLI options such as --allow-writes in `code`, so that a line does not break inside them. */
 const markOptions = (text: string): ReactNode =>
   text.split(/(--[a-z][a-z-]{1,20})/).map((part, index) => (index % 2 === 0 ? part : <code key={index}>{part}</code>))
 

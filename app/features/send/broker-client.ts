@@ -15,11 +15,15 @@ const INCOMPLETE: SendResult = {
 let firstLoad: Promise<void> | undefined
 let newestLoad = 0
 
-/** Before the router reads the URL. The tab remembers for which token it has a broker. */
+/**
+ * Enables Send if the URL has `broker`, or this tab had it for the same token. It must run before the router reads the
+ * URL.
+ */
 export function startBroker(): void {
   const search = currentUrl().search.replace(/[?&]broker$/, '')
   let token = search === currentUrl().search ? null : tapSecret()
-  // Otherwise the URL of a later run would differ only in its fragment, and not load the page again.
+  // Remove `broker` from the URL. Otherwise the URL of a later run would differ only in its fragment, and not load the
+  // page again.
   if (token !== null) replaceUrl({ search })
   try {
     if (token) sessionStorage.setItem(STORAGE_KEY, token)
@@ -72,7 +76,7 @@ export async function sendRequest(request: ByteDocument, incomplete?: Uint8Array
   const isIncomplete = incomplete !== undefined && sameBytes(bytes, incomplete)
   setAttempt(request, attempt)
   if (!isIncomplete) {
-    // It says which node `--node` chose, and whether writes are allowed.
+    // Wait for the first lookup of the cluster, which says which node `--node` chose, and whether writes are allowed.
     await Promise.race([firstLoad, new Promise((resolve) => abort.signal.addEventListener('abort', resolve))])
     if (brokerStore.getState().cluster?.allowsWrites !== false) {
       const guard = await loadCode(() => import('./confirm-send.ts'), 'Send').catch(() => undefined)
@@ -101,7 +105,10 @@ async function post(bytes: Uint8Array, signal: AbortSignal): Promise<SendResult>
   }
 }
 
-/** A lookup lists all topics, which is too much to repeat after every request. */
+/**
+ * Whether to look up the cluster again after a response. A lookup lists all topics, which is too much to do after every
+ * request.
+ */
 function isClusterStale({ response }: SendResult): boolean {
   const { cluster } = brokerStore.getState()
   if (!response) return false

@@ -8,7 +8,7 @@ import './send.css'
 function describeAttempt(attempt: SendAttempt | undefined): string {
   if (!attempt || attempt.result?.outcome === 'refused') return 'Not sent'
   if (!attempt.result) return 'Waiting…'
-  // By an edit, a version step or undo.
+  // There was a response, but an edit, a version step or an undo has changed its bytes.
   return attempt.result.response ? 'Changed' : 'No response'
 }
 

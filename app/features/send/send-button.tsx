@@ -10,10 +10,10 @@ import { viewStore } from '../../ui/view-store.ts'
 import type { FrameVerdict } from '../../viewer/diagnosis/verdict.ts'
 import './send.css'
 
-/** Forms and the paste box have their own use for the key, and it must not send by habit there. */
+/** The elements in which Ctrl+Enter does not send. Forms and the paste box have their own use for the key. */
 const OTHER_FIELDS = 'form *, :is(input, textarea):not([data-editor])'
 
-/** Without a broker it shows the command to run. */
+/** Sends the request, or without a broker shows the command to run. */
 export const sendOrExplain = (onSend: () => void): void =>
   brokerStore.getState().isEnabled ? onSend() : viewStore.getState().openDialog('send')
 
@@ -48,7 +48,7 @@ export function SendButton({ request, onSend, verdict }: SendButtonProps) {
 
   if (!isEnabled) return null
   const { level, isCalm, title, note } = verdict
-  // The pane's verdict can be that of the response.
+  // The button has its own verdict mark, because the pane's verdict can be that of the response.
   const summary = `Request: ${[title, note].filter(Boolean).join(level === 'ok' ? '. ' : ' ')}`
   return (
     <>
@@ -62,7 +62,7 @@ export function SendButton({ request, onSend, verdict }: SendButtonProps) {
         title="Send to a broker (Ctrl+Enter)"
         aria-keyshortcuts="Control+Enter"
         aria-disabled={isPending}
-        // A double click would produce a record twice.
+        // Ignore the second click of a double click, which would produce a record twice.
         onClick={(event) => event.detail < 2 && press()}
       >
         Send

@@ -10,7 +10,7 @@ import type { SharedFrame } from './shared-frame.ts'
 export const MAX_SAFE_URL_LENGTH = 8000
 
 interface CopyFieldProps {
-  /** `Link`: names the field, and the button that copies it. */
+  /** Names the field and the button that copies it, such as `Link`. */
   readonly label: string
   readonly text: string
   /** The frames whose bytes are in the URL, if it has any. */

@@ -7,11 +7,11 @@ import { CopyField, MAX_SAFE_URL_LENGTH } from './copy-field.tsx'
 import { toSharedFile, type SharedFrame } from './shared-frame.ts'
 
 export interface SharedLink {
-  /** Undefined if there is nothing that a link could show. */
+  /** The URL; undefined if there is nothing that a link could show. */
   readonly href: string | undefined
-  /** A sentence that says what it shows. */
+  /** A sentence that says what the link shows. */
   readonly what: string
-  /** What was too large to go into it, as a sentence. */
+  /** A sentence that says what was too large for the link. */
   readonly omitted?: string
 }
 

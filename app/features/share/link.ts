@@ -14,7 +14,7 @@ export interface LinkState extends EditedSides {
   readonly api: string
   readonly version: number
   readonly side?: Side
-  /** What both sides began with, if it is not the smallest instance. */
+  /** The ready-made values that both sides began with; undefined for the smallest instance. */
   readonly filling?: 'example'
   /** The path of the selected node. */
   readonly at?: string
@@ -37,7 +37,7 @@ export interface ChosenFormat extends LinkedNode {
 
 /** A link that cannot be used completely: the reason, and the parts that are valid. */
 export interface BrokenLink {
-  /** A sentence for the page. */
+  /** The error message for the page. */
   readonly broken: string
   readonly api?: string
   readonly version?: number
@@ -69,7 +69,7 @@ function parseFormat(text: string): ChosenFormat[] {
   return at <= 0 ? [] : [{ ...parseNode(text.slice(0, at)), format: text.slice(at + 1) }]
 }
 
-/** What a query says about the pane. */
+/** Reads the pane's view settings from a query. */
 export function decodeView(query: URLSearchParams): ViewChoice {
   const tree = query.get('tree')
   return {
@@ -79,7 +79,7 @@ export function decodeView(query: URLSearchParams): ViewChoice {
   }
 }
 
-/** Writes what a link shows as query and fragment, which has at most `limit` bytes. */
+/** Encodes a link's state as query and fragment. Edited frames of more than `limit` bytes are omitted. */
 export function encodeLink(state: LinkState, limit?: number): LinkParts {
   let search = `?v=${String(state.version)}`
   if (state.filling !== undefined) search += `&values=${state.filling}`

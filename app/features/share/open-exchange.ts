@@ -18,7 +18,7 @@ export function isWholeFrame(frame: DocumentSource): frame is WholeFrame {
   return headerVersion === undefined || headerVersion === headerVersionOf(api, side, version)
 }
 
-/** Goes to the page of the API with the frame on its side, and the partner of the same API and version on the other. `path` is selected. */
+/** Opens a frame in the editor, with `path` selected. A partner of the same API and version goes on the other side. */
 export function openExchange(frame: WholeFrame, partner?: DocumentSource, path?: string): void {
   const { side, apiKey, version } = frame.spec
   const fits = partner && isWholeFrame(partner) && fitsBeside(frame, partner)

@@ -5,9 +5,9 @@ import { say, warn } from '../../ui/messages.ts'
 import { save } from '../../ui/save-bytes.ts'
 import { viewStore } from '../../ui/view-store.ts'
 
-/** Pixels of the file for each pixel of the picture, so that it is sharp on slides and in print. */
+/** The PNG has this many pixels for each pixel of the picture, so that it is sharp on slides and in print. */
 const SCALE = 2
-/** Browsers draw nothing on a canvas that is higher. */
+/** Browsers draw nothing on a canvas that is higher than this. */
 const MAX_CANVAS_HEIGHT_PX = 16_000
 
 const scaleFor = (height: number): number => Math.min(SCALE, MAX_CANVAS_HEIGHT_PX / height)
@@ -79,7 +79,7 @@ export const shownTheme = (): Theme => {
 
 interface PictureActionsProps {
   readonly picture: Picture
-  /** The name of a file with this ending. */
+  /** Returns the file name for an extension, such as `png`. */
   readonly nameAs: (ending: string) => string
 }
 

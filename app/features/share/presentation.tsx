@@ -79,7 +79,7 @@ function Stage({ document, title }: ShownBytes) {
     const { key, target, ctrlKey, metaKey, altKey, shiftKey } = event
     if (!(target instanceof Element) || target.closest('.field-editor') || altKey) return
     if (ctrlKey || metaKey) {
-      // The page's shortcuts wait while a dialog is open.
+      // The page's shortcuts are off while a dialog is open, so undo and redo are handled here.
       if (key.toLowerCase() === 'z' && !shiftKey) document.undo()
       else if (/^[yz]$/i.test(key)) document.redo()
       return

@@ -25,7 +25,7 @@ const MODES = [
   { value: 'present', label: 'Present' },
 ] as const
 
-/** Open while it is mounted. If the URL has `present`, it is the presentation. */
+/** The Share dialog, or the presentation if the URL has `present`. */
 export function ShareDialog({ shown, link, onClose }: ShareDialogProps) {
   const [presented, setPresented] = useState(readPresent)
   const present = (frame: number): void => {

@@ -25,13 +25,13 @@ import { apiHref, absoluteUrl } from '../../routing/router.ts'
 
 /** A frame, or a part of one. */
 export interface SharedFrame {
-  /** `Request`, `Acks`. */
+  /** Its name in the choice of what to share, such as `Request` or `Acks`. */
   readonly label: string
-  /** `Produce v9 request, 245 bytes`. */
+  /** Such as `Produce v9 request, 245 bytes`. */
   readonly caption: string
   readonly document: ByteDocument
   readonly state: DocumentState
-  /** The rows that have the part: those of the frame, or of one of its opened rows. */
+  /** The layout that has the part: that of the frame, or of one of its decompressed batches. */
   readonly layout: Layout
   readonly part?: SelectedPart
 }
@@ -99,7 +99,10 @@ export function siteHrefOfEmbed(href: string): string {
   return url.href
 }
 
-/** A file that the page opens again: lines that name API and version, or only bytes where these are not known. */
+/**
+ * Builds a file that the page can open again: JSON lines that name API and version, or raw bytes if those are not
+ * known.
+ */
 export function toSharedFile(
   frames: readonly SharedFrame[],
   showSecrets: boolean,

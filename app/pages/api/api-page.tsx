@@ -41,11 +41,11 @@ const ShareDialog = lazyPart(async () => (await import('./share-page.tsx')).Shar
 
 const closeDialog = (): void => viewStore.getState().openDialog(null)
 
-/** Each visit has its own instance. */
+/** The page is mounted anew for each visit. */
 export function ApiPage({ visit }: { readonly visit: Visit }) {
   const [exchange] = useState(() => beginExchange(visit))
   const { api } = exchange
-  // Before the first paint, so that a link never shows other bytes first.
+  // Apply the URL before the first paint, so that a link never shows other bytes first.
   useLayoutEffect(() => syncUrl(exchange, visit), [exchange, visit])
   useLayoutEffect(() => followVersion(exchange), [exchange])
   useEffect(() => {
@@ -101,7 +101,7 @@ function Editor({ heading }: { readonly heading: ReactNode }) {
   )
 }
 
-/** Names the version in the window's title, and says it when it changes. */
+/** Puts the version into the window's title, and announces it to screen readers when it changes. */
 function VersionTitle() {
   const { api } = useExchange()
   const version = useVersion()

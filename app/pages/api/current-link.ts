@@ -50,11 +50,11 @@ export function currentState(exchange: EditorExchange, side?: Side, showSecrets 
 
 export interface CurrentLink {
   readonly href: string
-  /** What was too large to go into it, as a sentence. */
+  /** A sentence that says what was too large for the link. */
   readonly omitted?: string
 }
 
-/** The whole link. */
+/** The absolute URL of the current page. */
 export function currentLink(exchange: EditorExchange, side?: Side, showSecrets = false): CurrentLink {
   const state = currentState(exchange, side, showSecrets)
   const { search, hash, omitted } = encodeLink(state)

@@ -42,7 +42,7 @@ function headerOf(layout: Layout): StructValue | undefined {
   return frameValue(layout)?.header
 }
 
-/** A frame whose body is a sample of any kind, with `header` where it is given. */
+/** Encodes a frame with a sample body of this kind, and with `header` if one is given. */
 function filledFrame(
   api: ApiInfo,
   side: Side,
@@ -103,7 +103,7 @@ export interface EditorExchange extends Readonly<Record<Side, ByteDocument>> {
 }
 
 interface ExchangeParts {
-  /** The default is the smallest instance. */
+  /** The ready-made values to begin with; by default the smallest instance. */
   readonly filling?: Filling
   /** Frames that were opened in the editor. */
   readonly opened?: Partial<Record<Side, DocumentSource>>
@@ -113,7 +113,7 @@ interface ExchangeParts {
   readonly applyEdit?: typeof applyEdit
 }
 
-/** `firstVersion` is clamped to the API's range. */
+/** Creates the editor's model for an API. `firstVersion` is clamped to the API's range. */
 export function createExchange(api: ApiInfo, firstVersion: number, parts: ExchangeParts = {}): EditorExchange {
   const { filling: firstFilling = 'smallest', applyEdit: splice } = parts
   const { lo, hi } = api.versions
@@ -150,7 +150,7 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
   const differs = (side: Side, filling?: Filling): boolean =>
     !sameBytes(sides[side].store.getState().bytes, sourceOf(side, version(), filling).bytes)
   const isEdited = (side: Side): boolean => differs(side)
-  // After an undo, both sides can be what they were before another filling was chosen.
+  // An undo can restore the bytes of the previous filling, which then becomes the filling again.
   const detectFilling = (): void => {
     const other = store.getState().filling === 'example' ? 'smallest' : 'example'
     if (!SIDES.some(isEdited)) return
@@ -178,7 +178,8 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
       changes[side].set(next, change)
       return { ...unedited, bytes: change.bytes, formats }
     }
-    // Both first: replacing the request changes the version that the response is compared with.
+    // Convert both sides before replacing either: replacing the request changes the version that the response is
+    // compared with.
     const moved = { request: move('request'), response: move('response') }
     history.group(() => {
       for (const side of SIDES) sides[side].replace(moved[side])

@@ -55,7 +55,7 @@ function rowSteps(schema: MessageSchema, { from, to }: VersionStep): NonNullable
     dropped.set(parent, [...(dropped.get(parent) ?? []), name])
   }
   const isRewritten = changes.get('')?.some(({ kind }) => kind.endsWith('flexible')) === true
-  // Each row is drawn again if it gets another object.
+  // Reuse the badge objects, because a row renders again when it gets a different one.
   const added = new Map<string, RowStep>()
   const markAdded = (lo: number): RowStep => {
     const label = to < from ? `not in v${from}` : lo === to ? `new in v${to}` : `since v${lo}`
@@ -73,7 +73,7 @@ function rowSteps(schema: MessageSchema, { from, to }: VersionStep): NonNullable
       const isNew = changes.get(path === '' ? absent.name : `${path}.${absent.name}`)?.some(isAddition)
       return isNew ? markAdded(absent.schema.versions?.lo ?? to) : undefined
     }
-    // The row whose fields are below it: the message, an element or a struct.
+    // Dropped fields are noted on the row that held them: the message, an element or a struct.
     const gone = isMessage || role === 'element' || field?.type.kind === 'struct' ? dropped.get(path) : undefined
     if (gone) return { kind: 'dropped', label: `without ${gone.join(', ')}` }
     if (role !== 'field' || field === undefined) return undefined
@@ -96,7 +96,9 @@ export interface Successor {
   readonly note: string
 }
 
-/** Where to go from the selected `path` of `before`, which `after` does not have: what came in its place, else what contained it. */
+/**
+ * The row to select when the new version lacks `path`: the field that replaced it, or else the one that contained it.
+ */
 function successorOf(before: Layout, after: Layout, path: string, { from, to }: VersionStep): Successor | undefined {
   const row = before.row(path)
   if (row < 0) return undefined
@@ -114,7 +116,7 @@ function successorOf(before: Layout, after: Layout, path: string, { from, to }: 
   return undefined
 }
 
-/** Rows below `parent` whose fields are not sent at the old version, where `gone` was. */
+/** The rows below `parent` that may have replaced `gone`: fields that the old version does not have. */
 function replacements(after: Layout, parent: number, gone: FieldSchema, { from }: VersionStep): number[] {
   return after.children(parent).filter((row) => {
     const versions = after.shape(row).field?.schema.versions

@@ -28,7 +28,7 @@ const SIDE_LABELS: Readonly<Record<Side, string>> = { request: 'Request', respon
 
 const SPLIT = { name: 'request', label: 'Request width' }
 
-/** A side as components of the viewer draw it. */
+/** One side of the exchange, in the form that the viewer's components take. */
 export const shownSide = (exchange: EditorExchange, side: Side): ShownBytes => ({
   document: exchange[side],
   title: SIDE_LABELS[side],
@@ -39,7 +39,7 @@ async function sendExchange(exchange: EditorExchange): Promise<void> {
   const version = exchange.version()
   const { bytes } = exchange.request.store.getState()
   const { response } = (await sendRequest(exchange.request)) ?? {}
-  // After a version step it no longer fits the page, and is only in the conversation.
+  // If the version has changed meanwhile, the response no longer fits the page. It is still in the conversation.
   if (!response || exchange.version() !== version) return
   exchange.response.replace(sourceOfResponse(bytes, response))
   exchange.view.loadTree([exchange.request, exchange.response])
@@ -51,7 +51,10 @@ async function sendExchange(exchange: EditorExchange): Promise<void> {
   await exchange.response.openSmall()
 }
 
-/** Edits the document if the bytes are of its API and side; else goes to where they can be shown. */
+/**
+ * Applies a fix or an explanation. Bytes of this API and side replace the document; others open on the page that can
+ * show them.
+ */
 function followStep(next: NextStep, exchange: EditorExchange, side: Side): void {
   const frame = { ...next, formats: NO_FORMATS }
   if (!isWholeFrame(frame)) {
@@ -62,7 +65,7 @@ function followStep(next: NextStep, exchange: EditorExchange, side: Side): void 
   else {
     exchange.setVersion(frame.spec.version)
     exchange[side].replace({ bytes: next.bytes })
-    // What was carried over to the other version has just been replaced.
+    // The converted bytes have just been replaced, so the notice about lost values no longer applies.
     exchange.store.setState({ notice: null })
   }
 }

@@ -8,7 +8,7 @@ import { currentLink } from './current-link.ts'
 import { useExchange, type EditorExchange } from './exchange.ts'
 import { shownSide } from './pane.tsx'
 
-/** Open while it is mounted. */
+/** The Share dialog for both sides of the editor. */
 export function SharePage({ onClose }: { readonly onClose: () => void }) {
   const exchange = useExchange()
   const [shown] = useState(() => SIDES.map((side) => shownSide(exchange, side)))

@@ -22,7 +22,7 @@ export interface StoredExchange extends Partial<Readonly<Record<Side, StoredSide
   readonly version: number
   /** Left out for the smallest instance. */
   readonly filling?: Filling
-  /** The checksum of the URL's fragment when this was stored. */
+  /** The checksum of the URL's fragment when this was stored. The name is part of the stored format. */
   readonly addressed: number
 }
 
@@ -67,7 +67,7 @@ export async function restoreExchange(
   const found = await storedDocuments.read(visit.document)
   const stored = found && parseStoredExchange(found.content, exchange.api)
   if (!stored) return undefined
-  // The URL was written last, and has the same.
+  // The URL already has the same content, so there is nothing to restore.
   if (isSame(exchange, stored)) return found.info.changedAt
   // An earlier release can have stored what is now masked in the URL.
   if (!isUpToDate(stored, hash) && !isSame(exchange, stored, isMaskedCopy)) return undefined
@@ -140,7 +140,7 @@ export function autosaveExchange(
   if (isNew && SIDES.some(exchange.isEdited)) changed()
 }
 
-/** What to store; null if nothing is edited. */
+/** The snapshot to store: null if nothing is edited, `secret` if it must not be stored. */
 function createSnapshot(exchange: EditorExchange, addressed: number): DocumentSnapshot | null | 'secret' {
   const edited = SIDES.filter(exchange.isEdited)
   const states = edited.map((side) => exchange[side].store.getState())

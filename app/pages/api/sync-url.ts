@@ -165,7 +165,7 @@ function showSelection(exchange: EditorExchange, link: Link): void {
 function buildUrlParts(exchange: EditorExchange): LinkParts {
   const { isStored } = exchange.store.getState()
   const parts = encodeLink(currentState(exchange), isStored === false ? undefined : MAX_URL_BYTES)
-  // Until the storage has them, the URL stays as it is: a reload needs one of the two.
+  // Until it is known that large edits are stored, the URL stays as it is: a reload needs one of the two.
   const { search, hash } = currentUrl()
   return parts.omitted !== undefined && isStored === undefined && hash.length > 1 ? { search, hash } : parts
 }

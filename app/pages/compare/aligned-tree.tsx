@@ -51,7 +51,7 @@ export function AlignedTree({ pairs, shown, selected, slot, repaired }: AlignedT
   useEffect(() => {
     if (active >= 0) scroller.current?.scrollToIndex(active, { align: 'nearest' })
   }, [active])
-  // The ancestors of a difference in a record would fill a laptop's screen.
+  // Scroll to the first difference, because the ancestors of one in a record would fill a laptop's screen.
   const first = active < 0 ? pairs.findIndex(isRealDifference) : -1
   useEffect(() => {
     if (first > 0) scroller.current?.scrollToIndex(first - 1, { align: 'start' })
@@ -122,7 +122,7 @@ export function AlignedTree({ pairs, shown, selected, slot, repaired }: AlignedT
       </ShownBytesProvider>
     )
     return (
-      // An edit can add or remove rows above, and the editor must keep its focus.
+      // The active row has a constant key: an edit can add or remove rows above it, and its editor must keep the focus.
       <div
         key={isActive ? 'active' : index}
         id={`aligned-${index}`}
@@ -226,7 +226,9 @@ function Side({ node, depth, isEditable, isSelected, onSelect }: SideProps) {
   )
 }
 
-/** An element is recognised by its name or index, which may not be listed. */
+/**
+ * The name or index that identifies an element. It is shown in the element's row, since its fields may not be listed.
+ */
 function summarize({ layout, row, shape }: ComparedNode): string {
   if (shape.role !== 'element' && shape.role !== 'record') return ''
   const key = layout

@@ -21,7 +21,7 @@ import './compare-page.css'
 
 const URL_DELAY_MS = 300
 
-/** By history entry, so that Back returns to frames that the URL masks or has no room for. */
+/** The comparisons by history entry, so that Back returns to frames that the URL masks or has no room for. */
 const comparisons = new Map<string, ComparisonModel>()
 
 function openComparison({ document, handover }: Visit): ComparisonModel {

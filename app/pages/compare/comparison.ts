@@ -13,7 +13,7 @@ export const SLOTS = ['a', 'b'] as const
 export type Slot = (typeof SLOTS)[number]
 export const otherSlot = (slot: Slot): Slot => (slot === 'a' ? 'b' : 'a')
 
-/** A link's fragment has two blocks, which it names as the editor does. */
+/** A link's fragment has a block for the request and one for the response. A comparison stores A and B in them. */
 const BLOCKS = { a: 'request', b: 'response' } as const
 
 interface ComparedVersions extends Readonly<Record<Slot, number>> {
@@ -21,7 +21,7 @@ interface ComparedVersions extends Readonly<Record<Slot, number>> {
   readonly side: Side
 }
 
-/** Undefined unless the frames are two versions of one request or response. */
+/** The API, side and versions, if the frames are two versions of one request or response; otherwise undefined. */
 export function findComparedVersions(a: DocumentSource, b: DocumentSource): ComparedVersions | undefined {
   if (!isWholeFrame(a) || !isWholeFrame(b)) return undefined
   const { apiKey, side, version } = a.spec
@@ -43,7 +43,7 @@ export class ComparisonModel {
     this.problem = url.hash.length > 1 ? this.#openLink(url) : undefined
   }
 
-  /** Replacing a side is a step that can be undone. */
+  /** Shows a frame on one side. Replacing a side's frame is a step that can be undone. */
   show(slot: Slot, { bytes, spec, formats }: DocumentSource): void {
     const known = this.store.getState()[slot]
     if (known) known.replace({ bytes, spec, formats })
@@ -60,7 +60,9 @@ export class ComparisonModel {
       })
   }
 
-  /** From two versions of a request to those of its response, or back. Frames that the page does not have are examples. */
+  /**
+   * Switches from two versions of a request to those of its response, or back. Missing frames are filled with examples.
+   */
   showOtherSide(): void {
     const [a, b] = SLOTS.map((slot) => this.store.getState()[slot]?.store.getState())
     const compared = a && b && findComparedVersions(a, b)
@@ -83,7 +85,7 @@ export class ComparisonModel {
     })
   }
 
-  /** Undefined if the frames are too large for a link. */
+  /** The query and fragment of a link to the comparison; undefined if the frames are too large. */
   toLink(showSecrets: boolean): Pick<URL, 'search' | 'hash'> | undefined {
     const query = new URLSearchParams()
     const blocks: Record<string, Uint8Array> = {}

@@ -44,7 +44,7 @@ const SIDE_OPTIONS = [
   { value: 'response', label: 'Response' },
 ] as const
 
-/** The frame, then its decompressed content. */
+/** The layout of a frame, followed by those of its decompressed batches. */
 function useLayouts(document: ByteDocument): readonly Layout[] {
   const layout = useDocument(document, (state) => state.layout)
   const opened = useDocument(document, (state) => state.opened)
@@ -197,7 +197,7 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
   )
 }
 
-/** What a frame is, and the choice of another version for it. */
+/** A frame's heading: its API and size, and a selector that converts it to another version. */
 function Heading() {
   const { document, title } = useShownBytes()
   const state = useDocument(document, (now) => now)
@@ -240,7 +240,10 @@ function withAncestors(pairs: readonly Pair[], isListed: (pair: Pair) => boolean
   return listed.reverse()
 }
 
-/** What differs in the repaired frame is marked in the malformed one, which the grid shows. */
+/**
+ * Returns a test for bytes that do not differ. Differences in a repaired frame are mapped to the malformed one, which
+ * the grid shows.
+ */
 function createSameTest(
   differences: readonly Pair[],
   repair: Repair | undefined,

@@ -16,7 +16,7 @@ export function onFrameEdit(listener: (document: ByteDocument) => void): () => v
   return () => void listeners.delete(listener)
 }
 
-/** Undefined if the frame has not been shown yet. */
+/** The document of a frame; undefined if the frame has not been shown yet. */
 export const knownDocument = (frame: FoundFrame): ByteDocument | undefined => documents.get(frame)
 
 /** Lets a frame that was found again continue the document of the same frame in an earlier text. */
@@ -29,7 +29,7 @@ export function shareDocument(earlier: FoundFrame, frame: FoundFrame): void {
 /** The bytes of a frame with its edits. */
 export const bytesNow = (frame: FoundFrame): Uint8Array => knownDocument(frame)?.store.getState().bytes ?? frame.bytes
 
-/** Creates the document on first use. */
+/** The document of a frame. It is created on first use. */
 export function documentOf(frame: FoundFrame): ByteDocument {
   const known = documents.get(frame)
   if (known) return known

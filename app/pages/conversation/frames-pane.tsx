@@ -34,7 +34,7 @@ interface ShareFramesProps {
   readonly onClose: () => void
 }
 
-/** Open while it is mounted. */
+/** The Share dialog for pasted or captured frames. */
 function ShareFrames({ shown, onClose }: ShareFramesProps) {
   const frames = shown.map(({ document }) => document.store.getState())
   const isTooLarge = frames.reduce((sum, { bytes }) => sum + bytes.length, 0) > MAX_LINK_BYTES
@@ -57,7 +57,7 @@ interface FramesPaneProps extends Pick<FramePaneProps, 'current' | 'onCurrent' |
   /** One or two, the request first. */
   readonly frames: readonly FoundFrame[]
   readonly shown: readonly ShownBytes[]
-  /** Whether they are of a capture, whose page has its own button that opens them in the editor. */
+  /** Whether the frames are from a capture, whose page has its own button that opens them in the editor. */
   readonly isListed?: boolean
   /** Gets the frames whose verdict is final, whenever that may have changed. */
   readonly onJudged?: (shown: readonly ShownBytes[]) => void
@@ -110,7 +110,7 @@ export function FramesPane({ frames, shown, isListed = false, wrapInspector, onJ
 async function send(request: ByteDocument, frame: FoundFrame): Promise<void> {
   if (!(await sendRequest(request, frame.holes.length + frame.leftOut.length > 0 ? frame.bytes : undefined))) return
   const attempt = brokerStore.getState().attempts.get(request)
-  // Unless the user has moved on. The pasted or captured response stays as it was.
+  // Show the response, unless the user has left this frame. The pasted or captured response stays as it was.
   if (attempt && document.getElementById(`head-${request.id}`)) openSentExchange(request.store.getState(), attempt)
 }
 
@@ -170,7 +170,7 @@ function usePaneFrame(
   }, [frame, shown, partner, spec, isListed])
 }
 
-/** What the frame is, and how much of it decodes. */
+/** A frame's heading: its API, and how many of its bytes decode. */
 function Heading() {
   const { bytes, layout, spec } = useDocument(useShownBytes().document, (state) => state)
   const lost = layout.problems.length === 0 ? 0 : countUndecoded(layout)

@@ -1,4 +1,4 @@
-/** What is beside a diagnosis: what else the bytes could be, and what a request log left out. */
+/** Notes beside a diagnosis: other ways to decode the bytes, and the records that a request log omitted. */
 import { useState } from 'react'
 import { bareSpec, groupCandidates, specLabel, type Candidate } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
@@ -8,7 +8,7 @@ import type { FoundFrame } from '../../workers/paste-types.ts'
 
 const FIRST_LISTED_COUNT = 4
 
-/** Where a request log left records out. */
+/** Lists the records fields that a request log omitted, each as a button that selects it. */
 export function LeftOut({ paths }: { readonly paths: readonly string[] }) {
   const { document } = useShownBytes()
   const layout = useShownLayout()
@@ -33,13 +33,13 @@ export function LeftOut({ paths }: { readonly paths: readonly string[] }) {
   )
 }
 
-/** The heading of the list. It does not say that a spec fits if it does not. */
+/** The heading for the list of alternatives. It says that they fit only if one decodes without errors. */
 function headingOf(sure: boolean, others: readonly Candidate[]): string {
   if (!others.some(({ clean }) => clean)) return 'Other ways to decode it'
   return sure ? 'It could also be' : 'The bytes are ambiguous; these fit too'
 }
 
-/** What else the bytes could be, best first, with one entry for all versions of an API. */
+/** Lists the other specs that could decode the frame, best first, with one entry for all versions of an API. */
 export function Others({ frame }: { readonly frame: FoundFrame }) {
   const { document } = useShownBytes()
   const now = useDocument(document, ({ spec }) => specLabel(spec))

@@ -15,13 +15,13 @@ interface EmbeddedFrame {
   readonly layout: Layout
   /** The row that is shown; 0 is the whole frame. */
   readonly row: number
-  /** Only these bytes, which need not be those of a row. */
+  /** Limits the embed to this byte range, which need not be that of a row. */
   readonly bytes?: Range
 }
 
 type UrlParts = Pick<Location, 'pathname' | 'search' | 'hash'>
 
-/** Rejects with an Error whose message is for the user. */
+/** Loads the frame that a URL names. Rejects with an Error whose message is for the user. */
 async function loadEmbeddedFrame(url: UrlParts): Promise<EmbeddedFrame> {
   const query = new URLSearchParams(url.search)
   const pasted = findBytesInUrl(url.hash)
@@ -95,7 +95,7 @@ function Embed({ document, layout, row, bytes, onInteractive }: EmbeddedFrame & 
 }
 
 interface FrameProps extends EmbedProps {
-  /** What is shown, or why nothing is. */
+  /** The caption, or the error message if nothing can be shown. */
   readonly title: string
   readonly children?: ReactNode
 }

@@ -19,7 +19,7 @@ export async function findEmbeddedFrame({ form, text }: BytesInUrl, query: URLSe
   throw new Error(isInputProblem(input) ? formatInputProblem(input) : 'There is no frame in these bytes.')
 }
 
-/** `PATH~FORMAT` */
+/** Splits `PATH~FORMAT` at its last tilde. */
 function splitLast(chosen: string): readonly [path: string, format: string] {
   const at = chosen.lastIndexOf('~')
   return [chosen.slice(0, Math.max(0, at)), chosen.slice(at + 1)]

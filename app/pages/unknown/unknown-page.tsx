@@ -37,7 +37,7 @@ export function UnknownPage({ visit: { route } }: { readonly visit: Visit }) {
   )
 }
 
-/** Up to five APIs that the name may have meant: whatever a search for it or for its beginning finds. */
+/** Up to five APIs that the user may have meant: the matches for the name, or for its longest prefix that has any. */
 function nearest(wanted: string) {
   const name = wanted.replace(/^api\//, '').replace(/(Request|Response)?\/?$/, '')
   for (let length = Math.min(name.length, 40); length >= 3; length--) {

@@ -119,7 +119,7 @@ export class RecordRun {
     return this.isStopped
   }
 
-  /** Exchanges in the order in which they completed, as in the CLI. */
+  /** The next exchanges to read, in the order in which they completed, as in the CLI. */
   #nextGroup(): number[] {
     const { analysis } = this
     const { list } = analysis

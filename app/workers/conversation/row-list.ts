@@ -6,10 +6,10 @@ import type { FoundRow } from './types.ts'
 const ROW_KINDS = ['exchange', 'idle', 'rebalance', 'failure', 'close'] as const
 export type ListRowKind = (typeof ROW_KINDS)[number]
 
-/** Lower ports belong to other services, which a capture can contain too. */
+/** Failed connections to lower ports get no row: those belong to other services, which a capture can contain too. */
 const MIN_BROKER_PORT = 1024
 
-/** Shorter gaps have no row, in microseconds. Consumers send a heartbeat every three seconds. */
+/** A gap between frames that is shorter than this gets no row. Consumers send a heartbeat every three seconds. */
 const MIN_IDLE_MICROS = 4e6
 
 /** The long gaps between an exchange and the one before it, in microseconds. */
@@ -25,10 +25,10 @@ export function idleBefore(list: FrameList, frame: number): number {
 export class RowList {
   /** The connections of its exchanges. */
   connections = new Set<number>()
-  /** Exchanges, without the rows between them. */
+  /** The number of exchanges, not counting the rows between them. */
   exchanges = 0
   failures = 0
-  /** The newest exchange; -1 without one. */
+  /** The first frame of the newest exchange; -1 if there is none. */
   lastFrame = -1
   readonly #list: FrameList
   readonly #analysis: ListAnalysis
@@ -104,7 +104,7 @@ export class RowList {
       this.exchanges--
       return
     }
-    // What is between two exchanges belongs to the second.
+    // Event rows, such as idle gaps, belong to the exchange after them, so insert above those.
     let row = next
     while (row > 0 && this.frameOf(row - 1) < 0) row--
     this.#subjects.insert(row, frame)
@@ -131,7 +131,7 @@ export class RowList {
     }
   }
 
-  /** Adds what comes after the last exchange. */
+  /** Adds the closes and failed connections that come after the last exchange. */
   end(): void {
     this.addCloses(Infinity)
     this.#addFailures(Infinity)
@@ -185,7 +185,7 @@ export class RowList {
     return last
   }
 
-  /** Consecutive attempts to reach one broker share a row. */
+  /** Adds the failed connections before `until`. Consecutive attempts to reach one broker share a row. */
   #addFailures(until: number): void {
     const { connections } = this.#list
     for (; this.#failures < connections.length; this.#failures++) {

@@ -21,17 +21,17 @@ import { type Followable, followablesOf, stateAt, type StepQuery, type StepState
 import type { ShownList, View } from './shown-list.ts'
 import { pause, TIME_SLICE_MS } from './time-slices.ts'
 
-/** What the user has chosen. */
+/** The user's choices in the Sequence tab. */
 export interface SequenceSettings {
   readonly follow: Followed | undefined
   readonly folds: readonly FoldKind[]
-  /** The ids of lanes, and the names of sections. */
+  /** The ids of the hidden lanes. `expanded` names the sections with a lane for each client. */
   readonly hidden: readonly string[]
   readonly expanded: readonly string[]
 }
 
 export interface SequenceState {
-  /** The filter and the followed subject that it is for. */
+  /** Identifies the filter and the followed subject that the diagram was built for. */
   readonly scope: string
   /** Whether the rows will not change any more. */
   readonly isFinal: boolean
@@ -40,7 +40,7 @@ export interface SequenceState {
   readonly count: number
   readonly exchanges: number
   readonly lanes: readonly Lane[]
-  /** Including the hidden ones. */
+  /** All lanes, including the hidden ones. */
   readonly allLanes: readonly Lane[]
   /** The rows in view, and some around them. */
   readonly rows: readonly SequenceRow[]
@@ -92,7 +92,7 @@ export class SequenceRun {
 
   constructor(private readonly parts: SequenceParts) {}
 
-  /** These rows of the latest layout, to be shared. */
+  /** The rows from `from` to before `to` of the latest layout, with their lanes, for sharing. */
   async diagram(from: number, to: number): Promise<Diagram> {
     const sequence = this.#sequence
     const described = new Map<number, SequenceRow>()
@@ -100,7 +100,7 @@ export class SequenceRun {
     return { lanes: sequence?.lanes.shown ?? [], rows: [...described.values()] }
   }
 
-  /** Nothing is computed unless the page shows it. */
+  /** Sets the user's choices, or with undefined turns the diagram off. Nothing is computed unless the page shows it. */
   watch(view: SequenceSettings | undefined): void {
     this.#view = view
     if (view) return this.update(true)
@@ -118,7 +118,10 @@ export class SequenceRun {
     previous.watch(undefined)
   }
 
-  /** An urgent update abandons the current layout, and does not wait. */
+  /**
+   * Marks the diagram as stale, and schedules a layout. An urgent update abandons the current one, and skips the rest
+   * between layouts.
+   */
   update(isUrgent = this.parts.isFinal()): void {
     this.#isStale = true
     if (!this.#view || (!isUrgent && (this.#running || this.#rest !== undefined))) return
@@ -147,7 +150,7 @@ export class SequenceRun {
     void this.#send()
   }
 
-  /** Selects a row. Resolves to it. */
+  /** Selects a row, and resolves to it once it has been sent. */
   async select(row: number): Promise<SequenceRow | undefined> {
     const count = this.#sequence?.rows.length ?? 0
     if (count === 0) return undefined
@@ -190,7 +193,7 @@ export class SequenceRun {
     await this.#settled()
   }
 
-  /** What can be followed. */
+  /** Lists the groups, transactions, partitions and findings that can be followed. */
   followables(): Followable[] {
     return followablesOf(this.parts.analysis)
   }
@@ -205,7 +208,7 @@ export class SequenceRun {
   }
 
   async #build(run: number): Promise<void> {
-    // A keystroke in the filter comes first.
+    // Yield first, so that a pending keystroke in the filter can replace this layout.
     await pause()
     const { analysis, shown } = this.parts
     if (run !== this.#run || !this.#view) return
@@ -233,7 +236,8 @@ export class SequenceRun {
   }
 
   /**
-   * Keeps the scroll position. A new scope starts at the top, and keeps the selection only if it has that frame too.
+   * Replaces the layout, and keeps the scroll position. A new scope starts at the top, and keeps the selection only if
+   * it has that frame too.
    */
   #replace(sequence: Sequence, scope: string): void {
     const { from, to, isEnd } = this.#window
@@ -260,7 +264,7 @@ export class SequenceRun {
     return [rows.frames.at(row), rows.rowAt(rows.frames.at(row)) - row]
   }
 
-  /** -1 without one. */
+  /** The row of an anchor in the current layout; -1 without an anchor. */
   #rowOf(anchor: Anchor | undefined): number {
     const rows = this.#sequence?.rows
     if (!anchor || !rows || rows.length === 0) return -1
@@ -269,7 +273,7 @@ export class SequenceRun {
     return Math.max(0, row >= 0 && rows.frames.at(row) === anchor[0] ? row : last)
   }
 
-  /** If several sends are queued, only the latest runs. */
+  /** Sends the rows in view to the page. If several sends are queued, only the latest runs. */
   #send(): Promise<void> {
     const number = ++this.#sent
     this.#sending = this.#sending

@@ -14,7 +14,7 @@ export interface Followable extends Followed {
 }
 
 export interface StepQuery extends Pick<StateOptions, 'partition' | 'range' | 'maxCells'> {
-  /** The state is that after this frame. */
+  /** The frame after which the state is computed. */
   readonly frame: number
   /** The first frame of the step's exchange; -1 for a fold or a close. */
   readonly exchange: number
@@ -24,9 +24,9 @@ export interface StepQuery extends Pick<StateOptions, 'partition' | 'range' | 'm
 }
 
 export interface StepState extends ModelState {
-  /** The frame that it is for. */
+  /** The frame after which this state holds. */
   readonly frame: number
-  /** What the step is about. */
+  /** The groups, transactions and partitions that the step concerns. */
   readonly subjects: readonly Followed[]
 }
 

@@ -16,7 +16,7 @@ import { SCHEMA_ADVICE } from './record-list.ts'
 import { RowList, type ListRowKind } from './row-list.ts'
 
 const ALL_ROW_KINDS: readonly ListRowKind[] = ['exchange', 'idle', 'rebalance', 'failure', 'close']
-/** What is shown beside the exchanges that match these filters. */
+/** For these filters, the kinds of event rows that are shown in addition to the matching exchanges. */
 const EXTRA_ROWS_BY_FILTER: Readonly<Record<string, readonly ListRowKind[]>> = {
   unanswered: ['failure'],
   'is:no-response': ['failure'],
@@ -34,7 +34,7 @@ interface Matches {
 export interface View {
   readonly from: number
   readonly to: number
-  /** Whether as many of the newest rows are wanted, whatever their numbers are. */
+  /** If set, the view is the newest `to - from` rows, whatever their indexes are. */
   readonly isEnd?: boolean
 }
 
@@ -50,18 +50,18 @@ export class ShownList {
   filter: Filter & { readonly text: string } = { text: '', terms: [] }
   /** Rows inserted above the view, less those removed there. */
   moved = 0
-  /** How many results the filter has delivered. */
+  /** How many results the filter has delivered, including rechecks. */
   #found = 0
   readonly #parts: ShownListParts
   readonly #stored: StoredConversation
   readonly #analysis: ListAnalysis
   #all: RowList
   #matches: Matches | undefined
-  /** The page begins with the first rows, and requests others later. */
+  /** The rows in view. The first ones are sent unrequested, and the page requests others later. */
   #view: View = { from: 0, to: 40 }
-  /** Frames that `grow` has processed. */
+  /** The number of frames that `grow` has processed. */
   #listed = 0
-  /** Rebalances that have a row. */
+  /** The number of rebalances that have a row. */
   #rebalances = 0
 
   constructor(parts: ShownListParts) {

@@ -35,6 +35,6 @@ export const storedFile = (file: File): StoredInput => ({
   name: file.webkitRelativePath || file.name,
   size: file.size,
   read: async (start, end) => new Uint8Array(await file.slice(start, end).arrayBuffer()),
-  // Several times as fast as reading one slice after another.
+  // A stream is several times as fast as reading one slice after another.
   chunks: () => readInTimeSlices(file.stream()),
 })

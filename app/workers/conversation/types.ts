@@ -31,19 +31,19 @@ export interface ConversationState {
   readonly secondsLeft: number | undefined
   readonly exchanges: number
   readonly connections: number
-  /** From 0 to 1. */
+  /** The share of the frames whose contents have been searched, from 0 to 1. */
   readonly searched: number
   readonly counts: Readonly<Record<Counted, number>>
-  /** Both are 0 for files that no connection carried. */
+  /** The number of clients. It and `brokers` are 0 for files without connections, such as log segments. */
   readonly clients: number
   readonly brokers: number
-  /** In microseconds; undefined without times. */
+  /** The length of the conversation in microseconds; undefined if the input has no times. */
   readonly duration: number | undefined
   /** Whether a password, a token or a key was found in the frames so far. */
   readonly hasSecrets: boolean
   /** Whether the files themselves hold session keys. */
   readonly hasKeys?: boolean
-  /** TLS connections that the right key log would decrypt. */
+  /** The number of TLS connections that the right key log would decrypt. */
   readonly withoutKey?: number
   /** The topic ids that have no name. */
   readonly unnamedTopics?: readonly string[]
@@ -56,9 +56,9 @@ export interface ConversationState {
   readonly hint: string | undefined
   /** What the filter could not search, a sentence each. */
   readonly searchNotes: readonly string[]
-  /** Exchanges that match. */
+  /** The number of exchanges that match the filter. */
   readonly matches: number
-  /** Rows about connections that failed. */
+  /** The number of rows for failed connections. */
   readonly failures: number
   /** The share of the list that the filter has checked, from 0 to 1. */
   readonly filtered: number
@@ -66,21 +66,21 @@ export interface ConversationState {
   readonly moved: number
   /** Whether more can match: the rest is still being searched. */
   readonly isFiltering: boolean
-  /** Rows of the list, with those between the exchanges. */
+  /** The number of rows in the list, including the events between exchanges. */
   readonly rows: number
-  /** Only for live traffic. */
+  /** The state of the tap; set only for live traffic. */
   readonly tap?: TapState
 }
 
 /** Where live traffic comes from: `wirescope tap`. */
 export interface TapInfo {
-  /** `127.0.0.1:9092`: what clients use. */
+  /** The address that clients connect to, such as `127.0.0.1:9092`. */
   readonly address: string
-  /** `kafka-1:9092`. */
+  /** The addresses of the brokers behind the tap, such as `kafka-1:9092`. */
   readonly brokers: readonly string[]
   /** How many bytes of frames are retained. */
   readonly keep: number
-  /** Frames that were dropped because they were older. */
+  /** The number of old frames that were dropped to stay within `keep`. */
   readonly dropped: number
   /** When the tap started. A different value means a different tap, with other frames. */
   readonly since?: number
@@ -91,9 +91,9 @@ export interface TapInfo {
 export interface TapState extends TapInfo {
   /** `refused`: the secret is wrong; `away`: there is no response. */
   readonly status: 'connecting' | 'open' | 'ended' | 'refused' | 'away'
-  /** Whether the list stays as it is. */
+  /** Whether the user has paused the list. Frames are still received. */
   readonly isPaused: boolean
-  /** Exchanges that have arrived during the pause. */
+  /** The number of exchanges that have arrived during the pause. */
   readonly waiting: number
   /** Frames per second. */
   readonly perSecond: number
@@ -107,27 +107,27 @@ export interface TimelineData {
   readonly lanes: readonly BrokerLane[]
 }
 
-/** Covers the exchanges that match the filter. */
+/** The data of the Overview tab. It covers the exchanges that match the filter. */
 export interface OverviewData {
   readonly isFinal: boolean
   readonly findings: readonly Finding[]
   readonly omittedFindings: number
   readonly tables: TrafficTables
-  /** They cover the whole conversation, whatever the filter. */
+  /** The clients' profiles. They cover the whole conversation, whatever the filter. */
   readonly profiles: readonly ClientProfile[]
-  /** Their last values, whatever the filter; only of topics that it matches. */
+  /** The partitions of the topics that match the filter, with their last values in the whole conversation. */
   readonly partitions: readonly PartitionFigures[]
   /** The partitions that have log segments. */
   readonly logs: readonly (PartitionRef & { readonly name: string })[]
   readonly groups: readonly GroupHistory[]
 
-  /** Undefined without times. */
+  /** Undefined if the input has no times. */
   readonly timeline: TimelineData | undefined
 }
 
 export interface ExchangeRow {
   readonly kind: 'exchange'
-  /** The request, or a response without one. */
+  /** The index of the request's frame, or of the response's if there is no request. */
   readonly frame: number
   /** Microseconds since the first packet; undefined if the input has no times. */
   readonly time: number | undefined
@@ -138,22 +138,22 @@ export interface ExchangeRow {
   readonly brokerName: string
   readonly name: string
   readonly version: number
-  /** What it is about, in a few words. */
+  /** A short summary: the topics or groups, and the records. */
   readonly about: string
   readonly errors: readonly FrameError[]
   /** What is wrong with its bytes, in a word or two. Shown in place of the errors. */
   readonly fault?: string | undefined
-  /** What deserves attention, a sentence each. */
+  /** Notes on the exchange, such as a retry or throttling, a sentence each. */
   readonly notes: readonly string[]
-  /** The same in a word or two. */
+  /** The notes in a word or two each, for the row itself. */
   readonly marks: readonly string[]
   /** Further details from the frames, such as the client id and the maximum wait. */
   readonly details: readonly string[]
   readonly isRebalance: boolean
-  /** Whether all its errors are usual steps of the protocol. */
+  /** Whether all its errors are routine steps of the protocol, such as MEMBER_ID_REQUIRED. */
   readonly isUsual: boolean
   readonly outcome: ExchangeOutcome
-  /** Microseconds. */
+  /** In microseconds; undefined without a response or without times. */
   readonly latency: number | undefined
   readonly wait: 'waits' | 'queued' | 'late' | 'slow' | undefined
   readonly sizes: readonly [number, number]
@@ -163,7 +163,7 @@ export interface ExchangeRow {
 export interface BetweenRow {
   readonly kind: 'idle' | 'rebalance' | 'failure' | 'close'
   readonly time?: number | undefined
-  /** `3.00 s`, `Rebalance of shop, 3.00 s`. */
+  /** The bold start of the row, such as `Rebalance of shop, 3.00 s`. It can be empty. */
   readonly title: string
   readonly text: string
 }
@@ -176,13 +176,13 @@ export interface ReadExchange {
   readonly frame: number
   readonly request?: FoundFrame
   readonly response?: FoundFrame
-  /** `10.0.0.7:43122`. */
+  /** The client's address, such as `10.0.0.7:43122`. */
   readonly client: string
   readonly server: string
   /** When it was sent, as `2026-12-23T15:49:22.351Z`; empty if unknown. */
   readonly clock: string
   readonly row: ExchangeRow
-  /** By topic id, as far as the conversation has them. */
+  /** Topic names by topic id, as far as the conversation has them. */
   readonly topicNames: ReadonlyMap<string, string>
 }
 
@@ -207,5 +207,5 @@ export type ConversationReply =
   /** The minimap: for each line, the most severe mark of its rows, as an index into `MINIMAP_MARKS`. */
   | { readonly map: Uint8Array }
 
-/** In ascending order of severity. */
+/** The marks of the minimap, in ascending order of severity. */
 export const MINIMAP_MARKS = ['none', 'rebalance', 'unanswered', 'error'] as const

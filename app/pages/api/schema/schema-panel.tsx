@@ -10,7 +10,7 @@ interface SchemaPanelProps {
   readonly onClose: () => void
 }
 
-/** A head that leads back to the fields, and the source. */
+/** Renders the schema under a heading, with a button back to the tree. */
 export function SchemaPanel({ side, onClose }: SchemaPanelProps) {
   const { api } = useExchange()
   const schema = getMessage(api[side])
@@ -36,7 +36,7 @@ export function SchemaPanel({ side, onClose }: SchemaPanelProps) {
   )
 }
 
-/** Fields of the message at any version, those of its structs included. */
+/** Counts the fields of a message over all versions, including those of its structs. */
 function fieldCount(schema: MessageSchema): number {
   const count = (fields: readonly FieldSchema[] | undefined): number =>
     (fields ?? []).reduce((sum, field) => sum + 1 + count(field.fields), 0)

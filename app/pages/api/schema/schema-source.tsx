@@ -35,7 +35,9 @@ export function rowOfField(layout: Layout, path: readonly string[]): number {
   return likely
 }
 
-/** Which of the paths is the field of `names`: the very same, or else the one of a common struct that it ends with. */
+/**
+ * Finds the schema path for a row's field names: the identical one, or else that of a common struct that they end with.
+ */
 export function pathOfNames(
   paths: readonly (readonly string[])[],
   names: readonly string[],
@@ -52,7 +54,10 @@ interface SchemaSourceProps {
   readonly side: Side
 }
 
-/** Every field is a button that selects it in the tree; what this version lacks is dimmed and says so. */
+/**
+ * Renders the schema's lines. Each field is a button that selects it in the tree. Fields that this version lacks are
+ * dimmed and labelled.
+ */
 export function SchemaSource({ schema, side }: SchemaSourceProps) {
   const document = useExchange()[side]
   const version = useVersion()
@@ -129,11 +134,11 @@ export function SchemaSource({ schema, side }: SchemaSourceProps) {
   )
 }
 
-/** The line that a field begins with, not the ones that open or close its fields. */
+/** Whether a line starts a field, as opposed to opening or closing a list of fields. */
 const isField = (text: string, path: readonly string[] | null): boolean =>
   path !== null && text.trimStart().startsWith('{')
 
-/** The line with the field's name set off. */
+/** Renders a line with the field's name in bold. */
 function LineText({ text, name }: { readonly text: string; readonly name: string }) {
   const at = text.indexOf(`"${name}"`)
   if (at < 0) return text

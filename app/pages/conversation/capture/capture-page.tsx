@@ -97,7 +97,7 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
     open.tab === 'overview' || open.tab === 'sequence' ? null : open.exchange,
   )
   const [isMissing, setMissing] = useState(false)
-  /** The visit whose files are open. A small file is read before that is known. */
+  /** The visit whose files are open. A small file can be fully read before this is set. */
   const [opened, setOpened] = useState<Visit>()
   /** On a phone the exchange covers the list. */
   const [isOpen, setOpen] = useState(false)
@@ -114,7 +114,7 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
       focusList()
     }
   }
-  // What was clicked in the overview is gone.
+  // A click in the overview switches the tab and unmounts the focused element, so the list takes the focus.
   useEffect(() => {
     if (document.activeElement === document.body) focusList()
   }, [tab])

@@ -52,10 +52,10 @@ function FilterMenu(labels: MenuLabels) {
   )
 }
 
-/** What each tab of a capture gets. */
+/** The props of each tab of a capture. */
 export interface TabProps {
   readonly state: ConversationState
-  /** Shows the selected exchange, also where it has to cover the tab. */
+  /** Reveals the selected exchange. In a narrow window, it then covers the tab. */
   readonly onOpen: () => void
 }
 

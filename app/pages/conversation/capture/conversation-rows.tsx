@@ -16,12 +16,12 @@ interface ConversationRowsProps {
   /** When it changes, the list scrolls to the top. */
   readonly filter: string
   readonly count: number
-  /** How many rows came before those in view. */
+  /** Rows inserted above the view, less those removed there. */
   readonly moved: number
-  /** Where live traffic comes from. */
+  /** The state of the tap; set only for live traffic. */
   readonly tap?: TapState | undefined
   readonly onScroll?: (first: number, visible: number) => void
-  /** Opens the exchange itself, where the list covers it. */
+  /** Reveals the selected exchange. In a narrow window, it then covers the list. */
   readonly onOpen: () => void
   /** Adds what the page knows of an exchange and the worker does not. */
   readonly revise?: (row: ExchangeRow) => ExchangeRow
@@ -78,7 +78,9 @@ export function ConversationRows({ filter, count, moved, tap, onScroll, onOpen, 
 export const focusList = (): void =>
   document.querySelector<HTMLElement>('.exchange-rows, .record-table, .sequence-rows')?.focus()
 
-/** Keys such as J work wherever the focus is, except in a field or a tree, whose keys are their own. */
+/**
+ * Whether a keystroke is for the page's shortcuts, such as J. They work everywhere except in inputs, trees and grids.
+ */
 export function isPageKey({ target, defaultPrevented, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
   if (defaultPrevented || ctrlKey || metaKey || isOverlayOpen() || !(target instanceof HTMLElement)) return false
   if (target.matches('input, textarea, select, [contenteditable]')) return false
@@ -177,7 +179,7 @@ function Latency({ outcome, latency, wait }: Pick<ExchangeRow, 'outcome' | 'late
 
 const NAME_TAIL_LENGTH = 8
 
-/** Truncated in the middle, because the ids of one application differ at their end. */
+/** A client's name, truncated in the middle, because the ids of one application differ at their end. */
 function ClientName({ name }: { readonly name: string }) {
   const letters = Array.from(visibleText(name))
   if (letters.length <= NAME_TAIL_LENGTH + 6) return <span className="exchange-client">{letters.join('')}</span>

@@ -29,11 +29,11 @@ const SPLIT = { name: 'exchange-sides', label: 'Width of the request' }
 
 interface ExchangeViewProps {
   readonly exchange: ReadExchange
-  /** Closes it, or goes back to the list that it covers. */
+  /** Closes the exchange, or goes back to the list that it covers. */
   readonly onBack: () => void
 }
 
-/** An exchange opens at the requested field, at its error, or on the more informative side. */
+/** Finds where an exchange opens: at the requested field, at its error, or on the more informative side. */
 function findStart({ request, response, row }: ReadExchange, field: OpenConversation['field']) {
   const isResponse = field?.isResponse ?? (row.errors.length > 0 || request?.spec.apiKey !== API.Produce)
   const frame = isResponse ? (response ?? request) : (request ?? response)
@@ -41,7 +41,7 @@ function findStart({ request, response, row }: ReadExchange, field: OpenConversa
   const document = documentOf(frame)
   const { layout } = document.store.getState()
   const error = row.errors.length === 0 ? -1 : findField(layout, /errorcode$/i, (code) => code !== 0)
-  // The rows of records are made later.
+  // Compressed records have no rows until their batch is opened, so check the batch's path.
   const isThere = field?.path !== undefined && layout.row(field.path.replace(/\.records\[.*/, '')) >= 0
   const path = isThere ? field.path : error >= 0 ? layout.path(error) : undefined
   return { side: frame === request ? 'request' : 'response', document, path, record: field?.record } as const

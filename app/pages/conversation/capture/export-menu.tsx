@@ -26,7 +26,7 @@ export function ExportMenu(labels: MenuLabels) {
   const [secrets, setSecrets] = useState('mask')
   const save = async (form: ExportForm, end: string, frame?: number): Promise<void> => {
     const name = (state?.name ?? 'frames').replace(/\.(pcap|pcapng|cap|log)$/i, '')
-    // The choice holds for one file.
+    // Including secrets is chosen for one file at a time.
     setSecrets('mask')
     say('Writing the file')
     try {
@@ -39,7 +39,7 @@ export function ExportMenu(labels: MenuLabels) {
     }
   }
   const count = state?.filter === '' ? state.exchanges : (state?.matches ?? 0)
-  // Files of a broker were never sent.
+  // Log segments and other broker files were never sent, so they cannot be saved as a capture.
   const isTraffic = (state?.brokers ?? 0) > 0
   const mayHaveSecrets = state?.hasSecrets === true || state?.phase === 'reading' || state?.phase === 'searching'
   const items = (frame?: number) =>

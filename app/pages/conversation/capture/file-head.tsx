@@ -41,7 +41,7 @@ export function FileHead({ state }: { readonly state: ConversationState }) {
   const { hasKeys = false, withoutKey = 0 } = state
   const isReading = phase === 'reading'
   const title = useRef<HTMLHeadingElement>(null)
-  // The page was drawn before there was something to read.
+  // The heading mounts after the page has tried to focus it, so it takes the focus itself.
   useEffect(() => {
     if (document.activeElement === document.body) title.current?.focus({ preventScroll: true })
   }, [])

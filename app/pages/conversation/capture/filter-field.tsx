@@ -26,11 +26,11 @@ export function FilterField({
   const conversation = useConversation()
   const text = useConversationState(({ filter }) => filter)
   const [names, setNames] = useState<FilterNames>({})
-  /** Null unless the user is typing. */
+  /** The caret's position in the text; null unless the user is typing. */
   const [cursor, setCursor] = useState<number | null>(null)
   const items = cursor === null ? [] : completeFilter(text.slice(0, cursor), names)
   const isOpen = items.length > 0
-  // Half a word often matches nothing. The list then stays as it is without it, until the completions close.
+  // A half-typed term often matches nothing. The filter is then applied without it, until the completions close.
   const isHalf = isOpen && items.every((item) => item.text !== text.slice(item.start, cursor!))
   const rest = isHalf ? text.slice(0, items[0]!.start) + text.slice(cursor!) : text
   const findsNothing =

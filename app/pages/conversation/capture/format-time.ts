@@ -3,7 +3,7 @@
 /** Seconds since the first packet: `0.051`, `71.3`, `2:03:07`. */
 export function formatCaptureTime(micros: number | undefined): string {
   if (micros === undefined) return ''
-  // Files of a broker can have older batches behind newer ones.
+  // Log segments can have older batches after newer ones, which gives negative times.
   if (micros < 0) return `-${formatCaptureTime(-micros)}`
   const seconds = micros / 1e6
   if (seconds < 100) return seconds.toFixed(3).slice(0, 6)

@@ -6,7 +6,7 @@ import { ExportMenu } from './export-menu.tsx'
 
 export const SaveMenu = () => <Menu label="Save" name="Save exchanges" Open={ExportMenu} />
 
-/** What the results rest on. The counts are always shown, and the details fold. */
+/** Notes on what could not be read. The counts are always shown, and the details fold. */
 export function CoverageNotes({ state, isOpen }: { readonly state: ConversationState; readonly isOpen?: boolean }) {
   const counts = describeCoverage(state.coverage).join(' ')
   const [first, ...details] = counts === '' ? state.remarks : [counts, ...state.remarks]

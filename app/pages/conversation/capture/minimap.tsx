@@ -11,8 +11,8 @@ interface MinimapProps {
 }
 
 /**
- * Hidden from screen readers, because chips and filters give the same information. Empty while the list does not
- * scroll.
+ * The minimap is hidden from screen readers, because chips and filters give the same information. It is empty while the
+ * list does not scroll.
  */
 export function Minimap({ count, first, visible, onGo }: MinimapProps) {
   const conversation = useConversation()

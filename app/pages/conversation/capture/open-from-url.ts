@@ -12,7 +12,7 @@ import { loadCode } from '../../../ui/load-code.ts'
 import { decompressFileInWorker } from '../../../workers/run-job.ts'
 import { connect, isLiveUrl } from '../live/connect.ts'
 
-/** Resolves to whether the file is there. */
+/** Opens the conversation of a visit. Resolves to false if this browser does not have its files. */
 export async function openFromUrl({ document }: Visit): Promise<boolean> {
   const name = new URLSearchParams(currentUrl().search).get('capture') ?? ''
   const { filter, selected, tab, follow } = readViewFromUrl()
@@ -26,7 +26,7 @@ export async function openFromUrl({ document }: Visit): Promise<boolean> {
   const files = (await findDocumentFiles(document)) ?? (await loadSample(name))
   if (!files) return false
   if (open.files === files) {
-    // Back from another page.
+    // The user is back from another page, and the files are still open.
     if (open.filter !== filter) captureConversation.filter(filter)
     captureConversation.store.setState({ follow })
     if (selected !== null && open.selected !== null && open.selected !== selected && open.step?.frame !== selected)
@@ -55,7 +55,7 @@ async function loadSample(name: string): Promise<readonly File[] | undefined> {
     if (response.status === 404 && !findSample(name)) return undefined
     if (!response.ok) throw new Error(`The sample ${name} could not be loaded.`)
     const stored = await response.blob()
-    // Some hosts decompress it, and then it passes unchanged.
+    // Some hosts decompress the file themselves. It then passes through unchanged.
     const { content = stored } = path.endsWith('.gz')
       ? await decompressFileInWorker(stored, new AbortController().signal, () => undefined)
       : {}

@@ -11,7 +11,7 @@ interface TopicNamesDialogProps {
   readonly onClose: () => void
 }
 
-/** A paste names all ids, and those still without a name come first. */
+/** How many ids get an input; those without a name come first. A paste can name all of them. */
 const MAX_FIELDS = 100
 
 const isInvalid = (name = ''): boolean => name.trim() !== '' && !isTopicName(name.trim())

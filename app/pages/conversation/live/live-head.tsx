@@ -27,7 +27,7 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
   const conversation = useConversation()
   const { status, isPaused, dropped, keep, perSecond } = tap
   const title = useRef<HTMLHeadingElement>(null)
-  // The page was rendered before the tap responded.
+  // The heading mounts after the page has tried to focus it, so it takes the focus itself.
   useEffect(() => {
     if (document.activeElement === document.body) title.current?.focus({ preventScroll: true })
   }, [])

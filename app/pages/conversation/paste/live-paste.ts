@@ -28,7 +28,7 @@ const MAX_TYPED_BYTES = 8
 
 const framesOf = (pasted: Pasted | null): readonly FoundFrame[] => pasted?.found?.frames ?? []
 
-/** Follows the paste store. Returns a cleanup function. */
+/** Keeps `liveStore` up to date with the paste store. Returns a cleanup function. */
 export function followText(): () => void {
   const first = pasteStore.getState()
   liveStore.setState({ shown: framesOf(first).length > 0 ? first : null, discarded: [] })
@@ -45,7 +45,7 @@ export function followText(): () => void {
   })
 }
 
-/** Goes back to a text with the edits of its frames. False if none were discarded. */
+/** Goes back to an earlier text, with the edits of its frames. Returns false if no edits were discarded. */
 export function restoreEdits(earlier = liveStore.getState().discarded.at(-1)): boolean {
   if (!earlier) return false
   liveStore.setState(({ discarded }) => ({ discarded: discarded.filter((one) => one !== earlier) }))
@@ -53,7 +53,10 @@ export function restoreEdits(earlier = liveStore.getState().discarded.at(-1)): b
   return true
 }
 
-/** Gives unchanged frames their documents, and retyped ones the format that was chosen for them. False if edits are lost. */
+/**
+ * Gives unchanged frames their documents, and retyped ones the format that was chosen for them. Returns false if edits
+ * are lost.
+ */
 function carryOver(before: readonly FoundFrame[], after: readonly FoundFrame[]): boolean {
   const arePreserved = before.map((frame, index) => {
     const document = knownDocument(frame)

@@ -81,7 +81,7 @@ function useShown(frame: FoundFrame): ShownBytes {
   return useMemo(() => ({ document, title }), [document, title])
 }
 
-/** More frames are worth a capture's view, with times and lanes. */
+/** With more frames than this, the page offers to open them as a capture, with times and lanes. */
 const MAX_FRAMES_WITHOUT_TIMELINE = 4
 const NO_FRAMES: readonly FoundFrame[] = []
 const VIEWS = [
@@ -91,7 +91,7 @@ const VIEWS = [
 
 export function PastePage({ visit }: { readonly visit: Visit }) {
   const [ready, setReady] = useState<Visit>()
-  // Before the first paint, so that another paste is never shown for a moment.
+  // Apply the visit before the first paint, so that another paste is never shown for a moment.
   useLayoutEffect(() => syncPaste(visit, () => setReady(visit)), [visit])
   useLayoutEffect(followText, [visit])
   useEffect(() => {
@@ -172,7 +172,7 @@ function Head({ frames, children }: { readonly frames: readonly FoundFrame[]; re
   const size = useSyncExternalStore(onFrameEdit, () => frames.reduce((sum, frame) => sum + bytesNow(frame).length, 0))
   const isEdited = useSyncExternalStore(onFrameEdit, () => frames.some((frame) => bytesNow(frame) !== frame.bytes))
   useEffect(() => pasteStore.setState({ isEdited }), [isEdited, frames])
-  // The code of this page can be loaded after the router has looked for its heading.
+  // Set the focus here: this page's code can load after the router has looked for its heading.
   useLayoutEffect(() => {
     const { status, isTyping, text } = pasteStore.getState()
     const box = document.getElementById(PASTE_FIELD)
@@ -181,7 +181,7 @@ function Head({ frames, children }: { readonly frames: readonly FoundFrame[]; re
     else title.current?.focus({ preventScroll: true })
     pasteStore.setState({ isTyping: false })
   }, [])
-  // Hex would lose the records around the keys and values.
+  // "Update text" is not offered for a tool's records: hex would lose everything but their keys and values.
   const hasPrinted = frames[0]?.printed !== undefined
   const writeBack = (): void => {
     replaceTextWithFrames(frames.map(bytesNow))
@@ -223,7 +223,7 @@ function showTimeline(): void {
   openFiles([file ?? new File([text], 'Pasted text')])
 }
 
-/** The current paste stays in the history and among the recent documents. */
+/** Starts an empty paste. The current one stays in the history and among the recent documents. */
 function startNew(): void {
   navigate(PASTE_HREF)
   pasteStore.getState().restore(EMPTY_PASTE)

@@ -33,16 +33,16 @@ interface PastedProps {
   readonly selected: number
   /** While the sequence is shown in place of the frames: where it goes, and the way back. */
   readonly sequence?: { readonly panel: Element; readonly onClose: () => void } | undefined
-  /** How the selected frame is decoded. */
+  /** The "Decode as" selectors of the selected frame. */
   readonly children: ReactNode
 }
 
-/** Whether they are all keys and values. */
+/** Whether all frames are record keys and values. */
 export const areRecords = (frames: readonly FoundFrame[]): boolean =>
   frames[0]?.printed !== undefined ||
   (frames.length > 1 && frames.every(({ spec }) => spec.format === 'reading:record-value'))
 
-/** The conversation numbers its frames as the paste does. */
+/** The frame indexes of the conversation are the same as those of the paste. */
 export function PastedConversation(props: PastedProps) {
   const { frames, pairs } = props
   const [conversation] = useState(() => new Conversation())
@@ -51,7 +51,7 @@ export function PastedConversation(props: PastedProps) {
   useEffect(() => conversation.openPaste(frames), [conversation, frames])
   const isSingle = frames.length - pairs.size / 2 === 1
   const hasRecords = areRecords(frames)
-  // A filter must not outlive its field.
+  // Clear the filter when its input is replaced, since it could no longer be edited.
   useEffect(() => {
     if (conversation.store.getState().filter !== '') conversation.filter('')
   }, [conversation, isSingle, hasRecords])
@@ -121,7 +121,7 @@ function PastedExchanges({ frames, pairs, selected, conversation, isSingle, chil
   const isEdited = usePaste((paste) => paste.isEdited)
   const first = Math.min(selected, pairs.get(selected) ?? selected)
   const isRead = state?.phase === 'done'
-  // The state is a new object after each reading, whose notes can differ.
+  // `state` is a dependency because it is a new object after each reading, whose notes can differ.
   useEffect(() => {
     if (!isRead) return
     void conversation.select(first)
@@ -138,7 +138,7 @@ function PastedExchanges({ frames, pairs, selected, conversation, isSingle, chil
       }),
     [conversation, frames, pairs],
   )
-  // Notes on misread fields would mislead.
+  // Hide the notes of a malformed frame: they would rest on misread fields.
   const hasBrokenFrame = [first, pairs.get(first) ?? first].some((index) => frames[index]?.worst === 'error')
   const notes = (
     <div className="paste-notes" role="group" aria-label="Notes on the exchange" tabIndex={0}>
@@ -177,7 +177,7 @@ function PastedRows({
   pairs,
   state,
 }: Pick<PastedProps, 'frames' | 'pairs'> & { readonly state: ConversationState }) {
-  // An edit changes what the documents of the same frames say.
+  // Render again after an edit, because the rows show the frames' current documents.
   useSyncExternalStore(onFrameEdit, countFrameEdits)
   const revise = (row: ExchangeRow): ExchangeRow =>
     reviseRow(

@@ -101,7 +101,7 @@ function createOpenPaste(first: string, readAt: number | undefined): OpenPaste {
   return one
 }
 
-/** What to store; null if there are no frames. */
+/** The snapshot to store: null if there are no frames, `secret` if it must not be stored. */
 function createSnapshot(one: OpenPaste): DocumentSnapshot | null | 'secret' {
   const { text, file, form, found, selected } = one.pasted
   const frames = found?.frames ?? []

@@ -83,7 +83,7 @@ function PasteField(props: ComponentProps<'textarea'>) {
   )
 }
 
-/** The rows over the bytes that the text has, without later edits. */
+/** The layout of a frame as it was pasted, without later edits. */
 function pastedLayout(frame: FoundFrame): Layout {
   const { bytes, layout } = documentOf(frame).store.getState()
   return bytes === frame.bytes ? layout : decodeAs(frame.bytes, frame.spec)
@@ -111,7 +111,7 @@ function useFaultRanges(shown: Pasted | null): readonly Range[] {
         if (!frame || !shown?.found || !fault || frame.foreign || bytesNow(frame) !== frame.bytes) return []
         const layout = pastedLayout(frame)
         const ranges = rangesOfBytes(shown.text, shown.found, frame, cause ?? findFaultyBytes(layout, fault.path))
-        // A log has fields, not bytes.
+        // A request log has no characters for single bytes, so mark the whole field.
         return ranges.length > 0 ? ranges : rangesOfField(shown.text, shown.found, frame, layout, fault.path)
       }),
     [shown, faulty],
@@ -164,13 +164,16 @@ function MarkedText({ text, shown }: { readonly text: string; readonly shown: Pa
 }
 
 interface Layer {
-  /** For ignored text, a region, the selection, and a fault. */
+  /**
+   * The element that marks the ranges: `span` for ignored text, `i` for a region, `mark` for the selection, `u` for a
+   * fault.
+   */
   readonly Tag: 'span' | 'i' | 'mark' | 'u'
   readonly region?: Region
   readonly ranges: readonly Range[]
 }
 
-/** A later layer covers an earlier one. */
+/** Splits a text into marked elements. A later layer covers an earlier one. */
 function markUp(text: string, layers: readonly Layer[]): ReactNode[] {
   const marks = new Int8Array(text.length).fill(-1)
   for (const [index, { ranges }] of layers.entries()) for (const { start, end } of ranges) marks.fill(index, start, end)

@@ -35,7 +35,7 @@ export function rangesOfField(
     : rangesOfBytes(text, found, frame, { start: layout.start(row), end: layout.end(row) })
 }
 
-/** A field inside compressed bytes, or one that an edit added, is shown by the field around it. */
+/** The row of a path, or of its nearest ancestor if the field is inside compressed bytes or was added by an edit. */
 function nearestRow(layout: Layout, path: string): number {
   const row = layout.row(path)
   const parent = path.replace(/(?:\.[^.[]*|\[\d+\])$/, '')
@@ -45,7 +45,10 @@ function nearestRow(layout: Layout, path: string): number {
 /** Longer fields are marked at one byte. */
 const MAX_FAULT_BYTES = 8
 
-/** A short field as a whole. Otherwise the byte at which its problem begins, or the last one if bytes are missing. */
+/**
+ * The bytes to mark for a fault: all of a short field, otherwise the byte at which its problem begins, or the last one
+ * if bytes are missing.
+ */
 export function findFaultyBytes(layout: Layout, path: string): Range {
   const row = nearestRow(layout, path)
   const [start, end] = [layout.start(row), layout.end(row)]
@@ -56,7 +59,10 @@ export function findFaultyBytes(layout: Layout, path: string): Range {
   return { start: at, end: at + 1 }
 }
 
-/** A log prints fields by name and in wire order, so the nth row with a name is its nth occurrence. */
+/**
+ * The characters of a field in a log entry. A log prints fields by name and in wire order, so the nth row with a name
+ * is its nth occurrence.
+ */
 function rangesInLog(text: string, entry: Range, layout: Layout, row: number): Range[] {
   const field = layout.lineage(row).findLast((at) => layout.shape(at).role === 'field')
   if (field === undefined) return []
@@ -85,7 +91,10 @@ export function byteAtCharacter(found: InputResult, character: number): { index:
   return undefined
 }
 
-/** Everything but the bytes, such as offsets and ASCII columns; in a log, everything but its entries. */
+/**
+ * The characters to dim: everything but the bytes, such as offsets and ASCII columns; in a log, everything but its
+ * entries.
+ */
 export function ignoredRanges(text: string, { parsed }: InputResult): readonly Range[] {
   if (isInputProblem(parsed)) return []
   if (parsed.chunks.length === 0 || parsed.chunks.some(({ spans }) => !spans)) return parsed.skipped

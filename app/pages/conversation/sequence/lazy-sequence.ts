@@ -3,7 +3,7 @@ import { lazyPart } from '../../../ui/lazy-part.tsx'
 
 export const SequenceTab = lazyPart(async () => (await import('./sequence-tab.tsx')).SequenceTab, 'The sequence')
 
-/** The tab says it if the code cannot be loaded. */
+/** If the code cannot be loaded, the menus show nothing, because the tab reports the failure. */
 export const SequenceMenus = lazyPart(
   async () => (await import('./sequence-tab.tsx')).SequenceMenus,
   'The sequence',

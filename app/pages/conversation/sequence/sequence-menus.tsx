@@ -59,7 +59,7 @@ function FollowMenu(labels: MenuLabels) {
   const conversation = useConversation()
   const control = useSequenceControl()
   const follow = useConversationState((open) => open.follow)
-  // Live traffic brings new subjects. Findings take long to judge, so they are not asked for after each frame.
+  // Live traffic brings new subjects. Findings are slow to compute, so the list is not requested after each frame.
   const revision = useConversationState(({ state }) => `${state?.phase} ${state?.connections}`)
   const [all, setAll] = useState<readonly Followable[]>([])
   useEffect(() => control.send(async (run) => setAll(await run.followables())), [control, revision])

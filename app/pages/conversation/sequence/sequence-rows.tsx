@@ -13,7 +13,7 @@ import { decidingField } from './step-bytes.tsx'
 
 /** Rows loaded above and below the visible ones. */
 const OVERSCAN_ROWS = 12
-/** Until it is measured. */
+/** The diagram's width until it is measured. */
 const DEFAULT_WIDTH_PX = 1090
 
 interface SequenceRowsProps {
@@ -129,7 +129,7 @@ const describeStep = (row: SequenceRow, lanes: readonly Lane[]): string =>
   rowText(row, lanes) +
   (row.folded > 0 ? `. After ${formatCount(row.folded, 'folded exchange')}` : '')
 
-/** The worker sends a new copy each time. */
+/** Keeps the same array while the lanes are equal, since the worker sends a new copy each time. */
 function useSame(lanes: readonly Lane[]): readonly Lane[] {
   const text = JSON.stringify(lanes)
   return useMemo(() => JSON.parse(text) as Lane[], [text])

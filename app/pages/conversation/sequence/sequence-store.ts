@@ -15,7 +15,7 @@ interface Choices extends Omit<SequenceSettings, 'follow'> {
 }
 
 const DEFAULTS: Choices = { folds: DEFAULT_FOLDS, hidden: [], expanded: [], wanted: null, rangeEnd: null }
-/** Stepping keeps what comes next in view. */
+/** How many rows beyond the selected one stay in view while stepping. */
 const LOOKAHEAD_ROWS = 3
 
 type Call = Parameters<Conversation['callSequence']>[0]
@@ -78,7 +78,7 @@ export class SequenceControl {
     })
   }
 
-  /** Keystrokes can come faster than results, and each continues from the one before. */
+  /** Queues work: keystrokes can come faster than results, and each continues from the one before. */
   #enqueue(work: () => Promise<void>): void {
     this.#queue = this.#queue.then(work).catch(report)
   }

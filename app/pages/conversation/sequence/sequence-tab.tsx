@@ -59,7 +59,7 @@ export { SequenceMenus } from './sequence-menus.tsx'
 
 export interface SequenceTabProps {
   readonly state: ConversationState
-  /** Leaves the tab for a whole frame. */
+  /** Leaves the tab to show a whole frame. */
   readonly onOpenFrame: ShowSource
 }
 
@@ -96,7 +96,7 @@ export function SequenceTab({ state, onOpenFrame }: SequenceTabProps) {
   )
 }
 
-/** Has the worker draw while the tab is open, and keeps the step on the selected exchange. */
+/** Has the worker lay out the diagram while the tab is open, and keeps the step on the selected exchange. */
 function useSequence(): void {
   const conversation = useConversation()
   const control = useSequenceControl()

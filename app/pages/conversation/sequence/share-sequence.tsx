@@ -20,7 +20,7 @@ const MODES = [
   { value: 'picture', label: 'Picture' },
   { value: 'mermaid', label: 'Mermaid' },
 ] as const
-/** A long diagram is shared from the selected step on, with this many. */
+/** For a long diagram, the default range is this many steps from the selected one. */
 const FIRST_STEPS = 30
 
 interface ShareSequenceProps {
@@ -28,7 +28,7 @@ interface ShareSequenceProps {
   readonly onClose: () => void
 }
 
-/** Open while it is mounted. */
+/** The Share dialog for a sequence diagram. */
 export function ShareSequence({ sequence, onClose }: ShareSequenceProps) {
   const { count, step } = sequence
   const control = useSequenceControl()

@@ -13,7 +13,7 @@ import { StateView } from '../../../features/state/state-view.tsx'
 import { useMaxCells, useOpenedFold, useStateQuery } from '../../../features/state/use-state-query.ts'
 
 interface StatePanelProps {
-  /** The state is that after its `stateFrame`. */
+  /** The selected step. The panel shows the state after its `stateFrame`. */
   readonly step: SequenceRow
   readonly followed: Followed | undefined
   /** Shows the field that a value is from. */
@@ -39,7 +39,7 @@ export function StatePanel({ step, followed, onOpenFrame }: StatePanelProps) {
   const state = useStateQuery(JSON.stringify(query), () => conversation.callSequence((run) => run.stateAt(query)))
   const onPartition = (next: PartitionRef): void => {
     choose({ frame, partition: next })
-    // Its row leaves the table.
+    // The clicked partition's row leaves the table, so the panel takes the focus.
     root.current?.closest('aside')?.focus({ preventScroll: true })
   }
   const current = followed ? formatFollowed(followed) : ''

@@ -10,19 +10,19 @@ import { documentOf } from '../frame-documents.ts'
 
 type OpenFrame = (frame: number, path: string | undefined) => void
 
-/** The limit for a value that has fields of its own. */
+/** How many parts are shown of a value that has fields of its own. */
 const MAX_PARTS = 5
 
 const pathsOf = ({ parts }: ArrowLabel): string[] => parts.flatMap(({ path }) => path ?? [])
 
-/** The field that says most: an error, or else the first value. */
+/** The path of a label's most telling field: an error, or else the first value. */
 const mainPath = ({ parts }: ArrowLabel): string | undefined =>
   (
     parts.find(({ kind, path }) => kind !== 'text' && path !== undefined) ??
     parts.find(({ path }) => path !== undefined)
   )?.path
 
-/** Where the whole frame of a step opens. */
+/** The frame and field at which a step's whole frame opens. */
 export function decidingField({
   request,
   response,
@@ -83,7 +83,7 @@ function FrameBytes({ title, label, frame, onOpenFrame }: FrameBytesProps) {
   )
 }
 
-/** A frame without deciding values shows its first error code. */
+/** The parts of a frame at these paths. A frame whose label has no paths shows its first error code. */
 function partsAt(layout: Layout, paths: readonly string[]) {
   const rows = paths
     .map((path) => (path === '' ? findField(layout, /ErrorCode$/) : layout.row(path)))

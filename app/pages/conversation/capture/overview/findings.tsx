@@ -17,7 +17,7 @@ import { useFirstRows } from './tables.tsx'
 
 const SEVERITY_LABELS = { error: 'Error', warning: 'Warning', info: 'Info' } as const
 const FIRST_FINDINGS = 12
-/** `linger.ms`, `acks=all`. */
+/** Matches a setting in a finding's advice, such as `linger.ms` or `acks=all`. */
 const SETTING = /\b([a-z][a-z-]*(?:[._][a-z]+)+(?:=\w+)?|[a-z]+=\w+)/
 
 interface FindingsProps {
@@ -127,7 +127,7 @@ function Effects({
   )
 }
 
-/** With the client in bold, because an id such as "old" reads like a word of the sentence. */
+/** A finding's sentence, with the client in bold: an id such as "old" would read like a word of the sentence. */
 function What({ what, client }: Finding) {
   const at = ` ${what}`.indexOf(` ${client} `)
   if (at < 0) return visibleText(what)

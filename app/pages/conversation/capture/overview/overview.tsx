@@ -21,7 +21,7 @@ export function Overview({ state, onOpen }: TabProps) {
   const conversation = useConversation()
   const overview = useConversationState((open) => open.overview)
   const files = useConversationState((open) => open.files)
-  // Other files have another worker.
+  // `files` is a dependency because other files have another worker.
   useEffect(() => {
     conversation.watchOverview(true)
     return () => conversation.watchOverview(false)

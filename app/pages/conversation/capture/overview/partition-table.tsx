@@ -12,7 +12,10 @@ type Order = 'name' | 'records' | 'lag'
 const lagOf = ({ consumers }: PartitionFigures): number =>
   consumers.reduce((max, { lag }) => Math.max(max, lag ?? -1), -1)
 
-/** A client that fetches ahead of its application has no lag, but its commits fall behind. */
+/**
+ * How far a consumer's commit is behind its position. A client that fetches ahead of its application has no lag, but
+ * shows here.
+ */
 const describeUncommitted = (position: number | null, committed: number | null): string =>
   position !== null && committed !== null && position > committed ? `${formatNumber(position - committed)} behind` : ''
 

@@ -17,7 +17,7 @@ import { formatCaptureTime } from '../format-time.ts'
 
 const PAGE_SIZE = 100
 
-/** The first items, and a button for more. */
+/** Returns the first items of a list, and a button that shows more. */
 export function useFirstRows<Item>(items: readonly Item[], first = PAGE_SIZE): readonly [readonly Item[], ReactNode] {
   const [limit, setLimit] = useState(first)
   const more = items.length > limit && (
@@ -74,7 +74,7 @@ export function TrafficTable({ title, rows }: LabelledTable) {
         </thead>
         <tbody>
           {shown.map(({ name, detail, filter, figures }) => (
-            // The button's click bubbles up to here.
+            // A click on the row's button bubbles up to this handler.
             <tr key={filter + detail} onClick={() => narrow(filter)}>
               <th scope="row" title={visibleText(`${name} ${detail}`)}>
                 <button type="button">{visibleText(name)}</button> <small>{visibleText(detail)}</small>

@@ -19,7 +19,7 @@ const percent = (share: number): string => `${String(100 * Math.max(0, Math.min(
 const seconds = (micros: number): string => formatCaptureTime(micros) + (micros < 1e9 ? ' s' : '')
 const rangeText = ([from, to]: TimeRange): string => `${seconds(from)} to ${seconds(to)}`
 
-/** The table of brokers has all. */
+/** How many brokers get a lane in the timeline. The table of brokers lists all. */
 const MAX_LANES = 12
 const MAX_MARKS = 200
 
@@ -30,7 +30,7 @@ interface TimelineProps extends TimelineData {
 export function Timeline({ scale: { start, step, count }, intervals, totals, lanes, findings }: TimelineProps) {
   const conversation = useConversation()
   const filter = useConversationState((open) => open.filter)
-  /** Intervals: the one under the pointer or keyboard, and the one where a selection began. */
+  /** Interval indexes: `cursor` is under the pointer or keyboard, and `anchor` is where a selection began. */
   const [cursor, setCursor] = useState<number | null>(null)
   const [anchor, setAnchor] = useState<number | null>(null)
   const clamp = (interval: number): number => Math.max(0, Math.min(count - 1, interval))
@@ -67,7 +67,7 @@ export function Timeline({ scale: { start, step, count }, intervals, totals, lan
   const { requests, errors, p99Ms } = intervals[at]!
   const reading = `${rangeText(spanOf(at, at))}: ${formatCount(requests, 'request')}, ${formatCount(errors, 'error')}${p99Ms === null ? '' : `, p99 ${formatDuration(p99Ms * 1000)}`}`
   const marked = findings.filter(({ cause }) => cause === null).slice(0, MAX_MARKS)
-  // The worst is drawn last.
+  // Reversed, so that the most severe finding is drawn on top.
   const marks = marked
     .toReversed()
     .map(({ id, severity, start, end, what }) => (
@@ -153,12 +153,12 @@ interface BandProps {
   readonly name: string
   readonly title: string
   readonly values: readonly number[]
-  /** The same without the filter. */
+  /** The values without the filter, drawn behind the others. */
   readonly behind?: readonly number[]
   readonly format: (max: number) => string
 }
 
-/** The smallest value is still visible. */
+/** The smallest height of a bar, as a share of the band, so that small values stay visible. */
 const MIN_BAR = 0.05
 
 const bars = (values: readonly number[], height: (value: number) => number): string =>
