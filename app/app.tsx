@@ -3,7 +3,7 @@ import { Suspense, useEffect, useLayoutEffect } from 'react'
 import { loadDescriptions } from '../codec/index.ts'
 import { lazyPart } from './ui/lazy-part.tsx'
 import { MessageArea } from './ui/message-area.tsx'
-import { Awaited } from './ui/overlay.ts'
+import { PendingOverlay } from './ui/overlay.ts'
 import { useView, viewStore } from './ui/view-store.ts'
 import { PAGES } from './page-table.tsx'
 import { listenForNavigation, readPresent, useVisit } from './routing/router.ts'
@@ -12,7 +12,7 @@ import { TopBar } from './shell/top-bar.tsx'
 import { preparePasteWorker } from './workers/run-job.ts'
 import './shell/app.css'
 
-const SiteDialog = lazyPart(async () => (await import('./shell/site-dialog.tsx')).SiteDialog, 'The dialog', 'away')
+const SiteDialog = lazyPart(async () => (await import('./shell/site-dialog.tsx')).SiteDialog, 'The dialog', 'message')
 
 const closeDialog = (): void => viewStore.getState().openDialog(null)
 
@@ -83,7 +83,7 @@ export function App({ onInteractive }: AppProps) {
         <ReportInteractive onInteractive={onInteractive} />
         {visit.id > 0 && <FocusHeading key={`arrival ${visit.id}`} />}
       </Suspense>
-      <Suspense fallback={<Awaited onLeave={closeDialog} />}>
+      <Suspense fallback={<PendingOverlay onLeave={closeDialog} />}>
         {dialog !== null && dialog !== 'share' && <SiteDialog name={dialog} current={current} onClose={closeDialog} />}
       </Suspense>
     </>

@@ -15,7 +15,7 @@ export type LazyPart<P> = ComponentType<P> & {
  * menus, puts it in the message area. `PendingOverlay` is mounted while those load, and cancels them when that message
  * is closed.
  */
-type FailureDisplay = 'away' | ((notice: ReactNode) => ReactNode)
+type FailureDisplay = 'message' | ((notice: ReactNode) => ReactNode)
 
 /** A failure display for whole pages. */
 export const asPage = (notice: ReactNode): ReactNode => (
@@ -43,7 +43,7 @@ export function lazyPart<P extends object>(
       (error: unknown) => error,
     ))
   const start = (): Promise<ComponentType<P>> =>
-    display === 'away' ? loadCode(load, what).catch(giveUp) : tryToLoad(load)
+    display === 'message' ? loadCode(load, what).catch(giveUp) : tryToLoad(load)
   const forget = (): void => (running = undefined)
   /** The user has closed the failure message, so the part stays suspended. The next use loads it again. */
   const giveUp = (error: unknown): Promise<never> => {
@@ -68,7 +68,7 @@ export function lazyPart<P extends object>(
     if (!(failure instanceof LoadFailure)) throw failure
     const retry = (): void => startTrying(() => setAttempt({ attempt: begin(), tries: tries + 1 }))
     const { text, actions } = adviceOn(what, failure, tries, retry)
-    return display === 'away'
+    return display === 'message'
       ? null
       : display(
           <span className="load-failed" role="alert">

@@ -46,8 +46,8 @@ describe('tryToLoad', () => {
   })
 
   it.each([
-    ['the network is gone', undefined, 'away', 1],
-    ['another server responds, as that of a hotel', '<p>Please log in</p>', 'away', 1],
+    ['the network is gone', undefined, 'unreachable', 1],
+    ['another server responds, as that of a hotel', '<p>Please log in</p>', 'unreachable', 1],
     ['only the file is missing', `<script type="module" src="../../assets/${START}">`, 'same', 2],
     [
       'only a later script is newer',

@@ -14,7 +14,7 @@ const MAX_RETRY_DELAY_MS = 300_000
 /** The errors of browsers for a script that failed to load, and Vite's for a style sheet. */
 const LOAD_ERROR_PATTERN = /dynamically imported module|importing a module script|preload CSS/i
 
-type SiteStatus = 'away' | 'same' | 'newer'
+type SiteStatus = 'unreachable' | 'same' | 'newer'
 
 /** Code or data could not be loaded. */
 export class LoadFailure extends Error {
@@ -115,9 +115,9 @@ async function checkSite(): Promise<SiteStatus> {
       signal: AbortSignal.timeout(5000),
     })
     const scripts = [...(await response.text()).matchAll(SCRIPTS)]
-    if (scripts.length === 0) return 'away'
+    if (scripts.length === 0) return 'unreachable'
     return scripts.every(([, name]) => document.querySelector(`script[src$="${name!}"]`)) ? 'same' : 'newer'
   } catch {
-    return 'away'
+    return 'unreachable'
   }
 }

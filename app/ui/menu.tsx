@@ -2,14 +2,14 @@
 import { memo, useState, useTransition, type ComponentType } from 'react'
 import { lazyPart } from './lazy-part.tsx'
 import { menuButtonProps, type MenuLabels } from './menu-button.tsx'
-import { Awaited } from './overlay.ts'
+import { PendingOverlay } from './overlay.ts'
 import './menu.css'
 
 /** The open menu, loaded lazily because it imports Radix. */
-export const MenuContent = lazyPart(async () => (await import('./menu-content.tsx')).MenuContent, 'The menu', 'away')
+export const MenuContent = lazyPart(async () => (await import('./menu-content.tsx')).MenuContent, 'The menu', 'message')
 
 /** A menu without a button of its own, such as that of a right click. */
-export const ContextMenu = lazyPart(async () => (await import('./menu-content.tsx')).ContextMenu, 'The menu', 'away')
+export const ContextMenu = lazyPart(async () => (await import('./menu-content.tsx')).ContextMenu, 'The menu', 'message')
 
 export type { MenuLabels }
 
@@ -42,7 +42,7 @@ export const Menu = memo(function Menu({ Open, ...labels }: MenuProps) {
           open()
         }}
       />
-      {isLoading && <Awaited onLeave={() => setWanted(false)} />}
+      {isLoading && <PendingOverlay onLeave={() => setWanted(false)} />}
     </>
   )
 })

@@ -19,7 +19,7 @@ export function useOverlay(): void {
  * Mounted while a dialog or a menu is loading. Escape cancels it, and so does a press anywhere except on `Try again` in
  * a message.
  */
-export function Awaited({ onLeave }: { readonly onLeave: () => void }) {
+export function PendingOverlay({ onLeave }: { readonly onLeave: () => void }) {
   useLayoutEffect(() => {
     const stop = new AbortController()
     const options = { capture: true, signal: stop.signal }

@@ -11,7 +11,7 @@ import { WorkerClient } from './worker-client.ts'
 let idle: WorkerClient<PasteApi, string>[] = []
 const MAX_IDLE = 2
 
-interface Watch {
+interface JobOptions {
   readonly signal: AbortSignal
   readonly onStep?: (message: string) => void
 }
@@ -24,7 +24,7 @@ export function preparePasteWorker(): void {
   if (idle.length === 0) idle.push(startPasteWorker())
 }
 
-async function run<T>(job: (api: Remote<PasteApi>) => Promise<T>, { signal, onStep }: Watch): Promise<T> {
+async function run<T>(job: (api: Remote<PasteApi>) => Promise<T>, { signal, onStep }: JobOptions): Promise<T> {
   // A worker that was started ahead may have failed to load.
   idle = idle.filter(({ isClosed }) => !isClosed)
   const client = idle.pop() ?? startPasteWorker()
@@ -41,20 +41,21 @@ async function run<T>(job: (api: Remote<PasteApi>) => Promise<T>, { signal, onSt
 export const readInWorker = (
   input: string | Blob,
   form: InputForm | undefined,
-  watch: Watch & { readonly schemas?: SchemaSources },
-): Promise<InputResult> => loadCode(() => run((api) => api.read(input, form, watch.schemas), watch), 'The text parser')
+  options: JobOptions & { readonly schemas?: SchemaSources },
+): Promise<InputResult> =>
+  loadCode(() => run((api) => api.read(input, form, options.schemas), options), 'The text parser')
 
 /** All bytes of a text in any form. Rejects with a sentence if the text has no bytes. */
-export const bytesInWorker = (input: string, watch: Watch): Promise<Uint8Array> =>
-  loadCode(() => run((api) => api.readBytes(input), watch), 'The text parser')
+export const bytesInWorker = (input: string, options: JobOptions): Promise<Uint8Array> =>
+  loadCode(() => run((api) => api.readBytes(input), options), 'The text parser')
 
 export const diagnoseInWorker = (
   bytes: Uint8Array,
   spec: Partial<FrameSpec>,
-  watch: Watch,
+  options: JobOptions,
   expectedId?: number,
 ): Promise<WorkerDiagnosis> =>
-  loadCode(() => run((api) => api.diagnoseFrame(bytes, spec, expectedId), watch), 'The diagnosis')
+  loadCode(() => run((api) => api.diagnoseFrame(bytes, spec, expectedId), options), 'The diagnosis')
 
 const startDecompressor = (): WorkerClient<DecompressApi, number> =>
   new WorkerClient(new Worker(new URL('./decompress-worker.ts', import.meta.url), { type: 'module' }))

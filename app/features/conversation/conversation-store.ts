@@ -12,7 +12,7 @@ import { warn } from '../../ui/messages.ts'
 import type { ConversationReader } from '../../workers/conversation/conversation-reader.ts'
 import type { TapEndpoint } from '../../workers/conversation/live-loader.ts'
 import type { ReaderHost } from '../../workers/conversation/reader-host.ts'
-import type { RecordList, RecordLocation, RecordsState } from '../../workers/conversation/record-list.ts'
+import type { RecordList, RecordPosition, RecordsState } from '../../workers/conversation/record-list.ts'
 import type { SequenceRun, SequenceState } from '../../workers/conversation/sequence-run.ts'
 import type {
   ConversationReply,
@@ -44,7 +44,7 @@ export interface OpenConversation {
   readonly field: {
     readonly isResponse: boolean
     readonly path: string | undefined
-    readonly record?: RecordLocation
+    readonly record?: RecordPosition
   } | null
   /** The open files; empty for live traffic and for a paste. */
   readonly files: readonly File[]

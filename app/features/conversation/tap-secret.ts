@@ -8,7 +8,7 @@ import { rootUrl } from '../../routing/root-url.ts'
 const KEY = 'wirescope.tap'
 let known = ''
 
-export function tapSecret(): string {
+export function readTapToken(): string {
   const found = new URLSearchParams(currentUrl().hash.slice(1)).get('secret')
   try {
     if (found !== null) sessionStorage.setItem(KEY, found)
@@ -24,7 +24,7 @@ export function tapSecret(): string {
 /** Calls a route of `wirescope serve` or `tap` with the token. Rejects with a message for the user. */
 export async function fetchFromCli(route: string, init: RequestInit = {}): Promise<Response> {
   // Encoded because fetch() throws on a mistyped token that is not Latin-1.
-  const headers = { 'x-wirescope-secret': encodeURIComponent(tapSecret()) }
+  const headers = { 'x-wirescope-secret': encodeURIComponent(readTapToken()) }
   const response = await fetch(new URL(`live/${route}`, rootUrl), { ...init, headers }).catch(() => undefined)
   if (response?.status === 403)
     throw new Error('The token is missing or from an earlier run. Open the full URL that wirescope serve printed.')

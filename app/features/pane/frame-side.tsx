@@ -85,7 +85,7 @@ export function FrameSide({ frame, panel, showsFields, hasTree, onClosePanel, re
           ) : (
             <div className={hasTree || panel ? 'parts-inside' : 'parts-inside is-grid-only'}>
               <div className={hasContents ? 'grid-part is-steady' : 'grid-part'}>
-                <div ref={holdTree} className="grid-box">
+                <div ref={keepTreeInPlace} className="grid-box">
                   <Grid key={content} ref={grid} shown={shown} content={content} showsText={props.showsText} />
                 </div>
                 <Splitter name="grid-height" label="Grid height" orientation="horizontal" />
@@ -113,7 +113,7 @@ const Tree = memo(ObjectTree)
  * A ref callback for the grid's box. When a grid above its tree grows, it scrolls the tree by as much, so that the
  * field being edited stays in place.
  */
-function holdTree(box: HTMLElement | null): (() => void) | undefined {
+function keepTreeInPlace(box: HTMLElement | null): (() => void) | undefined {
   if (!box) return undefined
   let before = 0
   const observer = new ResizeObserver(([entry]) => {

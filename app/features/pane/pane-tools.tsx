@@ -14,7 +14,7 @@ import { lazyPart } from '../../ui/lazy-part.tsx'
 import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
 import { Menu, MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { announce } from '../../ui/messages.ts'
-import { Awaited } from '../../ui/overlay.ts'
+import { PendingOverlay } from '../../ui/overlay.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { CopyMenu, useCopyGroups } from '../../viewer/copy/copy-menu.tsx'
@@ -26,7 +26,7 @@ import type { SideHandle } from './frame-side.tsx'
 const FrameRecords = lazyPart(
   async () => (await import('../records/frame-records.tsx')).FrameRecords,
   'The table of records',
-  'away',
+  'message',
 )
 
 interface PaneToolsProps extends FramePaneProps {
@@ -77,7 +77,7 @@ export function PaneTools(props: PaneToolsProps) {
         <Menu label="" name="More actions" icon="more" className="pane-more" Open={MoreMenu} />
       </ToolsContext>
       {showsRecords && (
-        <Suspense fallback={<Awaited onLeave={closeRecords} />}>
+        <Suspense fallback={<PendingOverlay onLeave={closeRecords} />}>
           <FrameRecords document={document} partner={partner} onClose={closeRecords} />
         </Suspense>
       )}

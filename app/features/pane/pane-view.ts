@@ -50,23 +50,23 @@ export class PaneView {
     this.#minWidth = minWidth
     this.#choice = { ...readStoredView(), ...choice }
     this.store.setState(this.#choice)
-    this.load(documents)
+    this.fitToFrames(documents)
   }
 
   /**
    * Chooses the tab and the kind of tree by the size of newly loaded frames, unless the URL or the visitor has chosen
    * them.
    */
-  load(documents: readonly ByteDocument[]): void {
+  fitToFrames(documents: readonly ByteDocument[]): void {
     const isWide = typeof matchMedia === 'undefined' || matchMedia(`(min-width: ${this.#minWidth}px)`).matches
     if (this.#choice.isBoth === undefined) this.store.setState({ isBoth: areSmall(documents) && isWide })
-    this.loadTree(documents)
+    this.fitTreeToFrames(documents)
   }
 
   /**
    * Chooses between the compact tree and every field by the size of the frames, unless that was chosen. The tab stays.
    */
-  loadTree(documents: readonly ByteDocument[]): void {
+  fitTreeToFrames(documents: readonly ByteDocument[]): void {
     this.store.setState({ isEveryField: this.#choice.isEveryField ?? areSmall(documents) })
   }
 

@@ -49,7 +49,7 @@ export function InputNotes() {
   const status = usePaste((state) => state.status)
   const failure = usePaste((state) => state.failure)
   const found = usePaste((state) => state.found)
-  if (status === 'failed') return <p className="bad-news">{failure}</p>
+  if (status === 'failed') return <p className="error-note">{failure}</p>
   if (status === 'stopped') return <p>Decoding was cancelled. Edit the text to start again.</p>
   return (
     <>
@@ -146,7 +146,7 @@ function Problem({ problem }: { readonly problem: InputProblem }) {
   const { line, column, offset, token } = problem
   return (
     <>
-      <p className="bad-news" role="alert">
+      <p className="error-note" role="alert">
         {formatInputProblem(problem)}
       </p>
       <div className="paste-line">
@@ -199,7 +199,7 @@ function Remarks({ parsed, found }: { readonly parsed: RecognisedInput; readonly
       )}
       {newline !== undefined && <p className="paste-remark">{formatNewline(newline)}</p>}
       {found.refused.map((sentence) => (
-        <p key={sentence} className="bad-news">
+        <p key={sentence} className="error-note">
           {sentence}
         </p>
       ))}

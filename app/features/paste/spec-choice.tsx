@@ -19,7 +19,7 @@ import { defaultVersion } from '../../routing/route-of.ts'
 
 const PARTS: readonly Format[] = ['size+header+body', 'header+body', 'body', 'recordset', 'metadata-record-value']
 /** Groups of nested formats, the most often pasted ones first. */
-const GROUPS: readonly (readonly [id: string, words: string])[] = [
+const GROUPS: readonly (readonly [id: string, label: string])[] = [
   ['topics', 'Internal topics'],
   ['groups', 'Consumer and share groups'],
   ['control', 'Control records'],

@@ -45,7 +45,7 @@ export function FrameRecords({ document, partner, onClose }: FrameRecordsProps &
     <Dialog title="Records" shape="wide" onClose={onClose}>
       <ConversationProvider value={conversation}>
         <RecordFilter />
-        {failure !== '' && <p className="records-note bad-news">{failure}</p>}
+        {failure !== '' && <p className="records-note error-note">{failure}</p>}
         {state && (
           <RecordsView
             onOpen={(row) => {

@@ -61,7 +61,7 @@ test('an error is found by its old name, which its entry has too', async () => {
 test.each([
   ['CRC', `${BATCH}.crc`, 'crc'],
   ['Tombstone', `${BATCH}.records[3].value`, 'null'],
-])('the idea %s leads to a place where it can be seen', async (name, path, text) => {
+])('the concept %s links to a field that shows it', async (name, path, text) => {
   const user = await search(name)
   await waitFor(() => expect(options()[0]).toContain(name))
   await user.keyboard('{Enter}')

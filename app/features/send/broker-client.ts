@@ -4,7 +4,7 @@ import { brokerStore, setAttempt } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { currentUrl, replaceUrl } from '../../routing/browser-history.ts'
-import { fetchFromCli, tapSecret } from '../conversation/tap-secret.ts'
+import { fetchFromCli, readTapToken } from '../conversation/tap-secret.ts'
 
 const STORAGE_KEY = 'wirescope.broker.1'
 const INCOMPLETE: SendResult = {
@@ -21,7 +21,7 @@ let newestLoad = 0
  */
 export function startBroker(): void {
   const search = currentUrl().search.replace(/[?&]broker$/, '')
-  let token = search === currentUrl().search ? null : tapSecret()
+  let token = search === currentUrl().search ? null : readTapToken()
   // Remove `broker` from the URL. Otherwise the URL of a later run would differ only in its fragment, and not load the
   // page again.
   if (token !== null) replaceUrl({ search })
@@ -31,7 +31,7 @@ export function startBroker(): void {
   } catch {
     // Without storage, Send lasts until a reload.
   }
-  if (!token || token !== tapSecret()) return
+  if (!token || token !== readTapToken()) return
   brokerStore.setState({ isEnabled: true })
   firstLoad = loadCluster('GET')
 }

@@ -27,8 +27,8 @@ function ConfirmDialog({ action, targets, doubt, rejection, respond }: Confirmat
           {nodeId !== undefined && `, node ${nodeId}`}
           {node && ` (${visibleText(node.address)})`}. Wirescope cannot undo it.
         </p>
-        {rejection !== undefined && <p className="bad-news">{rejection}</p>}
-        {doubt !== undefined && <p className="bad-news">{doubt}</p>}
+        {rejection !== undefined && <p className="error-note">{rejection}</p>}
+        {doubt !== undefined && <p className="error-note">{doubt}</p>}
         {targets.length > 0 && (
           <ul aria-label="Targets">
             {targets.slice(0, MAX_TARGETS).map((target, index) => (

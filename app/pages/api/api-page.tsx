@@ -6,7 +6,7 @@ import { Sidebar } from '../../features/apis/sidebar.tsx'
 import type { Visit } from '../../routing/router.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 import { announce } from '../../ui/messages.ts'
-import { Awaited } from '../../ui/overlay.ts'
+import { PendingOverlay } from '../../ui/overlay.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import { ExchangeProvider, useExchange, useExchangeState, useVersion } from './exchange.ts'
@@ -37,7 +37,7 @@ function Notice() {
   )
 }
 
-const ShareDialog = lazyPart(async () => (await import('./share-page.tsx')).SharePage, 'The link', 'away')
+const ShareDialog = lazyPart(async () => (await import('./share-page.tsx')).SharePage, 'The link', 'message')
 
 const closeDialog = (): void => viewStore.getState().openDialog(null)
 
@@ -74,7 +74,7 @@ export function ApiPage({ visit }: { readonly visit: Visit }) {
         <Sidebar current={api.name} />
         <Editor heading={heading} />
       </div>
-      <Suspense fallback={<Awaited onLeave={closeDialog} />}>
+      <Suspense fallback={<PendingOverlay onLeave={closeDialog} />}>
         {isSharing && <ShareDialog onClose={closeDialog} />}
       </Suspense>
     </ExchangeProvider>

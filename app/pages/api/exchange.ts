@@ -219,7 +219,7 @@ export function createExchange(api: ApiInfo, firstVersion: number, parts: Exchan
     fillBoth(kind) {
       if (kind === 'smallest' || kind === 'example') begin(kind)
       else history.group(() => SIDES.forEach((side) => fill(side, kind)))
-      view.load([sides.request, sides.response])
+      view.fitToFrames([sides.request, sides.response])
     },
     reset() {
       history.group(() => {

@@ -27,7 +27,7 @@ function ApiFigures({ api }: { readonly api: ApiInfo }) {
     ['Sizes', `request ${formatNumber(request)} bytes, response ${formatNumber(response)}`],
   ]
   return (
-    <div className="facts" role="group" aria-label={`Facts about ${api.name}`}>
+    <div className="api-figures" role="group" aria-label={`Facts about ${api.name}`}>
       <dl>
         {figures.map(([name, value]) => (
           <div key={name}>

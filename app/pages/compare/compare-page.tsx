@@ -95,7 +95,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
           )}
         </header>
         {comparison.problem !== undefined && !hasFrames && (
-          <p className="bad-news" role="alert">
+          <p className="error-note" role="alert">
             {comparison.problem}
           </p>
         )}

@@ -170,7 +170,7 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
       {departure && (
         <button
           type="button"
-          className="bad-news"
+          className="error-note"
           onClick={() => selectionStore.getState().select(departure.side, departure.path, 'inspector')}
         >
           <b>{withRowLabels(formatDeparture(departure))}</b>{' '}

@@ -23,7 +23,7 @@ import { FramePane, type FramePaneProps } from '../../features/pane/frame-pane.t
 import { PaneView } from '../../features/pane/pane-view.ts'
 import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import type { FoundFrame } from '../../workers/paste-types.ts'
-import { LeftOut, Others } from './other-candidates.tsx'
+import { OmittedRecords, OtherCandidates } from './other-candidates.tsx'
 import { sharedBytes } from '../../document/secret-content.ts'
 import { MAX_LINK_BYTES } from '../../document/link-fragment.ts'
 import { ShareDialog } from '../../features/share/share-dialog.tsx'
@@ -125,7 +125,7 @@ function useFittedView(shown: readonly ShownBytes[], isListed: boolean): PaneVie
     const isSimilar = ({ original }: ByteDocument, index: number): boolean =>
       Math.abs(original.bytes.length - (before[index]?.original.bytes.length ?? Infinity)) <=
       (isListed ? 0 : MAX_TYPED_BYTES)
-    if (documents.length !== before.length || !documents.every(isSimilar)) view.load(documents)
+    if (documents.length !== before.length || !documents.every(isSimilar)) view.fitToFrames(documents)
   }, [view, documents, isListed])
   return view
 }
@@ -159,13 +159,13 @@ function usePaneFrame(
       notes: frame.printed ? (
         <p className="pane-record">{describePrinted(frame.printed)}</p>
       ) : (
-        frame.leftOut.length > 0 && <LeftOut paths={frame.leftOut} />
+        frame.leftOut.length > 0 && <OmittedRecords paths={frame.leftOut} />
       ),
       diagnoses: !isValue && (!isListed || isBroken(frame.worst)) ? 'always' : undefined,
       expectedCorrelationId: frame.expectedCorrelationId,
       isGuess: !frame.sure && isAsFound,
       foreign: isAsFound && frame.foreign ? formatForeign(frame.foreign) : undefined,
-      alternatives: frame.candidates.length > 0 ? <Others frame={frame} /> : undefined,
+      alternatives: frame.candidates.length > 0 ? <OtherCandidates frame={frame} /> : undefined,
     }
   }, [frame, shown, partner, spec, isListed])
 }

@@ -9,11 +9,11 @@ import type { FoundFrame } from '../../workers/paste-types.ts'
 const FIRST_LISTED_COUNT = 4
 
 /** Lists the records fields that a request log omitted, each as a button that selects it. */
-export function LeftOut({ paths }: { readonly paths: readonly string[] }) {
+export function OmittedRecords({ paths }: { readonly paths: readonly string[] }) {
   const { document } = useShownBytes()
   const layout = useShownLayout()
   return (
-    <div className="left-out" role="note" aria-label="Left out">
+    <div className="omitted-records" role="note" aria-label="Left out">
       <p>The log omits these records, so each is shown as an empty batch.</p>
       <ul>
         {paths.map((path) => (
@@ -40,7 +40,7 @@ function headingOf(sure: boolean, others: readonly Candidate[]): string {
 }
 
 /** Lists the other specs that could decode the frame, best first, with one entry for all versions of an API. */
-export function Others({ frame }: { readonly frame: FoundFrame }) {
+export function OtherCandidates({ frame }: { readonly frame: FoundFrame }) {
   const { document } = useShownBytes()
   const now = useDocument(document, ({ spec }) => specLabel(spec))
   const same = ({ spec }: Candidate): boolean => specLabel(spec) === now
@@ -49,7 +49,7 @@ export function Others({ frame }: { readonly frame: FoundFrame }) {
   const [all, setAll] = useState(false)
   if (others.length === 0) return null
   return (
-    <section className="others" aria-label="Alternatives">
+    <section className="other-candidates" aria-label="Alternatives">
       <h4>{headingOf(frame.sure, others)}</h4>
       <ol>
         {groups.slice(0, all ? undefined : FIRST_LISTED_COUNT).map(({ best: { spec, clean }, versions }) => (

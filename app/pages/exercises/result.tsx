@@ -59,7 +59,7 @@ function Hints({ mistake, solution }: { readonly mistake: SolutionMistake; reado
   const labels = ['Show where', ...(hasBytes ? ['Show the bytes'] : []), 'Hide hints']
   return (
     <>
-      <p className="bad-news">
+      <p className="error-note">
         <b>Not yet.</b> {cause}
       </p>
       {location !== undefined && (

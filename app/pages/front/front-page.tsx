@@ -29,7 +29,7 @@ function FirstRequest() {
   const parts = useMemo(() => frameParts(layout), [layout])
   const [selected, onSelect] = useState<string>()
   return (
-    <figure className="first">
+    <figure className="first-request">
       <h2 className="visually-hidden">A first request</h2>
       <Excerpt {...{ document, layout, parts, selected, onSelect }} label={`${API} request fields`} />
       <Legend />

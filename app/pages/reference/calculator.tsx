@@ -51,7 +51,7 @@ export function Calculator({ wire }: { readonly wire: WireType }) {
         </label>
       ))}
       <div className="calculator-bits" aria-live="polite">
-        {shown.error !== undefined && <p className="bad-news">{shown.error}</p>}
+        {shown.error !== undefined && <p className="error-note">{shown.error}</p>}
         {shown.groups.map((group, i) => group.bytes.length > 0 && <Bits key={i} {...group} />)}
       </div>
     </div>

@@ -193,7 +193,7 @@ export function DiagnosisPanel({ frame, onClose }: DiagnosisPanelProps) {
           Apply fix
         </Button>
       )}
-      {failure !== null && <p className="bad-news">The diagnosis failed: {failure}</p>}
+      {failure !== null && <p className="error-note">The diagnosis failed: {failure}</p>}
       {isPending && <p className="diagnosis-verdict">Diagnosing…</p>}
       {violations.map((violation) => (
         <p key={`${violation.code} ${violation.path}`} className="diagnosis-remark">

@@ -27,19 +27,19 @@ interface DiagnosisState {
   readonly failure: string | null
 }
 
-interface Known extends DiagnosisState {
+interface FinishedDiagnosis extends DiagnosisState {
   readonly bytes: Uint8Array
   readonly spec: FrameSpec
 }
 
-const NOT_YET: DiagnosisState = { diagnosis: null, failure: null }
+const NO_DIAGNOSIS: DiagnosisState = { diagnosis: null, failure: null }
 
 /**
  * Diagnoses `bytes` in the worker, decoded with `spec`; pass null to skip it. A running diagnosis is aborted when they
  * change, so an unchanged `spec` has to be the same object.
  */
 function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec, expectedCorrelationId?: number): DiagnosisState {
-  const [known, setKnown] = useState<Known | null>(null)
+  const [known, setKnown] = useState<FinishedDiagnosis | null>(null)
   useEffect(() => {
     if (bytes === null) return
     const stop = new AbortController()
@@ -60,7 +60,7 @@ function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec, expectedCorrela
       stop.abort()
     }
   }, [bytes, spec, expectedCorrelationId])
-  return known !== null && known.bytes === bytes && known.spec === spec ? known : NOT_YET
+  return known !== null && known.bytes === bytes && known.spec === spec ? known : NO_DIAGNOSIS
 }
 
 /** One frame of a pane, and what its page knows about it. */

@@ -10,7 +10,7 @@ export type EditKind = 'line' | 'list' | 'bool' | 'bytes' | 'bits' | 'magic' | '
 const EDITABLE = new Set<NodeShape['role']>(['field', 'element', 'tagData', 'nullContent'])
 
 /** These fields have no editor, because the page's API and version selectors set them. */
-const PICKED = new Set(['header.apiKey', 'header.apiVersion'])
+const SET_BY_PAGE = new Set(['header.apiKey', 'header.apiVersion'])
 
 /**
  * The kind of editor for a row, or null for none. A computed row, such as a length, has an editor only while it
@@ -18,7 +18,7 @@ const PICKED = new Set(['header.apiKey', 'header.apiVersion'])
  */
 export function editKind(shape: NodeShape, path: string, isWrong = false): EditKind | null {
   if (isWrong && whyFixed(shape, path) !== null) return 'line'
-  if (!EDITABLE.has(shape.role) || PICKED.has(path)) return null
+  if (!EDITABLE.has(shape.role) || SET_BY_PAGE.has(path)) return null
   // Bytes with a nested format are edited through their fields. But a key or value is decoded automatically, even while
   // it is being typed, so it keeps its editor.
   if (shape.format === 'record-value' && shape.nullable === true) return 'bytes'

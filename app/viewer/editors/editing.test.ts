@@ -12,7 +12,7 @@ import {
 import { absentTagged } from './absent-tagged.ts'
 import { duplicateElement, splitElementPath, moveElement } from './element-edits.ts'
 import { editKind } from './edit-kind.ts'
-import { valueInsteadOfNull, valueToShow } from './new-value.ts'
+import { valueInsteadOfNull, nonDefaultValue } from './new-value.ts'
 import { parseText } from './parse-text.ts'
 import { bytesOfText, naturalForm, textOfBytes } from './text-of-bytes.ts'
 
@@ -148,7 +148,12 @@ describe('new values', () => {
       expect(absent.length).toBeGreaterThan(0)
       for (const field of absent) {
         const path = `body.${field.name}`
-        const after = read(name, version, await applyEdit(layout, { op: 'set', path, value: valueToShow(field) }), side)
+        const after = read(
+          name,
+          version,
+          await applyEdit(layout, { op: 'set', path, value: nonDefaultValue(field) }),
+          side,
+        )
         expect(after.row(path), path).toBeGreaterThan(0)
       }
     }

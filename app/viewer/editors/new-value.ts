@@ -22,7 +22,7 @@ export function valueInsteadOfNull(shape: NodeShape): Value | Promise<Value> {
 /**
  * The initial value of an added tagged field. It differs from the default, since a field at its default is not written.
  */
-export function valueToShow(field: ResolvedField): Value {
+export function nonDefaultValue(field: ResolvedField): Value {
   const { type, default: standard } = field
   const zero = zeroOf(type)
   switch (type.kind) {
@@ -49,5 +49,5 @@ export function valueToShow(field: ResolvedField): Value {
 /** Values for a struct that set its first field to something other than its default. */
 function firstOf(struct: ResolvedStruct): { [key: string]: Value } {
   const field = struct.fields[0] ?? struct.tagged[0]
-  return field === undefined ? {} : { [field.key]: valueToShow(field) }
+  return field === undefined ? {} : { [field.key]: nonDefaultValue(field) }
 }

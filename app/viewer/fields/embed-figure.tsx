@@ -43,7 +43,7 @@ export function EmbedFigure({ document, path, bytes, isReadOnly = false }: Embed
         isReadOnly={isReadOnly || bytes !== undefined}
       />
       <Legend />
-      {problem && <p className="embed-problem bad-news">{withRowLabels(formatProblem(problem))}</p>}
+      {problem && <p className="embed-problem error-note">{withRowLabels(formatProblem(problem))}</p>}
       {isEdited && (
         <p>
           Edited.{' '}

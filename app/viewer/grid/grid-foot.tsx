@@ -126,14 +126,14 @@ function GoBar({ editor }: { readonly editor: GridEditor }) {
   const offset = /^([-+]?)(?:0x)?([0-9a-f]+)$/i.exec(text.trim())
   const size = parseInt(offset?.[2] ?? '', 16)
   const to = offset?.[1] ? editor.caret() + (offset[1] === '-' ? -size : size) : size
-  const isThere = to >= 0 && to < editor.getView().length
+  const isInRange = to >= 0 && to < editor.getView().length
   return (
     <form
       className="grid-bar"
       onKeyDown={leaveOnEscape(editor)}
       onSubmit={(event) => {
         event.preventDefault()
-        if (!isThere) return
+        if (!isInRange) return
         editor.close()
         editor.endWrite()
         editor.go(to)
@@ -148,14 +148,16 @@ function GoBar({ editor }: { readonly editor: GridEditor }) {
           placeholder="1f, or +10"
           spellCheck={false}
           autoComplete="off"
-          aria-invalid={text !== '' && !isThere}
+          aria-invalid={text !== '' && !isInRange}
           onChange={(event) => setText(event.target.value)}
         />
       </label>
       <span role="status">
-        {text !== '' && !isThere && `Offsets are hexadecimal, from 0 to ${(editor.getView().length - 1).toString(16)}.`}
+        {text !== '' &&
+          !isInRange &&
+          `Offsets are hexadecimal, from 0 to ${(editor.getView().length - 1).toString(16)}.`}
       </span>
-      <Button variant="line" type="submit" disabled={!isThere}>
+      <Button variant="line" type="submit" disabled={!isInRange}>
         Go
       </Button>
       <IconButton icon="close" label="Close (Esc)" onClick={() => editor.close()} />

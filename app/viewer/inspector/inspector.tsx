@@ -2,7 +2,7 @@
 import { type ReactNode, useMemo, useState } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { labelType, type Layout } from '../../../codec/index.ts'
-import { type NodeRef as Place, useSelection } from '../../document/selection.ts'
+import { type NodeRef, useSelection } from '../../document/selection.ts'
 import { layoutWith, type ShownBytes, useDocument } from '../../document/shown-bytes.ts'
 import { ReadAs } from '../read-as/read-as.tsx'
 import { readableKind } from '../read-as/readable.ts'
@@ -42,7 +42,7 @@ interface InspectorProps {
 }
 
 /** The row of a selection or hover, if one of the shown documents has it. */
-function useNode(shown: readonly ShownBytes[], ref: Place | null): InspectedNode | undefined {
+function useNode(shown: readonly ShownBytes[], ref: NodeRef | null): InspectedNode | undefined {
   const bytes = shown.find(({ document }) => document.id === ref?.document)
   const layout = useDocument((bytes ?? shown[0]!).document, (state) => layoutWith(state, ref?.path ?? ''))
   const row = ref === null ? -1 : layout.row(ref.path)

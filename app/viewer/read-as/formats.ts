@@ -4,7 +4,7 @@ import type { ByteDocument } from '../../document/byte-document.ts'
 import type { MenuGroup } from '../../ui/menu-content.tsx'
 import { readableKind } from './readable.ts'
 
-export interface ReadingGroup {
+export interface FormatGroup {
   readonly name: string
   readonly formats: readonly Pick<FormatInfo, 'name' | 'label'>[]
 }
@@ -33,7 +33,7 @@ const TOPICS = [
 /**
  * The formats for a row, those that fit first. Trying them takes time, so call it only when the user opens the list.
  */
-export const formatGroups = (layout: Layout, row: number): ReadingGroup[] =>
+export const formatGroups = (layout: Layout, row: number): FormatGroup[] =>
   readableKind(layout, row) === 'records' ? topicGroups() : groupsFor(bytesAt(layout, row))
 
 /** Reads the row at `path` in a format; an empty name leaves the choice to the codec. */
@@ -74,7 +74,7 @@ const readsToEnd = (bytes: Uint8Array, name: string): boolean =>
   decodeAs(bytes, { format: `reading:${name}` }).problems.every(({ severity }) => severity === 'info')
 
 /** Groups the formats for these bytes: those that fit come first, then the rest by category. */
-function groupsFor(bytes: Uint8Array): ReadingGroup[] {
+function groupsFor(bytes: Uint8Array): FormatGroup[] {
   const likely = bytes.length > MAX_SCANNED_BYTES ? [] : formatsFor(bytes)
   const fitting = likely.filter(({ name }) => bytes.length > MAX_TRIED_BYTES || readsToEnd(bytes, name))
   const names = new Set(fitting.map(({ name }) => name))
@@ -89,7 +89,7 @@ function groupsFor(bytes: Uint8Array): ReadingGroup[] {
   return fitting.length === 0 ? rest : [{ name: 'Detect the format', formats: fitting }, ...rest]
 }
 
-const topicGroups = (): ReadingGroup[] => [
+const topicGroups = (): FormatGroup[] => [
   {
     name: 'Records of the topic',
     formats: TOPICS.map((topic) => ({ name: `topic:${topic}`, label: topic })),

@@ -3,7 +3,7 @@ import { useState } from 'react'
 import type { Layout } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
-import { chooseFormat, formatGroups, labelOf, type ReadingGroup } from './formats.ts'
+import { chooseFormat, formatGroups, labelOf, type FormatGroup } from './formats.ts'
 import { readableKind } from './readable.ts'
 import './read-as.css'
 
@@ -21,7 +21,7 @@ export function ReadAs({ layout, document, row, stop = false }: ReadAsProps) {
   const formats = useDocument(document, (state) => state.formats)
   const chosen = formats.get(path) ?? ''
   const kind = readableKind(layout, row)
-  const [groups, setGroups] = useState<readonly ReadingGroup[]>([])
+  const [groups, setGroups] = useState<readonly FormatGroup[]>([])
   if (kind === null) return null
   // Formats are tried when the user opens the list, not for every row that is selected.
   const fill = (): void => setGroups(formatGroups(layout, row))

@@ -166,7 +166,7 @@ export function placeLabel(row: ArrowRow, { x, barPitch, labelStart, labelEnd }:
   const wanted = left + LABEL_MARGIN + Math.max(0, ...own) * barPitch
   const starts = [wanted, ...bars.flatMap((bar) => [bar + BAR_CLEARANCE, bar - BAR_CLEARANCE - width])]
   if (left === right) starts.push(left - LOOP - BAR_CLEARANCE - width)
-  const places = starts.map((one) => {
+  const candidates = starts.map((one) => {
     const start = Math.round(Math.max(labelStart, Math.min(one, labelEnd - width)))
     const hiddenBars = bars.filter((bar) => start - barPitch / 2 < bar && bar < start + width).length
     // A label that is beside its arrow would be read as that of another.
@@ -176,7 +176,7 @@ export function placeLabel(row: ArrowRow, { x, barPitch, labelStart, labelEnd }:
     const cost = (hiddenBars + (isAstray ? 2 : 0)) * HIDDEN_BAR_COST + Math.abs(start - wanted) + overhang
     return { start, hiddenBars, cost }
   })
-  return places.reduce((best, one) => (one.cost < best.cost ? one : best))
+  return candidates.reduce((best, one) => (one.cost < best.cost ? one : best))
 }
 
 function measureNarrow(lanes: readonly Lane[], room: number): Geometry {

@@ -41,7 +41,7 @@ function describeAbsent(flat: FlatTree, entry: number, descriptions: Description
 }
 
 /** Parts that every message has many of. The inspector explains them; in the tree the text would only repeat. */
-const FAMILIAR = new Set<Role>([
+const REPEATED_ROLES = new Set<Role>([
   'root',
   'group',
   'batch',
@@ -62,7 +62,7 @@ function described(flat: FlatTree, entry: number, descriptions: Descriptions | n
   if (flat.isCompact && shape.role === 'tagCount' && flat.parent(entry) < 0)
     return 'None is defined here. Each struct still ends with their count.'
   if (descriptions === null) return undefined
-  if (FAMILIAR.has(shape.role) || shape.words === 'records.length') return undefined
+  if (REPEATED_ROLES.has(shape.role) || shape.words === 'records.length') return undefined
   if (shape.words === undefined && shape.role !== 'field') return undefined
   return describeNode(flat.layoutOf(entry), flat.row(entry), descriptions)
 }

@@ -18,7 +18,7 @@ import { frameOf } from '../../document/examples.ts'
 import { ownerRow } from './compact-rules.ts'
 import { ALL_CLOSED, ALL_OPEN, ancestorKeys, UNTOUCHED, withOpen } from './expansion.ts'
 import type { FlatTree } from './flat-tree.ts'
-import { flatten } from './flatten.ts'
+import { flattenLayout } from './flatten.ts'
 import { rowName } from './row-labels.ts'
 
 /** The frame of a populated message. */
@@ -46,27 +46,27 @@ function standsFor(flat: FlatTree, path: string) {
 describe('every field', () => {
   it('lists every row of the tape in order', () => {
     const layout = populated('Produce', 'request', 9)
-    const flat = flatten(layout)
+    const flat = flattenLayout(layout)
     expect(entries(flat).map((entry) => flat.row(entry))).toEqual(Array.from({ length: layout.rowCount }, (_, i) => i))
   })
 
   it('finds a hidden row at the nearest one above that is listed', () => {
     const layout = populated('Fetch', 'response', 12)
-    const closed = flatten(layout, { expansion: withOpen(ALL_OPEN, ['body.Responses'], false) })
+    const closed = flattenLayout(layout, { expansion: withOpen(ALL_OPEN, ['body.Responses'], false) })
     expect(standsFor(closed, 'body.Responses[0].Partitions[0].ErrorCode')).toBe('body.Responses')
     expect(closed.expanded(closed.find('body.Responses'))).toBe(false)
   })
 
   it('closes all but the root, and opens the way to one row', () => {
     const layout = populated('OffsetDelete', 'request', 0)
-    expect(outline(flatten(layout, { expansion: ALL_CLOSED }))).toEqual([
+    expect(outline(flattenLayout(layout, { expansion: ALL_CLOSED }))).toEqual([
       'OffsetDeleteRequest',
       ' Frame',
       ' RequestHeader',
       ' OffsetDeleteRequest',
     ])
     const row = layout.row('body.Topics[0].Name')
-    const flat = flatten(layout, { expansion: withOpen(ALL_CLOSED, ancestorKeys(layout, row, false), true) })
+    const flat = flattenLayout(layout, { expansion: withOpen(ALL_CLOSED, ancestorKeys(layout, row, false), true) })
     expect(flat.row(flat.entryOf(row))).toBe(row)
   })
 
@@ -77,7 +77,7 @@ describe('every field', () => {
 
 describe('the compact tree', () => {
   it('shows the Produce example in 21 rows', () => {
-    expect(outline(flatten(example('Produce', 'request'), COMPACT))).toEqual([
+    expect(outline(flattenLayout(example('Produce', 'request'), COMPACT))).toEqual([
       'Size and header',
       'TransactionalId',
       'Acks',
@@ -110,17 +110,17 @@ describe('the compact tree', () => {
     ['body.TopicData[0]._tags', 'body.TopicData[0]'],
     ['header', 'header'],
   ])('lets %s belong to %s', (path, owner) => {
-    expect(standsFor(flatten(example('Produce', 'request'), COMPACT), path)).toBe(owner)
+    expect(standsFor(flattenLayout(example('Produce', 'request'), COMPACT), path)).toBe(owner)
   })
 
   it('lists absent tagged fields by their tags, among those that are sent', async () => {
     const layout = example('Fetch', 'request')
     const names = (flat: FlatTree) => outline(flat).slice(-2)
-    const before = flatten(layout, COMPACT)
+    const before = flattenLayout(layout, COMPACT)
     expect(names(before)).toEqual(['ClusterId', 'ReplicaState'])
     expect(before.absent(before.entryOfKey('body.ClusterId'))?.name).toBe('ClusterId')
     const bytes = await applyEdit(layout, { op: 'set', path: 'body.ClusterId', value: 'c' })
-    const after = flatten(layout.subject.read(bytes), COMPACT)
+    const after = flattenLayout(layout.subject.read(bytes), COMPACT)
     expect(names(after)).toEqual(['ClusterId', 'ReplicaState'])
     expect(after.absent(after.find('body.ClusterId'))).toBeUndefined()
     expect(standsFor(after, 'body._tags[0].size')).toBe('body.ClusterId')
@@ -128,14 +128,14 @@ describe('the compact tree', () => {
 
   it('does not call a tagged field absent if the bytes end before the tags', () => {
     const layout = example('Fetch', 'request')
-    const flat = flatten(layout.subject.read(layout.bytes.subarray(0, 40)), COMPACT)
+    const flat = flattenLayout(layout.subject.read(layout.bytes.subarray(0, 40)), COMPACT)
     expect(entries(flat).filter((entry) => flat.absent(entry))).toEqual([])
   })
 
   it('lists a pinned row although it is left out, or below a folded one', () => {
     const pinned = [`${BATCH}.crc`, `${BATCH}.records[2].valueLength`, 'body.TopicData.length']
     for (const expansion of [UNTOUCHED, ALL_CLOSED]) {
-      const flat = flatten(example('Produce', 'request'), { ...COMPACT, expansion, pinned })
+      const flat = flattenLayout(example('Produce', 'request'), { ...COMPACT, expansion, pinned })
       expect(pinned.map((path) => flat.path(flat.find(path)))).toEqual(pinned)
       expect(flat.find(`${BATCH}.magic`)).toBe(-1)
     }
@@ -143,19 +143,19 @@ describe('the compact tree', () => {
 
   it('makes a table of flat structs where it fits', () => {
     const layout = example('Metadata', 'response')
-    const flat = flatten(layout, COMPACT)
+    const flat = flattenLayout(layout, COMPACT)
     const host = flat.find('body.Brokers[1].Host')
     expect(flat.isCell(host)).toBe(true)
     expect(flat.table(host)?.columns.map(({ name }) => name)).toEqual(['NodeId', 'Host', 'Port', 'Rack'])
     expect(standsFor(flat, 'body.Topics[0].Partitions[1].IsrNodes[0]')).toBe('body.Topics[0].Partitions[1].IsrNodes')
-    const narrow = flatten(layout, { isCompact: true, tableWidth: 300 })
+    const narrow = flattenLayout(layout, { isCompact: true, tableWidth: 300 })
     expect(entries(narrow).filter((entry) => narrow.table(entry))).toEqual([])
   })
 
   it('shows an element with an unknown tag as rows', async () => {
     const layout = example('Metadata', 'response')
     const bytes = await applyEdit(layout, { op: 'addTag', path: 'body.Brokers[1]', tag: 9, data: Uint8Array.of(1) })
-    const flat = flatten(layout.subject.read(bytes), COMPACT)
+    const flat = flattenLayout(layout.subject.read(bytes), COMPACT)
     expect([0, 1, 2].map((i) => flat.isCell(flat.find(`body.Brokers[${i}].Host`)))).toEqual([true, false, true])
     expect(flat.find('body.Brokers[1]._tags[0]')).toBeGreaterThan(0)
   })
@@ -166,7 +166,7 @@ describe.each([{ isCompact: false }, COMPACT])('for all APIs, with %j', (options
 
   it('each entry has a key of its own, is found again, and knows its position among its siblings', () => {
     for (const layout of layouts) {
-      const flat = flatten(layout, { ...options, expansion: ALL_OPEN })
+      const flat = flattenLayout(layout, { ...options, expansion: ALL_OPEN })
       const all = entries(flat)
       expect(new Set(all.map((entry) => flat.key(entry))).size).toBe(flat.length)
       const found = (entry: number) =>
@@ -185,7 +185,7 @@ describe.each([{ isCompact: false }, COMPACT])('for all APIs, with %j', (options
       for (let row = 1; row < layout.rowCount; row++) {
         if (!layout.isLeaf(row) || layout.shape(row).role !== 'field' || ownerRow(layout, row) !== row) continue
         const expansion = withOpen(ALL_CLOSED, ancestorKeys(layout, row, options.isCompact), true)
-        if (flatten(layout, { ...options, expansion }).entryOf(row) < 0) missing.push(layout.path(row))
+        if (flattenLayout(layout, { ...options, expansion }).entryOf(row) < 0) missing.push(layout.path(row))
       }
     expect(missing).toEqual([])
   })
@@ -205,7 +205,7 @@ it('lists decompressed records under their compressed rows, or beside them, and 
     await Promise.all(hosts.map(async (row) => [row, await openCompressed(layout, row)] as const)),
   )
   for (const isCompact of [false, true]) {
-    const flat = flatten(layout, { contents, isCompact })
+    const flat = flattenLayout(layout, { contents, isCompact })
     expect(flat.parent(flat.find('records.batch[1].records[1]'))).toBe(isCompact ? -1 : flat.entryOf(hosts[1]!))
     expect(entries(flat).map((entry) => flat.find(flat.path(entry)))).toEqual(entries(flat))
     expect(new Set(entries(flat).map((entry) => flat.key(entry))).size).toBe(flat.length)

@@ -48,7 +48,7 @@ interface ListedLayout {
 }
 
 /** Lists the visible rows of a layout. */
-export function flatten(layout: Layout, options: FlattenOptions = {}): FlatTree {
+export function flattenLayout(layout: Layout, options: FlattenOptions = {}): FlatTree {
   return new Lister(layout, options).run()
 }
 

@@ -3,7 +3,7 @@ import { Suspense, useMemo, type CSSProperties, type ReactElement } from 'react'
 import { Icon } from '../../ui/icons.tsx'
 import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
 import { ContextMenu } from '../../ui/menu.tsx'
-import { Awaited } from '../../ui/overlay.ts'
+import { PendingOverlay } from '../../ui/overlay.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { contentLabel } from '../editors/edit-kind.ts'
 import { splitElementPath } from '../editors/element-edits.ts'
@@ -16,7 +16,7 @@ import type { FlatTree } from './flat-tree.ts'
 import { listOf, listPath } from './growth.ts'
 import { rowName } from './row-labels.ts'
 import { SeveralForm } from './several-form.tsx'
-import { editKindOf, stop, useTreeCommands, type RowPopup, type TreeCommands } from './tree-commands.ts'
+import { editKindOf, stopPropagation, useTreeCommands, type RowPopup, type TreeCommands } from './tree-commands.ts'
 
 const ELEMENTS = new Set<string>(['element', 'batch', 'message', 'record', 'recordHeader'])
 
@@ -112,7 +112,7 @@ export function RowActions({ flat, entry }: EntryProps): ReactElement {
   const commands = useTreeCommands()
   const line = flat.lineOf(entry)
   return (
-    <span className="row-actions" onClick={stop} onDoubleClick={stop}>
+    <span className="row-actions" onClick={stopPropagation} onDoubleClick={stopPropagation}>
       {neighbours(flat, line)?.includes(true) === true && (
         <span
           className="row-handle"
@@ -156,12 +156,12 @@ export function Popup({ flat, entry, kind, left }: EntryProps & Omit<RowPopup, '
     <span
       className="row-editor"
       style={anchor as CSSProperties}
-      onClick={stop}
-      onDoubleClick={stop}
-      onMouseMove={stop}
-      onContextMenu={stop}
+      onClick={stopPropagation}
+      onDoubleClick={stopPropagation}
+      onMouseMove={stopPropagation}
+      onContextMenu={stopPropagation}
     >
-      <Suspense fallback={<Awaited onLeave={close} />}>
+      <Suspense fallback={<PendingOverlay onLeave={close} />}>
         <OpenMenu flat={flat} entry={entry} onClose={close} />
       </Suspense>
     </span>

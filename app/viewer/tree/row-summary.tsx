@@ -5,7 +5,7 @@ import { useView } from '../../ui/view-store.ts'
 import { Choice } from '../editors/choice.tsx'
 import { holdsScalars, isArray, isHeaderCount, isOmitted, isUnwrapped, knownTagField } from './compact-rules.ts'
 import type { FlatTree } from './flat-tree.ts'
-import { stop, useTreeCommands } from './tree-commands.ts'
+import { stopPropagation, useTreeCommands } from './tree-commands.ts'
 
 /** The most fields, and the most scalars, that a summary lists. More would not fit in a line. */
 const MAX_PARTS = 8
@@ -118,7 +118,7 @@ function Compression({ flat, entry }: RowSummaryProps): ReactElement | null {
   if (row < 0) return null
   const [path, attributes] = [layout.path(row), Number(layout.value(row))]
   return (
-    <span className="row-editor" onClick={stop} onDoubleClick={stop}>
+    <span className="row-editor" onClick={stopPropagation} onDoubleClick={stopPropagation}>
       <Choice
         path={path}
         label={`Compression of ${layout.name(flat.row(entry))}`}

@@ -19,7 +19,7 @@ import type { FlatTree } from './flat-tree.ts'
 import { formatRecordCount } from './growth.ts'
 import { rowName } from './row-labels.ts'
 import { formatScalars } from './row-summary.tsx'
-import { editKindOf, stop, useTreeCommands } from './tree-commands.ts'
+import { editKindOf, stopPropagation, useTreeCommands } from './tree-commands.ts'
 
 /** An entry's value, and how it can be edited. */
 export interface RowContent {
@@ -100,7 +100,7 @@ export function RowValue({ flat, entry, content, isSelected, fixed, meaning }: R
   return (
     <>
       {(isEditing || hasSwitch) && (
-        <span className="row-editor" onClick={stop} onDoubleClick={stop}>
+        <span className="row-editor" onClick={stopPropagation} onDoubleClick={stopPropagation}>
           {isEditing ? (
             <FieldEditor
               kind={kind!}
@@ -148,7 +148,7 @@ export function AddButton({ what, onAdd }: AddButtonProps): ReactElement {
       tabIndex={-1}
       aria-label={`Add ${what}`}
       title={`Add ${what}`}
-      onDoubleClick={stop}
+      onDoubleClick={stopPropagation}
       onClick={(event) => {
         event.stopPropagation()
         commands.keepFocus(event)

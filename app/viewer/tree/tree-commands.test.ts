@@ -3,7 +3,7 @@ import { encodeFrame, getMessage, sampleValue } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { ALL_OPEN } from './expansion.ts'
-import { flatten } from './flatten.ts'
+import { flattenLayout } from './flatten.ts'
 import { TreeCommands } from './tree-commands.ts'
 import { treeKey } from './tree-keys.ts'
 
@@ -21,7 +21,7 @@ function treeOf(apiKey: number, version: number) {
   const state = { expansion: ALL_OPEN, pointed: null as string | null, tags: null as string | null }
   const layout = () => document.store.getState().layout
   const draw = () => {
-    const flat = flatten(layout(), { expansion: state.expansion })
+    const flat = flattenLayout(layout(), { expansion: state.expansion })
     commands.setView({
       flat,
       active: 0,

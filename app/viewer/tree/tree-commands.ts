@@ -21,7 +21,7 @@ export interface RowPopup {
 }
 
 /** Stops an event from propagating: clicks in an editor or a form are not meant for the row around it. */
-export const stop = (event: SyntheticEvent): void => event.stopPropagation()
+export const stopPropagation = (event: SyntheticEvent): void => event.stopPropagation()
 
 /** The editor of an entry. A computed row has one only while it is wrong, and an array only as a cell of a table. */
 export function editKindOf(flat: FlatTree, entry: number, isWrong = false): EditKind | null {

@@ -9,7 +9,7 @@ import {
   removeElement,
   siblingPath,
 } from '../editors/element-edits.ts'
-import { emptyBatch, valueInsteadOfNull, valueToShow } from '../editors/new-value.ts'
+import { emptyBatch, valueInsteadOfNull, nonDefaultValue } from '../editors/new-value.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { listOf } from './growth.ts'
 
@@ -29,7 +29,7 @@ export async function setNull(maker: EditMaker, flat: FlatTree, entry: number, i
 export async function add(maker: EditMaker, flat: FlatTree, entry: number, chosenList?: string): Promise<void> {
   const path = flat.path(entry)
   const absent = flat.absent(entry)
-  if (absent) return maker.edit({ op: 'set', path, value: valueToShow(absent) }, path)
+  if (absent) return maker.edit({ op: 'set', path, value: nonDefaultValue(absent) }, path)
   const element = splitElementPath(path)
   const list = chosenList ?? listOf(flat, entry)?.path ?? element?.list
   if (list === undefined) return

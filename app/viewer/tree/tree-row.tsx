@@ -17,7 +17,7 @@ import { RowProblem, RowRule } from './row-problem.tsx'
 import { RowSummary, summarize, summaryText } from './row-summary.tsx'
 import { AddButton, RowValue, useRowContent } from './row-value.tsx'
 import { nameParts } from './table-columns.ts'
-import { stop, useTreeCommands } from './tree-commands.ts'
+import { stopPropagation, useTreeCommands } from './tree-commands.ts'
 import { classNames, isChanged, itemAttributes, stepOfEntry, type LineProps } from './tree-item.ts'
 
 const UNDECODED = new Set<string>(['undecoded', 'opaque', 'opaqueMessage', 'padding'])
@@ -159,7 +159,7 @@ const RowTwist = memo(function RowTwist({
     <span
       className="row-twist"
       onMouseDown={commands.keepFocus}
-      onDoubleClick={stop}
+      onDoubleClick={stopPropagation}
       onClick={(event) => {
         event.stopPropagation()
         commands.toggle(entry)

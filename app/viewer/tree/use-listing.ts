@@ -8,7 +8,7 @@ import { useView } from '../../ui/view-store.ts'
 import { isUnwrapped, ownerRow } from './compact-rules.ts'
 import { ancestorKeys, UNTOUCHED, withOpen, type Expansion } from './expansion.ts'
 import { locate, type DecompressedLayouts, type FlatTree } from './flat-tree.ts'
-import { flatten } from './flatten.ts'
+import { flattenLayout } from './flatten.ts'
 
 export interface Listing {
   readonly flat: FlatTree
@@ -65,7 +65,7 @@ export function useListing(isCompact: boolean, element: RefObject<HTMLElement | 
     [layout, contents, wanted],
   )
   const flat = useMemo(
-    () => flatten(layout, { isCompact, expansion, contents, tableWidth, pinned: wrong, wanted: wantedRow }),
+    () => flattenLayout(layout, { isCompact, expansion, contents, tableWidth, pinned: wrong, wanted: wantedRow }),
     [layout, isCompact, expansion, contents, tableWidth, wrong, wantedRow],
   )
 

@@ -3,11 +3,11 @@ import { isCompressed } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
-import type { RecordLocation } from '../../workers/conversation/record-list.ts'
+import type { RecordPosition } from '../../workers/conversation/record-list.ts'
 
-let latest: RecordLocation | undefined
+let latest: RecordPosition | undefined
 
-export async function revealRecord(document: ByteDocument, record: RecordLocation): Promise<void> {
+export async function revealRecord(document: ByteDocument, record: RecordPosition): Promise<void> {
   latest = record
   const { layout, opened } = document.store.getState()
   const line = layout.lineage(Math.max(0, layout.at(record.batchStart)))

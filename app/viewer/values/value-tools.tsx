@@ -4,12 +4,12 @@ import { findTopic, type Layout, recordPartOf } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { showSchemaDialog } from '../../document/schema-store.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
-import { Awaited } from '../../ui/overlay.ts'
+import { PendingOverlay } from '../../ui/overlay.ts'
 
 const PartitionDialog = lazyPart(
   async () => (await import('./partition-dialog.tsx')).PartitionDialog,
   'The dialog',
-  'away',
+  'message',
 )
 
 interface ValueToolsProps {
@@ -40,7 +40,7 @@ export function ValueTools({ document, layout, row: selected }: ValueToolsProps)
         {part === 'key' ? 'Key schema' : 'Value schema'}
       </button>
       {isOpen && (
-        <Suspense fallback={<Awaited onLeave={close} />}>
+        <Suspense fallback={<PendingOverlay onLeave={close} />}>
           <PartitionDialog topics={document.topics} layout={layout} row={row} onClose={close} />
         </Suspense>
       )}

@@ -279,9 +279,9 @@ it.each([
   [
     'nothing that responds',
     () => vi.stubGlobal('fetch', () => Promise.reject(new TypeError('Failed to fetch'))),
-    'away',
+    'unreachable',
   ],
-  ['another site', () => vi.stubGlobal('fetch', () => Promise.resolve(new Response('<html>'))), 'away'],
+  ['another site', () => vi.stubGlobal('fetch', () => Promise.resolve(new Response('<html>'))), 'unreachable'],
 ])('says what is wrong with %s', async (_, start, status) => {
   start()
   const page = new Page()

@@ -118,7 +118,7 @@ export class LiveLoader implements Loader {
     if (this.#tap !== tap) return
     const info = response?.headers.get('X-Wirescope-Tap')
     if (!response?.ok || !response.body || info === null || info === undefined) {
-      this.#setStatus(response?.status === 403 ? 'refused' : 'away')
+      this.#setStatus(response?.status === 403 ? 'refused' : 'unreachable')
       return
     }
     const known = this.#info

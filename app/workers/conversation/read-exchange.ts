@@ -40,7 +40,7 @@ export async function readExchange(
   return {
     ...{ frame: first, row: visible.exchangeRow(first) },
     ...{ client, server: broker, topicNames: visible.analysis.notes.topicNames },
-    clock: list.start === 0 ? '' : new Date((list.start + list.time(first)) / 1000).toISOString(),
+    sentAt: list.start === 0 ? '' : new Date((list.start + list.time(first)) / 1000).toISOString(),
     ...(requestFrame && { request: requestFrame }),
     ...(responseFrame && { response: responseFrame }),
   }

@@ -52,14 +52,14 @@ export interface RecordCell {
 }
 
 /** Where the bytes of a record are. */
-export interface RecordLocation {
+export interface RecordPosition {
   readonly isResponse: boolean
   /** The offset of its batch in the frame, and its position in the batch; -1 for the whole batch. */
   readonly batchStart: number
   readonly index: number
 }
 
-export interface RecordRow extends RecordLocation, Readonly<Record<RecordPart, RecordCell>> {
+export interface RecordRow extends RecordPosition, Readonly<Record<RecordPart, RecordCell>> {
   readonly row: number
   readonly exchange: number
   readonly api: string

@@ -19,7 +19,7 @@ import { pause, TIME_SLICE_MS } from './time-slices.ts'
 /** The most exchanges, and bytes, that are read from the file at once. */
 const MAX_GROUP = { exchanges: 2000, bytes: 4 << 20 }
 /** How many records are indexed between two checks of the time slice. */
-const CLOCK_STEP = 512
+const RECORDS_PER_TIME_CHECK = 512
 
 export class RecordRun {
   readonly notes = new RecordNotes()
@@ -59,7 +59,7 @@ export class RecordRun {
         const matches = createRecordTest({ exchange: this.analysis.exchangeAt(first), frames }, this.filter, this.notes)
         let ordinal = 0
         for (const record of this.analysis.records.read(frames, this.notes.addFault)) {
-          if (++seen % CLOCK_STEP === 0 && performance.now() > sliceEnd) {
+          if (++seen % RECORDS_PER_TIME_CHECK === 0 && performance.now() > sliceEnd) {
             onProgress()
             if (await this.#pause()) return
             sliceEnd = performance.now() + TIME_SLICE_MS

@@ -90,15 +90,15 @@ export class RowList {
   }
 
   /** Adds or removes an exchange anywhere in the list. */
-  set(frame: number, isThere: boolean): void {
+  set(frame: number, isListed: boolean): void {
     const next = frame > this.lastFrame ? -1 : this.rowOf(frame)
     if (next < 0) {
-      if (isThere) this.add(frame)
+      if (isListed) this.add(frame)
       return
     }
-    const wasThere = this.frameOf(next) === frame
-    if (wasThere === isThere) return
-    if (wasThere) {
+    const wasListed = this.frameOf(next) === frame
+    if (wasListed === isListed) return
+    if (wasListed) {
       this.#subjects.remove(next)
       this.#kinds.remove(next)
       this.exchanges--
@@ -172,8 +172,8 @@ export class RowList {
   step(frame: number, by: number): FoundRow | null {
     const start = this.rowOf(frame)
     // The filter may exclude the starting exchange.
-    const isThere = start >= 0 && this.frameOf(start) === frame
-    let [row, left] = [(start < 0 ? this.length : start) - (isThere || by < 0 ? 0 : 1), Math.abs(by)]
+    const isListed = start >= 0 && this.frameOf(start) === frame
+    let [row, left] = [(start < 0 ? this.length : start) - (isListed || by < 0 ? 0 : 1), Math.abs(by)]
     let last: FoundRow | null = null
     while (left > 0) {
       row += Math.sign(by)

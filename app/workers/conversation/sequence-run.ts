@@ -18,7 +18,7 @@ import {
 } from '../../../codec/index.ts'
 import type { ListAnalysis } from './list-analysis.ts'
 import { type Followable, followablesOf, stateAt, type StepQuery, type StepState } from './sequence-state.ts'
-import type { ShownList, View } from './shown-list.ts'
+import type { ShownList, RowWindow } from './shown-list.ts'
 import { pause, TIME_SLICE_MS } from './time-slices.ts'
 
 /** The user's choices in the Sequence tab. */
@@ -73,7 +73,7 @@ const MAX_UNFOLDED = 100
 
 export class SequenceRun {
   #view: SequenceSettings | undefined
-  #window: View = { from: 0, to: 60 }
+  #window: RowWindow = { from: 0, to: 60 }
   #sequence: Sequence | undefined
   #scope = ''
   #isFinal = false

@@ -31,7 +31,7 @@ interface Matches {
 }
 
 /** Rows from `from` to before `to`. */
-export interface View {
+export interface RowWindow {
   readonly from: number
   readonly to: number
   /** If set, the view is the newest `to - from` rows, whatever their indexes are. */
@@ -58,7 +58,7 @@ export class ShownList {
   #all: RowList
   #matches: Matches | undefined
   /** The rows in view. The first ones are sent unrequested, and the page requests others later. */
-  #view: View = { from: 0, to: 40 }
+  #view: RowWindow = { from: 0, to: 40 }
   /** The number of frames that `grow` has processed. */
   #listed = 0
   /** The number of rebalances that have a row. */
@@ -109,12 +109,12 @@ export class ShownList {
     return this.#analysis.notes.rebalances.all.length > this.#rebalances
   }
 
-  get view(): View {
+  get view(): RowWindow {
     const { from, to, isEnd } = this.#view
     const { length } = this.rows
     return isEnd === true ? { from: Math.max(0, length - (to - from)), to: length } : this.#view
   }
-  set view(view: View) {
+  set view(view: RowWindow) {
     this.#view = view
   }
 

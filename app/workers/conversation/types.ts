@@ -89,8 +89,8 @@ export interface TapInfo {
 }
 
 export interface TapState extends TapInfo {
-  /** `refused`: the secret is wrong; `away`: there is no response. */
-  readonly status: 'connecting' | 'open' | 'ended' | 'refused' | 'away'
+  /** `refused`: the secret is wrong; `unreachable`: there is no response. */
+  readonly status: 'connecting' | 'open' | 'ended' | 'refused' | 'unreachable'
   /** Whether the user has paused the list. Frames are still received. */
   readonly isPaused: boolean
   /** The number of exchanges that have arrived during the pause. */
@@ -180,7 +180,7 @@ export interface ReadExchange {
   readonly client: string
   readonly server: string
   /** When it was sent, as `2026-12-23T15:49:22.351Z`; empty if unknown. */
-  readonly clock: string
+  readonly sentAt: string
   readonly row: ExchangeRow
   /** Topic names by topic id, as far as the conversation has them. */
   readonly topicNames: ReadonlyMap<string, string>

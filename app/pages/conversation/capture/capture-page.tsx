@@ -119,9 +119,9 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
     if (document.activeElement === document.body) focusList()
   }, [tab])
   useEffect(() => {
-    void openFromUrl(visit).then((isThere) => {
-      setMissing(!isThere)
-      if (isThere) setOpened(visit)
+    void openFromUrl(visit).then((hasFiles) => {
+      setMissing(!hasFiles)
+      if (hasFiles) setOpened(visit)
     })
   }, [visit])
   useEffect(() => syncUrl(visit), [visit])
@@ -147,7 +147,7 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
   if (isMissing) return <MissingFile />
   const tap = state?.tap
   const isEmpty = state?.exchanges === 0 && tap?.waiting === 0
-  if (tap && isEmpty && (tap.status === 'refused' || tap.status === 'away')) return <NoTap status={tap.status} />
+  if (tap && isEmpty && (tap.status === 'refused' || tap.status === 'unreachable')) return <NoTap status={tap.status} />
   const { title, Panel } = TABS[tab]
   return (
     <div className="column is-fixed">
@@ -160,7 +160,7 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
         data-tab={tab}
         data-view={isOpen && exchange ? 'exchange' : 'list'}
       >
-        {failure !== '' && !state && <p className="bad-news">{failure}</p>}
+        {failure !== '' && !state && <p className="error-note">{failure}</p>}
         {state && (
           <>
             <div className="capture-top">

@@ -37,8 +37,8 @@ export function ConversationRows({ filter, count, moved, tap, onScroll, onOpen, 
   const onView = (first: number, visible: number, isEnd: boolean): void => {
     onScroll?.(first, visible)
     const { from: start, to: end } = requested.current
-    const isThere = start <= Math.max(0, first - OVERSCAN_ROWS / 3) && end >= first + visible + OVERSCAN_ROWS / 3
-    if (isEnd === requested.current.isEnd && (isEnd ? end >= visible : isThere)) return
+    const isLoaded = start <= Math.max(0, first - OVERSCAN_ROWS / 3) && end >= first + visible + OVERSCAN_ROWS / 3
+    if (isEnd === requested.current.isEnd && (isEnd ? end >= visible : isLoaded)) return
     requested.current = isEnd
       ? { from: 0, to: Math.ceil(visible) + OVERSCAN_ROWS, isEnd }
       : { from: Math.max(0, Math.floor(first) - OVERSCAN_ROWS), to: Math.ceil(first + visible) + OVERSCAN_ROWS, isEnd }

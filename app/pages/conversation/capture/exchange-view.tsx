@@ -42,8 +42,8 @@ function findStart({ request, response, row }: ReadExchange, field: OpenConversa
   const { layout } = document.store.getState()
   const error = row.errors.length === 0 ? -1 : findField(layout, /errorcode$/i, (code) => code !== 0)
   // Compressed records have no rows until their batch is opened, so check the batch's path.
-  const isThere = field?.path !== undefined && layout.row(field.path.replace(/\.records\[.*/, '')) >= 0
-  const path = isThere ? field.path : error >= 0 ? layout.path(error) : undefined
+  const hasField = field?.path !== undefined && layout.row(field.path.replace(/\.records\[.*/, '')) >= 0
+  const path = hasField ? field.path : error >= 0 ? layout.path(error) : undefined
   return { side: frame === request ? 'request' : 'response', document, path, record: field?.record } as const
 }
 
@@ -97,7 +97,7 @@ interface ExchangeHeadProps extends ExchangeViewProps {
 
 function ExchangeHead({ exchange, shown, onBack }: ExchangeHeadProps) {
   const conversation = useConversation()
-  const { row, client, server, clock, request, response } = exchange
+  const { row, client, server, sentAt, request, response } = exchange
   const id = (request ?? response)?.correlationId
   const open = (): void => {
     const [frame, partner] = shown.map(({ document }) => document.store.getState())
@@ -117,7 +117,7 @@ function ExchangeHead({ exchange, shown, onBack }: ExchangeHeadProps) {
           </>
         )}
         {OUTCOME_LABELS[row.outcome] !== '' && <b>, {OUTCOME_LABELS[row.outcome]}</b>}
-        {clock !== '' && <time dateTime={clock}>, {clock.replace('T', ' ').replace('Z', ' UTC')}</time>}
+        {sentAt !== '' && <time dateTime={sentAt}>, {sentAt.replace('T', ' ').replace('Z', ' UTC')}</time>}
       </p>
       <span className="exchange-steps">
         <IconButton icon="up" label="Previous exchange (K)" onClick={() => conversation.step(-1)} />

@@ -19,7 +19,7 @@ const refuse = (): void =>
 /** Offers to decrypt the connections that lack a key. */
 function EncryptedNote({ count }: { readonly count: number }) {
   return (
-    <p className="encrypted-note">
+    <p className="action-note">
       <span>
         No key for {formatCount(count, 'TLS connection')}. Drop a key log (SSLKEYLOGFILE) here to decrypt. Keys stay in
         this tab and are never stored.

@@ -3,13 +3,13 @@ import { Suspense, useState } from 'react'
 import { useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
 import { lazyPart } from '../../../ui/lazy-part.tsx'
-import { Awaited } from '../../../ui/overlay.ts'
+import { PendingOverlay } from '../../../ui/overlay.ts'
 import { formatCount } from '../../../../codec/index.ts'
 
 const TopicNamesDialog = lazyPart(
   async () => (await import('./topic-names-dialog.tsx')).TopicNamesDialog,
   'The dialog',
-  'away',
+  'message',
 )
 
 export function TopicNamesNote({ unnamed = [] }: { readonly unnamed: readonly string[] | undefined }) {
@@ -19,7 +19,7 @@ export function TopicNamesNote({ unnamed = [] }: { readonly unnamed: readonly st
   const close = (): void => setOpen(false)
   if (unnamed.length + given === 0) return null
   return (
-    <p className="encrypted-note">
+    <p className="action-note">
       <span>
         {unnamed.length > 0
           ? `No frame gives the name of ${formatCount(unnamed.length, 'topic id')}.`
@@ -29,7 +29,7 @@ export function TopicNamesNote({ unnamed = [] }: { readonly unnamed: readonly st
         {unnamed.length > 0 ? 'Name topics' : 'Change names'}
       </Button>
       {isOpen && (
-        <Suspense fallback={<Awaited onLeave={close} />}>
+        <Suspense fallback={<PendingOverlay onLeave={close} />}>
           <TopicNamesDialog unnamed={unnamed} onClose={close} />
         </Suspense>
       )}

@@ -17,9 +17,9 @@ interface LiveHeadProps {
 }
 
 /** The messages for a tap that sends no more frames. */
-const ENDS: Readonly<Partial<Record<TapState['status'], string>>> = {
+const END_MESSAGES: Readonly<Partial<Record<TapState['status'], string>>> = {
   ended: 'has ended. The frames received so far stay here.',
-  away: 'still does not respond. The frames received so far stay here.',
+  unreachable: 'still does not respond. The frames received so far stay here.',
   refused: 'was restarted with a new secret: open the URL that it printed. The frames received so far stay here.',
 }
 
@@ -32,7 +32,7 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
     if (document.activeElement === document.body) title.current?.focus({ preventScroll: true })
   }, [])
   const server = useBroker(({ isEnabled }) => (isEnabled ? 'server' : 'tap'))
-  const end = ENDS[status]
+  const end = END_MESSAGES[status]
   const isOpen = status === 'open'
   const isRunning = isOpen && !isPaused
   const statusLabel = status === 'connecting' ? 'connecting' : isRunning ? 'live' : isOpen ? 'paused' : 'ended'

@@ -57,7 +57,7 @@ export function PastedConversation(props: PastedProps) {
   }, [conversation, isSingle, hasRecords])
   return (
     <ConversationProvider value={conversation}>
-      {failure !== '' && <p className="bad-news">{failure}</p>}
+      {failure !== '' && <p className="error-note">{failure}</p>}
       {hasRecords ? (
         <PastedRecords {...props} isSingle={isSingle} />
       ) : (

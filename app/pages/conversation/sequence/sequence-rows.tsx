@@ -49,9 +49,9 @@ export function SequenceRows({ sequence, isLive, onOpenFrame }: SequenceRowsProp
   const onView = (first: number, visible: number, isEnd: boolean): void => {
     control.setFirstVisible(Math.ceil(first))
     const before = requested.current
-    const isThere =
+    const isLoaded =
       before.from <= Math.max(0, first - OVERSCAN_ROWS / 3) && before.to >= first + visible + OVERSCAN_ROWS / 3
-    if (isEnd === before.isEnd && scope === before.scope && (isEnd ? before.to >= visible : isThere)) return
+    if (isEnd === before.isEnd && scope === before.scope && (isEnd ? before.to >= visible : isLoaded)) return
     const from = isEnd ? 0 : Math.max(0, Math.floor(first) - OVERSCAN_ROWS)
     const to = Math.ceil((isEnd ? 0 : first) + visible) + OVERSCAN_ROWS
     requested.current = { from, to, isEnd, scope }

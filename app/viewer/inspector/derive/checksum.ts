@@ -1,6 +1,6 @@
 /** The checksum of a batch or message: which bytes it covers, and the checksum of these bytes. */
 import { hexDigits, meaningOf, type Layout, hexText } from '../../../../codec/index.ts'
-import { count, type DerivationStep } from './step.ts'
+import { formatQuantity, type DerivationStep } from './step.ts'
 
 interface Checked {
   readonly steps: readonly DerivationStep[]
@@ -21,7 +21,7 @@ export function checksumSteps(layout: Layout, row: number, stored: bigint): Chec
   const end = layout.end(layout.parent(row))
   const sum = ofBatch ? 'CRC-32C' : 'CRC-32'
   const fields = ofBatch ? 'attributes to the last record' : 'magic to the value'
-  const range = `from ${fields}: ${count(end - from, 'byte')}, ${hexDigits(from)} to ${hexDigits(end - 1)}.`
+  const range = `from ${fields}: ${formatQuantity(end - from, 'byte')}, ${hexDigits(from)} to ${hexDigits(end - 1)}.`
   const meaning = meaningOf(layout, row) ?? ''
   const other = /0x([0-9a-f]+)$/.exec(meaning)?.[1]
   const steps: DerivationStep[] = [{ about: sum, text: range }]

@@ -1,11 +1,12 @@
 /** Text, bytes and UUIDs: with a length before them, or up to the end of what contains them. */
 import { base64UrlEncode, hexDigits, utf8Decode, visibleText, hexText } from '../../../../codec/index.ts'
-import { count, type DerivationStep, type DerivationInput } from './step.ts'
+import { formatQuantity, type DerivationStep, type DerivationInput } from './step.ts'
 
 /** The steps for UTF-8 text. If it has multi-byte characters, the first is shown as an example. */
 export function textSteps(content: Uint8Array, hidden: boolean): DerivationStep[] {
   if (content.length === 0) return [{ about: 'Empty', text: 'string.' }]
-  if (hidden) return [{ about: count(content.length, 'byte'), text: 'of UTF-8, masked until secrets are shown.' }]
+  if (hidden)
+    return [{ about: formatQuantity(content.length, 'byte'), text: 'of UTF-8, masked until secrets are shown.' }]
   const at = content.findIndex((byte) => byte >= 0x80)
   const text = 'one byte per character.'
   if (at < 0) return [{ about: 'UTF-8', text }]
@@ -49,7 +50,7 @@ export function uuidSteps(bytes: Uint8Array): { steps: DerivationStep[]; value: 
 export function extentStep({ layout, row }: DerivationInput): DerivationStep | undefined {
   const { role, words } = layout.shape(row)
   const before = row > 0 ? layout.shape(row - 1) : undefined
-  const size = count(layout.end(row) - layout.start(row), 'byte')
+  const size = formatQuantity(layout.end(row) - layout.start(row), 'byte')
   if (role === 'undecoded') return { about: size, text: 'were not decoded because of the error before them.' }
   if (role === 'padding') return { about: size, text: 'of zero padding, to the end of the record set.' }
   if (role === 'opaqueMessage') return { about: size, text: 'in an unknown record format.' }

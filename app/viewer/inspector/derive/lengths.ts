@@ -1,6 +1,6 @@
 /** What a length, a count, a marker or a tag number says about the bytes around it. */
 import { contentStart, type Layout, type NodeShape } from '../../../../codec/index.ts'
-import { count, type DerivationStep, type DerivationInput } from './step.ts'
+import { formatQuantity, type DerivationStep, type DerivationInput } from './step.ts'
 import { minusOneStep, unsignedVarint } from './varints.ts'
 import { fixedInteger } from './numbers.ts'
 
@@ -20,7 +20,7 @@ export function consequence({ layout, row }: DerivationInput, value: bigint): De
       return { about, text: value === 0n ? 'No tagged field follows.' : follows(value, 'tagged field') }
     case 'prefix': {
       const next = layout.shape(row + 1)
-      return { about, text: `The next field, ${next.label ?? next.name}, has ${count(value, 'byte')}.` }
+      return { about, text: `The next field, ${next.label ?? next.name}, has ${formatQuantity(value, 'byte')}.` }
     }
     case 'measure':
     case 'compactMeasure':
@@ -38,14 +38,14 @@ function avroStep({ words, names }: NodeShape, value: bigint): DerivationStep | 
   const name = names?.[Number(value)]
   if (name !== undefined)
     return { about: words === 'avro.enum' ? 'Enum index' : 'Union index', text: `${value} selects ${name}.` }
-  if (words === 'avro.size') return { about: 'Block size', text: `the items take ${count(value, 'byte')}.` }
+  if (words === 'avro.size') return { about: 'Block size', text: `the items take ${formatQuantity(value, 'byte')}.` }
   if (words !== 'avro.count') return undefined
-  const negative = `negative, so the size of the block follows, then ${count(-value, 'item')}.`
+  const negative = `negative, so the size of the block follows, then ${formatQuantity(-value, 'item')}.`
   return { about: 'Block count', text: value === 0n ? '0 is the end.' : value < 0n ? negative : follows(value, 'item') }
 }
 
 const follows = (value: bigint, noun: string): string =>
-  value === 0n ? `No ${noun} follows.` : `${count(value, noun)} follow${value === 1n ? 's' : ''}.`
+  value === 0n ? `No ${noun} follows.` : `${formatQuantity(value, noun)} follow${value === 1n ? 's' : ''}.`
 
 const isIndexCount = (layout: Layout, row: number): boolean =>
   layout.shape(layout.parent(row)).words === 'registry.indexes'
@@ -69,7 +69,7 @@ function measured(layout: Layout, row: number, value: bigint): DerivationStep {
   const there = BigInt(layout.end(owner) - layout.end(row))
   const { label, name, role } = layout.shape(owner)
   const what = role === 'root' ? 'the frame' : (label ?? name)
-  const text = `${count(value, 'byte')} follow${value === 1n ? 's' : ''}, to the end of ${what}`
+  const text = `${formatQuantity(value, 'byte')} follow${value === 1n ? 's' : ''}, to the end of ${what}`
   return { about: 'Length', text: there === value ? `${text}.` : `${text}, but ${String(there)} are present.` }
 }
 

@@ -1,20 +1,20 @@
 /** Rows that consist of others: structs, arrays, record sets, and bytes that were opened. */
 import { isCodec, type Layout } from '../../../../codec/index.ts'
-import { count, type DerivationStep } from './step.ts'
+import { formatQuantity, type DerivationStep } from './step.ts'
 
 const MAX_NAMED_PARTS = 6
 
 /** What a row consists of, in order, with the bytes of each part. The `first` parts, which are explained already, are left out. */
 export function partsStep(layout: Layout, row: number, noun = 'part', first = 0): DerivationStep {
   const parts = layout.children(row).slice(first)
-  const size = count(parts[0] === undefined ? 0 : layout.end(row) - layout.start(parts[0]), 'byte')
+  const size = formatQuantity(parts[0] === undefined ? 0 : layout.end(row) - layout.start(parts[0]), 'byte')
   if (parts.length === 0) return { about: size, text: first === 0 ? 'of content.' : 'follow.' }
   const named = parts
     .slice(0, MAX_NAMED_PARTS)
     .map((part) => `${partName(layout, part)} ${String(layout.end(part) - layout.start(part))}`)
   const rest = parts.length - named.length
   const list = rest > 0 ? `${named.join(', ')}, and ${String(rest)} more` : named.join(', ')
-  return { about: size, text: `in ${count(parts.length, noun)}: ${list}.` }
+  return { about: size, text: `in ${formatQuantity(parts.length, noun)}: ${list}.` }
 }
 
 /** A part's name. An element has only its index. */
@@ -42,6 +42,6 @@ export function openedStep({ origin, bytes }: Layout): DerivationStep | undefine
   const codec = layout.shape(row).type
   return {
     about: isCodec(codec) ? codec : 'opened',
-    text: `${count(compressedSize, 'byte')} decompressed to ${count(bytes.length, 'byte')}; offsets count from the first decompressed byte.`,
+    text: `${formatQuantity(compressedSize, 'byte')} decompressed to ${formatQuantity(bytes.length, 'byte')}; offsets count from the first decompressed byte.`,
   }
 }

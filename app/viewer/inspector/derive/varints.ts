@@ -1,5 +1,5 @@
 /** Variable-length integers: seven bits a byte, zigzag, two's complement, and lengths that are written plus one. */
-import { binary, count, power, signed, sumText, type DerivationStep } from './step.ts'
+import { binary, formatQuantity, power, signed, sumText, type DerivationStep } from './step.ts'
 
 interface Unsigned {
   readonly steps: readonly DerivationStep[]
@@ -54,6 +54,6 @@ export function minusOneStep(stored: bigint, noun: string, nullable: boolean): D
   if (stored === 0n) return { about: 'Stored as N+1', text: '0 means null.' }
   return {
     about: 'Stored as N+1',
-    text: `${String(stored)} − 1 = ${count(stored - 1n, noun)}.${nullable ? ' 0 would mean null.' : ''}`,
+    text: `${String(stored)} − 1 = ${formatQuantity(stored - 1n, noun)}.${nullable ? ' 0 would mean null.' : ''}`,
   }
 }

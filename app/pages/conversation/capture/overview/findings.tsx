@@ -58,7 +58,7 @@ export function Findings({
             <strong>{SEVERITY_LABELS[finding.severity]}</strong>
             <div>
               <p id={`finding-${String(i)}`}>
-                <What {...finding} />
+                <FindingSentence {...finding} />
               </p>
               <p className="finding-advice">
                 {visibleText(finding.advice)
@@ -117,7 +117,7 @@ function Effects({
         {shown.map((effect) => (
           <li key={effect.id}>
             <button type="button" onClick={() => onShow(effect)}>
-              <What {...effect} />
+              <FindingSentence {...effect} />
             </button>
           </li>
         ))}
@@ -128,7 +128,7 @@ function Effects({
 }
 
 /** A finding's sentence, with the client in bold: an id such as "old" would read like a word of the sentence. */
-function What({ what, client }: Finding) {
+function FindingSentence({ what, client }: Finding) {
   const at = ` ${what}`.indexOf(` ${client} `)
   if (at < 0) return visibleText(what)
   return (
