@@ -1,16 +1,66 @@
-/** One frame of a pane: its grid and its tree, or the Fields view. Details and the schema take the place of the tree. */
-import { memo, Suspense, useImperativeHandle, useMemo, useRef, type ReactNode, type Ref } from 'react'
-import { ShownBytesProvider, useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
+/**
+ * One frame of a pane: its grid and its tree, or the Fields view. Details and the schema take the place of the tree. The
+ * grid shows the bytes on the wire, or those of a decompressed batch.
+ */
+import {
+  memo,
+  type ReactNode,
+  type Ref,
+  Suspense,
+  useEffect,
+  useImperativeHandle,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
+import { type ShownBytes, ShownBytesProvider, useDocument } from '../../document/shown-bytes.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
 import { Splitter } from '../../ui/splitter.tsx'
 import { LOW } from '../../ui/use-media.ts'
 import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { PaneFields } from '../../viewer/fields/pane-fields.tsx'
-import { findNearestContent, useGridContent } from '../../viewer/grid-content.ts'
+import type { ByteDocument, DocumentState } from '../../document/byte-document.ts'
+import { selectionStore, useSelection } from '../../document/selection.ts'
 import { ByteGrid, type GridHandle } from '../../viewer/grid/byte-grid.tsx'
 import { ReleaseNote } from '../../viewer/release-note.tsx'
 import { ObjectTree, type TreeHandle } from '../../viewer/tree/object-tree.tsx'
 import { ValueNotes } from '../../viewer/values/value-notes.tsx'
+
+/** The path of the compressed row whose content is shown; undefined for the wire. */
+type Content = string | undefined
+
+const findContent = ({ opened }: DocumentState, path = ''): Content =>
+  opened.find(({ layout }) => (layout?.row(path) ?? -1) > 0)?.path
+
+/**
+ * Returns what the grid shows, and a setter. The grid follows the selection into and out of decompressed batches until
+ * the user switches it. This hook also opens the small batches.
+ */
+function useGridContent({ document, counterpart }: ShownBytes): [Content, (content: Content) => void] {
+  const layout = useDocument(document, (state) => state.layout)
+  useEffect(() => void document.openSmall(), [document, layout])
+
+  const selection = useSelection(({ selected }) =>
+    selected?.document === document.id || counterpart !== undefined ? selected : null,
+  )
+  const selectedContent = useDocument(document, (state) => findContent(state, counterpart ?? selection?.path))
+  const [content, setContent] = useState(selectedContent)
+  const [seen, setSeen] = useState({ selection, selectedContent })
+  if (selection !== seen.selection || selectedContent !== seen.selectedContent) {
+    setSeen({ selection, selectedContent })
+    // Selecting all decompressed bytes selects the batch's own path, which must not switch the grid back to the wire.
+    if (selection && (selection.from !== 'grid' || selectedContent !== undefined)) setContent(selectedContent)
+  }
+  const isOpen = useDocument(document, ({ opened }) => opened.some(({ path, layout }) => path === content && layout))
+  return [isOpen ? content : undefined, setContent]
+}
+
+/** The path of the open batch that has the selection, or else of the first open batch. */
+function findNearestContent({ store }: ByteDocument): Content {
+  const { opened } = store.getState()
+  const selected = selectionStore.getState().selected?.path ?? ''
+  return (opened.find(({ layout }) => layout && selected.startsWith(layout.path(0))) ?? opened[0])?.path
+}
 
 const DiagnosisPanel = lazyPart(
   async () => (await import('../../viewer/diagnosis/diagnosis-panel.tsx')).DiagnosisPanel,

@@ -7,7 +7,7 @@ import { schemaStore } from '../../document/schema-store.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
-import { fetchFromCli } from '../conversation/tap-secret.ts'
+import { fetchFromCli } from '../conversation/tap-token.ts'
 import { decodeFragment } from '../../document/link-fragment.ts'
 import {
   EMPTY_SET,

@@ -4,7 +4,7 @@ import { brokerStore, setAttempt } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { currentUrl, replaceUrl } from '../../routing/browser-history.ts'
-import { fetchFromCli, readTapToken } from '../conversation/tap-secret.ts'
+import { fetchFromCli, readTapToken } from '../conversation/tap-token.ts'
 
 const STORAGE_KEY = 'wirescope.broker.1'
 const INCOMPLETE: SendResult = {

@@ -1,13 +1,12 @@
 /** How the bytes of a row become its value, step by step, for every kind of row; computed only from the bytes. */
-import { hexDigits, meaningOf, utf8Decode, type Layout } from '../../../codec/index.ts'
-import { bitSteps, protobufTagSteps } from './derive/bits.ts'
+import { hexDigits, type Layout, meaningOf, utf8Decode } from '../../../codec/index.ts'
+import { bitSteps, boolStep, fixedInteger, floatingPoint, protobufTagSteps } from './derive/numbers.ts'
 import { checksumSteps, checksumStored } from './derive/checksum.ts'
 import { bytesSteps, extentStep, textSteps, uuidSteps } from './derive/content.ts'
 import { addedToBase } from './derive/deltas.ts'
 import { consequence, prefixSteps } from './derive/lengths.ts'
-import { boolStep, floatingPoint, fixedInteger } from './derive/numbers.ts'
 import { openedStep, partNoun, partsStep } from './derive/parts.ts'
-import type { Derivation, DerivationStep, DerivationInput } from './derive/step.ts'
+import type { Derivation, DerivationInput, DerivationStep } from './derive/step.ts'
 import { minusOneStep, twosComplement64, unsignedVarint, zigzag } from './derive/varints.ts'
 
 export type { Derivation, DerivationStep } from './derive/step.ts'

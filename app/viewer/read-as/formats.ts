@@ -1,8 +1,22 @@
-/** The formats that the bytes of a row can be read as. */
-import { decodeAs, formatsFor, listFormats, visibleText, type FormatInfo, type Layout } from '../../../codec/index.ts'
+/** Which rows can be read in another format, and the formats to offer for each. */
+import { decodeAs, type FormatInfo, formatsFor, type Layout, listFormats, visibleText } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import type { MenuGroup } from '../../ui/menu-content.tsx'
-import { readableKind } from './readable.ts'
+
+const BYTES = new Set<string>(['bytes', 'compactBytes', 'rawBytes'])
+const ROLES = new Set<string>(['field', 'element', 'tagData'])
+
+/**
+ * How a row can be read differently: `bytes` in a nested format, `records` as those of an internal topic, or not at
+ * all.
+ */
+export function readableKind(layout: Layout, row: number): 'bytes' | 'records' | null {
+  if (row < 0 || row >= layout.rowCount) return null
+  const { code, role } = layout.shape(row)
+  if (role === 'batch' || role === 'message' || code === 'records' || code === 'compactRecords')
+    return layout.content(row) === null ? null : 'records'
+  return BYTES.has(code) && ROLES.has(role) && layout.content(row) !== null ? 'bytes' : null
+}
 
 export interface FormatGroup {
   readonly name: string

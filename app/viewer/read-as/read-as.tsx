@@ -3,8 +3,7 @@ import { useState } from 'react'
 import type { Layout } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
-import { chooseFormat, formatGroups, labelOf, type FormatGroup } from './formats.ts'
-import { readableKind } from './readable.ts'
+import { chooseFormat, type FormatGroup, formatGroups, labelOf, readableKind } from './formats.ts'
 import './read-as.css'
 
 interface ReadAsProps {

@@ -5,7 +5,7 @@ import { useConversation, useConversationState } from '../../../features/convers
 import { Button } from '../../../ui/button.tsx'
 import { Menu, MenuContent, type MenuLabels } from '../../../ui/menu.tsx'
 import type { ConversationState, Counted } from '../../../workers/conversation/types.ts'
-import { FirstFrames } from '../live/first-frames.tsx'
+import { FirstFrames } from '../live/live-notices.tsx'
 import { ConversationRows, focusList } from './conversation-rows.tsx'
 import { Minimap } from './minimap.tsx'
 

@@ -1,7 +1,7 @@
 /** Connects the page to the tap that serves it. */
 import { currentUrl } from '../../../routing/browser-history.ts'
 import { captureConversation, type CaptureTab } from '../../../features/conversation/conversation-store.ts'
-import { readTapToken } from '../../../features/conversation/tap-secret.ts'
+import { readTapToken } from '../../../features/conversation/tap-token.ts'
 import { rootUrl } from '../../../routing/root-url.ts'
 
 export const isLiveUrl = (): boolean => new URLSearchParams(currentUrl().search).has('live')

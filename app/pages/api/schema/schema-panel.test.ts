@@ -8,7 +8,7 @@ import {
   schemaLines,
   type Layout,
 } from '../../../../codec/index.ts'
-import { fieldNames, pathOfNames, rowOfField } from './schema-source.tsx'
+import { fieldNames, pathOfNames, rowOfField } from './schema-panel.tsx'
 
 function smallest(name: string, version: number): Layout {
   const { apiKey, request } = getApi(name)!
