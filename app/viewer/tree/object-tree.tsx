@@ -38,6 +38,7 @@ import { treeKey, treePaste } from './tree-keys.ts'
 import { TreeRow } from './tree-row.tsx'
 import { useListing } from './use-listing.ts'
 import './tree.css'
+import './tree-responsive.css'
 import './tree-widths.css'
 import './row-value.css'
 
