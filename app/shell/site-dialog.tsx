@@ -28,6 +28,7 @@ const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: str
   { keys: ['F'], does: 'In a capture: filter the exchanges' },
   { keys: ['='], does: 'In the tree of a capture: filter by this value' },
   { keys: ['P'], does: 'In live traffic: pause or resume' },
+  { keys: ['N', 'P'], does: 'In the tree of a comparison: next or previous difference' },
   { keys: ['Ctrl Z'], does: 'Undo the last edit' },
   { keys: ['Ctrl Shift Z', 'Ctrl Y'], does: 'Redo' },
   { keys: ['←', '→', '↑', '↓'], does: 'Move in the bytes, the tree or the version stepper' },

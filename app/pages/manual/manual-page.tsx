@@ -3,7 +3,25 @@ import { Article } from '../../features/article/article.tsx'
 import type { Visit } from '../../routing/router.ts'
 import type { ArticleInfo } from '../../text/reference/articles.ts'
 
-const FIRST_PAGES = ['', 'site', 'cli', 'send', 'tap', 'library']
+/** The site's features come first, then the CLI and the library. Other pages follow by file name. */
+const FIRST_PAGES = [
+  '',
+  'site',
+  'verdict',
+  'compare',
+  'input-formats',
+  'findings',
+  'sequence',
+  'records',
+  'filters',
+  'tls',
+  'cli',
+  'json-output',
+  'send',
+  'tap',
+  'library',
+  'limits-and-secrets',
+]
 const rank = ({ id }: ArticleInfo): number => (FIRST_PAGES.includes(id) ? FIRST_PAGES.indexOf(id) : FIRST_PAGES.length)
 
 export const MANUAL = Object.values(

@@ -20,7 +20,7 @@ const FOLDS: readonly {
     short: 'handshakes',
     hint: 'ApiVersions, unchanged Metadata, idle closes',
   },
-  { kind: 'repeats', label: 'Repeats', short: 'repeats', hint: 'alike exchanges in a row, as ×12' },
+  { kind: 'repeats', label: 'Repeats', short: 'repeats', hint: 'similar exchanges in a row, as ×12' },
   { kind: 'brokers', label: 'Requests of brokers', short: 'brokers', hint: 'all of them: replication and KRaft' },
 ]
 
