@@ -51,7 +51,7 @@ export function App({ onInteractive }: AppProps) {
     return listenForShortcuts()
   }, [])
   useEffect(() => {
-    // A file is on its way to the page that shows it.
+    // A drag probably brings a file, so load the page that will show it.
     document.addEventListener('dragenter', () => void PAGES.paste.preload?.(), { once: true })
   }, [])
   useEffect(() => {

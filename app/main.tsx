@@ -63,7 +63,7 @@ function start(): void {
   const interactive = new Promise<void>((resolve) => (onInteractive = resolve))
   bufferKeys(interactive)
   for (const key of pressed.reverse()) bufferKeys(interactive, key)
-  // Until then, Escape cancels that click.
+  // Escape cancels the recorded click until it has been replayed.
   let isCancelled = false
   const cancel = ({ key }: KeyboardEvent): void => void (isCancelled ||= key === 'Escape')
   addEventListener('keydown', cancel, true)

@@ -31,6 +31,8 @@ import { LiveHead } from '../live/live-head.tsx'
 import { NoTap } from '../live/live-notices.tsx'
 import { SequenceMenus, SequenceTab } from '../sequence/lazy-sequence.ts'
 import './capture-page.css'
+import './list-controls.css'
+import './capture-responsive.css'
 import './exchange-table.css'
 import '../live/live-page.css'
 
