@@ -130,3 +130,11 @@ it.each(['decode', 'picture'])('counts guessed schemas in %s', async (command) =
   expect(await noteWith('nbsp.avsc')).toBe('Guessed: 1 key or value has a guessed schema.')
   expect(await noteWith('project/12.avsc')).toBe('')
 })
+
+it('says why it stops if every file is skipped', async () => {
+  const folder = copyProject()
+  writeFileSync(join(folder, 'settings.json'), '{"retries": 3}')
+  const { value, notes, status } = await list('price', ['settings.json'], folder)
+  expect(notes).toMatch(/Skipped 1 file .*\n--schemas names no schema\.$/)
+  expect([value, status]).toEqual([undefined, 1])
+})

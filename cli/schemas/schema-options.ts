@@ -27,8 +27,11 @@ export async function openSchemas(args: Arguments, io: Io): Promise<SchemaSupply
   const files = await readSchemaFiles((args.values.schemas ?? []) as readonly string[], io)
   const schemas = await loadSchemas({ files })
   const notes = formatSchemaProblems(schemas.problems)
-  if (files.length > 0 && schemas.all.length === 0)
-    throw new InputError(notes.join('\n') || '--schemas names no schema.')
+  if (files.length > 0 && schemas.all.length === 0) {
+    // A note on skipped files alone would read as if the command went on.
+    const hasError = schemas.problems.some(({ skipReason }) => skipReason === undefined)
+    throw new InputError([...notes, ...(hasError ? [] : ['--schemas names no schema.'])].join('\n'))
+  }
   for (const note of notes) io.note(note)
   const supply = new SchemaSupply(emptySkipped(files, schemas), schemas, registry, io)
   if (supply.isGiven || textOption(args, 'filter') !== undefined) await loadCodecs()
