@@ -107,7 +107,9 @@ export function Splitter({ name, label, orientation, resizes = 'previousElementS
       aria-orientation={orientation}
       aria-valuenow={percent}
       onDoubleClick={() => setSplit(name, undefined)}
-      {...{ onPointerDown, onPointerMove, onKeyDown }}
+      onPointerDown={onPointerDown}
+      onPointerMove={onPointerMove}
+      onKeyDown={onKeyDown}
     />
   )
 }

@@ -69,9 +69,24 @@ export interface OpenConversation {
 }
 
 const NO_CONVERSATION: OpenConversation = {
-  ...{ files: [], isLive: false, state: null, failure: '', filter: '', from: 0, rows: [], map: new Uint8Array(0) },
-  ...{ selected: null, exchange: null, wanted: null, tab: 'overview', overview: null, records: null, field: null },
-  ...{ sequence: null, follow: '', step: null },
+  files: [],
+  isLive: false,
+  state: null,
+  failure: '',
+  filter: '',
+  from: 0,
+  rows: [],
+  map: new Uint8Array(0),
+  selected: null,
+  exchange: null,
+  wanted: null,
+  tab: 'overview',
+  overview: null,
+  records: null,
+  field: null,
+  sequence: null,
+  follow: '',
+  step: null,
   topicNames: new Map(),
 }
 

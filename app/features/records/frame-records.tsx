@@ -18,18 +18,16 @@ function toFrames(documents: readonly ByteDocument[]): FoundFrame[] {
   const states = documents.map(({ store }) => store.getState())
   if (states[0]!.spec.side === 'response') states.reverse()
   return states.map(({ bytes, spec }, i) => ({
-    ...{
-      bytes,
-      spec,
-      start: 0,
-      chunk: i,
-      sure: true,
-      candidates: [],
-      holes: [],
-      leftOut: [],
-      worst: 'none',
-      hasSecrets: false,
-    },
+    bytes,
+    spec,
+    start: 0,
+    chunk: i,
+    sure: true,
+    candidates: [],
+    holes: [],
+    leftOut: [],
+    worst: 'none',
+    hasSecrets: false,
     ...(i === 1 && { partner: 0 }),
   }))
 }

@@ -54,7 +54,11 @@ export function RecordTable(props: RecordTableProps) {
   }
   return (
     <VirtualList
-      {...{ count, rowHeight, isLive, wanted, filter }}
+      count={count}
+      rowHeight={rowHeight}
+      isLive={isLive}
+      wanted={wanted}
+      filter={filter}
       className="record-table"
       role="grid"
       aria-label="Records"

@@ -102,7 +102,7 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
             {note}
           </p>
         ))}
-      <RecordTable key={filter} {...props} {...{ state, rows, filter, isLive, onView }} />
+      <RecordTable key={filter} {...props} state={state} rows={rows} filter={filter} isLive={isLive} onView={onView} />
       {count === 0 && status === 'done' && (
         <p className="records-empty">
           {filter === ''

@@ -33,7 +33,7 @@ export function ShareDialog({ shown, link, onClose }: ShareDialogProps) {
     writePresent(value)
     setPresented(value)
   }
-  if (presented === null) return <ShareChoices {...{ shown, link, onClose }} onPresent={present} />
+  if (presented === null) return <ShareChoices shown={shown} link={link} onClose={onClose} onPresent={present} />
   const close = (): void => {
     writePresent(null)
     onClose()

@@ -96,7 +96,9 @@ export function ExchangePane({ frames }: { readonly frames: readonly JudgedFrame
   const onCurrent = useCallback((index: number) => exchange.store.setState({ shownSide: SIDES[index] }), [exchange])
   return (
     <FramePane
-      {...{ frames, current, onCurrent }}
+      frames={frames}
+      current={current}
+      onCurrent={onCurrent}
       view={exchange.view}
       split={SPLIT}
       send={{ request: exchange.request, onSend: () => void sendExchange(exchange) }}

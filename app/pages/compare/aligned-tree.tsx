@@ -204,7 +204,9 @@ function Side({ node, depth, isEditable, isSelected, onSelect }: SideProps) {
       <span className="row-type">{labelType(shape)}</span>
       {isEditing ? (
         <FieldEditor
-          {...{ kind, shape, path }}
+          kind={kind}
+          shape={shape}
+          path={path}
           label={name}
           value={layout.value(row)}
           onNull={(isNull) => void setNull(isNull)}

@@ -179,7 +179,9 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
       )}
       <div className={view === 'trees' ? 'compare-panes' : 'compare-panes is-grids'}>
         <FramePane
-          {...{ frames, current, onCurrent }}
+          frames={frames}
+          current={current}
+          onCurrent={onCurrent}
           view={paneView}
           split={SPLIT}
           hasTree={view === 'trees'}

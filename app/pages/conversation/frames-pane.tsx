@@ -95,7 +95,8 @@ export function FramesPane({ frames, shown, isListed = false, wrapInspector, onJ
     <>
       <FramePane
         {...pane}
-        {...{ view, usePageItems }}
+        view={view}
+        usePageItems={usePageItems}
         frames={judged}
         showsText={isListed ? undefined : true}
         send={canSend ? { request, onSend: () => void send(request, frames[0]!) } : undefined}

@@ -31,7 +31,14 @@ function FirstRequest() {
   return (
     <figure className="first-request">
       <h2 className="visually-hidden">A first request</h2>
-      <Excerpt {...{ document, layout, parts, selected, onSelect }} label={`${API} request fields`} />
+      <Excerpt
+        document={document}
+        layout={layout}
+        parts={parts}
+        selected={selected}
+        onSelect={onSelect}
+        label={`${API} request fields`}
+      />
       <Legend />
       <figcaption>
         A client’s first request: {API} v{SPEC.version}, {plural(layout.bytes.length, 'byte')}.{' '}

@@ -75,7 +75,8 @@ export function FrameText({ frame, title, passages, heading: Heading, ...selecti
               <Prose text={fillText(text, recorded)} />
             </p>
             <Excerpt
-              {...{ document, layout }}
+              document={document}
+              layout={layout}
               parts={groups[i] ?? []}
               label={`${title}, part ${i + 1}`}
               {...selection}

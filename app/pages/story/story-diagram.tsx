@@ -95,7 +95,7 @@ export function StoryDiagram({ variant: { lanes, steps }, at, go, linkTo, captur
   return (
     <section className={geometry.isNarrow ? 'story-diagram is-narrow' : 'story-diagram'} aria-label="Sequence diagram">
       <div ref={scroller} className="story-rows">
-        <LaneRoles {...{ lanes, geometry }} />
+        <LaneRoles lanes={lanes} geometry={geometry} />
         <ol>
           {steps.map(({ id, title }, i) => (
             <li
@@ -111,7 +111,8 @@ export function StoryDiagram({ variant: { lanes, steps }, at, go, linkTo, captur
                     </a>
                   )}
                   <RowPicture
-                    {...{ row, lanes }}
+                    row={row}
+                    lanes={lanes}
                     geometry={{ ...geometry, rowHeight: rowHeight + (n === 0 ? gap : 0) }}
                   />
                 </div>

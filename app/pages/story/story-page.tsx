@@ -19,7 +19,7 @@ const VARIANTS = STORIES.flatMap((story) =>
   story.variants.map((info) => {
     const load = async (): Promise<ComponentType> => {
       const variant = (await loaders[`${story.id}/${info.id}`]!()).default as ResolvedVariant
-      return () => <StoryView {...{ story, info, variant }} />
+      return () => <StoryView story={story} info={info} variant={variant} />
     }
     return { story: story.id, id: info.id, View: lazyPart(load, 'This story', asPage) }
   }),

@@ -64,17 +64,17 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
           {isPresenting ? 'Exit' : 'Present'}
         </Button>
       </header>
-      <Stepper {...{ at, titles, linkTo }} />
+      <Stepper at={at} titles={titles} linkTo={linkTo} />
       <div ref={side} className="story-side" role="region" aria-label="Story" tabIndex={0}>
-        <IntroPanel {...{ story, variant, linkTo }} isCurrent={at === 0} />
+        <IntroPanel story={story} variant={variant} linkTo={linkTo} isCurrent={at === 0} />
         <ShowSourceContext value={showSource}>
           {steps.map((step, i) => (
-            <StepPanel key={step.id} {...{ step, lanes }} number={i + 1} isCurrent={at === i + 1} />
+            <StepPanel key={step.id} step={step} lanes={lanes} number={i + 1} isCurrent={at === i + 1} />
           ))}
         </ShowSourceContext>
-        <EndPanel {...{ story, info, variant, captureHref }} isCurrent={at > steps.length} />
+        <EndPanel story={story} info={info} variant={variant} captureHref={captureHref} isCurrent={at > steps.length} />
       </div>
-      <StoryDiagram {...{ variant, at, go, linkTo, captureHref }} />
+      <StoryDiagram variant={variant} at={at} go={go} linkTo={linkTo} captureHref={captureHref} />
     </main>
   )
 }

@@ -208,7 +208,10 @@ export function DiagnosisPanel({ frame, onClose }: DiagnosisPanelProps) {
         <>
           <Progress diagnosis={diagnosis} layout={layout} />
           <Findings
-            {...{ diagnosis, layout, shownText, violations }}
+            diagnosis={diagnosis}
+            layout={layout}
+            shownText={shownText}
+            violations={violations}
             onStep={step}
             onSelectLocation={({ path, offset }) => select(findPath(layout, path, offset))}
           />

@@ -38,7 +38,11 @@ export function EmbedFigure({ document, path, bytes, isReadOnly = false }: Embed
   return (
     <>
       <Excerpt
-        {...{ document, layout, parts, selected, onSelect }}
+        document={document}
+        layout={layout}
+        parts={parts}
+        selected={selected}
+        onSelect={onSelect}
         label="Fields"
         isReadOnly={isReadOnly || bytes !== undefined}
       />

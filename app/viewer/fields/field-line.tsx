@@ -63,7 +63,9 @@ function CellEditor({ cell, commands }: { readonly cell: Cell; readonly commands
         />
       ) : (
         <FieldEditor
-          {...{ kind, path, value }}
+          kind={kind}
+          path={path}
+          value={value}
           shape={layout.shape(row)}
           label={name}
           onNull={(toNull) => void commands.setNull(cell, toNull)}
@@ -136,7 +138,10 @@ export const FieldLine = memo(function FieldLine({
             </span>
           )}
           <Field
-            {...{ cell, line, selectedRow, context }}
+            cell={cell}
+            line={line}
+            selectedRow={selectedRow}
+            context={context}
             isActive={index === active}
             isEditing={isEditing && index === active}
             isChanged={overlaps(changed ?? [], cell.start, cell.end)}
@@ -201,7 +206,7 @@ function Field({ cell, line, context, selectedRow, isActive, isEditing, isChange
       data-region={region}
       onClick={() => commands.select(path)}
     >
-      {opens.length > 0 && <BracketNames {...{ cell, opens, selectedRow, context }} />}
+      {opens.length > 0 && <BracketNames cell={cell} opens={opens} selectedRow={selectedRow} context={context} />}
       <div className="field-main">
         {opens.map((bracket) => (
           <i key={bracket.row} className="field-bracket" data-region={bracket.region} />

@@ -102,7 +102,14 @@ export function FieldsView({
     return (
       <FieldLine
         key={number}
-        {...{ line, number, active, commands, activeId, isReadOnly, showsSecrets, secretsOf }}
+        line={line}
+        number={number}
+        active={active}
+        commands={commands}
+        activeId={activeId}
+        isReadOnly={isReadOnly}
+        showsSecrets={showsSecrets}
+        secretsOf={secretsOf}
         selectedRow={isInside ? row : undefined}
         isEditing={active !== undefined && editing !== undefined && line.rows[active] === row}
         previousEnd={before && rangeOf(before, before.rows.at(-1)!).end}

@@ -64,7 +64,11 @@ export function RowPicture({ row, lanes, geometry, onUnfold }: RowPictureProps) 
           <title>{`Unfold ${formatNumber(row.folded)} before this step`}</title>+{shortCount(row.folded)}
         </text>
       )}
-      {row.kind === 'fold' ? <Fold row={row} geometry={geometry} /> : <Arrow {...{ row, lanes, geometry, unfold }} />}
+      {row.kind === 'fold' ? (
+        <Fold row={row} geometry={geometry} />
+      ) : (
+        <Arrow row={row} lanes={lanes} geometry={geometry} unfold={unfold} />
+      )}
     </svg>
   )
 }

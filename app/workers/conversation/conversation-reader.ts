@@ -298,15 +298,14 @@ export class ConversationReader {
     const { counts, hasSecrets: isSecret, rebalances } = this.#analysis
     return {
       ...this.#loader!.state,
-      ...{ exchanges: exchanges.length, connections: all.connections.size },
-      ...{
-        ...this.#participants.count(all.connections),
-        duration: list.hasTimes ? list.endTime : undefined,
-        remarks: [...this.#remarks],
-        coverage: measureCoverage(list),
-        hasSecrets: isSecret,
-        unnamedTopics: [...this.#analysis.topics.unnamed],
-      },
+      exchanges: exchanges.length,
+      connections: all.connections.size,
+      ...this.#participants.count(all.connections),
+      duration: list.hasTimes ? list.endTime : undefined,
+      remarks: [...this.#remarks],
+      coverage: measureCoverage(list),
+      hasSecrets: isSecret,
+      unnamedTopics: [...this.#analysis.topics.unnamed],
       // A rebalance spans several exchanges, so it has a count of its own.
       counts: {
         ...counts,
@@ -314,16 +313,17 @@ export class ConversationReader {
         unanswered: counts.unanswered + all.failures,
         'is:no-response': counts['is:no-response'] + all.failures,
       },
-      ...{
-        filter: filter.text,
-        problem: filter.problem,
-        hint: filter.hint,
-        searchNotes: this.#shown.searchNotes,
-        filtered,
-      },
+      filter: filter.text,
+      problem: filter.problem,
+      hint: filter.hint,
+      searchNotes: this.#shown.searchNotes,
+      filtered,
       // Live traffic never ends, so it is enough that the filter keeps up with it.
       isFiltering: this.#shown.isFiltering && (this.#phase !== 'live' || filtered < 1),
-      ...{ matches: rows.exchanges, failures: rows.failures, rows: rows.length, moved },
+      matches: rows.exchanges,
+      failures: rows.failures,
+      rows: rows.length,
+      moved,
     }
   }
 

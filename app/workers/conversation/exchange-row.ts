@@ -57,7 +57,10 @@ export function exchangeRow(exchange: Exchange, inspection: Inspection): Exchang
   const queued = inspection.queued.get(request)
   const wait = list.hasTimes ? waitOf(exchange) : undefined
   return {
-    ...{ kind: 'exchange', frame, broker, outcome },
+    kind: 'exchange',
+    frame,
+    broker,
+    outcome,
     brokerName: broker && capitalise(brokers.nameOf(parties.sessionOf(list.connection(frame)).listener)),
     client: clientIdOf(exchange) || hostOf(client) || client,
     isRebalance: exchange.notes().some((note) => note.kind === 'rebalance'),

@@ -31,7 +31,10 @@ export class FileLoader implements Loader {
   get state(): LoaderState {
     const { length } = this.#parts.stored.list
     return {
-      ...{ phase: this.#phase, name: this.#name, bytesRead: this.#bytesRead, size: this.#size },
+      phase: this.#phase,
+      name: this.#name,
+      bytesRead: this.#bytesRead,
+      size: this.#size,
       hasKeys: this.#hasKeys,
       withoutKey: this.#withoutKey,
       secondsLeft: this.#secondsLeft(),

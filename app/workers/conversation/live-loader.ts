@@ -96,10 +96,15 @@ export class LiveLoader implements Loader {
     return {
       phase: this.#status === 'connecting' || this.#status === 'open' ? 'live' : 'done',
       name: this.#info.address,
-      ...{ bytesRead: this.#bytes.size, size: this.#bytes.size, secondsLeft: undefined, searched: 1 },
+      bytesRead: this.#bytes.size,
+      size: this.#bytes.size,
+      secondsLeft: undefined,
+      searched: 1,
       tap: {
         ...this.#info,
-        ...{ status: this.#status, isPaused: this.#isPaused, waiting: this.#waiting },
+        status: this.#status,
+        isPaused: this.#isPaused,
+        waiting: this.#waiting,
         perSecond: Math.round((sum * 1000) / (UPDATE_INTERVAL_MS * Math.max(1, this.#recentCounts.length))),
       },
     }

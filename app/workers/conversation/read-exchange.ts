@@ -38,8 +38,11 @@ export async function readExchange(
   const [requestFrame, responseFrame] = [found.get(request), found.get(response)]
   const { client, broker } = endpointsOf(list.connections[list.connection(first)]!)
   return {
-    ...{ frame: first, row: visible.exchangeRow(first) },
-    ...{ client, server: broker, topicNames: visible.analysis.notes.topicNames },
+    frame: first,
+    row: visible.exchangeRow(first),
+    client,
+    server: broker,
+    topicNames: visible.analysis.notes.topicNames,
     sentAt: list.start === 0 ? '' : new Date((list.start + list.time(first)) / 1000).toISOString(),
     ...(requestFrame && { request: requestFrame }),
     ...(responseFrame && { response: responseFrame }),
@@ -56,11 +59,19 @@ function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: rea
   // The search may not have reached this exchange yet.
   if (!list.isResponse(index)) known.learn(layout)
   return {
-    ...{ bytes, spec, start: 0, chunk: 0 },
+    bytes,
+    spec,
+    start: 0,
+    chunk: 0,
     printed: list.printed.get(index),
     direction: list.isResponse(index) ? 'server' : 'client',
-    ...{ sure: !isMessage || spec.apiKey !== undefined, candidates: [], leftOut: [], holes: gaps.map(({ at }) => at) },
+    sure: !isMessage || spec.apiKey !== undefined,
+    candidates: [],
+    leftOut: [],
+    holes: gaps.map(({ at }) => at),
     ...(isMessage && { correlationId: list.correlationId(index) }),
-    ...{ worst: worstOf(layout.problems), hasSecrets: hasSecrets(layout) || echoes.length > 0, echoes },
+    worst: worstOf(layout.problems),
+    hasSecrets: hasSecrets(layout) || echoes.length > 0,
+    echoes,
   }
 }

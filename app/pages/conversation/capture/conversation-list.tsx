@@ -78,7 +78,14 @@ export function ConversationList({ state, onOpen }: TabProps) {
         <span className="exchange-error">Error</span>
       </div>
       <div className="exchange-body" data-filter={state.filter}>
-        <ConversationRows filter={state.filter} moved={state.moved} count={rows} {...{ onScroll, onOpen, tap }} />
+        <ConversationRows
+          filter={state.filter}
+          moved={state.moved}
+          count={rows}
+          onScroll={onScroll}
+          onOpen={onOpen}
+          tap={tap}
+        />
         <Minimap count={rows} {...view} onGo={(row) => conversation.store.setState({ wanted: { row, frame: -1 } })} />
         {rows === 0 && <EmptyListNote state={state} />}
       </div>

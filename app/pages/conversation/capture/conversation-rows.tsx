@@ -48,7 +48,13 @@ export function ConversationRows({ filter, count, moved, tap, onScroll, onOpen, 
   const isDrawn = rows.some((row) => row.kind === 'exchange' && row.frame === selected)
   return (
     <VirtualList
-      {...{ count, moved, selected, wanted, filter, onView, onOpen }}
+      count={count}
+      moved={moved}
+      selected={selected}
+      wanted={wanted}
+      filter={filter}
+      onView={onView}
+      onOpen={onOpen}
       className="exchange-rows"
       role="listbox"
       aria-label="Exchanges"

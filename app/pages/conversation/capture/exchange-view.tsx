@@ -86,7 +86,7 @@ export function ExchangeView({ exchange, onBack }: ExchangeViewProps) {
   return (
     <ShownBytesProvider value={first}>
       <ExchangeHead exchange={exchange} shown={shown} onBack={onBack} />
-      <FramesPane {...{ frames, shown, current, onCurrent }} split={SPLIT} isListed />
+      <FramesPane frames={frames} shown={shown} current={current} onCurrent={onCurrent} split={SPLIT} isListed />
     </ShownBytesProvider>
   )
 }

@@ -49,7 +49,11 @@ export function FilterField({
     document.querySelector<HTMLInputElement>(`#${FILTER_FIELD}`)?.setSelectionRange(end, end)
   }
   const { getInputProps, getMenuProps, getItemProps, highlightedIndex } = useCombobox({
-    ...{ items, isOpen, inputId: FILTER_FIELD, inputValue: text, selectedItem: null },
+    items,
+    isOpen,
+    inputId: FILTER_FIELD,
+    inputValue: text,
+    selectedItem: null,
     itemToString: (item) => item?.text ?? '',
   })
   const onKeyDown = (event: KeyboardEvent): void => {

@@ -143,7 +143,9 @@ function LivePaste() {
           <div className="paste-side">
             <Notes />
             {frames.length > 1 || hasRecords ? (
-              <PastedConversation {...{ frames, pairs, selected, sequence }}>{choice}</PastedConversation>
+              <PastedConversation frames={frames} pairs={pairs} selected={selected} sequence={sequence}>
+                {choice}
+              </PastedConversation>
             ) : (
               choice
             )}

@@ -61,7 +61,7 @@ export function PastedConversation(props: PastedProps) {
       {hasRecords ? (
         <PastedRecords {...props} isSingle={isSingle} />
       ) : (
-        <PastedExchanges {...props} {...{ conversation, isSingle }} />
+        <PastedExchanges {...props} conversation={conversation} isSingle={isSingle} />
       )}
       {props.sequence && <PastedSequence {...props.sequence} frames={frames} />}
     </ConversationProvider>
@@ -162,7 +162,7 @@ function PastedExchanges({ frames, pairs, selected, conversation, isSingle, chil
       </div>
       {!isSingle && (
         <>
-          <div className="exchange-body">{state && <PastedRows {...{ frames, pairs, state }} />}</div>
+          <div className="exchange-body">{state && <PastedRows frames={frames} pairs={pairs} state={state} />}</div>
           {children}
         </>
       )}
@@ -186,7 +186,7 @@ function PastedRows({
     )
   return (
     <>
-      <ConversationRows {...{ revise }} filter={state.filter} moved={state.moved} count={state.rows} onOpen={ignore} />
+      <ConversationRows revise={revise} filter={state.filter} moved={state.moved} count={state.rows} onOpen={ignore} />
       {state.rows === 0 && <EmptyListNote state={state} />}
     </>
   )

@@ -68,7 +68,13 @@ export function SequenceRows({ sequence, isLive, onOpenFrame }: SequenceRowsProp
         <LaneHeads lanes={lanes} geometry={geometry} onExpand={({ section }) => control.switch('expanded', section)} />
       </div>
       <VirtualList
-        {...{ count, moved, wanted, isLive, onView, onOpen, NewRows }}
+        count={count}
+        moved={moved}
+        wanted={wanted}
+        isLive={isLive}
+        onView={onView}
+        onOpen={onOpen}
+        NewRows={NewRows}
         className="sequence-rows"
         role="group"
         aria-label="Steps"
@@ -98,7 +104,7 @@ export function SequenceRows({ sequence, isLive, onOpenFrame }: SequenceRowsProp
                 }}
                 onDoubleClick={row.kind === 'fold' ? undefined : onOpen}
               >
-                <Step {...{ row, lanes, geometry, revision }} onUnfold={control.toggle} />
+                <Step row={row} lanes={lanes} geometry={geometry} revision={revision} onUnfold={control.toggle} />
               </li>
             ))}
           </ol>

@@ -41,7 +41,15 @@ export function StepBytes({ step, onOpenFrame }: { readonly step: ArrowRow; read
     return (
       label &&
       label.frame >= 0 &&
-      frame && <FrameBytes key={label.frame} title={`${step.title} ${side}`} {...{ label, frame, onOpenFrame }} />
+      frame && (
+        <FrameBytes
+          key={label.frame}
+          title={`${step.title} ${side}`}
+          label={label}
+          frame={frame}
+          onOpenFrame={onOpenFrame}
+        />
+      )
     )
   })
 }
@@ -74,7 +82,9 @@ function FrameBytes({ title, label, frame, onOpenFrame }: FrameBytesProps) {
         </button>
       </h3>
       <FieldsView
-        {...{ document, lines, selected }}
+        document={document}
+        lines={lines}
+        selected={selected}
         label={`Deciding fields of the ${title}`}
         onSelect={setChosen}
         isReadOnly

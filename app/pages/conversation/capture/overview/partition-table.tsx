@@ -136,7 +136,7 @@ export function PartitionTable({ partitions, onShow }: PartitionTableProps) {
                   <td colSpan={9} className="is-text partition-strip">
                     <div>
                       <Suspense>
-                        <PartitionLog {...{ topic, partition, onShow }} />
+                        <PartitionLog topic={topic} partition={partition} onShow={onShow} />
                       </Suspense>
                       <p>
                         <button type="button" onClick={() => narrow(`topic=${quoteFilterValue(topic)}`)}>
