@@ -2,7 +2,10 @@
 import pages from './kip-pages.json' with { type: 'json' }
 
 const WIKI = 'https://cwiki.apache.org/confluence/'
-/** The wiki's URLs hold full titles. These are as other projects cite them, most in the KIP list of franz-go 1.22. */
+/**
+ * A KIP's URL contains its full title, so it cannot be derived from the number; unlisted KIPs link to a search. The
+ * paths are as other projects cite them, most in the KIP list of franz-go 1.22.
+ */
 const PAGES: Readonly<Record<string, string>> = pages
 
 export const kipHref = (kip: string): string =>

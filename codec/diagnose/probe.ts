@@ -14,7 +14,7 @@ import { hasHeader, hasSize, headerStart } from '../frame/frame-spec.ts'
 export interface FixAttempt {
   readonly code: ExplanationCode
   readonly spec: FrameSpec
-  /** Whether the bytes must fit `spec` without changes. */
+  /** Whether to try the unchanged bytes with `spec`. They must then fit, unless `changes` correct them. */
   readonly asIs?: boolean
   /** The changes that correct the bytes; the size of a frame is corrected too. */
   readonly changes?: readonly Splice[]

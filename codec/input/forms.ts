@@ -5,7 +5,8 @@
  * 1. Add its name to `InputForm` in `parsed-input.ts`, and its label to `LABELS`.
  * 2. Write a `FormReader` (`recovery.ts`) that collects the bytes in a `ByteSink`; `json/buffers.ts` is an example.
  * 3. List the reader in `DETECTION_ORDER`, before any that would also accept the text, and in `OWN_READERS`, for when
- * the user chooses the form. The compiler checks neither.
+ * the user chooses the form. The compiler checks neither. `DETECTION_ORDER` sees the text after `CLEANUP_STEPS` in
+ * `parse-input.ts`; a reader that needs its quotes and line breaks goes in `VERBATIM_READERS` instead.
  * 4. Test it with `parseInput`, and name it in docs/input-formats.md.
  */
 import { KEY_LOG_LINE } from './key-log-line.ts'
@@ -120,7 +121,7 @@ const refuseKeys: FormReader = (source) => {
   )
 }
 
-/** Readers that get the text unedited, because its quotes and line breaks are significant. */
+/** Readers that are tried first and skip `CLEANUP_STEPS`, because quotes and line breaks are significant to them. */
 export const VERBATIM_READERS: readonly FormReader[] = [
   readStrace,
   readFieldRows,
@@ -131,7 +132,7 @@ export const VERBATIM_READERS: readonly FormReader[] = [
   readDamagedHexLines,
 ]
 
-/** Readers in the order in which they try a text of unknown form; the first that accepts it is right. */
+/** Readers in the order in which they try a text of unknown form; the first that accepts it wins. */
 export const DETECTION_ORDER: readonly FormReader[] = [
   readToolOutput,
   readDumpLog,

@@ -3,8 +3,7 @@
  *
  * Text is first cleaned of what copying added: terminal colours, quote marks, comments, line numbers, log prefixes.
  * Each step is a `ChangedText`, which maps positions back to the pasted text. Then the chosen form's reader runs, or
- * all readers are tried in the order of forms.ts. To add a form, name it in parsed-input.ts and register its
- * `FormReader` in forms.ts.
+ * all readers are tried in the order of forms.ts, which also lists the steps to add a form.
  */
 import { applyTextChanges, type ChangedText, readAround, readChanged, type TextChange } from './changed-text.ts'
 import { isWordPart, skipSpace, SourceText } from './source-text.ts'

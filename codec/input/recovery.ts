@@ -1,4 +1,4 @@
-/** What readers collect from a text: bytes with holes, skipped parts, and problems with their position. */
+/** The type of a form's reader, and what it collects from a text: bytes with holes, skipped parts, and problems with their position. */
 import type {
   InputChunk,
   InputDirection,
@@ -15,7 +15,7 @@ import { hexValue, type SourceText, skipSpace, trimEnd } from './source-text.ts'
 /** The result of a form's reader: the bytes without other forms, a problem, or undefined where the text does not have its form. */
 export type ReaderResult = Omit<ParsedInput, 'alternatives'> | InputProblem | undefined
 
-/** Reads one form. `forced` is the form that the user chose; then the reader must not return undefined. */
+/** Reads one form. `forced` is the form that the user chose; undefined is then reported as `not-this-form`. */
 export type FormReader = (source: SourceText, forced?: InputForm) => ReaderResult
 
 const NOTHING = new Uint8Array(0)

@@ -1,4 +1,4 @@
-/** An exchange in one line for people: when, who, what, how large, how long, about what, and which errors. */
+/** Formats an exchange as one line of `wirescope frames`: time, endpoints, client, API, sizes, latency, subject and errors. */
 import { visibleText } from '../bytes/visible-text.ts'
 import { apiName } from '../catalog/api-keys.ts'
 import { clientIdOf } from '../analysis/filter/filter-terms.ts'
@@ -85,7 +85,7 @@ interface Description {
   /** Topics, groups and records, each with its separator in front. */
   readonly subject: string
   readonly errors: string
-  /** How many topic ids had been named late when it was made. */
+  /** The size of `TopicIndex.namedLate` when it was made. It is stale once another topic id has got its name. */
   readonly lateNames: number
 }
 

@@ -1,4 +1,7 @@
-/** Types and values as they are written beside their bytes, where they must not seem to contradict them. */
+/**
+ * The labels of a row's type and value, for views that also show its bytes. Where the bytes hold another number than
+ * the value, as in compact lengths and zigzag varints, the label names the encoding.
+ */
 import type { Layout } from '../layout/layout.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import { formatValue, type ShownValue } from './format-value.ts'

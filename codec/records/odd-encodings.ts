@@ -1,6 +1,6 @@
 /**
- * Finds encodings in records that are legal but that Kafka never writes. It is a deferred check, to keep it out of the
- * hot loop.
+ * Finds encodings in records that are legal but that Kafka never writes: overlong varints, and header keys that are not
+ * UTF-8. It is a deferred check, to keep it out of the hot loop.
  */
 import { isUtf8 } from '../bytes/utf8.ts'
 import { isOddVarint, unzigzag64, uvarintAt, uvarintSize, uvarlongAt, varlongSize } from '../bytes/varint.ts'
@@ -18,7 +18,7 @@ const kindsOfShapes = (): Uint8Array =>
     return code === 'varint' || role === 'nullContent' ? VARINT : NOTHING
   }))
 
-/** Problems of severity `info` for the varints and header keys below a batch, from row `first` up to row `last`. */
+/** Problems of severity `info` for the varints and header keys below a batch, from row `first` to before row `last`. */
 export function oddEncodings(tape: Tape, first: number, last: number): NotedProblem[] {
   const { bytes, cells } = tape
   const found: NotedProblem[] = []

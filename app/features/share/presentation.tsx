@@ -1,4 +1,4 @@
-/** Present: the Fields view in full screen, explained one field at a time. */
+/** The Present dialog: a frame's Fields view in full screen, which explains one field at a time. */
 import { useEffect, useEffectEvent, useRef, type ComponentRef, type KeyboardEvent } from 'react'
 import { formatNumber, captionFor, REGIONS } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'

@@ -56,7 +56,7 @@ function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: rea
   const layout = decodeAs(bytes, spec)
   const known = knownSecretsOf(list)
   const echoes = known.findEchoes(layout).map(({ path }) => path)
-  // The search may not have reached this exchange yet.
+  // The response may repeat a secret of its request, and the analysis may not have reached this exchange yet.
   if (!list.isResponse(index)) known.learn(layout)
   return {
     bytes,

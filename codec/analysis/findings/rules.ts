@@ -8,8 +8,10 @@
  * 2. List it below. The order matters: a finding can explain only those after it, and an error code or a close goes to
  * the first rule that explains it. So causes come before their effects, and general rules last.
  * 3. Test it in `rules.test.ts` on made-up traffic (`Scene`), and describe it in docs/findings.md. Programs depend on
- * its code.
- * 4. Record it with `npm run kafka:incidents`, and list the recording in cli/incidents.test.ts, which requires one.
+ * its code, so that cannot change after a release.
+ * 4. Script the incident in scripts/kafka/incidents/faults.mjs, and record it with `npm run kafka:incidents -- NAME`.
+ * List the recording in codec/testdata/incidents/README.md and in `INCIDENTS` in cli/incidents.test.ts, which fails for
+ * a finding without one.
  */
 import { brokerDown, partitionOffline, slowBroker, slowReplication } from './brokers.ts'
 import { advertisedListenerUnreachable, closedByBroker } from './connections.ts'

@@ -1,4 +1,7 @@
-/** The rows of a sequence as numbers, so that millions fit, and the bars that run through them. */
+/**
+ * The rows of a sequence diagram as columns of integers, so that millions fit, and the bars that run through them. A bar
+ * spans the rows from a request that a broker holds to its response, in one of the side-by-side slots of that lane.
+ */
 import { Ints } from '../../conversation/ints.ts'
 import type { Bar } from './diagram.ts'
 
@@ -16,7 +19,7 @@ interface Slot {
 }
 
 export class RowTable {
-  /** The frame at which a row stands. For a close, the next one. */
+  /** The first frame of each row; for a close, the frame after it. */
   readonly frames = new Ints()
   /** The last frame of a fold or of repeats; the connection of a close. */
   readonly lasts = new Ints()
@@ -29,7 +32,7 @@ export class RowTable {
    * ends.
    */
   readonly #kinds = new Ints()
-  /** By the key of a slot: the requests that are held in it. */
+  /** The number of requests held in each slot, by its key: `lane * MAX_SLOTS + slot`. */
   readonly #open = new Map<number, number>()
   readonly #checkpoints: (readonly (readonly [number, number])[])[] = []
 
@@ -45,7 +48,7 @@ export class RowTable {
     return this.#kinds.at(row) >> 3 > 0
   }
 
-  /** A slot for a request that a lane holds. Pass it to `add` with the request, and again with its response. */
+  /** The key of a slot for a request that a lane holds. Pass it to `add` with the request, and again with its response. */
   freeSlot(lane: number): number {
     let key = lane * MAX_SLOTS
     while (this.#open.has(key) && key % MAX_SLOTS < MAX_SLOTS - 1) key++

@@ -1,4 +1,4 @@
-/** Hypothesis: the header has another version than the API's version needs, with one tag buffer too many or too few. */
+/** Hypotheses about the header: it has the wrong header version, or a response has the wrong correlation id. */
 import { int32Bytes } from '../change-bytes.ts'
 import type { FixAttempt, Hypothesis, Probe } from '../probe.ts'
 import { hasHeader, usualHeaderVersion } from '../../frame/frame-spec.ts'
@@ -8,6 +8,7 @@ import { planHeader } from '../../frame/header.ts'
 /** The latest header version of each side. */
 const LATEST_HEADER_VERSIONS: Readonly<Record<Side, number>> = { request: 2, response: 1 }
 
+/** The header is not of the version that the API version needs: it has a surplus tag buffer, or lacks one or the client id. */
 export function* otherHeaderVersion(probe: Probe): Iterable<FixAttempt> {
   const { spec, bytes } = probe
   if (!hasHeader(spec)) return

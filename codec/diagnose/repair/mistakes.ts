@@ -1,4 +1,8 @@
-/** The mistakes of encoders, as data: in which slots each can occur, and how it changes their encoding. */
+/**
+ * The mistakes of encoders, as data: in which slots each can occur, and how it changes their encoding. A slot is one
+ * number of a frame, such as a value, a length or a count (`grammar.ts`). `search.ts` looks for the mistakes under which
+ * a broken frame decodes. A new one goes in `SYSTEMATIC` or `LOCAL`.
+ */
 import { int32At } from '../../bytes/numbers.ts'
 import { LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
 import type { ExplanationCode } from '../diagnosis.ts'
@@ -6,9 +10,9 @@ import { classicWidth, type NumberEncoding, isLength, type GrammarSlot } from '.
 
 export interface EncoderMistake {
   readonly code: ExplanationCode
-  /** How unlikely it is, in the points of `plausibility`. */
+  /** How unlikely it is: the points that it takes off the `plausibility` of the decoded values. */
   readonly cost: number
-  /** False for a slot in which it cannot occur. */
+  /** What it changes in the slot's encoding; false for a slot in which it cannot occur. */
   readonly encode: (slot: GrammarSlot) => Partial<NumberEncoding> | false
   /** The number that was meant, if it is not the one written, which ends at `end`. NaN rules the mistake out. */
   readonly intended?: (written: number, slot: GrammarSlot, bytes: Uint8Array, end: number) => number

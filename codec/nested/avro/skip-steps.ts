@@ -1,6 +1,7 @@
 /**
- * An Avro schema as steps that only find where each field ends, for the index of guesses. They throw nothing and build
- * nothing. They accept all that the decoder accepts, and may accept more.
+ * Compiles an Avro schema to steps that each skip one field, returning its end or -1. `registry/guess-index.ts` uses
+ * them to rule out schemas cheaply when it guesses the schema of a value. They never throw and build no values. They
+ * accept all that the decoder accepts, and may accept more.
  */
 import { isUtf8 } from '../../bytes/utf8.ts'
 import { MAX_VALUE_DEPTH, type SkipField, type AvroStep } from '../values/types.ts'
@@ -15,6 +16,7 @@ let value = 0
 /** As in AvroCursor, items without bytes are limited. */
 let itemsLeft = 0
 
+/** Reads a zigzag varint into `value`. Returns its end, or -1 if it is truncated or too long. */
 function readLong(bytes: Uint8Array, start: number): number {
   let at = start
   if (at >= bytes.length) return -1
@@ -111,7 +113,7 @@ function compileSkip(type: AvroType, records: Map<AvroType, SkipField>): SkipFie
   return records.get(type)!
 }
 
-/** The same for types with the same encoding, whatever their names. */
+/** A key that is equal for types with the same encoding, whatever their names. */
 function keyOf(type: AvroType, records: Map<AvroType, number>): string {
   const list = (types: readonly AvroType[]): string => types.map((one) => keyOf(one, records)).join()
   if (type.kind === 'fixed') return `fixed ${type.size}`

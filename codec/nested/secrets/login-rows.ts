@@ -27,8 +27,9 @@ const CONTENT_CODES = new Set<NodeShape['code']>([
 type MayBeSecret = (shape: NodeShape, start: number) => boolean
 
 /**
- * A test for the rows to mask: in a malformed login request, all that may be part of its token; after a handshake, all
- * undecoded bytes. Undefined if there is no login. `isRead`: the bytes are decoded as SaslAuthenticate.
+ * A test for the rows to mask: in a login request that is malformed or decoded as something else, all that may be part
+ * of its token; in other broken bytes with a handshake or login among their frames, all that is undecoded. Undefined if
+ * there is no login, or if it decodes cleanly. `isRead`: the bytes are decoded as SaslAuthenticate.
  */
 export function loginRows({ problems, bytes }: Tape, isRead: boolean): MayBeSecret | undefined {
   const broken = problems.some(({ severity }) => severity !== 'info')

@@ -1,8 +1,9 @@
-/** What a derivation consists of, and how its figures are written. */
+/** The types of a derivation, the inspector's step-by-step account of how bytes become a value, and formatters for its numbers. */
 import { type Layout, type Value } from '../../../../codec/index.ts'
 
 /** One step: the rule that applies, and its result here. */
 export interface DerivationStep {
+  /** The bold words before `text`, such as `Big-endian`. */
   readonly about: string
   readonly text: string
 }
@@ -12,7 +13,7 @@ export interface Derivation {
   readonly steps: readonly DerivationStep[]
   /** The result of the steps, computed only from the bytes; undefined for rows that only group others. */
   readonly result: Value | undefined
-  /** The offset or time in ms that a delta leads to, or the checksum that the bytes have. */
+  /** For tests: the offset or time in ms that a delta leads to, or the checksum computed from the bytes. */
   readonly computed?: bigint | undefined
 }
 
