@@ -18,15 +18,15 @@ const kindsOfShapes = (): Uint8Array =>
     return code === 'varint' || role === 'nullContent' ? VARINT : NOTHING
   }))
 
-/** Problems of severity `info` for the varints and header keys below a batch, from row `first` to before row `last`. */
-export function oddEncodings(tape: Tape, first: number, last: number): NotedProblem[] {
+/** Problems of severity `info` for the varints and header keys below a batch, from row `first` to before row `endRow`. */
+export function oddEncodings(tape: Tape, first: number, endRow: number): NotedProblem[] {
   const { bytes, cells } = tape
   const found: NotedProblem[] = []
   const table = kindsOfShapes()
   const base = tape.use(RECORD_SHAPES)
   // Keeps a limited number of each kind, because hostile records can have millions.
   let [varints, texts] = [0, 0]
-  for (let row = first; row < last; row++) {
+  for (let row = first; row < endRow; row++) {
     const kind = table[(cells[row * CELLS_PER_ROW + 1]! >> SHAPE_BIT) - base] ?? NOTHING
     if (kind === NOTHING) continue
     const start = cells[row * CELLS_PER_ROW]!

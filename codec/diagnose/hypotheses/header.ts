@@ -21,20 +21,20 @@ export function* otherHeaderVersion(probe: Probe): Iterable<FixAttempt> {
     const flexible = (version: number): boolean => planHeader(side, version).root.flexible
     const surplus = flexible(other) && !flexible(usual)
     const missing = !flexible(other) && flexible(usual)
-    const noClient = side === 'request' && other === 0
-    const code = noClient ? 'client-id-missing' : surplus ? 'header-tags-surplus' : 'header-tags-missing'
-    const tags = noClient ? Uint8Array.of(0xff, 0xff, ...(flexible(usual) ? [0] : [])) : Uint8Array.of(0)
-    const at = noClient ? from + 8 : end
+    const lacksClientId = side === 'request' && other === 0
+    const code = lacksClientId ? 'client-id-missing' : surplus ? 'header-tags-surplus' : 'header-tags-missing'
+    const inserted = lacksClientId ? Uint8Array.of(0xff, 0xff, ...(flexible(usual) ? [0] : [])) : Uint8Array.of(0)
+    const at = lacksClientId ? from + 8 : end
     const isFixable = surplus ? bytes[at] === 0 : missing
-    if (end < 0 && !noClient) continue
+    if (end < 0 && !lacksClientId) continue
     yield {
       code,
       spec: { ...resolvedSpec(probe), headerVersion: other },
       asIs: true,
-      ...(isFixable || noClient
+      ...(isFixable || lacksClientId
         ? {
             changes: [
-              surplus ? { start: at, end: at + 1, bytes: new Uint8Array(0) } : { start: at, end: at, bytes: tags },
+              surplus ? { start: at, end: at + 1, bytes: new Uint8Array(0) } : { start: at, end: at, bytes: inserted },
             ],
           }
         : {}),

@@ -12,11 +12,11 @@ import type { AvroType } from './types.ts'
 const MAX_STEPS = 1000
 
 /** The varint that `readLong` has just read. */
-let value = 0
+let lastLong = 0
 /** As in AvroCursor, items without bytes are limited. */
 let itemsLeft = 0
 
-/** Reads a zigzag varint into `value`. Returns its end, or -1 if it is truncated or too long. */
+/** Reads a zigzag varint into `lastLong`. Returns its end, or -1 if it is truncated or too long. */
 function readLong(bytes: Uint8Array, start: number): number {
   let at = start
   if (at >= bytes.length) return -1
@@ -29,7 +29,7 @@ function readLong(bytes: Uint8Array, start: number): number {
     if (at - start === 10 && byte > 1) return -1
     magnitude += (byte & 0x7f) * weight
   }
-  value = isNegative ? -magnitude - 1 : magnitude
+  lastLong = isNegative ? -magnitude - 1 : magnitude
   return at
 }
 
@@ -40,17 +40,17 @@ const skipFixed =
 
 const skipInt: SkipField = (bytes, at) => {
   const end = readLong(bytes, at)
-  return (value | 0) === value ? end : -1
+  return (lastLong | 0) === lastLong ? end : -1
 }
 
 const skipBytes: SkipField = (bytes, at) => {
   const content = readLong(bytes, at)
-  return content >= 0 && value >= 0 && value <= bytes.length - content ? content + value : -1
+  return content >= 0 && lastLong >= 0 && lastLong <= bytes.length - content ? content + lastLong : -1
 }
 
 const skipString: SkipField = (bytes, at, depth) => {
   const end = skipBytes(bytes, at, depth)
-  return end >= 0 && isUtf8(bytes, end - value, end) ? end : -1
+  return end >= 0 && isUtf8(bytes, end - lastLong, end) ? end : -1
 }
 
 const SKIPS: Partial<Record<AvroType['kind'], SkipField>> = {
@@ -68,10 +68,10 @@ const skipBlocks =
   (skipItem: SkipField): SkipField =>
   (bytes, start, depth) => {
     for (let at = readLong(bytes, start); at >= 0; at = readLong(bytes, at)) {
-      if (value === 0) return at
-      let count = Math.abs(value)
+      if (lastLong === 0) return at
+      let count = Math.abs(lastLong)
       if ((itemsLeft -= count) < 0) return -1
-      if (value < 0) at = readLong(bytes, at)
+      if (lastLong < 0) at = readLong(bytes, at)
       while (count-- > 0 && at >= 0) at = skipItem(bytes, at, depth)
       if (at < 0) break
     }
@@ -83,13 +83,13 @@ function compileSkip(type: AvroType, records: Map<AvroType, SkipField>): SkipFie
   if (type.kind === 'enum')
     return (bytes, at) => {
       const end = readLong(bytes, at)
-      return value >= 0 && value < type.symbols.length ? end : -1
+      return lastLong >= 0 && lastLong < type.symbols.length ? end : -1
     }
   if (type.kind === 'union') {
     const branches = type.branches.map((branch) => compileSkip(branch, records))
     return (bytes, at, depth) => {
       const end = readLong(bytes, at)
-      return end >= 0 && value >= 0 && value < branches.length ? branches[value]!(bytes, end, depth) : -1
+      return end >= 0 && lastLong >= 0 && lastLong < branches.length ? branches[lastLong]!(bytes, end, depth) : -1
     }
   }
   if (type.kind === 'array') return skipBlocks(compileSkip(type.items, records))

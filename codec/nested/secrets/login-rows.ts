@@ -29,14 +29,14 @@ type MayBeSecret = (shape: NodeShape, start: number) => boolean
 /**
  * A test for the rows to mask: in a login request that is malformed or decoded as something else, all that may be part
  * of its token; in other broken bytes with a handshake or login among their frames, all that is undecoded. Undefined if
- * there is no login, or if it decodes cleanly. `isRead`: the bytes are decoded as SaslAuthenticate.
+ * there is no login, or if it decodes cleanly. `isDecodedAsLogin`: the bytes are decoded as SaslAuthenticate.
  */
-export function loginRows({ problems, bytes }: Tape, isRead: boolean): MayBeSecret | undefined {
+export function loginRows({ problems, bytes }: Tape, isDecodedAsLogin: boolean): MayBeSecret | undefined {
   const broken = problems.some(({ severity }) => severity !== 'info')
   const login = [0, 4, 8].find((at) => startsRequest(bytes, at, AUTHENTICATE))
-  if (login === undefined) return broken && loginFollows(bytes) ? isUnread : undefined
-  if (isRead && !broken) return undefined
-  const clientId = isRead ? login + CLIENT_ID_OFFSET : -1
+  if (login === undefined) return broken && containsLogin(bytes) ? isUndecoded : undefined
+  if (isDecodedAsLogin && !broken) return undefined
+  const clientId = isDecodedAsLogin ? login + CLIENT_ID_OFFSET : -1
   return ({ region, code }, start) =>
     CONTENT_CODES.has(code) ? start !== clientId : region !== 'header' && region !== 'frame' && code !== 'none'
 }
@@ -44,7 +44,7 @@ export function loginRows({ problems, bytes }: Tape, isRead: boolean): MayBeSecr
 /** Where a header has its client id. Everything before it is a number. */
 const CLIENT_ID_OFFSET = 8
 
-const isUnread: MayBeSecret = ({ role }) => role === 'undecoded' || role === 'tagData'
+const isUndecoded: MayBeSecret = ({ role }) => role === 'undecoded' || role === 'tagData'
 
 /** Whether a request header of this API can begin at `at`, big-endian or little-endian. */
 function startsRequest(bytes: Uint8Array, at: number, apiKey: number): boolean {
@@ -54,7 +54,7 @@ function startsRequest(bytes: Uint8Array, at: number, apiKey: number): boolean {
 }
 
 /** Whether a handshake or a login is among several frames. */
-function loginFollows(bytes: Uint8Array): boolean {
+function containsLogin(bytes: Uint8Array): boolean {
   if (startsRequest(bytes, 0, HANDSHAKE)) return true
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   for (let at = 0; at + 8 <= bytes.length;) {
