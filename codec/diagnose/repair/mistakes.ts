@@ -36,6 +36,7 @@ const only =
   (scope: Scope, rule: Rule): Rule =>
   (slot) =>
     scope(slot) && rule(slot)
+/** An encoder that makes both mistakes. In a slot where both can occur, only the first applies. */
 const both =
   (a: Rule, b: Rule): Rule =>
   (slot) =>
