@@ -264,10 +264,10 @@ export function OffsetStripView({ strip, onRange, isBrief = false }: OffsetStrip
 
 function Cell({ cell, onRange }: { readonly cell: StripCell } & Pick<OffsetStripViewProps, 'onRange'>) {
   const show = useContext(ShowSourceContext)
-  const { first, end, kind, place, holds, isChanged, label } = cell
+  const { first, end, kind, location, holds, isChanged, label } = cell
   const text = describeCell(cell)
   const unfold = onRange && (() => onRange([first, end]))
-  const open = kind === 'fold' ? unfold : place && show && (() => show(place.frame, undefined, place))
+  const open = kind === 'fold' ? unfold : location && show && (() => show(location.frame, undefined, location))
   const count = kind === 'fold' ? end - first : (holds[kind] ?? 0)
   const props = {
     className: `strip-cell is-${kind}`,

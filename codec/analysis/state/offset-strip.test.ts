@@ -86,7 +86,7 @@ it('takes the offset of a produced batch from the response, and opens the reques
   const response = produce(batch(0, { deltas: [0, 1] }), { baseOffset: 40n })
   produce(batch(0), { errorCode: 6, baseOffset: -1n })
   expect(cells()).toBe('40 data, 41 data')
-  expect(strip().cells[1]!.place).toMatchObject({ frame: response - 1, index: 1 })
+  expect(strip().cells[1]!.location).toMatchObject({ frame: response - 1, index: 1 })
 })
 
 it('tells offsets that were removed from offsets that were not seen', () => {
@@ -101,7 +101,7 @@ it('shows a batch before and after compaction', () => {
   const first = produce(batch(0, { deltas: [0, 1, 2, 3, 4, 5] }), { baseOffset: 0n })
   fetch(0, [batch(0, { deltas: [2, 3, 5], span: 6 }), batch(6, { deltas: [], span: 1 })])
   expect(cells()).toBe('0 removed, 1 removed, 2 data, 3 data, 4 removed, 5 data, 6 removed')
-  expect(strip().cells.map(({ place }) => place?.index)).toEqual([-1, -1, 0, 1, -1, 2, -1])
+  expect(strip().cells.map(({ location }) => location?.index)).toEqual([-1, -1, 0, 1, -1, 2, -1])
   expect(cells({ maxCells: 5 })).toBe('0-1 removed, 2-3 data, 4 removed, 5 data, 6 removed')
   expect(strip({ maxCells: 3 }).cells[0]!.holds).toEqual({ data: 3, removed: 3 })
   const [before] = stateAfter(scene.model, [first], { maxCells: 3 }).sections

@@ -21,7 +21,7 @@ export interface StripCell {
   /** Its offsets by kind. A batch can have removed ones too. */
   readonly holds: Readonly<Partial<Record<RunKind, number>>>
   readonly batches: number
-  readonly place: CellLocation | undefined
+  readonly location: CellLocation | undefined
   readonly producerId: number | undefined
   /** Whether the step has first shown it, or the end of its transaction. */
   readonly isChanged: boolean
@@ -84,7 +84,7 @@ function toCell(runs: LogRuns, step: StateStep, from: number, to: number): Strip
     if (isBatch) batches++
   }
   const holds = Object.fromEntries(RUN_KINDS.flatMap((kind, code) => (offsets[code] ? [[kind, offsets[code]]] : [])))
-  const cell = { first: firsts[from]!, end: firsts[to]!, holds, batches, place: undefined, producerId: undefined }
+  const cell = { first: firsts[from]!, end: firsts[to]!, holds, batches, location: undefined, producerId: undefined }
   if (to - from > 1) return { ...cell, kind: 'fold', isChanged: false }
   const [frame, producerId] = [runs.column(from, 'frame'), runs.column(from, 'producerId')]
   const isChanged = step.has(frame) || step.has(Math.floor(runs.column(from, 'ending') / 2))
@@ -95,7 +95,7 @@ function toCell(runs: LogRuns, step: StateStep, from: number, to: number): Strip
     ...cell,
     // The cleaner keeps a producer's last batch, even if it is empty.
     kind: offsets[kinds[from]!] === 0 ? 'removed' : RUN_KINDS[kinds[from]!]!,
-    place: source < list.first ? undefined : { frame: source, batchStart: runs.column(from, 'start'), index: -1 },
+    location: source < list.first ? undefined : { frame: source, batchStart: runs.column(from, 'start'), index: -1 },
     producerId: producerId < 0 ? undefined : producerId,
     isChanged,
   }
@@ -103,7 +103,7 @@ function toCell(runs: LogRuns, step: StateStep, from: number, to: number): Strip
 
 /** Into single offsets if it has at most `maxSingles`; otherwise only where compaction has removed some. */
 function splitBatch(runs: LogRuns, run: number, cell: StripCell, maxSingles: number): StripCell[] {
-  const { first, end, kind, place, holds } = cell
+  const { first, end, kind, location, holds } = cell
   const mask = runs.column(run, 'mask')
   const isEach = end - first <= maxSingles
   if (cell.batches === 0 || kind === 'fold' || (mask < 0 && (!isEach || holds.removed))) return [cell]
@@ -119,7 +119,7 @@ function splitBatch(runs: LogRuns, run: number, cell: StripCell, maxSingles: num
       end: to,
       kind: own,
       holds: { [own]: to - from },
-      place: place && isEach && own !== 'removed' && end - first > 1 ? { ...place, index } : place,
+      location: location && isEach && own !== 'removed' && end - first > 1 ? { ...location, index } : location,
     })
     if (own !== 'removed') index += to - from
     from = to

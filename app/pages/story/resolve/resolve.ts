@@ -233,7 +233,7 @@ function findSources(sections: readonly StateSection[], recording: Recording): R
 function withCellLabels(section: StateSection, recording: Recording, form: Variant['cells']): StateSection {
   if (section.kind !== 'strip' || section.topic.startsWith('__')) return section
   const withLabel = (cell: StripCell): StripCell => {
-    const { place: context, kind, first, end } = cell
+    const { location: context, kind, first, end } = cell
     if (!context || end - first > 1 || !['data', 'committed', 'aborted', 'open', 'undecided'].includes(kind))
       return cell
     const layout = recording.layoutOf(context.frame)
