@@ -102,7 +102,15 @@ export { summarise } from './analysis/summary/summary.ts'
 export type { BrokerLane, TimeScale, TrafficFigures, TrafficTables } from './analysis/summary/traffic.ts'
 export { intervalAt, Traffic } from './analysis/summary/traffic.ts'
 export { isRoutineError } from './analysis/usual-errors.ts'
-export { capitalise, formatCount, formatDuration, formatNames, formatNumber, formatSize } from './bytes/quantities.ts'
+export {
+  capitalise,
+  formatCount,
+  formatDuration,
+  formatNames,
+  formatNumber,
+  formatQuantity,
+  formatSize,
+} from './bytes/quantities.ts'
 export { endpointsOf, hostOf } from './net/byte-stream.ts'
 export type { LabelledRow, LabelledTable } from './output/summary-text.ts'
 export { FIGURE_COLUMNS, formatFigure, formatSummary, labelTables } from './output/summary-text.ts'

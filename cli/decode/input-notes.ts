@@ -1,6 +1,7 @@
 /** Notes about the input besides its frames, in sentences. */
 import type { FoundInput, InputChunk, ParsedInput } from '../../codec/index.ts'
 import {
+  plural,
   describeCaveats,
   formatInputProblem,
   formatSkipReason,
@@ -76,6 +77,6 @@ export function skippedText(parts: ParsedInput['skipped'], paint: Paint, unliste
         ({ line, column, text, why }) =>
           `  line ${line}, column ${column}: ${quotedText(text, MAX_SKIP_LENGTH)} ${paint('dim', `(${formatSkipReason(why)})`)}`,
       ),
-    ...(more > 0 ? [`  and ${more} more ${more === 1 ? 'part' : 'parts'}`] : []),
+    ...(more > 0 ? [`  and ${plural(more, 'more part')}`] : []),
   ]
 }

@@ -1,6 +1,7 @@
 /** The problems of a frame in sentences, shown below the tree and below the bytes. */
 import type { Fix, Explanation, Severity } from '../../codec/index.ts'
 import {
+  plural,
   describePrinted,
   explanationTitle,
   findSecrets,
@@ -34,7 +35,7 @@ export const isRecognised = ({ found, diagnosis: { foreign, spec } }: DiagnosedF
 export function formatHeading(frame: DiagnosedFrame, paint: Paint): string {
   const { index, count, bytes, found, diagnosis } = frame
   const number = count === 1 ? '' : `Frame ${index + 1}${count === undefined ? '' : ` of ${count}`}: `
-  const size = `${bytes.length} ${bytes.length === 1 ? 'byte' : 'bytes'}`
+  const size = plural(bytes.length, 'byte')
   if (found.printed) return paint('bold', describePrinted(found.printed))
   if (diagnosis.foreign) return paint('bold', `${number}not Kafka, ${size}`)
   const { side, apiKey, version } = diagnosis.spec

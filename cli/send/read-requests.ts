@@ -1,6 +1,7 @@
 /** The requests in the input of `wirescope send`: bytes as `decode` reads them, or JSON as `encode` does. */
 import { Readable } from 'node:stream'
 import {
+  plural,
   decodeRequest,
   encodeFrame,
   type FoundFrame,
@@ -70,7 +71,7 @@ export async function readRequests(args: Arguments, io: Io): Promise<InputReques
   for await (const frame of frames)
     if (frame === 'response') responses++
     else addRequest(requests, frame)
-  if (responses > 0) io.note(`Skipped ${responses} ${responses === 1 ? 'response' : 'responses'} in the input.`)
+  if (responses > 0) io.note(`Skipped ${plural(responses, 'response')} in the input.`)
   if (requests.length === 0)
     throw new InputError('The input has no request. If its bytes only look like a response, add --side request.')
   return requests

@@ -6,7 +6,7 @@ import { nestFindings } from '../analysis/findings/finding-log.ts'
 import type { PartitionFigures } from '../analysis/summary/partition-table.ts'
 import type { Summary, SummaryFinding } from '../analysis/summary/summary.ts'
 import type { TrafficFigures, TrafficTables } from '../analysis/summary/traffic.ts'
-import { formatCount, formatDuration, formatSize } from '../bytes/quantities.ts'
+import { formatRounded, formatCount, formatDuration, formatSize } from '../bytes/quantities.ts'
 import { describeChecked, describeCoverage, isNothingRead } from '../conversation/coverage.ts'
 import { inTable } from './field-lines.ts'
 
@@ -17,13 +17,12 @@ interface FigureColumn {
   readonly format: (value: number) => string
 }
 
-const count = (value: number): string => value.toLocaleString('en', { maximumFractionDigits: 1 })
 const millis = (value: number): string => formatDuration(value * 1000)
 
 export const FIGURE_COLUMNS: readonly FigureColumn[] = [
-  { key: 'requests', title: 'Requests', about: 'Requests sent', format: count },
+  { key: 'requests', title: 'Requests', about: 'Requests sent', format: formatRounded },
   { key: 'bytes', title: 'Bytes', about: 'Requests and responses together', format: formatSize },
-  { key: 'errors', title: 'Errors', about: 'Failed requests, without routine error codes', format: count },
+  { key: 'errors', title: 'Errors', about: 'Failed requests, without routine error codes', format: formatRounded },
   {
     key: 'p50Ms',
     title: 'p50',
@@ -31,15 +30,20 @@ export const FIGURE_COLUMNS: readonly FigureColumn[] = [
     format: millis,
   },
   { key: 'p99Ms', title: 'p99', about: '99th percentile of the same', format: millis },
-  { key: 'longPolls', title: 'Long polls', about: 'Requests that waited for records or group members', format: count },
+  {
+    key: 'longPolls',
+    title: 'Long polls',
+    about: 'Requests that waited for records or group members',
+    format: formatRounded,
+  },
   {
     key: 'queuedMs',
     title: 'Queued',
     about: 'Total time spent behind long polls on the same connection',
     format: (value) => (value === 0 ? '–' : millis(value)),
   },
-  { key: 'records', title: 'Records', about: 'Produced and fetched', format: count },
-  { key: 'recordsPerBatch', title: 'Records/batch', about: 'Mean number of records in a batch', format: count },
+  { key: 'records', title: 'Records', about: 'Produced and fetched', format: formatRounded },
+  { key: 'recordsPerBatch', title: 'Records/batch', about: 'Mean number of records in a batch', format: formatRounded },
   {
     key: 'compressionRatio',
     title: 'Compression',
@@ -161,7 +165,7 @@ function gridsOf(summary: Summary): Grid[] {
 function partitionGrid(partitions: readonly PartitionFigures[]): Grid {
   const used = partitions.filter(({ records, consumers }) => records > 0 || consumers.length > 0)
   const shown = new Set(used.toSorted((a, b) => b.records - a.records).slice(0, MAX_ROWS))
-  const figure = (value: number | null | undefined): string => (typeof value === 'number' ? count(value) : '–')
+  const figure = (value: number | null | undefined): string => (typeof value === 'number' ? formatRounded(value) : '–')
   const rows = used
     .filter((one) => shown.has(one))
     .flatMap(({ topic, partition, leader, records, share, highWatermark, consumers }) => {

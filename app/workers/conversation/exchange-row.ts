@@ -1,6 +1,7 @@
 /** Builds the list's row for an exchange, and the text for a rebalance. */
 import type { Exchange, FrameFacts, FrameList, Inspection, NoteKind, Rebalance } from '../../../codec/index.ts'
 import {
+  plural,
   API,
   apiName,
   clientIdOf,
@@ -135,10 +136,6 @@ function detailsOf({ clientId, brokers, reasons, maxWait, isReadCommitted }: Fra
 export function describeRebalanceRow(list: FrameList, one: Rebalance): Pick<BetweenRow, 'title' | 'text'> {
   const { group, members, reason, isFinished, first, last } = one
   const length = !list.hasTimes ? '' : `, ${formatDuration(list.time(last) - list.time(first))}`
-  const parts = [
-    isFinished ? '' : 'not finished',
-    reason?.replace(/\.$/, '') ?? '',
-    `${String(members.size)} member${members.size === 1 ? '' : 's'}`,
-  ]
+  const parts = [isFinished ? '' : 'not finished', reason?.replace(/\.$/, '') ?? '', plural(members.size, 'member')]
   return { title: `Rebalance of ${group}${length}`, text: parts.filter((part) => part !== '').join(', ') }
 }

@@ -1,4 +1,5 @@
 /** The entry point for loading users' schemas. Parsers and readers are imported with the first schema. */
+import { plural } from '../../bytes/quantities.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import { NO_SCHEMAS, type SchemaFile, type SchemaProblem, type Schemas, type SchemaSources } from '../values/types.ts'
 
@@ -17,7 +18,7 @@ export function formatSchemaProblems(problems: readonly SchemaProblem[]): string
   const skipped = [...new Set(problems.flatMap(({ skipReason }) => skipReason ?? []))].map((reason) => {
     const files = problems.filter(({ skipReason }) => skipReason === reason).map(({ file }) => file)
     const more = files.length > MAX_NAMED ? ` and ${files.length - MAX_NAMED} more` : ''
-    const count = `${files.length} ${files.length === 1 ? 'file' : 'files'}`
+    const count = plural(files.length, 'file')
     return visibleText(`Skipped ${count} (${reason}): ${files.slice(0, MAX_NAMED).join(', ')}${more}.`)
   })
   return [...problems.filter(({ skipReason }) => skipReason === undefined).map(formatSchemaProblem), ...skipped]

@@ -1,6 +1,6 @@
 /** The checksum of a batch or message: which bytes it covers, and the checksum of these bytes. */
-import { hexDigits, meaningOf, type Layout, hexText } from '../../../../codec/index.ts'
-import { formatQuantity, type DerivationStep } from './step.ts'
+import { formatQuantity, hexDigits, meaningOf, type Layout, hexText } from '../../../../codec/index.ts'
+import { type DerivationStep } from './step.ts'
 
 interface Checked {
   readonly steps: readonly DerivationStep[]

@@ -1,6 +1,13 @@
 /** Text, bytes and UUIDs: with a length before them, or up to the end of what contains them. */
-import { base64UrlEncode, hexDigits, utf8Decode, visibleText, hexText } from '../../../../codec/index.ts'
-import { formatQuantity, type DerivationStep, type DerivationInput } from './step.ts'
+import {
+  formatQuantity,
+  base64UrlEncode,
+  hexDigits,
+  utf8Decode,
+  visibleText,
+  hexText,
+} from '../../../../codec/index.ts'
+import { type DerivationStep, type DerivationInput } from './step.ts'
 
 /** The steps for UTF-8 text. If it has multi-byte characters, the first is shown as an example. */
 export function textSteps(content: Uint8Array, hidden: boolean): DerivationStep[] {

@@ -1,6 +1,6 @@
 /** What a length, a count, a marker or a tag number says about the bytes around it. */
-import { contentStart, type Layout, type NodeShape } from '../../../../codec/index.ts'
-import { formatQuantity, type DerivationStep, type DerivationInput } from './step.ts'
+import { formatQuantity, contentStart, type Layout, type NodeShape } from '../../../../codec/index.ts'
+import { type DerivationStep, type DerivationInput } from './step.ts'
 import { minusOneStep, unsignedVarint } from './varints.ts'
 import { fixedInteger } from './numbers.ts'
 

@@ -1,6 +1,6 @@
 /** Rows that consist of others: structs, arrays, record sets, and bytes that were opened. */
-import { isCodec, type Layout } from '../../../../codec/index.ts'
-import { formatQuantity, type DerivationStep } from './step.ts'
+import { formatQuantity, isCodec, type Layout } from '../../../../codec/index.ts'
+import { type DerivationStep } from './step.ts'
 
 const MAX_NAMED_PARTS = 6
 

@@ -30,10 +30,6 @@ export interface DerivationInput {
 export const binary = (bytes: Uint8Array): string =>
   Array.from(bytes, (byte) => byte.toString(2).padStart(8, '0')).join(' ')
 
-/** Formats a count with its noun: `1 byte`, `3 bytes`, `2 entries`. */
-export const formatQuantity = (n: number | bigint, noun: string): string =>
-  `${String(n)} ${n === 1 || n === 1n ? noun : noun.endsWith('y') ? `${noun.slice(0, -1)}ies` : `${noun}s`}`
-
 /** Formats a number with a typographic minus sign. */
 export const signed = (n: number | bigint): string => String(n).replace('-', '−')
 

@@ -1,5 +1,6 @@
 /** Variable-length integers: seven bits a byte, zigzag, two's complement, and lengths that are written plus one. */
-import { binary, formatQuantity, power, signed, sumText, type DerivationStep } from './step.ts'
+import { formatQuantity } from '../../../../codec/index.ts'
+import { binary, power, signed, sumText, type DerivationStep } from './step.ts'
 
 interface Unsigned {
   readonly steps: readonly DerivationStep[]
