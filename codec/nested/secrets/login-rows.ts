@@ -33,6 +33,7 @@ type MayBeSecret = (shape: NodeShape, start: number) => boolean
  */
 export function loginRows({ problems, bytes }: Tape, isDecodedAsLogin: boolean): MayBeSecret | undefined {
   const broken = problems.some(({ severity }) => severity !== 'info')
+  // The header follows no size, a size, or a size that was written twice or as an int64.
   const login = [0, 4, 8].find((at) => startsRequest(bytes, at, AUTHENTICATE))
   if (login === undefined) return broken && containsLogin(bytes) ? isUndecoded : undefined
   if (isDecodedAsLogin && !broken) return undefined
