@@ -227,7 +227,7 @@ export function loadTable(results) {
   const heads = results[0]?.figures.map(({ name }) => name.padStart(17)) ?? []
   return [
     'Loading of pages, best and median, in ms, with nothing cached:',
-    `${MOBILE.bitsPerSecond / 1e6} Mbit/s, ${MOBILE.latency} ms latency, a processor slowed ${CPU_SLOWDOWN} times\n`,
+    `${MOBILE.bitsPerSecond / 1e6} Mbit/s, ${MOBILE.latency} ms latency, a CPU slowed ${CPU_SLOWDOWN} times\n`,
     ' '.repeat(26) + heads.join(''),
     ...rows,
   ].join('\n')

@@ -169,7 +169,7 @@ async function compare() {
   const { request, response } = produceOf(100)
   const broker = await startBroker(response)
   const tap = await startTap(broker.address)
-  console.log('Milliseconds from a small request to its answer')
+  console.log('Milliseconds from a small request to its response')
   for (const [name, address] of /** @type {const} */ ([
     ['warm-up', tap.address],
     ['without the tap', broker.address],

@@ -28,6 +28,17 @@ const TASKS = [
   { name: 'decode, and check all problems', run: (bytes) => decodeFrame(bytes, CONTEXT).problems },
 ]
 
+const MEMORY_RUNS = 5
+
+/** The bytes by which heap and buffers grow while the first rows of a frame are decoded. */
+function measureMemory(frame) {
+  const before = process.memoryUsage()
+  const layout = decodeFrame(frame, CONTEXT)
+  const after = process.memoryUsage()
+  if (layout.rowCount < 100) throw new Error('there are no rows')
+  return after.arrayBuffers - before.arrayBuffers + Math.max(0, after.heapUsed - before.heapUsed)
+}
+
 export async function rows() {
   const found = []
   for (const count of [100, 10_000]) {
@@ -36,11 +47,8 @@ export async function rows() {
     for (const size of MEGABYTES) frames.push(await fetchResponse(size * 1e6, count))
     const [large] = frames.slice(-1)
     const first = (await measure([{ name: 'first', run: () => decodeFrame(large, CONTEXT) }])).get('first')
-    const before = process.memoryUsage()
-    const layout = decodeFrame(large, CONTEXT)
-    const after = process.memoryUsage()
-    if (layout.rowCount < 100) throw new Error('there are no rows')
-    const memory = after.arrayBuffers - before.arrayBuffers + Math.max(0, after.heapUsed - before.heapUsed)
+    // A garbage collection during a run lowers its figure, even below zero, so the largest of several counts.
+    const memory = Math.max(...Array.from({ length: MEMORY_RUNS }, () => measureMemory(large)))
     const what = `first rows of 100 MB, ${batching}`
     found.push({ what, value: first.cpu, clock: first.wall, unit: 'ms', goal: 10 })
     found.push({ what, value: memory / 1e6, unit: 'MB of memory', goal: 10 })
