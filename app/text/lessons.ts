@@ -1,4 +1,4 @@
-/** The list of the chapters that follow the illustrated connection, and the APIs that each helps to understand. */
+/** The lessons: the illustrated connection, and the short ones after it (`LESSONS`), which are also called chapters. */
 
 export interface LessonInfo {
   /** Its name in URLs. */
@@ -6,13 +6,14 @@ export interface LessonInfo {
   readonly title: string
   /** A summary in one sentence. */
   readonly about: string
+  /** The APIs that it helps to understand. */
   readonly apis: readonly string[]
 }
 
 /** The ids of the chapters that apply to every API. */
 const GENERAL_CHAPTERS: readonly string[] = ['headers', 'classic', 'tags']
 
-/** The chapters that help with an API, the special ones first. */
+/** The chapters that help with an API, followed by the general ones. */
 export const lessonsFor = (api: string): readonly LessonInfo[] => [
   ...LESSONS.filter(({ id, apis }) => apis.includes(api) && !GENERAL_CHAPTERS.includes(id)),
   ...LESSONS.filter(({ id }) => GENERAL_CHAPTERS.includes(id)),

@@ -20,7 +20,10 @@ export const SCHEMA_HELP = [
   ],
 ] as const
 
-/** Rejects with UsageError for a wrong option, and with InputError for a bad schema. */
+/**
+ * Reads the files of `--schemas` and sets up `--registry`. Rejects with UsageError for a wrong option, and with InputError
+ * if the files yield no schema; if they yield any, their problems are only notes.
+ */
 export async function openSchemas(args: Arguments, io: Io): Promise<SchemaSupply> {
   const url = textOption(args, 'registry')
   const registry = url === undefined ? undefined : new Registry(url, io.env)
@@ -34,6 +37,7 @@ export async function openSchemas(args: Arguments, io: Io): Promise<SchemaSupply
   }
   for (const note of notes) io.note(note)
   const supply = new SchemaSupply(emptySkipped(files, schemas), schemas, registry, io)
+  // Schemas and filters apply to records, which may be compressed.
   if (supply.isGiven || textOption(args, 'filter') !== undefined) await loadCodecs()
   return supply
 }

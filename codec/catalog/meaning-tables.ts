@@ -44,8 +44,8 @@ export interface BitTable {
 }
 
 /**
- * The kind of a number. A `code` has only a table; the others have a unit, and a table for special values. Times are in
- * ms.
+ * The kind of a value. A `code` (a number) and a `text` (a string) have a table of names, and `bits` has a `BitTable`.
+ * The others have a unit, and a table for special values. Times are in ms.
  */
 export type MeaningKind = 'code' | 'text' | 'bits' | 'timestamp' | 'duration' | 'bytes' | 'offset'
 
@@ -133,7 +133,7 @@ export class Meanings {
     return { about, groups, ...(unset === undefined ? {} : { unset: { value: unset, name: unsetName } }) }
   }
 
-  /** The ids of all records in the same topic; undefined for a message that is not a record with an id. */
+  /** The record types, by id, of the internal topic that holds this message; undefined if it is not such a type. */
   recordTypesBeside(message: string): MeaningTable | undefined {
     return this.data.recordTypes.find(({ values }) => Object.values(values).some(({ name }) => name === message))
   }

@@ -1,4 +1,7 @@
-/** Lists the specs worth trying, from the first bytes and the user's choices, without decoding. */
+/**
+ * Lists the `FrameSpec`s worth trying on unknown bytes, from their first bytes and the user's choices, without decoding.
+ * Also has the checks behind that: whether bytes begin like a size, a request header or a record batch.
+ */
 import { int32At, int64At, isRecentTime } from '../bytes/numbers.ts'
 import type { ApiInfo } from '../catalog/apis.ts'
 import { getApi, listApis } from '../catalog/apis.ts'
@@ -20,7 +23,7 @@ export const allowed = (spec: FrameSpec, chosen: Chosen): boolean =>
     (key) => chosen[key] === undefined || spec[key] === chosen[key],
   )
 
-/** A request names its API and version, if there is a valid header. */
+/** The specs that a request header names, if the bytes begin with one: after a size, or without it. */
 export function* requestSpecs(bytes: Uint8Array): Iterable<FrameSpec> {
   for (const format of ['size+header+body', 'header+body'] as const) {
     const spec = { format, side: 'request' as const }
@@ -117,8 +120,8 @@ export function requestAt(bytes: Uint8Array, at: number): RequestStart | undefin
 }
 
 /**
- * Whether the bytes may be a request with a broken header, where they read as a response: its correlation id has the bytes
- * of a known API key and version. Such a correlation id is rare. The size can be an int16 too.
+ * Whether bytes that decode as a response may really be a request with a broken header: the correlation id also reads as
+ * a known API key and version, which is rare. The request's size may have been written as an int16.
  */
 export function mayBeBrokenRequest(bytes: Uint8Array, spec: FrameSpec): boolean {
   if (spec.side !== 'response' || !hasHeader(spec)) return false
@@ -195,6 +198,7 @@ const TIMESTAMP_OFFSETS: Readonly<Record<number, number>> = { 1: 18, 2: 27 }
 /** Whether the bytes begin like a batch or message, as far as they go. Its checksum cannot be verified if it is truncated. */
 export function startsPartialBatch(bytes: Uint8Array): boolean {
   const at = TIMESTAMP_OFFSETS[bytes[MAGIC_OFFSET] ?? 0]
+  // A plausible base offset is below 2^44.
   if (at === undefined || int32At(bytes, 0) >>> 12 !== 0) return false
   const length = int32At(bytes, 8)
   if (length <= bytes.length - LOG_OVERHEAD || length > MAX_FRAME_BYTES) return false
@@ -207,6 +211,7 @@ export function startsPartialBatch(bytes: Uint8Array): boolean {
 function startsRecords(bytes: Uint8Array): boolean {
   if (bytes.length <= MAGIC_OFFSET || bytes[MAGIC_OFFSET]! > 2) return false
   const length = int32At(bytes, 8)
+  // The shortest entry, a message of magic 0 without key and value, has 14 bytes.
   return length >= 14 && length <= Math.max(bytes.length, 2 ** 20)
 }
 
@@ -219,8 +224,9 @@ function startsMetadata(bytes: Uint8Array): boolean {
 
 /** Which part of a frame the bytes are, and which side sends it. */
 export type FormatAndSide = readonly [Format, Side]
-/** The formats to try with a size prefix, and below those without one. */
+/** The formats to try if the bytes have a size prefix. */
 export const SIZED_FORMATS: readonly FormatAndSide[] = [['size+header+body', 'response']]
+/** The formats to try if they have none. */
 export const BARE_FORMATS: readonly FormatAndSide[] = [
   ['header+body', 'response'],
   ['body', 'response'],

@@ -1,11 +1,11 @@
-/** The result of `parseInput`: the bytes that a pasted text holds, or why it holds none. Only types. */
+/** The result of `parseInput`: the bytes that a pasted text holds, or why it holds none. */
 import type { Range } from '../bytes/range.ts'
 import type { Side } from '../frame/header.ts'
 import type { Format } from '../frame/frame-spec.ts'
 import type { ConnectionClose } from '../net/byte-stream.ts'
 import type { RecordHeader } from '../records/value.ts'
 
-/** The forms of text; `forms.ts` has their names. */
+/** The forms of text; `forms.ts` has their labels and readers. */
 export type InputForm =
   | 'binary'
   | 'hex'

@@ -96,7 +96,7 @@ export class Tape {
     return true
   }
 
-  /** Finishes the tape. */
+  /** Called when the tape is complete. It only records the rows per byte, to size the next tape. */
   settle(): void {
     rowsPerByte = Math.min(4, this.length / Math.max(1, this.bytes.length))
   }
@@ -156,6 +156,7 @@ export class Tape {
     return this.cells
   }
 
+  /** Adds a row without children, and returns it. `shape` is an index into `shapes`; see `use`. */
   leaf(shape: number, start: number, end: number): number {
     const row = this.length
     const at = row * CELLS_PER_ROW
@@ -203,6 +204,7 @@ export class Tape {
     this.length += count
   }
 
+  /** Adds a row and returns it. The rows added until `close` are below it; without any, it stays a leaf. */
   open(shape: number, start: number): number {
     const row = this.leaf(shape, start, start)
     this.cells[row * CELLS_PER_ROW + 1]! |= OPEN

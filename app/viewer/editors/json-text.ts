@@ -41,7 +41,10 @@ export function formatJson(text: string): string {
   return formatted
 }
 
-/** The `edited` text of a formatted view, with the whitespace of the `original`. Text that is not JSON stays as it is. */
+/**
+ * Gives the `edited` text of a formatted view the whitespace of the `original`. Tokens before and after the change keep
+ * theirs; a new token gets what the original has after a comma or colon, or none. Text that is not JSON stays as it is.
+ */
 export function restoreWhitespace(original: string, edited: string): string {
   if (!isJsonContainer(edited)) return edited
   const [old, now] = [tokenize(original), tokenize(edited)]

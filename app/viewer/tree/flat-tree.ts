@@ -1,4 +1,7 @@
-/** The listed rows of a tree, as one flat list over a layout's tape: four-byte numbers, no object per row. */
+/**
+ * The rows that the tree lists, in display order; those below a collapsed row are left out. Each is an entry: a few integers
+ * in one array, not an object, that refer to a row of the layout. `flatten.ts` builds the list.
+ */
 import type { Layout, NodeShape, ResolvedField } from '../../../codec/index.ts'
 import { isFrameGroup, ownerRow } from './compact-rules.ts'
 import { rowKey } from './expansion.ts'
@@ -87,7 +90,7 @@ export class FlatTree {
       if (entry >= 0) return entry
     }
     if (host >= 0) return this.nearest({ layout: this.layout, row: host, host: -1 })
-    // The body has no row, so its tag count belongs to its first tagged field.
+    // The body has no entry, so its tag count belongs to its first tagged field.
     if (layout.shape(row).role !== 'tagCount') return -1
     const struct = layout.parent(row)
     return this.#findEntry((entry) => (this.absent(entry) ? this.row(entry) === struct : this.row(entry) > row))
@@ -121,9 +124,11 @@ export class FlatTree {
   position(entry: number): number {
     return this.#slot(entry, SLOT.position)
   }
+  /** The number of siblings, including the entry itself. */
   siblings(entry: number): number {
     return this.#parts.sizes[this.parent(entry) + 1]!
   }
+  /** The depth in the tree, from 1. */
   level(entry: number): number {
     return this.#slot(entry, SLOT.level)
   }

@@ -18,6 +18,7 @@ export interface FrameFacts {
   readonly clientId: string | undefined
   /** Without repetition. A topic that has no name when its frame is read is its id. */
   readonly topics: readonly string[]
+  /** Group ids and transactional ids, in the order of their fields. */
   readonly groups: readonly string[]
   readonly errors: readonly FrameError[]
   /** The topics that have an error, unless the errors concern the whole response. */

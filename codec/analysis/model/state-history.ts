@@ -18,7 +18,7 @@ import type { SeenFrame } from './seen-frame.ts'
 import { SHARE_APIS, type SharePartition, Shares } from './shares.ts'
 import { type Markers, type Transaction, TRANSACTION_APIS, type Transactions } from './transactions.ts'
 
-/** A string is the name of a group. */
+/** What the state panel can show, and a frame can be about. A string is the name of a group. */
 export type StateSubject = string | Partition | Producer | Transaction | LoggedTransaction | Quorum | SharePartition
 
 /** Limits for the subjects of one frame. The partitions that it has changed come first. */
@@ -64,7 +64,7 @@ export class StateHistory {
     this.#subjects.splice(0, count)
   }
 
-  /** Any frame that is not a message. */
+  /** Consumes a frame that is not a known message. Only a segment's batches and a broker's text files matter. */
   takeStored(frame: SeenFrame): void {
     const kind = frame.list.kind(frame.index)
     if (kind === 'record-batch') this.logs.takeSegment(frame)
@@ -74,6 +74,7 @@ export class StateHistory {
   takeMessage(frame: SeenFrame): void {
     const { apiKey, index, request, asked, session } = frame
     const isResponse = index !== request
+    // These include transactional ids: TxnOffsetCommit names its transaction first, and its group last.
     const names = asked?.facts.groups ?? []
     this.#frame = index
     this.#frameStart = this.#subjects.length
@@ -94,6 +95,7 @@ export class StateHistory {
     if (isFetch && !isResponse) this.#addSubject(session.party.group)
   }
 
+  /** Goes through the partitions that a frame names: records their epochs, and adds them as subjects. */
   #handleRows(frame: SeenFrame): void {
     const { apiKey, index, request, details } = frame
     const isResponse = index !== request
@@ -172,6 +174,7 @@ export class StateHistory {
     this.#frames.push(this.#frame)
   }
 
+  /** The number of entries in `#frames` up to and including this frame. */
   #countUpTo(frame: number): number {
     let low = 0
     for (let high = this.#frames.length; low < high;) {
@@ -183,6 +186,7 @@ export class StateHistory {
   }
 }
 
+/** The fields of an EndTxn request, or of an InitProducerId response, that say whose transaction ends and how. */
 interface Ending {
   readonly producerId: bigint
   readonly committed: boolean

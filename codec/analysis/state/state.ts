@@ -1,7 +1,8 @@
 /**
- * The state after a step, as plain data: the subjects of the step, then, unless one is followed, those that were active
- * shortly before. It needs a model that keeps history. Its cost is proportional to what it shows, apart from one walk
- * over the batches of the strip's partition.
+ * What the state panel shows after a step, as plain data. A step is the frames selected in the sequence diagram, or those
+ * of one step of a story. Its subjects come first, then, unless the user follows one, those that were active shortly
+ * before. It needs a model that keeps history. Its cost is proportional to what it shows, apart from one walk over the
+ * batches of the partition whose log is drawn as a strip of offsets.
  */
 import type { ClusterModel } from '../model/model.ts'
 import { Partition } from '../model/partitions.ts'
@@ -60,6 +61,7 @@ export interface StateOptions extends StripOptions {
   readonly after?: number
 }
 
+/** How far back to look for recent groups and partitions, in entries of the history. */
 const RECENT_SUBJECTS = 2000
 const MAX_SECTIONS = 4
 const MAX_OTHER_GROUPS = 1
@@ -87,8 +89,8 @@ export function stateAfter(model: ClusterModel, frames: readonly number[], optio
   }
   const all = [...sections.values()]
   const isOfPartition = own[0] instanceof Partition
-  // In a group's step, the table is enough.
   const [first] = followed ? partitions.filter(isOfUsers) : [...partitions.filter(isOfUsers), ...partitions]
+  // A group's step gets no strip unless one is requested: the group's table is enough.
   const drawn = requested ?? (all[0]?.kind !== 'group' || isOfPartition ? first : undefined)
   if (drawn) {
     const at = isOfPartition && !chosen && (isOfUsers(drawn) || all.length === 0) ? 0 : all.length
