@@ -33,7 +33,7 @@ import {
   hasSwappedSize,
   matchSize,
   mayBeNewer,
-  openSpecs,
+  specsOfEveryApi,
   recordSpecs,
   requestAt,
   requestSpecs,
@@ -128,11 +128,11 @@ export function candidatesFor(
   // Only a response that reads to its last byte can be more likely than a request with a client id.
   const named = context.sizeMatch !== 'whole' && candidates.some((one) => one.named)
   if (known || (context.sizeMatch !== 'none' && !named)) {
-    candidates.push(...findFitting(context, new Set([...before, ...openSpecs(chosen, SIZED_FORMATS)]), known))
+    candidates.push(...findFitting(context, new Set([...before, ...specsOfEveryApi(chosen, SIZED_FORMATS)]), known))
     if (!known && chosen.side !== 'request') candidates.push(...withHeaderTags(context))
   }
   if (known || !candidates.some(({ clean, spec, score }) => hasSize(spec) && (clean || score > FRAMED_SCORE)))
-    candidates.push(...findFitting(context, openSpecs(chosen, BARE_FORMATS), known))
+    candidates.push(...findFitting(context, specsOfEveryApi(chosen, BARE_FORMATS), known))
   candidates.sort(byRank)
   const ranked = repairs ? withRepaired(context, candidates, chosen).sort(byRank) : candidates
   // Next to a request with a client id, a lower-ranked response is a coincidence.
@@ -173,7 +173,7 @@ function withRepaired(context: Context, candidates: Candidate[], chosen: Chosen)
   )
   const isSettled = isKnown || (best?.clean === true && best.score >= CONVINCING_SCORE)
   if (isSettled || bytes.length > MAX_GUESSED_BYTES || !(sizeMatch === 'whole' || sizeMatch === 'near')) return scored
-  const others = [...openSpecs(chosen, SIZED_FORMATS)].filter(
+  const others = [...specsOfEveryApi(chosen, SIZED_FORMATS)].filter(
     (spec) => !candidates.some((one) => sameSpec(one.spec, spec)),
   )
   const guesses = findRepairable(bytes, others, prior, meter).map((spec) => ({

@@ -7,7 +7,7 @@ import { bytesOf, messageVectors } from '../testdata/fixtures.ts'
 import { runs } from '../testdata/runs.ts'
 import { decodesCleanly, severeProblems } from './severe-problems.ts'
 import { mayFit } from './may-fit.ts'
-import { openSpecs } from './possible-specs.ts'
+import { specsOfEveryApi } from './possible-specs.ts'
 
 const frames = messageVectors().flatMap(({ frame }) => (frame === undefined ? [] : [bytesOf(frame)]))
 
@@ -31,7 +31,7 @@ it('refuses no layout that the decoder reads to the last byte, or up to a missin
   fc.assert(
     fc.property(broken, apis, (bytes, { apiKey }) => {
       const size = int32At(bytes, 0)
-      for (const spec of openSpecs({ apiKey }, [
+      for (const spec of specsOfEveryApi({ apiKey }, [
         ['size+header+body', 'response'],
         ['header+body', 'response'],
         ['body', 'response'],

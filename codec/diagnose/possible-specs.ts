@@ -114,9 +114,9 @@ export function requestAt(bytes: Uint8Array, at: number): RequestStart | undefin
   const hasClientId = isClientId(bytes, start, length) || (isKnown && apiKey > 0 && hasIdInOtherForm(bytes, at + 8))
   if (hasClientId) return { apiKey, version, hasClientId }
   // Readable text after an impossible length still counts as a client id.
-  const hasId =
+  const mayHaveClientId =
     (length >= -1 && length <= bytes.length - start) || (apiKey > 0 && isClientId(bytes, start, MIN_CLIENT_ID_LENGTH))
-  return isKnown && hasId ? { apiKey, version, hasClientId } : undefined
+  return isKnown && mayHaveClientId ? { apiKey, version, hasClientId } : undefined
 }
 
 /**
@@ -234,7 +234,7 @@ export const BARE_FORMATS: readonly FormatAndSide[] = [
 ]
 
 /** The specs of responses and bare bodies, which do not name their API: every API and version that `chosen` allows. */
-export function* openSpecs(chosen: Chosen, parts: readonly FormatAndSide[]): Iterable<FrameSpec> {
+export function* specsOfEveryApi(chosen: Chosen, parts: readonly FormatAndSide[]): Iterable<FrameSpec> {
   const api = chosen.apiKey === undefined ? undefined : getApi(chosen.apiKey)
   for (const [format, side] of parts)
     for (const one of api ? [api] : listApis())

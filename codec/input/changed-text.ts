@@ -2,7 +2,7 @@
 import type { Range } from '../bytes/range.ts'
 import { lastNotAfter, SourceText } from './source-text.ts'
 import type { InputProblem, InputSkip, ParsedInput, SkipReason } from './parsed-input.ts'
-import { Skips } from './recovery.ts'
+import { Skips } from './form-reader.ts'
 
 export interface Unread {
   readonly parts: readonly Range[]

@@ -3,7 +3,7 @@
  * To add a form:
  *
  * 1. Add its name to `InputForm` in `parsed-input.ts`, and its label to `LABELS`.
- * 2. Write a `FormReader` (`recovery.ts`) that collects the bytes in a `ByteSink`; `json/buffers.ts` is an example.
+ * 2. Write a `FormReader` (`form-reader.ts`) that collects the bytes in a `ByteSink`; `json/buffers.ts` is an example.
  * 3. List the reader in `DETECTION_ORDER`, before any that would also accept the text, and in `OWN_READERS`, for when
  * the user chooses the form. The compiler checks neither. `DETECTION_ORDER` sees the text after `CLEANUP_STEPS` in
  * `parse-input.ts`; a reader that needs its quotes and line breaks goes in `VERBATIM_READERS` instead.
@@ -23,7 +23,7 @@ import type { InputForm } from './parsed-input.ts'
 import { readBase64, readBase64InText, readBrokenBase64, readFramesInBase64, readOnlyWord } from './plain/base64.ts'
 import { readHexInText } from './plain/hex-in-text.ts'
 import { readDamagedHexLines, readFramesInHex, readPlainHex } from './plain/plain-hex.ts'
-import { type FormReader, problemAt } from './recovery.ts'
+import { type FormReader, problemAt } from './form-reader.ts'
 import { onlyAfterSize } from './size-apart.ts'
 import { readFollowStream } from './streams/follow-stream.ts'
 import { readFollowYaml } from './streams/follow-yaml.ts'

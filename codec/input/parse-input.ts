@@ -29,7 +29,7 @@ import {
   isInputProblem,
   type ParsedInput,
 } from './parsed-input.ts'
-import { problemAt, type ReaderResult } from './recovery.ts'
+import { problemAt, type ReaderResult } from './form-reader.ts'
 import { prependSize } from './size-apart.ts'
 import { TOOL_FORMS } from './tools/shapes.ts'
 import { readToolOutput } from './tools/tool-output.ts'

@@ -1,6 +1,6 @@
 /** Joins a frame with its size where the text shows them apart: `The size is "00 00 00 2b", then 0x00, 0x27, ...`. */
 import type { ParsedInput } from './parsed-input.ts'
-import { type FormReader, Skips } from './recovery.ts'
+import { type FormReader, Skips } from './form-reader.ts'
 import type { SourceText } from './source-text.ts'
 import { areFrames } from './whole-frames.ts'
 

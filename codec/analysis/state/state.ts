@@ -71,46 +71,46 @@ export function stateAfter(model: ClusterModel, frames: readonly number[], optio
   const { list } = model
   const states = model.states!
   const step = new StateStep(list, frames, options.after)
-  const own = frames.toSorted((a, b) => b - a).flatMap((frame) => states.subjectsOf(frame))
+  const stepSubjects = frames.toSorted((a, b) => b - a).flatMap((frame) => states.subjectsOf(frame))
   // A response that names nothing is about what its request has named.
-  if (own.length === 0 && frames.length > 0 && list.isResponse(step.last))
-    own.push(...states.subjectsOf(list.partner(step.last)))
+  if (stepSubjects.length === 0 && frames.length > 0 && list.isResponse(step.last))
+    stepSubjects.push(...states.subjectsOf(list.partner(step.last)))
   const recent =
     options.followed && options.followed.kind !== 'finding' ? [] : states.recentSubjects(step.last, RECENT_SUBJECTS)
-  const partitions = partitionsOf(own)
+  const partitions = partitionsOf(stepSubjects)
   const sections = new Map<unknown, StateSection>()
   const followed = options.followed && findSubject(model, options.followed)
   const chosen = options.partition && findPartition(model, options.partition)
   const requested = chosen ?? (followed instanceof Partition ? followed : undefined)
-  for (const subject of new Set([...own.slice(0, 1), followed, ...own])) {
+  for (const subject of new Set([...stepSubjects.slice(0, 1), followed, ...stepSubjects])) {
     if (subject === undefined || sections.size === MAX_SECTIONS) continue
     const [key, section] = describe(model, step, subject, partitions)
     if (section && !sections.has(key)) sections.set(key, section)
   }
   const all = [...sections.values()]
-  const isOfPartition = own[0] instanceof Partition
-  const [first] = followed ? partitions.filter(isOfUsers) : [...partitions.filter(isOfUsers), ...partitions]
+  const isPartitionStep = stepSubjects[0] instanceof Partition
+  const [first] = followed ? partitions.filter(isInUserTopic) : [...partitions.filter(isInUserTopic), ...partitions]
   // A group's step gets no strip unless one is requested: the group's table is enough.
-  const drawn = requested ?? (all[0]?.kind !== 'group' || isOfPartition ? first : undefined)
-  if (drawn) {
-    const at = isOfPartition && !chosen && (isOfUsers(drawn) || all.length === 0) ? 0 : all.length
-    all.splice(at, 0, { kind: 'strip', ...describeStrip(model, step, drawn, options) })
+  const stripPartition = requested ?? (all[0]?.kind !== 'group' || isPartitionStep ? first : undefined)
+  if (stripPartition) {
+    const at = isPartitionStep && !chosen && (isInUserTopic(stripPartition) || all.length === 0) ? 0 : all.length
+    all.splice(at, 0, { kind: 'strip', ...describeStrip(model, step, stripPartition, options) })
   }
-  const others = recent.filter(
+  const otherGroups = recent.filter(
     (name): name is string =>
       typeof name === 'string' &&
       !sections.has(name) &&
       isActive(model.groups.all.get(name)?.state.at(step.last)?.value),
   )
   const hasRoom = all.every(({ kind }) => kind === 'group')
-  for (const name of others.slice(0, hasRoom ? MAX_OTHER_GROUPS : 0)) {
+  for (const name of otherGroups.slice(0, hasRoom ? MAX_OTHER_GROUPS : 0)) {
     const group = describeGroup(model, step, name, [])
     if (group) all.push({ kind: 'group', isSubject: false, ...group })
   }
   return {
     time: list.hasTimes && step.last >= list.first && step.last < list.length ? list.time(step.last) : undefined,
     sections: all,
-    partitions: [...new Set([...partitions, ...partitionsOf(recent).filter(isOfUsers)])]
+    partitions: [...new Set([...partitions, ...partitionsOf(recent).filter(isInUserTopic)])]
       .slice(0, MAX_PARTITIONS)
       .map((partition) => describePartition(model, step, partition)),
   }
@@ -149,7 +149,7 @@ function findSubject(model: ClusterModel, { kind, name }: Followed): StateSubjec
 }
 
 const isActive = (state: string | undefined): boolean => state !== undefined && state !== 'Empty'
-const isOfUsers = ({ topic }: Partition): boolean => !topic.name.startsWith('__')
+const isInUserTopic = ({ topic }: Partition): boolean => !topic.name.startsWith('__')
 
 const partitionsOf = (subjects: readonly StateSubject[]): Partition[] => [
   ...new Set(subjects.flatMap((one) => (one instanceof Partition ? (one.mergedInto ?? one) : []))),

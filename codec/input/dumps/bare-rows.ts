@@ -4,7 +4,7 @@
  */
 import { sameBytes } from '../../bytes/byte-arrays.ts'
 import type { InputForm } from '../parsed-input.ts'
-import { ByteSink, type FormReader, type ReaderResult, Skips } from '../recovery.ts'
+import { ByteSink, type FormReader, type ReaderResult, Skips } from '../form-reader.ts'
 import { type SourceText, skipSpace } from '../source-text.ts'
 import { beginWithRequest, endOfFrames } from '../whole-frames.ts'
 import { charactersFit } from './infer-style.ts'

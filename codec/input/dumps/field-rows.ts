@@ -4,7 +4,7 @@
  */
 import { directionFromText } from '../packets/sides.ts'
 import type { InputChunk } from '../parsed-input.ts'
-import { ByteSink, type FormReader, Skips } from '../recovery.ts'
+import { ByteSink, type FormReader, Skips } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 
 /** A table that was copied from a page has tabs in place of its marks. */

@@ -2,7 +2,7 @@
 import type { Range } from '../../bytes/range.ts'
 import type { InputForm, InputProblem } from '../parsed-input.ts'
 import { stripPackets } from '../packets/strip.ts'
-import { type FormReader, problemAt, Skips } from '../recovery.ts'
+import { type FormReader, problemAt, Skips } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 import { areFrames, beginWithFrame } from '../whole-frames.ts'
 import type { StyleHint } from './infer-style.ts'

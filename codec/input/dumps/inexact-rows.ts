@@ -2,7 +2,7 @@
  * Detects rows of `od -a` and `od -f`. The bytes cannot be recovered from them, so they are excluded from the search.
  */
 import type { Range } from '../../bytes/range.ts'
-import { problemAt } from '../recovery.ts'
+import { problemAt } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 import type { Unread } from '../changed-text.ts'
 

@@ -1,6 +1,6 @@
 /** Reads all dumps of a text: rows with consecutive addresses are a block; lines between blocks are noted as skipped. */
 import type { Range } from '../../bytes/range.ts'
-import { ByteSink, type Skips } from '../recovery.ts'
+import { ByteSink, type Skips } from '../form-reader.ts'
 import { skipSpace, type SourceText, trimEnd } from '../source-text.ts'
 import { endOfCharacters } from './characters.ts'
 import { omittedLength, endsWithStar, isOmissionLine } from './left-out.ts'

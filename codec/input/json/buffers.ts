@@ -1,6 +1,6 @@
 /** Reads a Buffer as Node prints it: `<Buffer 00 01>`, `{"type":"Buffer","data":[0,1]}` inside any JSON, and an array's JSON. */
 import type { InputChunk, InputForm, InputProblem } from '../parsed-input.ts'
-import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
+import { ByteSink, type FormReader, problemAt, Skips } from '../form-reader.ts'
 import { hexValue, isDecimal, isSpace, skipSpace, type SourceText } from '../source-text.ts'
 import { Tokens } from '../literals/tokens.ts'
 

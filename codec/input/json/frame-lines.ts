@@ -14,7 +14,7 @@ import type { Format } from '../../frame/frame-spec.ts'
 import { parseExactJson } from '../../message/exact-json.ts'
 import { fromKafkaJson } from '../../message/kafka-json.ts'
 import type { InputChunk, InputContext, InputHole } from '../parsed-input.ts'
-import { type FormReader, problemAt, Skips } from '../recovery.ts'
+import { type FormReader, problemAt, Skips } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 
 /** The `apiName` of what is not a request or response. */

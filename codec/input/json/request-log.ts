@@ -2,7 +2,7 @@
 import { getApi } from '../../catalog/apis.ts'
 import { parseExactJson } from '../../message/exact-json.ts'
 import type { RequestLogEntry } from '../parsed-input.ts'
-import { type FormReader, problemAt, Skips } from '../recovery.ts'
+import { type FormReader, problemAt, Skips } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 
 const KEY = '"requestHeader"'

@@ -5,7 +5,7 @@
 import type { Range } from '../../bytes/range.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import type { InputChunk, InputProblem } from '../parsed-input.ts'
-import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
+import { ByteSink, type FormReader, problemAt, Skips } from '../form-reader.ts'
 import { isSpace, skipSpace, type SourceText } from '../source-text.ts'
 import { readQuoted } from '../strings/read-quoted.ts'
 

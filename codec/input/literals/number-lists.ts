@@ -1,7 +1,7 @@
 /** Reads bytes written as lists of numbers: literals of programming languages, and what programs print. */
 import type { InputChunk, InputDirection, InputForm, InputProblem } from '../parsed-input.ts'
 import { stripPackets } from '../packets/strip.ts'
-import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
+import { ByteSink, type FormReader, problemAt, Skips } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 import { areFrames } from '../whole-frames.ts'
 import { findLists, type NumberList, type Traits } from './find-lists.ts'

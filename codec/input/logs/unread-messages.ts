@@ -1,6 +1,6 @@
 /** Finds logged messages that could not be parsed, so that their names and values are not mistaken for bytes. */
 import type { Range } from '../../bytes/range.ts'
-import { problemAt } from '../recovery.ts'
+import { problemAt } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 import type { Unread } from '../changed-text.ts'
 

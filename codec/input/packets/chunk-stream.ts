@@ -4,7 +4,7 @@ import { type ByteStream, type Origin, otherPeer, type Peer, type PeerClose } fr
 import { clientByPorts } from '../../net/segment.ts'
 import type { TcpConnection } from '../../net/tcp.ts'
 import type { InputChunk } from '../parsed-input.ts'
-import { ByteSink } from '../recovery.ts'
+import { ByteSink } from '../form-reader.ts'
 
 /** One turn of the conversation: what one side sent before the other sent anything. */
 interface Turn {

@@ -1,5 +1,5 @@
 /** Decodes base64 as people paste it: either alphabet, white space anywhere, padding or none. Says which character is wrong. */
-import { ByteSink } from '../recovery.ts'
+import { ByteSink } from '../form-reader.ts'
 import { isSpace } from '../source-text.ts'
 
 const STANDARD = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'

@@ -1,7 +1,7 @@
 /** Reads base64 and base64url: a whole text of it, with or without line breaks, or long words of it among others. */
 import { stripPackets } from '../packets/strip.ts'
 import type { InputChunk } from '../parsed-input.ts'
-import { ByteSink, type FormReader, problemAt, type ReaderResult, Skips } from '../recovery.ts'
+import { ByteSink, type FormReader, problemAt, type ReaderResult, Skips } from '../form-reader.ts'
 import { hexValue, isDecimal, isSpace, skipSpace, type SourceText, trimEnd } from '../source-text.ts'
 import { areFrames } from '../whole-frames.ts'
 import { base64Value, decodeBase64 } from './base64-decoder.ts'

@@ -2,7 +2,7 @@
 import { directionFromText } from '../packets/sides.ts'
 import { stripPackets } from '../packets/strip.ts'
 import type { InputChunk, InputDirection } from '../parsed-input.ts'
-import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
+import { ByteSink, type FormReader, problemAt, Skips } from '../form-reader.ts'
 import { skipSpace, type SourceText } from '../source-text.ts'
 import { endOfFrames, isSizeOf } from '../whole-frames.ts'
 import { type HexRun, findRuns } from './find-runs.ts'

@@ -1,7 +1,7 @@
 /** Log lines that name an API, and perhaps its version, but have no bytes. */
 import { getApi } from '../../catalog/apis.ts'
 import type { InputFact } from '../parsed-input.ts'
-import type { FormReader } from '../recovery.ts'
+import type { FormReader } from '../form-reader.ts'
 
 /** `HeartbeatRequest (v3`, `Heartbeat(key: 12, version: 3`, `wrote Fetch v13`, `Sending LIST_OFFSETS`. */
 const MENTION =

@@ -1,7 +1,7 @@
 /** Understands texts without bytes: the output of kafka-dump-log, and messages about a size that is not a size. */
 import { RECORD_TYPE_NAMES } from '../../net/tls/record-splitter.ts'
 import type { InputFact, SizeMeaning, Understood } from '../parsed-input.ts'
-import { type FormReader, problemAt } from '../recovery.ts'
+import { type FormReader, problemAt } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 

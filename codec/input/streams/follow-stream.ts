@@ -1,7 +1,7 @@
 /** Reads what Wireshark's "Follow TCP Stream" prints as hex dump or raw: the second direction is indented. */
 import type { InputChunk, InputDirection, InputForm } from '../parsed-input.ts'
 import { clientByPorts } from '../../net/segment.ts'
-import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
+import { ByteSink, type FormReader, problemAt, Skips } from '../form-reader.ts'
 import { endOfHex, skipSpace, type SourceText } from '../source-text.ts'
 import { cellsShown } from '../dumps/infer-style.ts'
 import { type DumpRow, rowAfter } from '../dumps/row.ts'

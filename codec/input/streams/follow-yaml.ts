@@ -1,5 +1,5 @@
 /** Reads the YAML that Wireshark writes for a followed stream: packets with a peer and base64 data. */
-import { type FormReader, problemAt, Skips } from '../recovery.ts'
+import { type FormReader, problemAt, Skips } from '../form-reader.ts'
 import { skipSpace, type SourceText } from '../source-text.ts'
 import { decodeBase64 } from '../plain/base64-decoder.ts'
 import { ConversationTurns } from './follow-stream.ts'

@@ -1,7 +1,7 @@
 /** Parses the lines of strace into system calls with the bytes that they read or wrote. */
 import type { Range } from '../../bytes/range.ts'
 import { parseTime } from '../packets/dumped-packet.ts'
-import { ByteSink } from '../recovery.ts'
+import { ByteSink } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 import { quotedExtent, readInner } from '../strings/read-quoted.ts'
 

@@ -1,6 +1,6 @@
 /** The escapes of strings in all languages together; where they contradict each other, a mode decides. */
 import { utf8Encode } from '../../bytes/utf8.ts'
-import type { ByteSink } from '../recovery.ts'
+import type { ByteSink } from '../form-reader.ts'
 import { hexValue } from '../source-text.ts'
 
 /**

@@ -1,6 +1,6 @@
 /** Reads one string literal from its opening quote. */
 import type { InputForm, InputProblem } from '../parsed-input.ts'
-import { type ByteSink, problemAt } from '../recovery.ts'
+import { type ByteSink, problemAt } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 import { type EscapeMode, pushCharacter, pushEscape } from './escapes.ts'
 

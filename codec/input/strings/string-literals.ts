@@ -1,7 +1,7 @@
 /** Reads bytes written as strings with escapes, with the quotes of any language or without quotes. */
 import { isEscapedBytes } from '../tools/printed-bytes.ts'
 import type { InputForm, SkipReason } from '../parsed-input.ts'
-import { ByteSink, type FormReader, problemAt, Skips } from '../recovery.ts'
+import { ByteSink, type FormReader, problemAt, Skips } from '../form-reader.ts'
 import { isWordPart, type SourceText } from '../source-text.ts'
 import { type EscapeMode, REPLACEMENT_IN_TEXT } from './escapes.ts'
 import { type QuotedExtent, quotedExtent, readInner } from './read-quoted.ts'

@@ -2,7 +2,7 @@
 import { utf8Encode } from '../../bytes/utf8.ts'
 import type { PartCaveat } from '../parsed-input.ts'
 import { decodeBase64 } from '../plain/base64-decoder.ts'
-import { ByteSink } from '../recovery.ts'
+import { ByteSink } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 import { pushEscape } from '../strings/escapes.ts'
 import { WINDOWS_1252 } from '../text-in-bytes.ts'

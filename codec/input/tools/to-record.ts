@@ -2,7 +2,7 @@
 import { utf8Decode } from '../../bytes/utf8.ts'
 import type { RecordHeader } from '../../records/value.ts'
 import type { InputChunk, PrintedRecord } from '../parsed-input.ts'
-import { ByteSink } from '../recovery.ts'
+import { ByteSink } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 import { findMember, isNullLiteral, type Literal } from './literal.ts'
 import { type PrintedBytes, readByteArray, readPrintedBytes } from './printed-bytes.ts'

@@ -1,7 +1,7 @@
 /** Reads the records that kcat, the REST proxy, AWS Lambda, Python, Java and the console consumer print, by their structure. */
 import { applyTextChanges, type ChangedText, readChanged, type TextChange } from '../changed-text.ts'
 import type { InputChunk, InputForm } from '../parsed-input.ts'
-import { type FormReader, Skips } from '../recovery.ts'
+import { type FormReader, Skips } from '../form-reader.ts'
 import { SourceText } from '../source-text.ts'
 import { REPLACEMENT_IN_TEXT } from '../strings/escapes.ts'
 import { parseConsoleLines } from './console-lines.ts'
