@@ -5,7 +5,7 @@
  * 1. Add a `BrokerRule` (`rule.ts`) to the `*-rules.ts` file for its subject.
  * 2. Add a value that breaks it to `BREACHES` in codec/testdata/rules/rule-cases.ts. `rules.test.ts` requires one for
  * each of its fields. The value is put into the API's entry in `SOUND_REQUESTS` (`sound-requests.ts` in that folder);
- * add that entry if the API has none.
+ * add that entry if the API has none. Paths use the schema's names (`Topics[].Name`), but that entry uses camelCase.
  * 3. Run `npm run test:unit -- codec/rules`, then `npm run test:kafka -- rules`, which checks the reaction against a
  * real broker.
  */

@@ -3,12 +3,12 @@
  *
  * 1. Write a `FindingRule` (`rule.ts`) in the file for its subject. Most rules return a `review` hook, which reads the
  * model when findings are requested; `hotPartition` in `load.ts` is a short example. A rule about single frames calls
- * `report` from a hook such as `response`; see `throttled` in `requests.ts`. `adviseFor` names settings as the client
- * calls them.
+ * `report` from a hook such as `response`; see `throttled` in `requests.ts`. `adviseFor` in `settings.ts` names
+ * settings as the client calls them. `API` and `ERROR` in codec/catalog/api-keys.ts have only the names in use; add yours.
  * 2. List it below. The order matters: a finding can explain only those after it, and an error code or a close goes to
  * the first rule that explains it. So causes come before their effects, and general rules last.
- * 3. Test it in `rules.test.ts` on made-up traffic (`Scene`), and describe it in docs/findings.md. Programs depend on
- * its code, so that cannot change after a release.
+ * 3. Test it in `rules.test.ts` on made-up traffic (codec/testdata/scene.ts), and describe it in docs/findings.md.
+ * Programs depend on its code, so that cannot change after a release.
  * 4. Script the incident in scripts/kafka/incidents/faults.mjs, and record it with `npm run kafka:incidents -- NAME`.
  * List the recording in codec/testdata/incidents/README.md and in `INCIDENTS` in cli/incidents.test.ts, which fails for
  * a finding without one.
