@@ -210,3 +210,4 @@ export { loadDescriptions, type ApiDescription, type Descriptions } from './cata
 export { labelOfFormat, specLabel } from './output/spec-label.ts'
 export { explainValue } from './output/explain-value.ts'
 export { plainBytes } from './bytes/plain-bytes.ts'
+export { ZERO_UUID } from './bytes/uuid.ts'

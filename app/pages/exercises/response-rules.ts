@@ -2,12 +2,11 @@
  * The rules that a response must meet in each stage, once it decodes. A rule rejects what the task or a client would
  * reject, and what contradicts the rest of the response. All other values are the learner's choice.
  */
-import { API, ERROR, utf8Decode, type Layout, type Value } from '../../../codec/index.ts'
+import { API, ERROR, utf8Decode, ZERO_UUID, type Layout, type Value } from '../../../codec/index.ts'
 import { RECORD } from './batch.ts'
 
 export const TOPIC = 'orders'
 export const UNKNOWN_TOPIC = 'missing'
-const ZERO_UUID = 'AAAAAAAAAAAAAAAAAAAAAA'
 /** A host name or an IP address, without a scheme or a port. Only IPv6 has colons, and then at least two. */
 const HOST = /^(?:[\p{L}\p{N}._-]+|\[?[\da-f]*:[\da-f]*:[\da-f:.]*(?:%\w+)?\]?)$/iu
 /** Timestamps in this range are probably in seconds (2001 to 2286): as milliseconds, they would be early in 1970. */
