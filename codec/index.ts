@@ -89,6 +89,12 @@ export type { GroupHistory } from './analysis/model/groups.ts'
 export { formatAssignment } from './analysis/model/members.ts'
 export type { FoldKind } from './analysis/sequence/diagram.ts'
 export { decodeListed, describeRows, framesOfRows, lastFrameBy } from './analysis/sequence/describe-rows.ts'
+export {
+  drawFinding,
+  type EvidenceRow,
+  type FindingDiagram,
+  withStepTexts,
+} from './analysis/sequence/finding-diagram.ts'
 export { partitionsIn } from './analysis/sequence/picks.ts'
 export type {
   ArrowRow,

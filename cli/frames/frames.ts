@@ -31,7 +31,7 @@ It reads pcap and pcapng, also compressed with gzip or zstd, log segments and in
 "wirescope decode" reads.
 
 Options:
-${columns([...WRITER_HELP, ['--format mermaid', `a sequence diagram of up to ${MAX_EXPORTED_ROWS} steps, with secrets masked`], FORM_HELP, KEYLOG_HELP])}
+${columns([...WRITER_HELP, ['--format mermaid', `a sequence diagram of up to ${MAX_EXPORTED_ROWS} steps, with secrets masked`], ['--finding ID', 'with mermaid: the steps of one finding, such as broker-down-1'], FORM_HELP, KEYLOG_HELP])}
 
 ${FILTER_HELP}
 
@@ -46,7 +46,7 @@ export const FRAMES: Command = {
   name: 'frames',
   summary: 'the frames of captures, logs and other files, in order',
   help: HELP,
-  options: { ...WRITER_OPTIONS, ...FORM_OPTION, ...KEYLOG_OPTION },
+  options: { ...WRITER_OPTIONS, ...FORM_OPTION, ...KEYLOG_OPTION, finding: { type: 'string' } },
   run: frames,
 }
 
@@ -55,7 +55,9 @@ async function frames(args: Arguments, io: Io): Promise<number> {
   const supply = await openSchemas(args, io)
   const isFile = await canReadTwice(args.positionals, io)
   const format = choiceOption(args, 'format', [...CONVERSATION_FORMATS, 'mermaid'])
-  const diagram = format === 'mermaid' ? new MermaidDiagram(list) : undefined
+  const diagram = format === 'mermaid' ? new MermaidDiagram(list, args) : undefined
+  if (textOption(args, 'finding') !== undefined && (!diagram || textOption(args, 'filter') !== undefined))
+    throw new UsageError('--finding needs --format mermaid, and no --filter')
   const writer = openWriter(list, args, io, supply, {
     unansweredLast: true,
     waitsForNames: isFile,
@@ -88,7 +90,7 @@ async function frames(args: Arguments, io: Io): Promise<number> {
     })
     await printer.end()
     progress.clear()
-    await diagram?.print(textOption(args, 'filter') ?? '', io)
+    await diagram?.print(io)
   })
   progress.clear()
   noteCoverage(io, list, writer.caveats, supply.caveats)

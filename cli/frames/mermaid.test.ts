@@ -62,6 +62,28 @@ it('asks for a filter beyond its limit', async () => {
   expect(notes).toMatch(/limit is 200: narrow it with --filter/)
 })
 
+it('prints a command for each finding of a long capture, and each command draws its steps', async () => {
+  const capture = incident('broker-killed.pcap.gz')
+  const { notes } = await draw(capture, '--topic-name', 'AAAAAAAAAAAAAAAAAAAAAg=orders')
+  const commands = notes.split('\n').filter((line) => line.startsWith('  wirescope '))
+  const { findings } = JSON.parse((await runWith(['summary', '-f', 'json'], capture)).out)
+  expect(commands).toHaveLength(findings.length)
+  for (const command of commands) {
+    const { out, status } = await runWith(command.trim().split(' ').slice(1), capture)
+    expect(status, command).toBe(0)
+    expect(out).toMatch(/Note over p0(,p\d)?: 1\. /)
+    expect((await parse(out)).arrows.length).toBeGreaterThan(1)
+  }
+  expect(commands[0]).toContain('--topic-name=AAAAAAAAAAAAAAAAAAAAAg=orders --format mermaid --finding broker-down-1')
+})
+
+it('refuses a finding that does not exist, or that cannot be drawn', async () => {
+  const capture = incident('idle-drop.pcap.gz')
+  expect((await draw(capture, '--finding=x')).notes).toMatch(/there is no finding "x"\.\nTo draw a finding:/)
+  expect((await draw(capture, '--finding=x', '--filter=Fetch')).notes).toContain('and no --filter')
+  expect((await runWith(['frames', '--finding=x'], capture)).notes).toContain('needs --format mermaid')
+})
+
 it.each([
   'a;b',
   '#35; x',

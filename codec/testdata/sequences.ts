@@ -31,5 +31,6 @@ export async function analyseCapture(bytes: Uint8Array) {
     const rows = describeRows(sequence, 0, Infinity, (frame) => frames[frame])
     return { sequence, lanes, rows, lines: rows.map((row) => rowText(row, lanes)) }
   }
-  return { stored, analysis, frames, draw }
+  const read = () => Promise.resolve(new Map(frames.entries()))
+  return { stored, analysis, frames, read, draw }
 }

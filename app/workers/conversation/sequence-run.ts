@@ -5,7 +5,9 @@
 import {
   describeRows,
   type Diagram,
+  drawFinding,
   type Finding,
+  type FindingDiagram,
   type FoldKind,
   type Followed,
   type FrameRange,
@@ -20,11 +22,13 @@ import {
   timeRangeOf,
   withTimeRange,
 } from '../../../codec/index.ts'
-import { drawFinding, type FindingDiagram, MAX_LABELLED_BYTES } from './finding-diagram.ts'
 import type { ListAnalysis } from './list-analysis.ts'
 import { type Followable, followablesOf, stateAt, type StepQuery, type StepState } from './sequence-state.ts'
 import type { ShownList, RowWindow } from './shown-list.ts'
 import { pause, TIME_SLICE_MS } from './time-slices.ts'
+
+/** Larger frames are labelled without being read. */
+const MAX_LABELLED_BYTES = 1 << 22
 
 /** The user's choices in the Sequence tab. */
 export interface SequenceSettings {
@@ -208,7 +212,7 @@ export class SequenceRun {
 
   /** The diagram of a finding's evidence. It does not depend on the tab's layout or on the filter. */
   drawFinding(evidence: Finding['evidence'], unfolded: readonly FrameRange[]): Promise<FindingDiagram> {
-    return drawFinding(this.parts.stored, this.parts.analysis, evidence, unfolded)
+    return drawFinding((frames) => this.#readForLabels(frames), this.parts.analysis, evidence, unfolded)
   }
 
   /** The state after the frames of a finding's step. Its strip is that of the partition which `text` names first. */
@@ -339,11 +343,17 @@ export class SequenceRun {
     while (from < to && described.has(from)) from++
     while (from < to && described.has(to - 1)) to--
     if (from >= to) return
-    const bytes = new Map<number, Uint8Array>()
-    const frames = framesOfRows(sequence, from, to).filter((frame) => sequence.list.size(frame) <= MAX_LABELLED_BYTES)
-    await this.parts.stored
-      .readFrames(frames, (index, found, gaps) => void bytes.set(index, found.subarray(0, gaps[0]?.at)))
-      .catch(this.parts.onFailure)
+    const bytes = await this.#readForLabels(framesOfRows(sequence, from, to))
     for (const row of describeRows(sequence, from, to, (frame) => bytes.get(frame))) described.set(row.index, row)
+  }
+
+  async #readForLabels(frames: readonly number[]): Promise<Map<number, Uint8Array>> {
+    const { stored, onFailure } = this.parts
+    const bytes = new Map<number, Uint8Array>()
+    const small = frames.filter((frame) => stored.list.size(frame) <= MAX_LABELLED_BYTES)
+    await stored
+      .readFrames(small, (index, found, gaps) => void bytes.set(index, found.subarray(0, gaps[0]?.at)))
+      .catch(onFailure)
+    return bytes
   }
 }

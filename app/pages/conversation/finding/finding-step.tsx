@@ -2,6 +2,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import {
   type Finding,
+  type FindingDiagram,
   frameParts,
   type FramePart,
   type Layout,
@@ -15,7 +16,6 @@ import type { ShowSource } from '../../../features/state/state-value.tsx'
 import { StateView } from '../../../features/state/state-view.tsx'
 import { useMaxCells, useOpenedFold, useStateQuery } from '../../../features/state/use-state-query.ts'
 import { StepArrows, StepFrame } from '../../../features/story/step-parts.tsx'
-import type { FindingDiagram } from '../../../workers/conversation/finding-diagram.ts'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { documentOf } from '../frame-documents.ts'
 

@@ -1,6 +1,7 @@
 /** A finding as a story: its sentence on top, the arrows of its evidence, and beside them one step at a time. */
 import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import {
+  type EvidenceRow,
   type Finding,
   formatFollowed,
   type FrameRange,
@@ -16,7 +17,6 @@ import { type Band, StoryDiagram } from '../../../features/story/story-diagram.t
 import { currentUrl } from '../../../routing/browser-history.ts'
 import { Icon } from '../../../ui/icons.tsx'
 import { announce } from '../../../ui/messages.ts'
-import type { EvidenceRow } from '../../../workers/conversation/finding-diagram.ts'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { Advice, Effects, Severity } from '../capture/overview/findings.tsx'
 import { FindingStep } from './finding-step.tsx'

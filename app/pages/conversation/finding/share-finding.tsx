@@ -1,36 +1,13 @@
 /** Shares a finding: its diagram with the text of each step, and its link. */
 import { useMemo } from 'react'
-import { type Diagram, type Finding, type SequenceRow, visibleText } from '../../../../codec/index.ts'
+import { type Finding, type FindingDiagram, visibleText, withStepTexts } from '../../../../codec/index.ts'
 import { CopyField } from '../../../features/share/copy-field.tsx'
 import { ShareUrl } from '../../../features/share/share-dialog.tsx'
 import { currentUrl } from '../../../routing/browser-history.ts'
-import type { FindingDiagram } from '../../../workers/conversation/finding-diagram.ts'
 import { ShareDiagram } from '../sequence/share-diagram.tsx'
 
 const WHAT =
   'It opens this step of the finding. The file is not in the link: unless it is a sample, the recipient is asked for it.'
-
-/** Puts the text of each step above its first arrow. */
-function withStepTexts({ lanes, rows }: FindingDiagram, { evidence }: Finding): Diagram {
-  const noteAbove = (row: SequenceRow, step: number): SequenceRow => ({
-    ...row,
-    kind: 'fold',
-    isOpen: false,
-    counts: [],
-    time: undefined,
-    title: `${step}. ${visibleText(evidence[step - 1]?.text ?? '')}`,
-    bars: row.bars.flatMap((bar) => (bar.part === 'start' ? [] : { ...bar, part: 'middle' })),
-  })
-  const isFirstOf = (step: number, index: number): boolean =>
-    rows.findIndex(({ steps }) => steps.includes(step)) === index
-  return {
-    lanes,
-    rows: rows.flatMap(({ row, steps }, index) => [
-      ...steps.filter((step) => isFirstOf(step, index)).map((step) => noteAbove(row, step)),
-      row,
-    ]),
-  }
-}
 
 interface ShareFindingProps {
   readonly finding: Finding
@@ -41,7 +18,7 @@ interface ShareFindingProps {
 }
 
 export function ShareFinding({ finding, diagram, hasLink, onClose }: ShareFindingProps) {
-  const shared = useMemo(() => withStepTexts(diagram, finding), [diagram, finding])
+  const shared = useMemo(() => withStepTexts(diagram, finding.evidence), [diagram, finding])
   if (shared.rows.length === 0) return <ShareUrl what={WHAT} onClose={onClose} />
   return (
     <ShareDiagram

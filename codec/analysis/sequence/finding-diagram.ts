@@ -2,31 +2,21 @@
  * Draws the evidence of a finding: the arrows of its steps in the order of time, the other side of their exchanges, the
  * last good exchange before them, and folds for the rest.
  */
-import {
-  type ArrowRow,
-  buildSequence,
-  type ConversationAnalysis,
-  describeRows,
-  type Finding,
-  formatCount,
-  formatDuration,
-  type FrameList,
-  type FrameRange,
-  framesOf,
-  hasFailed,
-  isFirst,
-  lacksResponse,
-  type Lane,
-  lastFrameBy,
-  OUTCOME_LABELS,
-  outcomeOf,
-  type Sequence,
-  type SequenceRow,
-  type StoredConversation,
-} from '../../../codec/index.ts'
+import { formatCount, formatDuration } from '../../bytes/quantities.ts'
+import { visibleText } from '../../bytes/visible-text.ts'
+import type { FrameList } from '../../conversation/frame-list.ts'
+import type { ConversationAnalysis } from '../analysis.ts'
+import { framesOf, isFirst } from '../exchanges.ts'
+import type { ConnectionEvent, EvidenceStep } from '../findings/evidence.ts'
+import { hasFailed, lacksResponse, OUTCOME_LABELS, outcomeOf } from '../outcome.ts'
+import { describeRows, lastFrameBy } from './describe-rows.ts'
+import type { ArrowRow, Diagram, FrameRange, Lane, SequenceRow } from './diagram.ts'
+import { buildSequence, type Sequence } from './sequence.ts'
 
-type Evidence = Finding['evidence']
-type ConnectionEvent = Evidence[number]['events'][number]
+type Evidence = readonly EvidenceStep[]
+
+/** Gives the bytes of these frames, to label their arrows. A frame may be missing. */
+type ReadFrames = (frames: readonly number[]) => Promise<ReadonlyMap<number, Uint8Array>>
 
 export interface EvidenceRow {
   readonly row: SequenceRow
@@ -40,8 +30,6 @@ export interface FindingDiagram {
   readonly rows: readonly EvidenceRow[]
 }
 
-/** Larger frames are labelled without being read. */
-export const MAX_LABELLED_BYTES = 1 << 22
 /** How far to look back for the last good exchange. */
 const MAX_LOOKBACK_FRAMES = 10_000
 
@@ -58,7 +46,7 @@ const EVENT_TITLES: Readonly<Record<ConnectionEvent['kind'], string>> = {
 
 /** `unfolded` are the frames that the user has asked for in addition. */
 export async function drawFinding(
-  stored: StoredConversation,
+  read: ReadFrames,
   analysis: ConversationAnalysis,
   evidence: Evidence,
   unfolded: readonly FrameRange[],
@@ -78,18 +66,14 @@ export async function drawFinding(
     ...evidence.flatMap(({ events }) => events.map(({ connection }) => connection)),
     ...foreign.map((frame) => list.connection(frame)),
   ])
-  const bytes = new Map<number, Uint8Array>()
-  await stored.readFrames(
-    [...frames].filter((frame) => list.size(frame) <= MAX_LABELLED_BYTES).sort((a, b) => a - b),
-    (index, found, gaps) => void bytes.set(index, found.subarray(0, gaps[0]?.at)),
-  )
+  const bytes = await read([...frames].sort((a, b) => a - b))
   const exchanges = new Set([...frames].map((frame) => (isFirst(list, frame) ? frame : list.partner(frame))))
   const sequence = buildSequence(
     analysis,
     { only: { frames, ends }, folds: [] },
     [...exchanges].sort((a, b) => a - b),
   )
-  const stepsWith = (test: (step: Evidence[number]) => boolean): number[] =>
+  const stepsWith = (test: (step: EvidenceStep) => boolean): number[] =>
     evidence.flatMap((step, i) => (test(step) ? i + 1 : []))
   const stepsOfFrame = (frame: number): number[] => stepsWith((step) => step.frames.some((one) => one.frame === frame))
   const stepsOfEvent = (connection: number, isOpening: boolean): number[] =>
@@ -217,4 +201,26 @@ function withFolds(list: FrameList, rows: readonly EvidenceRow[], drawn: Readonl
   const rest = rows.length > 0 ? foldUpTo(end - 1) : undefined
   if (rest) addFold(formatCount(rest.count, 'later exchange'), rest.range)
   return all
+}
+
+/** Puts the text of each step above its first arrow. */
+export function withStepTexts({ lanes, rows }: FindingDiagram, evidence: Evidence): Diagram {
+  const noteAbove = (row: SequenceRow, step: number): SequenceRow => ({
+    ...row,
+    kind: 'fold',
+    isOpen: false,
+    counts: [],
+    time: undefined,
+    title: `${step}. ${visibleText(evidence[step - 1]?.text ?? '')}`,
+    bars: barsAbove(row),
+  })
+  const isFirstOf = (step: number, index: number): boolean =>
+    rows.findIndex(({ steps }) => steps.includes(step)) === index
+  return {
+    lanes,
+    rows: rows.flatMap(({ row, steps }, index) => [
+      ...steps.filter((step) => isFirstOf(step, index)).map((step) => noteAbove(row, step)),
+      row,
+    ]),
+  }
 }

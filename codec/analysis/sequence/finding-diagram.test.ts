@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { rowText } from '../../../codec/index.ts'
-import { analyseCapture, incidentBytes } from '../../../codec/testdata/sequences.ts'
+import { rowText } from '../../index.ts'
+import { analyseCapture, incidentBytes } from '../../testdata/sequences.ts'
 import { drawFinding } from './finding-diagram.ts'
 
 /** Closes, refusals, TLS alerts, held requests, and frames that were listed late. */
@@ -16,11 +16,11 @@ const INCIDENTS = [
 ]
 
 it.each(INCIDENTS)('draws every step of the findings of %s, in the order of time', async (name) => {
-  const { stored, analysis } = await analyseCapture(incidentBytes(name))
+  const { read, analysis } = await analyseCapture(incidentBytes(name))
   const findings = analysis.inspection.findings.report()
   expect(findings).not.toEqual([])
   for (const { id, evidence } of findings) {
-    const { lanes, rows } = await drawFinding(stored, analysis, evidence, [])
+    const { lanes, rows } = await drawFinding(read, analysis, evidence, [])
     const drawn = new Set(rows.flatMap(({ steps }) => steps))
     expect([...drawn].sort(), id).toEqual(evidence.map((_, i) => i + 1))
     const times = rows.flatMap(({ row }) => row.time ?? [])
@@ -31,11 +31,11 @@ it.each(INCIDENTS)('draws every step of the findings of %s, in the order of time
 })
 
 it('draws a refused connection, and accounts for every exchange when a fold is opened', async () => {
-  const { stored, analysis, draw } = await analyseCapture(incidentBytes('broker-killed'))
+  const { read, analysis, draw } = await analyseCapture(incidentBytes('broker-killed'))
   const { evidence } = analysis.inspection.findings.report()[0]!
-  const folded = await drawFinding(stored, analysis, evidence, [])
+  const folded = await drawFinding(read, analysis, evidence, [])
   expect(folded.rows.map(({ row }) => rowText(row, folded.lanes)).join('\n')).toContain('Broker 3: Connection refused')
-  const opened = await drawFinding(stored, analysis, evidence, [folded.rows[0]!.row.range!])
+  const opened = await drawFinding(read, analysis, evidence, [folded.rows[0]!.row.range!])
   expect([folded, opened].map(({ rows }) => rows[0]!.row.kind)).toEqual(['fold', 'request'])
   for (const { rows } of [folded, opened]) {
     const counts = rows.map(({ row }) =>
