@@ -1,0 +1,187 @@
+/**
+ * The course: the one table that gives its units their order and their names. A new story is one more row.
+ * Keep it out of the first scripts. The router gets the stories' ids from the build, as `virtual:story-ids`.
+ */
+
+interface UnitRow {
+  /** The folder under `learn/`, except for exercises. Progress is stored under it, so it must not change. */
+  readonly id: string
+  readonly kind: 'lesson' | 'chapter' | 'story' | 'exercises' | 'stages'
+  /** Its one name, on its card, on its page and in the search. For a story, its question. */
+  readonly name: string
+  /** One line about it. For a story, its subject in Kafka's terms. */
+  readonly about: string
+  /** Whether its card takes two of the five columns. */
+  readonly isWide?: true
+  /** For a chapter: the APIs that it helps to understand. */
+  readonly apis?: readonly string[]
+  /** For exercises and stages: their folders under `exercises/`, in order. */
+  readonly exercises?: readonly string[]
+}
+
+interface PartRow {
+  /** Its anchor on `learn/`. */
+  readonly id: string
+  readonly name: string
+  readonly about: string
+  readonly units: readonly UnitRow[]
+}
+
+const story = (id: string, name: string, about: string): UnitRow => ({ id, kind: 'story', name, about })
+
+const chapter = (id: string, name: string, about: string, apis: string): UnitRow => ({
+  id,
+  kind: 'chapter',
+  name,
+  about,
+  apis: apis.split(' '),
+})
+
+const exercises = (id: string, name: string, about: string, ids: string): UnitRow => ({
+  id,
+  kind: 'exercises',
+  name,
+  about,
+  exercises: ids.split(' '),
+})
+
+const wide = (row: UnitRow): UnitRow => ({ ...row, isWide: true })
+
+// prettier-ignore
+const TABLE: readonly PartRow[] = [
+  {
+    id: 'first-connection',
+    name: 'The first connection',
+    about: 'What a client says first, and to whom.',
+    units: [
+      wide({
+        id: 'connection',
+        kind: 'lesson',
+        name: 'The illustrated Kafka connection',
+        about: 'A producer sends a record, a consumer fetches it: every message between them, with every byte explained.',
+      }),
+      chapter('versions', 'Version negotiation', 'How a broker responds to a request that is too new for it.', 'ApiVersions'),
+      exercises('header-exercises', 'Read and write a header', 'A correlation id, an integer and a string.', 'correlation-id integer string'),
+    ],
+  },
+  {
+    id: 'chapters',
+    name: 'The bytes',
+    about: 'How fields become bytes, and why there is a 00.',
+    units: [
+      chapter('classic', 'Classic and compact', 'The same fields with two kinds of lengths.', 'Metadata CreateTopics ListOffsets'),
+      chapter('tags', 'Tagged fields', 'Optional fields that a decoder can skip.', 'ApiVersions Fetch Vote'),
+      chapter('headers', 'Header versions', 'One byte more in the newer header, and one exception.', 'ApiVersions Metadata ControlledShutdown'),
+      wide(exercises('request-exercises', 'Write a request by hand', 'From a compact length to a whole request.', 'array-count compact-string varint tagged-field repair api-versions')),
+    ],
+  },
+  {
+    id: 'producing',
+    name: 'Producing',
+    about: 'From a record in memory to three copies.',
+    units: [
+      chapter('batch', 'A record batch from the inside', 'What all records have in common is written once.', 'Produce Fetch ShareFetch'),
+      chapter('compression', 'Compression', 'The records of a batch as one gzip stream.', 'Produce Fetch PushTelemetry'),
+      story('replication', 'What does acks=all wait for?', 'Replication, the ISR and the high watermark'),
+      story('retry', 'Why is a retried record stored once?', 'Retries and the idempotent producer'),
+    ],
+  },
+  {
+    id: 'consuming',
+    name: 'Consuming',
+    about: 'Offsets, groups and rebalances.',
+    units: [
+      story('group', 'What happens when a second consumer joins?', 'Consumer groups and their rebalance protocols'),
+      chapter('assignment', 'An assignment inside SyncGroup', 'One format nested in the bytes of another.',
+        'FindCoordinator JoinGroup SyncGroup Heartbeat LeaveGroup OffsetCommit OffsetFetch DescribeGroups ConsumerGroupHeartbeat ConsumerGroupDescribe'),
+      story('share-group', 'How is a record acquired, released and delivered again?', 'Share groups, Kafka’s queues'),
+    ],
+  },
+  {
+    id: 'log',
+    name: 'Inside the log',
+    about: 'Transactions, markers and compaction.',
+    units: [
+      story('transaction', 'Why does a consumer wait, and why do offsets skip?', 'Transactions, markers and fencing'),
+      chapter('marker', 'A transaction marker', 'A marker after the records commits or aborts them.',
+        'InitProducerId AddPartitionsToTxn EndTxn TxnOffsetCommit AddOffsetsToTxn WriteTxnMarkers'),
+      story('compaction', 'What does the cleaner leave of a batch?', 'Log compaction and tombstones'),
+      wide(exercises('batch-exercises', 'Edit a batch by hand', 'A tombstone, a zigzag varint and a CRC.', 'tombstone zigzag crc')),
+    ],
+  },
+  {
+    id: 'cluster',
+    name: 'The cluster',
+    about: 'Leaders, failures and the controller.',
+    units: [
+      story('leader-change', 'How does a client find the new leader?', 'Partition leaders and leader epochs'),
+      story('kraft', 'How is a controller elected, and how does a new topic reach the brokers?', 'KRaft: the quorum and the metadata log'),
+    ],
+  },
+  {
+    id: 'security',
+    name: 'Security',
+    about: 'How a client logs in.',
+    units: [
+      wide(story('sasl', 'What crosses the wire in PLAIN and SCRAM?', 'Authentication with SASL')),
+    ],
+  },
+  {
+    id: 'write-a-broker',
+    name: 'Write a broker',
+    about: 'All of it together, in any language.',
+    units: [
+      {
+        id: 'broker',
+        kind: 'stages',
+        name: 'Seven stages, from a header to Fetch',
+        about: 'Your program responds, and the page checks its bytes.',
+        exercises: ['correlation-id', 'unsupported-version', 'api-versions', 'metadata', 'describe-topic-partitions', 'produce', 'fetch']
+          .map((stage) => `broker-${stage}`),
+      },
+    ],
+  },
+]
+
+export interface Unit extends UnitRow {
+  /** Its place in the course, from 1. */
+  readonly number: number
+  readonly part: Omit<PartRow, 'units'>
+  /** The URL of its first page, from the root of the site. */
+  readonly href: string
+}
+
+export const exerciseHref = (id: string): string => `exercises/${id}/`
+
+function firstHref({ id, kind, exercises }: UnitRow): string {
+  if (kind === 'exercises') return exerciseHref(exercises![0]!)
+  return kind === 'stages' ? exerciseHref(id) : `learn/${id}/`
+}
+
+export const UNITS: readonly Unit[] = TABLE.flatMap(({ units, ...part }) =>
+  units.map((row) => ({ ...row, part, href: firstHref(row) })),
+).map((unit, i) => ({ ...unit, number: i + 1 }))
+
+export const PARTS = TABLE.map((part) => ({ ...part, units: UNITS.filter((unit) => unit.part.id === part.id) }))
+
+export const unitsOfKind = (...kinds: Unit['kind'][]): readonly Unit[] =>
+  UNITS.filter(({ kind }) => kinds.includes(kind))
+
+/** Throws if the table has no such unit. */
+export function getUnit(id: string): Unit {
+  const unit = UNITS.find((one) => one.id === id)
+  if (!unit) throw new RangeError(`The course has no unit ${id}. Add its row to app/text/course.ts.`)
+  return unit
+}
+
+export const unitAfter = ({ number }: Unit): Unit | undefined => UNITS[number]
+export const unitBefore = ({ number }: Unit): Unit | undefined => UNITS[number - 2]
+
+/** The chapters that apply to every API. */
+const GENERAL_CHAPTERS: readonly string[] = ['classic', 'tags', 'headers']
+
+/** The chapters that help with an API, followed by the general ones. */
+export const chaptersFor = (api: string): readonly Unit[] => [
+  ...UNITS.filter(({ id, apis }) => apis?.includes(api) && !GENERAL_CHAPTERS.includes(id)),
+  ...GENERAL_CHAPTERS.map(getUnit),
+]
