@@ -13,9 +13,9 @@ test('a finding is stepped through by keyboard, and Back and reload return to it
   await page.getByRole('button', { name: 'Step through' }).press('Enter')
   await expect(page.getByRole('heading', { level: 1 })).toContainText('went down at 9.3 s')
   await expect(stepper(page).getByRole('link', { name: 'Next' })).toBeFocused()
-  await expect(step(page)).toContainText('This step has no bytes')
+  await expect(step(page)).toContainText('writes with acks=all')
   await page.keyboard.press('Enter')
-  await expect(step(page)).toContainText('stalled for 12.0 s')
+  await expect(step(page)).toContainText('This step has no bytes')
   await page.keyboard.press('j')
   await expect(page).toHaveURL(/\?capture=broker-killed&finding=broker-down-1&step=3$/)
   await expect(step(page).getByRole('grid').first()).toBeVisible()
@@ -48,7 +48,7 @@ test('a fold of a finding opens in place, and Share has its steps as Mermaid tex
   await expect(page.getByRole('dialog').getByRole('region', { name: 'Preview' })).toBeVisible()
   await page.getByRole('dialog').getByText('Mermaid').click()
   await expect(page.getByRole('textbox', { name: 'Text' })).toHaveValue(
-    /^sequenceDiagram.*: 1\. Broker 3.*Connection refused/s,
+    /^sequenceDiagram.*: 2\. Broker 3.*Connection refused/s,
   )
   await page.keyboard.press('Escape')
   const count = await rows.count()

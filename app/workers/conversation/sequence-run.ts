@@ -219,11 +219,16 @@ export class SequenceRun {
   stateAfter(frames: readonly number[], options: StateOptions, text: string): ModelState {
     const { list, notes } = this.parts.analysis
     const kept = frames.filter((frame) => frame >= list.first)
-    const state = stateAfter(notes.model, kept, options)
+    const stateWith = (all: StateOptions): ModelState => {
+      const found = stateAfter(notes.model, kept, all)
+      // A group that was merely active at the time has nothing to do with the finding.
+      return { ...found, sections: found.sections.filter((one) => one.kind !== 'group' || one.isSubject) }
+    }
+    const state = stateWith(options)
     if (options.partition || !state.sections.some(({ kind }) => kind === 'strip')) return state
     const words = text.split(/[,.:;]?(?: |$)/)
     const [partition] = words.flatMap((word) => state.partitions.filter(({ name }) => name === word))
-    return partition ? stateAfter(notes.model, kept, { ...options, partition }) : state
+    return partition ? stateWith({ ...options, partition }) : state
   }
 
   async #settled(): Promise<void> {

@@ -1,5 +1,5 @@
 /** Brokers that are down, and what that does to their clients. */
-import { API, ERROR } from '../../catalog/api-keys.ts'
+import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
 import { capitalise, formatCount, formatDuration, formatNames } from '../../bytes/quantities.ts'
 import { traitsOf } from '../api-traits.ts'
 import type { Listing } from '../model/brokers.ts'
@@ -10,7 +10,7 @@ import { type LeaderChange, NO_LEADER, type Partition } from '../model/partition
 import type { Wait } from '../model/waits.ts'
 import { isReplicaShortage } from '../usual-errors.ts'
 import { hasCode } from './codes.ts'
-import { type Claim, type Claims, closeOf, endsOf, inFrame, openingOf, sentences, step } from './evidence.ts'
+import { type Claim, type Claims, closeOf, endsOf, inFrame, MAX_STEPS, openingOf, sentences, step } from './evidence.ts'
 import { type Finding, positionOf, type RuleResult } from './finding-log.ts'
 import {
   EFFECT_MARGIN_MICROS,
@@ -138,6 +138,19 @@ function describeStall({ stall }: Harm): Claim | undefined {
   return step(`${what} stalled for ${formatDuration(lengthOf(stall))}.`, ...proveWait(stall))
 }
 
+/** A stall surrounds the other claims in time. If there is room, its request is the first step, and its end the last. */
+function spanWithStall({ stall }: Harm, stalled: Claim | undefined, claims: Claims): Claims {
+  const others = claims.filter((claim) => claim && claim !== stalled)
+  if (!stall || !stalled || others.length + 2 > MAX_STEPS) return claims
+  const [request, end] = proveWait(stall)
+  const what = stall.apiKey === API.Produce ? 'writes with acks=all' : `sends ${apiName(stall.apiKey)}`
+  return [
+    step(`${stall.session.client} ${what}, and waits for the response.`, request),
+    ...others,
+    step(stalled.text, end),
+  ]
+}
+
 function describeShortage({ short }: Harm): Claim | undefined {
   const names = formatNames(short.map(({ name }) => name))
   const proofs = short.map((one) => one.shortOfReplicas)
@@ -186,9 +199,10 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage): RuleResult {
   const { outage, isLong, isOffline, until } = judged
   const { listener, start, end, closed, refused, moved } = outage
   const name = model.brokers.nameOf(listener)
+  const stalled = describeStall(judged)
   const evidence = [
     describeStop(model, judged),
-    describeStall(judged),
+    stalled,
     describeMoves(moved, start),
     ...describeLeaderless(judged),
     describeShortage(judged),
@@ -214,7 +228,7 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage): RuleResult {
     what: `${sentences(evidence)} ${back}`,
     advice: isLong ? advice : '',
     seriousAdvice: advice,
-    evidence,
+    evidence: spanWithStall(judged, stalled, evidence),
     frames,
     count: 1,
     path: frames[0]! < 0 ? undefined : 'header',
@@ -234,12 +248,8 @@ function describeDelisting({ list }: ClusterModel, delisting: Delisting): RuleRe
   const isLong = stall !== undefined && lengthOf(stall) >= LONG_DELAY_MICROS
   const listings = [drop.listed, drop.frame].map((frame) => inFrame(frame, 'body.Brokers'))
   const gone = `Broker ${node} left the cluster: Metadata no longer listed it${list.hasTimes ? ` at ${formatTime(time)}` : ''}.`
-  const evidence = [
-    step(gone, ...listings),
-    describeStall(delisting),
-    describeMoves(moved, undefined),
-    describeShortage(delisting),
-  ]
+  const stalled = describeStall(delisting)
+  const evidence = [step(gone, ...listings), stalled, describeMoves(moved, undefined), describeShortage(delisting)]
   return {
     severity: isLong ? 'warning' : 'info',
     outcome: isLong ? 'delayed' : 'recovered',
@@ -251,7 +261,7 @@ function describeDelisting({ list }: ClusterModel, delisting: Delisting): RuleRe
       (end === undefined ? '' : ` It was listed again${list.hasTimes ? ` at ${formatTime(end)}` : ''}.`),
     advice: isLong ? CHECK_BROKER : '',
     seriousAdvice: CHECK_BROKER,
-    evidence,
+    evidence: spanWithStall(delisting, stalled, evidence),
     frames: [drop.frame],
     path: 'body.Brokers',
     explains(other) {

@@ -1,4 +1,9 @@
 /** The evidence of a finding: up to four steps, each with one sentence and the fields or connection events that prove it. */
+import { getApi } from '../../catalog/apis.ts'
+import { messageOf } from '../../frame/header.ts'
+import { resolveMessage } from '../../schema/resolve.ts'
+import type { FieldSchema, ResolvedField } from '../../schema/types.ts'
+import { inRange } from '../../schema/versions.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { fieldPath, type FieldRef } from '../model/observed.ts'
 import type { Session } from '../model/parties.ts'
@@ -84,14 +89,29 @@ function resolveStep(list: FrameList, { text, proofs }: Claim): EvidenceStep {
   }
   const frames = [...byFrame].map(([frame, paths]) => ({
     frame,
-    paths: paths.size > 0 ? [...paths] : [identifyingField(list, frame)],
+    paths: paths.size > 0 ? [...paths] : identifyingFields(list, frame),
   }))
   return { text, frames, events }
 }
 
-function identifyingField(list: FrameList, frame: number): string {
-  if (list.kind(frame) !== 'message') return 'size'
-  return list.isResponse(frame) ? 'header.correlationId' : 'header.apiKey'
+const SUBJECT_TYPES: readonly (string | undefined)[] = ['topicName', 'groupId', 'transactionalId']
+
+const namesSubject = ({ entityType, fields }: FieldSchema): boolean =>
+  SUBJECT_TYPES.includes(entityType) || fields?.some(namesSubject) === true
+
+/** Such as the transactional id of a Produce request, which is usually null. */
+const isOptional = ({ nullable, type, tag }: ResolvedField): boolean => tag >= 0 || (nullable && type.kind === 'string')
+
+/** For a frame that proves something by being there: the field that identifies it, and what it is about. */
+function identifyingFields(list: FrameList, frame: number): string[] {
+  if (list.kind(frame) !== 'message') return ['size']
+  const side = list.isResponse(frame) ? 'response' : 'request'
+  const id = side === 'response' ? 'header.correlationId' : 'header.apiKey'
+  const [api, version] = [getApi(list.apiKey(frame)), list.version(frame)]
+  if (!api || !inRange(api.versions, version)) return [id]
+  const { fields } = resolveMessage(messageOf(api, side), version)
+  const subject = fields.find((field) => namesSubject(field.schema) && !isOptional(field))
+  return subject ? [id, `body.${subject.name}`] : [id]
 }
 
 function toEvents({ session: { connection }, event }: EventProof): ConnectionEvent[] {

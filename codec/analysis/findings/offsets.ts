@@ -181,10 +181,10 @@ function describeRepetition(model: ClusterModel, all: readonly Repetition[]): Ru
     advice: adviseFor(client, advice),
     evidence: [
       step(`${partition.name} has been read up to offset ${delivered}.`, before),
+      kind !== 'reset' && claimCommitted(reader),
       step(`${client.name} goes back to offset ${offset}.`, source),
       frames.count > 1 &&
         step(`It does so ${formatTimes(frames.count)}.`, ...endsOf(frames.list()).map((frame) => inFrame(frame))),
-      kind !== 'reset' && claimCommitted(reader),
     ],
     frames: frames.list(),
     count: frames.count,

@@ -153,7 +153,10 @@ function describeHeld(group: Group, all: readonly HeldRebalance[]): RuleResult {
     end,
     what: sentences([wait, cause]),
     advice,
-    evidence: [wait, cause],
+    evidence:
+      cause && last >= 0
+        ? [step(`A rebalance of group ${group.name} begins.`, inFrame(first)), cause, step(wait.text, inFrame(last))]
+        : [wait, cause],
     frames: [longest, ...all.filter((one) => one !== longest)].map((one) => one.first),
     path: 'header',
     explains: (other, { party }) =>

@@ -29,11 +29,13 @@ it.each(RECORDINGS)('the evidence in %s names frames and fields that exist', asy
 it('proves each claim about a dead broker in a step of its own', async () => {
   const { evidence } = (await summarise(read('incidents/broker-killed.pcap.gz'))).findings[0]!
   expect(evidence.map(({ text }) => text)).toEqual([
+    'order-api writes with acks=all, and waits for the response.',
     expect.stringMatching(/^Broker 3 .* went down at 9\.3 s/),
-    'Writes with acks=all stalled for 12.0 s.',
     'orders-2 moved to broker 1 after 11.2 s.',
+    'Writes with acks=all stalled for 12.0 s.',
   ])
-  expect(evidence[0]!.events).toContainEqual(expect.objectContaining({ kind: 'refused', by: 'broker' }))
+  expect(evidence[3]!.frames[0]!.paths).toEqual(['header.correlationId', 'body.Responses'])
+  expect(evidence[1]!.events).toContainEqual(expect.objectContaining({ kind: 'refused', by: 'broker' }))
   expect(evidence[2]!.frames[0]!.paths).toEqual([
     expect.stringMatching(/^body\.Topics\[\d]\.Partitions\[\d]\.LeaderId$/),
   ])
