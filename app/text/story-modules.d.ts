@@ -15,3 +15,9 @@ declare module 'virtual:story-links' {
   const links: Readonly<Record<string, string>>
   export default links
 }
+
+/** What scripts/thumbnails/thumbnails.ts draws: `units`, `samples`, `steps` or `front`. */
+declare module 'virtual:thumbnails/*' {
+  const drawn: unknown
+  export default drawn
+}

@@ -1,11 +1,24 @@
-/** Resolves the stories when the site is built, and offers them as the modules that app/text/story-modules.d.ts declares. */
-import { type Plugin, runnerImport } from 'vite'
-import type * as Stories from './load-stories.ts'
+/** Resolves the stories and draws the thumbnails in the build, as the modules that app/text/story-modules.d.ts declares. */
+import { createRunnableDevEnvironment, type Plugin, resolveConfig } from 'vite'
+import type * as Stories from '../thumbnails/thumbnails.ts'
 
 const PREFIX = 'virtual:story'
+const THUMBNAILS = 'virtual:thumbnails/'
 
 /** Shared by the site's build and the build that prerenders its HTML. */
 let loading: Promise<typeof Stories> | undefined
+
+/** Like Vite's `runnerImport`, but the runner stays open: the codec loads some of its parts on first use. */
+async function loadSources(): Promise<typeof Stories> {
+  const inline = { consumer: 'server', dev: { moduleRunnerTransform: true }, resolve: { external: true } } as const
+  const config = await resolveConfig(
+    { configFile: false, envDir: false, logLevel: 'error', environments: { inline } },
+    'serve',
+  )
+  const environment = createRunnableDevEnvironment('inline', config, { hot: false, runnerOptions: { hmr: false } })
+  await environment.init()
+  return environment.runner.import('./scripts/thumbnails/thumbnails.ts')
+}
 
 /** The URL of the first step that explains each API. Errors and findings are not in upper camel case. */
 function linkApis(stories: Awaited<ReturnType<typeof Stories.indexStories>>): Record<string, string> {
@@ -16,25 +29,26 @@ function linkApis(stories: Awaited<ReturnType<typeof Stories.indexStories>>): Re
   return links
 }
 
-async function writeModule(name: string): Promise<string> {
-  loading ??= runnerImport<typeof Stories>('./scripts/stories/load-stories.ts', { logLevel: 'error' }).then(
-    ({ module }) => module,
-  )
-  const { indexStories, resolveStory, STORIES } = await loading
+async function writeModule(id: string): Promise<string> {
+  loading ??= loadSources()
+  const { indexStories, resolveStory, STORIES, THUMBNAIL_MODULES } = await loading
+  if (id.startsWith(THUMBNAILS))
+    return `export default ${JSON.stringify(await THUMBNAIL_MODULES[id.slice(THUMBNAILS.length)]!())}`
+  const name = id.slice(PREFIX.length)
   if (name === '-index') return `export default ${JSON.stringify(await indexStories())}`
   if (name === '-links') return `export default ${JSON.stringify(linkApis(await indexStories()))}`
   if (name !== '-loaders')
     return `export default JSON.parse(${JSON.stringify(JSON.stringify(await resolveStory(name.slice(1))))})`
-  const names = STORIES.flatMap(({ id, variants }) => variants.map((variant) => `${id}/${variant.id}`))
+  const names = STORIES.flatMap((story) => story.variants.map((variant) => `${story.id}/${variant.id}`))
   return `export default {${names.map((one) => `'${one}': () => import('${PREFIX}/${one}')`).join()}}`
 }
 
 export const storyModules = (): Plugin => ({
   name: 'wirescope:stories',
-  resolveId: { filter: { id: /^virtual:story/ }, handler: (id) => `\0${id}` },
-  load: { filter: { id: /^\0virtual:story/ }, handler: (id) => writeModule(id.slice(PREFIX.length + 1)) },
+  resolveId: { filter: { id: /^virtual:(?:story|thumbnails)/ }, handler: (id) => `\0${id}` },
+  load: { filter: { id: /^\0virtual:(?:story|thumbnails)/ }, handler: (id) => writeModule(id.slice(1)) },
   hotUpdate({ file }) {
-    if (!file.includes('/stories/')) return
+    if (!/\/(?:stories|thumbnails)\//.test(file)) return
     loading = undefined
     this.environment.moduleGraph.invalidateAll()
     this.environment.hot.send({ type: 'full-reload' })

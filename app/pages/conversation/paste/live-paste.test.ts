@@ -2,7 +2,7 @@
 import { afterEach, expect, it, onTestFinished } from 'vitest'
 import { decodeAs } from '../../../../codec/index.ts'
 import { EMPTY_PASTE, pasteStore } from '../../../features/paste/paste-store.ts'
-import { PASTE_SAMPLES } from '../../../features/paste/samples.ts'
+import { PASTE_SAMPLES } from '../../../features/paste/sample-texts.ts'
 import { readInput } from '../../../workers/engine.ts'
 import { bytesNow, documentOf } from '../frame-documents.ts'
 import { followText, liveStore, restoreEdits } from './live-paste.ts'

@@ -1,13 +1,19 @@
 /** The paste page while it is empty: what stands above, inside and below the text box. */
-import { captureHref, SAMPLES } from '../../../features/conversation/samples.ts'
+import samples from 'virtual:thumbnails/samples'
+import { captureHref } from '../../../features/conversation/samples.ts'
 import { acceptInput } from '../../../features/paste/accept-input.ts'
 import { pasteStore } from '../../../features/paste/paste-store.ts'
-import { loadSample, PASTE_SAMPLES, type PasteSample } from '../../../features/paste/samples.ts'
+import { FINDING_SAMPLE, PASTE_SAMPLES, type PasteSample } from '../../../features/paste/sample-texts.ts'
+import { loadSample } from '../../../features/paste/samples.ts'
 import { PASTE_FIELD } from '../../../features/paste/show-paste-box.ts'
 import { RecentDocuments } from '../../../features/recent/recent-documents.tsx'
+import type { Thumbnails } from '../../../features/thumbnail/drawing.ts'
+import { Thumbnail } from '../../../features/thumbnail/thumbnail.tsx'
 import { COMPARE_HREF } from '../../../routing/router.ts'
 import { FileButton } from '../../../ui/file-button.tsx'
 import './paste-start.css'
+
+const THUMBNAILS = samples as Thumbnails
 
 const INPUTS = {
   Bytes: 'hex, base64, xxd, tcpdump -X, or a literal from source code',
@@ -59,7 +65,6 @@ async function showSample(sample: PasteSample): Promise<void> {
 }
 
 export function StartingPoints() {
-  const capture = SAMPLES[0]!
   return (
     <>
       <section className="paste-samples" aria-labelledby="paste-samples">
@@ -69,8 +74,9 @@ export function StartingPoints() {
             <SampleCard key={sample.title} sample={sample} />
           ))}
           <li>
-            <a href={captureHref(capture.name)}>A capture</a>
-            <p>{capture.why}</p>
+            <Thumbnail drawings={THUMBNAILS[FINDING_SAMPLE]} />
+            <a href={captureHref(FINDING_SAMPLE)}>A capture</a>
+            <p>A broker goes down.</p>
           </li>
         </ul>
       </section>
@@ -87,6 +93,7 @@ function SampleCard({ sample }: { readonly sample: PasteSample }) {
   const { title, about, related } = sample
   return (
     <li>
+      <Thumbnail drawings={THUMBNAILS[title]} />
       <button type="button" onClick={() => void showSample(sample)}>
         {title}
       </button>

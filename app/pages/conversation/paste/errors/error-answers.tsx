@@ -1,5 +1,6 @@
 /** One answer for each distinct error message of a text. */
 import { type ComponentType, useMemo } from 'react'
+import steps from 'virtual:thumbnails/steps'
 import {
   type AnswerCause,
   CLIENT_LABELS,
@@ -10,6 +11,8 @@ import {
   loadExplainer,
   ROUTINE_LABELS,
 } from '../../../../../codec/index.ts'
+import type { Thumbnails } from '../../../../features/thumbnail/drawing.ts'
+import { Thumbnail } from '../../../../features/thumbnail/thumbnail.tsx'
 import { linkKips } from '../../../../text/kip-links.tsx'
 import { Icon } from '../../../../ui/icons.tsx'
 import { useClientWhileShown } from './client-choice.tsx'
@@ -90,6 +93,7 @@ function Answer({ answer, number, client, isOpen }: AnswerProps) {
                 <h3>
                   See it happen <small>in a recording</small>
                 </h3>
+                <Thumbnail drawings={(steps as Thumbnails)[story.href]} />
                 <p>
                   <a href={story.href}>{story.title}</a> <small>Step {story.step}</small>
                 </p>

@@ -1,22 +1,18 @@
 /** An excerpt of an example response, with an error code in the field that carries it. */
-import { Fragment, useMemo } from 'react'
-import {
-  decodeAs,
-  type ErrorPlace,
-  exampleFrame,
-  formatValue,
-  getApi,
-  hexText,
-  type Layout,
-  spliceEdit,
-} from '../../../../../codec/index.ts'
+import { useMemo } from 'react'
+import { decodeAs, type ErrorPlace, exampleFrame, getApi, type Layout, spliceEdit } from '../../../../../codec/index.ts'
 import { OpenLink } from '../../../../features/share/open-link.tsx'
+import { drawFields } from '../../../../features/thumbnail/draw-fields.ts'
+import { DrawingView } from '../../../../features/thumbnail/thumbnail.tsx'
 
 export function OnTheWire({ place, code }: { readonly place: ErrorPlace; readonly code: number }) {
   const { api, path, isFromText } = place
   const { request, response, layout } = useMemo(() => makeExample(place, code), [place, code])
   const errorRow = layout.row(path)
-  const rows = [...listIdentifyingRows(layout, errorRow), errorRow]
+  const fields = drawFields(layout, [
+    ...listIdentifyingRows(layout, errorRow).map((row) => ({ path: layout.path(row) })),
+    { path, look: 'marked' },
+  ]).map((field) => (field.look === 'marked' ? { ...field, value: String(code) } : field))
   const list = /(\w+)\[0\]\.\w+$/.exec(path)?.[1]
   return (
     <section>
@@ -29,16 +25,7 @@ export function OnTheWire({ place, code }: { readonly place: ErrorPlace; readonl
         {list === undefined ? 'for the whole request' : `for each element of ${list}`}.
       </p>
       <div className="error-fields">
-        {rows.map((row, i) => (
-          <Fragment key={row}>
-            {layout.start(row) !== (i === 0 ? 0 : layout.end(rows[i - 1]!)) && <span aria-hidden="true">…</span>}
-            <div data-region={layout.shape(row).region} data-error={row === errorRow || undefined}>
-              <b>{layout.name(row)}</b>
-              <code>{hexText(response.bytes.subarray(layout.start(row), layout.end(row)))}</code>
-              {row === errorRow ? code : formatValue(layout, row).text}
-            </div>
-          </Fragment>
-        ))}
+        <DrawingView drawing={{ kind: 'fields', lines: [{ fields }] }} />
       </div>
     </section>
   )
