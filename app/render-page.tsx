@@ -33,7 +33,7 @@ export interface RenderedApi extends RenderedPage {
 Object.assign(globalThis, { location: new URL('http://localhost/') })
 
 /** A page whose route has no parameters. */
-export async function renderPage(page: 'front' | 'paste' | 'compare' | 'releases'): Promise<RenderedPage> {
+export async function renderPage(page: 'front' | 'paste' | 'course' | 'compare' | 'releases'): Promise<RenderedPage> {
   await PAGES[page].preload?.()
   beginVisits({ document: '', route: { page } })
   return { html: renderToString(<App />) }

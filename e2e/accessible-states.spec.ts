@@ -58,7 +58,7 @@ const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   },
   'a capture that is not here': (page) => page.goto('?capture=trace.pcap'),
   'the illustrated connection with all exchanges open': async (page) => {
-    await page.goto('learn/')
+    await page.goto('learn/connection/')
     await press(page, 'Open all')
     await page
       .getByRole('gridcell', { name: /^client_id/ })
@@ -66,6 +66,12 @@ const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
       .getByText('client_id')
       .click()
     await expect(page.getByRole('region', { name: 'About this field' })).toContainText('client_id')
+  },
+  'the course, with progress': async (page) => {
+    await page.goto('learn/retry/#end')
+    await expect(page.getByText(/^[1-9]\d* of \d+ done$/)).toBeVisible()
+    await page.getByRole('link', { name: 'The whole course' }).click()
+    await expect(page.getByRole('link', { name: 'Continue' })).toBeVisible()
   },
   'a chapter': (page) => page.goto('learn/compression/'),
   'an unknown page': (page) => page.goto('api/OffsetRemove/'),

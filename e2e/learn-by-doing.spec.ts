@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test, type Locator } from '@playwright/test'
 import { BATCH_PARTS } from '../app/pages/exercises/batch.ts'
+import { EXERCISES } from '../app/pages/exercises/exercises.ts'
 import { STAGES } from '../app/pages/exercises/stages.ts'
 import { bytesToText } from '../codec/index.ts'
 import { severeFindings } from './support/axe.ts'
@@ -17,7 +18,7 @@ async function tabTo(target: Locator, key = 'Tab'): Promise<void> {
 }
 
 test('figures are edited in place and reset, and the lesson has its programs', async ({ page }) => {
-  await page.goto('learn/#produce')
+  await page.goto('learn/connection/#produce')
   const frame = page.getByRole('region', { name: 'Producer to broker: Produce' })
   const size = frame.getByTitle('Save these bytes')
   await frame.getByText('"ping"', { exact: true }).click()
@@ -104,28 +105,33 @@ test('each exercise refuses a wrong solution and accepts a right one', async ({ 
   const repaired = '0012 0003 00000007 0003 6c6162 00 05 64656d6f 04 312e30 00'
   const solutions = [
     [click('00 00 00 19'), 'size', click('00 00 00 07')],
-    [click('00 09'), 'request_api_version', click('03')],
     [write('e8 03 00 00'), 'not 1000', write('00 00 03 e8')],
     [write('0004 63616665'), 'not "café"', write('0005 636166c3a9')],
+    [click('00 09'), 'request_api_version', click('03')],
     [write('04 66656564'), 'length', write('05 66656564')],
     [write('c8 01'), 'length', write('c9 01')],
     [write('00'), 'not 1', write('01 05 02 68 69')],
-    [setNull(1), 'not null', setNull(0)],
     [write(`00000017 ${repaired}`), 'size', write(`00000018 ${repaired}`)],
     [write('0a000000 0012 0000 00000001 ffff'), 'little-endian', write('0000000a 0012 0000 00000001 ffff')],
+    [setNull(1), 'not null', setNull(0)],
     [write('ac 02'), 'odd', write('ab 02')],
     [write('00000000'), 'does not match', write(BATCH_PARTS[1])],
   ] as const
   for (const [i, [wrong, hint, right]] of solutions.entries()) {
-    if (i > 0) await result.getByRole('link').press('Enter')
+    const { title, around } = EXERCISES[i]!
+    if (i > 0) await page.getByRole('navigation', { name: 'Pages of this section' }).getByText(title).press('Enter')
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(title)
+    await expect(result).toBeEmpty()
+    if (around) await expect(page.locator('.exercise-slot code')).toBeEmpty()
     await wrong()
     await check()
     await expect(result).toContainText(new RegExp(`^Not yet.*${hint}`))
+    await expect(page.getByRole('group', { name: 'Verdict' })).toHaveCount(0)
     await right()
     await check()
     await expect(result).toContainText('Correct.')
   }
-  await expect(result).toContainText('Next: Write a broker')
+  await expect(result).toContainText('Next: How does a client find the new leader?')
   expect(await severeFindings(page)).toEqual([])
   await page.goto('exercises/varint/')
   await expect(page.getByLabel(/in hex/)).toHaveValue('c9 01')
@@ -184,7 +190,8 @@ test('an exercise keeps the causes for its last hint, and shares itself or the a
   const causes = page.getByRole('region', { name: 'Diagnosis' })
   const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter')
   const link = page.getByRole('dialog').getByRole('textbox')
-  await expect(page.getByRole('group', { name: 'Verdict' })).toHaveText('Not well-formed yet.')
+  await expect(grid(page, 'request')).toBeVisible()
+  await expect(page.getByRole('group', { name: 'Verdict' })).toHaveCount(0)
   await press('Share')
   await expect(link).toHaveValue(/exercises\/repair\/$/)
   await page.keyboard.press('Escape')
@@ -210,7 +217,7 @@ test('exercises are solved by keyboard alone', { tag: '@main' }, async ({ page }
   await keyboard.press('ArrowDown')
   await expect(result).toContainText('Correct.')
 
-  await tabTo(page.getByRole('link', { name: /^8\./ }))
+  await tabTo(page.getByRole('link', { name: /^10\./ }))
   await keyboard.press('Enter')
   await expect(page.getByRole('heading', { level: 1 })).toContainText('tombstone')
   await tabTo(grid(page, 'request'))
@@ -222,7 +229,7 @@ test('exercises are solved by keyboard alone', { tag: '@main' }, async ({ page }
   await keyboard.press('Enter')
   await expect(result).toContainText('Correct.')
 
-  await tabTo(page.getByRole('link', { name: /^10\./ }))
+  await tabTo(page.getByRole('link', { name: /^9\./ }))
   await keyboard.press('Enter')
   await tabTo(page.getByLabel(/in hex/))
   await keyboard.type('0000000a # size\n0012000000000001ffff')

@@ -3,16 +3,16 @@ import { expect } from '@playwright/test'
 import { freshTest, test } from './support/shared-tab.ts'
 
 test(
-  'the front page leads to the illustrated connection, and an exchange opens into its bytes',
+  'the course leads to the illustrated connection, and an exchange opens into its bytes',
   { tag: '@main' },
   async ({ page }) => {
-    await page.goto('')
-    await page.getByRole('link', { name: /Read the illustrated Kafka connection/ }).click()
+    await page.goto('learn/')
+    await page.getByRole('link', { name: 'Start', exact: true }).click()
     await expect(page.getByRole('heading', { name: 'The illustrated Kafka connection' })).toBeVisible()
     const exchange = page.getByRole('button', { name: /Please store “ping”/ })
     await expect(exchange).toHaveAttribute('aria-expanded', 'false')
     await exchange.click()
-    await expect(page).toHaveURL(/learn\/#produce$/)
+    await expect(page).toHaveURL(/learn\/connection\/#produce$/)
     const request = page.getByRole('region', { name: 'Producer to broker' }).filter({ visible: true })
     await expect(request.getByRole('gridcell', { name: /^value 70 69 6e 67/ })).toContainText('"ping"')
     await exchange.click()
@@ -20,7 +20,7 @@ test(
   },
 )
 
-test('a URL opens an exchange and explains one of its fields', async ({ page }) => {
+test('a URL, also an old one, opens an exchange and explains one of its fields', async ({ page }) => {
   await page.goto('learn/#produce/request/body.Acks')
   const about = page.getByRole('region', { name: 'About this field' })
   await expect(about).toContainText('body.Acks')
@@ -37,7 +37,7 @@ test('a URL opens an exchange and explains one of its fields', async ({ page }) 
 })
 
 test('by keyboard, J and K go through the story', async ({ page }) => {
-  await page.goto('learn/')
+  await page.goto('learn/connection/')
   const open = page.locator('.connection-exchanges > li[data-open]')
   // A click waits for the scripts, and a key does not.
   await page.getByRole('button', { name: 'Open all' }).click()
@@ -57,7 +57,7 @@ test('by keyboard, J and K go through the story', async ({ page }) => {
 })
 
 test('J goes on from the exchange that the reader has scrolled to', async ({ page }) => {
-  await page.goto('learn/')
+  await page.goto('learn/connection/')
   await page.getByRole('button', { name: 'Open all' }).click()
   await page.locator('#offsets').evaluate((exchange) => exchange.scrollIntoView())
   await page.keyboard.press('j')
@@ -65,14 +65,14 @@ test('J goes on from the exchange that the reader has scrolled to', async ({ pag
 })
 
 test('a URL shows a field far below', async ({ page }) => {
-  await page.goto('learn/#fetch/response/body.Responses[0].Partitions[0].Records.batch[0].records[0].value')
+  await page.goto('learn/connection/#fetch/response/body.Responses[0].Partitions[0].Records.batch[0].records[0].value')
   const field = page.locator('#fetch').getByRole('gridcell', { name: /^value 70 69 6e 67/ })
   await expect(field).toHaveAttribute('aria-selected', 'true')
   await expect(field).toBeInViewport()
 })
 
 test('exchanges stay open when the reader comes back', async ({ page }) => {
-  await page.goto('learn/')
+  await page.goto('learn/connection/')
   const open = page.locator('.connection-exchanges > li[data-open]')
   await page.getByRole('button', { name: 'Open all' }).click()
   await page.getByRole('link', { name: 'Run it yourself' }).click()
@@ -85,7 +85,7 @@ test('exchanges stay open when the reader comes back', async ({ page }) => {
 })
 
 test('the bytes of a frame can be saved', async ({ page }) => {
-  await page.goto('learn/#produce')
+  await page.goto('learn/connection/#produce')
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('region', { name: 'Producer to broker' }).getByTitle('Save these bytes').click(),
@@ -96,8 +96,12 @@ test('the bytes of a frame can be saved', async ({ page }) => {
 
 test.describe('without scripts', () => {
   freshTest.use({ javaScriptEnabled: false })
-  freshTest('the whole story is readable', async ({ page }) => {
-    await page.goto('learn/')
+  freshTest('an old anchor leads to a link, and the whole story is readable', async ({ page }) => {
+    await page.goto('learn/#produce')
+    const link = page.getByRole('link', { name: 'The illustrated Kafka connection', exact: true })
+    await expect(link).toBeInViewport()
+    await link.click()
+    await expect(page).toHaveURL(/learn\/connection\/#produce$/)
     await expect(page.getByText('Every message begins with its size.')).toBeVisible()
     await expect(page.getByRole('gridcell', { name: /^value 70 69 6e 67/ })).toHaveCount(2)
     await expect(page.getByRole('gridcell', { name: /^value 70 69 6e 67/ }).last()).toBeVisible()
@@ -106,14 +110,14 @@ test.describe('without scripts', () => {
 })
 
 test('on paper, all exchanges are open', async ({ page }) => {
-  await page.goto('learn/')
+  await page.goto('learn/connection/')
   await page.emulateMedia({ media: 'print' })
   await expect(page.getByText('Every message begins with its size.')).toBeVisible()
 })
 
 test('the calculations are a narrow column beside the bytes', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 })
-  await page.goto('learn/#produce')
+  await page.goto('learn/connection/#produce')
   const request = page.getByRole('region', { name: 'Producer to broker' }).filter({ visible: true })
   const [whole, note] = await Promise.all([request.boundingBox(), request.getByRole('note').first().boundingBox()])
   expect(note!.width).toBeLessThan(whole!.width / 3)
@@ -122,7 +126,7 @@ test('the calculations are a narrow column beside the bytes', async ({ page }) =
 
 test('on a phone nothing is clipped', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
-  await page.goto('learn/')
+  await page.goto('learn/connection/')
   await page.getByRole('button', { name: 'Open all' }).click()
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
 })

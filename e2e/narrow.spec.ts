@@ -62,7 +62,7 @@ test.describe('with a finger', () => {
   freshTest.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
   freshTest('every control takes taps in a height of 24 px', async ({ page }) => {
-    for (const url of ['', 'api/Metadata/?values=example', 'learn/']) {
+    for (const url of ['', 'api/Metadata/?values=example', 'learn/', 'learn/connection/']) {
       await page.goto(url)
       await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
       const low = await page.locator('button:visible, a:visible').evaluateAll((controls) =>

@@ -6,15 +6,9 @@ import { join } from 'node:path'
 import { expect, test, type Page } from '@playwright/test'
 import { createStaticServer } from '../cli/server/static-server.mjs'
 import { expectHex, grid, more, openApi, showSide, type } from './support/editor.ts'
+import { waitUntilCached } from './support/service-worker.ts'
 
 test.use({ serviceWorkers: 'allow' })
-
-/** Waits until the service worker has all files and serves the page. */
-async function waitUntilCached(page: Page): Promise<void> {
-  await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated')
-  // Otherwise the HTTP cache could supply a file that the service worker lacks.
-  await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache')
-}
 
 test('after the first visit every page works without a network', async ({ page, context }) => {
   await page.goto('')

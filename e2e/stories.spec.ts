@@ -1,18 +1,20 @@
 /** Every variant of every story, step by step, and the ways into and out of a story. */
 import { expect, type Page } from '@playwright/test'
 import type { Story } from '../app/pages/story/story.ts'
-import { STORY_IDS } from '../app/text/story-ids.ts'
+import { getUnit, unitsOfKind } from '../app/text/course.ts'
 import { someOf } from '../codec/testdata/runs.ts'
 import { findings } from './support/axe.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 
 const STORIES = await Promise.all(
-  STORY_IDS.map(async (id) => ((await import(`../app/pages/story/stories/${id}.ts`)) as { default: Story }).default),
+  unitsOfKind('story').map(
+    async ({ id }) => ((await import(`../app/pages/story/stories/${id}.ts`)) as { default: Story }).default,
+  ),
 )
 const VARIANTS = STORIES.flatMap((story) =>
   story.variants.map(({ id, steps, recording }, i) => ({
     path: i === 0 ? `learn/${story.id}/` : `learn/${story.id}/${id}/`,
-    question: story.question,
+    question: getUnit(story.id).name,
     anchors: steps.map((step) => step.id),
     recording,
   })),
@@ -35,7 +37,7 @@ const truncatedLabels = (page: Page): Promise<string[]> =>
 for (const { path, question, anchors, recording } of VARIANTS) {
   test(`${path} steps by keyboard to its capture`, async ({ page }) => {
     await open(page, path)
-    await expect(heading(page)).toHaveText(question)
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(question)
     for (const [i, anchor] of anchors.entries()) {
       await page.keyboard.press(i % 2 === 0 ? 'j' : 'ArrowRight')
       await expect(page).toHaveURL(new RegExp(`${path}#${anchor}$`))
@@ -78,10 +80,10 @@ for (const { path, anchors } of someOf(VARIANTS))
     expect(await findings(page, ['color-contrast'])).toEqual([])
   })
 
-test('the contents lead to a story, whose steps have URLs', { tag: '@main' }, async ({ page }) => {
+test('the course leads to a story, whose steps have URLs', { tag: '@main' }, async ({ page }) => {
   await page.goto('learn/')
   await page.getByRole('link', { name: 'What happens when a second consumer joins?' }).click()
-  await expect(heading(page)).toHaveText('What happens when a second consumer joins?')
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('What happens when a second consumer joins?')
   const titles = await page.locator('.story-steps a').allTextContents()
   await next(page).click()
   await next(page).click()
@@ -115,12 +117,12 @@ test('a finding in a capture leads to the step that explains it', async ({ page 
   await expect(heading(page)).toContainText('The old producer is fenced')
 })
 
-test('a presentation has a URL, and Escape ends it', async ({ page }) => {
+test('a presentation has a URL, Space steps, and Escape ends it', async ({ page }) => {
   const { path, anchors } = VARIANTS[0]!
   await open(page, path)
   await page.getByRole('button', { name: 'Present' }).click()
   await expect.poll(() => page.evaluate(() => document.fullscreenElement !== null)).toBe(true)
-  await page.keyboard.press('PageDown')
+  for (const key of ['Space', 'PageDown', 'PageUp']) await page.keyboard.press(key)
   await expect(page).toHaveURL(new RegExp(`\\?present#${anchors[0]!}$`))
   await page.reload()
   await expect(page.getByRole('button', { name: 'Exit' })).toBeVisible()
@@ -149,11 +151,12 @@ test.describe('without JavaScript', () => {
     await expect(page.getByRole('region', { name: 'Sequence diagram' })).toBeHidden()
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390)
   })
-  freshTest('every story is complete, and the contents link to each variant', async ({ page }) => {
-    await page.goto('learn/')
-    for (const { path } of VARIANTS) await expect(page.locator(`a[href="${path}"]`).first()).toBeVisible()
+  freshTest('every story is complete, and links lead from the course to each variant', async ({ page }) => {
     for (const { path, anchors } of VARIANTS) {
-      await page.goto(path)
+      const isFirstVariant = /^learn\/[^/]+\/$/.test(path)
+      if (isFirstVariant) await page.goto('learn/')
+      await page.locator(`a[href="${path}"]`).first().click()
+      await expect(page).toHaveURL(new RegExp(`${path}$`))
       await expect(page.locator('.story-panel:visible')).toHaveCount(anchors.length + 2)
       await expect(page.locator('.story-panel:has(.field.is-marked:visible)')).toHaveCount(anchors.length)
       await expect(page.locator('.story-rows li:visible')).toHaveCount(anchors.length)

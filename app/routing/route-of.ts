@@ -1,12 +1,12 @@
 /** Parses a URL into a route. It does not touch the browser's location or history. */
+import STORY_IDS from 'virtual:story-ids'
 import { stableVersion } from '../../codec/index.ts'
-import { STORY_IDS } from '../text/story-ids.ts'
 import { findBytesInUrl } from './bytes-in-url.ts'
 import { rootUrl } from './root-url.ts'
 
 /** A page of the site with its parameters. `unknown` is for a URL that matches no page. */
 export type Route =
-  | { readonly page: 'front' | 'paste' | 'compare' | 'releases' }
+  | { readonly page: 'front' | 'paste' | 'course' | 'compare' | 'releases' }
   | { readonly page: 'api'; readonly name: string }
   | { readonly page: 'lesson' | 'reference' | 'manual' | 'exercises'; readonly chapter: string | undefined }
   | { readonly page: 'story'; readonly story: string; readonly variant: string | undefined }
@@ -29,6 +29,7 @@ export function routeOf(url: URL, root: URL = rootUrl): Route {
   }
   const name = parts[1]
   if (name === undefined && parts[0] === 'decode') return { page: 'paste' }
+  if (name === undefined && parts[0] === 'learn') return { page: 'course' }
   if (name === undefined && (parts[0] === 'compare' || parts[0] === 'releases')) return { page: parts[0] }
   if (parts[0] === 'learn' && STORY_IDS.includes(name!) && parts.length < 4)
     return { page: 'story', story: name!, variant: parts[2] }

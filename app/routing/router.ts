@@ -46,7 +46,7 @@ export const apiHref = (name: string, search = ''): string => `api/${encodeURICo
 /** What every link to an API opens: its example. */
 export const apiExampleHref = (name: string): string => apiHref(name, '?values=example')
 
-/** The URL of the illustrated connection, or of one of the chapters that follow it. */
+/** The URL of the course, or of its lesson, chapter or story with this id. */
 export const lessonHref = (chapter?: string): string => (chapter === undefined ? 'learn/' : `learn/${chapter}/`)
 
 export const FRONT_HREF = './'

@@ -9,6 +9,7 @@ import { PROJECT_LINKS, ProjectLinks } from '../ui/project-links.tsx'
 
 const SECTIONS: Partial<Record<Visit['route']['page'], string>> = {
   api: 'APIs',
+  course: 'Learn',
   lesson: 'Learn',
   story: 'Learn',
   exercises: 'Learn',

@@ -47,6 +47,17 @@ const exercises = (id: string, name: string, about: string, ids: string): UnitRo
 
 const wide = (row: UnitRow): UnitRow => ({ ...row, isWide: true })
 
+/** The stages of "Write a broker", by their folders under `exercises/`. */
+export const STAGE_NAMES: Readonly<Record<string, string>> = {
+  'broker-correlation-id': 'Correlation id',
+  'broker-unsupported-version': 'Unsupported version',
+  'broker-api-versions': 'ApiVersions',
+  'broker-metadata': 'Metadata',
+  'broker-describe-topic-partitions': 'DescribeTopicPartitions',
+  'broker-produce': 'Produce',
+  'broker-fetch': 'Fetch',
+}
+
 // prettier-ignore
 const TABLE: readonly PartRow[] = [
   {
@@ -136,8 +147,7 @@ const TABLE: readonly PartRow[] = [
         kind: 'stages',
         name: 'Seven stages, from a header to Fetch',
         about: 'Your program responds, and the page checks its bytes.',
-        exercises: ['correlation-id', 'unsupported-version', 'api-versions', 'metadata', 'describe-topic-partitions', 'produce', 'fetch']
-          .map((stage) => `broker-${stage}`),
+        exercises: Object.keys(STAGE_NAMES),
       },
     ],
   },

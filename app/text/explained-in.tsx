@@ -16,11 +16,11 @@ export function ExplainedIn({ name, isBrief = false }: ExplainedInProps) {
   return (
     <span>
       See it happen:{' '}
-      {steps.map(({ href, story, number, title }, i) => (
+      {steps.map(({ href, place, title }, i) => (
         <Fragment key={href}>
           {i > 0 && '; '}
           <a href={href} title={title}>
-            {story}, step {number}
+            {place}
           </a>
         </Fragment>
       ))}

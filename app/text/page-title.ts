@@ -1,17 +1,14 @@
 /** The title of every page, for the build and for the router. Each has "Kafka", which is what people search for. */
-import { LEARN_TITLE } from './lessons.ts'
 import type { SiteSection } from './reference/articles.ts'
-import type { StoryInfo, VariantInfo } from './stories.ts'
+import type { VariantInfo } from './stories.ts'
 
 export type TitledPage =
   | { readonly page: keyof typeof FIXED_SUBJECTS }
   /** Without `version`, the one that the page opens with. */
   | { readonly page: 'api'; readonly name: string; readonly version?: number | undefined }
-  /** Without `chapter`, the table of contents. */
-  | { readonly page: 'lesson'; readonly chapter: string | undefined }
+  | { readonly page: 'lesson'; readonly chapter: string }
   | {
       readonly page: 'story'
-      readonly story: StoryInfo
       readonly variant: VariantInfo
       readonly step?: string | undefined
     }
@@ -21,6 +18,7 @@ export type TitledPage =
 
 const FIXED_SUBJECTS = {
   front: 'Apache Kafka on the wire',
+  course: 'Learn the Kafka protocol',
   compare: 'Compare Kafka frames and clients',
   releases: 'API versions by Kafka release',
   paste: 'Decode Kafka bytes',
@@ -36,9 +34,9 @@ function subjectOf(page: TitledPage): string {
     case 'api':
       return `Kafka ${page.name}${page.version === undefined ? '' : ` v${page.version}`} request and response, byte by byte`
     case 'lesson':
-      return page.chapter === undefined ? LEARN_TITLE : `${page.chapter} · Kafka protocol lesson`
+      return `${page.chapter} · Kafka protocol lesson`
     case 'story':
-      return [page.step, storySubject(page.story, page.variant), 'Kafka step by step'].filter(Boolean).join(' · ')
+      return [page.step, page.variant.title, 'Kafka step by step'].filter(Boolean).join(' · ')
     case 'reference':
       return referenceSubject(page.id, page.title)
     case 'manual':
@@ -53,9 +51,6 @@ function subjectOf(page: TitledPage): string {
       return FIXED_SUBJECTS[page.page]
   }
 }
-
-const storySubject = ({ question, variants }: StoryInfo, { label }: VariantInfo): string =>
-  variants.length > 1 ? `${question} ${label}` : question
 
 function referenceSubject(id: string, title: string): string {
   if (id.startsWith('apis/')) return `Kafka ${title} API: fields, versions and errors`

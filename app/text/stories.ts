@@ -3,9 +3,10 @@ import index from 'virtual:story-index'
 
 export interface StoryInfo {
   readonly id: string
+  /** A statement, which is only a search term. */
   readonly title: string
+  /** Its name in the course. */
   readonly question: string
-  readonly topic: string
   readonly keywords: readonly string[]
   readonly variants: readonly VariantInfo[]
 }
@@ -13,7 +14,7 @@ export interface StoryInfo {
 export interface VariantInfo {
   readonly id: string
   readonly label: string
-  /** The story's title, with the variant's label if the story has several variants. */
+  /** The story's question, with the variant's label if the story has several variants. */
   readonly title: string
   readonly href: string
   /** More words for the search. */
@@ -31,7 +32,13 @@ export const STORIES = index as readonly StoryInfo[]
 
 export const STORY_STEPS = STORIES.flatMap(({ variants }) =>
   variants.flatMap(({ title: story, href, steps }) =>
-    steps.map((step, i) => ({ ...step, story, number: i + 1, href: `${href}#${step.id}` })),
+    steps.map((step, i) => ({
+      ...step,
+      story,
+      number: i + 1,
+      href: `${href}#${step.id}`,
+      place: variants.length > 1 ? `${story}, step ${i + 1}` : `${story} Step ${i + 1}`,
+    })),
   ),
 )
 

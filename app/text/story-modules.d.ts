@@ -16,6 +16,12 @@ declare module 'virtual:story-links' {
   export default links
 }
 
+/** The folders of the stories under `learn/`, from the course's table. Small enough for the first script. */
+declare module 'virtual:story-ids' {
+  const ids: readonly string[]
+  export default ids
+}
+
 /** What scripts/thumbnails/thumbnails.ts draws: `units`, `samples`, `steps` or `front`. */
 declare module 'virtual:thumbnails/*' {
   const drawn: unknown

@@ -283,7 +283,7 @@ describe.each(['Firefox', 'WebKit'] as const)('%s', (name) => {
   test('show an embed, and the lesson with the service worker', async () => {
     await page.goto('?embed#hex=00000010001200000000000100066d792d617070')
     await expectText('main', '"my-app"')
-    await page.goto('learn/')
+    await page.goto('learn/connection/')
     await expectText('main', 'ApiVersions')
     await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state)).toBe('activated')
   })

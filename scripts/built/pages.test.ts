@@ -17,7 +17,7 @@ import {
 import { EXERCISE_PAGES } from '../../app/pages/exercises/exercises.ts'
 import { formatGrammar } from '../../app/pages/reference/apis/grammar.ts'
 import { apiReferenceHref, articleHref, REFERENCE } from '../../app/text/reference/articles.ts'
-import { LESSONS } from '../../app/text/lessons.ts'
+import { unitsOfKind } from '../../app/text/course.ts'
 import { STORIES } from '../../app/text/stories.ts'
 import { policyViolations } from '../site/content-security-policy.ts'
 import { SITE, filesNamedBy, pagePaths, readPage } from './site-files.ts'
@@ -26,7 +26,7 @@ import { crawlerFiles } from '../site/static-pages.ts'
 /** All pages with content, except the editors. */
 const OTHER_PAGES = [
   ...['', 'learn/', 'decode/', 'compare/', 'releases/', 'manual/'],
-  ...LESSONS.map(({ id }) => `learn/${id}/`),
+  ...unitsOfKind('lesson', 'chapter').map(({ href }) => href),
   ...STORIES.flatMap(({ variants }) => variants.map(({ href }) => href)),
   ...REFERENCE.map(({ id }) => articleHref('reference', id)),
   ...listApis().map(({ name }) => apiReferenceHref(name)),
@@ -113,7 +113,9 @@ describe('the pages of every API say without a script', () => {
         ([, lesson]) => lesson,
       )
       expect(links.length, api.name).toBeGreaterThanOrEqual(3)
-      const special = LESSONS.filter(({ apis }) => apis.includes(api.name)).map(({ id }) => id)
+      const special = unitsOfKind('chapter')
+        .filter(({ apis }) => apis!.includes(api.name))
+        .map(({ id }) => id)
       expect(links, api.name).toEqual(expect.arrayContaining(special))
     }
   })

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url'
 import react from '@vitejs/plugin-react'
 import { build, minify, type Plugin, type ResolvedConfig } from 'vite'
 import type * as Renderer from '../../app/render-page.tsx'
-import { LESSONS, CONNECTION_LESSON } from '../../app/text/lessons.ts'
+import { UNITS, unitsOfKind } from '../../app/text/course.ts'
 import { pageTitle } from '../../app/text/page-title.ts'
 import { articleHref } from '../../app/text/reference/articles.ts'
 import { storyModules } from '../stories/story-modules.ts'
@@ -148,13 +148,12 @@ export function staticPages(apis: readonly Api[], urls: SiteUrls): Plugin {
         pages.set(`api/${api.name}/index.html`, page)
       }
       const lesson = filesOf(bundle, /\/main\.tsx$/, /\/lesson-page\.tsx$/)
-      for (const { id, title, about } of [CONNECTION_LESSON, ...LESSONS]) {
-        const path = id === undefined ? 'learn/' : `learn/${id}/`
+      for (const { id, kind, name, about, href: path } of unitsOfKind('lesson', 'chapter')) {
         const page = toPage({
-          title: pageTitle({ page: 'lesson', chapter: id && title }),
-          description: id === undefined ? about : `${title}, explained on one real message of Apache Kafka. ${about}`,
+          title: pageTitle({ page: 'lesson', chapter: name }),
+          description: kind === 'lesson' ? about : `${name}, explained on one real message of Apache Kafka. ${about}`,
           path,
-          base: id === undefined ? '../' : '../../',
+          base: '../../',
           styles: lesson.styles,
           root: (await renderChapter('lesson', id)).html,
         })
@@ -163,10 +162,10 @@ export function staticPages(apis: readonly Api[], urls: SiteUrls): Plugin {
       const story = filesOf(bundle, /\/main\.tsx$/, /\/story\/story-page\.tsx$/)
       for (const info of STORIES)
         for (const [i, variant] of info.variants.entries()) {
-          const { href: path, title } = variant
+          const { href: path } = variant
           const page = toPage({
-            title: pageTitle({ page: 'story', story: info, variant }),
-            description: `${info.question} ${title}, step by step on a real recording of Apache Kafka.`,
+            title: pageTitle({ page: 'story', variant }),
+            description: `${variant.title}${info.variants.length > 1 ? '.' : ''} ${info.title}, step by step on a real recording of Apache Kafka.`,
             path,
             base: path.replaceAll(/[^/]+/g, '..'),
             styles: story.styles,
@@ -249,6 +248,12 @@ const FRONT_DESCRIPTION =
   'Every request and response of the Apache Kafka protocol at every version, as bytes and as a tree. Change a field and watch the bytes, or paste a hex dump and see what is wrong with it.'
 
 const TOOL_PAGES = [
+  {
+    page: 'course',
+    path: 'learn/',
+    module: /\/course-page\.tsx$/,
+    description: `A course on the Apache Kafka protocol in ${UNITS.length} units, from a first connection to your own broker, on recordings of real Kafka.`,
+  },
   {
     page: 'paste',
     path: 'decode/',

@@ -5,17 +5,17 @@ import { Recording } from '../../app/pages/story/resolve/recording.ts'
 import { resolveVariant } from '../../app/pages/story/resolve/resolve.ts'
 import type { ResolvedVariant } from '../../app/pages/story/resolved.ts'
 import type { Story, Variant } from '../../app/pages/story/story.ts'
+import { getUnit } from '../../app/text/course.ts'
 import type { StoryInfo } from '../../app/text/stories.ts'
-import { STORY_IDS } from '../../app/text/story-ids.ts'
 
 const FILES = import.meta.glob<Story>(['../../app/pages/story/stories/*.ts', '!**/*.test.ts'], {
   import: 'default',
   eager: true,
 })
 
-/** In the order of the table of contents. */
+/** In the order of the course. */
 export const STORIES: readonly Story[] = Object.values(FILES).sort(
-  (a, b) => STORY_IDS.indexOf(a.id) - STORY_IDS.indexOf(b.id),
+  (a, b) => getUnit(a.id).number - getUnit(b.id).number,
 )
 
 export const readRecording = (name: string): Promise<Recording> =>
@@ -40,20 +40,19 @@ export function resolveStory(name: string): Promise<ResolvedVariant> {
 const termsOf = (text: string): string[] =>
   Array.from(text.matchAll(/`([^`]+)`|\[([^[\]]+)\]\(/g), ([, code, link]) => code ?? link!)
 
-/** What search, the table of contents and links to steps need. */
+/** What search, the course and links to steps need. */
 export const indexStories = (): Promise<StoryInfo[]> =>
   Promise.all(
-    STORIES.map(async ({ id, title, question, topic, keywords, variants }) => ({
+    STORIES.map(async ({ id, title, keywords, variants }) => ({
       id,
       title,
-      question,
-      topic,
+      question: getUnit(id).name,
       keywords,
       variants: await Promise.all(
         variants.map(async (variant, i) => ({
           id: variant.id,
           label: variant.label,
-          title: variants.length > 1 ? `${title}: ${variant.label}` : title,
+          title: variants.length > 1 ? `${getUnit(id).name} ${variant.label}` : getUnit(id).name,
           href: i === 0 ? `learn/${id}/` : `learn/${id}/${variant.id}/`,
           terms: [...variant.ending.settings.map(([name]) => name), ...new Set(variant.intro.flatMap(termsOf))].join(
             ' ',

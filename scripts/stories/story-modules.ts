@@ -1,5 +1,6 @@
 /** Resolves the stories and draws the thumbnails in the build, as the modules that app/text/story-modules.d.ts declares. */
 import { createRunnableDevEnvironment, type Plugin, resolveConfig } from 'vite'
+import { unitsOfKind } from '../../app/text/course.ts'
 import type * as Stories from '../thumbnails/thumbnails.ts'
 
 const PREFIX = 'virtual:story'
@@ -30,6 +31,7 @@ function linkApis(stories: Awaited<ReturnType<typeof Stories.indexStories>>): Re
 }
 
 async function writeModule(id: string): Promise<string> {
+  if (id === `${PREFIX}-ids`) return `export default ${JSON.stringify(unitsOfKind('story').map((unit) => unit.id))}`
   loading ??= loadSources()
   const { indexStories, resolveStory, STORIES, THUMBNAIL_MODULES } = await loading
   if (id.startsWith(THUMBNAILS))

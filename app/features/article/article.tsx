@@ -14,11 +14,13 @@ interface ArticleProps<T> {
   readonly subpages?: readonly T[]
   /** Renders a mark after an article's title in the lists, such as the tick of a solved exercise. */
   readonly renderMark?: (id: string) => ReactNode
+  /** Renders what comes before an article's heading. */
+  readonly renderHead?: (article: T) => ReactNode
   readonly children: (article: T) => ReactNode
 }
 
 export function Article<T extends ArticleInfo>(props: ArticleProps<T>) {
-  const { visit, section, articles, subpages = [], renderMark, children } = props
+  const { visit, section, articles, subpages = [], renderMark, renderHead, children } = props
   const { route } = visit
   const wanted = ('chapter' in route ? route.chapter : undefined) ?? ''
   const article = [...articles, ...subpages].find(({ id }) => id === wanted)
@@ -35,6 +37,7 @@ export function Article<T extends ArticleInfo>(props: ArticleProps<T>) {
   return (
     <div className={`article article-${section}`}>
       <main id="main" tabIndex={-1}>
+        {article && renderHead?.(article)}
         <h1 tabIndex={-1}>{title}</h1>
         {article ? children(article) : <p>This section has no page “{wanted}”. Choose one from its list.</p>}
       </main>

@@ -1,5 +1,5 @@
 /** Captures of the real Apache Kafka that come with the site. */
-import { STORY_IDS } from '../../text/story-ids.ts'
+import STORY_IDS from 'virtual:story-ids'
 
 export interface Sample {
   /** The file's name without its extension, and the value of `?capture=`. */

@@ -1,10 +1,10 @@
 /** Searches and ranks APIs, fields, error codes, concepts, lessons, pages, settings and KIPs. */
 import { formatVersions, getApi, hexEncode, listApis, plural, type ApiInfo } from '../../../codec/index.ts'
-import { CONNECTION_HREF, LESSONS, CONNECTION_LESSON } from '../../text/lessons.ts'
+import { getUnit, unitsOfKind } from '../../text/course.ts'
 import { apiReferenceHref } from '../../text/reference/articles.ts'
 import { STORIES, STORY_STEPS } from '../../text/stories.ts'
 import { parseTypedHex } from '../../text/typed-hex.ts'
-import { apiExampleHref, apiHref, lessonHref, PASTE_HREF } from '../../routing/router.ts'
+import { apiExampleHref, apiHref, PASTE_HREF } from '../../routing/router.ts'
 import { exampleHref, CONCEPTS } from './concepts.ts'
 import { KIPS } from './kips.ts'
 import { SEARCHED_PAGES } from './pages.ts'
@@ -259,24 +259,35 @@ function bytesFor(query: string): Ranked[] {
   ]
 }
 
-/** Lessons, stories and story steps. `penalty` is added to the rank of a match. */
+/** The units of the course, and the steps of its stories. `penalty` is added to the rank of a match. */
 const LESSON_ENTRIES: readonly (Pick<SearchMatch, 'name' | 'about' | 'href'> & {
   readonly terms: string
   readonly penalty: number
   readonly keywords?: readonly string[]
 })[] = [
-  ...[CONNECTION_LESSON, ...LESSONS].map(({ id, title, about }) => {
-    const href = id === undefined ? CONNECTION_HREF : lessonHref(id)
-    return { name: title, about, href, terms: 'tutorial lesson learn', penalty: 0 }
+  ...unitsOfKind('lesson', 'chapter').map(({ name, about, href }) => {
+    return { name, about, href, terms: 'tutorial lesson learn', penalty: 0 }
   }),
-  ...STORIES.flatMap(({ id, question, topic, keywords, variants }) =>
-    variants.map(({ title, href, terms: own }) => {
-      const terms = `story stories learn ${id} ${topic} ${question} ${keywords.join(' ')} ${own}`
-      return { name: title, about: question, href, terms, keywords: keywords.map(normalize), penalty: 1 }
+  ...unitsOfKind('exercises', 'stages').map(({ kind, name, about, href }) => {
+    const keywords = kind === 'stages' ? ['write a broker', 'build your own Kafka'] : []
+    return {
+      name,
+      about,
+      href,
+      terms: `learn exercises ${keywords.join(' ')}`,
+      keywords: keywords.map(normalize),
+      penalty: 1,
+    }
+  }),
+  ...STORIES.flatMap(({ id, title, keywords, variants }) =>
+    variants.map(({ title: name, href, terms: own }) => {
+      const { about } = getUnit(id)
+      const terms = `story stories learn ${id} ${about} ${title} ${keywords.join(' ')} ${own}`
+      return { name, about, href, terms, keywords: [title, ...keywords].map(normalize), penalty: 1 }
     }),
   ),
-  ...STORY_STEPS.map(({ title, story, number, href, explains, terms }) => {
-    return { name: title, about: `${story}, step ${number}`, href, terms: `${explains.join(' ')} ${terms}`, penalty: 5 }
+  ...STORY_STEPS.map(({ title, place, href, explains, terms }) => {
+    return { name: title, about: place, href, terms: `${explains.join(' ')} ${terms}`, penalty: 5 }
   }),
 ]
 

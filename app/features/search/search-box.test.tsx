@@ -71,6 +71,6 @@ test.each([
 
 test('a lesson is found by its topic', async () => {
   await search('rebalance')
-  await clickAndLoad(await findOption(/^A second consumer joins: Eager(?!,)/))
-  await expectHeading('A second consumer joins')
+  await clickAndLoad(await findOption(/^What happens when a second consumer joins\? Eager(?!,)/))
+  await expectHeading('What happens when a second consumer joins?')
 })

@@ -6,7 +6,7 @@ import './story.css'
 
 interface LinkProps {
   readonly href: string
-  readonly onClick: (event: MouseEvent) => void
+  readonly onClick?: (event: MouseEvent) => void
 }
 
 /** The props of a link to a step. Steps count from 1; what comes before and after them has an index too. */
@@ -24,7 +24,7 @@ export const inPageLink = (href: string, follow: () => void): LinkProps => ({
 
 const STEP_BY_KEY: Readonly<Record<string, number>> = { j: 1, ArrowRight: 1, k: -1, ArrowLeft: -1 }
 /** Presenter remotes send Page Up and Page Down. */
-const PRESENTER_STEP_BY_KEY: Readonly<Record<string, number>> = { ...STEP_BY_KEY, PageDown: 1, PageUp: -1 }
+const PRESENTER_STEP_BY_KEY: Readonly<Record<string, number>> = { ...STEP_BY_KEY, ' ': 1, PageDown: 1, PageUp: -1 }
 
 export function isShortcut({ target, ctrlKey, metaKey, altKey, shiftKey, defaultPrevented }: KeyboardEvent): boolean {
   if (ctrlKey || metaKey || altKey || shiftKey || defaultPrevented || isOverlayOpen()) return false
@@ -45,11 +45,15 @@ interface StepperProps {
   readonly first?: number
   readonly next?: ReactNode
   readonly linkTo: LinkTo
+  /** The pages that Back and Next lead to at the two ends. Without them, they are disabled there. */
+  readonly around?: { readonly back: string; readonly next: string; readonly nextLabel: string }
 }
 
 /** Back and Next stay links at the ends, so that they keep the focus. */
-export function Stepper({ at, titles, label, first = 0, next = 'Next', linkTo }: StepperProps) {
+export function Stepper({ at, titles, label, first = 0, next = 'Next', linkTo, around }: StepperProps) {
   const last = titles.length + 1
+  const linkAtEnd = (href: string | undefined) =>
+    href === undefined ? { ...linkTo(at), 'aria-disabled': true } : { href }
   return (
     <nav className="story-stepper" aria-label="Steps">
       <p>
@@ -64,11 +68,11 @@ export function Stepper({ at, titles, label, first = 0, next = 'Next', linkTo }:
           <i key={i} title={title} className={i + 1 < at ? 'is-done' : i + 1 === at ? 'is-current' : undefined} />
         ))}
       </div>
-      <a className="button button-line" {...linkTo(Math.max(first, at - 1))} aria-disabled={at === first}>
+      <a className="button button-line" {...(at <= first ? linkAtEnd(around?.back) : linkTo(at - 1))}>
         <Icon name="left" /> Back
       </a>
-      <a className="button button-solid" {...linkTo(Math.min(last, at + 1))} aria-disabled={at === last}>
-        {next} <Icon name="right" />
+      <a className="button button-solid" {...(at >= last ? linkAtEnd(around?.next) : linkTo(at + 1))}>
+        {around && at === last ? around.nextLabel : next} <Icon name="right" />
       </a>
     </nav>
   )

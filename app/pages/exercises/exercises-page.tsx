@@ -1,13 +1,16 @@
 /** The exercise pages: the lists, and an exercise with its task, frame pane and verdict. */
-import { useEffect, useMemo, useState, type SyntheticEvent } from 'react'
+import { Fragment, useEffect, useMemo, useState, type SyntheticEvent } from 'react'
 import { getApi, hexDigits, sameBytes } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { Article, ArticleIndex } from '../../features/article/article.tsx'
 import { Prose } from '../../features/article/prose.tsx'
+import { markOpened, markSolved, useProgress } from '../../features/course/progress.ts'
+import { BackAndNext, linksAround, UnitEnd, UnitPlace } from '../../features/course/unit-parts.tsx'
 import { usePageCommands } from '../../routing/page-commands.ts'
 import { lessonHref, type Visit } from '../../routing/router.ts'
+import { exerciseHref, getUnit, type Unit, unitsOfKind } from '../../text/course.ts'
 import { apiReferenceHref, type ArticleInfo } from '../../text/reference/articles.ts'
 import { HEX_HINT } from '../../text/typed-hex.ts'
 import { CopiedLine } from '../../ui/copied-line.tsx'
@@ -17,30 +20,61 @@ import { FramePane } from '../../features/pane/frame-pane.tsx'
 import { FramesLegend } from '../../viewer/legend.tsx'
 import { PaneView } from '../../features/pane/pane-view.ts'
 import { buildFrame, extractHex, findGapOffset, findMistake, REQUEST_SPEC, widenGap, withoutGap } from './check.ts'
-import { EXERCISE_PAGES, EXERCISES, type Exercise } from './exercises.ts'
+import { EXERCISE_PAGES, findUnitOf, pagesOf, type Exercise } from './exercises.ts'
+import { GapFigure } from './gap-figure.tsx'
 import type { SolutionMistake } from './mistake.ts'
-import { markSolved, readProgress, saveAnswer, useIsSolved } from './progress.ts'
+import { readProgress, saveAnswer } from './progress.ts'
 import { ExerciseResult } from './result.tsx'
 import { ShareAttempt } from './share-attempt.tsx'
 import { StageAttempt } from './stage-attempt.tsx'
-import { STAGES, TRACK, type Stage } from './stages.ts'
+import { TRACK, type Stage } from './stages.ts'
 import './exercises-page.css'
 
 const MAX_ROWS = 12
 
 const renderTick = (id: string) => <Tick id={id} />
 
+function renderHead({ id }: ArticleInfo) {
+  const unit = findUnitOf(id)
+  return unit && <UnitHead unit={unit} page={id} />
+}
+
 export default function ExercisesPage({ visit }: { readonly visit: Visit }) {
   return (
-    <Article visit={visit} section="exercises" articles={EXERCISE_PAGES} renderMark={renderTick}>
+    <Article
+      visit={visit}
+      section="exercises"
+      articles={EXERCISE_PAGES}
+      renderMark={renderTick}
+      renderHead={renderHead}
+    >
       {(page) => ('task' in page ? <Task key={page.id} page={page} /> : <Index page={page} />)}
     </Article>
   )
 }
 
+/** Back and Next go through the unit's pages, solved or not, and on to the units around it. */
+function UnitHead({ unit, page }: { readonly unit: Unit; readonly page: string }) {
+  useEffect(() => markOpened(unit), [unit])
+  const pages = pagesOf(unit)
+  const [before, after] = [pages[pages.indexOf(page) - 1], pages[pages.indexOf(page) + 1]]
+  return (
+    <header className="exercise-head">
+      <div>
+        <b>{unit.name}</b> <UnitPlace unit={unit} />
+      </div>
+      <BackAndNext
+        {...linksAround(unit)}
+        {...(before !== undefined && { back: exerciseHref(before) })}
+        {...(after !== undefined && { next: exerciseHref(after), nextLabel: 'Next' })}
+      />
+    </header>
+  )
+}
+
 function Tick({ id }: { readonly id: string }) {
   return (
-    useIsSolved(id) && (
+    useProgress().solved.has(id) && (
       <span className="exercise-tick" role="img" aria-label="solved">
         ✓
       </span>
@@ -52,22 +86,31 @@ function Index({ page }: { readonly page: ArticleInfo }) {
   return (
     <div className="prose">
       <p>
-        {page.about} New to the protocol? Start with <a href={lessonHref()}>the lesson</a>.
+        {page.about} New to the protocol? Start with <a href={lessonHref()}>the course</a>.
       </p>
-      {page !== TRACK && (
-        <>
-          <ArticleIndex section="exercises" articles={[page, ...EXERCISES]} renderMark={renderTick} />
-          <h2>{TRACK.title}</h2>
-          <p>{TRACK.about}</p>
-        </>
+      {page === TRACK ? (
+        <UnitIndex unit={getUnit(TRACK.id)} />
+      ) : (
+        unitsOfKind('exercises', 'stages').map((unit) => (
+          <Fragment key={unit.id}>
+            <h2>{unit.name}</h2>
+            <UnitPlace unit={unit} />
+            <UnitIndex unit={unit} />
+          </Fragment>
+        ))
       )}
-      <ArticleIndex section="exercises" articles={[TRACK, ...STAGES]} renderMark={renderTick} />
     </div>
   )
 }
 
+function UnitIndex({ unit }: { readonly unit: Unit }) {
+  const tasks = EXERCISE_PAGES.filter(({ id }) => unit.exercises!.includes(id))
+  return <ArticleIndex section="exercises" articles={[EXERCISE_PAGES[0]!, ...tasks]} renderMark={renderTick} />
+}
+
 function Task({ page }: { readonly page: Exercise | Stage }) {
   const isHydrated = useIsHydrated()
+  const unit = findUnitOf(page.id)!
   return (
     <>
       <div className="prose">
@@ -84,6 +127,7 @@ function Task({ page }: { readonly page: Exercise | Stage }) {
       </details>
       {isHydrated && ('request' in page ? <StageAttempt stage={page} /> : <Attempt original={page} />)}
       <noscript>The exercises need JavaScript to check your solution.</noscript>
+      {isHydrated && page.id === pagesOf(unit).at(-1) && <UnitEnd unit={unit} />}
     </>
   )
 }
@@ -167,10 +211,12 @@ function Attempt({ original }: { readonly original: Exercise }) {
     setChecked(undefined)
     selectionStore.getState().clear()
   }
-  const showsFrame = bytes.length > 0 && (given === undefined || isSolved)
+  const isBlank = action === 'type' && extractHex(exercise, bytes) === ''
+  const showsFrame = !isBlank && (given === undefined || isSolved)
   return (
     <>
       {given !== undefined && <CopiedLine what="The batch" text={given} />}
+      {around && <GapFigure exercise={exercise} typed={extractHex(exercise, bytes)} />}
       {action === 'type' && (
         <label className="exercise-hex">
           {given !== undefined

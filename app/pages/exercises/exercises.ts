@@ -1,5 +1,6 @@
 /** The exercises, as data: a request, a task, and what the decoded result must be. */
 import { exampleFrame, getApi, hexEncode } from '../../../codec/index.ts'
+import { exerciseHref, type Unit, unitAfter, unitsOfKind } from '../../text/course.ts'
 import type { ArticleInfo } from '../../text/reference/articles.ts'
 import { BATCH_PARTS, buildBatch, countBytes, crcHex, int32Hex, RECORD_END } from './batch.ts'
 import { STAGES, TRACK, type Stage } from './stages.ts'
@@ -260,10 +261,10 @@ const UNNUMBERED: readonly Exercise[] = [
   },
 ]
 
-export const EXERCISES = UNNUMBERED.map((exercise, i): Exercise => ({
-  ...exercise,
-  title: `${i + 1}. ${exercise.title}`,
-}))
+/** In the order of the course. */
+export const EXERCISES = unitsOfKind('exercises')
+  .flatMap(({ exercises = [] }) => exercises.map((id) => UNNUMBERED.find((one) => one.id === id)!))
+  .map((exercise, i): Exercise => ({ ...exercise, title: `${i + 1}. ${exercise.title}` }))
 
 export const EXERCISE_PAGES: readonly (ArticleInfo | Exercise | Stage)[] = [
   {
@@ -276,3 +277,19 @@ export const EXERCISE_PAGES: readonly (ArticleInfo | Exercise | Stage)[] = [
   TRACK,
   ...STAGES,
 ]
+
+/** The ids of a unit's pages. The track begins with its list of stages. */
+export const pagesOf = ({ id, kind, exercises = [] }: Unit): readonly string[] =>
+  kind === 'stages' ? [id, ...exercises] : exercises
+
+/** Undefined for the list of all exercises. */
+export const findUnitOf = (page: string): Unit | undefined =>
+  unitsOfKind('exercises', 'stages').find((unit) => pagesOf(unit).includes(page))
+
+/** What follows an exercise in the course: the next one of its unit, or the next unit. */
+export function findNextAfter(page: string): { readonly name: string; readonly href: string } | undefined {
+  const unit = findUnitOf(page)!
+  const pages = pagesOf(unit)
+  const next = EXERCISE_PAGES.find(({ id }) => id === pages[pages.indexOf(page) + 1])
+  return next ? { name: next.title, href: exerciseHref(next.id) } : unitAfter(unit)
+}

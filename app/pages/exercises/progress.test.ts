@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { exampleFrame, getApi } from '../../../codec/index.ts'
-import { markSolved, MAX_ANSWER_LENGTH, readProgress, saveAnswer } from './progress.ts'
+import { markSolved } from '../../features/course/progress.ts'
+import { MAX_ANSWER_LENGTH, readProgress, saveAnswer } from './progress.ts'
 
 const KEY = 'wirescope.exercises'
 const NO_BYTES = new Uint8Array()

@@ -5,7 +5,7 @@ import { useEffect, useState, type ReactNode } from 'react'
 import { articleHref } from '../../text/reference/articles.ts'
 import { Button } from '../../ui/button.tsx'
 import { CopiedLine } from '../../ui/copied-line.tsx'
-import { EXERCISE_PAGES } from './exercises.ts'
+import { findNextAfter } from './exercises.ts'
 import type { SolutionMistake } from './mistake.ts'
 
 interface DiagnosisProps {
@@ -36,7 +36,7 @@ export function ExerciseResult({
   children,
   ...diagnosis
 }: ExerciseResultProps) {
-  const next = EXERCISE_PAGES[EXERCISE_PAGES.findIndex((page) => page.id === id) + 1]
+  const next = findNextAfter(id)
   return (
     <div className="exercise-actions">
       <Button variant="solid" onClick={onCheck}>
@@ -54,7 +54,7 @@ export function ExerciseResult({
           <p className="exercise-solved" data-region="response">
             <b>Correct.</b>{' '}
             {next ? (
-              <a href={articleHref('exercises', next.id)}>Next: {next.title}</a>
+              <a href={next.href}>Next: {next.name}</a>
             ) : (
               <>
                 That was the last stage. Next, connect a real client, and watch it through{' '}

@@ -1,5 +1,6 @@
 /** The track "Write a broker", as data: for each stage a request, the rules for its response, and one correct response. */
 import { API, encodeFrame, type FrameSpec, type Value } from '../../../codec/index.ts'
+import { STAGE_NAMES } from '../../text/course.ts'
 import type { ArticleInfo } from '../../text/reference/articles.ts'
 import { parseTypedHex } from '../../text/typed-hex.ts'
 import { BATCH_BYTES, RECORD } from './batch.ts'
@@ -53,10 +54,9 @@ const TOPICS: Value = [
   },
 ]
 
-const UNNUMBERED: readonly Stage[] = [
+const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
   {
     id: 'broker-correlation-id',
-    title: 'Correlation id',
     about: 'Read a frame and send one back.',
     task: [
       'A client can send several requests without waiting, so each has a [correlation id](glossary/#correlation-id), and its response repeats it.',
@@ -68,7 +68,6 @@ const UNNUMBERED: readonly Stage[] = [
   },
   {
     id: 'broker-unsupported-version',
-    title: 'Unsupported version',
     about: 'Tell a newer client which versions you know.',
     task: [
       'A client opens with the newest ApiVersions that it knows, which can be newer than your broker. You cannot respond in a version that you do not know, so both sides fall back to v0 (KIP-511).',
@@ -80,7 +79,6 @@ const UNNUMBERED: readonly Stage[] = [
   },
   {
     id: 'broker-api-versions',
-    title: 'ApiVersions',
     about: 'List your APIs in a flexible version.',
     task: [
       'For each API, a client picks the highest version that both sides support. It assumes that you lack any API that you do not list.',
@@ -92,7 +90,6 @@ const UNNUMBERED: readonly Stage[] = [
   },
   {
     id: 'broker-metadata',
-    title: 'Metadata',
     about: 'Say who leads each partition.',
     task: [
       'Records go to the leader of their partition. A client finds it in Metadata: the partition names a node id, and the list of brokers gives that node’s host and port.',
@@ -110,7 +107,6 @@ const UNNUMBERED: readonly Stage[] = [
   },
   {
     id: 'broker-describe-topic-partitions',
-    title: 'DescribeTopicPartitions',
     about: 'Describe topics, with ids and a cursor.',
     task: [
       'Admin clients describe topics with this API (KIP-966). Unlike Metadata, it can split a long result into pages: a cursor says where the next one starts.',
@@ -122,7 +118,6 @@ const UNNUMBERED: readonly Stage[] = [
   },
   {
     id: 'broker-produce',
-    title: 'Produce',
     about: 'Append a batch and return its offset.',
     task: [
       'A producer does not know which offsets its records will get, so every [batch](record-batch/#batch) arrives with base offset 0. The broker assigns the real one and returns it.',
@@ -144,7 +139,6 @@ const UNNUMBERED: readonly Stage[] = [
   },
   {
     id: 'broker-fetch',
-    title: 'Fetch',
     about: 'Return the batch to a consumer.',
     task: [
       'A broker returns batches as it stored them. The [high watermark](glossary/#high-watermark) tells the consumer how far it can read.',
@@ -174,7 +168,10 @@ const UNNUMBERED: readonly Stage[] = [
   },
 ]
 
-export const STAGES = UNNUMBERED.map((stage, i): Stage => ({ ...stage, title: `Stage ${i + 1}: ${stage.title}` }))
+export const STAGES = UNNUMBERED.map((stage, i): Stage => ({
+  ...stage,
+  title: `Stage ${i + 1}: ${STAGE_NAMES[stage.id]!}`,
+}))
 
 export const TRACK: ArticleInfo = {
   id: 'broker',

@@ -1,9 +1,9 @@
 /** One chapter: an idea, explained on one frame. */
 import { useMemo } from 'react'
-import { LEARN_TITLE, LESSONS } from '../../text/lessons.ts'
+import { getUnit } from '../../text/course.ts'
 import { Prose } from '../../features/article/prose.tsx'
 import { OpenLink } from '../../features/share/open-link.tsx'
-import { apiExampleHref, lessonHref, type Visit } from '../../routing/router.ts'
+import { apiExampleHref, type Visit } from '../../routing/router.ts'
 import { useFigure } from '../../viewer/fields/figure.tsx'
 import { FramesLegend } from '../../viewer/legend.tsx'
 import { chapterFrame, type Chapter } from './chapters.ts'
@@ -26,15 +26,9 @@ export function ChapterPage({ visit, chapter }: ChapterPageProps) {
   const { frame, opened } = useMemo(() => chapterFrame(chapter), [chapter])
   const { document, layout } = useFigure(frame)
   const edited = { ...opened, [side]: { ...frame, bytes: layout.bytes } }
-  const at = LESSONS.findIndex((lesson) => lesson.id === id)
-  const { title, apis } = LESSONS[at]!
-  const next = LESSONS[at + 1]
+  const { apis = [] } = getUnit(id)
   return (
     <article className="chapter">
-      <p className="chapter-of">
-        <a href={lessonHref()}>{LEARN_TITLE}</a>
-      </p>
-      <h1 tabIndex={-1}>{title}</h1>
       <p className="lesson-lead">
         <Prose text={lead} />
       </p>
@@ -63,11 +57,6 @@ export function ChapterPage({ visit, chapter }: ChapterPageProps) {
           </span>
         ))}
       </p>
-      {next && (
-        <p>
-          Next: <a href={lessonHref(next.id)}>{next.title}</a>
-        </p>
-      )}
     </article>
   )
 }

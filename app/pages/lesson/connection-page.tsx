@@ -1,10 +1,8 @@
 /** The illustrated connection: one program writes a word, another reads it, and every byte between them is explained. */
 import { useEffect, useEffectEvent, useState } from 'react'
-import { formatNumber, listApis, REGIONS, utf8Encode } from '../../../codec/index.ts'
-import { apiExampleHref, lessonHref, PASTE_HREF, type Visit } from '../../routing/router.ts'
-import { LEARN_TITLE, LESSONS, CONNECTION_LESSON as LESSON } from '../../text/lessons.ts'
+import { formatNumber, REGIONS, utf8Encode } from '../../../codec/index.ts'
+import { lessonHref, type Visit } from '../../routing/router.ts'
 import { Legend } from '../../viewer/legend.tsx'
-import { TableOfContents } from './contents.tsx'
 import { Button } from '../../ui/button.tsx'
 import { save } from '../../ui/save-bytes.ts'
 import { ExchangeItem } from './exchange-item.tsx'
@@ -109,9 +107,6 @@ export function ConnectionPage({ visit }: { readonly visit: Visit }) {
   }, [])
   return (
     <>
-      <h1 tabIndex={-1}>{LEARN_TITLE}</h1>
-      <TableOfContents />
-      <h2 id="connection">{LESSON.title}</h2>
       <p className="lesson-lead">
         A producer sends the record “{RECORD_VALUE}” to Apache Kafka, and a consumer fetches it. These are all the
         messages that they exchange with the broker: {CONNECTION_TEXT.length} requests, {CONNECTION_TEXT.length}{' '}
@@ -128,8 +123,7 @@ export function ConnectionPage({ visit }: { readonly visit: Visit }) {
           {isAllOpen ? 'Close all' : 'Open all'}
         </button>
         <RecordingLink name="ping" />
-        <a href={`${lessonHref()}#run`}>Run it yourself</a>
-        <a href="exercises/">Exercises</a>
+        <a href={`${lessonHref('connection')}#run`}>Run it yourself</a>
         <span className="lesson-keys">
           <kbd>J</kbd> <kbd>K</kbd> next, previous
         </span>
@@ -186,21 +180,6 @@ node examples/read.mjs localhost:9092 letters`}</code>
           If the broker closes the connection without a response, it could not decode your request: check the size, the
           version and the tagged fields. If it does not respond at all, the size is probably too large. The reference
           explains every <a href="reference/errors/">error code</a>.
-        </p>
-      </section>
-      <section aria-labelledby="chapters">
-        <h2 id="chapters">What comes next</h2>
-        <ul className="chapters">
-          {LESSONS.map(({ id, title }) => (
-            <li key={id}>
-              <a href={lessonHref(id)}>{title}</a>
-            </li>
-          ))}
-        </ul>
-        <p>
-          Try the <a href="exercises/">exercises</a>, take any of the{' '}
-          <a href={apiExampleHref('Produce')}>{listApis().length} APIs</a> and change its bytes, or{' '}
-          <a href={PASTE_HREF}>open bytes of your own</a>.
         </p>
       </section>
     </>

@@ -93,6 +93,7 @@ function Arrow({ from }: { readonly from: string }) {
   return (
     <svg className="lanes" viewBox="0 0 103 44" width="103" height="44" aria-hidden="true" data-from={from}>
       <g data-region="request">
+        <circle className="tip" cx="0.500" cy="17" r="2.500" />
         <path className="arrow" d="M1 17H46" />
         <path className="tip" d="M45 13.500l6 3.500-6 3.500z" />
       </g>

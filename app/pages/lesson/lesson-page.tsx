@@ -1,7 +1,8 @@
 /** The lesson pages: the illustrated connection, or the chapter that the URL names. */
 import { useEffect } from 'react'
-import type { Visit } from '../../routing/router.ts'
-import { LESSONS } from '../../text/lessons.ts'
+import { PageEnd, UnitPlace } from '../../features/course/unit-parts.tsx'
+import { lessonHref, type Visit } from '../../routing/router.ts'
+import { unitsOfKind } from '../../text/course.ts'
 import { ChapterPage } from './chapter-page.tsx'
 import { CHAPTERS } from './chapters.ts'
 import { ConnectionPage } from './connection-page.tsx'
@@ -10,14 +11,28 @@ import './lesson-page.css'
 
 export default function LessonPage({ visit }: { readonly visit: Visit }) {
   const { route } = visit
-  const chapter = CHAPTERS.find(({ id }) => route.page === 'lesson' && route.chapter === id)
+  const unit = unitsOfKind('lesson', 'chapter').find(({ id }) => route.page === 'lesson' && route.chapter === id)
+  const chapter = CHAPTERS.find(({ id }) => id === unit?.id)
   useEffect(() => {
-    const title = LESSONS.find(({ id }) => id === chapter?.id)?.title
-    document.title = pageTitle({ page: 'lesson', chapter: title })
-  }, [chapter])
+    document.title = pageTitle(unit ? { page: 'lesson', chapter: unit.name } : { page: 'unknown' })
+  }, [unit])
+  if (!unit)
+    return (
+      <main id="main" className="lesson" tabIndex={-1}>
+        <h1 tabIndex={-1}>Page not found</h1>
+        <p className="lesson-lead">
+          The course has no such unit. Choose one from <a href={lessonHref()}>the whole course</a>.
+        </p>
+      </main>
+    )
   return (
     <main id="main" className="lesson" tabIndex={-1}>
+      <UnitPlace unit={unit} />
+      <h1 id={unit.id} tabIndex={-1}>
+        {unit.name}
+      </h1>
       {chapter ? <ChapterPage visit={visit} chapter={chapter} /> : <ConnectionPage visit={visit} />}
+      <PageEnd unit={unit} />
     </main>
   )
 }

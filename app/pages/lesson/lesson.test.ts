@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { decodeAs, FrameList, getApi, readConversation, type Layout } from '../../../codec/index.ts'
 import { NO_FORMATS } from '../../document/source.ts'
 import { isWholeFrame } from '../../features/share/open-exchange.ts'
-import { LESSONS } from '../../text/lessons.ts'
+import { unitsOfKind } from '../../text/course.ts'
 import { chapterFrame, CHAPTERS } from './chapters.ts'
 import { fillText } from '../../text/fill-text.ts'
 import { splitIntoPassages } from './frame-text.tsx'
@@ -66,12 +66,13 @@ it('covers the whole conversation, and takes all values from it', () => {
 })
 
 it('has a chapter for each entry of the list, with at most 300 words and APIs that exist', () => {
-  expect(CHAPTERS.map(({ id }) => id)).toEqual(LESSONS.map(({ id }) => id))
+  const units = unitsOfKind('chapter')
+  expect(CHAPTERS.map(({ id }) => id).sort()).toEqual(units.map(({ id }) => id).sort())
   for (const { lead, caption, passages } of CHAPTERS) {
     const text = [lead, caption, ...passages.map((passage) => passage.text)].join(' ')
     expect(text.split(/\s+/).length).toBeLessThanOrEqual(300)
   }
-  for (const api of LESSONS.flatMap(({ apis }) => apis)) expect(getApi(api)?.name).toBe(api)
+  for (const api of units.flatMap(({ apis }) => apis!)) expect(getApi(api)?.name).toBe(api)
 })
 
 it('has frames that open on the page of their API', () => {

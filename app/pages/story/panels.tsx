@@ -5,13 +5,14 @@ import { createByteDocument } from '../../document/byte-document.ts'
 import { Prose } from '../../features/article/prose.tsx'
 import { isWholeFrame, openExchange } from '../../features/share/open-exchange.ts'
 import { OpenLink } from '../../features/share/open-link.tsx'
-import { lessonHref } from '../../routing/router.ts'
+import { UnitEnd } from '../../features/course/unit-parts.tsx'
 import type { ShowSource } from '../../features/state/state-value.tsx'
 import { StateSectionView } from '../../features/state/state-view.tsx'
 import { StepArrows, StepFrame } from '../../features/story/step-parts.tsx'
 import type { LinkTo } from '../../features/story/stepper.tsx'
 import { listDescribedSettings } from '../../text/reference/settings.ts'
-import { STORIES, type StoryInfo, type VariantInfo } from '../../text/stories.ts'
+import { getUnit } from '../../text/course.ts'
+import type { StoryInfo, VariantInfo } from '../../text/stories.ts'
 import type { StoryFrame, ResolvedFrame, ResolvedStep, ResolvedVariant } from './resolved.ts'
 
 interface PanelState {
@@ -40,7 +41,7 @@ interface IntroProps extends PanelState {
 export const IntroPanel = ({ story, variant, linkTo, isCurrent }: IntroProps) => (
   <Panel id="intro" isCurrent={isCurrent}>
     <div className="story-text">
-      <h2>{story.question}</h2>
+      <h2>{getUnit(story.id).about}</h2>
       <Paragraphs texts={variant.intro} />
     </div>
     <div className="story-part">
@@ -152,7 +153,7 @@ interface EndProps extends PanelState {
 const hasReferenceEntry = (name: string): boolean => listDescribedSettings().some((setting) => setting.name === name)
 
 export function EndPanel({ story, info, variant: { ending }, captureHref, isCurrent }: EndProps) {
-  const next = story.variants[story.variants.indexOf(info) + 1] ?? STORIES[STORIES.indexOf(story) + 1]?.variants[0]
+  const otherVariants = story.variants.filter((one) => one !== info)
   return (
     <Panel id="end" isCurrent={isCurrent}>
       <div className="story-text">
@@ -174,13 +175,14 @@ export function EndPanel({ story, info, variant: { ending }, captureHref, isCurr
           ))}
         </dl>
       </div>
-      <p className="story-part story-onward">
-        <a className="button button-solid" href={captureHref}>
-          Open this capture
-        </a>
-        {next && <a href={next.href}>Next: {next.title}</a>}
-        <a href={lessonHref()}>All stories</a>
-      </p>
+      <UnitEnd unit={getUnit(story.id)}>
+        {otherVariants.map(({ id, label, href }) => (
+          <a key={id} href={href}>
+            Variant: {label}
+          </a>
+        ))}
+        <a href={captureHref}>Open this capture</a>
+      </UnitEnd>
     </Panel>
   )
 }

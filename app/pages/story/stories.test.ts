@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { errorName, getApi, rowText } from '../../../codec/index.ts'
 import { resolveStory, STORIES } from '../../../scripts/stories/load-stories.ts'
-import { STORY_IDS } from '../../text/story-ids.ts'
+import { unitsOfKind } from '../../text/course.ts'
 import { placeLabel, spreadLanes } from '../../viewer/sequence/geometry.ts'
 import { shortenRows } from './shorten-rows.ts'
 
@@ -11,7 +11,8 @@ import { shortenRows } from './shorten-rows.ts'
 const FINDINGS = readFileSync('docs/findings.md', 'utf8')
 const ERROR_NAMES = Array.from({ length: 200 }, (_, code) => errorName(code))
 
-it('gives each story a folder that the router knows', () => expect(STORIES.map(({ id }) => id)).toEqual(STORY_IDS))
+it('gives each story a row in the course', () =>
+  expect(STORIES.map(({ id }) => id)).toEqual(unitsOfKind('story').map(({ id }) => id)))
 
 describe.each(STORIES.flatMap(({ id, variants }) => variants.map((one) => [`${id}/${one.id}`, one] as const)))(
   '%s',

@@ -4,10 +4,13 @@
  */
 import { Suspense, useEffect, useMemo, useRef } from 'react'
 import { storyCaptureHref } from '../../features/conversation/samples.ts'
+import { markDone, markOpened } from '../../features/course/progress.ts'
+import { linksAround, UnitPlace } from '../../features/course/unit-parts.tsx'
 import { ShowSourceContext } from '../../features/state/state-value.tsx'
 import { closeShare, useShare } from '../../features/share/use-share.ts'
 import { Stepper } from '../../features/story/stepper.tsx'
 import { StoryDiagram } from '../../features/story/story-diagram.tsx'
+import { getUnit } from '../../text/course.ts'
 import type { StoryInfo, VariantInfo } from '../../text/stories.ts'
 import { Button } from '../../ui/button.tsx'
 import { lazyPart } from '../../ui/lazy-part.tsx'
@@ -30,6 +33,7 @@ interface StoryViewProps {
 
 export function StoryView({ story, info, variant }: StoryViewProps) {
   const { steps, lanes, recording } = variant
+  const unit = getUnit(story.id)
   const side = useRef<HTMLDivElement>(null)
   const anchors = ['intro', ...steps.map(({ id }) => id), 'end']
   const titles = ['Introduction', ...steps.map(({ title }, i) => `Step ${i + 1}: ${title}`), 'Summary']
@@ -42,8 +46,14 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
     scrollTo(0, Math.min(scrollY, document.querySelector<HTMLElement>('.story-head')!.offsetHeight))
   })
   useEffect(() => {
-    document.title = pageTitle({ page: 'story', story, variant: info, step: steps[at - 1]?.title })
-  }, [steps, at, story, info])
+    document.title = pageTitle({ page: 'story', variant: info, step: steps[at - 1]?.title })
+  }, [steps, at, info])
+  useEffect(() => {
+    if (!isHydrated) return
+    const step = steps[at - 1]
+    markOpened(unit, step && { href: `${info.href}#${step.id}`, step: at, steps: steps.length })
+    if (at > steps.length) markDone(unit)
+  }, [isHydrated, unit, info, steps, at])
   // Before hydration, and without JavaScript, the state's values are plain text.
   const showSource = useMemo(() => (isHydrated ? showSourceIn(variant) : undefined), [isHydrated, variant])
   const bands = useMemo(() => shortenRows(steps).map((rows, i) => ({ steps: [i + 1], rows })), [steps])
@@ -53,8 +63,9 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
   return (
     <main id="main" className={classes.filter(Boolean).join(' ')} tabIndex={-1}>
       <header className="story-head">
-        <h1 tabIndex={-1}>{story.title}</h1>
-        {story.variants.length > 1 ? (
+        <h1 tabIndex={-1}>{unit.name}</h1>
+        <UnitPlace unit={unit} />
+        {story.variants.length > 1 && (
           <nav className="segmented" aria-label="Variants">
             {story.variants.map(({ id, label, href }) => (
               <a key={id} href={isPresenting ? `${href}?present` : href} aria-current={id === info.id && 'page'}>
@@ -62,8 +73,6 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
               </a>
             ))}
           </nav>
-        ) : (
-          at > 0 && <p className="story-question">{story.question}</p>
         )}
         <p className="story-source">
           A real recording: <a href={captureHref}>{recording}.pcap</a>
@@ -72,7 +81,13 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
           {isPresenting ? 'Exit' : 'Present'}
         </Button>
       </header>
-      <Stepper at={at} titles={titles.slice(1, -1)} label={steps[at - 1] ? undefined : titles[at]} linkTo={linkTo} />
+      <Stepper
+        at={at}
+        titles={titles.slice(1, -1)}
+        label={steps[at - 1] ? undefined : titles[at]}
+        linkTo={linkTo}
+        around={linksAround(unit)}
+      />
       <div ref={side} className="story-side" role="region" aria-label="Story" tabIndex={0}>
         <IntroPanel story={story} variant={variant} linkTo={linkTo} isCurrent={at === 0} />
         <ShowSourceContext value={showSource}>

@@ -33,12 +33,8 @@ import type { Layout } from '../../../codec/index.ts'
 export interface Story {
   /** Its folder under `learn/`, and the name of its file. */
   readonly id: string
-  /** A statement, such as `A second consumer joins`. */
+  /** A statement that the search also knows it by, such as `A second consumer joins`. Its name is in app/text/course.ts. */
   readonly title: string
-  /** The question that the story explains, such as `What happens when a second consumer joins?` */
-  readonly question: string
-  /** The subject in Kafka's terms, for the table of contents and the search. */
-  readonly topic: string
   /** A search for one of these terms lists the story before fields and settings. */
   readonly keywords: readonly string[]
   /** The first is at `learn/ID/`, the others at `learn/ID/VARIANT/`. */

@@ -23,6 +23,8 @@ export function useStepping(href: string, anchors: readonly string[], onStep: (i
   const present = (isOn: boolean): void => {
     setIsPresenting(isOn)
     writePresent(isOn ? '' : null)
+    // Otherwise Space would press Exit, which has the focus.
+    if (isOn) document.getElementById('main')?.focus({ preventScroll: true })
     // iPhones and iframes refuse full screen; the story then fills the window.
     if (isOn && document.fullscreenEnabled) document.documentElement.requestFullscreen().catch(() => undefined)
     else if (document.fullscreenElement) void document.exitFullscreen()
@@ -32,7 +34,8 @@ export function useStepping(href: string, anchors: readonly string[], onStep: (i
     if (!isShortcut(event)) return
     if (event.key === 'Escape' && isPresenting) return present(false)
     const by = stepsOfKey(event.key, isPresenting)
-    if (by === undefined) return
+    const pressesButton = event.key === ' ' && document.activeElement?.matches('button, summary')
+    if (by === undefined || pressesButton) return
     event.preventDefault()
     // Read the URL, not `chosen`: several keystrokes can arrive before the next render.
     go(readIndexFromUrl() + by)

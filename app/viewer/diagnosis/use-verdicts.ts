@@ -74,7 +74,7 @@ export interface PaneFrame {
   readonly badge?: ReactNode
   /** Shown below the frame's bytes. */
   readonly notes?: ReactNode
-  /** `always` also diagnoses bytes that decode; `never` gives neither cause nor fix. By default only problems are diagnosed. */
+  /** `always` also diagnoses bytes that decode; `never` gives no verdict at all. By default only problems are diagnosed. */
   readonly diagnoses?: 'always' | 'never' | undefined
   readonly expectedCorrelationId?: number | undefined
   /** Whether the spec is only a guess, because the bytes do not identify themselves. */
@@ -153,11 +153,8 @@ const NO_FRAME = {
 /** Until the cause is known, nothing is blamed: the first error is seldom the mistake. */
 export const SEARCHING: FrameVerdict = { level: 'error', title: 'Malformed.', note: 'Looking for the cause…' }
 
-/** The first error is seldom the mistake, so it is not named either. */
-const NOT_YET: FrameVerdict = { level: 'ok', isCalm: true, title: 'Not well-formed yet.', shortTitle: 'Not yet' }
-
-const withoutCause = (verdict: FrameVerdict): FrameVerdict =>
-  verdict.level === 'error' ? NOT_YET : { ...verdict, fault: undefined, mistakes: undefined, fix: undefined }
+/** For a frame whose page gives the verdict itself, as an exercise does after Check. It is never shown. */
+export const WITHHELD: FrameVerdict = { level: 'ok', title: '' }
 
 function withCaveat(verdict: FrameVerdict, caveat: string | undefined): FrameVerdict {
   const { fault, mistakes } = verdict
@@ -213,10 +210,10 @@ function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
   const verdict = useMemo((): FrameVerdict => {
     if (isStale) return STALE
     if (foreign !== undefined) return withCaveat(judgeForeign(foreign), caveat)
-    if (!state) return diagnoses === 'never' ? withoutCause(ofRules) : withCaveat(ofRules, caveat)
+    if (diagnoses === 'never') return WITHHELD
+    if (!state) return withCaveat(ofRules, caveat)
     const typing = { repaired: repairedBytes.get(state.bytes), typed: typedBytes.get(state.bytes) }
     const found = judge(state, { diagnosis, isGuess, ...typing })
-    if (diagnoses === 'never') return withoutCause(found)
     if (state.spec.format === UNRECOGNISED_FORMAT) return withCaveat(found, caveat)
     if (isPending && found.level === 'error' && !found.fix) return SEARCHING
     const told = withMistakes(found, isGuess === true || caveat !== undefined)
@@ -251,7 +248,7 @@ export const nameReader = ({ shown }: PaneFrame): string =>
   shown.document.store.getState().spec.side === 'response' ? 'a client' : 'a broker'
 
 /** Whether grid and tree must not mark where decoding fails. */
-export const blamesNothing = ({ verdict }: JudgedFrame): boolean => verdict === SEARCHING || verdict === NOT_YET
+export const blamesNothing = ({ verdict }: JudgedFrame): boolean => verdict === SEARCHING || verdict === WITHHELD
 
 /** Whether the frame is malformed, with causes that are known or are being looked for. */
 export const hasCauses = ({ verdict }: JudgedFrame): boolean => verdict === SEARCHING || verdict.mistakes !== undefined

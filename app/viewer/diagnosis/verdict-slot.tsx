@@ -6,7 +6,7 @@ import { Button } from '../../ui/button.tsx'
 import { Icon } from '../../ui/icons.tsx'
 import { say } from '../../ui/messages.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
-import type { JudgedFrame } from './use-verdicts.ts'
+import { type JudgedFrame, WITHHELD } from './use-verdicts.ts'
 import type { FrameVerdict } from './verdict.ts'
 import './verdict-slot.css'
 
@@ -47,6 +47,7 @@ export function VerdictSlot({ frame, namesFrame }: VerdictSlotProps) {
     // The button is about to unmount, which would lose the focus.
     sentence.current?.focus()
   }
+  if (verdict === WITHHELD) return <div className="verdict" />
   return (
     <div className="verdict" role="group" aria-label="Verdict" aria-busy={isPending} data-level={level}>
       <Icon name={verdict.isCalm ? 'info' : level} />

@@ -9,10 +9,10 @@ import {
   listOtherErrors,
 } from '../../../../codec/index.ts'
 import { groupedApis } from '../../../features/apis/grouped-apis.ts'
-import { apiHref, lessonHref } from '../../../routing/router.ts'
+import { apiHref } from '../../../routing/router.ts'
 import { ExplainedIn } from '../../../text/explained-in.tsx'
 import { linkKips } from '../../../text/kip-links.tsx'
-import { CONNECTION_HREF, lessonsFor, CONNECTION_LESSON } from '../../../text/lessons.ts'
+import { chaptersFor, getUnit } from '../../../text/course.ts'
 import { formatFlexibleRange, formatVersionRange } from '../../../text/version-ranges.ts'
 import { apiReferenceHref } from '../../../text/reference/articles.ts'
 import { ReferenceEntry, Table } from '../entry.tsx'
@@ -178,12 +178,13 @@ function Settings({ api }: { readonly api: ApiInfo }) {
 }
 
 function Lessons({ api }: { readonly api: ApiInfo }) {
+  const lesson = getUnit('connection')
   return (
     <p>
-      How its bytes work: <a href={CONNECTION_HREF}>{CONNECTION_LESSON.title}</a>
-      {lessonsFor(api.name).map(({ id, title }) => (
+      How its bytes work: <a href={lesson.href}>{lesson.name}</a>
+      {chaptersFor(api.name).map(({ id, name, href }) => (
         <Fragment key={id}>
-          , <a href={lessonHref(id)}>{title}</a>
+          , <a href={href}>{name}</a>
         </Fragment>
       ))}
       .

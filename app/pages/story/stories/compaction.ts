@@ -129,8 +129,6 @@ const compaction: Variant = {
 export default {
   id: 'compaction',
   title: 'A log is compacted',
-  question: 'What does the cleaner leave of a batch?',
-  topic: 'Log compaction and tombstones',
   keywords: ['compaction', 'log compaction', 'log cleaner', 'tombstone'],
   variants: [compaction],
 } satisfies Story

@@ -320,8 +320,6 @@ const kip848: Variant = {
 export default {
   id: 'group',
   title: 'A second consumer joins',
-  question: 'What happens when a second consumer joins?',
-  topic: 'Consumer groups and their rebalance protocols',
   keywords: ['rebalance', 'consumer group', 'assignor', 'generation'],
   variants: [eager, cooperative, kip848],
 } satisfies Story

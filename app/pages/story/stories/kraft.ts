@@ -185,8 +185,6 @@ const kraft: Variant = {
 export default {
   id: 'kraft',
   title: 'A controller is elected',
-  question: 'How is a controller elected, and how does a new topic reach the brokers?',
-  topic: 'KRaft: the quorum and the metadata log',
   keywords: ['KRaft', 'Raft', 'controller', 'quorum', 'election', 'leader election', 'metadata log'],
   variants: [kraft],
 } satisfies Story

@@ -123,8 +123,6 @@ const leaderChange: Variant = {
 export default {
   id: 'leader-change',
   title: 'The leader changes',
-  question: 'How does a client find the new leader?',
-  topic: 'Partition leaders and leader epochs',
   keywords: ['leader election', 'leader epoch', 'failover'],
   variants: [leaderChange],
 } satisfies Story

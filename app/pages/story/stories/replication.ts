@@ -137,8 +137,6 @@ const replication: Variant = {
 export default {
   id: 'replication',
   title: 'A record is replicated',
-  question: 'What does acks=all wait for?',
-  topic: 'Replication, the ISR and the high watermark',
   keywords: ['replication', 'high watermark', 'ISR', 'in-sync replicas', 'replica', 'follower', 'durability'],
   variants: [replication],
 } satisfies Story

@@ -202,8 +202,6 @@ const duplicate: Variant = {
 export default {
   id: 'retry',
   title: 'A response is lost',
-  question: 'Why is a retried record stored once?',
-  topic: 'Retries and the idempotent producer',
   keywords: ['retry', 'retries', 'idempotence', 'idempotent producer', 'duplicate', 'sequence number', 'exactly once'],
   variants: [idempotent, duplicate],
 } satisfies Story

@@ -202,8 +202,6 @@ const scram: Variant = {
 export default {
   id: 'sasl',
   title: 'A client logs in',
-  question: 'What crosses the wire in PLAIN and SCRAM?',
-  topic: 'Authentication with SASL',
   keywords: ['SASL', 'authentication', 'login'],
   variants: [plain, scram],
 } satisfies Story

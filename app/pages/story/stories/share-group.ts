@@ -135,8 +135,6 @@ const shareGroup: Variant = {
 export default {
   id: 'share-group',
   title: 'Workers share a partition',
-  question: 'How is a record acquired, released and delivered again?',
-  topic: 'Share groups, Kafka’s queues',
   keywords: ['share group', 'queue', 'redelivery'],
   variants: [shareGroup],
 } satisfies Story

@@ -176,8 +176,6 @@ const transaction: Variant = {
 export default {
   id: 'transaction',
   title: 'A transaction commits or aborts',
-  question: 'Why does a consumer wait, and why do offsets skip?',
-  topic: 'Transactions, markers and fencing',
   keywords: ['transaction', 'exactly once', 'zombie', 'fencing', 'last stable offset', 'LSO'],
   variants: [transaction],
 } satisfies Story

@@ -1,0 +1,134 @@
+/** What every unit's page has of the course: its place in it, Back and Next, and the ending that leads on. */
+import { type ReactNode, useEffect, useRef } from 'react'
+import { lessonHref, PASTE_HREF } from '../../routing/router.ts'
+import { type Unit, unitAfter, unitBefore, UNITS } from '../../text/course.ts'
+import { Icon } from '../../ui/icons.tsx'
+import { UnitThumbnail } from '../thumbnail/unit-thumbnail.tsx'
+import { markDone, markOpened, type Progress, useProgress } from './progress.ts'
+import './unit-parts.css'
+
+interface UnitProps {
+  readonly unit: Unit
+}
+
+export const UnitPlace = ({ unit: { part, number } }: UnitProps) => (
+  <p className="unit-place">
+    <a href={`${lessonHref()}#${part.id}`}>{part.name}</a>, unit {number} of {UNITS.length}
+  </p>
+)
+
+/** Where Back leads from a unit's first step, and Next from its last. The course's own page is before and after all units. */
+export function linksAround(unit: Unit) {
+  const next = unitAfter(unit)
+  return {
+    back: unitBefore(unit)?.href ?? lessonHref(),
+    next: next?.href ?? lessonHref(),
+    nextLabel: next ? 'Next unit' : 'Finish',
+  }
+}
+
+export const BackAndNext = ({ back, next, nextLabel }: ReturnType<typeof linksAround>) => (
+  <nav className="unit-steps" aria-label="Steps">
+    <a className="button button-line" href={back}>
+      <Icon name="left" /> Back
+    </a>
+    <a className="button button-solid" href={next}>
+      {nextLabel} <Icon name="right" />
+    </a>
+  </nav>
+)
+
+function tickState({ isDone, unit }: Progress['units'][number], current: Unit | undefined): string | undefined {
+  if (isDone) return 'done'
+  return unit === current ? 'current' : undefined
+}
+
+/** The count of finished units, and a tick for each unit, grouped by part. */
+export const ProgressBar = ({
+  progress,
+  current,
+}: {
+  readonly progress: Progress
+  readonly current?: Unit | undefined
+}) => (
+  <p className="course-progress">
+    <span>
+      <b>{progress.doneCount}</b> of {UNITS.length} done
+    </span>
+    <span className="course-ticks" aria-hidden>
+      {progress.units.map((one) => (
+        <i
+          key={one.unit.id}
+          title={one.unit.name}
+          data-state={tickState(one, current)}
+          data-starts-part={unitBefore(one.unit)?.part !== one.unit.part || undefined}
+        />
+      ))}
+    </span>
+  </p>
+)
+
+const NextCard = ({ unit: { id, href, number, name, about } }: UnitProps) => (
+  <a className="next-unit" href={href}>
+    <UnitThumbnail id={id} />
+    <span>
+      <span>Next: unit {number}</span> <b>{name}</b> <span>{about}</span>
+    </span>
+  </a>
+)
+
+function CourseEnd({ progress: { current } }: { readonly progress: Progress }) {
+  return (
+    <div className="course-end">
+      <h2>{current ? 'This is the last unit' : 'You have finished the course'}</h2>
+      <p>
+        Now connect a real client to your broker and watch it through <a href="manual/tap/">the tap</a>, or{' '}
+        <a href={PASTE_HREF}>decode bytes of your own</a>. <a href="reference/">The reference</a> has every API.
+      </p>
+    </div>
+  )
+}
+
+interface UnitEndProps extends UnitProps {
+  /** Back and Next, if the page has them nowhere else. */
+  readonly steps?: ReactNode
+  /** More links, before the one to the course. */
+  readonly children?: ReactNode
+}
+
+export function UnitEnd({ unit, steps, children }: UnitEndProps) {
+  const progress = useProgress()
+  const next = unitAfter(unit)
+  return (
+    <div className="unit-end">
+      <div className="unit-end-head">
+        <ProgressBar progress={progress} />
+        {steps}
+      </div>
+      {next ? <NextCard unit={next} /> : <CourseEnd progress={progress} />}
+      <p className="unit-links">
+        {children}
+        <a href={lessonHref()}>The whole course</a>
+      </p>
+    </div>
+  )
+}
+
+/** The ending of a unit that is one long page. The unit is done when the reader has scrolled here. */
+export function PageEnd({ unit }: UnitProps) {
+  const element = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    markOpened(unit)
+    const observer = new IntersectionObserver((entries) => {
+      if (entries.some(({ isIntersecting }) => isIntersecting)) markDone(unit)
+    })
+    observer.observe(element.current!)
+    return () => observer.disconnect()
+  }, [unit])
+  // A key can follow Next before the observer has seen the scroll.
+  return (
+    <div ref={element} className="page-end" onFocus={() => markDone(unit)}>
+      <UnitEnd unit={unit} steps={<BackAndNext {...linksAround(unit)} />} />
+    </div>
+  )
+}
