@@ -266,6 +266,8 @@ it('finds a transaction that is open at the end of a log segment', async () => {
   const [file] = readdirSync(`${FOLDER}/paid-0`).filter((name) => name.endsWith('.log'))
   const { out } = await runWith(['summary', `paid-0/${file!}`], readFileSync(`${FOLDER}/paid-0/${file!}`))
   expect(out).toMatch(/open at the end of these files: it began at offset \d+ of paid-0/)
+  const alone = await runWith(['summary', file!], readFileSync(`${FOLDER}/paid-0/${file!}`))
+  expect(alone.out).toMatch(/open at the end of these files: it began at offset 4 of\s+0+\.log/)
 })
 
 it.each([

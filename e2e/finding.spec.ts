@@ -60,7 +60,7 @@ test('a fold of a finding opens in place, and Share has its steps as Mermaid tex
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
 })
 
-test('a paste with a finding has a tab for it', async ({ page }) => {
+test('a paste with a finding has a tab for it, and Back and reload return to the finding', async ({ page }) => {
   await page.goto('decode/')
   // A Heartbeat v0 request, and GROUP_AUTHORIZATION_FAILED.
   await page
@@ -73,6 +73,13 @@ test('a paste with a finding has a tab for it', async ({ page }) => {
     .getByRole('button', { name: /^Open the whole frame.*response/i })
     .click()
   await expect(page.locator('[data-path="body.ErrorCode"][aria-selected=true]').first()).toBeVisible()
+  await page.goBack()
+  await expect(page).toHaveURL(/decode\/\?tab=findings&finding=[\w-]+$/)
+  await expect(step(page)).toContainText('00 1e')
+  await page.reload()
+  await expect(step(page)).toContainText('00 1e')
+  await page.goBack()
+  await expect(page.getByRole('button', { name: 'Step through' })).toBeVisible()
 })
 
 test('a finding of live traffic opens, and Back returns to it', async ({ page }) => {
@@ -96,4 +103,16 @@ test('a finding of live traffic opens, and Back returns to it', async ({ page })
   } finally {
     await tap.end()
   }
+})
+
+test('the names given to topics survive a reload', async ({ page }) => {
+  await page.goto('decode/')
+  await page.locator('input[type=file]').first().setInputFiles('codec/testdata/incidents/healthy-midstream.pcap.gz')
+  await page.getByRole('button', { name: 'Name topics' }).click()
+  await page.getByPlaceholder('Topic name').first().fill('kettles')
+  await page.getByRole('button', { name: 'Apply' }).click()
+  const overview = page.getByRole('tabpanel', { name: 'Overview' })
+  await expect(overview).toContainText('kettles')
+  await page.reload()
+  await expect(overview).toContainText('kettles')
 })

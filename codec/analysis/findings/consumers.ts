@@ -136,7 +136,7 @@ export const openTransaction: FindingRule = ({ model }) => ({
     })
     return [
       ...byClientAndTopic(holds).map((all) => describeHold(model, all)),
-      ...[...model.partitions].flatMap(openInFiles),
+      ...[...model.partitions, model.reads.onlyUnnamedSegment ?? []].flat().flatMap(openInFiles),
     ]
   },
 })

@@ -2,11 +2,11 @@
 import { API } from '../../catalog/api-keys.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
-import { groupIndexOf, type PartitionRow } from '../facts/partition-rows.ts'
+import { groupIndexOf, PartitionRow } from '../facts/partition-rows.ts'
 import { Lags } from './lags.ts'
 import { Observed } from './observed.ts'
 import type { Client, Session } from './parties.ts'
-import type { Partition, Partitions } from './partitions.ts'
+import { Partition, type Partitions } from './partitions.ts'
 import { type FetchRun, GroupProgress, Reader } from './readers.ts'
 import { Samples } from './samples.ts'
 import type { SeenFrame } from './seen-frame.ts'
@@ -30,6 +30,8 @@ export class Reads {
   readonly #fetchers = new WeakMap<Session, Fetcher>()
   /** By transactional id: offsets that hold only once the transaction commits. */
   readonly #pendingCommits = new Map<string, Map<GroupProgress, number>>()
+  /** For each segment without its folder. */
+  readonly #unnamed = new Map<Session, Partition>()
   readonly #batches = new BatchCursor()
 
   constructor(
@@ -86,13 +88,28 @@ export class Reads {
 
   /** Batches of a ShareFetch response or a log file. */
   takeBatches(frame: SeenFrame): void {
-    for (const row of frame.details.rows) {
-      const partition = this.partitions.of(row)
-      const end = this.#scanBatches(frame, partition, row)
-      if (frame.apiKey >= 0 || end < 0) continue
-      const first = this.#batches.open(frame.bytes, row.start, row.end)
-      if (first.next()) partition.fileTimestamp = Math.max(partition.fileTimestamp, first.maxTimestamp, 0)
-    }
+    const { rows } = frame.details
+    for (const row of rows) this.#takeBatchesOf(frame, this.partitions.of(row), row)
+    if (frame.apiKey >= 0 || rows.length > 0) return
+    const [name] = frame.session.connection.names
+    const partition = this.#unnamed.get(frame.session) ?? new Partition({ id: -1, name, partitions: new Map() }, -1)
+    this.#unnamed.set(frame.session, partition)
+    this.#takeBatchesOf(frame, partition, Object.assign(new PartitionRow(-1, -1, 0), { end: frame.bytes.length }))
+  }
+
+  /**
+   * A segment without its folder, if it is the only one. Several could be parts of one partition, or of many.
+   * @internal
+   */
+  get onlyUnnamedSegment(): Partition | undefined {
+    return this.#unnamed.size === 1 ? [...this.#unnamed.values()][0] : undefined
+  }
+
+  #takeBatchesOf(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
+    const end = this.#scanBatches(frame, partition, row)
+    if (frame.apiKey >= 0 || end < 0) return
+    const first = this.#batches.open(frame.bytes, row.start, row.end)
+    if (first.next()) partition.fileTimestamp = Math.max(partition.fileTimestamp, first.maxTimestamp, 0)
   }
 
   /** The response to OffsetCommit or TxnOffsetCommit. The value is in the request, but holds only from here. */

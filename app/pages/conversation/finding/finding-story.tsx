@@ -28,7 +28,7 @@ export interface FindingStoryProps {
   readonly onOpenFrame: ShowSource
   /** Called when the Sequence tab is to be shown. */
   readonly onSequence?: () => void
-  /** Whether it is a part of a page that has its own heading, and no findings in its URL. */
+  /** Whether it is a part of a page that has its own heading, and whose URL does not name its bytes. */
   readonly isPart?: boolean
 }
 

@@ -18,6 +18,7 @@ import { FramesPane } from '../frames-pane.tsx'
 import { followText, isRetyped, liveStore, restoreEdits, showFaults } from './live-paste.ts'
 import { startsEmpty, syncPaste } from './stored-paste.ts'
 import { PasteHead } from './paste-head.tsx'
+import { PASTE_TABS, usePastePlace } from './paste-place.ts'
 import { BoxFoot, Introduction, StartingPoints } from './paste-start.tsx'
 import { areRecords, PastedConversation } from './pasted-conversation.tsx'
 import { TextEditor } from './text-editor.tsx'
@@ -72,11 +73,6 @@ function useShown(frame: FoundFrame): ShownBytes {
 }
 
 const NO_FRAMES: readonly FoundFrame[] = []
-const VIEWS = [
-  { id: 'frames', title: 'Frames' },
-  { id: 'sequence', title: 'Sequence' },
-  { id: 'findings', title: 'Findings' },
-] as const
 
 export function PastePage({ visit }: { readonly visit: Visit }) {
   const [ready, setReady] = useState(() => (startsEmpty(visit) ? visit : undefined))
@@ -92,7 +88,11 @@ export function PastePage({ visit }: { readonly visit: Visit }) {
   useEffect(() => {
     document.title = pageTitle({ page: 'paste' })
   }, [])
-  return ready === visit ? <LivePaste /> : <main id="main" className="paste-page" tabIndex={-1} data-page="paste" />
+  return ready === visit ? (
+    <LivePaste visit={visit} />
+  ) : (
+    <main id="main" className="paste-page" tabIndex={-1} data-page="paste" />
+  )
 }
 
 /**
@@ -111,7 +111,7 @@ function useShownPaste() {
   return { shown: age === 'gone' ? null : last, age }
 }
 
-function LivePaste() {
+function LivePaste({ visit }: { readonly visit: Visit }) {
   const { shown, age } = useShownPaste()
   const isEmpty = usePaste(({ status }) => status === 'empty')
   const withoutBytes = usePaste(({ found, status }) =>
@@ -129,14 +129,14 @@ function LivePaste() {
   const hasRecords = areRecords(frames)
   const isAbsent = frame?.printed?.record[frame.printed.part] === null
   const rowCount = frames.length - pairs.size / 2
-  const [chosenView, setView] = useState<(typeof VIEWS)[number]['id']>('frames')
+  const [place, go] = usePastePlace(visit)
   const [panel, setPanel] = useState<HTMLElement | null>(null)
   const hasSequence = frames.length > 1 && !hasRecords
   const [hasFindings, setHasFindings] = useState(false)
-  const views = VIEWS.filter(({ id }) => id !== 'findings' || hasFindings)
-  const { id: view, title: viewTitle } = views.find(({ id }) => id === chosenView && hasSequence) ?? VIEWS[0]
+  const views = PASTE_TABS.filter(({ id }) => id !== 'findings' || hasFindings)
+  const { id: view, title: viewTitle } = views.find(({ id }) => id === place.tab && hasSequence) ?? PASTE_TABS[0]
   const showsSequence = view !== 'frames'
-  const sequence = panel ? { panel, view, onView: setView } : undefined
+  const sequence = panel ? { panel, view } : undefined
   usePageCommands(
     useMemo(
       () => ({
@@ -168,7 +168,14 @@ function LivePaste() {
         ) : (
           <PasteHead shown={age === 'stale' ? null : shown} frames={frames} selected={selected} rowCount={rowCount}>
             {hasSequence && (
-              <Tabs className="capture-tabs" label="Views" panel="main" tabs={views} value={view} onChange={setView} />
+              <Tabs
+                className="capture-tabs"
+                label="Views"
+                panel="main"
+                tabs={views}
+                value={view}
+                onChange={(tab) => go(tab)}
+              />
             )}
             <span ref={setActions} className="paste-save" />
           </PasteHead>
@@ -184,6 +191,8 @@ function LivePaste() {
               pairs={pairs}
               selected={selected}
               sequence={sequence}
+              place={place}
+              go={go}
               actions={actions}
               onFindings={setHasFindings}
             />

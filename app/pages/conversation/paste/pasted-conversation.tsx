@@ -26,18 +26,17 @@ import { SaveMenu } from '../capture/head-parts.tsx'
 import { PastedFindings } from '../finding/lazy-finding.ts'
 import { countFrameEdits, documentOf, knownDocument, onFrameEdit } from '../frame-documents.ts'
 import { SequenceMenus, SequenceTab } from '../sequence/lazy-sequence.ts'
-
-type View = 'frames' | 'sequence' | 'findings'
+import type { GoToPlace, PastePlace, PasteTab } from './paste-place.ts'
 
 interface PastedProps {
   readonly frames: readonly FoundFrame[]
   /** The index of the other frame of each exchange or record, from both sides. */
   readonly pairs: ReadonlyMap<number, number>
   readonly selected: number
-  /** While the sequence or the findings are shown in place of the frames: where they go, and the way to another view. */
-  readonly sequence?:
-    | { readonly panel: Element; readonly view: View; readonly onView: (view: View) => void }
-    | undefined
+  /** While the sequence or the findings are shown in place of the frames: where they go. */
+  readonly sequence?: { readonly panel: Element; readonly view: PasteTab } | undefined
+  readonly place: PastePlace
+  readonly go: GoToPlace
   readonly onFindings: (hasFindings: boolean) => void
   /** Where Save goes if there is no list. */
   readonly actions: Element | null
@@ -50,15 +49,23 @@ export const areRecords = (frames: readonly FoundFrame[]): boolean =>
 
 /** The frame indexes of the conversation are the same as those of the paste. */
 export function PastedConversation(props: PastedProps) {
-  const { frames, pairs, onFindings } = props
+  const { frames, pairs, place, go, onFindings } = props
   const [conversation] = useState(() => new Conversation())
   const failure = useStore(conversation.store, (open) => open.failure)
   useEffect(() => () => conversation.close(), [conversation])
   useEffect(() => {
     conversation.openPaste(frames)
-    conversation.showFinding('')
     conversation.watchOverview(!areRecords(frames))
   }, [conversation, frames])
+  // The URL says which finding is open. `frames` is a dependency because opening them can close it.
+  useEffect(() => {
+    conversation.showFinding(place.finding, place.findingStep)
+    if (place.tab !== 'findings') return undefined
+    return conversation.store.subscribe(({ tab, finding, findingStep }, before) => {
+      const hasMoved = finding !== before.finding || findingStep !== before.findingStep
+      if (hasMoved && tab === 'overview') go('findings', finding, findingStep)
+    })
+  }, [conversation, frames, place, go])
   const count = useStore(conversation.store, ({ overview }) =>
     overview?.isFinal ? overview.findings.length : undefined,
   )
@@ -79,7 +86,7 @@ export function PastedConversation(props: PastedProps) {
       ) : (
         <PastedExchanges {...props} conversation={conversation} isSingle={isSingle} />
       )}
-      {props.sequence && <PastedSequence {...props.sequence} frames={frames} />}
+      {props.sequence && <PastedSequence {...props.sequence} frames={frames} go={go} />}
     </ConversationProvider>
   )
 }
@@ -88,8 +95,8 @@ function PastedSequence({
   frames,
   panel,
   view,
-  onView,
-}: NonNullable<PastedProps['sequence']> & Pick<PastedProps, 'frames'>) {
+  go,
+}: NonNullable<PastedProps['sequence']> & Pick<PastedProps, 'frames' | 'go'>) {
   const state = useConversationState((open) => open.state)
   const conversation = useConversation()
   useEffect(() => {
@@ -102,7 +109,7 @@ function PastedSequence({
   }, [conversation, view])
   const openFrame: ShowSource = (frame, path, record) => {
     pasteStore.getState().select(frame)
-    onView('frames')
+    go('frames')
     if (record && frames[frame]) void revealRecord(documentOf(frames[frame]), { ...record, isResponse: false })
     else if (path !== undefined && frames[frame])
       selectionStore.getState().select(documentOf(frames[frame]).id, path, 'link')
@@ -112,7 +119,7 @@ function PastedSequence({
       {view === 'sequence' && <SequenceMenus />}
       {state && view === 'sequence' && <SequenceTab state={state} onOpenFrame={openFrame} />}
       {state && view === 'findings' && (
-        <PastedFindings state={state} onOpenFrame={openFrame} onSequence={() => onView('sequence')} />
+        <PastedFindings state={state} onOpenFrame={openFrame} onSequence={() => go('sequence')} />
       )}
     </Suspense>,
     panel,
