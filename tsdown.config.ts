@@ -1,4 +1,5 @@
 /** The builds of the library, `codec/` as ES modules with their types, and of the command, which needs only Node. */
+import { relative, sep } from 'node:path'
 import { defineConfig } from 'tsdown'
 import { CLI_PACKAGES, CODEC_PACKAGES } from './scripts/lint/layers.mjs'
 import { LIBRARY_ALIASES } from './scripts/site/library-aliases.ts'
@@ -15,46 +16,43 @@ const minify = {
   codegen: { removeWhitespace: false },
 }
 
+const LIBRARY_ENTRIES = {
+  index: 'codec/public/index.ts',
+  codec: 'codec/public/codec.ts',
+  conversation: 'codec/public/conversation.ts',
+  format: 'codec/public/format.ts',
+}
+
 const shared = {
-  minify,
   format: 'esm' as const,
+  outDir: 'lib',
+  platform: 'neutral' as const,
+  target: 'es2022',
+  tsconfig: 'codec/tsconfig.json',
   // Part of what is built, so that using it fetches no package.
-  deps: { alwaysBundle: BUNDLED, onlyBundle: BUNDLED },
+  deps: { alwaysBundle: BUNDLED, onlyBundle: BUNDLED, neverBundle: [/^node:/] },
   alias: LIBRARY_ALIASES,
   logLevel: 'warn' as const,
 }
 
+const isOfCli = (id: string): boolean => relative(process.cwd(), id).split(sep)[0] === 'cli'
+
 export default defineConfig([
   {
     ...shared,
-    entry: {
-      index: 'codec/public/index.ts',
-      codec: 'codec/public/codec.ts',
-      conversation: 'codec/public/conversation.ts',
-      format: 'codec/public/format.ts',
+    // One build, so that the package has the codec only once.
+    entry: { ...LIBRARY_ENTRIES, 'cli/wirescope': 'cli/main.ts' },
+    minify,
+    // The neutral platform has none by default, and dot-properties has no `exports`.
+    inputOptions: { resolve: { mainFields: ['module', 'main'] } },
+    outputOptions: {
+      comments,
+      chunkFileNames: ({ moduleIds }) => `${moduleIds.some(isOfCli) ? 'cli/' : ''}[name]-[hash].js`,
+      // In a file of its own, so that a bundle that needs only the checksum leaves out the catalog.
+      codeSplitting: { groups: [{ name: 'crc32c', test: /crc32c\.ts$/ }] },
     },
-    // In a file of its own, so that a bundle that needs only the checksum leaves out the catalog.
-    outputOptions: { comments, codeSplitting: { groups: [{ name: 'crc32c', test: /crc32c\.ts$/ }] } },
-    outDir: 'lib',
-    platform: 'neutral',
-    target: 'es2022',
-    tsconfig: 'codec/tsconfig.json',
-    dts: true,
-    // The command beside it is a build of its own.
-    clean: ['lib/*.js', 'lib/*.d.ts'],
-  },
-  {
-    ...shared,
-    entry: { wirescope: 'cli/main.ts' },
-    // Nobody steps through the command in a debugger, as they may through the library.
-    minify: { ...minify, codegen: { removeWhitespace: true } },
-    outputOptions: { comments },
-    outDir: 'lib/cli',
-    platform: 'node',
-    target: 'node20',
-    // Named .js, since the package says that these are modules.
-    fixedExtension: false,
     dts: false,
-    clean: true,
+    clean: ['lib/*.js', 'lib/cli'],
   },
+  { ...shared, entry: LIBRARY_ENTRIES, dts: { emitDtsOnly: true }, clean: ['lib/*.d.ts'] },
 ])

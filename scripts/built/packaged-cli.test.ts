@@ -63,13 +63,18 @@ describe('the package', () => {
   })
 
   it('has a command that imports only Node’s own modules and files of the package', () => {
-    const beside = join(root, 'lib', 'cli')
-    for (const file of readdirSync(beside)) {
-      const text = readFileSync(join(beside, file), 'utf8')
+    const files = ['lib', 'lib/cli'].flatMap((path) =>
+      readdirSync(join(root, path)).map((name) => join(root, path, name)),
+    )
+    for (const file of files.filter((name) => name.endsWith('.js'))) {
+      const text = readFileSync(file, 'utf8')
       for (const [, specifier = ''] of text.matchAll(
         /(?:^|(?<=["'];))(?:import|export\b[^'";]*from)[^'";(]*["']([^'"]+)["']/gm,
       ))
-        expect(specifier.startsWith('./') || isBuiltin(specifier), `${file} imports ${specifier}`).toBe(true)
+        expect(
+          specifier.startsWith('.') ? files.includes(join(file, '..', specifier)) : isBuiltin(specifier),
+          `${file} imports ${specifier}`,
+        ).toBe(true)
     }
   })
 
