@@ -44,7 +44,7 @@ export const CHAPTERS: readonly Chapter[] = [
       },
       {
         from: 'body.ApiKeys',
-        text: 'The broker adds what the client needs to retry: it supports ApiVersions {body.ApiKeys[0].MinVersion} to {body.ApiKeys[0].MaxVersion}. The second response then lists all APIs. For each, the client picks the highest version that both sides support.',
+        text: 'Since Kafka 2.4, the broker adds what the client needs to retry. This one supports ApiVersions {body.ApiKeys[0].MinVersion} to {body.ApiKeys[0].MaxVersion}. The second response then lists all APIs. For each, a client usually picks the highest version that both sides support.',
       },
     ],
   },
@@ -74,7 +74,7 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'classic',
-    lead: 'Old versions of an API are classic, and new ones are [flexible](glossary/#flexible-version) (KIP-482). They encode the lengths of strings and arrays differently. ApiVersions changed in version 3, Metadata in version 9, Produce in version 9, Fetch in version 12.',
+    lead: 'In nearly all APIs, old versions are classic, and new ones are [flexible](glossary/#flexible-version) (KIP-482). They encode the lengths of strings and arrays differently. ApiVersions changed in version 3, Metadata in version 9, Produce in version 9, Fetch in version 12.',
     recording: 'classic',
     api: 'Metadata',
     version: 8,
@@ -118,13 +118,13 @@ export const CHAPTERS: readonly Chapter[] = [
       },
       {
         from: 'body._tags',
-        text: 'Now the tagged fields of the message: first their count, {body._tags}, then the tag, size and data of each. Count, tag and size are [unsigned varints](types/#UNSIGNED_VARINT). Tags are in ascending order, and a field with its default value is omitted.',
+        text: 'Now the tagged fields of the message: first their count, {body._tags}, then the tag, size and data of each. Count, tag and size are [unsigned varints](types/#UNSIGNED_VARINT). Tags are in ascending order, and Kafka omits a field that has its default value.',
       },
     ],
   },
   {
     id: 'batch',
-    lead: 'A producer collects records in a [record batch](record-batch/), which the broker stores as it is. What the records share is written once, in the batch header. Each record holds only deltas from it.',
+    lead: 'A producer collects records in a [record batch](record-batch/), which the broker by default stores without rewriting its records. What the records share is written once, in the batch header. Each record holds only deltas from it.',
     recording: 'batch',
     api: 'Produce',
     version: 9,
@@ -134,7 +134,7 @@ export const CHAPTERS: readonly Chapter[] = [
       { from: 'size', text: 'A Produce request: size, header, topic and partition.' },
       {
         from: PRODUCED,
-        text: 'The base offset is that of the first record. The producer writes {body.TopicData[0].PartitionData[0].Records.batch[0].baseOffset}, and the broker assigns the real one. The CRC does not cover it, so it need not be recomputed.',
+        text: 'The records count their offsets from the base offset. The producer writes {body.TopicData[0].PartitionData[0].Records.batch[0].baseOffset}, and the broker assigns the real one. The CRC does not cover it, so it need not be recomputed.',
       },
       {
         from: `${PRODUCED}.attributes`,
@@ -214,13 +214,13 @@ export const CHAPTERS: readonly Chapter[] = [
       },
       {
         from: 'body.Assignments[0].Assignment',
-        text: 'Inside are the partitions for this member: “{body.Assignments[0].Assignment.AssignedPartitions[0].Topic}”, partition {body.Assignments[0].Assignment.AssignedPartitions[0].Partitions[0]}. Every member gets its assignment in the response. Then it sends a Heartbeat every few seconds, and commits its position with OffsetCommit. If the heartbeats stop, the coordinator removes the member, and the next rebalance begins.',
+        text: 'Inside are the partitions for this member: “{body.Assignments[0].Assignment.AssignedPartitions[0].Topic}”, partition {body.Assignments[0].Assignment.AssignedPartitions[0].Partitions[0]}. Every member gets its assignment in the response. Then it sends a Heartbeat every few seconds, and can commit its position with OffsetCommit. If the heartbeats stop for the session timeout, the coordinator removes the member, and the next rebalance begins.',
       },
     ],
   },
   {
     id: 'marker',
-    lead: 'A transaction writes to several partitions atomically. This recording shows the flow before Kafka 4.0: the producer gets a producer id from its transaction [coordinator](glossary/#coordinator) with InitProducerId, registers partitions with AddPartitionsToTxn, produces, and finishes with EndTxn. The records are in the log at once; a marker after them commits or aborts them. Since Kafka 4.0 (KIP-890) the broker registers the partitions for clients that support it, as [the story of a transaction](/learn/transaction/) shows.',
+    lead: 'A [transaction](glossary/#transaction) commits or aborts its writes to several partitions together. This recording shows the flow before Kafka 4.0: the producer gets a producer id from its transaction [coordinator](glossary/#coordinator) with InitProducerId, registers partitions with AddPartitionsToTxn, produces, and finishes with EndTxn. The records are in the log at once; a marker after them commits or aborts them. With transaction.version 2, from Kafka 4.0 (KIP-890), the broker registers the partitions for clients that support it, as [the story of a transaction](/learn/transaction/) shows.',
     recording: 'transaction',
     api: 'Fetch',
     version: 12,

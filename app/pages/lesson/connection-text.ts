@@ -100,7 +100,7 @@ export const CONNECTION_TEXT: readonly ExchangeText[] = [
       },
       {
         from: 'body.ErrorCode',
-        text: 'There is no error: the [error code](errors/) is zero. An [array](types/#COMPACT_ARRAY) follows: a count, again stored plus one, and then the elements. Each has an API key and the range of versions that the broker supports. A client uses the highest version that both sides support. This small producer implements only a few older ones.',
+        text: 'There is no error: the [error code](errors/) is zero. An [array](types/#COMPACT_ARRAY) follows: a count, again stored plus one, and then the elements. Each has an API key and the range of versions that the broker supports. A client usually takes the highest version that both sides support. This small producer implements only a few older ones.',
       },
       {
         from: 'body._tags',
@@ -124,7 +124,7 @@ export const CONNECTION_TEXT: readonly ExchangeText[] = [
       },
       {
         from: 'body.AllowAutoTopicCreation',
-        text: 'The broker may create the topic if it is missing. The first response then has an error and no partitions, and the producer retries. With the last field, it could ask for its permissions.',
+        text: 'The broker may create the topic if it is missing, provided that [auto.create.topics.enable](settings/#auto.create.topics.enable) is on. The first response then has an error and no partitions, and the producer retries. With the last field, it could ask for its permissions.',
       },
     ],
     response: [
@@ -134,7 +134,7 @@ export const CONNECTION_TEXT: readonly ExchangeText[] = [
       },
       {
         from: 'body.Brokers',
-        text: 'The [brokers](glossary/#broker), the servers of the cluster, each with its node id, host and port. This cluster has only {body.Brokers:word}.',
+        text: 'The running [brokers](glossary/#broker), each with its node id and the host and port that it advertises. This cluster has only {body.Brokers:word}.',
       },
       {
         from: 'body.Topics',
@@ -164,7 +164,7 @@ export const CONNECTION_TEXT: readonly ExchangeText[] = [
       },
       {
         from: `${PRODUCED}.Records.batch[0]`,
-        text: 'Records travel in a [record batch](record-batch/). The broker appends the batch to its log and serves the same bytes to every consumer, so the batch has its own checksum, the CRC. batchLength counts the bytes after it.',
+        text: 'Records travel in a [record batch](record-batch/). The broker appends the batch to its log and by default serves the same records to every consumer, so the batch has its own checksum, the CRC. batchLength counts the bytes after it.',
         calculation: crc(PRODUCED),
       },
       {

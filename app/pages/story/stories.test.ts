@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { errorName, getApi, rowText } from '../../../codec/index.ts'
 import { resolveStory, STORIES } from '../../../scripts/stories/load-stories.ts'
 import { unitsOfKind } from '../../text/course.ts'
+import { GLOSSARY, termId } from '../../text/reference/glossary.ts'
 import { placeLabel, spreadLanes } from '../../viewer/sequence/geometry.ts'
 import { shortenRows } from './shorten-rows.ts'
 
@@ -49,6 +50,14 @@ describe.each(STORIES.flatMap(({ id, variants }) => variants.map((one) => [`${id
       const geometry = spreadLanes(lanes, rows, width)
       const hiding = rows.filter((row) => row.kind !== 'fold' && placeLabel(row, geometry).hiddenBars > 0)
       expect(hiding.map((row) => row.kind !== 'fold' && rowText(row, lanes))).toEqual([])
+    })
+
+    it('links to terms of the glossary, and does not define brokers or offsets in passing', () => {
+      const text = [...variant.intro, ...variant.steps.map((step) => step.text), ...variant.ending.text].join(' ')
+      const linked = [...text.matchAll(/\(glossary\/#(.*?)\)/g)].map(([, id]) => id)
+      expect(linked).not.toEqual([])
+      expect(Object.keys(GLOSSARY).map(termId)).toEqual(expect.arrayContaining(linked))
+      expect(text).not.toMatch(/, (the|a) servers? (of|that)|, (its|their) positions? in the/)
     })
 
     it('explains only APIs, errors and findings that exist', () => {

@@ -232,3 +232,15 @@ describe('compaction', () => {
     expect(last.get('baseTimestamp')).toBeGreaterThan(Number(horizon))
   })
 })
+
+/** The recording cannot show these: each claim was false in a run with another setting, or on a busy topic. */
+it.each([
+  ['group/eager', 'commit', 'Because `enable.auto.commit` is on'],
+  ['group/cooperative', 'heartbeat', 'Because `enable.auto.commit` is on'],
+  ['group/cooperative', 'resume', 'only because the topic is idle'],
+  ['group/kip-848', 'commit', 'Because `enable.auto.commit` is on'],
+  ['transaction', 'marker', 'since they are in one partition'],
+  ['transaction', 'write', '`transaction.version` 2'],
+])('%s#%s names its condition', async (name, id, condition) =>
+  expect((await readStep(name, id)).text).toContain(condition),
+)

@@ -19,13 +19,13 @@ const compaction: Variant = {
   omit: ['prices-0', 'epoch', 'sequence', 'Acks', 'HighWatermark'],
   intro: [
     'In the topic prices, each record has a product as its key and a price as its value. A new reader needs only the latest price of each product. Keeping every change would fill the disk, but deleting by age would lose the prices that rarely change.',
-    'Compaction keeps the latest record of each key. The log cleaner does the work, in the background of the broker that stores the partition. It sends nothing over the network, so we read the same partition three times and compare.',
+    '[Compaction](glossary/#compaction) keeps the latest record of each key. The log cleaner does the work, in the background of each [broker](glossary/#broker) that stores the partition. It sends nothing over the network, so we read the same partition three times and compare.',
   ],
   steps: [
     {
       id: 'batch',
       title: 'Six records travel in one batch',
-      text: 'A producer sends records in batches, and the broker stores each batch as a unit. This one has {write.recordCount:word} records, and the keys apple and pear occur twice. The second pear has a null value: it is a tombstone, which means “this key is deleted”.',
+      text: 'A producer sends records in [batches](glossary/#record-batch), and the broker stores each batch as a unit. This one has {write.recordCount:word} records, and the keys apple and pear occur twice. The second pear has a null value: it is a [tombstone](glossary/#tombstone), which means “this key is deleted”.',
       arrows: { write: { request: 'Produce', withResponse: true } },
       bytes: [
         {
@@ -38,14 +38,14 @@ const compaction: Variant = {
     {
       id: 'before',
       title: 'At first, a reader gets everything',
-      text: 'Compaction does not happen on writing, so shop-1 gets all {before.response.recordCount:word} records. Each has an offset, its position in the partition. The batch stores the first offset, {before.response.baseOffset}, and each record stores its distance from that in `offsetDelta`.',
+      text: 'Compaction does not happen on writing, so shop-1 gets all {before.response.recordCount:word} records. The batch stores a base [offset](glossary/#offset), and each record stores its distance from that in `offsetDelta`. Here the base is {before.response.baseOffset}.',
       arrows: { before: { ...FROM_START, from: 'shop-1' } },
       bytes: [{ of: 'before.response', fields: ['offsetDelta'], context: ['baseOffset', 'records.key'] }],
     },
     {
       id: 'roll',
       title: 'A later record closes the segment',
-      text: 'A partition is stored as a series of files, its segments, and the cleaner never touches the one being written. This topic starts a new segment after one second. So the new price for {roll.records.key}, at offset {roll.response.BaseOffset}, goes into a new file and leaves the old one to the cleaner.',
+      text: 'A partition is stored in [segments](glossary/#segment), and the cleaner never touches the one being written. In this topic, a write starts a new segment if the last one is more than a second old. So the new price for {roll.records.key}, at offset {roll.response.BaseOffset}, goes into a new file and leaves the old one to the cleaner.',
       arrows: { roll: { request: 'Produce', withResponse: true } },
       bytes: [{ of: 'roll', fields: ['records.key', 'records.value'] }],
     },
@@ -78,7 +78,7 @@ const compaction: Variant = {
       id: 'tombstone',
       title: 'The tombstone has a deadline',
       note: 'The delete horizon passes',
-      text: 'The cleaner kept the tombstone, so that a reader who already knows pear learns of its deletion. It also gave the batch a deadline, the delete horizon, and stores it in `baseTimestamp`; the records’ times count from there, so their deltas are now negative. After that deadline, a record for {later.records.key} closes the next segment.',
+      text: 'The cleaner kept the tombstone, so that a reader who already knows pear learns of its deletion. It also gave the batch a deadline, the delete horizon, as brokers do since Kafka 3.1. The deadline is stored in `baseTimestamp`. The records are older than that, so their `timestampDelta` is now negative. After the deadline, a record for {later.records.key} closes the next segment.',
       arrows: { later: { request: 'Produce', withResponse: true } },
       bytes: [
         {
@@ -105,22 +105,25 @@ const compaction: Variant = {
   ],
   ending: {
     text: [
-      'The cleaner leaves the latest record of each key, at its old offset and in its old order, inside a batch that keeps its range. Gaps between offsets are normal in a compacted topic.',
-      'A tombstone stays only until its delete horizon. A reader that has seen a key and then falls further behind than that can miss the deletion, and keeps the old value.',
+      'The cleaner leaves the latest record of each key, at its old offset and in its old order, inside a batch that keeps its range. A batch that has no record left is usually dropped. Gaps between offsets are normal in a compacted topic.',
+      'The first cleaning after its delete horizon removes a tombstone. A reader that has seen a key and then falls further behind than that can miss the deletion, and keeps the old value.',
     ],
     settings: [
-      ['cleanup.policy', '`compact` turns compaction on for a topic. The default, `{default}`, removes old segments.'],
+      [
+        'cleanup.policy',
+        '`compact` turns compaction on for a topic. The default, `{default}`, removes old segments. With both, even the latest record of a key expires.',
+      ],
       [
         'segment.ms',
         'When a segment is closed, unless it fills up first. The default is {default}; here it is 1 second.',
       ],
       [
         'min.cleanable.dirty.ratio',
-        'How much of the closed log must be new before the cleaner runs. The default is {default}; here it is 0.01.',
+        'How much of the closed log must be new before the cleaner runs, unless `max.compaction.lag.ms` forces it. The default is {default}; here it is 0.01.',
       ],
       [
         'delete.retention.ms',
-        'How long a tombstone outlives its first cleaning. The default is {default}; here it is 4 seconds.',
+        'How long a tombstone at least outlives its first cleaning. The default is {default}; here it is 4 seconds.',
       ],
     ],
   },

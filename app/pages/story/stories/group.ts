@@ -12,8 +12,8 @@ const SCENE = {
 } as const
 
 const PROBLEM =
-  'Consumers with the same `group.id` form a group and share the work: each partition is read by one member at a time. Here shipping-1 reads all three partitions of orders, and shipping-2 starts. A partition has to change hands without being read by both, yet the two consumers never talk to each other.'
-const COORDINATOR = 'They talk to the group’s coordinator, which is one of the brokers, the servers of the cluster.'
+  'Consumers with the same `group.id` form a [group](glossary/#consumer-group) and share the work: each [partition](glossary/#partition) is read by one member at a time. Here shipping-1 reads all three partitions of orders, and shipping-2 starts. A partition has to change hands without being read by both, yet the two consumers never talk to each other.'
+const COORDINATOR = 'They talk to the group’s [coordinator](glossary/#coordinator).'
 
 const REBALANCING = { ErrorCode: 'REBALANCE_IN_PROGRESS' }
 const LEADER_SYNC = { request: 'SyncGroup', from: 'shipping-1', withResponse: true }
@@ -23,10 +23,13 @@ const isPositive = (value: unknown): boolean => Number(value) > 0
 /** Without the arrays' lengths, each member's share fits on one line. */
 const ASSIGNED = ['AssignedPartitions.Partitions[0]', 'AssignedPartitions.Partitions[1]']
 
-const RESUME: StoryStep = {
+const RESUMES =
+  'how far the group has read partition {offsets.response.PartitionIndex}. It gets offset {offsets.response.CommittedOffset}, which shipping-1 committed, and fetches from there.'
+const NO_REPEAT = 'shipping-1 had committed all that it read, so no record is read twice.'
+
+const RESUME: Omit<StoryStep, 'text'> = {
   id: 'resume',
   title: 'The new owner continues where the old one stopped',
-  text: 'shipping-2 asks with [OffsetFetch](/api/OffsetFetch/) how far the group has read partition {offsets.response.PartitionIndex}. It gets the offset that shipping-1 committed, {offsets.response.CommittedOffset}, and fetches records from there. Nothing is skipped, and nothing is read twice.',
   arrows: {
     offsets: { request: 'OffsetFetch', from: 'shipping-2', withResponse: true },
     fetch: { request: 'Fetch', from: 'shipping-2' },
@@ -44,13 +47,13 @@ const eager: Variant = {
   recording: 'group-eager',
   intro: [
     PROBLEM,
-    'Dividing the partitions anew is called a rebalance. The eager rebalance, the Java consumer’s default, is the simplest: everyone gives up everything, and then all partitions are handed out again.',
+    'That takes a [rebalance](glossary/#rebalance). The eager kind is the simplest, and the Java consumer’s default in Kafka 4.4: everyone gives up everything, and then all partitions are handed out again.',
   ],
   steps: [
     {
       id: 'find',
       title: 'The new consumer looks for the coordinator',
-      text: 'The servers of a Kafka cluster are called brokers. One of them, the group’s coordinator, keeps the list of members, and any broker can say which one that is. [FindCoordinator](/api/FindCoordinator/) names broker {find.response.NodeId}.',
+      text: 'One [broker](glossary/#broker) keeps the group’s list of members: its [coordinator](glossary/#coordinator). Any broker can say which one that is. [FindCoordinator](/api/FindCoordinator/) names broker {find.response.NodeId}.',
       arrows: { find: { request: 'FindCoordinator', from: 'shipping-2', withResponse: true } },
       bytes: [{ of: 'find.response', fields: ['NodeId'], context: ['Key', 'Host', 'Port'] }],
       explains: ['FindCoordinator', 'NOT_COORDINATOR'],
@@ -58,7 +61,7 @@ const eager: Variant = {
     {
       id: 'member-id',
       title: 'It asks for a member id',
-      text: 'The first [JoinGroup](/api/JoinGroup/) has an empty member id. The coordinator responds with {hello.response.ErrorCode:name} and a new id, which is routine and no failure. Because the consumer knows its id before it joins, a retry cannot add it to the group twice.',
+      text: 'The first [JoinGroup](/api/JoinGroup/) has an empty member id. The coordinator responds with {hello.response.ErrorCode:name} and a new id, which is routine and no failure. Because the consumer knows its id before it joins, a retry cannot add it to the group twice. A [static member](glossary/#static-member) skips this step.',
       arrows: { hello: { request: 'JoinGroup', from: 'shipping-2', where: { MemberId: '' }, withResponse: true } },
       bytes: [{ of: 'hello.response', fields: ['ErrorCode', 'MemberId'] }],
       explains: ['MEMBER_ID_REQUIRED'],
@@ -66,7 +69,7 @@ const eager: Variant = {
     {
       id: 'join',
       title: 'It joins, and waits',
-      text: 'The second JoinGroup starts the rebalance. It names the topics to read and the assignor, the rule for dividing their partitions: `{join.Protocols.Name}`. The coordinator holds the request until every member has joined again, here for {join.latency}.',
+      text: 'The second JoinGroup starts the rebalance. It names the topics to read and the [assignor](glossary/#assignor), here `{join.Protocols.Name}`. The coordinator holds the request until every member has joined again, or `RebalanceTimeoutMs` has passed. This time the wait is {join.latency}.',
       arrows: { join: { request: 'JoinGroup', from: 'shipping-2', label: 'with its member id' } },
       bytes: [{ of: 'join', fields: ['Protocols.Name', 'Metadata.Topics'], context: ['RebalanceTimeoutMs'] }],
       explains: ['JoinGroup', 'poll-interval-exceeded'],
@@ -74,7 +77,7 @@ const eager: Variant = {
     {
       id: 'heartbeat',
       title: 'The old member hears of it',
-      text: 'A broker cannot call a client; it can only respond. Each member regularly sends a [Heartbeat](/api/Heartbeat/), and is removed from the group if it stops. The next one from shipping-1 gets {beat.response.ErrorCode:name}, which means “join again”.',
+      text: 'A broker cannot call a client; it can only respond. Each member regularly sends a [Heartbeat](/api/Heartbeat/), and is removed from the group if none arrives within its session timeout. The next one from shipping-1 gets {beat.response.ErrorCode:name}, which means “join again”.',
       arrows: { beat: { request: 'Heartbeat', partner: REBALANCING, withResponse: true } },
       bytes: [{ of: 'beat.response', fields: ['ErrorCode'] }],
       explains: ['Heartbeat', 'REBALANCE_IN_PROGRESS', 'session-timed-out'],
@@ -82,7 +85,7 @@ const eager: Variant = {
     {
       id: 'commit',
       title: 'It gives up all its partitions',
-      text: 'shipping-1 stops reading all three partitions, since it cannot know which it will keep. First it saves its progress with [OffsetCommit](/api/OffsetCommit/). An offset is a record’s position in a partition, and the committed one is the next to read: {commit.CommittedOffset}, after one record.',
+      text: 'shipping-1 stops reading all three partitions, since it cannot know which it will keep. Because `enable.auto.commit` is on, it first saves its progress with [OffsetCommit](/api/OffsetCommit/). The [committed offset](glossary/#committed-offset) names the next record to read. Here it is {commit.CommittedOffset}, because one record was read.',
       arrows: {
         commit: { request: 'OffsetCommit', withResponse: true },
         rejoin: { request: 'JoinGroup', from: 'shipping-1' },
@@ -93,7 +96,7 @@ const eager: Variant = {
     {
       id: 'generation',
       title: 'A new generation begins',
-      text: 'Once shipping-1 has joined again, the coordinator responds to both. It numbers each round: this is generation {joined.GenerationId}, and commits from an older one are now refused. One member is named the group’s leader, and only it gets the list of members.',
+      text: 'Once shipping-1 has joined again, the coordinator responds to both. The group is now in [generation](glossary/#generation) {joined.GenerationId}, and commits from an older one are refused. One member is named the group’s leader, and only it gets the list of members.',
       arrows: {
         rejoined: { responseTo: 'rejoin' },
         joined: { responseTo: 'join' },
@@ -112,14 +115,22 @@ const eager: Variant = {
       bytes: [{ of: 'sync', fields: ASSIGNED, context: ['Assignments.MemberId'] }],
       explains: ['SyncGroup'],
     },
-    { ...RESUME, explains: ['OffsetFetch', 'read-again'] },
+    {
+      ...RESUME,
+      text: `shipping-2 asks with [OffsetFetch](/api/OffsetFetch/) ${RESUMES} ${NO_REPEAT}`,
+      explains: ['OffsetFetch', 'read-again'],
+    },
   ],
   ending: {
     text: [
-      'When a consumer joins, every member gives up its partitions and joins again, and one of them divides the partitions anew. Committed offsets carry the progress from the old owner to the new. Whatever was read but not committed is read again.',
+      'When a consumer joins, every member gives up its partitions and joins again, and one of them divides the partitions anew. Committed offsets carry the progress from the old owner to the new. Whatever was read after the last commit is read again. Without auto commit, the application has to commit in `onPartitionsRevoked`.',
       'The price is a pause. From step 5 to step 7 nobody owned a partition, although only one of the three moved. That is brief here, but a real group waits for its slowest member to finish the records in hand. A [cooperative rebalance](/learn/group/cooperative/) avoids the pause.',
     ],
     settings: [
+      [
+        'enable.auto.commit',
+        'Whether the consumer commits by itself, also before a rebalance. The default is `{default}`.',
+      ],
       ['partition.assignment.strategy', 'The assignors. The default list begins with `RangeAssignor`, which is eager.'],
       ['heartbeat.interval.ms', 'How soon members hear of a rebalance. The default is {default}; here it is 1.'],
       ['session.timeout.ms', 'A member without heartbeats for this long is removed. The default is {default}.'],
@@ -135,20 +146,20 @@ const cooperative: Variant = {
   recording: 'group-cooperative',
   intro: [
     PROBLEM,
-    `${COORDINATOR} Dividing the partitions anew is called a rebalance. An [eager](/learn/group/) one stops all reading; a cooperative one stops only the partitions that move, and needs two rounds for it.`,
+    `${COORDINATOR} An [eager](/learn/group/) [rebalance](glossary/#rebalance) stops all reading; a cooperative one stops only the partitions that move, and needs two rounds for it.`,
   ],
   steps: [
     {
       id: 'join',
       title: 'The new consumer joins, and waits',
-      text: 'shipping-2 sends [JoinGroup](/api/JoinGroup/), which starts the rebalance. It names its assignor, the rule for dividing partitions: `{join.Protocols.Name}`. The coordinator holds the request until every member has joined again.',
+      text: 'shipping-2 sends [JoinGroup](/api/JoinGroup/), which starts the rebalance. It names its [assignor](glossary/#assignor), here `{join.Protocols.Name}`. The coordinator holds the request until every member has joined again, or the rebalance timeout has passed.',
       arrows: { join: { request: 'JoinGroup', from: 'shipping-2', partner: { ErrorCode: 0 } } },
       bytes: [{ of: 'join', fields: ['Protocols.Name'], context: ['Metadata.Topics'] }],
     },
     {
       id: 'heartbeat',
       title: 'The old member hears of it',
-      text: 'Each member regularly sends a [Heartbeat](/api/Heartbeat/) to show that it is alive. The next one from shipping-1 gets {beat.response.ErrorCode:name}, which means “join again”. Before it does, it commits its offsets, the positions of the next records to read.',
+      text: 'Each member regularly sends a [Heartbeat](/api/Heartbeat/) to show that it is alive. The next one from shipping-1 gets {beat.response.ErrorCode:name}, which means “join again”. Because `enable.auto.commit` is on, it first commits its [offsets](glossary/#committed-offset).',
       arrows: {
         beat: { request: 'Heartbeat', from: 'shipping-1', partner: REBALANCING, withResponse: true },
         commit: { request: 'OffsetCommit', withResponse: true },
@@ -158,7 +169,7 @@ const cooperative: Variant = {
     {
       id: 'keep',
       title: 'It joins again, and keeps its partitions',
-      text: 'Here the two kinds of rebalance differ: shipping-1 gives up nothing, and reports that it owns partitions {rejoin.OwnedPartitions.Partitions:list}. The coordinator numbers each round, and this one is generation {joined.GenerationId}. It names shipping-1 the group’s leader, the member that computes the assignment.',
+      text: 'Here the two kinds of rebalance differ: shipping-1 gives up nothing, and reports that it owns partitions {rejoin.OwnedPartitions.Partitions:list}. The coordinator starts [generation](glossary/#generation) {joined.GenerationId}. It makes shipping-1 the group’s leader, which computes the assignment.',
       arrows: {
         rejoin: { request: 'JoinGroup', from: 'shipping-1', withResponse: true },
         joined: { responseTo: 'join' },
@@ -181,14 +192,14 @@ const cooperative: Variant = {
     {
       id: 'revoke',
       title: 'The old owner lets go of one partition',
-      text: 'shipping-1 stops reading the partition that is missing from its assignment, which is called revoking it. Then it starts a second round at once. Its JoinGroup now lists only {release.OwnedPartitions.Partitions:list}, so the leader will know that the other is free.',
+      text: 'shipping-1 stops reading the partition that is missing from its assignment, which is called revoking it. Even with auto commit, it does not commit that partition again. Then it starts a second round at once. Its JoinGroup now lists only {release.OwnedPartitions.Partitions:list}, so the leader will know that the other is free.',
       arrows: { release: { request: 'JoinGroup', from: 'shipping-1' } },
       bytes: [{ of: 'release', fields: ['OwnedPartitions.Partitions'], context: ['Reason'] }],
     },
     {
       id: 'keep-reading',
       title: 'Meanwhile, reading goes on',
-      text: 'While its JoinGroup waits, shipping-1 keeps sending [Fetch](/api/Fetch/) requests for records. A Fetch lists only what has changed since the one before. This one drops partition {reading.ForgottenTopicsData.Partitions:list}, and leaves the other two running.',
+      text: 'While its JoinGroup waits, shipping-1 keeps sending [Fetch](/api/Fetch/) requests for records. Within a [fetch session](glossary/#fetch-session), a Fetch lists only what has changed since the one before. This one drops partition {reading.ForgottenTopicsData.Partitions:list}, and leaves the other two running.',
       arrows: { reading: { request: 'Fetch', from: 'shipping-1', where: { ForgottenTopicsData: isPositive } } },
       bytes: [{ of: 'reading', fields: ['ForgottenTopicsData.Partitions'], context: ['SessionId'] }],
     },
@@ -206,21 +217,29 @@ const cooperative: Variant = {
     {
       id: 'assign',
       title: 'The free partition is handed out',
-      text: 'Nobody owns partition {handed.response.AssignedPartitions.Partitions:list} any more, so the leader assigns it to shipping-2. The assignor is sticky: it moves as few partitions as it can, and shipping-1 keeps the rest.',
+      text: 'Nobody owns partition {handed.response.AssignedPartitions.Partitions:list} any more, so the leader assigns it to shipping-2. The assignor is sticky: it moves only what a balanced assignment needs, and shipping-1 keeps the rest.',
       arrows: {
         secondSync: { ...LEADER_SYNC, since: 'secondJoin' },
         handed: { ...MEMBER_SYNC, since: 'secondJoin' },
       },
       bytes: [{ of: 'secondSync', fields: ASSIGNED, context: ['Assignments.MemberId'] }],
     },
-    RESUME,
+    {
+      ...RESUME,
+      text: `shipping-2 asks with [OffsetFetch](/api/OffsetFetch/) ${RESUMES} No record is read twice here, but only because the topic is idle. On a busy topic, shipping-1 would have read on after its commit in step 2, and shipping-2 would read those records again.`,
+    },
   ],
   ending: {
     text: [
       'A cooperative rebalance takes two rounds: the first takes a partition from its owner, and the second gives it to the new one. Only that partition pauses. shipping-1 owned the other two throughout.',
+      'The old owner goes on reading until it revokes the partition, and auto commit does not cover those records. To keep the new owner from reading them again, commit in `onPartitionsRevoked`.',
       'Each round still waits for every member, so one slow consumer delays the handover for all. The [protocol of KIP-848](/learn/group/kip-848/) has no rounds.',
     ],
     settings: [
+      [
+        'enable.auto.commit',
+        'Commits before a round begins, but not when a partition is revoked. The default is `{default}`.',
+      ],
       ['partition.assignment.strategy', 'Set it to `CooperativeStickyAssignor` alone, in every member.'],
       [
         'heartbeat.interval.ms',
@@ -245,7 +264,7 @@ const kip848: Variant = {
     {
       id: 'join',
       title: 'A heartbeat is all it takes to join',
-      text: 'Each member regularly sends a [ConsumerGroupHeartbeat](/api/ConsumerGroupHeartbeat/), which shows that it is alive and also does the joining and assigning. A member’s epoch is the version of the group’s assignment that it has reached. shipping-2 sends epoch {join.MemberEpoch}, which means “I am new”, with the topics that it wants.',
+      text: 'Each member regularly sends a [ConsumerGroupHeartbeat](/api/ConsumerGroupHeartbeat/), which shows that it is alive and also does the joining and assigning. A member’s [epoch](glossary/#epoch) says which version of the group’s assignment it has reached. shipping-2 sends epoch {join.MemberEpoch}, which means “I am new”, with the topics that it wants.',
       arrows: { join: { request: HEARTBEAT, from: 'shipping-2', where: { MemberEpoch: 0 } } },
       bytes: [{ of: 'join', fields: ['MemberEpoch', 'SubscribedTopicNames'], context: ['MemberId'] }],
       explains: [HEARTBEAT],
@@ -271,14 +290,14 @@ const kip848: Variant = {
     {
       id: 'commit',
       title: 'It saves its progress',
-      text: 'shipping-1 stops reading that one partition, and sends [OffsetCommit](/api/OffsetCommit/). An offset is a record’s position in a partition, and the committed one is the next to read: {commit.CommittedOffset}, after one record. It goes on reading the other two partitions.',
+      text: 'shipping-1 stops reading that one partition, and goes on with the other two. Because `enable.auto.commit` is on, it sends [OffsetCommit](/api/OffsetCommit/) before it lets go. The [committed offset](glossary/#committed-offset) names the next record to read. Here it is {commit.CommittedOffset}, because one record was read.',
       arrows: { commit: { request: 'OffsetCommit', from: 'shipping-1', withResponse: true } },
       bytes: [{ of: 'commit', fields: ['CommittedOffset'], context: ['PartitionIndex'] }],
     },
     {
       id: 'confirm',
       title: 'It confirms, and reaches the new epoch',
-      text: 'In its next heartbeat shipping-1 reports that it owns only {confirm.Partitions:list}. Now the coordinator knows that the third partition is free, and moves shipping-1 to epoch {confirm.response.MemberEpoch}. A member that fails to let go in time is removed from the group.',
+      text: 'In its next heartbeat shipping-1 reports that it owns only {confirm.Partitions:list}. Now the coordinator knows that the third partition is free, and moves shipping-1 to epoch {confirm.response.MemberEpoch}. A member that does not let go within its `max.poll.interval.ms` is removed from the group.',
       arrows: { confirm: { request: HEARTBEAT, from: 'shipping-1', where: { Partitions: 2 }, withResponse: true } },
       bytes: [
         { of: 'confirm', fields: ['Partitions'], context: ['MemberEpoch'] },
@@ -294,7 +313,7 @@ const kip848: Variant = {
     },
     {
       ...RESUME,
-      text: 'shipping-2 confirms the assignment, and asks with [OffsetFetch](/api/OffsetFetch/) how far the group has read partition {offsets.response.PartitionIndex}. It gets the offset that shipping-1 committed, {offsets.response.CommittedOffset}, and fetches records from there. Nothing is skipped, and nothing is read twice.',
+      text: `shipping-2 confirms the assignment, and asks with [OffsetFetch](/api/OffsetFetch/) ${RESUMES} ${NO_REPEAT}`,
       arrows: {
         owns: { request: HEARTBEAT, from: 'shipping-2', where: { Partitions: 1 }, withResponse: true },
         ...RESUME.arrows,
@@ -304,11 +323,18 @@ const kip848: Variant = {
   ending: {
     text: [
       'The coordinator computes the assignment and steers each member towards it through heartbeats: first the old owner gives a partition up, then the new owner gets it. No request was held, and two of the three partitions never paused.',
-      'A slow member now delays only the partitions that it has to give up. The assignor, the heartbeat interval and the session timeout are settings of the broker in this protocol.',
+      'A slow member now delays only the partitions that it has to give up. The assignor, the heartbeat interval and the session timeout are chosen on the broker in this protocol.',
     ],
     settings: [
       ['group.protocol', 'Set it to `consumer` for this protocol. The Java consumer’s default is `{default}`.'],
-      ['group.remote.assignor', 'Which of the broker’s assignors to use: `uniform`, the default, or `range`.'],
+      [
+        'enable.auto.commit',
+        'Without it, commit in `onPartitionsRevoked`, or the new owner reads records again. The default is `{default}`.',
+      ],
+      [
+        'group.remote.assignor',
+        'Which of the broker’s assignors to use. Unless the broker lists others, they are `uniform`, the default, and `range`.',
+      ],
       [
         'group.consumer.heartbeat.interval.ms',
         'On the broker. A handover can take two of these intervals. The default is {default}; here it is 1.',

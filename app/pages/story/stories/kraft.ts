@@ -20,14 +20,15 @@ const kraft: Variant = {
   state: ['quorum'],
   omit: ['__cluster_metadata'],
   intro: [
-    'The brokers, the servers that store partitions, must agree on which topics exist and where each partition lives. One node, the active controller, decides that and writes each decision to a log, the metadata log. But that node can fail too, and there must never be two that both decide.',
-    'So several controllers keep copies of the log and elect one of them to lead, with a protocol called KRaft. This cluster has three controllers and one broker. We shut down the leader, and then create a topic.',
+    'The [brokers](glossary/#broker) must agree on which topics exist and where each partition lives. One node decides that: the active [controller](glossary/#controller). It writes each decision to the metadata log. But that node can fail too, and there must never be two that both decide.',
+    'So several controllers keep copies of the log and elect one of them to lead, with a protocol called [KRaft](glossary/#kraft). This cluster has three controllers and one broker.',
+    'The story has two parts. In steps 1 to 6 we shut down the leader, and a new one is elected. In steps 7 to 11 we create a topic, and follow it to the broker.',
   ],
   steps: [
     {
       id: 'quorum',
       title: 'Three voters, one leader',
-      text: '[DescribeQuorum](/api/DescribeQuorum/) lists the controllers {describe.response.CurrentVoters.ReplicaId:list} as voters, who together are the quorum. Controller {describe.response.LeaderId} leads in epoch {describe.response.LeaderEpoch}; an epoch is a numbered term of office, with at most one leader. The broker is an observer, which reads the log but has no vote.',
+      text: '[DescribeQuorum](/api/DescribeQuorum/) shows who may vote: controllers {describe.response.CurrentVoters.ReplicaId:list}. Controller {describe.response.LeaderId} is their leader. Terms of office are numbered, and this one is [epoch](glossary/#epoch) {describe.response.LeaderEpoch}. The broker only observes: it reads the log, but has no vote.',
       arrows: {
         describe: {
           request: 'DescribeQuorum',
@@ -47,7 +48,7 @@ const kraft: Variant = {
     {
       id: 'fetch',
       title: 'Everyone fetches the metadata log',
-      text: 'The log is a partition of the topic `__cluster_metadata`, and voters and brokers copy it from the leader with [Fetch](/api/Fetch/). An offset is a position in the log, and they ask for the next one, {follow.FetchOffset}. Even an empty response matters, because it shows that the leader is alive.',
+      text: 'The other controllers and the broker copy the log from the leader with [Fetch](/api/Fetch/), as if it were a topic. Each asks for the first [offset](glossary/#offset) that it lacks. Here that is {follow.FetchOffset}, and nothing is there yet. Even the empty response matters, because it shows that the leader is alive.',
       arrows: {
         follow: { request: 'Fetch', notFrom: BROKER, partner: IS_IDLE, withResponse: true },
         observe: { request: 'Fetch', from: BROKER, partner: IS_IDLE, withResponse: true },
@@ -58,7 +59,7 @@ const kraft: Variant = {
       id: 'resign',
       title: 'The leader resigns',
       note: '{resign.from} is told to shut down',
-      text: '{resign.from} sends [EndQuorumEpoch](/api/EndQuorumEpoch/) to the other voters, with its preferred successors, the most up-to-date first. After a crash there would be no such message. The voters would then start the election when their fetches had failed for long enough.',
+      text: '{resign.from} sends [EndQuorumEpoch](/api/EndQuorumEpoch/) to the other voters. It lists them as successors, the most up-to-date first. After a crash there would be no such message. The voters would then start the election once their fetches had failed for `controller.quorum.fetch.timeout.ms`.',
       arrows: {
         resign: { request: 'EndQuorumEpoch', label: 'prefers `{resign.CandidateId}`' },
         resignToo: { request: 'EndQuorumEpoch', notTo: '{resign.to}', label: 'prefers `{resignToo.CandidateId}`' },
@@ -69,7 +70,7 @@ const kraft: Variant = {
     {
       id: 'pre-vote',
       title: 'A voter asks whether it could win',
-      text: '{preVote.from} sends the others a [Vote](/api/Vote/) request with `PreVote` set, still in epoch {preVote.ReplicaEpoch}. This trial makes it a prospective candidate, binds nobody, and keeps a node with a bad connection from unseating a healthy leader. {preVote.to} is the first to agree, and with the asker’s own vote that makes two of three.',
+      text: '{preVote.from} first holds a trial: a [Vote](/api/Vote/) request with `PreVote` set. The trial changes nothing, so a node with a bad connection cannot unseat a healthy leader. {preVote.to} agrees, and with the asker’s own vote that makes two of three. Controllers hold this trial since Kafka 4.0 (KIP-996).',
       arrows: {
         preVoted: { response: 'Vote', where: GRANTED, partner: { PreVote: true }, label: 'granted' },
         preVote: { requestOf: 'preVoted' },
@@ -82,7 +83,7 @@ const kraft: Variant = {
     {
       id: 'vote',
       title: 'A majority elects it',
-      text: 'Now it becomes a candidate in epoch {vote.ReplicaEpoch} and asks for real votes, saying where its log ends. A voter has one vote in each epoch, and gives it only to a candidate whose log is at least as up to date as its own. So there cannot be two winners, and the winner has every decision that a majority had stored.',
+      text: 'Now it starts epoch {vote.ReplicaEpoch} and asks for real votes. A voter has one vote in each epoch, so there cannot be two winners. It votes only for a candidate whose log is at least as up to date as its own. So the winner has every decision that was final.',
       arrows: {
         voted: { response: 'Vote', where: GRANTED, partner: { PreVote: false }, label: 'granted' },
         vote: { requestOf: 'voted' },
@@ -96,7 +97,7 @@ const kraft: Variant = {
     {
       id: 'begin',
       title: 'The new leader announces itself',
-      text: 'Since it voted, {begin.to} has been unattached: in the new epoch, but without a leader. {begin.from} tells the voters that it has won with [BeginQuorumEpoch](/api/BeginQuorumEpoch/), and opens its epoch with a control record in the log. Nobody tells the broker, which tries the voters with Fetch until one of them is the leader or names it.',
+      text: '{begin.to} has voted, but does not know the result yet. {begin.from} tells the voters that it has won with [BeginQuorumEpoch](/api/BeginQuorumEpoch/). Nobody tells the broker. It sends Fetch to one voter after another, until one of them is the leader or names it.',
       arrows: {
         begin: { request: 'BeginQuorumEpoch', from: '{vote.from}', notTo: '{resign.from}', withResponse: true },
         found: { response: 'Fetch', from: '{vote.from}', to: BROKER, where: { recordCount: 1 } },
@@ -108,7 +109,7 @@ const kraft: Variant = {
       id: 'create',
       state: [],
       title: 'A client asks for a topic',
-      text: 'The operator sends [CreateTopics](/api/CreateTopics/) to the broker, which cannot decide this itself. It wraps the request in an [Envelope](/api/Envelope/), with the client’s identity, and forwards it to the active controller.',
+      text: 'The election is over, and the second part begins. The operator sends [CreateTopics](/api/CreateTopics/) to the broker, which cannot decide this itself. It wraps the request in an [Envelope](/api/Envelope/), with the client’s identity, and forwards it to the active controller.',
       arrows: {
         create: { request: 'CreateTopics' },
         envelope: { request: 'Envelope', where: { Name: 'orders' }, partner: { ErrorCode: 0 } },
@@ -119,7 +120,7 @@ const kraft: Variant = {
     {
       id: 'records',
       title: 'The decision becomes two records',
-      text: 'The controller appends a TopicRecord with the name and a new id, and a PartitionRecord that puts the partition on broker {copied.value.Leader}. The waiting fetches return both, but the broker does not act on them yet: they lie beyond the high watermark, {observed.HighWatermark}, which is the end of what a majority has stored.',
+      text: 'The controller appends two records. A TopicRecord has the name and a new id, and a PartitionRecord puts the partition on broker {copied.value.Leader}. The waiting fetches return both. The broker does not act on them yet, because the [high watermark](glossary/#high-watermark) is still {observed.HighWatermark}: no majority has stored them.',
       arrows: {
         copied: { response: 'Fetch', to: '{begin.to}', ...TOPIC_RECORDS },
         observed: { response: 'Fetch', to: BROKER, ...TOPIC_RECORDS },
@@ -130,7 +131,7 @@ const kraft: Variant = {
     {
       id: 'majority',
       title: 'A majority has the records',
-      text: '{stored.from} stores the records and fetches from offset {stored.FetchOffset}, which tells the leader that it has them. With the leader, two of three voters now do. The records are committed, which means final, without waiting for {resign.from}.',
+      text: '{stored.from} stores the records and fetches from offset {stored.FetchOffset}, which tells the leader that it has them. With the leader, two of three voters now do. That makes the records final. Nobody waits for {resign.from}.',
       arrows: {
         stored: {
           request: 'Fetch',

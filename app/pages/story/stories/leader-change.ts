@@ -20,14 +20,14 @@ const leaderChange: Variant = {
   cells: 'value',
   omit: ['orders-0', 'epoch', 'sequence', 'Acks', 'HighWatermark'],
   intro: [
-    'A partition is copied to several brokers, the servers of a cluster, but only one of them takes its writes: the leader. Clients connect to the leader directly, because no other broker would forward their records.',
-    'Leadership moves whenever a broker restarts or fails, and nobody notifies the clients. Here an operator moves it from broker {metadata.response.LeaderId} to broker {fenced.CurrentLeader.LeaderId}, while a producer and a consumer are at work.',
+    'A [partition](glossary/#partition) is copied to several [brokers](glossary/#broker), but only its [leader](glossary/#leader) takes writes. Producers connect to the leader directly, because no other broker would forward their records.',
+    'When that broker restarts or fails, another [in-sync replica](glossary/#in-sync-replicas) takes over, and nobody notifies the clients. Here an operator moves it from broker {metadata.response.LeaderId} to broker {fenced.CurrentLeader.LeaderId}, while a producer and a consumer are at work.',
   ],
   steps: [
     {
       id: 'metadata',
       title: 'A client asks who leads',
-      text: 'Any broker responds to [Metadata](/api/Metadata/) with the brokers’ addresses and each partition’s leader, here broker {metadata.response.LeaderId}. With it comes the leader epoch, {metadata.response.LeaderEpoch}, a counter that rises with every change of leader. The client caches all this, along with the ISR: the in-sync replicas, whose copies are up to date enough to take over.',
+      text: 'Any broker responds to [Metadata](/api/Metadata/) with the brokers’ addresses and each partition’s leader, here broker {metadata.response.LeaderId}. With it comes the leader [epoch](glossary/#epoch), which rises with every change of leader. It is now {metadata.response.LeaderEpoch}. The client caches all this.',
       arrows: { metadata: { request: 'Metadata', from: 'checkout', partner: { Name: 'orders' }, withResponse: true } },
       bytes: [{ of: 'metadata.response', fields: ['LeaderId', 'LeaderEpoch'], context: ['IsrNodes'] }],
       explains: ['Metadata'],
@@ -35,14 +35,14 @@ const leaderChange: Variant = {
     {
       id: 'produce',
       title: 'The producer writes to the leader',
-      text: 'checkout sends {first.records.value} to {first.to} in a [Produce](/api/Produce/) request. The record gets offset {first.response.BaseOffset}, its position in the partition. As long as its requests succeed, the client has no reason to doubt its cache.',
+      text: 'checkout sends {first.records.value} to {first.to} in a [Produce](/api/Produce/) request. The record gets [offset](glossary/#offset) {first.response.BaseOffset}. As long as its requests succeed, the Java client trusts its cache for up to `metadata.max.age.ms`.',
       arrows: { first: { request: 'Produce', withResponse: true } },
       bytes: [{ of: 'first.response', fields: ['ErrorCode', 'BaseOffset'] }],
     },
     {
       id: 'fetch',
       title: 'The consumer says which leader it expects',
-      text: 'shipping has read that record, and sends a [Fetch](/api/Fetch/) for offset {poll.FetchOffset}, which the broker holds until there is more. The request includes the leader epoch that the consumer knows. That lets the broker tell when the client’s information is out of date.',
+      text: 'shipping has read that record, and sends a [Fetch](/api/Fetch/) for offset {poll.FetchOffset}, which the broker holds for a while, as there is nothing more. From version 9 on, the request can include the leader epoch that the consumer knows. That lets the broker tell when the client’s information is out of date.',
       arrows: { poll: { request: 'Fetch', from: 'shipping', where: { FetchOffset: 1 } } },
       bytes: [{ of: 'poll', fields: ['CurrentLeaderEpoch'], context: ['FetchOffset'] }],
     },
@@ -50,7 +50,7 @@ const leaderChange: Variant = {
       id: 'fenced',
       title: 'The leader changes, and the fetch fails',
       note: 'The controller makes {resend.to} the leader',
-      text: 'The controller, the node that manages the cluster, picks the new leader and [tells only the brokers](/learn/kraft/). {fenced.from} ends the waiting Fetch with {fenced.Partitions.ErrorCode:name}: the consumer’s epoch is too old. The response also names the new leader, its epoch and its address.',
+      text: 'The [controller](glossary/#controller) picks the new leader and [tells only the brokers](/learn/kraft/). {fenced.from} ends the waiting Fetch with {fenced.Partitions.ErrorCode:name}: the consumer’s epoch is too old. The response also names the new leader, its epoch and its address, as brokers do since Kafka 3.7 (KIP-951).',
       arrows: { fenced: { response: 'Fetch', to: 'shipping', where: { ErrorCode: 'FENCED_LEADER_EPOCH' } } },
       bytes: [
         {
@@ -64,7 +64,7 @@ const leaderChange: Variant = {
     {
       id: 'validate',
       title: 'The consumer checks its position',
-      text: 'A new leader that had fallen behind could lack records that the consumer has already read. So shipping asks it with [OffsetForLeaderEpoch](/api/OffsetForLeaderEpoch/) where epoch {check.LeaderEpoch} ended. The result, offset {check.response.EndOffset}, is not before its own position, so it fetches on from there.',
+      text: 'After an unclean election, a new leader can lack records that the consumer has already read. So the Java consumer asks it with [OffsetForLeaderEpoch](/api/OffsetForLeaderEpoch/) where epoch {check.LeaderEpoch} ended. It ended at offset {check.response.EndOffset}. That is not before shipping’s position, so nothing is missing, and it fetches on.',
       arrows: {
         check: { request: 'OffsetForLeaderEpoch', partner: { ErrorCode: 0 }, withResponse: true },
         resume: { request: 'Fetch', from: 'shipping', to: '{check.to}' },
@@ -106,8 +106,8 @@ const leaderChange: Variant = {
   ],
   ending: {
     text: [
-      'A client finds the new leader by asking the old one and being refused. The error names the successor, and the leader epoch shows which information is newer. A few of these errors during a restart are routine.',
-      'A leader that has crashed cannot respond at all. The client then loses its connection, and asks other brokers for Metadata until the controller has noticed and chosen a successor. Older clients and brokers, which lack the hint in the error, also rely on Metadata.',
+      'A client finds the new leader by asking the old one and being refused. The error names the successor if the old leader knows it, and the leader epoch shows which information is newer. A few of these errors during a restart are routine.',
+      'A leader that has crashed cannot respond at all. The client then loses its connection, and asks other brokers for Metadata until the controller has noticed and chosen a successor. Clients and brokers without KIP-951 lack the hint in the error, and also rely on Metadata.',
     ],
     settings: [
       ['metadata.max.age.ms', 'How often a client refreshes its cache without an error. The default is {default}.'],

@@ -19,14 +19,14 @@ const replication: Variant = {
   cells: 'value',
   omit: ['orders-0', 'epoch', 'sequence'],
   intro: [
-    'A broker is one server of a Kafka cluster, and any server can fail. So a partition is kept on several brokers, as replicas. One replica, the leader, takes all writes. The others, the followers, copy them a moment later.',
+    'Any [broker](glossary/#broker) can fail, so a [partition](glossary/#partition) is usually kept on several, as [replicas](glossary/#replica). The [leader](glossary/#leader) takes all writes, and the [followers](glossary/#follower) copy them a moment later.',
     'That moment is the problem: if the leader fails before the copies exist, the record is gone. When may the leader tell the producer that a record is safe, and when may a consumer see it? Here the topic orders has one partition on three brokers. We slowed the followers down, so that you can see who waits for whom.',
   ],
   steps: [
     {
       id: 'followers',
       title: 'Followers copy by fetching',
-      text: 'The leader pushes nothing: each follower sends it [Fetch](/api/Fetch/) requests as a consumer does, and names itself in `ReplicaId`. An offset is the position of a record in the partition, and `FetchOffset` is the first one that the follower lacks. That is its log end offset, the end of its copy: {pull2.FetchOffset} for both, since the partition is empty.',
+      text: 'The leader pushes nothing: each follower sends it [Fetch](/api/Fetch/) requests as a consumer does, and names itself in `ReplicaId`. `FetchOffset` is the first [offset](glossary/#offset) that the follower lacks, its [log end offset](glossary/#log-end-offset). Here it is {pull2.FetchOffset} for both, since the partition is empty.',
       arrows: {
         pull2: { request: 'Fetch', from: 'Broker 2', partner: { HighWatermark: 0 }, withResponse: true },
         pull3: { request: 'Fetch', from: 'Broker 3', partner: { HighWatermark: 0 }, withResponse: true },
@@ -36,14 +36,14 @@ const replication: Variant = {
     {
       id: 'isr',
       title: 'Three replicas are in sync',
-      text: 'The replicas that keep up with the leader are the in-sync replicas, or ISR, and [Metadata](/api/Metadata/) lists brokers {metadata.response.IsrNodes:list}. If the leader fails, its successor is chosen from them, so a record is safe once they all have it. The epoch counts such changes of leader, and stays 0 here.',
+      text: 'The replicas that keep up with the leader are the [in-sync replicas](glossary/#in-sync-replicas), or ISR. Here [Metadata](/api/Metadata/) lists brokers {metadata.response.IsrNodes:list}. If the leader fails while another of them is running, that one takes over. So a record that they all have survives the failure.',
       arrows: { metadata: { request: 'Metadata', from: 'shipping', withResponse: true } },
       bytes: [{ of: 'metadata.response', fields: ['IsrNodes'], context: ['LeaderId'] }],
     },
     {
       id: 'long-poll',
       title: 'Everyone waits for a record',
-      text: 'When there is nothing to send, the leader holds a Fetch until records arrive or `MaxWaitMs` has passed, {wait2.MaxWaitMs} ms for these followers. So the consumer and both followers nearly always have a request waiting, and a new record can leave at once.',
+      text: 'When there is nothing to send, the leader holds a Fetch until it has `MinBytes` of records, or `MaxWaitMs` has passed. These followers wait for a single byte, for up to {wait2.MaxWaitMs} ms. So the consumer and both followers nearly always have a request waiting, and a new record can leave at once.',
       arrows: {
         poll: { request: 'Fetch', from: 'shipping', partner: FIRST },
         wait2: { request: 'Fetch', from: 'Broker 2', partner: FIRST, label: 'waits for records' },
@@ -63,7 +63,7 @@ const replication: Variant = {
     {
       id: 'copy',
       title: 'The followers get it, the consumer does not',
-      text: 'Both waiting followers get the record right away. The responses also carry the high watermark: every offset below it is on all in-sync replicas, and consumers may read only those. It is still {copy2.HighWatermark}, so shipping keeps waiting.',
+      text: 'Both waiting followers get the record right away. The responses also carry the [high watermark](glossary/#high-watermark): every offset below it is on all in-sync replicas, and consumers may read only those. It is still {copy2.HighWatermark}, so shipping keeps waiting.',
       arrows: { copy2: { responseTo: 'wait2' }, copy3: { responseTo: 'wait3' } },
       bytes: [{ of: 'copy2', fields: ['HighWatermark'], context: ['baseOffset', 'records.value'] }],
     },
@@ -77,7 +77,7 @@ const replication: Variant = {
     {
       id: 'last-follower',
       title: 'The slowest follower sets the pace',
-      text: '{ack3.from} fetches from offset {ack3.FetchOffset} too. Now every in-sync replica has the record, and the leader raises the high watermark, as its next responses will show. A follower that had stalled for good would hold up every write until it was dropped from the ISR; with fewer than `min.insync.replicas` left, such writes are refused.',
+      text: '{ack3.from} fetches from offset {ack3.FetchOffset} too. Now every in-sync replica has the record, and the leader raises the high watermark, as its next responses will show. A follower that had stalled for good would hold up every write with `acks=all` until it was dropped from the ISR. With fewer than `min.insync.replicas` left, such writes are refused.',
       arrows: { ack3: { request: 'Fetch', from: 'Broker 3', where: { FetchOffset: 1 } } },
       bytes: [{ of: 'ack3', fields: ['FetchOffset'], context: ['ReplicaId'] }],
       explains: ['slow-replication', 'NOT_ENOUGH_REPLICAS'],
@@ -85,7 +85,7 @@ const replication: Variant = {
     {
       id: 'high-watermark',
       title: 'The high watermark releases both clients',
-      text: 'After {write.latency} the producer hears that its record is at offset {stored.BaseOffset}, and the consumer gets the record. Either response can come first. The high watermark is {read.HighWatermark}: it names the offset after the last safe record, not that record itself.',
+      text: 'After {write.latency} the producer hears that its record is at offset {stored.BaseOffset}, and the consumer gets the record. Either response can come first. The high watermark names the offset after the last safe record, so it is now {read.HighWatermark}.',
       arrows: { stored: { responseTo: 'write' }, read: { responseTo: 'poll' } },
       bytes: [
         { of: 'read', fields: ['HighWatermark'], context: ['records.value'] },
@@ -112,7 +112,7 @@ const replication: Variant = {
     {
       id: 'consumer-waits',
       title: 'The consumer waits all the same',
-      text: 'shipping gets the record only after both followers have fetched from offset {late3.FetchOffset}. `acks` decides when the producer is told, never when a record becomes visible. That way a consumer does not act on a record that a new leader would lack.',
+      text: 'shipping gets the record only after both followers have fetched from offset {late3.FetchOffset}. `acks` decides when the producer is told, never when a record becomes visible. That way a consumer does not act on a record that a new leader from the ISR would lack.',
       arrows: {
         late2: { request: 'Fetch', from: 'Broker 2', where: { FetchOffset: 2 } },
         late3: { request: 'Fetch', from: 'Broker 3', where: { FetchOffset: 2 } },
@@ -124,11 +124,17 @@ const replication: Variant = {
   ending: {
     text: [
       '`acks=all` waits until the high watermark has passed the record: until every in-sync replica has fetched it and asked for the next one. It does not wait for a disk. By default a replica leaves flushing to the operating system, and safety comes from the copies.',
-      'The ISR can shrink to the leader alone, and then “all” means one copy. `min.insync.replicas` prevents that: with fewer in-sync replicas, the leader refuses the write with [NOT_ENOUGH_REPLICAS](errors/#NOT_ENOUGH_REPLICAS). Three replicas with a minimum of two, as here, keep working when one broker is down.',
+      'The ISR can shrink to the leader alone, and then “all” means one copy. `min.insync.replicas` prevents that: with fewer in-sync replicas, the leader refuses the write with [NOT_ENOUGH_REPLICAS](errors/#NOT_ENOUGH_REPLICAS). The minimum never counts for more than the number of replicas, so it does nothing for a partition that has only one. Three replicas with a minimum of two, as here, keep working when one broker is down.',
     ],
     settings: [
-      ['acks', 'What the producer waits for: `all` (the default), `1` for the leader alone, or `0` for no response.'],
-      ['min.insync.replicas', 'The smallest ISR that accepts writes with `acks=all`. The default is {default}.'],
+      [
+        'acks',
+        'What the producer waits for: `all` (Java’s default since 3.0), `1` for the leader alone, or `0` for no response.',
+      ],
+      [
+        'min.insync.replicas',
+        'The smallest ISR that accepts writes with `acks=all`, capped at the number of replicas. The default is {default}.',
+      ],
       ['replica.lag.time.max.ms', 'How long a follower may lag before it leaves the ISR. The default is {default}.'],
     ],
   },

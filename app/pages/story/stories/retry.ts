@@ -16,7 +16,7 @@ const SCENE = {
 } as const
 
 const PROBLEM =
-  'A producer sends a record to a broker, the server that stores the partition, and the connection breaks before the response arrives. Was the record stored? The producer cannot know. If it gives up, it may lose the record; if it sends it again, it may store it twice.'
+  'A producer sends a record to a [broker](glossary/#broker), and the connection breaks before the response arrives. Was the record stored? The producer cannot know. If it gives up, it may lose the record; if it sends it again, it may store it twice.'
 
 const SEND: StoryStep['arrows'] = {
   send: { request: 'Produce', from: 'checkout', where: FIRST },
@@ -52,14 +52,14 @@ const idempotent: Variant = {
   state: ['partition:orders-0', 'producer:checkout'],
   intro: [
     PROBLEM,
-    'An idempotent producer can safely send it again, because the broker recognises the repeat. To show how, we put a proxy between the two that loses one response.',
+    'An [idempotent producer](glossary/#idempotent-producer) can safely send it again, because the broker recognises the repeat. To show how, we put a proxy between the two that loses one response.',
   ],
   steps: [
     {
       id: 'producer-id',
       state: ['producer:checkout'],
       title: 'The producer gets an id',
-      text: 'Before its first record, checkout sends [InitProducerId](/api/InitProducerId/) and becomes producer {init.response.ProducerId}. The id belongs to this running producer, not to a connection, so it survives a reconnect. It comes with an epoch, a counter that rises if the producer ever has to restart its numbering.',
+      text: 'Before its first record, checkout sends [InitProducerId](/api/InitProducerId/) and becomes producer {init.response.ProducerId}. The id belongs to this running producer, not to a connection, so it survives a reconnect. It comes with an [epoch](glossary/#epoch), which rises if the producer ever has to restart its numbering.',
       arrows: {
         init: { request: 'InitProducerId', from: 'checkout', partner: { ErrorCode: 0 }, withResponse: true },
         forwardInit: { request: 'InitProducerId', from: 'Proxy', partner: { ErrorCode: 0 }, withResponse: true },
@@ -71,14 +71,14 @@ const idempotent: Variant = {
       id: 'sequence',
       state: ['producer:checkout'],
       title: 'It numbers its records',
-      text: 'A [Produce](/api/Produce/) request carries records in a batch, here just {send.records.value}. The producer counts the records that it sends to each partition. The batch has the producer’s id and epoch, and the sequence number of its first record: {send.baseSequence}.',
+      text: 'A [Produce](/api/Produce/) request carries records in a batch, here just {send.records.value}. The producer counts the records that it sends to each partition. The batch has the producer’s id and epoch, and the sequence number of its first record. Here that is {send.baseSequence}.',
       arrows: SEND,
       bytes: [{ of: 'send', fields: ['producerId', 'producerEpoch', 'baseSequence'], context: ['records.value'] }],
     },
     {
       id: 'stored',
       title: 'The broker stores the batch',
-      text: 'The record gets offset {stored.BaseOffset}, its position in the partition. For each producer of a partition, the broker also remembers the sequence numbers and offsets of the last five batches.',
+      text: 'The record gets [offset](glossary/#offset) {stored.BaseOffset}. For each producer of a partition, the broker also remembers the sequence numbers and offsets of the last five batches.',
       arrows: { stored: { responseTo: 'forward' } },
       bytes: [{ of: 'stored', fields: ['BaseOffset'], context: ['ErrorCode'] }],
     },
@@ -86,7 +86,7 @@ const idempotent: Variant = {
     {
       id: 'resend',
       title: 'The producer sends the same batch again',
-      text: 'checkout reconnects and retries by itself, without the application noticing. The batch is unchanged: producer {resend.producerId}, epoch {resend.producerEpoch}, sequence {resend.baseSequence}.',
+      text: 'The Java producer reconnects and retries by itself, until `delivery.timeout.ms` has passed. The application does not notice. The batch is unchanged: producer {resend.producerId}, epoch {resend.producerEpoch}, sequence {resend.baseSequence}.',
       arrows: RESEND,
       bytes: [{ of: 'resend', fields: ['producerId', 'producerEpoch', 'baseSequence'], context: ['records.value'] }],
       explains: ['retries'],
@@ -101,7 +101,7 @@ const idempotent: Variant = {
     {
       id: 'next',
       title: 'The next record continues the count',
-      text: '{next.records.value} has sequence {next.baseSequence}, the one that the broker expects, and gets offset {next.response.BaseOffset}. A batch that skipped a number would be refused with [OUT_OF_ORDER_SEQUENCE_NUMBER](errors/#OUT_OF_ORDER_SEQUENCE_NUMBER). So retries cannot reorder records either.',
+      text: '{next.records.value} has sequence {next.baseSequence}, the one that the broker expects, and gets offset {next.response.BaseOffset}. While the broker remembers this producer, it refuses a batch that skips a number with [OUT_OF_ORDER_SEQUENCE_NUMBER](errors/#OUT_OF_ORDER_SEQUENCE_NUMBER). So its retries cannot reorder the records of a partition either.',
       arrows: NEXT,
       bytes: [{ of: 'next', fields: ['baseSequence'], context: ['producerId', 'records.value'] }],
       explains: ['OUT_OF_ORDER_SEQUENCE_NUMBER'],
@@ -118,10 +118,10 @@ const idempotent: Variant = {
   ending: {
     text: [
       'A retried record is stored once because its batch carries a producer id and a sequence number, and the broker remembers the latest ones. They are stored with the batch, so a replica that takes over knows them too. [Without idempotence](/learn/retry/duplicate/), the same fault stores the order twice.',
-      'This covers only the producer’s own retries. If the application sends a record again, that is a new record with a new sequence number, and a restarted producer gets a new id.',
+      'This covers only the producer’s own retries. If the application sends a record again, that is a new record with a new sequence number, and a restarted producer gets a new id unless it has a `transactional.id`. The broker also forgets a producer that has written nothing for `producer.id.expiration.ms`.',
     ],
     settings: [
-      ['enable.idempotence', 'On by default in the Java producer. It needs `acks=all`.'],
+      ['enable.idempotence', 'On by default in the Java producer since 3.0. It needs `acks=all`, and retries.'],
       [
         'max.in.flight.requests.per.connection',
         'At most 5 with idempotence, because the broker remembers five batches. The default is {default}.',
@@ -152,7 +152,7 @@ const duplicate: Variant = {
     {
       id: 'stored',
       title: 'The broker stores it',
-      text: 'The record gets offset {stored.BaseOffset}, its position in the partition. For the broker, the matter is finished.',
+      text: 'The record gets [offset](glossary/#offset) {stored.BaseOffset}. For the broker, the matter is finished.',
       arrows: { stored: { responseTo: 'forward' } },
       bytes: [{ of: 'stored', fields: ['BaseOffset'], context: ['ErrorCode'] }],
     },
@@ -160,7 +160,7 @@ const duplicate: Variant = {
     {
       id: 'resend',
       title: 'The producer sends the same batch again',
-      text: 'checkout reconnects and retries by itself, without the application noticing. The batch is the same, down to its checksum. But a broker does not compare contents, because an application may well send two equal records.',
+      text: 'The Java producer reconnects and retries by itself, until `delivery.timeout.ms` has passed. The application does not notice. The batch is the same, down to its checksum. But a broker does not compare contents, because an application may well send two equal records.',
       arrows: RESEND,
       bytes: [{ of: 'resend', fields: ['producerId', 'baseSequence'], context: ['crc', 'records.value'] }],
     },
@@ -192,9 +192,12 @@ const duplicate: Variant = {
       'Without idempotence, a retry after a lost response stores the record twice. Turning retries off only trades duplicates for lost records. [With idempotence](/learn/retry/), the batch carries a producer id and a sequence number, and the broker stores it once.',
     ],
     settings: [
-      ['enable.idempotence', 'On by default in the Java producer. Check it in other clients.'],
-      ['acks', 'Any value but `all` turns the Java producer’s default idempotence off.'],
-      ['retries', 'With 0, nothing is duplicated, but the record of a failed request may be lost.'],
+      ['enable.idempotence', 'On by default in the Java producer since 3.0, but off in librdkafka.'],
+      [
+        'acks',
+        'Any value but `all` turns the Java producer’s idempotence off. If `enable.idempotence=true` is set too, the producer refuses to start.',
+      ],
+      ['retries', 'With 0, the producer duplicates nothing, but the record of a failed request may be lost.'],
     ],
   },
 }

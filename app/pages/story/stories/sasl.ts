@@ -12,7 +12,7 @@ const SCENE = {
 } as const
 
 const PROBLEM =
-  'A broker, a server of a Kafka cluster, has to know who a client is before it can decide what the client may do. The client logs in with SASL, a framework in which both sides agree on a mechanism and then exchange that mechanism’s messages.'
+  'A [broker](glossary/#broker) has to know who a client is before it can decide what the client may do. The client logs in with SASL, a framework in which both sides agree on a mechanism and then exchange that mechanism’s messages.'
 const NO_TLS =
   'This recording has no TLS encryption and uses a throwaway password, so you see what an eavesdropper would.'
 
@@ -21,7 +21,7 @@ const AUTHENTICATE = { request: 'SaslAuthenticate', from: 'checkout' } as const
 const HANDSHAKE: StoryStep = {
   id: 'handshake',
   title: 'The client names a mechanism',
-  text: '[SaslHandshake](/api/SaslHandshake/) asks for {handshake.Mechanism}. The broker agrees, and lists what this port offers: {handshake.response.Mechanisms:list}. For any other mechanism it would respond with [UNSUPPORTED_SASL_MECHANISM](errors/#UNSUPPORTED_SASL_MECHANISM).',
+  text: '[SaslHandshake](/api/SaslHandshake/) asks for {handshake.Mechanism}. The broker agrees, and lists what this [listener](glossary/#listener) offers: {handshake.response.Mechanisms:list}. For any other mechanism it would respond with [UNSUPPORTED_SASL_MECHANISM](errors/#UNSUPPORTED_SASL_MECHANISM).',
   arrows: { handshake: { request: 'SaslHandshake', withResponse: true } },
   bytes: [
     { of: 'handshake', fields: ['Mechanism'] },
@@ -32,7 +32,7 @@ const HANDSHAKE: StoryStep = {
 const RECORDS: StoryStep = {
   id: 'records',
   title: 'What follows is not encrypted',
-  text: 'After the login, requests carry no credentials: the broker knows the user by the connection. But SASL in Kafka only identifies the client, and encrypts nothing. Anyone who can capture the traffic can read {write.records.value} in this [Produce](/api/Produce/) request.',
+  text: 'After the login, requests carry no credentials: the broker knows the user by the connection. But SASL in Kafka only authenticates, and encrypts nothing. Without TLS, anyone who can capture the traffic can read {write.records.value} in this [Produce](/api/Produce/) request.',
   arrows: { write: { request: 'Produce', withResponse: true } },
   bytes: [{ of: 'write', fields: ['records.value'], context: ['clientId'] }],
 }
@@ -63,7 +63,7 @@ const plain: Variant = {
     {
       id: 'versions',
       title: 'One request is allowed before the login',
-      text: 'The client opens a connection and asks with [ApiVersions](/api/ApiVersions/) which requests the broker understands, so that it can choose how to log in. The broker responds to that without knowing the user. A request for anything else but the login would end the connection.',
+      text: 'The client opens a connection and asks with [ApiVersions](/api/ApiVersions/) which requests the broker understands, so that it can choose how to log in. The broker responds to that without knowing the user. On a [listener](glossary/#listener) with SASL, any other request before the login ends the connection.',
       arrows: { versions: { request: 'ApiVersions', withResponse: true } },
       bytes: [{ of: 'versions', fields: ['apiKey'], context: ['apiVersion', 'clientId'] }],
       explains: ['sasl-required', 'ILLEGAL_SASL_STATE'],
@@ -88,7 +88,7 @@ const plain: Variant = {
     {
       id: 'again',
       title: 'Every connection logs in',
-      text: 'The first connection only served to find the partition’s broker with [Metadata](/api/Metadata/). To write, checkout opens another one. There is no token to reuse, so the password crosses the wire again.',
+      text: 'The Java client used its first connection only to find the partition’s [leader](glossary/#leader) with [Metadata](/api/Metadata/). To write, it opens another one. There is no token to reuse, so the password crosses the wire again.',
       arrows: {
         metadata: { request: 'Metadata', withResponse: true },
         secondHandshake: { request: 'SaslHandshake', withResponse: true },
@@ -100,7 +100,7 @@ const plain: Variant = {
     {
       id: 'refused',
       title: 'A wrong password ends the connection',
-      text: 'billing has a typo in its password: “{wrong.password}”. The broker responds with {wrong.response.ErrorCode:name} and closes the connection. Its message does not reveal whether the name or the password was wrong.',
+      text: 'billing has a typo in its password: “{wrong.password}”. The broker responds with {wrong.response.ErrorCode:name} and closes the connection. With Kafka’s own login module, the message does not reveal whether the name or the password was wrong.',
       arrows: REFUSAL,
       bytes: [
         { of: 'wrong', fields: ['password'], context: ['authenticationId'] },
@@ -144,7 +144,7 @@ const scram: Variant = {
     {
       id: 'server-first',
       title: 'The broker sends a challenge',
-      text: 'The broker does not store the password, only keys derived from it. It sends the recipe: a random salt to mix in, and {challenge.iterations} rounds of hashing, which make guessing slow. It also extends the nonce with a random part of its own.',
+      text: 'The broker does not store the password, only keys derived from it. It sends the recipe: a salt to mix in, and how many rounds of hashing make guessing slow. This user has {challenge.iterations} rounds. It also extends the nonce with a random part of its own.',
       arrows: { challenge: { responseTo: 'hello', label: 'nonce, salt, `{challenge.iterations}` iterations' } },
       bytes: [{ of: 'challenge', fields: ['salt', 'iterations'], context: ['nonce'] }],
     },
@@ -176,7 +176,7 @@ const scram: Variant = {
     {
       id: 'refused',
       title: 'A wrong password gives a wrong proof',
-      text: 'billing has a typo in its password, which you cannot see here. It gets the challenge like anyone else, but its proof does not fit. The broker responds with {wrong.response.ErrorCode:name} and closes the connection.',
+      text: 'billing has a typo in its password, which you cannot see here. Its user exists, so it gets the challenge, but its proof does not fit. The broker responds with {wrong.response.ErrorCode:name} and closes the connection.',
       arrows: {
         wrongHello: { ...AUTHENTICATE, from: 'billing', label: 'user and nonce', withResponse: 'nonce and salt' },
         ...REFUSAL,

@@ -20,14 +20,14 @@ const shareGroup: Variant = {
   omit: ['emails-0', 'epoch', 'sequence', 'Acks', 'ShareSessionEpoch'],
   intro: [
     'In an ordinary [consumer group](/learn/group/), each partition has one reader, and its progress is a single position. That suits ordered events, but not a queue of jobs: one slow job holds up all behind it, and a second worker has nothing to do.',
-    'In a share group, several consumers read the same partition, and the broker, the server that stores it, tracks each record separately. Here two mailers work through a topic with one partition, in which each record is an email to send.',
+    'In a [share group](glossary/#share-group), several consumers can read the same partition, and its [leader](glossary/#leader) tracks each record separately. Here two mailers work through a topic with one partition, in which each record is an email to send.',
   ],
   steps: [
     {
       id: 'jobs',
       state: ['partition:emails-0'],
       title: 'Three jobs arrive',
-      text: 'signup writes {jobs.recordCount:word} addresses to the topic emails, in one batch. They get offsets 0 to 2, their positions in the partition. Nothing about the topic is special: the queue exists only in how it is read.',
+      text: 'signup writes {jobs.recordCount:word} addresses to the topic emails, in one batch. They get [offsets](glossary/#offset) 0 to 2. Nothing about the topic is special: the queue exists only in how it is read.',
       arrows: { jobs: { request: 'Produce', withResponse: true } },
       bytes: [{ of: 'jobs', fields: ['records.value'] }],
     },
@@ -35,7 +35,7 @@ const shareGroup: Variant = {
       id: 'join',
       state: ['partition:emails-0'],
       title: 'The first worker joins',
-      text: 'A member sends [ShareGroupHeartbeat](/api/ShareGroupHeartbeat/) regularly to the group’s coordinator, the broker that keeps the list of members. One of the responses assigns partition {join.response.Partitions:list} to mailer-1. That permits it to read, but reserves no record for it.',
+      text: 'A member sends [ShareGroupHeartbeat](/api/ShareGroupHeartbeat/) regularly to the group’s [coordinator](glossary/#coordinator). One of the responses assigns partition {join.response.Partitions:list} to mailer-1. That permits it to read, but reserves no record for it.',
       arrows: {
         join: { request: 'ShareGroupHeartbeat', from: 'mailer-1', partner: HAS_PARTITION, withResponse: true },
       },
@@ -85,7 +85,7 @@ const shareGroup: Variant = {
     {
       id: 'state',
       title: 'The broker saves each record’s state',
-      text: 'Before it responds, the broker sends the outcome in [WriteShareGroupState](/api/WriteShareGroupState/) to the share coordinator, the broker that stores it in case of a crash. The accepted record is now acknowledged and the rejected one archived, and neither will be delivered again. The released one is available again.',
+      text: 'Before it responds, the broker sends the outcome in [WriteShareGroupState](/api/WriteShareGroupState/) to the share coordinator, which stores it in case of a crash. The accepted record is now acknowledged and the rejected one archived, and neither will be delivered again. The released one is available again, since it has not reached the delivery limit.',
       arrows: {
         save: { request: 'WriteShareGroupState', label: 'offsets `0` to `2`', withResponse: true },
         saved: { responseTo: 'verdicts' },
@@ -103,7 +103,7 @@ const shareGroup: Variant = {
     {
       id: 'done',
       title: 'The second attempt succeeds',
-      text: 'mailer-2 accepts the record, and all four jobs are settled. The group’s start offset, before which everything is settled, can now move past them, although no message here shows that yet. The records stay in the partition, where other groups can still read them.',
+      text: 'mailer-2 accepts the record, and all four jobs are settled. The group’s start offset can now move past them, although no message here shows that yet. The records stay in the partition until [retention](glossary/#retention) deletes them, so other groups can still read them.',
       arrows: {
         done: { request: 'ShareAcknowledge', from: 'mailer-2', withResponse: true },
         saveAgain: { request: 'WriteShareGroupState', label: 'offset `{done.FirstOffset}`', withResponse: true },
@@ -114,19 +114,22 @@ const shareGroup: Variant = {
   values: { lockSeconds: (arrow) => Number(arrow('take.response').get('AcquisitionLockTimeoutMs')) / 1000 },
   ending: {
     text: [
-      'A fetch acquires records under a lock that expires. Accepting or rejecting a record settles it. Releasing it makes it available to any member again, and its next delivery has a higher count.',
+      'A fetch acquires records under a lock that expires. Accepting or rejecting a record settles it. Releasing it makes it available again to any member that is assigned the partition, and its next delivery has a higher count.',
       'If a worker hangs, its locks run out, which has the same effect as a release. So a job can run twice, and should be safe to repeat. A record that keeps failing is archived when it reaches the delivery limit.',
     ],
     settings: [
       [
         'share.acknowledgement.mode',
-        '`explicit`, as here, lets the consumer judge each record. With the default, `{default}`, the next poll accepts them all.',
+        '`explicit`, as here, lets the consumer judge each record. With the default, `{default}`, the next poll or commit accepts them all.',
       ],
       ['share.auto.offset.reset', 'On the group: where it starts. The default is `{default}`; here it is `earliest`.'],
-      ['group.share.record.lock.duration.ms', 'On the broker: how long a lock lasts. The default is {default}.'],
+      [
+        'group.share.record.lock.duration.ms',
+        'On the broker: how long a lock lasts, unless the group has its own setting. The default is {default}.',
+      ],
       [
         'group.share.delivery.count.limit',
-        'On the broker: how many times a record is delivered at most. The default is {default}.',
+        'On the broker: how many times a record is delivered at most, unless the group has its own setting. The default is {default}.',
       ],
     ],
   },

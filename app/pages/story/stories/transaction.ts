@@ -19,7 +19,7 @@ const transaction: Variant = {
   cells: 'value',
   omit: ['payments', 'sequence', 'Acks', 'HighWatermark'],
   intro: [
-    'A transfer is two records, a debit and a credit, and no reader may see one without the other. A transaction makes a group of writes count together or not at all, even across partitions. But a partition is a log: each record is appended at the next position, its offset, and cannot be taken back.',
+    'A transfer is two records, a debit and a credit, and one must not count without the other. A [transaction](glossary/#transaction) commits or aborts a group of writes together, even across partitions. But a [partition](glossary/#partition) is a log: each record is appended at the next [offset](glossary/#offset), and cannot be taken back.',
     'So Kafka stores the records first and the verdict later. Here teller-1 runs three transactions: one commits, one aborts, and one is left open. The consumer, ledger, reads with `isolation.level=read_committed`.',
   ],
   steps: [
@@ -27,7 +27,7 @@ const transaction: Variant = {
       id: 'init',
       state: TRANSACTION,
       title: 'The producer registers its name',
-      text: 'A transactional producer has a name that outlives its process, the transactional id: here “{init.TransactionalId}”. One broker of the cluster is its coordinator and tracks its transactions. [InitProducerId](/api/InitProducerId/) returns a producer id and epoch {init.response.ProducerEpoch}, a counter that will tell current writes from outdated ones.',
+      text: 'A transactional producer has a name that outlives its process: its transactional id. Here that is “{init.TransactionalId}”. It sends the name to its [coordinator](glossary/#coordinator) with [InitProducerId](/api/InitProducerId/), and gets a producer id and an [epoch](glossary/#epoch). The epoch starts at {init.response.ProducerEpoch}, and will tell current writes from outdated ones.',
       arrows: { init: { request: 'InitProducerId', from: 'teller-1', partner: { ErrorCode: 0 }, withResponse: true } },
       bytes: [
         { of: 'init', fields: ['TransactionalId'], context: ['TransactionTimeoutMs'] },
@@ -37,7 +37,7 @@ const transaction: Variant = {
     {
       id: 'write',
       title: 'The first write opens the transaction',
-      text: 'teller-1 sends both records to the partition’s leader, the broker that stores it. With [AddPartitionsToTxn](/api/AddPartitionsToTxn/) the leader tells the coordinator that this partition takes part; before Kafka 4.0 the producer did that itself. Then the records are appended, from offset {write.response.BaseOffset}.',
+      text: 'teller-1 sends both records to the partition’s [leader](glossary/#leader). With [AddPartitionsToTxn](/api/AddPartitionsToTxn/) the leader tells the coordinator that this partition takes part. Then the records are appended, from offset {write.response.BaseOffset}. This flow needs `transaction.version` 2, from Kafka 4.0, and a client that supports it. Otherwise the producer adds the partition itself.',
       arrows: {
         write: { request: 'Produce', from: 'teller-1', withResponse: true },
         add: { request: 'AddPartitionsToTxn', withResponse: true },
@@ -48,7 +48,7 @@ const transaction: Variant = {
     {
       id: 'wait',
       title: 'The consumer has to wait',
-      text: 'The high watermark, the end of the safely stored records, is {held.HighWatermark}, yet ledger’s [Fetch](/api/Fetch/) returns nothing. A `read_committed` consumer may read only up to the last stable offset, where the oldest open transaction begins: {held.LastStableOffset}. Every later record waits too, even those of other producers.',
+      text: 'Both records are safely stored: the [high watermark](glossary/#high-watermark) is {held.HighWatermark}. Yet ledger’s [Fetch](/api/Fetch/) returns nothing, because a `read_committed` consumer may read only up to the [last stable offset](glossary/#last-stable-offset). That is still {held.LastStableOffset}, where the open transaction begins. Every later record of the partition waits too, even those of other producers.',
       arrows: { held: { response: 'Fetch', to: 'ledger', where: { HighWatermark: 2, LastStableOffset: 0 } } },
       bytes: [{ of: 'held', fields: ['LastStableOffset'], context: ['HighWatermark'] }],
       explains: ['open-transaction'],
@@ -57,7 +57,7 @@ const transaction: Variant = {
       id: 'commit',
       state: TRANSACTION,
       title: 'The producer commits',
-      text: 'teller-1 sends [EndTxn](/api/EndTxn/). The coordinator logs the decision, which makes it final, and returns epoch {commit.response.ProducerEpoch} for the next transaction. With [WriteTxnMarkers](/api/WriteTxnMarkers/) it then has a commit marker appended to every partition that took part.',
+      text: 'teller-1 sends [EndTxn](/api/EndTxn/). The coordinator logs the decision, which makes it final. Under `transaction.version` 2 each transaction has its own epoch, so it returns epoch {commit.response.ProducerEpoch} for the next. With [WriteTxnMarkers](/api/WriteTxnMarkers/) it then has a commit marker appended to every partition that took part.',
       arrows: {
         commit: { request: 'EndTxn', where: { Committed: true }, partner: { ErrorCode: 0 }, withResponse: true },
         commitMarker: { request: 'WriteTxnMarkers' },
@@ -71,7 +71,7 @@ const transaction: Variant = {
     {
       id: 'marker',
       title: 'The marker takes an offset',
-      text: 'The last stable offset jumps to {released.LastStableOffset}, and ledger gets both records at once. The marker comes with them, as a control record at offset {released.batch[1].baseOffset}. The client library hides it from the application, which is the first reason why offsets skip.',
+      text: 'The last stable offset jumps to {released.LastStableOffset}, and ledger gets both records at once, since they are in one partition. The marker comes with them, as a [control batch](glossary/#control-batch) at offset {released.batch[1].baseOffset}. The client library hides it from the application, which is the first reason why offsets skip.',
       arrows: { released: { response: 'Fetch', to: 'ledger', where: { 'records.value': 'credit bob 30' } } },
       bytes: [
         {
@@ -132,7 +132,7 @@ const transaction: Variant = {
       id: 'fenced',
       state: TRANSACTION,
       title: 'The old producer is fenced',
-      text: 'teller-1 wakes up and sends its credit, still with epoch {zombie.producerEpoch}. The leader refuses it with {zombie.response.ErrorCode:name}, and the coordinator refuses its EndTxn with {refused.response.ErrorCode:name}. Shutting out an older epoch is called fencing: all that teller-1 can do now is close.',
+      text: 'teller-1 wakes up and sends its credit, still with epoch {zombie.producerEpoch}. The leader refuses it with {zombie.response.ErrorCode:name}, and the coordinator refuses its EndTxn with {refused.response.ErrorCode:name}. That is [fencing](glossary/#fencing): all that teller-1 can do now is close.',
       arrows: {
         zombie: { request: 'Produce', from: 'teller-1', withResponse: true },
         refused: { request: 'EndTxn', from: 'teller-1', withResponse: true },
@@ -159,8 +159,9 @@ const transaction: Variant = {
   values: { timeoutSeconds: (arrow) => Number(arrow('init').get('TransactionTimeoutMs')) / 1000 },
   ending: {
     text: [
-      'A `read_committed` consumer waits because it may not read past the start of an open transaction. Offsets skip because markers and aborted records have offsets too, but never reach the application. A gap is no sign of lost data, and subtracting offsets does not count records.',
-      'The consumer has to ask for this protection. With the default isolation level, ledger would have got every record at once, including “{mistake.records.value}”.',
+      'A `read_committed` consumer waits because it may not read past the start of an open transaction. Offsets skip because markers and aborted records have offsets too, but never reach the application. So a gap need not mean lost data, and subtracting offsets does not count records.',
+      'The outcome is atomic, but its visibility is not. Each partition gets its marker at its own time. If debit and credit go to two partitions, a consumer can see one before the other.',
+      'A Java consumer has to ask for this protection. With its default isolation level, ledger would have got every record at once, including “{mistake.records.value}”.',
     ],
     settings: [
       ['isolation.level', 'Set it to `read_committed` in consumers. The Java default is `{default}`.'],
