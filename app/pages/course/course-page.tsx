@@ -92,7 +92,7 @@ const countColumns = (units: readonly Unit[]): number =>
     units.reduce((sum, unit) => sum + columnsOf(unit), 0),
   )
 
-/** It has one size with and without progress, which the built HTML cannot know. */
+/** It has one size with and without progress, which the built HTML cannot know. Keys replace what would move. */
 function Continue({ progress }: { readonly progress: Progress }) {
   const { isStarted, current } = progress
   const link = useRef<HTMLAnchorElement>(null)
@@ -101,6 +101,7 @@ function Continue({ progress }: { readonly progress: Progress }) {
     link.current?.focus()
   }
   const startLabel = current ? 'Start' : 'Start again'
+  const label = isStarted && current ? 'Continue' : startLabel
   return (
     <section className="course-continue" aria-label="Your progress">
       <div>
@@ -119,7 +120,9 @@ function Continue({ progress }: { readonly progress: Progress }) {
         {current && <span>{current.unit.number}</span>} <b>{current?.unit.name ?? 'You have finished the course.'}</b>
       </p>
       <a ref={link} className="button button-solid" href={current?.href ?? LESSON.href} aria-describedby="current-unit">
-        <span key={String(isStarted)}>{isStarted && current ? 'Continue' : startLabel}</span> <Icon name="right" />
+        <span key={label}>
+          {label} <Icon name="right" />
+        </span>
       </a>
     </section>
   )
