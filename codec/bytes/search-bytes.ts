@@ -27,19 +27,18 @@ let lastView: DataView = new DataView(new ArrayBuffer(0))
 const findUnprintable = (word: number): number =>
   (word | ((word - 0x20202020) | 0) | ((word + 0x01010101) | 0)) & 0x80808080
 
-/** The offset of the first byte from `start` on that is outside 0x20 to 0x7e, or the length. */
-export function skipPrintableAscii(bytes: Uint8Array, start = 0): number {
-  const { length } = bytes
+/** The offset of the first byte from `start` on that is outside 0x20 to 0x7e, or `end`. */
+export function skipPrintableAscii(bytes: Uint8Array, start = 0, end = bytes.length): number {
   let at = start
-  if (length - start >= MIN_WORDWISE_BYTES) {
+  if (end - start >= MIN_WORDWISE_BYTES) {
     const { buffer, byteOffset } = bytes
     const view = lastView.buffer === buffer ? lastView : (lastView = new DataView(buffer))
-    for (; at + 8 <= length; at += 8) {
+    for (; at + 8 <= end; at += 8) {
       const first = view.getInt32(byteOffset + at, true)
       const second = view.getInt32(byteOffset + at + 4, true)
       if ((findUnprintable(first) | findUnprintable(second)) !== 0) break
     }
   }
-  while (at < length && bytes[at]! >= 0x20 && bytes[at]! < 0x7f) at++
+  while (at < end && bytes[at]! >= 0x20 && bytes[at]! < 0x7f) at++
   return at
 }

@@ -111,6 +111,14 @@ class RecordCursor {
     return length < 0 ? null : this.bytes.subarray(this.at, (this.at += length))
   }
 
+  /** Moves over a length and its content. False if that goes beyond `limit`, or has bytes and fails the test. */
+  passes(test: PartTest | undefined, limit: number): boolean {
+    const length = Math.max(0, this.varint())
+    const start = this.at
+    this.at += length
+    return this.at <= limit && (length === 0 || !test || test(this.bytes, start, this.at))
+  }
+
   headers(end: number): readonly RecordHeader[] {
     const count = this.varint()
     if (count <= 0) return NO_HEADERS
@@ -146,6 +154,24 @@ export function forEachKey(records: Uint8Array, visit: (start: number, end: numb
   }
 }
 
+/** Gets the uncompressed records of a batch, and says whether to leave them out. */
+export type SkipRecords = (records: Uint8Array, count: number) => boolean
+
+type PartTest = (records: Uint8Array, start: number, end: number) => boolean
+
+/** Whether there are exactly `count` well-formed records, and all their keys, values and header keys pass. It allocates nothing. */
+export function everyRecord(records: Uint8Array, count: number, testPart: PartTest, testHeaderKey: PartTest): boolean {
+  const cursor = new RecordCursor(records)
+  for (let left = count; left > 0; left--) {
+    const end = cursor.skipToKey()
+    if (end > records.length || !cursor.passes(testPart, end) || !cursor.passes(testPart, end)) return false
+    for (let headers = cursor.varint(); headers > 0; headers--)
+      if (!cursor.passes(testHeaderKey, end) || !cursor.passes(undefined, end)) return false
+    if (cursor.at !== end) return false
+  }
+  return cursor.at === records.length
+}
+
 function inflate(
   { attributes, magic }: Batch,
   bytes: Uint8Array,
@@ -166,17 +192,24 @@ export function* listRecords(
   batch: Batch,
   onFault?: OnFault,
   decompressors?: Decompressors,
+  skip?: SkipRecords,
 ): Generator<PlainRecord, void> {
-  const fault = yield* batch.magic === 2 ? readBatch(batch, decompressors) : readMessage(batch, decompressors)
+  const fault = yield* batch.magic === 2 ? readBatch(batch, decompressors, skip) : readMessage(batch, decompressors)
   if (batch.isTruncated || fault) onFault?.(batch.isTruncated ? 'truncated' : fault!)
 }
 
-function* readBatch(batch: Batch, decompressors?: Decompressors): Generator<PlainRecord, BatchFault | undefined> {
+function* readBatch(
+  batch: Batch,
+  decompressors?: Decompressors,
+  skip?: SkipRecords,
+): Generator<PlainRecord, BatchFault | undefined> {
   const { bytes, fault } = inflate(batch, batch.bytes.subarray(BATCH_HEADER), decompressors)
+  const count = int32At(batch.bytes, BATCH_OFFSETS.recordCount)
+  if (skip?.(bytes, count) === true) return fault
   const isAppendTime = (batch.attributes & LOG_APPEND_TIME) !== 0
   const baseTimestamp = longAt(batch.bytes, isAppendTime ? BATCH_OFFSETS.maxTimestamp : BATCH_OFFSETS.baseTimestamp)
   const cursor = new RecordCursor(bytes)
-  for (let left = int32At(batch.bytes, BATCH_OFFSETS.recordCount); left > 0; left--) {
+  for (let left = count; left > 0; left--) {
     const end = cursor.varint() + cursor.at
     // The attributes of a record are unused.
     cursor.at++

@@ -10,15 +10,19 @@ import type { FilterTerm } from './filter-terms.ts'
 import { type Exchange, firstFrameOf } from '../outcome.ts'
 import { decodeHeaderValue, type ListedRecord } from '../records/listed-record.ts'
 import type { RecordNotes } from './record-notes.ts'
-import { type RecordFrame, RecordReader, toRecordFrame } from '../records/record-reader.ts'
+import { type BytesTest, type RecordFrame, RecordReader, toRecordFrame } from '../records/record-reader.ts'
 
-type RecordTest = (record: ListedRecord) => boolean
+interface RecordTest {
+  (record: ListedRecord): boolean
+  /** False if no record of plain text in these bytes can match, so that a search can skip their batch. */
+  readonly mayMatch?: BytesTest | undefined
+}
 
 /** For `Exchange.someRecord`. What cannot be read is counted once, however many terms there are. */
 export function searchRecords(reader: RecordReader, frames: () => readonly RecordFrame[], notes?: RecordNotes) {
   let uncounted = notes
   return (test: RecordTest, decodes: boolean): boolean => {
-    for (const record of reader.read(frames(), uncounted?.addFault)) {
+    for (const record of reader.read(frames(), uncounted?.addFault, test.mayMatch)) {
       if (test(record)) return true
       if (decodes) uncounted?.addDecoded(record)
     }
@@ -52,9 +56,10 @@ function partContains(part: RecordPart, text: string): RecordTest {
   const hex = /^0x((?:[\da-f]{2})+)$/i.exec(text)?.[1]
   const binary = hex === undefined ? null : hexDecode(hex)
   const hasBinary = binary ? createByteSearch(binary) : () => false
-  return (record) => {
+  const mayMatch: BytesTest = (bytes) => hasText(bytes) || hasBinary(bytes)
+  const test = (record: ListedRecord): boolean => {
     const bytes = record.raw[part]
-    if (bytes && record.isLiteral(part)) return hasText(bytes) || hasBinary(bytes)
+    if (bytes && record.isLiteral(part)) return mayMatch(bytes)
     const decoded = record[part]
     if (!decoded) return false
     if (decoded.format !== 'bytes' && decoded.text.includes(text)) return true
@@ -62,6 +67,7 @@ function partContains(part: RecordPart, text: string): RecordTest {
     const isText = decoded.format === 'text' || decoded.format === 'json'
     return (!isText && hasText(bytes)) || hasBinary(bytes)
   }
+  return Object.assign(test, { mayMatch })
 }
 
 /** `trace` is part of a name or value. `trace=ab` is a whole name, and part of its value. */
@@ -80,7 +86,9 @@ function hasHeader(text: string): RecordTest {
 /** In the key, the value or a header. */
 export function recordContains(text: string): RecordTest {
   const tests = [partContains('key', text), partContains('value', text), hasHeader(text)]
-  return (record) => tests.some((test) => test(record))
+  // `trace=ab` can match a header without being in its bytes.
+  const mayMatch = text.includes('=') ? undefined : tests[0]!.mayMatch
+  return Object.assign((record: ListedRecord) => tests.some((test) => test(record)), { mayMatch })
 }
 
 /** A string in the frames, or in their records after decompression and decoding. */

@@ -16,8 +16,8 @@ import type { NestedFormat } from '../../nested/nested-format.ts'
 import { findNumberHeader } from '../../nested/plain-formats.ts'
 import { hasSecretProperty } from '../../nested/secrets/secret-records.ts'
 import { METADATA_RECORD } from '../../nested/catalog-formats.ts'
-import type { Long, PlainRecord } from '../../records/walk-records.ts'
-import { detectHeader } from '../../nested/registry/framing.ts'
+import { everyRecord, type Long, type PlainRecord } from '../../records/walk-records.ts'
+import { detectHeader, mayBeSchemaHeader } from '../../nested/registry/framing.ts'
 import { decodePlainText } from '../../nested/values/json.ts'
 import { type ResolvedValue, resolveValue } from '../../nested/values/resolve.ts'
 import type { RecordPart, Schemas } from '../../nested/values/types.ts'
@@ -64,18 +64,32 @@ const UNKNOWN: DecodedPart = { format: 'unknown', text: '' }
 
 /** How Connect's configurations start. */
 const PROPERTIES = utf8Encode('{"properties":')
-const hasProperties = (bytes: Uint8Array): boolean =>
-  bytes[2] === PROPERTIES[2] && sameBytes(bytes.subarray(0, PROPERTIES.length), PROPERTIES)
+const hasProperties = (bytes: Uint8Array, start = 0): boolean =>
+  bytes[start + 2] === PROPERTIES[2] && sameBytes(bytes.subarray(start, start + PROPERTIES.length), PROPERTIES)
 
 /** The first byte of U+FFFD, which marks bytes that were lost in a string. */
 const REPLACEMENT_START = 0xef
 
 /** Every framing and binary format has a control character or starts outside ASCII, and JSON loses its line breaks. */
-function isSingleLine(bytes: Uint8Array): boolean {
-  for (let at = skipPrintableAscii(bytes); at < bytes.length; at = skipPrintableAscii(bytes, at + 1))
-    if (at === 0 || bytes[at]! < 0x80 || bytes[at] === REPLACEMENT_START) return false
+function isSingleLine(bytes: Uint8Array, start = 0, end = bytes.length): boolean {
+  for (let at = skipPrintableAscii(bytes, start, end); at < end; at = skipPrintableAscii(bytes, at + 1, end))
+    if (at === start || bytes[at]! < 0x80 || bytes[at] === REPLACEMENT_START) return false
   return true
 }
+
+/** Whether nothing gives the text in this batch a schema or a mask, unless a record itself does. */
+export const isPlainBatch = ({ schemas, formats, framedParts, isSecretTopic }: BatchContext): boolean =>
+  !formats && !isSecretTopic && schemas.all.length === 0 && framedParts.size === 0
+
+const isLiteralPart = (bytes: Uint8Array, start: number, end: number): boolean =>
+  isSingleLine(bytes, start, end) && !hasProperties(bytes, start)
+
+const isPlainHeaderKey = (bytes: Uint8Array, start: number, end: number): boolean =>
+  skipPrintableAscii(bytes, start, end) === end && !mayBeSchemaHeader(bytes, start)
+
+/** For the uncompressed records of a plain batch: true only if `isLiteral` holds for every key and value. */
+export const areAllLiteral = (records: Uint8Array, count: number): boolean =>
+  everyRecord(records, count, isLiteralPart, isPlainHeaderKey)
 
 export class ListedRecord {
   #isKeyLiteral: boolean | undefined
@@ -95,11 +109,9 @@ export class ListedRecord {
 
   /** Whether a key or value that is text needs no decoding: nothing gives it a schema, a problem or a mask. */
   get isPlain(): boolean {
-    const { schemas, formats, framedParts, isSecretTopic } = this.batch
     const { value, headers } = this.raw
     if (this.isUnknown('key') || this.isUnknown('value')) return false
-    if (formats || isSecretTopic || schemas.all.length > 0 || framedParts.size > 0 || (value && hasProperties(value)))
-      return false
+    if (!isPlainBatch(this.batch) || (value && hasProperties(value))) return false
     return !detectHeader(headers, 'key') && !detectHeader(headers, 'value')
   }
 

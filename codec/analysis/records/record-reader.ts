@@ -12,6 +12,7 @@ import {
   listBatches,
   listRecords,
   type Long,
+  type SkipRecords,
 } from '../../records/walk-records.ts'
 import { NO_SCHEMAS, type RecordPart, type Schemas } from '../../nested/values/types.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
@@ -23,7 +24,7 @@ import { errorName } from '../facts/frame-facts.ts'
 import { TopicIndex } from '../facts/topic-index.ts'
 import { isOutcomeUnknown } from '../model/writes.ts'
 import { hasWrongCrc } from './batch-checksums.ts'
-import { type BatchContext, ListedRecord } from './listed-record.ts'
+import { areAllLiteral, type BatchContext, isPlainBatch, ListedRecord } from './listed-record.ts'
 import { FrameScanner, messageNameOf, type PartitionData, type ScannedFrame } from '../facts/scan-frame.ts'
 import { TransactionEndings } from '../facts/transaction-endings.ts'
 
@@ -63,6 +64,8 @@ const BATCH_CAVEATS: Readonly<Record<BatchFault, Caveat>> = {
   corrupt: 'corrupt-batch',
   'over-limit': 'large-batch',
 }
+
+export type BytesTest = (bytes: Uint8Array) => boolean
 
 export interface RecordReaderOptions {
   readonly schemas?: Schemas | undefined
@@ -119,8 +122,15 @@ export class RecordReader {
     )
   }
 
-  /** The records in the frames of one exchange. Needs `loadCodecs`. */
-  *read(frames: readonly RecordFrame[], onFault?: (fault: Caveat) => void): Generator<ListedRecord, void> {
+  /**
+   * The records in the frames of one exchange. Needs `loadCodecs`. If `mayMatch` rejects the uncompressed records of a batch,
+   * and they are all shown as they are, the batch is left out.
+   */
+  *read(
+    frames: readonly RecordFrame[],
+    onFault?: (fault: Caveat) => void,
+    mayMatch?: BytesTest,
+  ): Generator<ListedRecord, void> {
     if (frames[0]?.printed) {
       yield this.#readPrinted(frames[0].index, frames[0].printed)
       return
@@ -140,7 +150,7 @@ export class RecordReader {
       onFault?.(fault)
     }
     for (const data of scanned.partitions)
-      if (data.records) yield* this.#readPartition(frame, data, resultOf.get(partitionKeyOf(data)), report)
+      if (data.records) yield* this.#readPartition(frame, data, resultOf.get(partitionKeyOf(data)), report, mayMatch)
     if (scanned.isComplete || faults.size > 0) return
     // The list has counted a truncated frame.
     if (frame.isTruncated === true) this.hasLostRecords = true
@@ -168,17 +178,28 @@ export class RecordReader {
     data: PartitionData,
     result: PartitionData | undefined,
     report: (fault: Caveat) => void,
+    mayMatch: BytesTest | undefined,
   ): Generator<ListedRecord, void> {
     const onFault = (fault: BatchFault): void => report(BATCH_CAVEATS[fault])
     const { errorCode = 0, baseOffset = -1, appendTime = -1 } = result ?? {}
     const isAssigned = isProduced(frame)
     // The broker numbers produced records consecutively, whatever the request says.
     let next = errorCode === 0 && baseOffset >= 0 ? baseOffset : null
+    const skip: SkipRecords = (records, count) => {
+      if (!mayMatch || mayMatch(records) || !areAllLiteral(records, count)) return false
+      if (next !== null) next = addToLong(next, Math.max(0, count))
+      return true
+    }
     for (const batch of listBatches(data.records!, onFault)) {
       const context = this.#describeBatch(frame, data, batch, isAssigned ? next : batch.baseOffset, errorCode)
       if (context.hasWrongCrc) report('wrong-crc')
       let index = 0
-      for (const record of listRecords(batch, onFault, this.options.decompressors)) {
+      for (const record of listRecords(
+        batch,
+        onFault,
+        this.options.decompressors,
+        isPlainBatch(context) ? skip : undefined,
+      )) {
         const timestamp = next !== null && appendTime > 0 ? appendTime : record.timestamp
         yield new ListedRecord(context, index++, record, isAssigned ? next : record.offset, timestamp)
         if (next !== null) next = addToLong(next, 1)

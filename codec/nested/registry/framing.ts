@@ -89,6 +89,10 @@ function looksLikeGuid(bytes: Uint8Array): boolean {
 
 export const isSchemaHeader = (key: string): boolean => key === '__key_schema_id' || key === '__value_schema_id'
 
+/** Whether the header key at this offset begins like those that `detectHeader` reads: with `__` or `apic`. */
+export const mayBeSchemaHeader = (bytes: Uint8Array, at: number): boolean =>
+  (bytes[at] === 0x5f && bytes[at + 1] === 0x5f) || int32At(bytes, at) === 0x61706963
+
 /** The last header with a schema id wins, also over a prefix. */
 export function detectHeader(headers: readonly RecordHeader[], part: RecordPart): Framing | undefined {
   if (headers.length === 0 || !headers.some(({ key }) => isSchemaHeader(key) || key.startsWith('apicurio.')))
