@@ -43,6 +43,8 @@ import type { ConversationReply, ConversationState, ExportForm, FoundRow, ReadEx
 import { VisibleRows } from './visible-rows.ts'
 
 const PROGRESS_INTERVAL_MS = 100
+/** Without a filter, the search adds no rows, and each report costs it time. */
+const SEARCH_INTERVAL_MS = 500
 const MAX_REMARKS = 20
 
 export class ConversationReader {
@@ -61,10 +63,7 @@ export class ConversationReader {
   #loader: Loader | undefined
   #live: LiveLoader | undefined
   #loadingSources: SchemaSources | undefined
-  /**
-   * The earliest times for the next rebuild and the next minimap. Both are slow for long lists, so they are throttled.
-   */
-  #nextRebuild = 0
+  /** The earliest time for the next minimap. It is slow for long lists, so it is throttled. */
   #nextMinimap = 0
   #reportedAt = 0
   /** The number of exchanges in the last report. */
@@ -95,7 +94,13 @@ export class ConversationReader {
       onFiltered: () => progress(true),
     })
     const isFinal = (): boolean => ['done', 'stopped'].includes(this.#phase) && !this.#shown.isFiltering
-    this.#overview = new OverviewRun(this.#analysis.inspection, this.#shown, (overview) => emit({ overview }), isFinal)
+    this.#overview = new OverviewRun(
+      this.#analysis.inspection,
+      this.#shown,
+      (overview) => emit({ overview }),
+      isFinal,
+      () => this.#phase === 'searching',
+    )
     this.records = new RecordList({
       ...common,
       reading: () => this.#loader?.state,
@@ -269,7 +274,9 @@ export class ConversationReader {
       exchanges: { length },
     } = this.#shown
     const isFirstTime = this.#reportedCount === 0 && length > 0
-    if (!atOnce && !isFirstTime && now - this.#reportedAt < PROGRESS_INTERVAL_MS) {
+    const interval =
+      this.#phase === 'searching' && filter.terms.length === 0 ? SEARCH_INTERVAL_MS : PROGRESS_INTERVAL_MS
+    if (!atOnce && !isFirstTime && now - this.#reportedAt < interval) {
       // There may be no further call for a long time, so schedule one.
       if (this.#shown.step !== this.#reportedStep)
         this.#progressTimer ??= setTimeout(() => this.#progress(true), PROGRESS_INTERVAL_MS)
@@ -286,10 +293,6 @@ export class ConversationReader {
     this.#reportedStep = this.#shown.step
     this.#reportedCount = length
     this.#reportedAt = now
-    if (this.#shown.lacksRebalances && this.#phase === 'searching' && now > this.#nextRebuild) {
-      this.#shown.rebuild()
-      this.#nextRebuild = nextAfter(now)
-    }
     this.#wake()
     this.#more = this.#newMore()
     this.#emit({ state: this.#state(), ...this.#sentRows() })

@@ -22,6 +22,8 @@ const FIRST_ROWS = 200
 const MIN_STEP = 1000
 /** While input arrives, the worker rests this many times as long as a run took. */
 const REST_FACTOR = 4
+/** The same while a file is searched. Every run then covers all exchanges, and delays the final one. */
+const SEARCH_REST_FACTOR = 20
 
 export class OverviewRun {
   #isWatched = false
@@ -37,6 +39,7 @@ export class OverviewRun {
     private readonly emit: (overview: OverviewData) => void,
     /** Whether the exchanges will not change any more. */
     private readonly isFinal: () => boolean,
+    private readonly isSearching: () => boolean,
   ) {}
 
   /** Turns the overview on or off. Nothing is computed unless the page shows it. */
@@ -69,7 +72,8 @@ export class OverviewRun {
       this.#rest = undefined
       if (this.#isStale) this.update()
     }
-    this.#rest = setTimeout(resume, overview ? REST_FACTOR * (performance.now() - started) : 0)
+    const factor = this.isSearching() ? SEARCH_REST_FACTOR : REST_FACTOR
+    this.#rest = setTimeout(resume, overview ? factor * (performance.now() - started) : 0)
   }
 
   async #compute(): Promise<OverviewData | undefined> {

@@ -61,8 +61,6 @@ export class ShownList {
   #view: RowWindow = { from: 0, to: 40 }
   /** The number of frames that `grow` has processed. */
   #listed = 0
-  /** The number of rebalances that have a row. */
-  #rebalances = 0
 
   constructor(parts: ShownListParts) {
     this.#parts = parts
@@ -104,11 +102,6 @@ export class ShownList {
   get isFiltering(): boolean {
     return this.#matches?.isDone === false
   }
-  /** Whether there are rebalances that have no row yet. */
-  get lacksRebalances(): boolean {
-    return this.#analysis.notes.rebalances.all.length > this.#rebalances
-  }
-
   get view(): RowWindow {
     const { from, to, isEnd } = this.#view
     const { length } = this.rows
@@ -142,7 +135,6 @@ export class ShownList {
     for (let i = 0; i < this.exchanges.length; i++) all.add(this.exchanges.at(i))
     all.end()
     this.#inPlace(() => (this.#all = all))
-    this.#rebalances = this.#analysis.notes.rebalances.all.length
   }
 
   /** Checks exchanges again that have just completed. */
