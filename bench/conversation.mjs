@@ -48,7 +48,7 @@ export async function measureCapture(browser, site) {
       { what: 'first rows after the drop', value: first, unit: 'ms', maxRatio: 1 },
       { what: 'all frames listed', value: listed / 1000, unit: 's' },
       { what: 'errors and topics of all known', value: searched / 1000, unit: 's', maxRatio: 1 },
-      { what: 'overview complete', value: summarised / 1000, unit: 's' },
+      { what: 'overview complete', value: summarised / 1000, unit: 's', maxRatio: 1.05 },
       {
         what: 'keystroke in the filter, median',
         value: keys[Math.floor(keys.length / 2)] ?? NaN,

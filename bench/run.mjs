@@ -1,7 +1,7 @@
 /**
  * `npm run bench`: one table with the speed of Wirescope beside other programs and beside its goals. `-- --json` prints the
  * rows as JSON, `-- --only records,metadata` measures only these groups, and `-- --against FOLDER` also measures a built
- * checkout of release 0.4.0, for the goals that are relative to it. docs/performance.md explains the table.
+ * checkout of commit bd29b11f, for the goals that are relative to it. docs/performance.md explains the table.
  */
 // @ts-check
 import { spawnSync } from 'node:child_process'

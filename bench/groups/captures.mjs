@@ -44,10 +44,9 @@ export async function rows() {
 function summarise(file) {
   const { seconds, megabytes } = bestUsage(['summary', file])
   const what = `wirescope summary, ${MEGABYTES} MB`
-  // The cluster model may add 50% to the cost in release 0.4.0.
   return [
-    { what, value: seconds, unit: 's', maxRatio: 1.5 },
-    { what: `${what}: peak memory`, value: megabytes, unit: 'MB', maxRatio: 1.5 },
+    { what, value: seconds, unit: 's', maxRatio: 1 },
+    { what: `${what}: peak memory`, value: megabytes, unit: 'MB', maxRatio: 1 },
   ]
 }
 

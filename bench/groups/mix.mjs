@@ -28,11 +28,11 @@ export async function rows() {
         check: (tshark) => checkMatches(file, tshark, expected),
         target: { goal: 0.5 },
       }),
-      ...[['records', 0.85], ['summary'], ['frames']].map(([command, maxRatio]) => ({
+      ...['records', 'summary', 'frames'].map((command) => ({
         what: `wirescope ${command}, ${INPUT}`,
         value: bestUsage([command, file]).seconds,
         unit: 's',
-        maxRatio,
+        maxRatio: 1,
       })),
     ]
   } finally {
