@@ -202,6 +202,30 @@ export async function measureFirstEdit(browser, sites, count) {
   return results
 }
 
+/** Runs in the page. @returns {Figures | undefined} nothing until the page has painted */
+function readPainted() {
+  const [paint] = performance.getEntriesByName('first-contentful-paint')
+  return paint && { 'front page, first paint': paint.startTime }
+}
+
+/**
+ * The median time from a cold start to the first paint of the front page, in ms, on each connection.
+ *
+ * @param {import('@playwright/test').Browser} browser
+ * @param {Record<string, string>} sites
+ * @param {number} count
+ */
+export async function measureFrontPaint(browser, sites, count) {
+  const results = []
+  for (const connection of [MOBILE, SLOW]) {
+    const builds = await compareSites(sites, count, (site) =>
+      load(browser, SCREENS.desktop, site, readPainted, undefined, connection),
+    )
+    results.push(...builds.map((figures) => ({ ...connection, ...figures })))
+  }
+  return results
+}
+
 /**
  * The median time from a first visit's paste to its bytes in the grid, in ms, with the CPU at full speed.
  *

@@ -57,8 +57,9 @@ test('figures are edited in place and reset, and the lesson has its programs', a
   await expect(page.getByRole('figure')).toContainText(/00 00 00 20.*00 06\s*6d 79/)
   await page.getByRole('button', { name: 'Reset' }).click()
   await expect(page.getByRole('figure')).toContainText('00 00 00 1d')
-  await page.getByRole('link', { name: /^Open a capture/ }).click()
-  await expect(page.getByRole('button', { name: 'Choose a capture' })).toBeInViewport()
+  await page.getByRole('link', { name: 'Step through' }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Broker 3')
+  await expect(page).toHaveURL(/finding=broker-down-1/)
 })
 
 test('on a phone, a term leads to its calculator, and the menu to the manual', async ({ page }) => {

@@ -24,7 +24,7 @@ test('each error has one answer, and the first that is not routine is open', { t
     'Connection closed no error code, in 2 lines',
   ])
   await expect(openAnswer(page)).toContainText('Look for MAXPOLL')
-  await expect(openAnswer(page).locator('[data-error]')).toHaveText('ErrorCode00 1925')
+  await expect(openAnswer(page).locator('[data-look=marked]')).toHaveText('ErrorCode00 1925')
   await expect(page.locator('.text-editor u')).toHaveText([/REBALANCE/, /UNKNOWN/, 'Disconnected', 'Disconnected'])
   expect(await severeFindings(page)).toEqual([])
 

@@ -180,7 +180,7 @@ test('recent documents open again in any tab, and are removed one by one or all 
   await expect(recent(page)).toHaveCount(0)
   await expectStored(page, [])
   await page.reload()
-  await expect(page.getByRole('heading', { name: 'Good places to begin' })).toBeVisible()
+  await expect(page.getByRole('heading', { name: 'Learn how Kafka works' })).toBeVisible()
   await expect(recent(page)).toHaveCount(0)
 })
 
@@ -219,7 +219,7 @@ for (const [how, deny] of [
     await page.reload()
     await expectHex(page, 'request', SHOP)
     await goHome(page)
-    await expect(page.getByRole('heading', { name: 'Good places to begin' })).toBeVisible()
+    await expect(page.getByRole('heading', { name: 'Learn how Kafka works' })).toBeVisible()
     await expect(recent(page)).toHaveCount(0)
     expect(errors).toEqual([])
   })

@@ -1,4 +1,5 @@
 /** Prerenders all pages with React, using the built front page as the template. */
+import { createHash } from 'node:crypto'
 import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -11,6 +12,7 @@ import { articleHref } from '../../app/text/reference/articles.ts'
 import { storyModules } from '../stories/story-modules.ts'
 import { filesOf } from './bundle-files.ts'
 import { policyViolations } from './content-security-policy.ts'
+import { criticalCss, withSheetsLast } from './critical-css.ts'
 import { manualPages } from './manual.ts'
 import { OFFLINE_PAGE, offlineWorker } from './offline-files.ts'
 import { urlDefinitions, type SiteUrls } from './site-urls.ts'
@@ -133,7 +135,7 @@ export function staticPages(apis: readonly Api[], urls: SiteUrls): Plugin {
         root: (await renderPage('front')).html,
         after: front.scripts.map((file) => `<link rel="modulepreload" crossorigin href="./${file}" />`).join(''),
       })
-      pages.set('index.html', frontPage)
+      pages.set('index.html', await withCriticalCss(frontPage, folder))
       for (const api of apis) {
         const { html, summary, version, pageDescriptions, isSmall } = await renderApi(api.name)
         const page = toPage({
@@ -214,6 +216,17 @@ export function staticPages(apis: readonly Api[], urls: SiteUrls): Plugin {
       config.logger.info(`${pages.size} pages`)
     },
   }
+}
+
+/** Writes the one style sheet that the front page's first paint waits for. */
+async function withCriticalCss(page: string, folder: string): Promise<string> {
+  const sheets = Array.from(page.matchAll(/<link rel="stylesheet"[^>]* href="([^"]*)"/g), ([, file]) =>
+    readFile(join(folder, file!), 'utf8'),
+  )
+  const css = criticalCss((await Promise.all(sheets)).join(''), page)
+  const file = `assets/first-paint-${createHash('sha256').update(css).digest('hex').slice(0, 7)}.css`
+  await writeFile(join(folder, file), css)
+  return withSheetsLast(page, file)
 }
 
 /** robots.txt, and the sitemap if the site's URL is known. `files` are the HTML files of the site. */

@@ -113,7 +113,8 @@ export async function readSampleFinding() {
   // One client's view: that of the first request.
   const client = proofs.find(({ kind }) => kind === 'request')!.from
   const arrows = proofs.filter(({ from, to }: ArrowRow) => from === client || to === client)
-  return { analysis, findings, lanes, arrows }
+  const stepOf = (arrow: ArrowRow): number | undefined => rows.find(({ row }) => row === arrow)?.steps[0]
+  return { analysis, findings, lanes, arrows, stepOf }
 }
 
 export async function drawSamples(): Promise<Thumbnails> {

@@ -2,6 +2,7 @@
 import type { Thumbnails } from '../../app/features/thumbnail/drawing.ts'
 import { indexStories, resolveStory } from '../stories/load-stories.ts'
 import { drawStep } from './draw-story.ts'
+import { drawFront } from './front.ts'
 import { drawSamples } from './samples.ts'
 import { drawUnits } from './units.ts'
 
@@ -24,4 +25,5 @@ export const THUMBNAIL_MODULES: Readonly<Record<string, () => Promise<unknown>>>
   units: drawUnits,
   samples: drawSamples,
   steps: drawErrorSteps,
+  front: drawFront,
 }

@@ -143,10 +143,7 @@ export async function drawConnection(...choices: readonly (readonly [arrow: stri
 
 export function drawLessonRecord(): Drawing {
   const { request } = recordedExchanges('ping').find((one) => one.request.api === 'Produce')!
-  return fieldsOf(
-    layoutOf(request),
-    ...['keyLength', 'valueLength', 'value'].map((name) => `${PRODUCED}.records[0].${name}`),
-  )
+  return fieldsOf(layoutOf(request), ...['key', 'value'].map((name) => `${PRODUCED}.records[0].${name}`))
 }
 
 export async function drawUnits(): Promise<Thumbnails> {

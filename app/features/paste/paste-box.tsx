@@ -17,8 +17,7 @@ import './paste-box.css'
 export const PASTE_FIELD_PROPS = {
   id: PASTE_FIELD,
   'aria-label': 'Bytes in any form',
-  placeholder:
-    'Paste bytes in any form: hex, xxd, tcpdump -X, base64, a byte literal, a client or broker log, or records from kcat -J or a consumer',
+  placeholder: 'Paste bytes, a log or an error message, or drop files here',
   spellCheck: false,
   autoComplete: 'off',
   autoCapitalize: 'off',
@@ -48,22 +47,22 @@ export function PasteBox() {
           onCompositionEnd={({ currentTarget }) => void handOver(currentTarget, true)}
         />
         <div className="paste-foot">
-          <span id="paste-hint" className="paste-drop">
-            <b>or drop a file here</b> It opens at once. Nothing is uploaded.
-          </span>
           <FileButton variant="line" label="A file with bytes" onFiles={(files) => void acceptAndShow(files)}>
-            Choose a file
+            Choose files
           </FileButton>
+          <span id="paste-hint" className="paste-drop">
+            Nothing is uploaded.
+          </span>
+          <p className="paste-line paste-try">
+            Try
+            {PASTE_SAMPLES.map((sample) => (
+              <button key={sample.title} type="button" onClick={() => void loadSample(sample).then(acceptAndShow)}>
+                {sample.title.replace(/^An? /, (article) => article.toLowerCase())}
+              </button>
+            ))}
+          </p>
         </div>
       </div>
-      <p className="paste-line paste-try">
-        Try a sample:
-        {PASTE_SAMPLES.flatMap((sample) => (sample.related ? [sample, sample.related] : sample)).map((sample) => (
-          <button key={sample.title} type="button" onClick={() => void loadSample(sample).then(acceptAndShow)}>
-            {sample.title}
-          </button>
-        ))}
-      </p>
     </div>
   )
 }

@@ -10,7 +10,8 @@ export interface DrawnArrow {
   readonly label: readonly Pick<LabelPart, 'kind' | 'text'>[]
   readonly isFailed: boolean
   readonly bar?: Pick<Bar, 'lane' | 'part'> | undefined
-  readonly time?: string | undefined
+  /** The number of the finding's step that it proves. */
+  readonly step?: number | undefined
 }
 
 export interface ArrowsDrawing {
@@ -68,3 +69,19 @@ export type Drawing = ArrowsDrawing | FieldsDrawing | StripDrawing | TextDrawing
 
 /** Drawings by the id of a unit, the title of a sample, or the URL of a step. Those of one key stand below each other. */
 export type Thumbnails = Readonly<Record<string, readonly Drawing[]>>
+
+/** What the front page shows of the course and of the sample capture. */
+export interface FrontPictures {
+  /** For the units that have a larger picture than their thumbnail. */
+  readonly units: Thumbnails
+  readonly capture: {
+    /** The id of its first finding. */
+    readonly finding: string
+    /** Such as `408 requests`. */
+    readonly requests: string
+    readonly findings: string
+    /** The sentences of the finding that its steps prove. */
+    readonly sentences: string
+    readonly drawing: ArrowsDrawing
+  }
+}

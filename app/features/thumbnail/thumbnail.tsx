@@ -44,7 +44,7 @@ const Arrows = ({ lanes, arrows }: ArrowsDrawing) => (
   </div>
 )
 
-const Arrow = ({ kind, from, to, title, label, isFailed, bar, time }: DrawnArrow) => (
+const Arrow = ({ kind, from, to, title, label, isFailed, bar, step }: DrawnArrow) => (
   <div
     className="mini-arrow"
     data-region={kind === 'response' ? 'response' : 'request'}
@@ -52,7 +52,7 @@ const Arrow = ({ kind, from, to, title, label, isFailed, bar, time }: DrawnArrow
     data-right={Math.max(from, to)}
     data-look={[kind, to < from && 'back', isFailed && 'failed'].filter(Boolean).join(' ')}
   >
-    {time !== undefined && <small>{time}</small>}
+    {step !== undefined && <small>{step}</small>}
     <div>
       <span>
         {title !== '' && <b>{title} </b>}

@@ -1,7 +1,10 @@
 import { act, screen, waitFor } from '@testing-library/react'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { listApis } from '../../../codec/index.ts'
+import { markOpened } from '../../features/course/progress.ts'
+import { resetProgress } from '../../features/course/stored-progress.ts'
 import { renderApp } from '../../testing/render-app.tsx'
+import { getUnit } from '../../text/course.ts'
 
 const link = (name: string): HTMLElement | undefined =>
   [...document.querySelectorAll<HTMLElement>(`main a[href^="api/${name}/"]`)].findLast(({ textContent }) =>
@@ -14,6 +17,31 @@ test('the front page lists every API, also after Back', async () => {
   await user.click(link('OffsetDelete')!)
   await screen.findByText('OffsetDelete', { selector: 'h1' })
   act(() => history.back())
-  await screen.findByText('Good places to begin')
+  await screen.findByText('Begin with')
   expect(link('OffsetDelete')).toBeDefined()
+})
+
+test('it shows the finding of the sample capture, and keeps its anchors', async () => {
+  await renderApp('')
+  const section = (await screen.findByText('Find what failed in a capture')).closest('section')!
+  expect(section.textContent).toContain('408 requests in broker-killed.pcap, 1 finding:')
+  expect(section.querySelector('h3')!.textContent).toMatch(/^Broker 3 .*went down at 9\.3 s.* stalled for 12\.0 s\./)
+  expect(Array.from(section.querySelectorAll('.mini-arrow'), ({ textContent }) => textContent.trim())).toEqual([
+    '1Produce Acks -1',
+    '2Reset by the broker',
+    '3Metadata LeaderId 1',
+    '4Produce after 12.0 s',
+  ])
+  expect(['bring', 'samples', 'begin', 'tools', 'all-apis'].filter((id) => !document.getElementById(id))).toEqual([])
+})
+
+test('the first card starts the course, and continues it for a returning learner', async () => {
+  await renderApp('')
+  const cards = () => Array.from(document.querySelectorAll('.front-cards a'), (card) => card.getAttribute('href'))
+  await screen.findByText('Start here: the illustrated Kafka connection')
+  expect(cards()).toEqual(['learn/connection/', 'learn/replication/', 'learn/group/'])
+  onTestFinished(() => act(() => void resetProgress()))
+  act(() => markOpened(getUnit('replication'), { href: 'learn/replication/#produce', step: 4, steps: 11 }))
+  await screen.findByText('Continue: What does acks=all wait for?')
+  expect(cards()).toEqual(['learn/replication/#produce', 'learn/group/', 'learn/retry/'])
 })

@@ -1,20 +1,16 @@
-/** The front page: one real request taken apart, a box for bytes of one's own, four places to begin, and every API by what it is for. */
+/** The front page: a section for each use, which shows the thing itself: a request, the paste box, the course, a finding, the APIs. */
 import { useEffect, useMemo, useState } from 'react'
 import { encodeFrame, frameParts, getApi, listApis, listReleases, plural } from '../../../codec/index.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { PasteBox } from '../../features/paste/paste-box.tsx'
 import { RecentDocuments } from '../../features/recent/recent-documents.tsx'
-import { acceptAndShow } from '../../features/paste/paste-and-drop.ts'
-import { FileButton } from '../../ui/file-button.tsx'
-import { apiExampleHref, apiHref, COMPARE_HREF, lessonHref, PASTE_HREF, RELEASES_HREF } from '../../routing/router.ts'
-import { captureHref, SAMPLES } from '../../features/conversation/samples.ts'
+import { apiExampleHref, apiHref, COMPARE_HREF, RELEASES_HREF } from '../../routing/router.ts'
 import { groupedApis } from '../../features/apis/grouped-apis.ts'
 import { OpenLink } from '../../features/share/open-link.tsx'
 import { Excerpt, useFigure } from '../../viewer/fields/figure.tsx'
-import { FramesLegend } from '../../viewer/legend.tsx'
 import { pageTitle } from '../../text/page-title.ts'
 import { ProjectLinks } from '../../ui/project-links.tsx'
-import '../../features/article/article.css'
+import { CaptureSection, LearnSection, Section } from './sections.tsx'
 import './front-page.css'
 
 const API = 'ApiVersions'
@@ -41,57 +37,55 @@ function FirstRequest() {
         onSelect={onSelect}
         label={`${API} request fields`}
       />
-      <FramesLegend frames={[{ document }]} />
       <figcaption>
-        A client’s first request: {API} v{SPEC.version}, {plural(layout.bytes.length, 'byte')}.{' '}
-        <b>Change the client id, and watch its length and the size follow.</b>{' '}
-        <OpenLink request={{ bytes: layout.bytes, spec: SPEC }} />{' '}
+        <span>
+          A client’s first request: {API} v{SPEC.version}, {plural(layout.bytes.length, 'byte')}.{' '}
+          <b>Change the client id, and watch its length and the size follow.</b>
+        </span>
         <button type="button" className="figure-reset" aria-disabled={!isEdited} onClick={reset}>
           Reset
         </button>
+        <OpenLink request={{ bytes: layout.bytes, spec: SPEC }} />
       </figcaption>
     </figure>
   )
 }
 
-const STARTING_POINTS: readonly {
-  readonly name: string
-  readonly search: string
-  readonly title: string
-  readonly why: string
-}[] = [
-  {
-    name: 'OffsetDelete',
-    search: '?values=example',
-    title: 'OffsetDelete v0',
-    why: 'A short request and response with a header, strings and nested arrays.',
-  },
+const STARTING_POINTS = [
+  { name: 'OffsetDelete', version: 0, why: 'A short request and response with a header, strings and nested arrays.' },
+  { name: 'ApiVersions', version: 3, why: 'How a client and a broker negotiate API versions.' },
+  { name: 'Produce', version: 9, why: 'A record batch inside a request: offsets, deltas, a checksum.' },
   {
     name: 'Fetch',
-    search: '?v=11&values=example',
-    title: 'Fetch v11, then v12',
+    version: 11,
+    next: 12,
     why: 'From version 12 on, lengths are varints, and there are tagged fields.',
-  },
-  {
-    name: 'Produce',
-    search: '?v=9&values=example',
-    title: 'Produce v9',
-    why: 'A record batch inside a request: offsets, deltas, a checksum.',
-  },
-  {
-    name: 'ApiVersions',
-    search: '?v=3&values=example',
-    title: 'ApiVersions v3',
-    why: 'How a client and a broker negotiate API versions.',
   },
 ]
 
-const TOOLS = [
-  ['exercises/', 'Exercises', 'From finding a field to writing a request by hand.'],
-  ['reference/', 'Reference', 'Wire types, headers, the record batch and all error codes.'],
-  [COMPARE_HREF, 'Compare', 'Two frames, versions or clients, field by field.'],
-  ['manual/tap/', 'Tap', 'A proxy that shows your client’s traffic live.'],
-] as const
+const StartingPoints = () => (
+  <p id="begin" className="front-links" tabIndex={-1}>
+    <span>Begin with</span>
+    {STARTING_POINTS.map(({ name, version, next, why }) => (
+      <a
+        key={name}
+        href={version === 0 ? apiExampleHref(name) : apiHref(name, `?v=${version}&values=example`)}
+        title={why}
+      >
+        {`${name} v${version}${next ? `, then v${next}` : ''}`}
+      </a>
+    ))}
+  </p>
+)
+
+const TOOLS = {
+  Reference: 'reference/',
+  Exercises: 'exercises/',
+  Compare: COMPARE_HREF,
+  Tap: 'manual/tap/',
+  CLI: 'manual/cli/',
+  Library: 'manual/library/',
+}
 
 export default function FrontPage() {
   useEffect(() => {
@@ -111,87 +105,18 @@ export default function FrontPage() {
         <a href={RELEASES_HREF}>Kafka {listReleases().at(-1)!.release} and earlier</a>, and is also a{' '}
         <a href="manual/cli/">CLI</a> and a <a href="manual/library/">JavaScript library</a>.
       </p>
-      <ul className="cards front-jobs" aria-label="Where to start">
-        <li>
-          <a href={apiExampleHref('Produce')}>
-            <b>Explore an API</b> <span>Edit a request and its response, at any version.</span>
-          </a>
-        </li>
-        <li>
-          <a href={PASTE_HREF}>
-            <b>Decode bytes</b> <span>Paste a hex dump, and see what is wrong with it.</span>
-          </a>
-        </li>
-        <li>
-          <a href="./#samples">
-            <b>Open a capture</b> <span>Find what failed in a pcap, or try a sample.</span>
-          </a>
-        </li>
-        <li>
-          <a href={lessonHref()}>
-            <b>Learn the protocol</b>{' '}
-            <span>Read the illustrated Kafka connection, and stories of how Kafka works.</span>
-          </a>
-        </li>
-      </ul>
       <FirstRequest />
-      <section className="front-paste" aria-labelledby="bring">
-        <h2 id="bring">Bring your own bytes</h2>
+      <Section
+        id="bring"
+        title="Decode your own bytes"
+        aside={<a href="manual/get-the-bytes/">How to get the bytes</a>}
+      >
         <PasteBox />
-      </section>
-      <section className="front-begin front-samples" aria-labelledby="samples">
-        <h2 id="samples" tabIndex={-1}>
-          Open a capture
-        </h2>
-        <ul>
-          {SAMPLES.map(({ name, title, why }) => (
-            <li key={name}>
-              <a href={captureHref(name)}>
-                <b>{title}</b>
-                <span>{why}</span>
-              </a>
-            </li>
-          ))}
-          <li>
-            <b>Your own</b>
-            <span>Drop a capture (pcap, pcapng) or log segments anywhere on this page.</span>
-            <FileButton variant="line" label="Your capture" onFiles={(files) => void acceptAndShow(files)}>
-              Choose a capture
-            </FileButton>
-          </li>
-        </ul>
-      </section>
-
+      </Section>
       <RecentDocuments />
-
-      <section className="front-begin" aria-labelledby="begin">
-        <h2 id="begin">Good places to begin</h2>
-        <ul>
-          {STARTING_POINTS.map(({ name, search, title, why }) => (
-            <li key={name}>
-              <a href={apiHref(name, search)}>
-                <b>{title}</b>
-                <span>{why}</span>
-              </a>
-            </li>
-          ))}
-        </ul>
-      </section>
-      <section className="front-begin" aria-labelledby="tools">
-        <h2 id="tools">Go further</h2>
-        <ul>
-          {TOOLS.map(([href, title, why]) => (
-            <li key={href}>
-              <a href={href}>
-                <b>{title}</b>
-                <span>{why}</span>
-              </a>
-            </li>
-          ))}
-        </ul>
-      </section>
-      <section aria-labelledby="all-apis">
-        <h2 id="all-apis">All APIs</h2>
+      <LearnSection />
+      <CaptureSection />
+      <Section id="all-apis" title="All APIs" aside={<StartingPoints />}>
         <div className="front-groups">
           {groupedApis().map((group) => (
             <section key={group.id} aria-labelledby={`group-${group.id}`}>
@@ -213,11 +138,20 @@ export default function FrontPage() {
             </section>
           ))}
         </div>
-      </section>
+      </Section>
       <footer className="front-foot">
-        Wirescope is an independent project. Apache Kafka is a trademark of the Apache Software Foundation. Message
-        facts derive from Kafka’s own schemas.
-        <ProjectLinks />
+        <p id="tools" className="front-links" tabIndex={-1}>
+          {Object.entries(TOOLS).map(([title, href]) => (
+            <a key={href} href={href}>
+              {title}
+            </a>
+          ))}
+          <ProjectLinks />
+        </p>
+        <small>
+          Wirescope is an independent project. Apache Kafka is a trademark of the Apache Software Foundation. Message
+          facts derive from Kafka’s own schemas.
+        </small>
       </footer>
     </main>
   )

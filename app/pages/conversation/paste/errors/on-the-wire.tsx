@@ -12,7 +12,12 @@ export function OnTheWire({ place, code }: { readonly place: ErrorPlace; readonl
   const fields = drawFields(layout, [
     ...listIdentifyingRows(layout, errorRow).map((row) => ({ path: layout.path(row) })),
     { path, look: 'marked' },
-  ]).map((field) => (field.look === 'marked' ? { ...field, value: String(code) } : field))
+  ]).map((field, i) => ({
+    ...field,
+    // The size comes before the first field.
+    isAfterGap: i === 0 || field.isAfterGap,
+    value: field.look === 'marked' ? String(code) : field.value,
+  }))
   const list = /(\w+)\[0\]\.\w+$/.exec(path)?.[1]
   return (
     <section>

@@ -1,0 +1,34 @@
+/** Thumbnails are laid out by CSS alone, so only a browser can tell whether their labels fit. */
+import { expect, test } from '@playwright/test'
+
+/** Runs in the page: the texts that leave their thumbnail, end in an ellipsis, or overlap the name of another lane. */
+function findMisfits(): string[] {
+  const boxOf = (node: Node): DOMRect => {
+    const range = document.createRange()
+    range.selectNodeContents(node)
+    return range.getBoundingClientRect()
+  }
+  return [...document.querySelectorAll('.thumbnail')].flatMap((thumbnail) => {
+    const frame = thumbnail.getBoundingClientRect()
+    const outside = [...thumbnail.querySelectorAll('span, samp, small, i')].filter((one) => {
+      const { left, right, top, bottom, width } = boxOf(one)
+      return width > 0 && (left < frame.left || right > frame.right || top < frame.top || bottom > frame.bottom)
+    })
+    const truncated = [...thumbnail.querySelectorAll('.mini-arrow span')].filter(
+      (one) => one.scrollWidth > one.clientWidth + 1,
+    )
+    const lanes = [...thumbnail.querySelectorAll('.mini-lanes span')]
+    const overlapping = lanes.filter((one, i) => i > 0 && boxOf(one).left < boxOf(lanes[i - 1]!).right)
+    return [...outside, ...truncated, ...overlapping].map(({ textContent }) => textContent)
+  })
+}
+
+for (const path of ['', 'decode/', 'learn/'])
+  test(`the labels of the thumbnails on /${path} fit`, async ({ page }) => {
+    await page.goto(path)
+    await expect(page.locator('.thumbnail > div').first()).toBeVisible()
+    for (const width of [1440, 768, 390]) {
+      await page.setViewportSize({ width, height: 900 })
+      await expect.poll(() => page.evaluate(findMisfits), `at ${width} px`).toEqual([])
+    }
+  })
