@@ -37,7 +37,7 @@ function renderManualPage(file: string) {
         const [target, label] = [resolveLink(path, href), this.parser.parseInline(tokens)]
         return target === undefined ? label : `<a href="${target}">${label}</a>`
       },
-      // The only bitmap is a screenshot of the site itself.
+      // The only bitmaps are screenshots of the site itself.
       image: ({ href }) => (href.startsWith('data:') ? false : ''),
     },
   })
