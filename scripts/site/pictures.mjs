@@ -20,7 +20,7 @@ const PICTURES = {
   },
   learn: {
     url: 'learn/replication/#copy',
-    prepare: (page) => page.getByRole('heading', { name: /The followers get it/ }).waitFor(),
+    prepare: (page) => page.getByRole('navigation', { name: 'Steps' }).getByText('Step 5 of').waitFor(),
   },
 }
 
