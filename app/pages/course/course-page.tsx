@@ -5,7 +5,7 @@ import { resetProgress } from '../../features/course/stored-progress.ts'
 import { ProgressBar } from '../../features/course/unit-parts.tsx'
 import { UnitThumbnail } from '../../features/thumbnail/unit-thumbnail.tsx'
 import { currentUrl } from '../../routing/browser-history.ts'
-import { absoluteUrl } from '../../routing/router.ts'
+import { absoluteUrl, type Visit } from '../../routing/router.ts'
 import { getUnit, PARTS, STAGE_NAMES, type Unit, UNITS } from '../../text/course.ts'
 import { pageTitle } from '../../text/page-title.ts'
 import { articleHref, REFERENCE } from '../../text/reference/articles.ts'
@@ -24,19 +24,20 @@ const LESSON_ANCHORS = [
   ...['versions-of-the-reader', 'leader-for-the-reader', 'offsets', 'fetch', 'run'],
 ]
 
-function followAnchor(): void {
+/** On the first visit, the prerendered page has been scrolled before the scripts ran. */
+function followAnchor(visit: Visit): void {
   const { hash } = currentUrl()
   const id = hash.slice(1).split('/')[0]!
   if (LESSON_ANCHORS.includes(id)) location.replace(absoluteUrl(LESSON.href + hash))
-  else document.getElementById(id)?.scrollIntoView()
+  else if (visit.id > 0 || scrollY === 0) document.getElementById(id)?.scrollIntoView()
 }
 
-export function CoursePage() {
+export function CoursePage({ visit }: { readonly visit: Visit }) {
   const progress = useProgress()
   useEffect(() => {
     document.title = pageTitle({ page: 'course' })
-    followAnchor()
-  }, [])
+    followAnchor(visit)
+  }, [visit])
   return (
     <main id="main" className="course-page" tabIndex={-1}>
       {LESSON_ANCHORS.map((id) => (

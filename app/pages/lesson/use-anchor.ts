@@ -45,9 +45,12 @@ export function useAnchor(visit: Visit): readonly [LessonAnchor | null, (anchor:
       pendingScroll.current = next
     }
     follow()
+    // The prerendered page has been scrolled to its anchor before the scripts ran, and the reader may have moved on since.
+    const wasFollowed = visit.id === 0 && scrollY > 0 && pendingScroll.current?.path === undefined
+    if (wasFollowed) pendingScroll.current = null
     addEventListener('hashchange', follow)
     return () => removeEventListener('hashchange', follow)
-  }, [])
+  }, [visit.id])
   return [
     anchor,
     (next) => {
