@@ -57,8 +57,8 @@ test('Continue opens a story at its step, progress moves nothing, and it can be 
       .evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())))
   await page.goto('learn/')
   await expect(progress(page)).not.toContainText('done')
-  await page.evaluate(async () => void (await document.fonts.ready))
   await expect(page.locator('html')).not.toHaveAttribute('data-defer-fonts')
+  await page.evaluate(async () => (await document.fonts.ready).status)
   const withoutProgress = await measureCards()
 
   await page.goto(`${story.href}#high-watermark`)
@@ -69,7 +69,6 @@ test('Continue opens a story at its step, progress moves nothing, and it can be 
   )
   await page.reload()
   await expect(progress(page)).toContainText(story.name)
-  await page.evaluate(async () => void (await document.fonts.ready))
   await expect.poll(measureCards).toEqual(withoutProgress)
   await page.getByRole('link', { name: 'Continue' }).click()
   await expect(page).toHaveURL(/replication\/#high-watermark$/)
