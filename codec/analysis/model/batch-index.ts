@@ -35,7 +35,15 @@ export class BatchIndex {
 
   /** A batch that is there already is ignored. */
   add({ offset, span, records, mask, kind, producerId, frame, start }: IndexedBatch): void {
-    this.#insert([offset, span, records, mask, BATCH_KINDS.indexOf(kind), producerId, frame, start, -1])
+    this.#insert(toRow({ offset, span, records, mask, kind, producerId, frame, start }))
+  }
+
+  /**
+   * Adds a batch at an offset that was truncated, where even one that looks the same is another.
+   * @internal
+   */
+  replace(batch: IndexedBatch): void {
+    this.#insert(toRow(batch), true)
   }
 
   /** Notes how the transaction of the batch at an offset has ended, unless that is known. */
@@ -68,13 +76,14 @@ export class BatchIndex {
     return true
   }
 
-  #insert(row: number[]): void {
+  #insert(row: number[], isNew = false): void {
     const offset = row[COLUMN.offset]!
     const index = this.#findBlock(offset)
     const block = this.blocks[index]
     const at = block ? findRow(block, offset) : 0
     const previous = at - COLUMNS
-    if (block?.[previous] === offset && IDENTITY_COLUMNS.every((column) => block[previous + column] === row[column])) {
+    const mayBeKnown = !isNew && block?.[previous] === offset
+    if (mayBeKnown && IDENTITY_COLUMNS.every((column) => block[previous + column] === row[column])) {
       block[previous + COLUMN.ending] = Math.max(block[previous + COLUMN.ending]!, row[COLUMN.ending]!)
       return
     }
@@ -100,6 +109,10 @@ export class BatchIndex {
     return low
   }
 }
+
+// prettier-ignore
+const toRow = ({ offset, span, records, mask, kind, producerId, frame, start }: IndexedBatch): number[] =>
+  [offset, span, records, mask, BATCH_KINDS.indexOf(kind), producerId, frame, start, -1]
 
 const IDENTITY_COLUMNS = [COLUMN.span, COLUMN.records, COLUMN.producerId]
 

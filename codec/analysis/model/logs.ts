@@ -8,7 +8,7 @@ import { listBatches, listRecords, type PlainRecord } from '../../records/walk-r
 import { PartitionRow } from '../facts/partition-rows.ts'
 import { FrameScanner } from '../facts/scan-frame.ts'
 import { controlTypeOf } from '../facts/transaction-endings.ts'
-import { BatchIndex, type BatchKind } from './batch-index.ts'
+import { BatchIndex, type BatchKind, type IndexedBatch } from './batch-index.ts'
 import { Observed } from './observed.ts'
 import type { Session } from './parties.ts'
 import { Partition, type Partitions } from './partitions.ts'
@@ -43,7 +43,18 @@ export class Logs {
     if (offset < 0 || records === 0) return
     const index = indexOf(frame, partition)
     const kind = frame.asked!.facts.groups.length > 0 ? 'transactional' : 'data'
-    index.add({ offset, span: records, records, mask: -1, kind, producerId, frame: frame.index, start })
+    const batch: IndexedBatch = {
+      offset,
+      span: records,
+      records,
+      mask: -1,
+      kind,
+      producerId,
+      frame: frame.index,
+      start,
+    }
+    if (offset < (partition.acknowledged?.truncatedEnd ?? -1)) index.replace(batch)
+    else index.add(batch)
     if (kind === 'data') return
     const undecided = this.#undecided.get(producerId) ?? []
     if (undecided.length === 0) setBounded(this.#undecided, producerId, undecided)

@@ -20,6 +20,11 @@ export class Acknowledged {
   session: Session | undefined
   /** Whether offsets between the batches show a producer outside the capture. */
   hasOtherWriters = false
+  /**
+   * The highest `end` before a truncation. Offsets below it are given out for the second time.
+   * @internal
+   */
+  truncatedEnd = -1
 
   constructor(readonly firstOffset: number) {}
 }
@@ -70,6 +75,7 @@ export class Truncations {
         after,
         write: { request, acks },
       })
+      acknowledged.truncatedEnd = Math.max(acknowledged.truncatedEnd, to)
       partition.logEndOffset.infer(row.offset + records, frame, 'BaseOffset', row)
     } else if (acknowledged.end >= 0 && row.offset > acknowledged.end && !write.resend)
       acknowledged.hasOtherWriters = true
