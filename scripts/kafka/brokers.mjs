@@ -2,7 +2,7 @@
 // @ts-check
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { connect, createServer } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -12,10 +12,16 @@ import { CACHE, javaArguments, kafkaProblem } from './installed.mjs'
  * @typedef {object} Kafka running brokers
  * @property {string[]} addresses `host:port` of each broker
  * @property {string[]} storage the folder of each broker's logs
- * @property {(index: number) => Promise<void>} restart ends a broker and starts it again with the same storage; resolves when it responds
+ * @property {(index: number, options?: RestartOptions) => Promise<void>} restart ends a broker and starts it again with the same storage; resolves when it responds
  * @property {(index: number, signal: NodeJS.Signals) => Promise<unknown>} signal resolves when the broker has ended, if the signal ends it
  * @property {() => Promise<void>} stop ends all brokers and deletes their storage
  * @property {Promise<never>} failure rejects when a broker has ended, with the last lines that it printed
+ */
+
+/**
+ * @typedef {object} RestartOptions
+ * @property {Record<string, string> | undefined} [settings] properties that change
+ * @property {number | undefined} [probePort] the listener on which to wait for a response, if not PLAINTEXT
  */
 
 /**
@@ -74,12 +80,7 @@ export async function startKafka({
       ...commonSettings(brokers),
       ...more,
     }
-    writeFileSync(
-      file,
-      Object.entries(settings)
-        .map((setting) => `${setting.join('=')}\n`)
-        .join(''),
-    )
+    writeFileSync(file, formatProperties(settings))
     return file
   })
 
@@ -133,10 +134,12 @@ export async function startKafka({
   return {
     addresses: advertised.map((port) => `127.0.0.1:${port}`),
     storage: files.map((_, i) => join(folder, String(i + 1))),
-    restart: async (index) => {
-      const [file, port] = [files[index], ports[index - firstBroker]]
+    restart: async (index, { settings = {}, probePort } = {}) => {
+      const [file, port] = [files[index], probePort ?? ports[index - firstBroker]]
       if (file === undefined || port === undefined) throw new Error(`There is no broker ${index}.`)
       await running[index]?.end()
+      // Of two lines with one name, the later counts.
+      appendFileSync(file, formatProperties(settings))
       const again = run(file, index)
       running[index] = again
       await Promise.race([untilResponds(port), again.failure])
@@ -146,6 +149,12 @@ export async function startKafka({
     failure,
   }
 }
+
+/** @param {Record<string, string | number>} settings */
+const formatProperties = (settings) =>
+  Object.entries(settings)
+    .map((setting) => `${setting.join('=')}\n`)
+    .join('')
 
 /** @param {number} brokers how many there are */
 function commonSettings(brokers) {
@@ -165,12 +174,17 @@ function commonSettings(brokers) {
   }
 }
 
-/** Ports that are free at the moment. @param {number} count @returns {Promise<number[]>} */
+/** A port stays free until its broker has started, so the system can offer it twice. @type {Set<number>} */
+const reservedPorts = new Set()
+
+/** Ports that are free at the moment, and that no earlier call has returned. @param {number} count @returns {Promise<number[]>} */
 export async function freePorts(count) {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'))
   await Promise.all(servers.map((server) => once(server, 'listening')))
   const ports = servers.map((server) => /** @type {import('node:net').AddressInfo} */ (server.address()).port)
   await Promise.all(servers.map((server) => once(server.close(), 'close')))
+  if (ports.some((port) => reservedPorts.has(port))) return freePorts(count)
+  for (const port of ports) reservedPorts.add(port)
   return ports
 }
 

@@ -10,7 +10,6 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** What the clients do in each story. Arguments: `SCENE=LISTENER`. A scene prepares the cluster, then calls `record()`. */
 public class Scenes extends Stage {
-  static final List<Integer> BROKER_1 = List.of(1);
   static final String PASSWORD = "throwaway";
 
   public static void main(String[] args) {
@@ -45,6 +44,13 @@ public class Scenes extends Stage {
       case "sasl-plain" -> sasl("PLAIN", "plain.PlainLoginModule");
       case "sasl-scram" -> sasl("SCRAM-SHA-256", "scram.ScramLoginModule");
       case "compaction" -> compaction();
+      case "bootstrap" -> ProducerScenes.bootstrap();
+      case "batching" -> ProducerScenes.batching();
+      case "crash-acks-1" -> ProducerScenes.crash("1");
+      case "crash-acks-all" -> ProducerScenes.crash("all");
+      case "lag" -> ConsumerScenes.lag();
+      case "evicted-poll" -> ConsumerScenes.pollInterval();
+      case "evicted-session" -> ConsumerScenes.sessionTimeout();
       default -> throw new IllegalArgumentException("No such scene: " + scene);
     }
   }

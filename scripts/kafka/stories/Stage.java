@@ -11,6 +11,7 @@ import org.apache.kafka.common.serialization.*;
 class Stage {
   static final Duration POLL = Duration.ofMillis(50);
   static final long TIMEOUT_MS = 60_000;
+  static final List<Integer> BROKER_1 = List.of(1);
   static final String BOOTSTRAP = "bootstrap.servers";
   static final String SETUP = address("SETUP");
   static final Scanner input = new Scanner(System.in);
@@ -52,7 +53,7 @@ class Stage {
 
   static KafkaConsumer<String, String> consumer(String clientId, Object... settings) {
     var config = config(clientId, settings);
-    config.put("auto.offset.reset", "earliest");
+    config.putIfAbsent("auto.offset.reset", "earliest");
     return closeLater(new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer()));
   }
 

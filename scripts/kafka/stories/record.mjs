@@ -1,11 +1,12 @@
 /**
  * `npm run kafka:stories [NAME...]` records the stories with real Kafka and its Java clients, in public/captures/stories/.
  * A name selects the recordings that begin with it. It needs Linux, tcpdump and the right to capture packets.
- * Scenes.java says what the clients do.
+ * Scenes.java lists the scenes, which say what the clients do.
  */
 // @ts-check
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { readdirSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
@@ -21,8 +22,9 @@ const PRODUCE = 0
 
 /**
  * Listeners decide what a capture contains. Brokers talk to each other on PLAINTEXT, only clients use CLIENT, and SETUP is never
- * captured. PROXY is a proxy in front of PLAINTEXT. The clients of a scene use the first of its listeners.
- * @typedef {{ brokers: number, controllers?: number, dedicated?: boolean, hasProxy?: boolean, scenes: Record<string, string[]> }} Cluster
+ * captured. PROXY is a proxy in front of PLAINTEXT, and nothing listens on UNUSED. The clients of a scene use the
+ * first of its listeners.
+ * @typedef {{ brokers: number, controllers?: number, dedicated?: boolean, hasProxy?: boolean, settings?: object, scenes: Record<string, string[]> }} Cluster
  * @type {Cluster[]}
  */
 const CLUSTERS = [
@@ -36,7 +38,16 @@ const CLUSTERS = [
       'share-group': ['PLAINTEXT'],
       replication: ['PLAINTEXT'],
       'leader-change': ['CLIENT'],
+      lag: ['CLIENT'],
+      'evicted-poll': ['CLIENT'],
+      'evicted-session': ['CLIENT'],
     },
+  },
+  {
+    brokers: 3,
+    // The default, which the story names.
+    settings: { 'broker.session.timeout.ms': 9000 },
+    scenes: { 'crash-acks-1': ['PLAINTEXT'], 'crash-acks-all': ['PLAINTEXT'] },
   },
   {
     brokers: 1,
@@ -47,6 +58,8 @@ const CLUSTERS = [
       'sasl-plain': ['SASL'],
       'sasl-scram': ['SASL'],
       compaction: ['CLIENT'],
+      batching: ['CLIENT'],
+      bootstrap: ['CLIENT', 'UNUSED'],
     },
   },
   { brokers: 1, controllers: 3, dedicated: true, scenes: { kraft: ['PLAINTEXT', 'CONTROLLER'] } },
@@ -85,12 +98,13 @@ const SETTINGS = {
 /**
  * Starts a cluster, plays the scenes in one JVM, and follows its cues. @param {Cluster} cluster @param {string[]} names
  */
-async function play({ scenes, hasProxy, ...size }, names) {
+async function play({ scenes, hasProxy, settings, ...size }, names) {
   const proxies = createProxies()
   /** @type {Record<string, number[]>} */
   const ports = { PLAINTEXT: [], CONTROLLER: [], PROXY: [] }
-  const free = await freePorts(MORE_LISTENERS.length * size.brokers)
+  const free = await freePorts(MORE_LISTENERS.length * size.brokers + 1)
   for (const name of MORE_LISTENERS) ports[name] = free.splice(0, size.brokers)
+  ports['UNUSED'] = free
   const firstBroker = size.dedicated ? (size.controllers ?? 1) : 0
   const addressesOf = (/** @type {string} */ name) => (ports[name] ?? []).map((port) => `127.0.0.1:${port}`)
   const kafka = await startKafka({
@@ -104,7 +118,7 @@ async function play({ scenes, hasProxy, ...size }, names) {
     },
     moreListeners: (i) =>
       i < firstBroker ? [] : MORE_LISTENERS.map((name) => `${name}://${addressesOf(name)[i - firstBroker]}`),
-    settings: SETTINGS,
+    settings: { ...SETTINGS, ...settings },
     javaOptions: ['-Xmx320m'],
   })
 
@@ -129,9 +143,23 @@ async function play({ scenes, hasProxy, ...size }, names) {
       if (cue === 'record') await record(argument)
       if (cue === 'lose-produce-response') proxies.loseNextResponse(PRODUCE)
       if (cue === 'signal') await kafka.signal(Number(argument) - 1, /** @type {NodeJS.Signals} */ (signal))
+      if (cue === 'restart') await restart(Number(argument) - 1)
+      if (cue === 'advertise') await advertiseToClients(argument)
       java.stdin.write('\n')
     }
     return false
+  }
+
+  /** @param {number} index @param {Record<string, string>} [changes] of its settings */
+  const restart = (index, changes) =>
+    kafka.restart(index, { settings: changes, probePort: ports['SETUP']?.[index - firstBroker] })
+
+  /** Restarts the only broker, whose listener CLIENT then advertises the address of this name. @param {string} name */
+  async function advertiseToClients(name) {
+    const others = ['CONTROLLER', 'SETUP', 'SASL'].map((other) => `${other}://${addressesOf(other)[0]}`)
+    const listeners = [`PLAINTEXT://${kafka.addresses[0]}`, `CLIENT://${addressesOf(name)[0]}`, ...others]
+    await kafka.signal(0, 'SIGTERM')
+    await restart(0, { 'advertised.listeners': listeners.join() })
   }
 
   /** @param {string} name */
@@ -159,7 +187,8 @@ const prefixes = process.argv.length > 2 ? process.argv.slice(2) : ['']
 const all = CLUSTERS.flatMap(({ scenes }) => Object.keys(scenes))
 const unknown = prefixes.find((prefix) => !all.some((name) => name.startsWith(prefix)))
 if (unknown !== undefined) throw new Error(`There is no recording "${unknown}". There are: ${all.join(', ')}.`)
-execFileSync('javac', ['-proc:none', '-cp', CLASS_PATH, '-d', CLASSES, 'Stage.java', 'Scenes.java'], {
+const sources = readdirSync(HERE).filter((name) => name.endsWith('.java'))
+execFileSync('javac', ['-proc:none', '-cp', CLASS_PATH, '-d', CLASSES, ...sources], {
   cwd: HERE,
   stdio: 'inherit',
 })
