@@ -10,6 +10,11 @@ const run = async (name: string, ...args: string[]) =>
   (await runWith(args, readFileSync(`${FOLDER}/${name}.pcap.gz`))).out
 
 const ALARMS: Readonly<Record<string, string>> = {
+  bootstrap: 'error advertised-listener-unreachable',
+  'crash-acks-1': 'error broker-down',
+  'crash-acks-all': 'warning broker-down',
+  'evicted-poll': 'error poll-interval-exceeded',
+  lag: 'error offsets-skipped',
   'retry-duplicate': 'error duplicate-records',
   'sasl-plain': 'error sasl-failed',
   'sasl-scram': 'error sasl-failed',

@@ -72,6 +72,7 @@ const TABLE: readonly PartRow[] = [
         about: 'A producer sends a record, a consumer fetches it: every message between them, with every byte explained.',
       }),
       chapter('versions', 'Version negotiation', 'How a broker responds to a request that is too new for it.', 'ApiVersions'),
+      story('bootstrap', 'Why does bootstrap work, but producing fail?', 'Bootstrap servers and advertised listeners'),
       exercises('header-exercises', 'Read and write a header', 'A correlation id, an integer and a string.', 'correlation-id integer string'),
     ],
   },
@@ -92,6 +93,7 @@ const TABLE: readonly PartRow[] = [
     about: 'From a record in memory to three copies.',
     units: [
       chapter('batch', 'A record batch from the inside', 'What all records have in common is written once.', 'Produce Fetch ShareFetch'),
+      story('batching', 'What do linger.ms and batch.size do, and which partition does a key get?', 'Batching, keys and size limits'),
       chapter('compression', 'Compression', 'The records of a batch as one gzip stream.', 'Produce Fetch PushTelemetry'),
       story('replication', 'What does acks=all wait for?', 'Replication, the ISR and the high watermark'),
       story('retry', 'Why is a retried record stored once?', 'Retries and the idempotent producer'),
@@ -102,9 +104,11 @@ const TABLE: readonly PartRow[] = [
     name: 'Consuming',
     about: 'Offsets, groups and rebalances.',
     units: [
+      story('lag', 'Where does a consumer start, and what is lag?', 'Positions, committed offsets and lag'),
       story('group', 'What happens when a second consumer joins?', 'Consumer groups and their rebalance protocols'),
       chapter('assignment', 'An assignment inside SyncGroup', 'One format nested in the bytes of another.',
         'FindCoordinator JoinGroup SyncGroup Heartbeat LeaveGroup OffsetCommit OffsetFetch DescribeGroups ConsumerGroupHeartbeat ConsumerGroupDescribe'),
+      story('evicted', 'Why is my consumer thrown out of its group?', 'The poll interval and the session timeout'),
       story('share-group', 'How is a record acquired, released and delivered again?', 'Share groups, Kafka’s queues'),
     ],
   },
@@ -126,6 +130,7 @@ const TABLE: readonly PartRow[] = [
     about: 'Leaders, failures and the controller.',
     units: [
       story('leader-change', 'How does a client find the new leader?', 'Partition leaders and leader epochs'),
+      story('crash', 'What is lost when a leader crashes?', 'Lost records, the ISR and log truncation'),
       story('kraft', 'How is a controller elected, and how does a new topic reach the brokers?', 'KRaft: the quorum and the metadata log'),
     ],
   },

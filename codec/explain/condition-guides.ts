@@ -208,6 +208,16 @@ const GUIDES: Readonly<Record<PlainCondition, ConditionGuide>> = {
       { title: 'The coordinator’s broker was down or overloaded' },
     ],
   },
+  'no-offset': {
+    name: 'No offset to start from',
+    routine: 'not-routine',
+    meaning:
+      'The consumer has no committed offset for a partition, and is configured to fail rather than choose where to start.',
+    causes: [
+      { title: 'The group or the partition is new', settings: ['auto.offset.reset', 'group.id'] },
+      { title: 'The group’s offsets have expired or were deleted', settings: ['offsets.retention.minutes'] },
+    ],
+  },
   'request-too-large': {
     name: 'Request too large',
     routine: 'not-routine',

@@ -94,6 +94,7 @@ const WITHOUT_CODE = [
   [`${RDKAFKA}Consumer group session timed out (in join-state steady)`, 'session-timeout'],
   ['InvalidReceiveException: Invalid receive (size = 131072044 larger than 104857600)', 'request-too-large'],
   ['InvalidReceiveException: Invalid receive (size = 1195725856 larger than 104857600)', 'false-size'],
+  ['NoOffsetForPartitionException: Undefined offset with no reset policy for partitions: [a-0]', 'no-offset'],
   ['RecordTooLargeException: The message is 2000088 bytes when serialized', 'record-too-large'],
   ['% ERROR: produce message (1500000 bytes): Broker: Message size too large', 'record-too-large'],
   [`${RDKAFKA}SSL routines::unexpected eof while reading`, 'connection-closed'],

@@ -66,11 +66,12 @@ const guideTo = (error: FoundError['error']): ConditionGuide & Partial<ErrorGuid
 function toAnswer({ lineText, ...found }: FoundError, client: KafkaClient): ErrorAnswer {
   const { code = null, name, routine, meaning, onlyOlder, causes, api } = guideTo(found.error)
   const place = code === null ? undefined : findPlace(name, api, lineText)
-  const story = STORY_STEPS_BY_ERROR[name]
+  const condition = typeof found.error === 'number' ? null : found.error.condition
+  const story = STORY_STEPS_BY_ERROR[condition ?? name]
   return {
     ...found,
     code,
-    condition: typeof found.error === 'number' ? null : found.error.condition,
+    condition,
     name,
     routine,
     meaning: onlyOlder === undefined ? meaning : `${meaning} ${onlyOlder}`,

@@ -47,6 +47,9 @@ const PLAIN = {
   'session-timeout': {
     own: /Consumer group session timed out|without receiving a heartbeat response|on heartbeat expiration|Heartbeat session expired/g,
   },
+  'no-offset': {
+    own: /Undefined offset with no reset policy|NoOffsetForPartition(?:Exception|Error)/g,
+  },
   'queue-full': {
     own: /Local: Queue full|BufferExhaustedException|within the configured max blocking time|amount of records are buffered/g,
   },
@@ -108,6 +111,7 @@ export const FAMILIES: readonly { readonly conditions: readonly Condition[]; rea
     conditions: [
       'poll-timeout',
       'session-timeout',
+      'no-offset',
       'queue-full',
       'delivery-timeout',
       'metadata-timeout',

@@ -69,6 +69,26 @@ export function drawLog(story: ResolvedVariant, id: string, from: number, to: nu
   return { kind: 'strip', lines: [{ cells }] }
 }
 
+/** A step's log, with the group's committed offset and the end of the log. */
+export function drawLag(story: ResolvedVariant, id: string): Drawing {
+  const { cells, consumers } = findSection(story, id, 'strip')
+  const pinAt = ({ first }: StripCell, i: number): DrawnCell['pin'] => {
+    if (first === consumers[0]!.committed!.value) return { label: 'committed', edge: 'start' }
+    return i === cells.length - 1 ? { label: 'log end', edge: 'end' } : undefined
+  }
+  const drawn = cells.map((cell, i) => ({ kind: cell.kind, label: '', above: String(cell.first), pin: pinAt(cell, i) }))
+  return { kind: 'strip', lines: [{ cells: drawn }] }
+}
+
+/** The log after each of some steps, with the end of each record's label. */
+export const drawLogs = (story: ResolvedVariant, steps: Readonly<Record<string, string>>): Drawing => ({
+  kind: 'strip',
+  lines: Object.entries(steps).map(([name, id]) => ({
+    label: name,
+    cells: findSection(story, id, 'strip').cells.map(({ kind, label = '' }) => ({ kind, label: label.slice(-4) })),
+  })),
+})
+
 /** Who owns which partition of the group's first topic. Those of the last member are marked as moved. */
 export function drawAssignment(story: ResolvedVariant, id: string): Drawing {
   const { topics, members } = findSection(story, id, 'group')

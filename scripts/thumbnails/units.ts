@@ -12,10 +12,30 @@ import type { ResolvedVariant } from '../../app/pages/story/resolved.ts'
 import { decodeAs, decodeRequest, type Layout, plural } from '../../codec/index.ts'
 import { resolveStory, STORIES } from '../stories/load-stories.ts'
 import { drawArrows } from './draw-arrows.ts'
-import { drawAssignment, drawChosen, drawDefault, drawLog, findArrow } from './draw-story.ts'
+import { drawAssignment, drawChosen, drawDefault, drawLag, drawLog, drawLogs, findArrow } from './draw-story.ts'
 
 /** Of the first variant. A story that is not listed gets `drawDefault`. */
 export const STORY_DRAWINGS: Readonly<Record<string, (story: ResolvedVariant) => Drawing>> = {
+  bootstrap: (story) =>
+    drawChosen(story, [
+      ['metadata', 'Metadata request'],
+      ['metadata', 'Metadata response'],
+      ['refused', 'close'],
+    ]),
+  batching: (story) =>
+    drawChosen(story, [
+      ['single', 'Produce request', 'record'],
+      ['linger', 'Produce request', 'records'],
+      ['full', 'Produce request', 'records'],
+    ]),
+  lag: (story) => drawLag(story, 'lag'),
+  evicted: (story) =>
+    drawChosen(story, [
+      ['heartbeat', 'Heartbeat request'],
+      ['heartbeat', 'Heartbeat response'],
+      ['leave', 'LeaveGroup request', 'poll'],
+    ]),
+  crash: (story) => drawLogs(story, { old: 'acknowledged', new: 'same-offset' }),
   replication: (story) =>
     drawChosen(story, [
       ['produce', 'Produce request', 'Acks'],

@@ -13,6 +13,7 @@ import { defaultVersion } from '../../routing/route-of.ts'
 import { exampleHref } from '../../features/search/concepts.ts'
 import type { SearchIndex } from '../../features/search/search-index.ts'
 import { listOtherNames } from '../../features/search/search-settings.ts'
+import { ExplainedIn } from '../../text/explained-in.tsx'
 import { linkKips } from '../../text/kip-links.tsx'
 import { SETTINGS_BY_OWNER } from '../../text/reference/settings.ts'
 import { termId } from '../../text/reference/glossary.ts'
@@ -57,7 +58,9 @@ export function Settings(index: SearchIndex) {
                   <a href={`reference/settings/#${name}`}>{name}</a>
                 </dt>
                 <dd>
-                  <p>{linkKips(about)}</p>
+                  <p>
+                    {linkKips(about)} <ExplainedIn name={name} isBrief />
+                  </p>
                   <Definition name={name} />
                   <OtherClients name={name} />
                   <Links name={name} errors={[...(mentions.get(name) ?? [])]} />

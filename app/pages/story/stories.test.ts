@@ -2,15 +2,20 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { errorName, getApi, rowText } from '../../../codec/index.ts'
+import { CONDITIONS } from '../../../codec/testdata/conditions.ts'
 import { resolveStory, STORIES } from '../../../scripts/stories/load-stories.ts'
 import { unitsOfKind } from '../../text/course.ts'
 import { GLOSSARY, termId } from '../../text/reference/glossary.ts'
+import { listDescribedSettings } from '../../text/reference/settings.ts'
 import { placeLabel, spreadLanes } from '../../viewer/sequence/geometry.ts'
 import { shortenRows } from './shorten-rows.ts'
 
 /** The manual's page that names the code of every finding. */
 const FINDINGS = readFileSync('docs/findings.md', 'utf8')
 const ERROR_NAMES = Array.from({ length: 200 }, (_, code) => errorName(code))
+const KNOWN_NAMES = [...ERROR_NAMES, ...CONDITIONS, ...listDescribedSettings().map(({ name }) => name)]
+const exists = (name: string): boolean =>
+  getApi(name)?.name === name || KNOWN_NAMES.includes(name) || FINDINGS.includes(`\`${name}\``)
 
 it('gives each story a row in the course', () =>
   expect(STORIES.map(({ id }) => id)).toEqual(unitsOfKind('story').map(({ id }) => id)))
@@ -60,13 +65,9 @@ describe.each(STORIES.flatMap(({ id, variants }) => variants.map((one) => [`${id
       expect(text).not.toMatch(/, (the|a) servers? (of|that)|, (its|their) positions? in the/)
     })
 
-    it('explains only APIs, errors and findings that exist', () => {
+    it('explains only APIs, errors, settings and findings that exist', () => {
       const names = variant.steps.flatMap(({ explains = [] }) => explains)
-      expect(
-        names.filter(
-          (one) => getApi(one)?.name !== one && !ERROR_NAMES.includes(one) && !FINDINGS.includes(`\`${one}\``),
-        ),
-      ).toEqual([])
+      expect(names.filter((one) => !exists(one))).toEqual([])
     })
   },
 )

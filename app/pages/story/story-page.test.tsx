@@ -40,6 +40,7 @@ test('the search finds every story by its question, and every step by its title'
 })
 
 test.each([
+  ['advertised.listeners', 'bootstrap'],
   ['rebalance', 'group'],
   ['High watermark', 'replication'],
   ['isr', 'replication'],
@@ -52,7 +53,15 @@ test.each([
 })
 
 test.each([
+  ['lag', 'lag'],
+  ['consumer stuck', 'lag'],
+])('a search for %s lists the story %s first', async (query, id) =>
+  expect(searchAll(query, await loadIndex())[0]!.href).toBe(`learn/${id}/`),
+)
+
+test.each([
   ['reference/apis/SyncGroup/', 'SyncGroup'],
+  ['reference/settings/', 'linger.ms'],
   ['reference/errors/', 'REBALANCE_IN_PROGRESS'],
 ])('%s links to the step that explains %s', async (path, name) => {
   await renderApp(path)

@@ -93,7 +93,10 @@ export interface StoryStep {
   readonly bytes: readonly BytesQuery[]
   /** Replaces the variant's `state`. A section about which nothing is known yet is left out. */
   readonly state?: readonly StateSectionName[]
-  /** API names, error names, and finding codes such as `duplicate-records`. Their pages link to this step. */
+  /**
+   * Names of APIs, errors and settings, finding codes such as `duplicate-records`, and conditions of error answers
+   * such as `poll-timeout`. Their pages link to this step.
+   */
   readonly explains?: readonly string[]
 }
 
@@ -156,8 +159,8 @@ export type ArrowQuery =
   | (FrameSearch & { readonly response: string })
   | (DrawingOptions & { readonly responseTo: string })
   | (DrawingOptions & { readonly requestOf: string })
-  /** The end of a connection; `from` is who closed it. */
-  | (ArrowSearch & { readonly close: true })
+  /** The end of a connection; `from` is who closed it. A string is the arrow's title, such as `Connection refused`. */
+  | (ArrowSearch & { readonly close: true | string })
 
 /** An arrow of the recording. */
 export interface Arrow {

@@ -98,7 +98,7 @@ export class ArrowFinder {
     const isParty = (party: string, wanted?: string, unwanted: string | readonly string[] = []): boolean =>
       (wanted === undefined || this.fill(wanted) === party) && ![unwanted].flat().map(this.fill).includes(party)
     if (!isParty(arrow.from, query.from, query.notFrom) || !isParty(arrow.to, query.to, query.notTo)) return false
-    if ('close' in query) return kind === 'close'
+    if ('close' in query) return kind === 'close' && (query.close === true || query.close === title)
     const [side, api] = 'request' in query ? ['request', query.request] : ['response', query.response]
     if (kind !== side || title !== api) return false
     if (arrow.partition !== undefined && !arrow.partitions().some(({ name }) => name === arrow.partition)) return false

@@ -72,7 +72,7 @@ const eager: Variant = {
       text: 'The second JoinGroup starts the rebalance. It names the topics to read and the [assignor](glossary/#assignor), here `{join.Protocols.Name}`. The coordinator holds the request until every member has joined again, or `RebalanceTimeoutMs` has passed. This time the wait is {join.latency}.',
       arrows: { join: { request: 'JoinGroup', from: 'shipping-2', label: 'with its member id' } },
       bytes: [{ of: 'join', fields: ['Protocols.Name', 'Metadata.Topics'], context: ['RebalanceTimeoutMs'] }],
-      explains: ['JoinGroup', 'poll-interval-exceeded'],
+      explains: ['JoinGroup'],
     },
     {
       id: 'heartbeat',
@@ -80,7 +80,7 @@ const eager: Variant = {
       text: 'A broker cannot call a client; it can only respond. Each member regularly sends a [Heartbeat](/api/Heartbeat/), and is removed from the group if none arrives within its session timeout. The next one from shipping-1 gets {beat.response.ErrorCode:name}, which means “join again”.',
       arrows: { beat: { request: 'Heartbeat', partner: REBALANCING, withResponse: true } },
       bytes: [{ of: 'beat.response', fields: ['ErrorCode'] }],
-      explains: ['Heartbeat', 'REBALANCE_IN_PROGRESS', 'session-timed-out'],
+      explains: ['Heartbeat', 'REBALANCE_IN_PROGRESS'],
     },
     {
       id: 'commit',

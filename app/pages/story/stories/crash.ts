@@ -1,0 +1,248 @@
+/** A leader is killed with a record that no follower has, with acks=1 and with acks=all (KIP-101). */
+import type { Story, StoryStep, Variant } from '../story.ts'
+
+const FIRST = { 'records.value': 'order-1001' }
+const SECOND = { 'records.value': 'order-1002' }
+const THIRD = { 'records.value': 'order-1003' }
+
+const SCENE = {
+  lanes: [
+    ['checkout', 'producer'],
+    ['shipping', 'consumer'],
+    ['Broker 3', 'old leader'],
+    ['Broker 2', 'new leader'],
+    ['Broker 1', 'follower'],
+  ],
+  state: ['partition:orders-0'],
+  cells: 'value',
+  omit: ['orders-0', 'epoch', 'sequence', 'HighWatermark'],
+} as const
+
+const PROBLEM =
+  'A partition’s [leader](glossary/#leader) stores a record first, and its [followers](glossary/#follower) copy it a moment later. If the leader crashes in that moment, a follower takes over without the record. What that costs depends on what the producer has been told.'
+const SETUP =
+  'The topic orders has one partition with three [replicas](glossary/#replica) and `min.insync.replicas=2`. We pause the followers to stretch that moment, and then kill the leader.'
+
+const COPIED: StoryStep = {
+  id: 'copied',
+  title: 'The first order is on all replicas',
+  text: 'checkout sends {first.records.value} to the leader, broker 3. Both followers copy it, and confirm that by [fetching the next offset](/learn/replication/). This record will survive the crash.',
+  arrows: {
+    first: { request: 'Produce', where: FIRST, label: '`{first.records.value}`', withResponse: true },
+    copied2: { request: 'Fetch', from: 'Broker 2', where: { FetchOffset: 1 } },
+    copied1: { request: 'Fetch', from: 'Broker 1', where: { FetchOffset: 1 } },
+  },
+  bytes: [{ of: 'copied2', fields: ['FetchOffset'], context: ['ReplicaId'] }],
+}
+
+const CRASH = {
+  id: 'crash',
+  title: 'The leader crashes',
+  note: 'Broker 3 is killed, and the followers run again',
+  arrows: { cut: { close: true, from: 'Broker 3', to: 'checkout', label: '' } },
+} as const
+
+const ELECTED: StoryStep = {
+  id: 'elected',
+  title: 'The ISR shrinks, and a follower leads',
+  note: 'The controller hears nothing from broker 3',
+  text: 'After `broker.session.timeout.ms`, the [controller](glossary/#controller) takes broker 3 out of the [in-sync replicas](glossary/#in-sync-replicas), and picks a leader from the rest. [Metadata](/api/Metadata/) now names broker {elected.response.LeaderId}, and the leader [epoch](glossary/#epoch) has risen to {elected.response.LeaderEpoch}. Broker 2 lacks order-1002, but it may lead: a follower counts as in sync until it has lagged for `replica.lag.time.max.ms`.',
+  arrows: { elected: { request: 'Metadata', from: 'checkout', partner: { LeaderId: 2 }, withResponse: true } },
+  bytes: [{ of: 'elected.response', fields: ['LeaderId', 'IsrNodes'], context: ['LeaderEpoch'] }],
+}
+
+const DIVERGED: StoryStep = {
+  id: 'diverged',
+  title: 'The old leader comes back',
+  note: 'Broker 3 restarts as a follower',
+  // The strip would draw broker 3's two records as copies of the leader's.
+  state: [],
+  text: 'Broker 3 still has order-1002, so it fetches from offset {back.FetchOffset}, and adds that its last record is from epoch {back.LastFetchedEpoch}. In the new leader’s log, that epoch ends at offset {back.response.DivergingEpoch.EndOffset}. The response says so in `DivergingEpoch`: from there on, the two logs differ.',
+  arrows: {
+    back: {
+      request: 'Fetch',
+      from: 'Broker 3',
+      partner: { 'DivergingEpoch.EndOffset': 1 },
+      label: 'from `{back.FetchOffset}`',
+      withResponse: true,
+    },
+  },
+  bytes: [
+    { of: 'back', fields: ['FetchOffset', 'LastFetchedEpoch'] },
+    { of: 'back.response', fields: ['DivergingEpoch.EndOffset'], context: ['DivergingEpoch.Epoch'] },
+  ],
+}
+
+const TRUNCATED = {
+  id: 'truncated',
+  arrows: {
+    refetch: {
+      request: 'Fetch',
+      from: 'Broker 3',
+      partner: THIRD,
+      label: 'from `{refetch.FetchOffset}`',
+      withResponse: true,
+    },
+  },
+  bytes: [
+    { of: 'refetch', fields: ['FetchOffset'] },
+    { of: 'refetch.response', fields: ['records.value'], context: ['baseOffset', 'partitionLeaderEpoch'] },
+  ],
+} as const
+
+const READ = {
+  id: 'read',
+  arrows: {
+    whole: { response: 'Metadata', to: 'shipping', where: { Name: 'orders' }, label: 'ISR `{whole.IsrNodes:list}`' },
+    read: { request: 'Fetch', from: 'shipping', partner: FIRST, withResponse: true },
+  },
+  bytes: [{ of: 'read.response', fields: ['records.value'], context: ['baseOffset'] }],
+} as const
+
+const SESSION_TIMEOUT = [
+  'broker.session.timeout.ms',
+  'How long the controller waits for a silent broker. The default is {default}.',
+] as const
+
+const acksOne: Variant = {
+  ...SCENE,
+  id: 'acks-1',
+  label: 'acks=1',
+  recording: 'crash-acks-1',
+  intro: [PROBLEM, `${SETUP} This producer has \`acks=1\`.`],
+  steps: [
+    COPIED,
+    {
+      id: 'acknowledged',
+      title: 'The second is acknowledged with one copy',
+      note: 'The followers are paused',
+      text: 'With `acks={second.Acks}`, the leader responds as soon as the record is in its own log. checkout hears that {second.records.value} is stored at offset {second.response.BaseOffset}, and forgets it. No follower has fetched it.',
+      arrows: { second: { request: 'Produce', where: SECOND, label: '`{second.records.value}`', withResponse: true } },
+      bytes: [
+        { of: 'second', fields: ['Acks'], context: ['records.value'] },
+        { of: 'second.response', fields: ['BaseOffset'], context: ['ErrorCode'] },
+      ],
+      explains: ['acks'],
+    },
+    {
+      ...CRASH,
+      text: 'A killed broker hands nothing over; its connections just close. checkout has no request outstanding, so it has nothing to retry. The only copy of {second.records.value} is on a broker that is down.',
+      bytes: [{ of: 'second.response', fields: ['ErrorCode', 'BaseOffset'] }],
+      explains: ['broker-down'],
+    },
+    { ...ELECTED, explains: ['broker.session.timeout.ms'] },
+    {
+      id: 'same-offset',
+      title: 'The same offset is given out again',
+      text: 'checkout sends {third.records.value} to the new leader, which appends it to the log that it has. The record gets offset {third.response.BaseOffset}. Two different orders have now been acknowledged with that offset, and neither response had an error.',
+      arrows: {
+        third: {
+          request: 'Produce',
+          to: 'Broker 2',
+          where: THIRD,
+          label: '`{third.records.value}`',
+          withResponse: true,
+        },
+      },
+      bytes: [{ of: 'third.response', fields: ['BaseOffset'], context: ['ErrorCode'] }],
+      explains: ['log-truncated'],
+    },
+    DIVERGED,
+    {
+      ...TRUNCATED,
+      title: 'It truncates its log',
+      text: 'The leader’s log is the one that counts. Broker 3 cuts its own back, which deletes the last copy of order-1002, and fetches from offset {refetch.FetchOffset}. It gets {refetch.response.records.value} in its place.',
+    },
+    {
+      ...READ,
+      title: 'An acknowledged order is missing',
+      text: 'Broker 3 has caught up and is in sync again, so the cluster looks healthy. shipping reads the partition from its beginning, and gets {read.response.records.value:list}. The offsets have no gap that would give the loss away.',
+    },
+  ],
+  ending: {
+    text: [
+      'A crash loses the records that the next leader has not copied yet. With `acks=1` the producer may already have been told that they are stored, and no error ever follows. As long as the next leader was in sync, no consumer has seen them: consumers read only below the [high watermark](glossary/#high-watermark).',
+      '`min.insync.replicas` did not help: it refuses only writes with `acks=all`. [With `acks=all`](/learn/crash/acks-all/), the same crash loses nothing.',
+    ],
+    settings: [
+      ['acks', '`1` waits for the leader alone. `all` is the Java producer’s default since Kafka 3.0.'],
+      ['replica.lag.time.max.ms', 'How long a follower may lag and still count as in sync. The default is {default}.'],
+      SESSION_TIMEOUT,
+    ],
+  },
+}
+
+const acksAll: Variant = {
+  ...SCENE,
+  id: 'acks-all',
+  label: 'acks=all',
+  recording: 'crash-acks-all',
+  intro: [PROBLEM, `${SETUP} This producer has \`acks=all\` and idempotence, the Java producer’s defaults.`],
+  steps: [
+    COPIED,
+    {
+      id: 'unacknowledged',
+      title: 'The second gets no response',
+      note: 'The followers are paused',
+      text: '`Acks` is {second.Acks}, which is how `acks=all` is written on the wire. The leader appends {second.records.value} to its log, but waits for the followers before it responds. So checkout keeps the record.',
+      arrows: { second: { request: 'Produce', where: SECOND, label: '`{second.records.value}`' } },
+      bytes: [{ of: 'second', fields: ['Acks'], context: ['baseSequence', 'records.value'] }],
+    },
+    {
+      ...CRASH,
+      text: 'A killed broker hands nothing over; its connections just close. checkout’s request ends without a response, so it must send the record again. It keeps asking the other brokers who leads, for up to `delivery.timeout.ms`.',
+      bytes: [{ of: 'second', fields: ['records.value'] }],
+    },
+    ELECTED,
+    {
+      id: 'resent',
+      title: 'The producer sends it again',
+      text: 'The new leader appends {resent.records.value} at offset {resent.response.BaseOffset}, and responds once broker 1 has it too. Two replicas are in sync, which is just enough for `min.insync.replicas=2`. Had broker 2 copied the record before the crash, it would have [recognised the repeat](/learn/retry/).',
+      arrows: {
+        resent: {
+          request: 'Produce',
+          where: SECOND,
+          partner: { ErrorCode: 0 },
+          label: '`{resent.records.value}` again',
+          withResponse: true,
+        },
+        confirmed: { request: 'Fetch', from: 'Broker 1', where: { FetchOffset: 2 }, label: 'from `2`' },
+      },
+      bytes: [{ of: 'resent.response', fields: ['BaseOffset'], context: ['ErrorCode'] }],
+      explains: ['min.insync.replicas'],
+    },
+    DIVERGED,
+    {
+      ...TRUNCATED,
+      title: 'It truncates, and nothing is lost',
+      text: 'Broker 3 cuts its log back, and so deletes its own copy of order-1002, which was never acknowledged. Then it fetches from offset {refetch.FetchOffset}. It gets the copy that the new leader stored, and order-1003, which checkout has sent since.',
+    },
+    {
+      ...READ,
+      title: 'Every order is there, once',
+      text: 'Broker 3 has caught up and is in sync again. shipping reads the partition from its beginning, and gets {read.response.records.value:list}. The crash has cost the producer only time.',
+    },
+  ],
+  ending: {
+    text: [
+      'With `acks=all`, a record is acknowledged only when every in-sync replica has it, so it survives as long as one of them takes over with its log intact. The old leader still loses what it alone had, but the producer has kept that, and sends it again.',
+      'This needs more than one replica in sync, which `min.insync.replicas=2` ensures for a topic with at least two replicas. It also needs unclean leader election to stay off.',
+    ],
+    settings: [
+      ['min.insync.replicas', 'The smallest ISR that accepts writes with `acks=all`. The default is {default}.'],
+      [
+        'unclean.leader.election.enable',
+        'Lets a replica that is not in sync lead if no other can, which may lose acknowledged records. Off by default.',
+      ],
+      ['delivery.timeout.ms', 'How long the producer keeps retrying a record. The default is {default}.'],
+      SESSION_TIMEOUT,
+    ],
+  },
+}
+
+export default {
+  id: 'crash',
+  title: 'A leader crashes',
+  keywords: ['crash', 'broker crash', 'data loss', 'lost record', 'lost message', 'truncation', 'acks=1'],
+  variants: [acksOne, acksAll],
+} satisfies Story
