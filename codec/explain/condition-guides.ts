@@ -4,6 +4,7 @@ import { API, vendorOfKey } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { ErrorGuide } from '../catalog/errors/error-guide.ts'
 import { describeFalseSize, describeRejection } from '../input/format-input.ts'
+import { DECODING_GUIDES } from './decoding-guides.ts'
 import type { PlainCondition, Subject } from './find-conditions.ts'
 
 export type ConditionGuide = Pick<ErrorGuide, 'name' | 'meaning' | 'routine' | 'causes'>
@@ -270,19 +271,7 @@ const GUIDES: Readonly<Record<PlainCondition, ConditionGuide>> = {
       },
     ],
   },
-  'version-fallback': {
-    name: 'ApiVersions fallback',
-    routine: 'often-routine',
-    meaning:
-      'librdkafka could not parse the response to its first request. That is harmless if the broker is older than the client: it refuses in the layout of version 0, and the client asks again.',
-    causes: [
-      { title: 'The broker is older than Kafka 2.4, and lacks ApiVersions v3' },
-      {
-        title: 'Another implementation of the protocol sends a malformed response',
-        detail: 'Then the client does not get further.',
-      },
-    ],
-  },
+  ...DECODING_GUIDES,
   'no-common-version': {
     name: 'No common version',
     routine: 'not-routine',

@@ -148,7 +148,7 @@ function isDistinctName(text: string, { start, end }: Range): boolean {
 
 /** `error code 25`, `"errorCode":25`, `Kafka error 25`, kafka-python's `[Error 25]`, kafka-go's `[25] Unknown Member ID:`. */
 const NUMBER =
-  /(?:err(?:or)?[ _-]?code|(?:kafka|broker|server|protocol)[ _]?err(?:or)?|\[error)\\?["']?[ \t]?(?:is|was|of)?[ \t]?[:=#(]?[ \t]?\\?["']?(-?\d{1,3})(?![\w-]|[.:/]\d)|\[(-?\d{1,3})\] (?=(?:[A-Z]\w{0,20} ?){1,8}: the )/gi
+  /(?:err(?:or)?[ _-]?codes?|(?:kafka|broker|server|protocol)[ _]?err(?:or)?|\[error)\\?["']?[ \t]?(?:is|was|of)?[ \t]?[:=#(]?[ \t]?\\?["'[]?(-?\d{1,3})(?![\w-]|[.:/]\d)|\[(-?\d{1,3})\] (?=(?:[A-Z]\w{0,20} ?){1,8}: the )/gi
 /** The operating system, TLS, SQL and a process that ends have error codes too. */
 const OTHER_CODES =
   /\b(?:exit\w*|errno|os|socket|ssl|tls|openssl|sql\w*|http|grpc|rpc|win32|gss\w*|krb5?|zookeeper|curl)\b.{0,30}$/i

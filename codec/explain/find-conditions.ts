@@ -1,4 +1,4 @@
-/** Finds the few messages that have no error code: about a connection, a timeout, a size, or an API and its version. */
+/** Finds the few messages that have no error code: about a connection, a timeout, a size, a version, or bytes that do not decode. */
 import type { Range } from '../bytes/range.ts'
 import type { SizeMeaning } from '../input/parsed-input.ts'
 import { findRejectedVersions } from '../input/prose/api-mentions.ts'
@@ -37,12 +37,27 @@ const PLAIN = {
     common: /message of length \d+ too large/g,
   },
   'version-fallback': { own: /Protocol (?:read buffer underflow|parse failure) for ApiVersion v\d+/g },
+  'unreadable-response': {
+    own: /Protocol (?:read buffer underflow|parse failure) (?:for (?!ApiVersion )\w+ v\d+|at \d+\/\d+)|Buffer underflow while parsing response|SchemaException: Error reading field|insufficient data to decode packet|kafka: error decoding packet|response did not contain enough data to be valid|Local: Read underflow/g,
+    common: /BufferUnderflowError/g,
+  },
+  'wrong-correlation-id': {
+    own: /Correlation id for response \(-?\d+\) does not match|CorrelationIdError|CorrelationIdMismatchException/g,
+    common: /[Cc]orrelation ID (?:didn't match|mismatch)/g,
+  },
+  'unknown-magic-byte': {
+    own: /Unknown magic byte!|message does not start with magic byte/g,
+    common: /[Uu]n(?:known|expected) magic byte/g,
+  },
+  'undeserializable-record': {
+    own: /RecordDeserializationException|Error deserializing (?:key\/value|KEY|VALUE) for partition|Error deserializing (?:Avro|Protobuf|JSON) message for id|Local: (?:Key|Value) deserialization error/g,
+  },
   'no-common-version': {
     own: /The (?:broker|node) does not support [A-Z_]{4,60}\b|feature not supported by broker|IncompatibleBrokerVersion|KafkaJSServerDoesNotSupportApiKey/g,
     common: /broker is too old|unsupported api version|not support the requested API version/gi,
   },
   'poll-timeout': {
-    own: /consumer poll timeout has expired|Application maximum poll interval(?: \(\d+ms\))? exceeded|CommitFailed(?:Exception|Error)|group has already rebalanced|not part of an active group|_MAX_POLL_EXCEEDED/g,
+    own: /consumer poll timeout has expired|Application maximum poll interval(?: \(\d+ms\))? exceeded|Local: Maximum application poll interval|CommitFailed(?:Exception|Error)|group has already rebalanced|not part of an active group|_MAX_POLL_EXCEEDED/g,
   },
   'session-timeout': {
     own: /Consumer group session timed out|without receiving a heartbeat response|on heartbeat expiration|Heartbeat session expired/g,
@@ -79,6 +94,7 @@ const PLAIN = {
     own: /terminated during authentication|Disconnected while requesting ApiVersion|might require SASL authentication|is (?:SASL|TLS) (?:missing\?|misconfigured)/g,
   },
   'coordinator-lost': {
+    own: /Local: Waiting for coordinator|_WAIT_COORD\b/g,
     common:
       /(?<=rack: [^)\n]{1,200}\) )is unavailable or invalid|Marking the coordinator (?:[^\n]{1,300}? )?dead|Failed to find group coordinator/g,
   },
@@ -106,6 +122,8 @@ const PLAIN = {
 export const FAMILIES: readonly { readonly conditions: readonly Condition[]; readonly codes: readonly number[] }[] = [
   { conditions: ['false-size', 'request-too-large', 'record-too-large', 'response-too-large'], codes: [10] },
   { conditions: ['rejected-version', 'unreadable-request', 'version-fallback', 'no-common-version'], codes: [35, 42] },
+  { conditions: ['wrong-correlation-id', 'unreadable-response'], codes: [] },
+  { conditions: ['unknown-magic-byte', 'undeserializable-record'], codes: [] },
   { conditions: ['sasl-expected'], codes: [34, 42] },
   {
     conditions: [
