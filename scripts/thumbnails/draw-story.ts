@@ -80,14 +80,20 @@ export function drawLag(story: ResolvedVariant, id: string): Drawing {
   return { kind: 'strip', lines: [{ cells: drawn }] }
 }
 
-/** The log after each of some steps, with the end of each record's label. */
-export const drawLogs = (story: ResolvedVariant, steps: Readonly<Record<string, string>>): Drawing => ({
-  kind: 'strip',
-  lines: Object.entries(steps).map(([name, id]) => ({
-    label: name,
-    cells: findSection(story, id, 'strip').cells.map(({ kind, label = '' }) => ({ kind, label: label.slice(-4) })),
-  })),
-})
+/** The logs of the leaders of two steps. A record that the later one lacks is drawn as removed. */
+export function drawLeaders(story: ResolvedVariant, before: string, after: string): Drawing {
+  const strips = [before, after].map((id) => findSection(story, id, 'strip'))
+  const surviving = new Set(strips[1]!.cells.map(({ label }) => label))
+  const lines = strips.map(({ leader, cells }, line) => ({
+    label: story.lanes.find(({ name }) => name === `Broker ${leader!.value}`)!.detail,
+    cells: cells.map(({ kind, first, label }): DrawnCell => ({
+      kind: surviving.has(label) ? kind : 'removed',
+      label: label ?? '',
+      above: line === 0 ? String(first) : undefined,
+    })),
+  }))
+  return { kind: 'strip', lines }
+}
 
 /** Who owns which partition of the group's first topic. Those of the last member are marked as moved. */
 export function drawAssignment(story: ResolvedVariant, id: string): Drawing {

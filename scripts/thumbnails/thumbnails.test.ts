@@ -35,6 +35,7 @@ it('draws the units from their recordings and frames', async () => {
   expect(text('versions')).toEqual(['|00 63|99', '|00 23|UNSUPPORTED_VERSION'])
   expect(text('classic')).toEqual(['00 07|6c 65 74 …|"letters"', '08|6c 65 74 …|"letters"'])
   expect(text('compaction')).toEqual(['removed:apple removed:pear data:apple data:plum data:pear data:fig'])
+  expect(text('crash')).toEqual(['data:order-1001 removed:order-1002', 'data:order-1001 data:order-1003'])
   // An exercise's answer is not given away.
   expect(text('header-exercises')).toEqual(['|00 00|0', '|·· ·· ·· ··|?'])
 })

@@ -12,7 +12,7 @@ import type { ResolvedVariant } from '../../app/pages/story/resolved.ts'
 import { decodeAs, decodeRequest, type Layout, plural } from '../../codec/index.ts'
 import { resolveStory, STORIES } from '../stories/load-stories.ts'
 import { drawArrows } from './draw-arrows.ts'
-import { drawAssignment, drawChosen, drawDefault, drawLag, drawLog, drawLogs, findArrow } from './draw-story.ts'
+import { drawAssignment, drawChosen, drawDefault, drawLag, drawLeaders, drawLog, findArrow } from './draw-story.ts'
 
 /** Of the first variant. A story that is not listed gets `drawDefault`. */
 export const STORY_DRAWINGS: Readonly<Record<string, (story: ResolvedVariant) => Drawing>> = {
@@ -34,8 +34,9 @@ export const STORY_DRAWINGS: Readonly<Record<string, (story: ResolvedVariant) =>
       ['heartbeat', 'Heartbeat request'],
       ['heartbeat', 'Heartbeat response'],
       ['leave', 'LeaveGroup request', 'poll'],
+      ['commit-fails', 'JoinGroup request'],
     ]),
-  crash: (story) => drawLogs(story, { old: 'acknowledged', new: 'same-offset' }),
+  crash: (story) => drawLeaders(story, 'acknowledged', 'same-offset'),
   replication: (story) =>
     drawChosen(story, [
       ['produce', 'Produce request', 'Acks'],
