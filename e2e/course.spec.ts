@@ -13,6 +13,8 @@ const progress = (page: Page) => page.getByRole('region', { name: 'Your progress
 
 /** From the course's page through every unit, and back to that page. */
 async function takeCourse(page: Page): Promise<void> {
+  // One click for each step of the course takes minutes on a busy machine.
+  test.slow()
   const next = stepLink(page, /^(Next|Finish)/)
   await page.getByRole('link', { name: 'Start', exact: true }).click()
   for (const { name, number, href } of UNITS) {
