@@ -66,7 +66,7 @@ it('prints a command for each finding of a long capture, and each command draws 
   const capture = incident('broker-killed.pcap.gz')
   const { notes } = await draw(capture, '--topic-name', 'AAAAAAAAAAAAAAAAAAAAAg=orders')
   const commands = notes.split('\n').filter((line) => line.startsWith('  wirescope '))
-  const { findings } = JSON.parse((await runWith(['summary', '-f', 'json'], capture)).out)
+  const { findings } = JSON.parse((await runWith(['summary', '-f', 'json'], capture)).out) as { findings: unknown[] }
   expect(commands).toHaveLength(findings.length)
   for (const command of commands) {
     const { out, status } = await runWith(command.trim().split(' ').slice(1), capture)
