@@ -14,6 +14,7 @@ const ALARMS: Readonly<Record<string, string>> = {
   'crash-acks-1': 'error broker-down',
   'crash-acks-all': 'warning broker-down',
   'evicted-poll': 'error poll-interval-exceeded',
+  'evicted-session': 'warning session-timed-out',
   lag: 'error offsets-skipped',
   'retry-duplicate': 'error duplicate-records',
   'sasl-plain': 'error sasl-failed',

@@ -2,6 +2,7 @@
 import { quotedText } from '../../bytes/visible-text.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { formatDuration, formatNames } from '../../bytes/quantities.ts'
+import type { FrameList } from '../../conversation/frame-list.ts'
 import type { Group, GroupMember } from '../model/members.ts'
 import type { Session } from '../model/parties.ts'
 import type { Rebalance } from '../model/rebalances.ts'
@@ -101,11 +102,16 @@ export const sessionTimedOut: FindingRule = ({ model }) => ({
   review: (sight) =>
     [...model.groups.all.values()].flatMap((group) => {
       const silent = group.members.filter((one) => hasTimedOut(sight, one))
-      return groupBy(silent, ({ session }) => session?.party).map((members) => describeTimeouts(group, members))
+      return groupBy(silent, ({ session }) => session?.party).map((members) =>
+        describeTimeouts(model.list, group, members),
+      )
     }),
 })
 
-function describeTimeouts(group: Group, members: readonly GroupMember[]): RuleResult {
+const errorPath = (list: FrameList, frame: number): string =>
+  list.apiKey(frame) === API.OffsetCommit ? 'body.Topics[0].Partitions[0].ErrorCode' : 'body.ErrorCode'
+
+function describeTimeouts(list: FrameList, group: Group, members: readonly GroupMember[]): RuleResult {
   const longest = maxBy(members, silenceOf)
   const { client, session, sessionTimeoutMs, frames, departure } = longest
   const timeout = sessionTimeoutMs === undefined ? '' : formatDuration(sessionTimeoutMs * 1000)
@@ -122,10 +128,13 @@ function describeTimeouts(group: Group, members: readonly GroupMember[]): RuleRe
       timeout !== '' &&
         step(`${client} joins with a session timeout of ${timeout}.`, inFrame(frames.join, 'body.SessionTimeoutMs')),
       step('The coordinator hears from it for the last time.', inFrame(frames.accepted, 'body.ErrorCode')),
-      step(`${silence} later, the coordinator no longer knows it.`, inFrame(departure!.frame, 'body.ErrorCode')),
+      step(
+        `${silence} later, the coordinator no longer knows it.`,
+        inFrame(departure!.frame, errorPath(list, departure!.frame)),
+      ),
     ],
     frames: members.map((one) => one.departure!.frame),
-    path: 'body.ErrorCode',
+    path: errorPath(list, members[0]!.departure!.frame),
     explains: explainsIn(group),
   }
 }

@@ -112,6 +112,17 @@ export class Groups {
     }
   }
 
+  /**
+   * A member that the group has dropped can learn that from a commit, before its next heartbeat.
+   * @internal
+   */
+  takeCommit(frame: SeenFrame): void {
+    const { asked, facts, session } = frame
+    if (facts.errors[0]?.code !== ERROR.UNKNOWN_MEMBER_ID) return
+    const member = this.all.get(asked?.facts.groups[0] ?? '')?.members.findLast((one) => one.session === session)
+    markExpelled(frame, member)
+  }
+
   /** `topicName` gives the name for a topic id. */
   report(topicName: (id: string) => string): GroupHistory[] {
     return [...this.all.values()]
@@ -220,18 +231,23 @@ function accept({ index, time }: SeenFrame, member: GroupMember): void {
   member.frames.accepted = index
 }
 
+/** The group went on without it, but it is alive. */
+function markExpelled({ index, time }: SeenFrame, member: GroupMember | undefined): void {
+  if (member?.departure?.how === 'dropped') member.departure = { how: 'expelled', frame: index, time }
+}
+
 function handleError(frame: SeenFrame, group: Group, id: string, code: number): void {
   const member = group.current.get(id)
   if (code === ERROR.REBALANCE_IN_PROGRESS) {
     group.state.infer('PreparingRebalance', frame, 'ErrorCode')
     if (member) accept(frame, member)
   } else if (code === ERROR.UNKNOWN_MEMBER_ID && member) depart(frame, group, member, 'ErrorCode', 'expelled')
-  else if (code === ERROR.UNKNOWN_MEMBER_ID) {
-    // The group went on without it, but it is alive.
-    const dropped = group.members.findLast((one) => one.id === id)
-    if (dropped?.departure?.how === 'dropped')
-      dropped.departure = { how: 'expelled', frame: frame.index, time: frame.time }
-  } else if (code === ERROR.FENCED_MEMBER_EPOCH && member) {
+  else if (code === ERROR.UNKNOWN_MEMBER_ID)
+    markExpelled(
+      frame,
+      group.members.findLast((one) => one.id === id),
+    )
+  else if (code === ERROR.FENCED_MEMBER_EPOCH && member) {
     // The coordinator keeps the member. It gives up its partitions, and joins again under the same id.
     member.status.infer('joining', frame, 'ErrorCode')
     member.assignment.infer([], frame, 'ErrorCode')

@@ -179,6 +179,7 @@ export class ClusterModel {
     if (apiKey === API.Produce || traitsOf(apiKey).concerns === 'transaction') this.transactions.takeResponse(frame)
     if (!this.#followsAll) return
     this.failures.takeResponse(frame)
+    if (apiKey === API.OffsetCommit) this.groups.takeCommit(frame)
     if (apiKey === API.Fetch) this.reads.takeFetchResponse(frame)
     else if (apiKey === API.ShareFetch) this.reads.takeBatches(frame)
     else if (apiKey === API.OffsetCommit || apiKey === API.TxnOffsetCommit) this.reads.takeCommit(frame)
