@@ -241,3 +241,13 @@ test.describe('bd29b11f', () => {
     await expect(page.getByRole('menuitemcheckbox', { name: 'Arrays as tables' })).not.toBeChecked()
   })
 })
+
+freshTest('the progress of 1.0.0 applies, and its URL of a finding opens that step', async ({ page }) => {
+  const site = readJson('1.0.0', 'site.json') as { localStorage: object; finding: string }
+  await page.goto('robots.txt')
+  await page.evaluate((items) => void Object.assign(localStorage, items), site.localStorage)
+  await page.goto('learn/')
+  await expect(page.getByRole('link', { name: 'Continue' })).toHaveAttribute('href', /learn\/lag\/#lag$/)
+  await page.goto(site.finding)
+  await expect(page.getByRole('navigation', { name: 'Steps' })).toContainText('Step 3 of')
+})

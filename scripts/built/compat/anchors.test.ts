@@ -1,11 +1,14 @@
-/** Links to parts of the reference and the manual keep working. */
+/** Links to parts of the reference, the manual and the course keep working. */
 import { expect, it } from 'vitest'
 import { readPage } from '../site-files.ts'
 import { readFixture } from './fixtures.ts'
 
-it('each page of the reference and the manual has the ids that it had in bd29b11f', () => {
-  const pages = readFixture('bd29b11f', 'anchors.txt').toString().trim().split(/\r?\n/)
-  expect(pages.length).toBeGreaterThan(100)
+it.each([
+  ['bd29b11f', 100],
+  ['1.0.0', 40],
+] as const)('each page has the ids that it had in %s', (release, minPages) => {
+  const pages = readFixture(release, 'anchors.txt').toString().trim().split(/\r?\n/)
+  expect(pages.length).toBeGreaterThan(minPages)
   const lost = pages.flatMap((line) => {
     const [path = '', ...ids] = line.split(' ')
     const html = readPage(path)

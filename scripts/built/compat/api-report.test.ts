@@ -19,9 +19,11 @@ it('publishes exactly what api-report.txt lists', () => {
   ).toEqual({ added: [], removed: [] })
 })
 
-it('has every export, type and member of bd29b11f', () => {
+it.each(['bd29b11f', '1.0.0'] as const)('has every export, type and member of %s', (release) => {
   // Users know a function only by the name of its export.
-  const promised = released.filter((line) => !/^\w+ {2}(function|const) /.test(line))
+  const promised = toLines(readFixture(release, 'api-report.txt')).filter(
+    (line) => !/^\w+ {2}(function|const) /.test(line),
+  )
   expect(without(promised.map(keyOf), today.map(keyOf))).toEqual([])
 })
 
