@@ -71,7 +71,7 @@ export class MermaidDiagram {
     const { length } = sequence.rows
     if (length > MAX_EXPORTED_ROWS)
       throw new UsageError(
-        `the diagram would have ${formatNumber(length)} steps, and the limit is ${MAX_EXPORTED_ROWS}: narrow it with --filter, such as 'group=shop' or 'time>2s time<5s'${this.#listCommands()}`,
+        `the diagram would have ${formatNumber(length)} steps, and the limit is ${MAX_EXPORTED_ROWS}: narrow it with --filter, such as 'time<5s' or group=NAME${this.#listCommands()}`,
       )
     return { lanes: sequence.lanes.shown, rows: describeRows(sequence, 0, length, (frame) => this.#bytes.get(frame)) }
   }
@@ -94,7 +94,8 @@ export class MermaidDiagram {
     const files = positionals.map((name) => (/^-./.test(name) ? `./${name}` : name))
     const command = ['wirescope', 'frames', ...files, ...options].map(quoteForShell).join(' ')
     const entries = findings.map(
-      ({ id, what }) => `  # ${visibleText(what)}\n  ${command} --format mermaid --finding ${id}`,
+      ({ id, cause, what }) =>
+        `  # ${cause === null ? '' : `An effect of ${cause}: `}${visibleText(what)}\n  ${command} --format mermaid --finding ${id}`,
     )
     return `.\nTo draw a finding:\n${entries.join('\n')}`
   }

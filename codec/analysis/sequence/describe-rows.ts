@@ -173,7 +173,7 @@ function describeArrow(sequence: Sequence, row: number, kind: ArrowRow['kind'], 
   const remarks = [
     kind !== 'response' && exchange.notes().some((note) => note.kind === 'retry') ? [text('retry')] : [],
     kind === 'request' && rows.hasBar(row) && latency > MIN_HELD_MICROS
-      ? [text(`held for ${formatDuration(latency)}`)]
+      ? [text(`${isMostlyQueued(list, request, response) ? 'queued' : 'held'} for ${formatDuration(latency)}`)]
       : [],
   ]
   const isMissing = lacksResponse(exchange)
@@ -294,4 +294,12 @@ function labelOf(
   const best = named.reduce((max, { name }) => Math.max(max, rank(name)), 0)
   const shown = named.filter(({ name }) => rank(name) === best)
   return { parts: join([errors, ...picked, truncated]), errors, only: shown.length === 1 ? shown[0]!.name : undefined }
+}
+
+/** A broker serves one request of a connection at a time, so a request can spend its latency behind an earlier one. */
+function isMostlyQueued(list: FrameList, request: number, response: number): boolean {
+  const halfway = (list.time(request) + list.time(response)) / 2
+  for (let frame = response - 1; frame > request && list.time(frame) > halfway; frame--)
+    if (list.connection(frame) === list.connection(request) && list.isResponse(frame)) return true
+  return false
 }

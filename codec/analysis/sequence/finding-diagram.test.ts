@@ -30,6 +30,13 @@ it.each(INCIDENTS)('draws every step of the findings of %s, in the order of time
   }
 })
 
+it('keeps the evidence in the whole sequence, and does not call a queued request held', async () => {
+  const { draw } = await analyseCapture(incidentBytes('broker-killed'))
+  const text = draw({ follow: { kind: 'finding', name: 'broker-down-1' } }).lines.join('\n')
+  expect(text).toMatch(/order-api to Broker 1: Produce .*held for 12\.0 s/)
+  expect(text).toMatch(/order-api to Broker 2: Metadata .*queued for 11\.2 s/)
+})
+
 it('draws a refused connection, and accounts for every exchange when a fold is opened', async () => {
   const { read, analysis, draw } = await analyseCapture(incidentBytes('broker-killed'))
   const { evidence } = analysis.inspection.findings.report()[0]!

@@ -161,13 +161,16 @@ function transactionScope(analysis: ConversationAnalysis, name: string): FollowS
   }
 }
 
-/** A finding's occurrences, and what its subject did around them. */
+/** A finding's occurrences and evidence, and what its subject did around them. */
 function findingScope(analysis: ConversationAnalysis, id: string): FollowScope {
   const { list } = analysis
   const finding = analysis.inspection.findings.report().find((one) => one.id === id)
   if (!finding) return { includes: () => false }
-  const { occurrences, subject, start, end } = finding
-  const frames = occurrences.map(({ frame }) => frame).filter((frame) => frame >= list.first)
+  const { occurrences, evidence, subject, start, end } = finding
+  const events = evidence.flatMap((step) => step.events)
+  const frames = [...occurrences, ...evidence.flatMap((step) => step.frames)]
+    .map(({ frame }) => frame)
+    .filter((frame) => frame >= list.first)
   const pinned = new Set(frames.map((frame) => (isFirst(list, frame) ? frame : list.partner(frame))))
   const isNear = (time: number): boolean => time >= start - FINDING_MARGIN_MICROS && time <= end + FINDING_MARGIN_MICROS
   const scope = scopeOf(analysis, subject)
@@ -178,6 +181,7 @@ function findingScope(analysis: ConversationAnalysis, id: string): FollowScope {
     includes: (first) => (scope.includes(first) && isNear(list.time(first))) || pinned.has(first),
     includesEnd: ({ index, failure, names }, time, isUsed) =>
       occurrences.some(({ connection, frame }) => connection === index && frame < 0) ||
+      events.some(({ connection, kind }) => connection === index && kind !== 'opened') ||
       (isNear(time) && (isUsed || (failure !== undefined && addresses.has(names[1])))),
   }
 }

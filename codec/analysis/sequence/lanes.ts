@@ -241,7 +241,8 @@ function laneOf(members: readonly Party[]): Lane {
   const listed = (names: readonly string[]): string =>
     names.slice(0, MAX_DETAILS).join(', ') +
     (names.length > MAX_DETAILS ? ` and ${names.length - MAX_DETAILS} more` : '')
-  if (members.length === 1) return { id, name, kind, section, detail: listed([...details]), parties: 1 }
+  if (members.length === 1)
+    return { id, name, kind, section, detail: listed([...details].filter((one) => one !== name)), parties: 1 }
   const own = members.every((party) => party.section === section) ? section : 'more'
   const detail = listed(members.map((party) => party.name))
   return {

@@ -136,7 +136,8 @@ function ProofBytes({ frame, paths, party, onOpenFrame }: ProofBytesProps) {
       outlined={outlined}
       link={(selected) => (
         <button type="button" className="finding-link" onClick={() => onOpenFrame(frame, selected ?? paths[0])}>
-          Open the whole frame<span className="visually-hidden">: {title}</span>
+          Open the whole {found.spec.format === 'recordset' ? 'batch' : 'frame'}
+          <span className="visually-hidden">: {title}</span>
         </button>
       )}
     />

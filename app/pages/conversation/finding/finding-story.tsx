@@ -90,6 +90,7 @@ function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = fa
   const conversation = useConversation()
   const { id, evidence } = finding
   const at = useConversationState(({ findingStep }) => Math.max(1, Math.min(findingStep, evidence.length)))
+  const isProvisional = useConversationState(({ overview, isLive }) => overview?.isFinal === false && !isLive)
   const [unfolded, setUnfolded] = useState<readonly FrameRange[]>([])
   const diagram = useStateQuery(JSON.stringify([evidence, unfolded]), () =>
     conversation.callSequence((run) => run.drawFinding(evidence, unfolded)),
@@ -142,6 +143,8 @@ function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = fa
   }
   const showSequence = (): void => {
     conversation.follow(formatFollowed({ kind: 'finding', name: id }))
+    const [proof] = evidence[at - 1]?.frames ?? []
+    if (proof) conversation.selectFrame(proof.frame)
     onSequence?.()
   }
 
@@ -158,6 +161,7 @@ function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = fa
             {finding.cause === null ? 'Finding' : 'Effect'} {siblings.indexOf(finding) + 1} of {siblings.length}
           </span>
           {finding.cause === null ? <Severity {...finding} /> : <a {...linkToFinding(finding.cause)}>Its cause</a>}
+          {isProvisional && <span role="status">Still analysing, so this can change</span>}
           {state.brokers > 0 && (
             <button type="button" className="finding-link" onClick={showSequence}>
               Show in the whole sequence
@@ -185,6 +189,8 @@ function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = fa
           onUnfold={unfold}
         >
           {bands.some(({ rows }) => rows[0]!.time !== undefined) && 'Times are in seconds. '}
+          {bands.some(({ rows }) => rows.some((row) => row.kind !== 'fold' && row.folded > 0)) &&
+            '+N counts hidden exchanges. '}
           {unfolded.length > 0 && (
             <button type="button" className="finding-link" onClick={() => setUnfolded([])}>
               Fold again.
