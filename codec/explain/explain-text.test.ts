@@ -117,6 +117,8 @@ const WITHOUT_CODE = [
   [`${JAVA}Correlation id for response (7) does not match request (6)`, 'wrong-correlation-id'],
   ['Error deserializing Avro message for id -1: Unknown magic byte!', 'unknown-magic-byte'],
   ['Error deserializing VALUE for partition a-0 at offset 5', 'undeserializable-record'],
+  ['2 request(s) timed out: disconnect', 'timeout'],
+  ['Message encoded with magic byte {"type":"Buffer","data":[123]}', 'unknown-magic-byte'],
   ['commit: Local: Waiting for coordinator', 'coordinator-lost'],
   ['Local: Maximum application poll interval (max.poll.interval.ms) exceeded', 'poll-timeout'],
   ['SSL handshake failed', 'tls-failed'],

@@ -46,7 +46,7 @@ const PLAIN = {
     common: /[Cc]orrelation ID (?:didn't match|mismatch)/g,
   },
   'unknown-magic-byte': {
-    own: /Unknown magic byte!|message does not start with magic byte/g,
+    own: /Unknown magic byte!|message does not start with magic byte|Message encoded with magic byte/g,
     common: /[Uu]n(?:known|expected) magic byte/g,
   },
   'undeserializable-record': {
@@ -104,7 +104,7 @@ const PLAIN = {
       /[Cc]onnection (?:setup )?(?:timed out|timeout\b)|socket connection setup timeout|dial tcp \S{1,300} i\/o timeout|connect ETIMEDOUT|[Nn]o route to host|\bEHOSTUNREACH\b/g,
   },
   timeout: {
-    own: /Local: Timed out|due to request timeout|Timed out \w+Request in flight/g,
+    own: /Local: Timed out|due to request timeout|Timed out \w+Request in flight|\d+ request\(s\) timed out/g,
     common:
       /\b[Tt]imed out\b|(?<!concurrent\.)\bTimeoutException|i\/o timeout|context deadline exceeded|\bETIMEDOUT\b|(?:RequestTimeout|KafkaTimeout)Error/g,
   },

@@ -212,3 +212,8 @@ describe('work', () => {
     expect(isInputProblem(result) ? result.alternatives : result.alternatives).toEqual([])
   })
 })
+
+it('finds no bytes in a message that quotes single ones', () => {
+  const text = 'Failed: the first byte is {"type":"Buffer","data":[123]}, expected {"type":"Buffer","data":[0]}'
+  expect(parseInput(text)).toMatchObject({ problem: 'no-bytes' })
+})

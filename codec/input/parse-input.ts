@@ -127,8 +127,16 @@ function detect(source: SourceText): NonNullable<ReaderResult> {
   const { text } = source
   const start = text.length - text.trimStart().length
   if (start === text.length) return problemAt(source, 'empty', { start: 0, end: 0 }, { expected: 'bytes', actual: 0 })
-  return chooseReading(source) ?? noBytesIn(source)
+  const reading = chooseReading(source)
+  return reading && !quotesSingleBytes(reading) ? reading : noBytesIn(source)
 }
+
+/** A message that quotes single bytes, such as the one it got and the one it expected, has nothing to decode. */
+const quotesSingleBytes = (found: NonNullable<ReaderResult>): boolean =>
+  !('problem' in found) &&
+  found.chunks.length > 1 &&
+  found.chunks.every(({ bytes }) => bytes.length === 1) &&
+  found.skipped.length > 0
 
 /** Other forms in which the text gives other bytes, and not only from a small part of it. */
 function alternativesTo(source: SourceText, found: NonNullable<ReaderResult>): InputForm[] {
