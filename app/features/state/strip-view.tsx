@@ -152,7 +152,10 @@ export function OffsetStripView({
     hasMoved.current = false
   }, [shown])
   const hasTransactions = cells.some(({ kind }) => TRANSACTIONAL_KINDS.includes(kind))
-  const isStable = !hasTransactions && strip.lastStableOffset?.value === strip.highWatermark?.value
+  const { lastStableOffset, highWatermark, logStartOffset } = strip
+  // A lower value that was seen before the high watermark moved is out of date, not a sign of a transaction.
+  const isOutdated = (lastStableOffset?.frame ?? -1) < (highWatermark?.frame ?? -1)
+  const isStable = !hasTransactions && (isOutdated || lastStableOffset?.value === highWatermark?.value)
   const isAlone = strip.isr?.value.length === 1 && followers.length === 0 && strip.leader?.before === undefined
   // The metadata log is replicated among controllers too.
   const formatNode = (node: number): string =>
@@ -162,7 +165,11 @@ export function OffsetStripView({
     [isInFiles ? 'checkpointed high watermark' : 'high watermark', strip.highWatermark],
     ['last stable offset', isBrief && isStable ? undefined : strip.lastStableOffset],
   ] as const
-  const pins = bounds.flatMap(([name, known]) => (known ? { name, known, at: locate(cells, known.value) } : []))
+  const hasDeleted = (logStartOffset?.value ?? 0) > (cells[0]?.first ?? Infinity)
+  const start = ['deleted before', hasDeleted ? logStartOffset : undefined] as const
+  const pins = [...bounds, start].flatMap(([name, known]) =>
+    known ? { name, known, at: locate(cells, known.value) } : [],
+  )
   // Near the left edge a label goes to the right of its line, and must pass above the others.
   const minLabelCells = isInFiles || cells.length <= 2 ? 2.5 : 1.5
   const drawn = [

@@ -78,7 +78,7 @@ const batching: Variant = {
     {
       id: 'no-key',
       title: 'Without a key, records stick to a partition',
-      text: 'These records have no key, so any partition will do. Since Kafka 3.3, the Java producer stays with one for about `batch.size` bytes, which fills batches, and then draws one at random, possibly the same. Here it has moved from partition {fullPartition} to partition {nextPartition}.',
+      text: 'These records have no key, so any partition will do. Since Kafka 3.3, the Java producer stays with one for about `batch.size` bytes, which fills batches, and then draws one at random, possibly the same. Here it has moved from partition {fullPartition} to partition {nextPartition}. One request can carry batches for both.',
       arrows: {
         moved: {
           request: 'Produce',

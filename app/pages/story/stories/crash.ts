@@ -130,7 +130,8 @@ const acksOne: Variant = {
       bytes: [{ of: 'second.response', fields: ['ErrorCode', 'BaseOffset'] }],
       explains: ['broker-down'],
     },
-    { ...ELECTED, explains: ['broker.session.timeout.ms'] },
+    // The strip would draw the old leader's log as the new leader's.
+    { ...ELECTED, state: [], explains: ['broker.session.timeout.ms'] },
     {
       id: 'same-offset',
       title: 'The same offset is given out again',
@@ -184,7 +185,7 @@ const acksAll: Variant = {
       id: 'unacknowledged',
       title: 'The second gets no response',
       note: 'The followers are paused',
-      text: '`Acks` is {second.Acks}, which is how `acks=all` is written on the wire. The leader appends {second.records.value} to its log, but waits for the followers before it responds. So checkout keeps the record.',
+      text: '`Acks` is {second.Acks}, which is how `acks=all` is written on the wire. The leader appends {second.records.value} to its log, but waits for the followers before it responds. So checkout keeps the record. No frame shows its offset, which is why the log below lacks it.',
       arrows: { second: { request: 'Produce', where: SECOND, label: '`{second.records.value}`' } },
       bytes: [{ of: 'second', fields: ['Acks'], context: ['baseSequence', 'records.value'] }],
     },

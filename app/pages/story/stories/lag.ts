@@ -58,6 +58,8 @@ const lag: Variant = {
     },
     {
       id: 'earliest',
+      // The strip would still show the position of the first run.
+      state: [],
       title: 'With earliest, it starts at the beginning',
       note: 'shipping restarts with auto.offset.reset=earliest',
       text: 'The group still has no committed offset, so the new setting applies, and the timestamp {earliest.Timestamp} asks for the start of the log. That is offset {earliest.response.Offset}. With auto commit, the first run would have committed the end, and the new setting would have had no effect.',
