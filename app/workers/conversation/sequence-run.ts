@@ -16,7 +16,7 @@ import {
   type ModelState,
   Sequence,
   type SequenceRow,
-  stateAfter,
+  stateOfStep,
   type StateOptions,
   type StoredConversation,
   timeRangeOf,
@@ -215,20 +215,9 @@ export class SequenceRun {
     return drawFinding((frames) => this.#readForLabels(frames), this.parts.analysis, evidence, unfolded)
   }
 
-  /** The state after the frames of a finding's step. Its strip is that of the partition which `text` names first. */
-  stateAfter(frames: readonly number[], options: StateOptions, text: string): ModelState {
-    const { list, notes } = this.parts.analysis
-    const kept = frames.filter((frame) => frame >= list.first)
-    const stateWith = (all: StateOptions): ModelState => {
-      const found = stateAfter(notes.model, kept, all)
-      // A group that was merely active at the time has nothing to do with the finding.
-      return { ...found, sections: found.sections.filter((one) => one.kind !== 'group' || one.isSubject) }
-    }
-    const state = stateWith(options)
-    if (options.partition || !state.sections.some(({ kind }) => kind === 'strip')) return state
-    const words = text.split(/[,.:;]?(?: |$)/)
-    const [partition] = words.flatMap((word) => state.partitions.filter(({ name }) => name === word))
-    return partition ? stateWith({ ...options, partition }) : state
+  /** The state after a step of a finding, counted from 0. */
+  stateAfter(evidence: Finding['evidence'], index: number, options: StateOptions): ModelState {
+    return stateOfStep(this.parts.analysis.notes.model, evidence, index, options)
   }
 
   async #settled(): Promise<void> {

@@ -249,7 +249,10 @@ function describeDelisting({ list }: ClusterModel, delisting: Delisting): RuleRe
   const listings = [drop.listed, drop.frame].map((frame) => inFrame(frame, 'body.Brokers'))
   const gone = `Broker ${node} left the cluster: Metadata no longer listed it${list.hasTimes ? ` at ${formatTime(time)}` : ''}.`
   const stalled = describeStall(delisting)
-  const evidence = [step(gone, ...listings), stalled, describeMoves(moved, undefined), describeShortage(delisting)]
+  const left = step(gone, ...listings)
+  const effects = [describeMoves(moved, undefined), describeShortage(delisting)]
+  const evidence = [left, stalled, ...effects]
+  const hasStalledFirst = stall !== undefined && stall.end <= time
   return {
     severity: isLong ? 'warning' : 'info',
     outcome: isLong ? 'delayed' : 'recovered',
@@ -261,7 +264,7 @@ function describeDelisting({ list }: ClusterModel, delisting: Delisting): RuleRe
       (end === undefined ? '' : ` It was listed again${list.hasTimes ? ` at ${formatTime(end)}` : ''}.`),
     advice: isLong ? CHECK_BROKER : '',
     seriousAdvice: CHECK_BROKER,
-    evidence: spanWithStall(delisting, stalled, evidence),
+    evidence: hasStalledFirst ? [stalled, left, ...effects] : spanWithStall(delisting, stalled, evidence),
     frames: [drop.frame],
     path: 'body.Brokers',
     explains(other) {

@@ -49,6 +49,13 @@ export const closeOf = (session: Session): Proof => ({ session, event: 'close' }
 export const endsOf = <Item>(items: readonly Item[]): Item[] =>
   items.length > 2 ? [items[0]!, items.at(-1)!] : [...items]
 
+const lastFrameOf = ({ proofs }: Claim): number =>
+  Math.max(-1, ...proofs.map((proof) => (proof && 'frame' in proof ? proof.frame : -1)))
+
+/** Sorts steps by their last frames. No sentence of them may refer to another. */
+export const inOrderOfTime = (claims: Claims): Claim[] =>
+  claims.flatMap((claim) => claim || []).sort((a, b) => lastFrameOf(a) - lastFrameOf(b))
+
 export interface ConnectionEvent {
   readonly connection: number
   readonly kind: 'opened' | 'refused' | 'unanswered' | 'closed' | 'reset'
@@ -96,6 +103,9 @@ function resolveStep(list: FrameList, { text, proofs }: Claim): EvidenceStep {
 
 const SUBJECT_TYPES: readonly (string | undefined)[] = ['topicName', 'groupId', 'transactionalId']
 
+/** The response that ends a rebalance names no group, but its result. */
+const GROUP_EPOCHS: readonly string[] = ['GenerationId', 'MemberEpoch']
+
 const namesSubject = ({ entityType, fields }: FieldSchema): boolean =>
   SUBJECT_TYPES.includes(entityType) || fields?.some(namesSubject) === true
 
@@ -111,7 +121,8 @@ function identifyingFields(list: FrameList, frame: number): string[] {
   if (!api || !inRange(api.versions, version)) return [id]
   const { fields } = resolveMessage(messageOf(api, side), version)
   const subject = fields.find((field) => namesSubject(field.schema) && !isOptional(field))
-  return subject ? [id, `body.${subject.name}`] : [id]
+  const shown = subject ?? fields.find(({ name }) => GROUP_EPOCHS.includes(name))
+  return shown ? [id, `body.${shown.name}`] : [id]
 }
 
 function toEvents({ session: { connection }, event }: EventProof): ConnectionEvent[] {

@@ -9,7 +9,7 @@ import { Samples } from '../model/samples.ts'
 import type { FindingVerdict, RuleResult } from './finding-log.ts'
 import { groupBy, maxBy, type FindingRule, sumOf } from './rule.ts'
 import { hasSetting, settingOf } from './settings.ts'
-import { inFrame, step } from './evidence.ts'
+import { inFrame, openingOf, step } from './evidence.ts'
 import { hasCode } from './codes.ts'
 import { hashOf } from '../../conversation/names.ts'
 import { forEachKey } from '../../records/walk-records.ts'
@@ -163,7 +163,10 @@ function judgeChurn(
     : undefined
 }
 
-function describeChurn({ list }: ClusterModel, { clients, frames, ids, producers, records }: Churn): RuleResult {
+function describeChurn(
+  { list, parties }: ClusterModel,
+  { clients, frames, ids, producers, records }: Churn,
+): RuleResult {
   const times = frames.filter((frame) => frame >= list.first).map((frame) => list.time(frame))
   const length = times.reduce((a, b) => Math.max(a, b), 0) - times.reduce((a, b) => Math.min(a, b), Infinity)
   const connections = formatCount(
@@ -175,12 +178,16 @@ function describeChurn({ list }: ClusterModel, { clients, frames, ids, producers
     ids > 0
       ? 'It asks for one new producer id after another.'
       : 'It sends its records on one new connection after another.'
+  const proofs = frames
+    .filter((frame) => frame >= list.first)
+    .slice(0, 3)
+    .flatMap((frame) => [ids === 0 && openingOf(parties.sessionOf(list.connection(frame))), inFrame(frame, path)])
   return {
     severity: producers >= MANY_PRODUCERS && records > 0 ? 'warning' : 'info',
     outcome: 'inefficient',
     what: `${clients[0]!.name} likely creates a producer for each send: ${ids > 0 ? `${formatCount(ids, 'producer id')} and ` : ''}${connections} for ${formatCount(records, 'record')} in ${formatDuration(length)}.`,
     advice: `Reuse one producer.${ids > 0 ? ' The broker keeps each id in memory for producer.id.expiration.ms.' : ''}`,
-    evidence: [step(habit, ...frames.slice(0, 3).map((frame) => inFrame(frame, path)))],
+    evidence: [step(habit, ...proofs)],
     frames,
     count: Math.round(producers),
     path,

@@ -105,7 +105,12 @@ function describeEmptyStart({ list }: ClusterModel, start: Start): RuleResult {
       lacksCommit && step('Its group has no committed offset.', ...starts.map(({ committed }) => committed)),
       step(`It looks up the end of ${partition.topic.name}.`, ...starts.map(({ listed }) => listed?.source)),
       step('It fetches from there.', ...starts.map(({ source }) => source)),
-      step('It is still waiting at the same offsets.', inFrame(last)),
+      readers.some(({ lastFetch }) => lastFetch === last)
+        ? step('It is still waiting at the same offsets.', inFrame(last))
+        : step(
+            'It is still waiting at the same offsets: in a fetch session, a Fetch omits the partitions whose offsets have not changed.',
+            inFrame(last, 'body.SessionId', 'body.SessionEpoch', 'body.Topics'),
+          ),
     ],
     frames: starts.map(({ source }) => source.frame),
     count: 1,

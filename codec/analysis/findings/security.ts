@@ -138,8 +138,8 @@ export const saslFailed: FindingRule = ({ list, listenerOf, report }) => {
                 ? 'Upgrade librdkafka to 2.6.1 or later. Older versions repeat their own nonce, which newer brokers refuse.'
                 : 'Correct or upgrade the client: RFC 5802 requires the same nonce.',
             evidence: [
-              step('The broker sends a nonce.', inFrame(nonces.get(session)!.frame, 'body.AuthBytes')),
-              step(`${client} returns another one.`, inFrame(frame.request, 'body.AuthBytes')),
+              step('The broker sends a nonce.', inFrame(nonces.get(session)!.frame, 'body.AuthBytes.nonce')),
+              step(`${client} returns another one.`, inFrame(frame.request, 'body.AuthBytes.nonce')),
               step(`The broker responds with ${name}.`, inFrame(frame.index, 'body.ErrorCode')),
             ],
             path: 'body.AuthBytes',

@@ -8,7 +8,7 @@ import { logEndOf, NO_LEADER, type Partition } from '../model/partitions.ts'
 import type { Reader } from '../model/readers.ts'
 import type { Sight } from '../model/sight.ts'
 import { hasCode } from './codes.ts'
-import { inFrame, step } from './evidence.ts'
+import { inFrame, inOrderOfTime, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
 import { type FindingRule, formatTime, groupBy, LONG_DELAY_MICROS, maxBy, sumOf } from './rule.ts'
 import { API } from '../../catalog/api-keys.ts'
@@ -151,6 +151,20 @@ function describeStall(model: ClusterModel, all: readonly Stall[], readers: read
   const owns = `${formatDuration(end - start)} later it is still a member of group ${group.name}, and owns ${them}`
   const lastFetch = reader?.fetching.run.last ?? -1
   const logEnd: Sighting<number> | undefined = waiting > 0 ? logEndOf(partition) : undefined
+  const later = [
+    step(
+      `At ${formatTime(end)}, ${client} is still a member of group ${group.name}, and owns ${names}.`,
+      member.assignment.at(),
+      inFrame(member.frames.accepted, 'body.ErrorCode'),
+    ),
+    logEnd && step(`The log of ${partition.name} reaches offset ${logEnd.value}.`, logEnd),
+    active &&
+      step(
+        `${client} goes on fetching ${active.partition.name}.`,
+        inFrame(active.fetching.run.last),
+        active.position.at(),
+      ),
+  ]
   // Kafka Streams pauses partitions while it restores their state.
   const isAlarm = (waiting > 0 || all.every(({ isCertain }) => isCertain)) && group.assignor.value !== 'stream'
   return {
@@ -166,10 +180,7 @@ function describeStall(model: ClusterModel, all: readonly Stall[], readers: read
       : "Check the client's log and threads. Its heartbeats keep the group from giving the partitions to another member.",
     evidence: [
       step(`${client} ${stop}.`, ...(reader ? [position, inFrame(lastFetch)] : [member.assignment.at()])),
-      step(`${owns}.`, member.assignment.at(), inFrame(member.frames.accepted, 'body.ErrorCode')),
-      logEnd && step(`The log of ${partition.name} reaches offset ${logEnd.value}.`, logEnd),
-      active &&
-        step(`It goes on fetching ${active.partition.name}.`, inFrame(active.fetching.run.last), active.position.at()),
+      ...inOrderOfTime(later),
     ],
     frames: [reader ? lastFetch : member.frames.accepted],
     path: 'header',

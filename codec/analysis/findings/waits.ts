@@ -313,6 +313,7 @@ function describeLosses(model: ClusterModel, { waits, cause }: Losses, delay: De
     const shortest = maxBy(waits, (wait) => -idleBefore(model, wait))
     const [idle, survived] = [idleBefore(model, shortest), party.activity.longestIdle].map(formatDuration)
     const { lastResponseFrame } = shortest.session
+    const since = waits.filter(({ request }) => request >= shortest.request)
     const setting = hasSetting(party, 'idleTimeout')
       ? 'Lower {idleTimeout} below that time'
       : 'Close idle connections sooner'
@@ -331,8 +332,8 @@ function describeLosses(model: ClusterModel, { waits, cause }: Losses, delay: De
           inFrame(lastResponseFrame),
           inFrame(shortest.request),
         ),
-        lost,
-        claimMeanwhile(witness),
+        step(lost.text, ...endsOf(since).flatMap(proveWait)),
+        claimMeanwhile(since.find(({ meanwhile }) => meanwhile >= 0)),
       ],
     }
   }

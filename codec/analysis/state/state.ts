@@ -59,6 +59,8 @@ export interface StateOptions extends StripOptions {
   readonly followed?: Followed | undefined
   /** The state is that after this frame; by default the step's last. */
   readonly after?: number
+  /** The frames whose changes are marked; by default all of the step. */
+  readonly changedBy?: readonly number[]
 }
 
 /** How far back to look for recent groups and partitions, in entries of the history. */
@@ -70,7 +72,7 @@ const MAX_PARTITIONS = 12
 export function stateAfter(model: ClusterModel, frames: readonly number[], options: StateOptions = {}): ModelState {
   const { list } = model
   const states = model.states!
-  const step = new StateStep(list, frames, options.after)
+  const step = new StateStep(list, options.changedBy ?? frames, options.after)
   const stepSubjects = frames.toSorted((a, b) => b - a).flatMap((frame) => states.subjectsOf(frame))
   // A response that names nothing is about what its request has named.
   if (stepSubjects.length === 0 && frames.length > 0 && list.isResponse(step.last))

@@ -3,9 +3,6 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import {
   type Finding,
   type FindingDiagram,
-  frameParts,
-  type FramePart,
-  type Layout,
   parseFollowed,
   type PartitionRef,
   specLabel,
@@ -18,9 +15,7 @@ import { useMaxCells, useOpenedFold, useStateQuery } from '../../../features/sta
 import { StepArrows, StepFrame } from '../../../features/story/step-parts.tsx'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { documentOf } from '../frame-documents.ts'
-
-/** How many parts are shown of a value that has fields of its own. */
-const MAX_PARTS = 8
+import { proofParts } from './proof-parts.ts'
 
 interface FindingStepProps {
   readonly finding: Finding
@@ -59,29 +54,29 @@ export function FindingStep({ finding, number, diagram, onOpenFrame }: FindingSt
               This step has no bytes: it is about the connection itself, not about a frame.
             </p>
           )}
-          <StepState text={text} subject={finding.subject} frames={indexes} after={after} onOpenFrame={onOpenFrame} />
+          <StepState finding={finding} index={number - 1} after={after} onOpenFrame={onOpenFrame} />
         </>
       )}
     </div>
   )
 }
 
-interface StepStateProps extends Pick<Finding, 'subject'> {
-  readonly text: string
-  readonly frames: readonly number[]
+interface StepStateProps {
+  readonly finding: Finding
+  readonly index: number
   readonly after: number
   readonly onOpenFrame: ShowSource
 }
 
-function StepState({ text, subject, frames, after, onOpenFrame }: StepStateProps) {
+function StepState({ finding: { subject, evidence }, index, after, onOpenFrame }: StepStateProps) {
   const conversation = useConversation()
   const root = useRef<HTMLDivElement>(null)
   const [partition, setPartition] = useState<PartitionRef>()
   const [range, onRange] = useOpenedFold(JSON.stringify(partition ?? null))
   const followed = parseFollowed(`${subject.kind}:${subject.name}`)
   const options = { after, followed, partition, range, maxCells: useMaxCells(root) }
-  const state = useStateQuery(JSON.stringify([frames, options]), () =>
-    conversation.callSequence((run) => run.stateAfter(frames, options, text)),
+  const state = useStateQuery(JSON.stringify([evidence[index]?.frames, index, options]), () =>
+    conversation.callSequence((run) => run.stateAfter(evidence, index, options)),
   )
   const onPartition = (next: PartitionRef): void => {
     setPartition(next)
@@ -95,14 +90,6 @@ function StepState({ text, subject, frames, after, onOpenFrame }: StepStateProps
       )}
     </div>
   )
-}
-
-/** The parts at a path. If the layout lacks it, such as inside a compressed batch, those of what is around it. */
-function partsAt(layout: Layout, path: string): FramePart[] {
-  const row = layout.row(path)
-  if (row >= 0) return frameParts(layout, layout.node(row)).slice(0, MAX_PARTS)
-  const outer = path.slice(0, Math.max(0, path.lastIndexOf('.')))
-  return outer === '' ? frameParts(layout).slice(0, MAX_PARTS) : partsAt(layout, outer)
 }
 
 interface ProofBytesProps {
@@ -122,8 +109,7 @@ function ProofBytes({ frame, paths, party, onOpenFrame }: ProofBytesProps) {
   const key = paths.join('\n')
   const outlined = useMemo(() => {
     const layout = found && documentOf(found).store.getState().layout
-    const parts = layout ? key.split('\n').flatMap((path) => partsAt(layout, path)) : []
-    return [...new Map(parts.map((part) => [part.row, part])).values()]
+    return layout ? proofParts(layout, key.split('\n')) : []
   }, [found, key])
   if (found === undefined) return null
   if (found === null) return <p className="story-part finding-note">The bytes of this frame cannot be read any more.</p>

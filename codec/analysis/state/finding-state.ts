@@ -1,0 +1,77 @@
+/** The state beside a step of a finding. Its proofs can lie far apart, and only what it is about is shown. */
+import type { FrameList } from '../../conversation/frame-list.ts'
+import type { EvidenceStep } from '../findings/evidence.ts'
+import type { ClusterModel } from '../model/model.ts'
+import { findPartition, type OffsetStrip } from './offset-strip.ts'
+import { type ModelState, stateAfter, type StateOptions } from './state.ts'
+
+/** Frames this close in time are one event. */
+const MOMENT_MICROS = 1e6
+
+/** `index` counts from 0. The strip is that of the partition which the step's text names first. */
+export function stateOfStep(
+  model: ClusterModel,
+  evidence: readonly EvidenceStep[],
+  index: number,
+  options: StateOptions = {},
+): ModelState {
+  const { list } = model
+  const frames = listStepFrames(list, evidence, index)
+  const after = Math.max(options.after ?? -1, ...frames)
+  const changedBy = frames.filter((frame) => isSameMoment(list, frame, after))
+  const stateWith = (partition: StateOptions['partition']): ModelState => {
+    const found = stateAfter(model, frames, { ...options, after, changedBy, partition })
+    const sections = found.sections
+      // A group that was merely active at the time has nothing to do with the finding.
+      .filter((one) => one.kind !== 'group' || one.isSubject)
+      .map((one) => (one.kind === 'strip' ? { ...one, ...forgetOutdated(model, one, after) } : one))
+    return { ...found, sections }
+  }
+  const state = stateWith(options.partition)
+  if (options.partition || !state.sections.some(({ kind }) => kind === 'strip')) return state
+  const words = evidence[index]?.text.split(/[,.:;]?(?: |$)/) ?? []
+  const [partition] = words.flatMap((word) => state.partitions.filter(({ name }) => name === word))
+  return partition ? stateWith(partition) : state
+}
+
+const isSameMoment = (list: FrameList, earlier: number, later: number): boolean =>
+  !list.hasTimes || list.time(later) - list.time(earlier) < MOMENT_MICROS
+
+/** A request takes effect with its response. So a prompt one is part of the step, unless the next step is due first. */
+function listStepFrames(list: FrameList, evidence: readonly EvidenceStep[], index: number): number[] {
+  const framesOf = (step: EvidenceStep | undefined): number[] =>
+    step?.frames.map(({ frame }) => frame).filter((frame) => frame >= list.first) ?? []
+  const [own, next] = [framesOf(evidence[index]), framesOf(evidence[index + 1])]
+  const nextEnd = next.length > 0 ? Math.max(...next) : Infinity
+  const responses = own.flatMap((frame) => {
+    const response = list.partner(frame)
+    const isPrompt = response > frame && isSameMoment(list, frame, response)
+    return isPrompt && response < nextEnd && !next.includes(response) ? response : []
+  })
+  return [...new Set([...own, ...responses])]
+}
+
+/** Values that later frames have put in doubt without replacing them. They become unknown. */
+function forgetOutdated(model: ClusterModel, strip: OffsetStrip, after: number): Partial<OffsetStrip> {
+  return {
+    ...(hasDroppedReplica(model, strip, after) && { isr: undefined }),
+    ...(hasGrownUnread(model, strip) && { highWatermark: undefined, lastStableOffset: undefined }),
+  }
+}
+
+/** Whether Metadata has stopped listing a broker of the ISR since the ISR was seen. */
+const hasDroppedReplica = ({ brokers }: ClusterModel, { isr }: OffsetStrip, after: number): boolean =>
+  isr?.value.some((node) => {
+    const drop = brokers.listings.get(node)?.drop
+    return drop !== undefined && drop.frame > isr.frame && drop.frame <= after && (drop.back ?? Infinity) > after
+  }) === true
+
+/** Only a Fetch response has the high watermark, so it stands still once nobody fetches. */
+function hasGrownUnread(model: ClusterModel, strip: OffsetStrip): boolean {
+  const { list } = model
+  const { logEndOffset, highWatermark, followers } = strip
+  if (!logEndOffset || !highWatermark || logEndOffset.value <= highWatermark.value || followers.length > 0) return false
+  const readers = [...(findPartition(model, strip)?.readers?.values() ?? [])].flat()
+  const lastSeen = readers.reduce((last, { fetching }) => Math.max(last, fetching.run.last), highWatermark.frame)
+  return lastSeen >= list.first && lastSeen < logEndOffset.frame && !isSameMoment(list, lastSeen, logEndOffset.frame)
+}
