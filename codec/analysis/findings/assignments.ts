@@ -75,11 +75,6 @@ function describeMisassignment(
   const { subscriptions, assignments, plan } = round
   const nameOf = (id: string): string => group.members.findLast((one) => one.id === id)?.client ?? clientOfMemberId(id)
   const topics = formatNames(unique(unowned.map(({ topic }) => topic.name)))
-  const receivedBy = (id: string | undefined) => {
-    const received = group.members.findLast((one) => one.id === id)?.assignment.at(round.heartbeat)
-    return plan >= 0 && received && received.frame > plan && received
-  }
-  const [subscriber] = [...subscriptions].find(([, one]) => one === subscription) ?? []
   // That a partition exists needs a proof only if the plan has others of its topic.
   const isPartlyAssigned = [...assignments.values()].some(({ value }) =>
     value.some(({ topic }) => topic === unowned[0]?.topic.name),
@@ -90,7 +85,6 @@ function describeMisassignment(
         `No member of group ${group.name} is assigned ${formatNames(unowned.map(({ name }) => name))}, although the group subscribes to ${topics}.`,
         proofOf(subscription),
         inFrame(plan, 'body.Assignments'),
-        receivedBy(subscriber),
         isPartlyAssigned && unowned[0].leader.at(),
       ),
     foreign &&
@@ -98,13 +92,11 @@ function describeMisassignment(
         `${nameOf(foreign.memberId)} is assigned ${formatNames(foreign.names)}, which it did not subscribe to.`,
         proofOf(subscriptions.get(foreign.memberId)),
         proofOf(assignments.get(foreign.memberId)),
-        receivedBy(foreign.memberId),
       ),
     shared &&
       step(
         `${shared.name} is assigned to both ${shared.memberIds.map(nameOf).join(' and ')}.`,
         ...shared.memberIds.map((id) => proofOf(assignments.get(id))),
-        ...shared.memberIds.map(receivedBy),
       ),
   ]
   const differ = unique([...subscriptions.values()].map(({ value }) => value.toSorted().join())).length > 1

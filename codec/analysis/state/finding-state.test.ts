@@ -28,6 +28,7 @@ it('shows the assignment that a step speaks of, with proofs from the group alone
     'invoice-pdf': [{ topic: 'invoices', partitions: [0, 2] }],
     'credit-notes': [{ topic: 'invoices', partitions: [1] }],
   })
+  expect(section('group', 'No member').members).toEqual(members)
   expect(evidence[0]!.frames.flatMap(({ paths }) => paths).join()).not.toContain('LeaderId')
 })
 

@@ -46,7 +46,8 @@ function listStepFrames(list: FrameList, evidence: readonly EvidenceStep[], inde
   const responses = own.flatMap((frame) => {
     const response = list.partner(frame)
     const isPrompt = response > frame && isSameMoment(list, frame, response)
-    return isPrompt && response < nextEnd && !next.includes(response) ? response : []
+    const isBeforeNext = response < nextEnd || next.includes(frame)
+    return isPrompt && isBeforeNext && !next.includes(response) ? response : []
   })
   return [...new Set([...own, ...responses])]
 }

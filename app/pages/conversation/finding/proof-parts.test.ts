@@ -45,6 +45,7 @@ it('names each element of a list', async () => {
         .join(),
     ),
   ).toEqual(['1,2,3', '1,2'])
+  expect(listings.join()).not.toContain('Rack')
 })
 
 it.each([

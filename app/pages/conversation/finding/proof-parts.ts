@@ -27,7 +27,8 @@ function chooseLeaves(layout: Layout, row: number, room: number): number[] {
   if (room <= 0) return []
   if (layout.isLeaf(row)) return [row]
   const all = layout.children(row)
-  const content = all.filter((child) => !FRAMING_NAMES.has(layout.shape(child).name))
+  const isNull = (child: number): boolean => layout.isLeaf(child) && layout.value(child) === null
+  const content = all.filter((child) => !FRAMING_NAMES.has(layout.shape(child).name) && !isNull(child))
   const children = listBatchFields(layout, row) ?? (content.length > 0 ? content : all)
   const isList = children.length > 0 && layout.path(children[0]!).endsWith(']')
   const least = isList && listBatchFields(layout, children[0]!) ? BATCH_PARTS : 1
