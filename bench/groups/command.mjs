@@ -62,7 +62,7 @@ export async function rows() {
         unit: 'times as long',
         goal: 11,
       },
-      { what: 'wirescope --version: the start alone', ...start, unit: 's' },
+      { what: 'wirescope --version: the start alone', ...start, unit: 's', maxRatio: 1 },
     ]
   } finally {
     rmSync(folder, { recursive: true })
