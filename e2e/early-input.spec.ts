@@ -337,3 +337,11 @@ test('a search that is entered before the scripts opens its page, and closes', a
   await expect(page.getByRole('heading', { level: 1, name: 'Fetch', exact: true })).toBeFocused()
   await expect(page.getByRole('listbox', { name: 'What was found' })).toBeHidden()
 })
+
+test('clicks that are repeated before the scripts count once', async ({ page }) => {
+  const release = await holdScripts(page, ['before-paint.js'])
+  await page.goto(PAGE_URL, { waitUntil: 'commit' })
+  await row(page, 'request', 'body.Topics').getByRole('button', { name: 'Add topic' }).click({ clickCount: 3 })
+  await release()
+  await expect(row(page, 'request', 'body.Topics')).toContainText('2 elements')
+})

@@ -100,6 +100,8 @@
     function onClick(event) {
       // The browser handles these itself.
       if (event.target.closest('a[href], summary, label, input, textarea, select')) return
+      // Whoever clicks again because nothing has happened means one click.
+      if (recorded.at(-1)?.event?.target === event.target) recorded.pop()
       record(event)
       focused = document.activeElement
       isClicked = true
