@@ -52,7 +52,7 @@ test('a link that only names an API shows the edits that this tab has there; a n
   await openApi(page, 'OffsetDelete')
   await editGroup(page, 'shop')
   await goHome(page)
-  const link = page.getByRole('main').getByRole('link', { name: 'OffsetDelete v0 A short request' })
+  const link = page.getByRole('main').getByRole('link', { name: 'OffsetDelete v0', exact: true })
   await link.click()
   await expectHex(page, 'request', SHOP)
   await goHome(page)
@@ -76,7 +76,7 @@ freshTest(
     await page.route('**/assets/*.js', (route) => route.abort())
     await page.reload()
     await page.unroute('**/assets/*.js')
-    await page.getByRole('main').getByRole('link', { name: 'OffsetDelete v0 A short request' }).click()
+    await page.getByRole('main').getByRole('link', { name: 'OffsetDelete v0', exact: true }).click()
     await expectHex(page, 'request', SHOP)
   },
 )
