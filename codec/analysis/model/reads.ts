@@ -91,7 +91,9 @@ export class Reads {
     const { rows } = frame.details
     for (const row of rows) this.#takeBatchesOf(frame, this.partitions.of(row), row)
     if (frame.apiKey >= 0 || rows.length > 0) return
-    const [name] = frame.session.connection.names
+    const [file] = frame.session.connection.names
+    // A pipe, or bytes that were passed to the library, have no name that says anything.
+    const name = file.endsWith('.log') ? file : 'the segment'
     const partition = this.#unnamed.get(frame.session) ?? new Partition({ id: -1, name, partitions: new Map() }, -1)
     this.#unnamed.set(frame.session, partition)
     this.#takeBatchesOf(frame, partition, Object.assign(new PartitionRow(-1, -1, 0), { end: frame.bytes.length }))
