@@ -3,6 +3,7 @@ import apis from '../codec/catalog/apis.json' with { type: 'json' }
 import { someOf } from '../codec/testdata/runs.ts'
 import { test } from './support/shared-tab.ts'
 import { grid, showSide } from './support/editor.ts'
+import { onConsole } from './support/service-worker.ts'
 
 /** Few enough that a slow machine is far from the time limit. */
 const AT_ONCE = 5
@@ -17,7 +18,7 @@ for (let first = 0; first < sampled.length; first += AT_ONCE) {
     baseURL,
   }) => {
     const faults: string[] = []
-    page.on('console', (message) => {
+    onConsole(page, (message) => {
       if (message.type() === 'error' || message.type() === 'warning') faults.push(`${page.url()}: ${message.text()}`)
     })
     page.on('pageerror', (error) => faults.push(`${page.url()}: ${error.message}`))

@@ -7,6 +7,7 @@ import { expect, test } from '@playwright/test'
 import { build } from 'vite'
 import apis from '../codec/catalog/apis.json' with { type: 'json' }
 import { createStaticServer } from '../cli/server/static-server.mjs'
+import { onConsole } from './support/service-worker.ts'
 
 test('React finds nothing to warn about when it hydrates the pages', async ({ page }) => {
   // A build and 96 pages take 200 seconds on two slow cores.
@@ -25,9 +26,7 @@ test('React finds nothing to warn about when it hydrates the pages', async ({ pa
     const messages: string[] = []
     let url = ''
     const note = (text: string) => messages.push(`${url}: ${text}`)
-    // Playwright says this itself, on a page that stays open until the site registers its worker.
-    const blocked = 'Service Worker registration blocked by Playwright'
-    page.on('console', (message) => message.text() !== blocked && note(message.text()))
+    onConsole(page, (message) => note(message.text()))
     page.on('pageerror', (error) => note(error.message))
     for (url of paths) {
       await page.goto(root + url)

@@ -2,6 +2,7 @@
 import { expect, test, type Locator, type Page } from '@playwright/test'
 import { someOf } from '../codec/testdata/runs.ts'
 import { grid, row, tree } from './support/editor.ts'
+import { onConsole } from './support/service-worker.ts'
 
 const isWide = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)
 
@@ -68,7 +69,7 @@ async function openWithoutScripts(page: Page, url: string): Promise<() => void> 
 for (const url of someOf(['api/Fetch/', '', 'api/SaslAuthenticate/', 'api/AddPartitionsToTxn/?v=5']))
   test(`React hydrates the elements of "${url}" without a message and without a move`, async ({ page }) => {
     const messages: string[] = []
-    page.on('console', (message) => messages.push(message.text()))
+    onConsole(page, (message) => messages.push(message.text()))
     page.on('pageerror', (error) => messages.push(error.message))
     const release = await openWithoutScripts(page, url)
     const heading = page.getByRole('heading', { level: 1 })
