@@ -101,17 +101,19 @@
       // The browser handles these itself.
       if (event.target.closest('a[href], summary, label, input, textarea, select')) return
       // Whoever clicks again because nothing has happened means one click.
-      if (recorded.at(-1)?.event?.target === event.target) recorded.pop()
+      var isRepeated = recorded.at(-1)?.event?.target === event.target
+      if (isRepeated) recorded.pop()
       record(event)
+      if (isRepeated) return
       focused = document.activeElement
       isClicked = true
       typed = ''
       isTypedKnown = true
       mark?.cancel()
       if (!event.target.closest('button, [tabindex="0"]')) return
-      // An animation leaves the HTML as React expects it.
+      // An animation leaves the HTML as React expects it. A cursor for the whole page would restyle every element.
       mark = (event.target.closest('button, [role=treeitem]') ?? event.target).animate(
-        { outline: '2px dashed var(--ink)', outlineOffset: '-2px' },
+        { outline: '2px dashed var(--ink)', outlineOffset: '-2px', cursor: 'progress' },
         { fill: 'forwards' },
       )
       showTaken()
