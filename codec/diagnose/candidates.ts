@@ -58,6 +58,7 @@ import {
   MIN_HEADER_SCORE,
   MIN_SCORE_WITH_VALID_SIZE,
   MIN_SURE_RESPONSE,
+  MISREAD_LENGTH_PENALTY,
   MISTAKE_PENALTY,
   PARTIAL_BATCH_BONUS,
   SIZE_PRIORS,
@@ -281,10 +282,16 @@ const isOnlyTruncated = (layout: Layout, size: number): boolean =>
   severeProblems(layout).every(({ code, actual }) => TRUNCATION_CODES.has(code) && Number(actual) <= size)
 
 function candidate(context: Context, spec: FrameSpec): Candidate {
-  const one = scoreLayout(context, spec, context.meter.count(decodePlain(context.bytes, spec)))
+  const layout = context.meter.count(decodePlain(context.bytes, spec))
+  const one = scoreLayout(context, spec, layout)
   const isPartial = spec.format === 'recordset' && startsPartialBatch(context.bytes)
-  return isPartial ? { ...one, score: one.score + PARTIAL_BATCH_BONUS } : one
+  if (isPartial) return { ...one, score: one.score + PARTIAL_BATCH_BONUS }
+  const isMisreadValue = layout.subject.kind === 'value' && hasMisreadLength(layout)
+  return isMisreadValue ? { ...one, score: one.score - MISREAD_LENGTH_PENALTY } : one
 }
+
+const hasMisreadLength = (layout: Layout): boolean =>
+  severeProblems(layout).some(({ code, actual }) => TRUNCATION_CODES.has(code) && Number(actual) > MAX_UNSIZED_LENGTH)
 
 function scoreLayout(context: Context, spec: FrameSpec, layout: Layout, truncated = false): Candidate {
   return {
