@@ -15,3 +15,8 @@ it('says in hexadecimal where the text leaves out bytes', async () => {
   const { notes } = await runWith(['decode'], '00 00 00 0f 00 12 00 00 00 00 00 01 ... 68 65 6c 6c 6f')
   expect(notes).toContain('The text omits bytes before 0x000c.')
 })
+
+it('says so if the missing bytes are the last ones', async () => {
+  const { notes } = await runWith(['decode'], '00 00 00 0f 00 12 00 00 00 00 00 01 ...')
+  expect(notes).toContain('The text omits bytes at its end, from 0x000c on.')
+})

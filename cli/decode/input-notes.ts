@@ -40,12 +40,12 @@ export function inputNotes({ input, refused, leftOut }: FoundInput, isExplained 
 }
 
 const holesIn = (chunks: readonly InputChunk[]): string[] =>
-  chunks.flatMap(({ holes }, chunk) => {
+  chunks.flatMap(({ bytes, holes }, chunk) => {
     const firstReplaced = holes.find(({ isReplaced }) => isReplaced)
     return holes.flatMap((hole) => {
       const where = `0x${hexDigits(hole.at)}${chunks.length === 1 ? '' : ` of chunk ${chunk + 1}`}`
-      if (!hole.isReplaced)
-        return `The text omits ${hole.length === undefined ? '' : `${hole.length} `}bytes before ${where}.`
+      const place = hole.at === bytes.length ? `at its end, from ${where} on` : `before ${where}`
+      if (!hole.isReplaced) return `The text omits ${hole.length === undefined ? '' : `${hole.length} `}bytes ${place}.`
       return hole === firstReplaced
         ? `The text has replacement characters (U+FFFD) in place of bytes, from ${where} on.`
         : []
