@@ -1,13 +1,15 @@
-/** How the page works with a capture of 500 MB: `npm run bench:page -- --only capture`. */
+/** How the page works with a capture of 500 MB, and with a log of a million batches: parts of `npm run bench:page`. */
 // @ts-check
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { encodeRecords } from '../lib/index.js'
 import { writeCapture } from './write-capture.mjs'
 
 const SIZE = 500e6
 const FILTER = 'Fetch error'
 const STEPS = 30
+const BATCHES = 1_000_000
 
 /** @typedef {import('./measure.mjs').Row} Row */
 
@@ -18,17 +20,7 @@ export async function measureCapture(browser, site) {
   try {
     const file = join(folder, 'large.pcap')
     writeCapture(file, SIZE)
-    await page.goto(site)
-    // Let the page become idle, as it is when a visitor has looked at it for a moment.
-    await page.waitForTimeout(2000)
-    await page.evaluate(() => {
-      const field = document.createElement('input')
-      field.type = 'file'
-      field.id = 'bench'
-      document.body.append(field)
-    })
-    await page.locator('#bench').setInputFiles(file)
-    const first = await page.evaluate(drop)
+    const first = await dropFile(page, site, file, '.traffic-table td')
     const list = page.getByRole('listbox', { name: 'Exchanges' })
     const started = Date.now()
     await page.getByRole('progressbar').waitFor({ state: 'detached', timeout: 300_000 })
@@ -64,6 +56,47 @@ export async function measureCapture(browser, site) {
     await page.close()
     rmSync(folder, { recursive: true })
   }
+}
+
+/** @param {import('@playwright/test').Browser} browser @param {string} site @returns {Promise<Row[]>} */
+export async function measureLog(browser, site) {
+  const folder = mkdtempSync(join(tmpdir(), 'wirescope-bench-'))
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
+  try {
+    const file = join(folder, '00000000000000000000.log')
+    const batch = await encodeRecords([{ records: [{ key: null, value: Buffer.from('paid') }] }])
+    const segment = Buffer.alloc(batch.length * BATCHES, batch)
+    // The checksum does not cover the base offset.
+    for (let offset = 0; offset < BATCHES; offset++) segment.writeBigInt64BE(BigInt(offset), offset * batch.length)
+    writeFileSync(file, segment)
+    await dropFile(page, site, file, '[role=tab]')
+    await page.getByRole('tab', { name: 'Batches 1,000,000' }).click({ timeout: 300_000 })
+    await page.getByText('% analysed').waitFor({ state: 'detached', timeout: 300_000 })
+    await page.getByRole('listbox', { name: 'Batches' }).hover()
+    await page.waitForTimeout(1000)
+    return [{ what: 'longest frame in a million batches', value: await longestFrame(page), unit: 'ms', goal: 50 }]
+  } finally {
+    await page.close()
+    rmSync(folder, { recursive: true })
+  }
+}
+
+/**
+ * Drops a file on the front page; the time until `selector` is painted.
+ * @param {import('@playwright/test').Page} page @param {string} site @param {string} file @param {string} selector
+ */
+async function dropFile(page, site, file, selector) {
+  await page.goto(site)
+  // Let the page become idle, as it is when a visitor has looked at it for a moment.
+  await page.waitForTimeout(2000)
+  await page.evaluate(() => {
+    const field = document.createElement('input')
+    field.type = 'file'
+    field.id = 'bench'
+    document.body.append(field)
+  })
+  await page.locator('#bench').setInputFiles(file)
+  return page.evaluate(drop, selector)
 }
 
 /**
@@ -102,8 +135,8 @@ async function measureSequence(page) {
   ]
 }
 
-/** Runs in the page: drops the file and waits until rows are painted. */
-async function drop() {
+/** Runs in the page: drops the file and waits until `selector` is painted. @param {string} selector */
+async function drop(selector) {
   const field = /** @type {HTMLInputElement} */ (document.getElementById('bench'))
   const dataTransfer = new DataTransfer()
   const [file] = field.files ?? []
@@ -114,13 +147,10 @@ async function drop() {
   // A real drag hovers over the page for a moment before the drop.
   await new Promise((resolve) => setTimeout(resolve, 1000))
   const isThere = new Promise((resolve) =>
-    new MutationObserver(() => document.querySelector('.traffic-table td') && resolve(undefined)).observe(
-      document.body,
-      {
-        childList: true,
-        subtree: true,
-      },
-    ),
+    new MutationObserver(() => document.querySelector(selector) && resolve(undefined)).observe(document.body, {
+      childList: true,
+      subtree: true,
+    }),
   )
   const start = performance.now()
   document.body.dispatchEvent(new DragEvent('drop', options))

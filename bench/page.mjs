@@ -1,9 +1,9 @@
 /**
  * `npm run bench:page`: how long the page's main thread works between a key and the painted bytes, for a small document and
  * for a large one; how a capture of 500 MB is read; and how pages load on a slow connection. Prints tables, or with `-- --json` the
- * figures as JSON. `--only` measures one of `keys`, `capture`, `loads`, `front-paint`, `first-edit` and `first-paste`;
+ * figures as JSON. `--only` measures one of `keys`, `capture`, `log`, `loads`, `front-paint`, `first-edit` and `first-paste`;
  * `--loads 9` loads each page nine times in place of five; `--site FOLDER` measures another build; `--against FOLDER`
- * measures all but the loads in a second build too.
+ * measures all but the log and the loads in a second build too.
  */
 // @ts-check
 import { fileURLToPath } from 'node:url'
@@ -13,7 +13,7 @@ import { chromium } from '@playwright/test'
 import { findBrowser } from '../e2e/support/find-browser.mjs'
 import { encodeFrame, encodeRecords } from '../lib/index.js'
 import { createStaticServer } from '../cli/server/static-server.mjs'
-import { measureCapture } from './conversation.mjs'
+import { measureCapture, measureLog } from './conversation.mjs'
 import { loadTable, measureFirstEdit, measureFirstPaste, measureFrontPaint, measureLoads } from './loads.mjs'
 import { withBuildRatios } from './measure.mjs'
 import { table } from './table.mjs'
@@ -112,8 +112,8 @@ const {
   },
 }).values
 if (!/^[1-9]\d*$/.test(count)) throw new Error(`--loads must be a number from 1, not ${count}`)
-if (!/^(keys|capture|loads|front-paint|first-edit|first-paste)?$/.test(only ?? ''))
-  throw new Error(`--only must be keys, capture, loads, front-paint, first-edit or first-paste, not ${only}`)
+if (!/^(keys|capture|log|loads|front-paint|first-edit|first-paste)?$/.test(only ?? ''))
+  throw new Error(`--only must be keys, capture, log, loads, front-paint, first-edit or first-paste, not ${only}`)
 const found = findBrowser()
 if ('problem' in found) throw new Error(found.problem)
 /** @type {import('node:http').Server[]} */
@@ -135,6 +135,7 @@ const keys = isWanted('keys') ? await measureKeys(browser, sites) : undefined
 const capture = isWanted('capture')
   ? withBuildRatios(await measureCapture(browser, site), sites.other ? await measureCapture(browser, sites.other) : [])
   : undefined
+const log = isWanted('log') ? await measureLog(browser, site) : undefined
 const loads = isWanted('loads') ? await measureLoads(browser, site, Number(count)) : undefined
 const frontPaint = isWanted('front-paint') ? await measureFrontPaint(browser, sites, Number(count)) : undefined
 const firstEdit = isWanted('first-edit') ? await measureFirstEdit(browser, sites, Number(count)) : undefined
@@ -142,7 +143,7 @@ const firstPaste = isWanted('first-paste') ? await measureFirstPaste(browser, si
 await browser.close()
 for (const server of servers) server.close()
 
-if (json) console.log(JSON.stringify({ keys, capture, loads, frontPaint, firstEdit, firstPaste }, null, 2))
+if (json) console.log(JSON.stringify({ keys, capture, log, loads, frontPaint, firstEdit, firstPaste }, null, 2))
 else {
   if (keys) console.log('Work of the main thread from a key to painted bytes, in ms\n')
   for (const { name, build, median = NaN, slowest = NaN } of keys ?? [])
@@ -150,6 +151,7 @@ else {
       `${name?.padEnd(20)} ${build.padEnd(6)} median ${median.toFixed(1).padStart(6)}   slowest ${slowest.toFixed(1).padStart(6)}`,
     )
   if (capture) console.log(`${keys ? '\n' : ''}A capture of 500 MB, in wall time\n\n${table(capture).join('\n')}`)
+  if (log) console.log(`${keys ? '\n' : ''}A log, in wall time\n\n${table(log).join('\n')}`)
   if (loads) console.log(`${(keys ?? capture) ? '\n' : ''}${loadTable(loads)}`)
   if (frontPaint) console.table(frontPaint)
   if (firstEdit) console.table(firstEdit)
