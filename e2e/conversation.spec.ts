@@ -56,7 +56,7 @@ test('the filter applies as one types, and the URL has it and the selection', as
   await page.goto('about:blank')
   await page.goto(url)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Open kcat-group-sll.pcap to continue')
-  await page.getByLabel('The file of the conversation').setInputFiles({
+  await page.getByLabel('The file of this link').setInputFiles({
     ...{ name: 'kcat-group-sll.pcap', mimeType: '', buffer: captureBytes('kcat-group-sll.pcap') },
   })
   await expect(selected(page)).toContainText('Fetch')

@@ -10,6 +10,8 @@ export interface PageCommands {
   readonly toggleBoth?: () => void
   /** Shows both sides again, if `toggleBoth` has left them. */
   readonly restoreBoth?: () => void
+  /** Whether the page shows a broker's log, where the shortcuts for requests and responses do nothing. */
+  readonly isLog?: boolean
 }
 
 const registered = new Set<PageCommands>()

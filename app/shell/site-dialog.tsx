@@ -2,6 +2,7 @@
  * The dialogs that are the same on every page, such as the API drawer and the list of shortcuts. Each page draws its own
  * dialog for sharing.
  */
+import { pageCommands } from '../routing/page-commands.ts'
 import { Dialog } from '../ui/dialog.tsx'
 import type { DialogName } from '../ui/view-store.ts'
 import { NARROW, useMedia } from '../ui/use-media.ts'
@@ -14,45 +15,48 @@ import './site-dialog.css'
 import '../features/apis/sidebar.css'
 
 /** What is pressed, and what it does. */
-const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: string }[] = [
-  { keys: ['/'], does: 'Find an API, a field, an error code or a concept' },
-  { keys: ['V', 'Ctrl V'], does: 'Decode: open the page, or open it with what was copied' },
-  { keys: ['Ctrl Enter'], does: 'Send the request to a broker' },
-  { keys: [',', '.'], does: 'Previous or next version' },
-  { keys: ['[', ']'], does: 'Previous or next field' },
-  { keys: ['u'], does: 'Parent field' },
-  { keys: ['M'], does: 'Show one side, or both' },
-  { keys: ['J', 'K'], does: 'In a capture, a log, a story and the lesson: next or previous row or step' },
-  { keys: ['F'], does: 'In a capture or a log: filter the list' },
-  { keys: ['='], does: 'In the tree of a capture: filter by this value' },
-  { keys: ['P'], does: 'In live traffic: pause or resume' },
-  { keys: ['N', 'P'], does: 'In the tree of a comparison: next or previous difference' },
-  { keys: ['Ctrl Z'], does: 'Undo the last edit' },
-  { keys: ['Ctrl Shift Z', 'Ctrl Y'], does: 'Redo' },
-  { keys: ['←', '→', '↑', '↓'], does: 'Move in the bytes, the tree or the version stepper' },
-  { keys: ['Enter'], does: 'Edit the selected field' },
-  { keys: ['Shift F10'], does: 'In the tree: open the menu of a row' },
-  { keys: ['Ins', 'Ctrl D', 'Del'], does: 'In the tree: add, duplicate or remove an element' },
-  { keys: ['Alt ↑', 'Alt ↓'], does: 'In the tree: move an element' },
-  { keys: ['Alt ↓'], does: 'In a field: go to the list of its named values or topics' },
-  { keys: ['0 – f'], does: 'In the grid: overwrite bytes' },
-  { keys: ['I', 'T'], does: 'In the grid: insert, or write text' },
-  { keys: ['Shift →', 'Ctrl A'], does: 'In the grid: extend the selection' },
-  { keys: ['Ctrl F', 'G'], does: 'In the grid: find, or go to an offset' },
-  { keys: ['Shift Enter'], does: 'On “+ Add”: add several elements' },
-  { keys: ['Esc'], does: 'Leave the editor, the search or the dialog' },
-  { keys: ['?'], does: 'Show this list' },
-]
+const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: string; readonly needsTraffic?: true }[] =
+  [
+    { keys: ['/'], does: 'Find an API, a field, an error code or a concept' },
+    { keys: ['V', 'Ctrl V'], does: 'Decode: open the page, or open it with what was copied' },
+    { keys: ['Ctrl Enter'], does: 'Send the request to a broker', needsTraffic: true },
+    { keys: [',', '.'], does: 'Previous or next version', needsTraffic: true },
+    { keys: ['[', ']'], does: 'Previous or next field' },
+    { keys: ['u'], does: 'Parent field' },
+    { keys: ['M'], does: 'Show one side, or both', needsTraffic: true },
+    { keys: ['J', 'K'], does: 'In a capture, a log, a story and the lesson: next or previous row or step' },
+    { keys: ['F'], does: 'In a capture or a log: filter the list' },
+    { keys: ['='], does: 'In the tree of a capture or a log: filter by this value' },
+    { keys: ['P'], does: 'In live traffic: pause or resume', needsTraffic: true },
+    { keys: ['N', 'P'], does: 'In the tree of a comparison: next or previous difference' },
+    { keys: ['Ctrl Z'], does: 'Undo the last edit' },
+    { keys: ['Ctrl Shift Z', 'Ctrl Y'], does: 'Redo' },
+    { keys: ['←', '→', '↑', '↓'], does: 'Move in the bytes, the tree or the version stepper' },
+    { keys: ['Enter'], does: 'Edit the selected field' },
+    { keys: ['Shift F10'], does: 'In the tree: open the menu of a row' },
+    { keys: ['Ins', 'Ctrl D', 'Del'], does: 'In the tree: add, duplicate or remove an element' },
+    { keys: ['Alt ↑', 'Alt ↓'], does: 'In the tree: move an element' },
+    { keys: ['Alt ↓'], does: 'In a field: go to the list of its named values or topics' },
+    { keys: ['0 – f'], does: 'In the grid: overwrite bytes' },
+    { keys: ['I', 'T'], does: 'In the grid: insert, or write text' },
+    { keys: ['Shift →', 'Ctrl A'], does: 'In the grid: extend the selection' },
+    { keys: ['Ctrl F', 'G'], does: 'In the grid: find, or go to an offset' },
+    { keys: ['Shift Enter'], does: 'On “+ Add”: add several elements' },
+    { keys: ['Esc'], does: 'Leave the editor, the search or the dialog' },
+    { keys: ['?'], does: 'Show this list' },
+  ]
 
 /** Apple keyboards use Command instead of Ctrl. */
 const APPLE = /Mac|iPhone|iPad/.test(navigator.userAgent)
 
 /** The list of keyboard shortcuts. */
 function ShortcutsDialog({ onClose }: { onClose: () => void }) {
+  const { isLog = false } = pageCommands()
+  const shortcuts = SHORTCUTS.filter(({ needsTraffic }) => !isLog || !needsTraffic)
   return (
     <Dialog title="Keyboard shortcuts" onClose={onClose}>
       <dl className="keys">
-        {SHORTCUTS.map(({ keys, does }) => (
+        {shortcuts.map(({ keys, does }) => (
           <div key={does}>
             <dt>
               {keys.map((key) => (

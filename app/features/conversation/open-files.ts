@@ -15,9 +15,16 @@ export function popPendingFiles(): readonly File[] | undefined {
   return files
 }
 
+/** What the URL of a log calls the list and its selected row. Earlier links use the names of a capture, which still work. */
+export const LOG_URL_NAMES = { tab: 'batches', row: 'batch' } as const
+
+/** The frame that the URL selects, as it is written. */
+export const selectedIn = (search: URLSearchParams): string | null =>
+  search.get('exchange') ?? search.get(LOG_URL_NAMES.row)
+
 /** The tab for a URL that names none. URLs with a filter, an exchange or log segments have always opened the list. */
 export const defaultTab = (search: URLSearchParams): CaptureTab =>
-  search.has('filter') || search.has('exchange') || storedKind(search.get('capture') ?? '')
+  search.has('filter') || selectedIn(search) !== null || storedKind(search.get('capture') ?? '')
     ? 'exchanges'
     : findSample(search.get('capture') ?? '')?.hasSchemas === true
       ? 'records'
@@ -25,8 +32,9 @@ export const defaultTab = (search: URLSearchParams): CaptureTab =>
 
 /** The tab, finding, filter and selected exchange in the URL. */
 export function readViewFromUrl(search = new URLSearchParams(currentUrl().search)): Required<FirstView> {
-  const tab = CAPTURE_TABS.find((name) => name === search.get('tab')) ?? defaultTab(search)
-  const frame = Number.parseInt(search.get('exchange') ?? '', 10)
+  const named = search.get('tab') === LOG_URL_NAMES.tab ? 'exchanges' : search.get('tab')
+  const tab = CAPTURE_TABS.find((name) => name === named) ?? defaultTab(search)
+  const frame = Number.parseInt(selectedIn(search) ?? '', 10)
   const follow = search.get('follow') ?? ''
   const finding = search.get('finding') ?? ''
   const findingStep = Math.max(1, Number.parseInt(search.get('step') ?? '', 10) || 1)

@@ -35,6 +35,8 @@ export interface FramePaneProps {
   readonly onCurrent?: (index: number) => void
   /** The name and label of the splitter between two frames. */
   readonly split?: { readonly name: string; readonly label: string }
+  /** False for bytes that are no side of an exchange, and have a heading above the pane. */
+  readonly hasTabs?: boolean
   /** Whether the pane shows trees. */
   readonly hasTree?: boolean
   /** Whether the page has a tree of its own, which follows the choice of Every field. */
@@ -52,7 +54,7 @@ export interface FramePaneProps {
 
 /** The pane fills the height that it gets. Both frames are always in the page, for print and for browsers without scripts. */
 export function FramePane(props: FramePaneProps) {
-  const { frames, view, onCurrent, split, send, hasTree = true, isTabLocal = false } = props
+  const { frames, view, onCurrent, split, send, hasTabs = true, hasTree = true, isTabLocal = false } = props
   const current = Math.min(props.current ?? 0, frames.length - 1)
   const state = useStore(view.store)
   const canShowBoth = !useMedia(ONE_SIDE) && frames.length > 1
@@ -123,14 +125,16 @@ export function FramePane(props: FramePaneProps) {
       <ShownBytesProvider value={frame.shown}>
         <div className="pane-bar">
           <div className="pane-views">
-            <Tabs
-              className="pane-tabs"
-              label="Side"
-              panel="side-panel"
-              tabs={canShowBoth ? [...tabs, { id: 'both', title: 'Both' }] : tabs}
-              value={isBoth ? 'both' : String(current)}
-              onChange={showTab}
-            />
+            {hasTabs && (
+              <Tabs
+                className="pane-tabs"
+                label="Side"
+                panel="side-panel"
+                tabs={canShowBoth ? [...tabs, { id: 'both', title: 'Both' }] : tabs}
+                value={isBoth ? 'both' : String(current)}
+                onChange={showTab}
+              />
+            )}
             {hasTree && (
               <Segmented
                 label="View"
@@ -153,7 +157,12 @@ export function FramePane(props: FramePaneProps) {
         </div>
         {send && <BrokerBar {...send}>{isBadgeBelow && frame.badge}</BrokerBar>}
       </ShownBytesProvider>
-      <div id="side-panel" className="panes" role="tabpanel" aria-label={isBoth ? 'Both' : frame.name}>
+      <div
+        id="side-panel"
+        className="panes"
+        role={hasTabs ? 'tabpanel' : 'group'}
+        aria-label={isBoth ? 'Both' : frame.name}
+      >
         {frames.flatMap((one, index) => [
           index > 0 && split && <Splitter key={`after ${idOf(0)}`} {...split} orientation="vertical" />,
           <FrameSide

@@ -30,7 +30,7 @@ import { OmittedRecords, OtherCandidates } from './other-candidates.tsx'
 import { ShareFrames } from '../../features/share/share-frames.tsx'
 import { useView } from '../../ui/view-store.ts'
 
-interface FramesPaneProps extends Pick<FramePaneProps, 'current' | 'onCurrent' | 'split'> {
+interface FramesPaneProps extends Pick<FramePaneProps, 'current' | 'onCurrent' | 'split' | 'hasTabs'> {
   /** One or two, the request first. */
   readonly frames: readonly FoundFrame[]
   readonly shown: readonly ShownBytes[]

@@ -1,5 +1,5 @@
 /** The page of a capture, of another file with many frames, or of live traffic: its tabs, and the selected exchange. */
-import { type ReactNode, Suspense, useEffect, useRef, useState } from 'react'
+import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react'
 import { visibleText } from '../../../../codec/index.ts'
 import { currentEntry, currentUrl, goBack, pushUrl } from '../../../routing/browser-history.ts'
 import {
@@ -11,6 +11,7 @@ import {
 } from '../../../features/conversation/conversation-store.ts'
 import { storeFiles } from '../../../features/conversation/stored-files.ts'
 import { openFiles } from '../../../features/conversation/open-files.ts'
+import { usePageCommands } from '../../../routing/page-commands.ts'
 import type { Visit } from '../../../routing/router.ts'
 import { ShareUrl } from '../../../features/share/share-dialog.tsx'
 import { closeShare, useShare } from '../../../features/share/use-share.ts'
@@ -68,12 +69,12 @@ function MissingFile() {
     <main id="main" className="missing-file" tabIndex={-1} data-page="conversation">
       <h1 tabIndex={-1}>Open {name === '' ? 'a capture' : name} to continue</h1>
       <p>
-        The URL has the filter and the selected exchange, but not the file: files stay on the machine where they are
-        opened. Choose the file again, or drop it here.
+        The URL has the filter and the selection, but not the file: files stay on the machine where they are opened.
+        Choose the file again, or drop it here.
       </p>
       <FileButton
         variant="solid"
-        label="The file of the conversation"
+        label="The file of this link"
         onFiles={(files) => void acceptInput(files).then((isPaste) => isPaste && openFiles(files))}
       >
         Choose the file
@@ -145,6 +146,8 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
   }, [visit])
   useEffect(() => syncUrl(visit), [visit])
   useEffect(() => listenForKeys(), [])
+  const isLog = state?.log !== undefined
+  usePageCommands(useMemo(() => ({ isLog }), [isLog]))
   const isDone = state?.phase === 'done'
   useEffect(() => {
     const { state: now } = captureConversation.store.getState()

@@ -1,25 +1,31 @@
 /** Keeps the URL of the capture page up to date. Another tab, finding or followed subject is a new entry of the history. */
 import { captureConversation, type OpenConversation } from '../../../features/conversation/conversation-store.ts'
-import { defaultTab, readViewFromUrl } from '../../../features/conversation/open-files.ts'
+import { defaultTab, LOG_URL_NAMES, readViewFromUrl } from '../../../features/conversation/open-files.ts'
 import { currentUrl } from '../../../routing/browser-history.ts'
 import { pushPageUrl, replacePageUrl, type Visit } from '../../../routing/router.ts'
 
 const PLACE = ['tab', 'finding', 'follow'] as const
 const IN_URL = [...PLACE, 'findingStep', 'filter', 'selected', 'step'] as const
 
-function searchOf({ isLive, filter, selected, tab, follow, step, finding, findingStep }: OpenConversation): string {
+function searchOf(open: OpenConversation): string {
+  const { isLive, filter, selected, tab, follow, step, finding, findingStep } = open
   const search = new URLSearchParams(currentUrl().search)
+  // Until the files are read, only the URL knows.
+  const isLog =
+    open.state?.log !== undefined || search.has(LOG_URL_NAMES.row) || search.get('tab') === LOG_URL_NAMES.tab
   const set = (name: string, value: string): void => (value === '' ? search.delete(name) : search.set(name, value))
   set('filter', filter)
   set('follow', follow)
+  if (isLog) search.delete('exchange')
   // The frames of live traffic have other numbers after a reload.
   set(
-    'exchange',
+    isLog ? LOG_URL_NAMES.row : 'exchange',
     selected === null || isLive
       ? ''
       : String(tab === 'sequence' && step?.exchange === selected ? step.frame : selected),
   )
-  set('tab', tab === defaultTab(search) ? '' : tab)
+  const tabName = isLog && tab === 'exchanges' ? LOG_URL_NAMES.tab : tab
+  set('tab', tab === defaultTab(search) ? '' : tabName)
   set('finding', finding)
   set('step', finding === '' || findingStep === 1 ? '' : String(findingStep))
   return search.toString().replace(/\b(live|serve)=/, '$1')

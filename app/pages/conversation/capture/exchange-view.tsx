@@ -94,7 +94,15 @@ export function ExchangeView({ exchange, onBack, heading }: ExchangeViewProps) {
   return (
     <ShownBytesProvider value={first}>
       <ExchangeHead exchange={exchange} shown={shown} current={current} onBack={onBack} heading={heading} />
-      <FramesPane frames={frames} shown={shown} current={current} onCurrent={onCurrent} split={SPLIT} isListed />
+      <FramesPane
+        frames={frames}
+        shown={shown}
+        current={current}
+        onCurrent={onCurrent}
+        split={SPLIT}
+        hasTabs={!heading}
+        isListed
+      />
     </ShownBytesProvider>
   )
 }

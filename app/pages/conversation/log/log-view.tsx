@@ -6,6 +6,7 @@ import {
   useConversation,
   useConversationState,
 } from '../../../features/conversation/conversation-store.ts'
+import { LOG_URL_NAMES, selectedIn } from '../../../features/conversation/open-files.ts'
 import { currentUrl } from '../../../routing/browser-history.ts'
 import { replacePageUrl, type Visit } from '../../../routing/router.ts'
 import { Splitter } from '../../../ui/splitter.tsx'
@@ -28,7 +29,7 @@ interface LogViewProps extends TabProps {
   readonly onBack: () => void
 }
 
-/** Batches has the id of Exchanges, so that URLs and shortcuts mean the same in both. */
+/** Batches has the id of Exchanges, so that earlier URLs and shortcuts mean the same in both. */
 const TITLES = { overview: 'Overview', exchanges: 'Batches', records: 'Records' }
 
 export function LogView({ state, log, visit, Records, onOpen, onBack }: LogViewProps) {
@@ -117,11 +118,11 @@ function useFirstTab({ isFinal, hasFindings }: LogState, visit: Visit): void {
     // The URL comes first, so that the change is no entry of the history.
     const replaceTab = (next: CaptureTab): void => {
       if (next === tab) return
-      search.set('tab', next)
+      search.set('tab', next === 'exchanges' ? LOG_URL_NAMES.tab : next)
       replacePageUrl(visit, search.toString(), currentUrl().hash)
       conversation.showTab(next)
     }
-    const isNew = !isUndecided.has(files) && !visit.isReturn && !search.has('tab') && !search.has('exchange')
+    const isNew = !isUndecided.has(files) && !visit.isReturn && !search.has('tab') && selectedIn(search) === null
     const isWaiting = isUndecided.get(files) === true && tab === 'exchanges'
     const isFree = (isNew || isWaiting) && filter === '' && selected === null && from === 0
     isUndecided.set(files, isFree && !isFinal)
