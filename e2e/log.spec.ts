@@ -31,18 +31,26 @@ async function dropFiles(page: Page, files: readonly { name: string; bytes: Uint
 const rows = (page: Page): Locator => page.getByRole('listbox', { name: 'Batches' }).getByRole('option')
 const tab = (page: Page, name: string): Locator => page.getByRole('tab', { name })
 
-/** All visible text, titles, placeholders and accessible names. */
+/** The URL, all visible text, titles, placeholders, links and accessible names. */
 async function expectNoTraffic(page: Page): Promise<void> {
   const attributes = await page
     .locator('body')
     .evaluate((body) =>
       [...body.querySelectorAll('*')].flatMap((element) =>
-        ['title', 'placeholder', 'aria-label', 'aria-description'].map((name) => element.getAttribute(name) ?? ''),
+        ['title', 'placeholder', 'aria-label', 'aria-description', 'href'].map(
+          (name) => element.getAttribute(name) ?? '',
+        ),
       ),
     )
   const body = page.locator('body')
-  const texts = [await page.title(), await body.innerText(), await body.ariaSnapshot(), ...attributes]
-  expect(texts.join('\n').match(/.*(?:exchange|client|latency|traffic|rebalance|no response).*/gi)).toBeNull()
+  const texts = [page.url(), await page.title(), await body.innerText(), await body.ariaSnapshot(), ...attributes]
+  expect(
+    texts
+      .join('\n')
+      .match(
+        /.*(?:exchange|client|latency|traffic|rebalance|\brequests?\b|(?<!JSON )response|connection|\bframes? (?:is|are)\b|\bsend\b).*/gi,
+      ),
+  ).toBeNull()
 }
 
 test('a log names its markers and transactions, and its strip and rows select each other', async ({ page }) => {
@@ -88,6 +96,44 @@ test('the URL of a log’s sequence opens its batches, with the filter and the s
   await expect(tab(page, 'Batches')).toHaveAttribute('aria-selected', 'true')
   await expect(rows(page)).toHaveText([/oops/])
   await expect(rows(page)).toHaveAttribute('aria-selected', 'true')
+  await expect(page).toHaveURL(/&batch=2$/)
+  await tab(page, 'Records').click()
+  await page.goBack()
+  await page.reload()
+  await expect(rows(page)).toHaveAttribute('aria-selected', 'true')
+})
+
+test('no menu, dialog or error of a damaged segment has a word of traffic', async ({ page }) => {
+  await dropFiles(page, [{ name: PAID.name, bytes: PAID.bytes.subarray(0, -25) }])
+  await expect(page.getByText('Not fully read: 1 batch is truncated.')).toBeVisible()
+  await tab(page, 'Batches').click()
+  await expectNoTraffic(page)
+  await rows(page).last().click()
+  const bytes = page.getByRole('region', { name: 'Selected bytes' })
+  await expect(bytes).toContainText('partial batch')
+  await expect(bytes.getByRole('tab')).toHaveCount(0)
+  await expectNoTraffic(page)
+
+  const inspect = async (role: 'menu' | 'dialog'): Promise<void> => {
+    await expect(page.getByRole(role)).toBeVisible()
+    await expectNoTraffic(page)
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole(role)).toBeHidden()
+  }
+  const menus = await page.locator('main [aria-haspopup=menu]:visible').all()
+  expect(menus.length).toBeGreaterThan(2)
+  for (const menu of menus.slice(0, 4)) {
+    await menu.click()
+    await inspect('menu')
+  }
+  await page.getByRole('button', { name: 'Share', exact: true }).click()
+  await inspect('dialog')
+  await page.keyboard.press('?')
+  await inspect('dialog')
+
+  await page.getByRole('searchbox', { name: 'Filter batches' }).fill('kye:1')
+  await expect(page.getByText('There is no filter "kye:"')).toBeVisible()
+  await expectNoTraffic(page)
 })
 
 test('the selected row stays in view when its bytes open below the list', async ({ page }) => {

@@ -11,6 +11,14 @@ const sum = (value: string | number): string => (typeof value === 'number' ? `0x
 /** Vendors number their own APIs far above Kafka's. */
 const MIN_VENDOR_KEY = 256
 
+function explainPartialBatch({ severity, path }: Problem): string {
+  if (severity !== 'info') return 'Check its batchLength, and whether the records are complete'
+  // Batches outside any message can be from a log.
+  return path.startsWith('records')
+    ? 'Fetched records can end like this at the fetch size limit, and a log segment after a crash or in a copy made during a write'
+    : 'In a Fetch response this is normal: the broker stops at the fetch size limit'
+}
+
 /** Sentences by code; `e` is what was expected and `a` what was found, as problem.ts describes them. */
 const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, problem: Problem) => string> = {
   // It is a warning in a nested format, whose end is not that of the input.
@@ -69,8 +77,8 @@ const SENTENCES: Record<ProblemCode, (e: string | number, a: string | number, pr
   'record-length': (e, a) => `declares ${bytes(a)}, but it needs ${e}. Check how the length was computed`,
   'batch-tail': () =>
     'begins in the middle of a batch. Snapshot chunks end at a byte limit, so the batch begins in the previous chunk',
-  'partial-batch': (e, a, { severity }) =>
-    `is a partial batch, truncated after ${a} of ${bytes(e)}. ${severity === 'info' ? 'In a Fetch response this is normal: the broker stops at the fetch size limit' : 'Check its batchLength, and whether the records are complete'}`,
+  'partial-batch': (e, a, problem) =>
+    `is a partial batch, truncated after ${a} of ${bytes(e)}. ${explainPartialBatch(problem)}`,
   'unknown-magic': (e, a) => `magic ${a} is not a record format; the formats are ${e}. Check where the batch begins`,
   'too-many-rows': (e, a) =>
     `there are too many rows to show: after ${e} rows, the remaining ${bytes(a)} were not read`,

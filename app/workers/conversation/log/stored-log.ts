@@ -3,6 +3,7 @@ import {
   BatchCursor,
   type FrameList,
   type Inspection,
+  isFilterKey,
   listLogs,
   type OwnTerms,
   type Partition,
@@ -157,6 +158,8 @@ export class StoredLog {
 
   readonly terms: OwnTerms = (key, value) => {
     if (key === 'log') return { needs: 'facts', matches: ({ request }) => this.nameOf(request) === value }
+    if (!isFilterKey(key) && value !== '')
+      return `There is no filter "${key}:"; there are offset:, key:, value:, header:, is:, log:, topic:, partition:.`
     if (key !== 'is' || value === 'failed' || value === 'no-response') return undefined
     if (!Object.values<string>(BATCH_STATES).includes(value))
       return `There is no filter "is:${value}"; there are is:marker, is:aborted and is:open.`
