@@ -82,6 +82,7 @@ function describeMisassignment(
   const claims = [
     unowned[0] &&
       step(
+        'Partitions have no owner',
         `No member of group ${group.name} is assigned ${formatNames(unowned.map(({ name }) => name))}, although the group subscribes to ${topics}.`,
         proofOf(subscription),
         inFrame(plan, 'body.Assignments'),
@@ -89,12 +90,14 @@ function describeMisassignment(
       ),
     foreign &&
       step(
+        'A member gets the wrong topic',
         `${nameOf(foreign.memberId)} is assigned ${formatNames(foreign.names)}, which it did not subscribe to.`,
         proofOf(subscriptions.get(foreign.memberId)),
         proofOf(assignments.get(foreign.memberId)),
       ),
     shared &&
       step(
+        'A partition has two owners',
         `${shared.name} is assigned to both ${shared.memberIds.map(nameOf).join(' and ')}.`,
         ...shared.memberIds.map((id) => proofOf(assignments.get(id))),
       ),
@@ -123,6 +126,7 @@ function describeMisassignment(
     evidence: [
       ...claims,
       step(
+        'Nothing corrects it',
         `The assignment still holds ${formatDuration(round.stableUntil - round.end)} later.`,
         inFrame(round.heartbeat, 'body.ErrorCode'),
       ),
@@ -152,8 +156,9 @@ export function findFatalSubscriptions({ groups, rounds, list }: ClusterModel, s
 function describeFatal(group: Group, malformed: Stated<string>, leader: GroupMember): RuleResult {
   const client = clientOfMemberId(malformed.value)
   const evidence = [
-    step(`The subscription of ${client} is malformed.`, proofOf(malformed)),
+    step('A subscription is malformed', `The subscription of ${client} is malformed.`, proofOf(malformed)),
     step(
+      'The group leader leaves',
       `${leader.client}, the leader of group ${group.name}, received it and left instead of assigning the partitions.`,
       inFrame(leader.departure!.frame, 'body.GroupId'),
     ),

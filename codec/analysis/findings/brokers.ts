@@ -135,7 +135,7 @@ function describeStall({ stall }: Harm): Claim | undefined {
   const { isHeartbeat, hasGroupOffsets } = traitsOf(stall.apiKey)
   const others = hasGroupOffsets ? 'Commits' : 'Requests to a coordinator'
   const what = stall.apiKey === API.Produce ? 'Writes with acks=all' : isHeartbeat ? 'Heartbeats' : others
-  return step(`${what} stalled for ${formatDuration(lengthOf(stall))}.`, ...proveWait(stall))
+  return step('The wait ends', `${what} stalled for ${formatDuration(lengthOf(stall))}.`, ...proveWait(stall))
 }
 
 /** A stall surrounds the other claims in time. If there is room, its request is the first step, and its end the last. */
@@ -145,16 +145,18 @@ function spanWithStall({ stall }: Harm, stalled: Claim | undefined, claims: Clai
   const [request, end] = proveWait(stall)
   const what = stall.apiKey === API.Produce ? 'writes with acks=all' : `sends ${apiName(stall.apiKey)}`
   return [
-    step(`${stall.session.client} ${what}, and waits for the response.`, request),
+    step('The wait begins', `${stall.session.client} ${what}, and waits for the response.`, request),
     ...others,
-    step(stalled.text, end),
+    step('The wait ends', stalled.text, end),
   ]
 }
 
 function describeShortage({ short }: Harm): Claim | undefined {
   const names = formatNames(short.map(({ name }) => name))
   const proofs = short.map((one) => one.shortOfReplicas)
-  return names ? step(`Without it, too few replicas are in sync to write to ${names}.`, ...proofs) : undefined
+  return names
+    ? step('Too few replicas are left', `Without it, too few replicas are in sync to write to ${names}.`, ...proofs)
+    : undefined
 }
 
 function describeMoves(moved: readonly LeaderChange[], start: number | undefined): Claim | undefined {
@@ -162,7 +164,12 @@ function describeMoves(moved: readonly LeaderChange[], start: number | undefined
   if (!first) return undefined
   const when = start === undefined ? '' : ` after ${formatDuration(first.time - start)}`
   const more = others.length > 0 ? `, and so did ${formatCount(others.length, 'more partition')}` : ''
-  return step(`${first.partition.name} moved to broker ${first.to}${when}${more}.`, first.source, others[0]?.source)
+  return step(
+    `${first.partition.name} gets a new leader`,
+    `${first.partition.name} moved to broker ${first.to}${when}${more}.`,
+    first.source,
+    others[0]?.source,
+  )
 }
 
 /** Whether a finding is about writes that a partition refused, or never finished, for lack of replicas. */
@@ -176,10 +183,13 @@ function describeStop(model: ClusterModel, { outage, isLong }: JudgedOutage): Cl
   const failure = refused.some(({ connection }) => connection.failure === 'refused') ? 'refused' : 'ignored'
   const how = refused.length === 0 ? 'closed its connections' : `${failure} connections`
   const proofs = [...endsOf(closed).map(closeOf), ...endsOf(refused).map(openingOf)]
-  if (!hasWorked) return step(`${title} is down: it ${how} from ${formatTime(start)} on.`, ...proofs)
-  if (!hasHandedOver || isLong) return step(`${title} went down at ${formatTime(start)}: it ${how}.`, ...proofs)
+  if (!hasWorked)
+    return step('The broker is down', `${title} is down: it ${how} from ${formatTime(start)} on.`, ...proofs)
+  if (!hasHandedOver || isLong)
+    return step('The broker goes down', `${title} went down at ${formatTime(start)}: it ${how}.`, ...proofs)
   const handover = model.partitions.leaderChanges.findLast((one) => one.from === node && one.time <= start)
   return step(
+    'The broker shuts down',
     `${title} stopped at ${formatTime(start)}, after it had handed its partitions over.`,
     handover?.source,
     ...proofs,
@@ -191,7 +201,11 @@ function describeLeaderless({ outage: { offline, stuck }, isLong }: JudgedOutage
   const leaderless = [...new Set(offline)].sort((a, b) => b.lastUsed - a.lastUsed || 0)
   const claim = (text: string, all: readonly Partition[]): Claim | false =>
     all.length > 0 &&
-    step(`${text} ${formatNames(all.map(({ name }) => name))}.`, ...all.map(({ leader }) => leader.at()))
+    step(
+      'The partitions are offline',
+      `${text} ${formatNames(all.map(({ name }) => name))}.`,
+      ...all.map(({ leader }) => leader.at()),
+    )
   return [claim('No leader was left for', leaderless), isLong && claim('No other broker took over', stuck)]
 }
 
@@ -209,8 +223,8 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage): RuleResult {
   ]
   const back =
     end === undefined
-      ? 'The capture has no later response from it.'
-      : `Its next response came ${formatDuration(end - start)} later.`
+      ? `The capture has no later response from ${name}.`
+      : `The next response from ${name} came ${formatDuration(end - start)} later.`
   const frames = [
     ...closed.map((one) => Math.max(model.parties.oldestPending(one), one.last)),
     ...refused.map(positionOf),
@@ -249,7 +263,7 @@ function describeDelisting({ list }: ClusterModel, delisting: Delisting): RuleRe
   const listings = [drop.listed, drop.frame].map((frame) => inFrame(frame, 'body.Brokers'))
   const gone = `Broker ${node} left the cluster: Metadata no longer listed it${list.hasTimes ? ` at ${formatTime(time)}` : ''}.`
   const stalled = describeStall(delisting)
-  const left = step(gone, ...listings)
+  const left = step('Metadata drops the broker', gone, ...listings)
   const effects = [describeMoves(moved, undefined), describeShortage(delisting)]
   const evidence = [left, stalled, ...effects]
   const hasStalledFirst = stall !== undefined && stall.end <= time

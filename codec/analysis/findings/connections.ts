@@ -50,8 +50,8 @@ function describeLookups(
     what: `${client} likely cannot resolve or reach the advertised address ${address}: it looked up brokers ${String(frames.length)} times and sent nothing else.`,
     advice: FIX_LISTENERS,
     evidence: [
-      step(`${client} is given the address ${address}.`, inFrame(frames[0]!, path)),
-      step('It only repeats the lookup.', inFrame(frames.at(-1)!)),
+      step('The client gets an address', `${client} is given the address ${address}.`, inFrame(frames[0]!, path)),
+      step('The lookup repeats', 'It only repeats the lookup.', inFrame(frames.at(-1)!)),
     ],
   }
 }
@@ -72,8 +72,8 @@ function describeUnreachable(
     what: `${session.client} ${isSame ? '' : 'likely '}cannot reach ${address}, the advertised address of broker ${node}: ${isSame ? 'it' : attempt.broker} ${result}.`,
     advice: FIX_LISTENERS,
     evidence: [
-      step(`Broker ${node} advertises ${address}.`, inFrame(index, path)),
-      step(`${attempt.broker} ${result}.`, openingOf(attempt)),
+      step('The broker advertises an address', `Broker ${node} advertises ${address}.`, inFrame(index, path)),
+      step('The connection fails', `${attempt.broker} ${result}.`, openingOf(attempt)),
     ],
   }
 }
@@ -216,7 +216,7 @@ function describeIdleClose(model: ClusterModel, session: Session, frames: readon
     end: closeTimeAt(model, frames.at(-1)!),
     what,
     advice: mayBeTimeout ? adviseFor(party, "If that is an idle timeout, keep {idleTimeout} below the broker's.") : '',
-    evidence: [step(what, inFrame(last), closeOf(session))],
+    evidence: [step('An idle connection is closed', what, inFrame(last), closeOf(session))],
   }
 }
 
@@ -229,8 +229,8 @@ function draftOversized(model: ClusterModel, session: Session, request: number) 
     what: () => `${formatDrop(model, session, request)}, likely because it has ${size}.`,
     advice: adviseFor(session.party, "Lower {requestSize}, or raise the broker's socket.request.max.bytes."),
     evidence: [
-      step(`The request has ${size}.`, inFrame(request, 'size')),
-      step('The connection is closed.', closeOf(session)),
+      step('A large request is sent', `The request has ${size}.`, inFrame(request, 'size')),
+      step('No response comes', 'The connection is closed.', closeOf(session)),
     ],
     path: 'size',
   })
@@ -291,8 +291,8 @@ function describeDrops(
     what: what + (isRepaired ? ' A later request succeeded.' : size),
     advice: isRepaired ? '' : advice,
     evidence: [
-      step(what, inFrame(request), closeOf(session)),
-      isTooLarge && step(size.trim(), inFrame(request, 'size')),
+      step('A close instead of a response', what, inFrame(request), closeOf(session)),
+      isTooLarge && step('The request is unusually large', size.trim(), inFrame(request, 'size')),
     ],
     explains: (other) => other.code === 'retries' && other.client === session.client && other.error === undefined,
   }

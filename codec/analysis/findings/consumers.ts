@@ -106,8 +106,12 @@ function describeGrowth({ list }: ClusterModel, growth: Growth): RuleResult {
     what: `${client.name} falls behind on ${name}: its lag grew from ${from!} to ${to!} in ${formatDuration(length)}. It ${by} ${formatCount(rateOf(done), 'record')} a second while ${formatNumber(rateOf(arrived))} arrive.`,
     advice: adviseFor(client, advice[findLagCause(growth, done) ?? 'unknown']),
     evidence: [
-      step(`At ${formatTime(first.time)}, its lag on ${name} is ${from!}.`, first.source),
-      step(`At ${formatTime(last.time)}, ${formatCount(arrived, 'record')} later, it is ${to!}.`, last.source),
+      step('The lag at first', `At ${formatTime(first.time)}, its lag on ${name} is ${from!}.`, first.source),
+      step(
+        'The lag has grown',
+        `At ${formatTime(last.time)}, ${formatCount(arrived, 'record')} later, it is ${to!}.`,
+        last.source,
+      ),
     ],
     frames: samples.map(({ source }) => source.frame),
     count: 1,
@@ -156,9 +160,8 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
   const { start, end, isOver, frames, stableOffset, source } = longest.heldBack
   const [owner, isOrphan = false] = findHolder(model, longest) ?? []
   const producer = owner?.session
-  const whose =
-    owner &&
-    `It is transaction ${owner.id} of ${producer?.client ?? 'a producer'}${isOrphan ? ', whose connection has closed' : ''}.`
+  const who = `${producer?.client ?? 'a producer'}${isOrphan ? ', whose connection has closed' : ''}`
+  const whose = owner && `It is transaction ${owner.id} of ${who}.`
   const where =
     all.length > 1
       ? formatNames(all.map((one) => `${one.reader.partition.name} (${formatNumber(one.heldBack.offsets)})`))
@@ -177,16 +180,28 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
       'Under read_committed it gets nothing until the producer commits or aborts. To limit the wait, lower {transactionTimeout} of the producer.',
     ),
     evidence: [
-      step(`The last stable offset of ${partition.name} is ${stableOffset}, below its high watermark.`, source, {
-        ...source,
-        field: 'HighWatermark',
-      }),
       step(
+        'The last stable offset is behind',
+        `The last stable offset of ${partition.name} is ${stableOffset}, below its high watermark.`,
+        source,
+        {
+          ...source,
+          field: 'HighWatermark',
+        },
+      ),
+      step(
+        'The consumer is held back',
         `${formatDuration(end - start)} later it has not moved, and ${held}.`,
         inFrame(frames.last!),
         inFrame(longest.reader.fetching.run.last, 'body.IsolationLevel'),
       ),
-      owner && step(whose!, inFrame(owner.openedBy ?? -1), isOrphan && closeOf(producer!)),
+      owner &&
+        step(
+          'A transaction begins',
+          `Transaction ${owner.id} is opened by ${who}.`,
+          inFrame(owner.openedBy ?? -1),
+          isOrphan && closeOf(producer!),
+        ),
     ],
     frames: frames.list(),
     count: frames.count,
@@ -210,6 +225,7 @@ function openInFiles({ name, openTransactions, fileTimestamp, scannedOffset }: P
     advice: 'Its marker can be in a later segment. If there is none, try kafka-transactions.sh find-hanging.',
     evidence: [
       step(
+        'A transaction has no marker',
         `The transaction begins at offset ${firstOffset}, and no marker follows.`,
         inFrame(open[0]!.frame, 'batch[0].producerId'),
       ),

@@ -257,6 +257,7 @@ function describeSeries(
   const outsider =
     outsiderCommit !== undefined &&
     step(
+      'A commit from outside the group',
       `It commits without having joined group ${group}, which has members.`,
       inFrame(outsiderCommit, 'body.GenerationIdOrMemberEpoch'),
     )
@@ -271,10 +272,11 @@ function describeSeries(
     what: `${got}${isRepaired ? `; ${later}` : ''}.${quote}${outsider ? ` ${outsider.text}` : ''}`,
     advice: (isRepaired && !isLong) || isAbsence(apiKey, error.name) ? '' : advice,
     evidence: [
-      step(`${got}.`, inFrame(model.list.partner(frames[0]!)), inFrame(frames[0]!, path)),
+      step('The request fails', `${got}.`, inFrame(model.list.partner(frames[0]!)), inFrame(frames[0]!, path)),
       outsider,
-      frames.length > 1 && step(`It happens ${formatTimes(frames.length)}.`, inFrame(frames.at(-1)!)),
-      isRepaired && step(`Then ${later}.`, inFrame(failures.at(-1)!.repairedBy ?? -1)),
+      frames.length > 1 &&
+        step('The error repeats', `It happens ${formatTimes(frames.length)}.`, inFrame(frames.at(-1)!)),
+      isRepaired && step('The client recovers', `Then ${later}.`, inFrame(failures.at(-1)!.repairedBy ?? -1)),
     ],
     explains: (other) =>
       other.client === client.name &&

@@ -1,4 +1,4 @@
-/** The evidence of a finding: up to four steps, each with one sentence and the fields or connection events that prove it. */
+/** The evidence of a finding: up to four steps, each with a title, one sentence and the fields or connection events that prove it. */
 import { getApi } from '../../catalog/apis.ts'
 import { messageOf } from '../../frame/header.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
@@ -23,15 +23,21 @@ type Proof = FrameProof | FieldRef | EventProof
 /** What does not apply is false or undefined, and is left out. */
 type Optional<Item> = Item | false | undefined
 
-/** A step as a rule gives it. */
+/** A step as a rule gives it. Steps are sorted by time, so its text must not depend on the order in which they are given. */
 export interface Claim {
+  /** A few words, without a full stop. */
+  readonly title: string
   readonly text: string
   readonly proofs: readonly Optional<Proof>[]
 }
 
 export type Claims = readonly Optional<Claim>[]
 
-export const step = (text: string, ...proofs: readonly Optional<Proof>[]): Claim => ({ text, proofs })
+export const step = (title: string, text: string, ...proofs: readonly Optional<Proof>[]): Claim => ({
+  title,
+  text,
+  proofs,
+})
 
 /** Without a path, it is the frame itself that proves something, such as by its time. A frame of -1 is left out. */
 export const inFrame = (frame: number, ...paths: readonly Optional<string>[]): Proof => ({
@@ -49,13 +55,6 @@ export const closeOf = (session: Session): Proof => ({ session, event: 'close' }
 export const endsOf = <Item>(items: readonly Item[]): Item[] =>
   items.length > 2 ? [items[0]!, items.at(-1)!] : [...items]
 
-const lastFrameOf = ({ proofs }: Claim): number =>
-  Math.max(-1, ...proofs.map((proof) => (proof && 'frame' in proof ? proof.frame : -1)))
-
-/** Sorts steps by their last frames. No sentence of them may refer to another. */
-export const inOrderOfTime = (claims: Claims): Claim[] =>
-  claims.flatMap((claim) => claim || []).sort((a, b) => lastFrameOf(a) - lastFrameOf(b))
-
 export interface ConnectionEvent {
   readonly connection: number
   readonly kind: 'opened' | 'refused' | 'unanswered' | 'closed' | 'reset'
@@ -66,6 +65,7 @@ export interface ConnectionEvent {
 }
 
 export interface EvidenceStep {
+  readonly title: string
   readonly text: string
   /** Each frame once, with the paths of its fields. */
   readonly frames: readonly FrameProof[]
@@ -83,7 +83,19 @@ export function resolveEvidence(list: FrameList, claims: Claims): EvidenceStep[]
     .slice(0, MAX_STEPS)
 }
 
-function resolveStep(list: FrameList, { text, proofs }: Claim): EvidenceStep {
+/** The times of a step's proofs. */
+export const timesOfStep = (list: FrameList, { frames, events }: EvidenceStep): number[] => [
+  ...frames.map(({ frame }) => list.time(frame)),
+  ...events.map(({ time }) => time),
+]
+
+/** Sorts steps by their earliest proofs, which is the order of their first arrows. Without times, the rule's order stays. */
+export function inOrderOfTime(list: FrameList, steps: readonly EvidenceStep[]): readonly EvidenceStep[] {
+  const startOf = (one: EvidenceStep): number => Math.min(...timesOfStep(list, one))
+  return list.hasTimes ? [...steps].sort((a, b) => startOf(a) - startOf(b)) : steps
+}
+
+function resolveStep(list: FrameList, { title, text, proofs }: Claim): EvidenceStep {
   const byFrame = new Map<number, Set<string>>()
   const events: ConnectionEvent[] = []
   for (const proof of proofs.slice(0, MAX_PROOFS)) {
@@ -98,7 +110,7 @@ function resolveStep(list: FrameList, { text, proofs }: Claim): EvidenceStep {
     frame,
     paths: paths.size > 0 ? [...paths] : identifyingFields(list, frame),
   }))
-  return { text, frames, events }
+  return { title, text, frames, events }
 }
 
 const SUBJECT_TYPES: readonly (string | undefined)[] = ['topicName', 'groupId', 'transactionalId']

@@ -3,7 +3,16 @@ import type { ClusterModel } from '../model/model.ts'
 import type { Session } from '../model/parties.ts'
 import { Sight } from '../model/sight.ts'
 import { type FindingCode, hasCode } from './codes.ts'
-import { type Claims, type EvidenceStep, inFrame, MAX_STEPS, openingOf, resolveEvidence, step } from './evidence.ts'
+import {
+  type Claims,
+  type EvidenceStep,
+  inFrame,
+  inOrderOfTime,
+  MAX_STEPS,
+  openingOf,
+  resolveEvidence,
+  step,
+} from './evidence.ts'
 
 export const FINDING_SEVERITIES = ['error', 'warning', 'info'] as const
 export type FindingSeverity = (typeof FINDING_SEVERITIES)[number]
@@ -51,7 +60,7 @@ export interface Occurrence {
 }
 
 export interface Finding extends Required<Omit<FindingVerdict, 'explains' | 'error' | 'seriousAdvice' | 'evidence'>> {
-  /** One to four steps. */
+  /** One to four steps, in the order of time. */
   readonly evidence: readonly EvidenceStep[]
   readonly error: number | undefined
   /** The code and a number. */
@@ -171,7 +180,10 @@ export class FindingLog {
       outcome === 'inefficient' || (severity === 'info' && outcome !== 'recovered') ? codes.indexOf(code) : 0
     return all
       .filter((one) => one.isWanted || causes.has(one.id))
-      .map(({ explains: _, session: __, isWanted: ___, seriousAdvice: ____, ...finding }) => finding)
+      .map(({ explains: _, session: __, isWanted: ___, seriousAdvice: ____, ...finding }) => ({
+        ...finding,
+        evidence: inOrderOfTime(this.model.list, finding.evidence),
+      }))
       .sort(
         (a, b) =>
           rankOf(a) - rankOf(b) ||
@@ -240,7 +252,7 @@ export class FindingLog {
     const session = parties.sessionOf(locate(frames[0]!).connection)
     const { severity, outcome, what, advice, error, explains, client = session.client } = found
     const evidence = resolveEvidence(list, found.evidence)
-    const fallback = step(what, frames[0]! < 0 ? openingOf(session) : inFrame(frames[0]!))
+    const fallback = step('What the bytes show', what, frames[0]! < 0 ? openingOf(session) : inFrame(frames[0]!))
     const shown = wanted.length > 0 ? wanted : frames
     return {
       id,

@@ -78,8 +78,13 @@ function describePolling(list: FrameList, client: Client, { rate, frames }: Floo
         : 'Raise {fetchWait}: the broker still responds as soon as records arrive.',
     ),
     evidence: [
-      step('Its Fetch does not let the broker wait.', inFrame(frames.first!, 'body.MaxWaitMs', 'body.MinBytes')),
       step(
+        'A Fetch without a wait',
+        'Its Fetch does not let the broker wait.',
+        inFrame(frames.first!, 'body.MaxWaitMs', 'body.MinBytes'),
+      ),
+      step(
+        'Empty responses',
         'Each gets an empty response at once.',
         ...endsOf(frames.list()).map((frame) => inFrame(list.partner(frame))),
       ),
@@ -126,6 +131,7 @@ function describeStorm(client: Client, apiKey: number, { duration, frames, rate 
     advice: adviseFor(client, STORM_ADVICE[apiKey]!),
     evidence: [
       step(
+        'The request repeats',
         `It sends ${formatNumber(rate)} of these a second.`,
         ...endsOf(frames.list()).map((frame) => inFrame(frame)),
       ),

@@ -75,9 +75,14 @@ function describeLatePolls(group: Group, all: readonly LatePoll[]): RuleResult {
       : adviseFor(session!.party, `${adviseOnPolling(session!.party)}, or raise {pollInterval}.`),
     evidence: [
       intervalMs > 0 &&
-        step(`${client} joins with a poll interval${interval}.`, inFrame(frames.join, 'body.RebalanceTimeoutMs')),
-      step(`It leaves at ${formatTime(departure!.time)}.`, inFrame(departure!.frame, path)),
-      rejoin > departure!.frame && step('It joins again on the same connection.', inFrame(rejoin, memberPath(group))),
+        step(
+          'The member joins',
+          `${client} joins with a poll interval${interval}.`,
+          inFrame(frames.join, 'body.RebalanceTimeoutMs'),
+        ),
+      step('The member leaves', `It leaves at ${formatTime(departure!.time)}.`, inFrame(departure!.frame, path)),
+      rejoin > departure!.frame &&
+        step('The member comes back', 'It joins again on the same connection.', inFrame(rejoin, memberPath(group))),
     ],
     frames: all.map((one) => one.member.departure!.frame),
     path,
@@ -126,9 +131,18 @@ function describeTimeouts(list: FrameList, group: Group, members: readonly Group
     advice: adviseFor(session!.party, 'Check it for long pauses and its network, or raise {sessionTimeout}.'),
     evidence: [
       timeout !== '' &&
-        step(`${client} joins with a session timeout of ${timeout}.`, inFrame(frames.join, 'body.SessionTimeoutMs')),
-      step('The coordinator hears from it for the last time.', inFrame(frames.accepted, 'body.ErrorCode')),
+        step(
+          'The member joins',
+          `${client} joins with a session timeout of ${timeout}.`,
+          inFrame(frames.join, 'body.SessionTimeoutMs'),
+        ),
       step(
+        'Its last sign of life',
+        'The coordinator hears from it for the last time.',
+        inFrame(frames.accepted, 'body.ErrorCode'),
+      ),
+      step(
+        'The session has expired',
         `${silence} later, the coordinator no longer knows it.`,
         inFrame(departure!.frame, errorPath(list, departure!.frame)),
       ),
@@ -257,8 +271,17 @@ function describeRestarts(
     const proof =
       member.session?.connection.closed && isGone ? closeOf(member.session) : inFrame(member.departure?.frame ?? -1)
     return [
-      step(`${member.client} ${isGone ? 'vanishes' : 'is out of the group'} at ${formatTime(time)}.`, proof),
-      next && step(`${next.client} joins as a new member.`, inFrame(next.joined!.frame, 'body.MemberId')),
+      step(
+        'A member drops out',
+        `${member.client} ${isGone ? 'vanishes' : 'is out of the group'} at ${formatTime(time)}.`,
+        proof,
+      ),
+      next &&
+        step(
+          'A new member joins',
+          `${next.client} joins as a new member.`,
+          inFrame(next.joined!.frame, 'body.MemberId'),
+        ),
     ]
   })
   return {
@@ -322,6 +345,7 @@ function describeRejoins({ list, parties }: ClusterModel, group: Group, { run, l
     advice: 'Check whether it changes its subscription, or asks for rebalances.',
     evidence: endsOf(frames).map((frame) =>
       step(
+        'A rebalance begins',
         `At ${formatTime(list.time(frame))}, ${clientAt(frame)} begins a rebalance.`,
         inFrame(frame, 'body.MemberId'),
       ),

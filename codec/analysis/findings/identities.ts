@@ -37,7 +37,7 @@ const refusalOf = (frame: SeenFrame, code: number, name: string): Refusal => ({
 })
 
 const claimRefusal = ({ session, name, frame, path }: Refusal) =>
-  step(`${session.client} gets ${name}.`, inFrame(frame, path))
+  step('The client is refused', `${session.client} gets ${name}.`, inFrame(frame, path))
 
 type Fencing =
   | { readonly by: 'rival'; readonly rival: Claim }
@@ -120,11 +120,16 @@ function describeFencing({ list }: ClusterModel, id: string, fencing: Fencing, r
       advice: adviseFor(party, 'Commit sooner, or raise {transactionTimeout}.'),
       evidence: [
         step(
+          'The transaction timeout is set',
           `Its transactions time out after ${formatDuration(timeoutMs * 1000)}.`,
           inFrame(claimedBy, 'body.TransactionTimeoutMs'),
         ),
-        step(`${client} begins a transaction at ${formatTime(began)}.`, inFrame(openedBy)),
-        step(`${formatDuration(time - began)} later, it gets ${name}.`, inFrame(refusal.frame, refusal.path)),
+        step('A transaction begins', `${client} begins a transaction at ${formatTime(began)}.`, inFrame(openedBy)),
+        step(
+          'The producer is refused',
+          `${formatDuration(time - began)} later, it gets ${name}.`,
+          inFrame(refusal.frame, refusal.path),
+        ),
       ],
     }
   }
@@ -136,7 +141,11 @@ function describeFencing({ list }: ClusterModel, id: string, fencing: Fencing, r
     what: `${client} was fenced by ${other}, which took the transactional id ${id} (${name}).`,
     advice: `Close the old producer. ${separate}`,
     evidence: [
-      step(`The transactional id ${id} goes to ${other}.`, inFrame(rival.frame, 'body.TransactionalId')),
+      step(
+        'Another producer takes the id',
+        `The transactional id ${id} goes to ${other}.`,
+        inFrame(rival.frame, 'body.TransactionalId'),
+      ),
       claimRefusal(refusal),
     ],
   }
@@ -186,7 +195,8 @@ function describeInstance(
     what: `${client} is shut out of group ${group}: ${other} has the same instance id, ${id} (${refusal.name}).`,
     advice: adviseFor(party, 'Give each consumer its own {instanceId}.'),
     evidence: [
-      holder && step(`The instance id ${id} goes to ${other}.`, inFrame(holder.frames.join)),
+      holder &&
+        step('Another consumer takes the id', `The instance id ${id} goes to ${other}.`, inFrame(holder.frames.join)),
       claimRefusal(refusal),
     ],
     explains: (one, session) =>
@@ -291,8 +301,8 @@ function describeMisrouting(
   const isIgnored = wasKnown && !isRepaired
   const sent = `${client.name} sent ${apiName(apiKey)} for ${partition.name} to broker ${node}`
   const steps = [
-    step(`${sent}.`, inFrame(request), proof),
-    step(`Broker ${leader.value} leads ${partition.name}.`, leader, inFrame(news, 'body.Topics')),
+    step('A request goes to the wrong broker', `${sent}.`, inFrame(request), proof),
+    step('The actual leader', `Broker ${leader.value} leads ${partition.name}.`, leader, inFrame(news, 'body.Topics')),
   ]
   const brief = isIgnored ? 'failed' : 'recovered'
   return {

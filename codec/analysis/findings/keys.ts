@@ -66,8 +66,12 @@ export const keyInTwoPartitions: FindingRule = ({ notes, report }) => {
       advice:
         "Use one partitioner everywhere: partitioner=murmur2_random in librdkafka matches the Java client's default. Adding partitions also moves keys.",
       evidence: [
-        step(`The key goes to ${destinations[0]!.text}.`, inFrame(first.frame, 'body.TopicData')),
-        step(`The same key goes to ${destinations[1]!.text}.`, inFrame(frame.index, path)),
+        step(
+          'A key goes to one partition',
+          `The key goes to ${destinations[0]!.text}.`,
+          inFrame(first.frame, 'body.TopicData'),
+        ),
+        step('The key goes to another', `The same key goes to ${destinations[1]!.text}.`, inFrame(frame.index, path)),
       ],
     } as const
     return { path, judge: () => verdict }

@@ -38,7 +38,7 @@ function describeSharedAddress({ address, frame, brokers }: SharedAddress): Rule
     advice: '',
     seriousAdvice:
       'Give each broker its own address in advertised.listeners. A load balancer can serve only for the bootstrap.',
-    evidence: [step(what, inFrame(frame, ...paths))],
+    evidence: [step('Brokers share one address', what, inFrame(frame, ...paths))],
     frames: [frame],
     path: paths[0],
     explains: (other) => MISROUTING_ERRORS.includes(other.error) || hasCode(other, 'stale-leader', 'request-storm'),
@@ -96,8 +96,13 @@ function describeOffline({ list }: ClusterModel, all: readonly Offline[]): RuleR
     advice:
       isLong || isOpen ? 'Start a broker that has an in-sync replica. More replicas let another broker take over.' : '',
     evidence: [
-      step(`At ${formatTime(time)}, ${partition.name} has no leader.`, source),
-      election && step(`At ${formatTime(election.time)}, broker ${election.to} leads it.`, election.source),
+      step('The partition is offline', `At ${formatTime(time)}, ${partition.name} has no leader.`, source),
+      election &&
+        step(
+          'A leader is elected',
+          `At ${formatTime(election.time)}, broker ${election.to} leads it.`,
+          election.source,
+        ),
     ],
     frames: [source.frame],
     path: fieldPath(list, source),

@@ -94,7 +94,11 @@ function describeSmallBatches(
       ? `To send fewer requests, raise ${settingOf(party, 'linger')}. A flush after each send would defeat that.`
       : 'To send fewer requests, pass several records to each send.',
     evidence: [
-      step(what, ...frames.slice(0, 3).map((frame) => inFrame(frame, 'body.TopicData[0].PartitionData[0].Records'))),
+      step(
+        'The batches are small',
+        what,
+        ...frames.slice(0, 3).map((frame) => inFrame(frame, 'body.TopicData[0].PartitionData[0].Records')),
+      ),
     ],
   }
 }
@@ -187,7 +191,7 @@ function describeChurn(
     outcome: 'inefficient',
     what: `${clients[0]!.name} likely creates a producer for each send: ${ids > 0 ? `${formatCount(ids, 'producer id')} and ` : ''}${connections} for ${formatCount(records, 'record')} in ${formatDuration(length)}.`,
     advice: `Reuse one producer.${ids > 0 ? ' The broker keeps each id in memory for producer.id.expiration.ms.' : ''}`,
-    evidence: [step(habit, ...proofs)],
+    evidence: [step('The producer keeps starting over', habit, ...proofs)],
     frames,
     count: Math.round(producers),
     path,
@@ -279,7 +283,14 @@ function describeSkew(
     advice: hasOneKey
       ? 'Most of them have the same key, so one consumer does most of the work. Choose a key with more values.'
       : '',
-    evidence: [step(share, source, inFrame(hot.acknowledged?.request ?? -1, 'body.TopicData'))],
+    evidence: [
+      step(
+        'One partition gets most records',
+        share,
+        source,
+        inFrame(hot.acknowledged?.request ?? -1, 'body.TopicData'),
+      ),
+    ],
     frames: [source.frame],
     path: fieldPath(list, source),
   }

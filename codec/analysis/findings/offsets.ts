@@ -87,9 +87,17 @@ function describeOverlaps({ list }: ClusterModel, all: readonly Omit<Repetition,
     what: `${what} Each time, it had committed the offset of that record.`,
     advice: 'It likely commits one too low. Commit the offset of the last processed record plus 1.',
     evidence: [
-      step(`${partition.name} has been read up to offset ${rewind.offset}, inclusive.`, rewind.before),
-      step(`${client.name} starts again at its committed offset, ${rewind.offset}.`, rewind.source),
-      step(what, ...endsOf(all).map((one) => one.rewind.source)),
+      step(
+        "The consumer's progress",
+        `${partition.name} has been read up to offset ${rewind.offset}, inclusive.`,
+        rewind.before,
+      ),
+      step(
+        'The consumer restarts',
+        `${client.name} starts again at its committed offset, ${rewind.offset}.`,
+        rewind.source,
+      ),
+      step('Records are fetched again', what, ...endsOf(all).map((one) => one.rewind.source)),
     ],
     frames: all.map((one) => one.rewind.source.frame).sort((a, b) => a - b),
     path: fieldPath(list, rewind.source),
@@ -153,7 +161,11 @@ function claimCommitted({ progress: { committed, group } }: Reader): Claim | und
   const seen = committed.at()
   return (
     seen &&
-    step(`Group ${group ?? ''} has ${seen.value < 0 ? 'no committed offset' : `committed offset ${seen.value}`}.`, seen)
+    step(
+      "The group's offset",
+      `Group ${group ?? ''} has ${seen.value < 0 ? 'no committed offset' : `committed offset ${seen.value}`}.`,
+      seen,
+    )
   )
 }
 
@@ -180,11 +192,15 @@ function describeRepetition(model: ClusterModel, all: readonly Repetition[]): Ru
     what: what + andMore(all.length),
     advice: adviseFor(client, advice),
     evidence: [
-      step(`${partition.name} has been read up to offset ${delivered}.`, before),
+      step("The consumer's progress", `${partition.name} has been read up to offset ${delivered}.`, before),
       kind !== 'reset' && claimCommitted(reader),
-      step(`${client.name} goes back to offset ${offset}.`, source),
+      step('The consumer goes back', `${client.name} goes back to offset ${offset}.`, source),
       frames.count > 1 &&
-        step(`It does so ${formatTimes(frames.count)}.`, ...endsOf(frames.list()).map((frame) => inFrame(frame))),
+        step(
+          'It happens again',
+          `It does so ${formatTimes(frames.count)}.`,
+          ...endsOf(frames.list()).map((frame) => inFrame(frame)),
+        ),
     ],
     frames: frames.list(),
     count: frames.count,
@@ -248,10 +264,11 @@ function describeSkips({ list }: ClusterModel, all: readonly Skip[]): RuleResult
     what: `${client.name} skipped ${formatCount(to - from, 'offset')} of ${partition.name}, from ${from} to ${to}, ${why}.${all.length > 1 ? ` In all it skipped ${total} of ${partition.topic.name}.` : ''}`,
     advice: adviseFor(client, wasDeleted ? DELETED : advice),
     evidence: [
-      step(`The next offset to read from ${partition.name} is ${from}.`, before),
-      wasDeleted && step(`The log starts at offset ${logStart.value}.`, logStart),
-      reason === 'no-commit' && step('Its group has no committed offset.', inFrame(all[0]!.lookup)),
-      step(`${client.name} fetches offset ${to}.`, source),
+      step("The consumer's position", `The next offset to read from ${partition.name} is ${from}.`, before),
+      wasDeleted && step('The start of the log', `The log starts at offset ${logStart.value}.`, logStart),
+      reason === 'no-commit' &&
+        step('No offset is committed', 'Its group has no committed offset.', inFrame(all[0]!.lookup)),
+      step('The consumer skips ahead', `${client.name} fetches offset ${to}.`, source),
     ],
     frames: all.map((one) => one.source.frame),
     path: fieldPath(list, source),
@@ -288,9 +305,13 @@ function describeOverreach({ list }: ClusterModel, all: readonly Overreach[]): R
     what: `${client.name} committed offset ${offset} of ${partition.name} when it had only received the records before ${position.value}. After a restart or rebalance, the group would skip the rest.${andMore(all.length)}`,
     advice: 'Commit the offset after the last record that was processed, for the partition that it came from.',
     evidence: [
-      step(`${client.name} is at offset ${position.value} of ${partition.name}.`, position),
-      step(`It commits offset ${offset}.`, source),
-      step(`Only afterwards does it receive the records from offset ${position.value}.`, delivery),
+      step("The consumer's position", `${client.name} is at offset ${position.value} of ${partition.name}.`, position),
+      step('It commits ahead', `It commits offset ${offset}.`, source),
+      step(
+        'The records arrive later',
+        `Only afterwards does it receive the records from offset ${position.value}.`,
+        delivery,
+      ),
     ],
     frames: all.map((one) => one.commit.source.frame),
     path: fieldPath(list, source),

@@ -9,7 +9,7 @@ import type { Sight } from '../model/sight.ts'
 import type { Truncation } from '../model/truncations.ts'
 import { isDeduplicated, isOutcomeUnknown, type Resend, type Write } from '../model/writes.ts'
 import { hasCode } from './codes.ts'
-import { closeOf, inFrame, step } from './evidence.ts'
+import { closeOf, endsOf, inFrame, step } from './evidence.ts'
 import type { Finding, FindingVerdict, RuleResult } from './finding-log.ts'
 import { type FindingRule, groupBy, isWithinMargin, maxBy, type RuleContext, sumOf, unique } from './rule.ts'
 import { adviseFor, adviseIdempotence, adviseToAwaitAll } from './settings.ts'
@@ -47,10 +47,11 @@ function describeUnconfirmed(
     advice: `${adviseToAwaitAll(session.party)}, to get the error. Common causes are the topic's max.message.bytes, a missing topic and a leader change.`,
     evidence: [
       step(
+        'A write with acks=0',
         `${session.client} sends records with acks=0, which gets no response.`,
         inFrame(frames[0]!, 'body.Acks', 'body.TopicData'),
       ),
-      step('The broker closes the connection.', closeOf(session)),
+      step('The connection is closed', 'The broker closes the connection.', closeOf(session)),
     ],
   }
 }
@@ -77,7 +78,10 @@ function describeTruncation({ list, parties }: ClusterModel, all: readonly Trunc
     ? `acknowledged to ${party.name} with acks=${write.acks === ACKS_ALL ? 'all' : write.acks}`
     : `delivered to ${party.name}`
   const leader = partition.leader.at()
-  const change = leader && leader.frame > before.frame && step(`Broker ${leader.value} becomes the leader.`, leader)
+  const change =
+    leader &&
+    leader.frame > before.frame &&
+    step('The leader changes', `Broker ${leader.value} becomes the leader.`, leader)
   const unclean = 'unclean.leader.election.enable is off'
   return {
     severity: 'error',
@@ -91,9 +95,18 @@ function describeTruncation({ list, parties }: ClusterModel, all: readonly Trunc
         ? `With acks=1, only the leader has a record at first. ${adviseToAwaitAll(party)}, and check that ${unclean}.`
         : `Check that ${unclean}, and that min.insync.replicas is at least 2.`,
     evidence: [
-      step(`The offsets before ${to} are ${had}.`, write && inFrame(write.request, 'body.Acks'), before),
+      step(
+        'The log before',
+        `The offsets before ${to} are ${had}.`,
+        write && inFrame(write.request, 'body.Acks'),
+        before,
+      ),
       change,
-      step(write ? `Another batch gets offset ${from}.` : `The leader's log ends at offset ${from}.`, after),
+      step(
+        'The log is shorter',
+        write ? `Another batch gets offset ${from}.` : `The leader's log ends at offset ${from}.`,
+        after,
+      ),
     ],
     frames: [after.frame],
     path: fieldPath(list, after),
@@ -184,7 +197,7 @@ function describeDuplicates({ list, brokers }: ClusterModel, all: readonly Dupli
   const after = error?.name ?? `no response from ${brokers.nameOf(session.listener)}`
   const latest = all.at(-1)!.resend
   const [start, end] = [all[0]!.doubtful.time, latest.storedAt ?? latest.attempts.at(-1)!.time]
-  const last = resend.attempts.at(-1)!
+  const retries = resend.attempts.slice(resend.attempts.indexOf(doubtful) + 1)
   const copies = resend.attempts.flatMap((one) => one.copies ?? [])
   const isOwnFailure = (other: Finding): boolean =>
     hasCode(other, 'retries', 'closed-by-broker', 'stale-leader') ||
@@ -206,12 +219,21 @@ function describeDuplicates({ list, brokers }: ClusterModel, all: readonly Dupli
         : adviseIdempotence(party, doubtful.acks === ACKS_ALL),
     evidence: [
       step(
+        'The first attempt',
         `${party.name} sends a batch for ${partition.name}, and gets ${after}.`,
         batchOf(doubtful),
         error ? inFrame(list.partner(request), 'body.Responses') : closeOf(session),
       ),
-      step('It sends the same records again.', batchOf(last)),
-      step(`They are stored at offset${first.offsets.length > 1 ? 's' : ''} ${formatCopies(first)}.`, ...copies),
+      step(
+        'The retry',
+        'It sends the same records again.',
+        ...endsOf(retries.length > 0 ? retries : [doubtful]).map(batchOf),
+      ),
+      step(
+        'The log has copies',
+        `They are stored at offset${first.offsets.length > 1 ? 's' : ''} ${formatCopies(first)}.`,
+        ...copies,
+      ),
     ],
     frames: [...resend.attempts, ...own.filter((one) => one !== first).map((one) => one.doubtful)].map(
       (one) => one.request,

@@ -102,12 +102,22 @@ function describeEmptyStart({ list }: ClusterModel, start: Start): RuleResult {
     what: `${client.name} gets no records: it ${formatStart(start)}. The ${before} before that stay unread, and no new record has arrived.`,
     advice: lacksCommit ? adviseToReadFromStart(client) : '',
     evidence: [
-      lacksCommit && step('Its group has no committed offset.', ...starts.map(({ committed }) => committed)),
-      step(`It looks up the end of ${partition.topic.name}.`, ...starts.map(({ listed }) => listed?.source)),
-      step('It fetches from there.', ...starts.map(({ source }) => source)),
+      lacksCommit &&
+        step(
+          'No offset is committed',
+          'Its group has no committed offset.',
+          ...starts.map(({ committed }) => committed),
+        ),
+      step(
+        'The consumer looks up the end',
+        `It looks up the end of ${partition.topic.name}.`,
+        ...starts.map(({ listed }) => listed?.source),
+      ),
+      step('It starts at the end', 'It fetches from there.', ...starts.map(({ source }) => source)),
       readers.some(({ lastFetch }) => lastFetch === last)
-        ? step('It is still waiting at the same offsets.', inFrame(last))
+        ? step('Nothing arrives', 'It is still waiting at the same offsets.', inFrame(last))
         : step(
+            'Nothing arrives',
             'It is still waiting at the same offsets: in a fetch session, a Fetch omits the partitions whose offsets have not changed.',
             inFrame(last, 'body.SessionId', 'body.SessionEpoch', 'body.Topics'),
           ),
@@ -144,10 +154,15 @@ function describeHeld(client: Client, held: HeldFetches): RuleResult {
     advice: adviseFor(client, 'To get them sooner, lower {fetchMinBytes} or {fetchWait}.'),
     evidence: [
       step(
+        'The Fetch sets a minimum',
         `${client.name} asks for at least ${formatCount(held.minBytes, 'byte')}.`,
         inFrame(request, 'body.MinBytes', 'body.MaxWaitMs'),
       ),
-      step(`After ${wait}, the broker responds with fewer.`, inFrame(response, 'size', 'body.Responses')),
+      step(
+        'The broker waits it out',
+        `After ${wait}, the broker responds with fewer.`,
+        inFrame(response, 'size', 'body.Responses'),
+      ),
     ],
     frames: [request],
     count,
@@ -210,12 +225,13 @@ function describeCreation(
       "Check the topic's name. With auto.create.topics.enable, a broker creates any topic that a client asks for.",
     evidence: [
       step(
+        'The topic is unknown',
         `${client.name} asks for ${topic}, which does not exist.`,
         inFrame(request, 'body.Topics'),
         inFrame(response, 'body.Topics'),
       ),
-      step('Right afterwards, it exists.', partitions.named(topic, 0)?.leader.at()),
-      step(waiting, reader.position.at()),
+      step('The topic appears', 'Right afterwards, it exists.', partitions.named(topic, 0)?.leader.at()),
+      step('The consumer waits', waiting, reader.position.at()),
     ],
     frames: [request],
     path: 'body.Topics',
@@ -258,8 +274,9 @@ function describeIdle({ list }: ClusterModel, group: Group, idle: readonly Group
       ? 'Each partition has one reader in a group, and there are more members than partitions. Add partitions, or use fewer members.'
       : '',
     evidence: [
-      step(`${none}.`, ...idle.map((one) => one.assignment.at())),
+      step('The assignment is empty', `${none}.`, ...idle.map((one) => one.assignment.at())),
       step(
+        'Nothing changes',
         `That still holds ${formatDuration(end - assignment.time)} later.`,
         inFrame(frames.accepted, 'body.ErrorCode'),
       ),

@@ -118,6 +118,7 @@ function describeStraggler({ member, how, reminders }: Straggler): [Claim, advic
   if (how === 'silent')
     return [
       step(
+        'A member is silent',
         `It waited for ${client}, which had stopped sending heartbeats without leaving.`,
         accepted,
         closeOf(session!),
@@ -132,7 +133,11 @@ function describeStraggler({ member, how, reminders }: Straggler): [Claim, advic
     : [accepted]
   const duty = how === 'busy' ? 'join again' : 'release its partitions'
   return [
-    step(`It waited for ${client}, which kept sending heartbeats but did not ${duty}.`, ...heartbeats),
+    step(
+      'A member holds up the group',
+      `It waited for ${client}, which kept sending heartbeats but did not ${duty}.`,
+      ...heartbeats,
+    ),
     `A member does that once it has finished its records, so ${client} was likely busy. ${adviseOnPolling(party)}.`,
   ]
 }
@@ -142,7 +147,12 @@ function describeHeld(group: Group, all: readonly HeldRebalance[]): RuleResult {
   const { start, end, first, last, straggler, isStart } = longest
   const length = `${last < 0 ? 'at least ' : ''}${formatDuration(end - start)}`
   const times = all.length > 1 ? `, and was that slow ${formatTimes(all.length)}` : ''
-  const wait = step(`A rebalance of group ${group.name} took ${length}${times}.`, inFrame(first), inFrame(last))
+  const wait = step(
+    'The rebalance is slow',
+    `A rebalance of group ${group.name} took ${length}${times}.`,
+    inFrame(first),
+    inFrame(last),
+  )
   const [cause, advice = ''] = straggler ? describeStraggler(straggler) : []
   return {
     severity: isStart ? 'info' : 'warning',
@@ -155,7 +165,11 @@ function describeHeld(group: Group, all: readonly HeldRebalance[]): RuleResult {
     advice,
     evidence:
       cause && last >= 0
-        ? [step(`A rebalance of group ${group.name} begins.`, inFrame(first)), cause, step(wait.text, inFrame(last))]
+        ? [
+            step('The rebalance begins', `A rebalance of group ${group.name} begins.`, inFrame(first)),
+            cause,
+            step('The rebalance is slow', wait.text, inFrame(last)),
+          ]
         : [wait, cause],
     frames: [longest, ...all.filter((one) => one !== longest)].map((one) => one.first),
     path: 'header',

@@ -13,7 +13,7 @@ const RECORDINGS = ['incidents', 'captures/findings', 'captures/consumer', 'edge
   .flatMap((folder) => readdirSync(`codec/testdata/${folder}`).map((name) => `${folder}/${name}`))
   .filter((path) => path.includes('.pcap') && !/healthy|six-stories/.test(path))
 
-it.each(RECORDINGS)('the evidence in %s names frames and fields that exist', async (path) => {
+it.each(RECORDINGS)('the evidence in %s names frames and fields that exist, in the order of time', async (path) => {
   const summary = await summarise(read(path))
   expect(summary.coverage.skipped).not.toHaveProperty('failed-rule')
   const lines = new Map<string, FrameLine>()
@@ -24,6 +24,17 @@ it.each(RECORDINGS)('the evidence in %s names frames and fields that exist', asy
     return line && decodeFrame(hexDecode(line.hex)!, { side: line.dir!, apiKey: line.apiKey!, version: line.version! })
   }
   expect(listEvidenceFaults(summary, layoutOf)).toEqual([])
+  for (const { id, evidence } of summary.findings) {
+    const starts = evidence.map(({ frames, events }) =>
+      Math.min(
+        ...frames.map(({ stream, n }) => lines.get(`${stream} ${n}`)?.t ?? NaN),
+        ...events.map(({ time }) => time!),
+      ),
+    )
+    // A truncated frame has no line, and so no time.
+    const known = starts.filter((time) => !Number.isNaN(time))
+    expect(known, id).toEqual(known.toSorted((a, b) => a - b))
+  }
 })
 
 it('proves each claim about a dead broker in a step of its own', async () => {

@@ -36,7 +36,9 @@ export const malformedFrame: FindingRule = ({ list, model, listenerOf, report })
       // A field that could not be read has no row. Its bytes do.
       const row = problem ? layout.at(Math.min(problem.start, layout.end(0) - 1)) : -1
       const isRead = problem !== undefined && layout.row(problem.path) >= 0
-      const evidence = [step(what, inFrame(index, isRead ? problem.path : row >= 0 && layout.path(row)))]
+      const evidence = [
+        step('A frame is malformed', what, inFrame(index, isRead ? problem.path : row >= 0 && layout.path(row))),
+      ]
       return {
         path: problem?.path,
         judge: (frames) =>
@@ -73,6 +75,7 @@ export const malformedFrame: FindingRule = ({ list, model, listenerOf, report })
             'Check for an HTTP client or health check on this port. A request starts with its size as a big-endian int32.',
           evidence: [
             step(
+              'This is not Kafka',
               'A connection carries another protocol, and the broker closes it.',
               openingOf(session),
               closeOf(session),
@@ -92,12 +95,13 @@ export const unsupportedVersion: FindingRule = ({ list, model: { parties }, repo
         advice: `Upgrade the older side${hasSetting(session.party, 'apiVersion') ? `, or change ${settingOf(session.party, 'apiVersion')}` : ', and let the client negotiate versions'}.`,
         evidence: [
           step(
+            'The request and its version',
             `${session.client} sends ${titleOf(list, index)}.`,
             inFrame(list.isResponse(index) ? list.partner(index) : index, 'header.apiVersion'),
           ),
           list.isResponse(index)
-            ? step('The broker rejects it.', inFrame(index, path))
-            : step('The broker closes the connection.', closeOf(session)),
+            ? step('The version is rejected', 'The broker rejects it.', inFrame(index, path))
+            : step('The connection is closed', 'The broker closes the connection.', closeOf(session)),
         ],
         path,
       }),
@@ -152,7 +156,11 @@ export const throttled: FindingRule = ({ list, factsOf, report }) => ({
         what: `${session.client} exceeds a quota: the broker throttled it for up to ${formatDuration(1000 * frames.reduce((max, one) => Math.max(max, factsOf(one).throttle), 0))} after ${apiName(apiKey)}.`,
         advice: `Send less, or raise its quota (${quota ? `${quota} or ` : ''}request_percentage).`,
         evidence: [
-          step('The broker tells it to wait.', ...endsOf(frames).map((one) => inFrame(one, 'body.ThrottleTimeMs'))),
+          step(
+            'The client is throttled',
+            'The broker tells it to wait.',
+            ...endsOf(frames).map((one) => inFrame(one, 'body.ThrottleTimeMs')),
+          ),
         ],
         explains: (other) =>
           other.code === 'consumer-lag' &&

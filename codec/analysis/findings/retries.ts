@@ -110,8 +110,18 @@ function describeRetries(
     what: retried + (isRepaired ? success : ''),
     advice: isSerious ? adviseFor(client, advice) : '',
     evidence: [
-      first >= 0 && step(`The first attempt gets ${after}.`, inFrame(first), inFrame(list.partner(first))),
-      step(retried, ...endsOf(frames).flatMap((frame) => [inFrame(frame), inFrame(list.partner(frame))])),
+      first >= 0 &&
+        step(
+          'The first attempt fails',
+          `The first attempt gets ${after}.`,
+          inFrame(first),
+          inFrame(list.partner(first)),
+        ),
+      step(
+        'The client retries',
+        retried,
+        ...endsOf(frames).flatMap((frame) => [inFrame(frame), inFrame(list.partner(frame))]),
+      ),
     ],
   }
 }

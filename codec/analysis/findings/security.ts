@@ -32,8 +32,9 @@ export const tlsRequired: FindingRule = ({ list, listenerOf, report }) => {
         what,
         advice: `${useProtocol(session, 'SSL or SASL_SSL', 'Turn on TLS')}, or use a plaintext listener.`,
         evidence: [
-          step(`${session.client} sends a request without TLS.`, inFrame(session.first, 'size')),
+          step('A plaintext request', `${session.client} sends a request without TLS.`, inFrame(session.first, 'size')),
           step(
+            "The broker's reaction",
             `${capitalise(evidence)}.`,
             session.last > session.first && inFrame(session.last, 'size'),
             closeOf(session),
@@ -70,8 +71,12 @@ export const tlsToPlaintext: FindingRule = ({ listenerOf, report }) => ({
           `A client at ${session.host} uses TLS with ${listenerOf(session)}, which is ${isPlaintext ? '' : 'likely '}a plaintext listener: the broker closed the connection after the ClientHello.`,
         advice: `Connect with the security protocol ${protocol}, or to a TLS listener.`,
         evidence: [
-          step('The client connects, and sends a TLS ClientHello.', openingOf(session)),
-          step('The broker closes the connection without sending a byte.', closeOf(session)),
+          step('The client starts TLS', 'The client connects, and sends a TLS ClientHello.', openingOf(session)),
+          step(
+            'The connection is closed',
+            'The broker closes the connection without sending a byte.',
+            closeOf(session),
+          ),
         ],
       }),
     )
@@ -90,6 +95,7 @@ export const saslNotEnabled: FindingRule = ({ listenerOf, report }) => ({
         advice: `${useProtocol(session, session.connection.tls ? 'SSL' : 'PLAINTEXT', 'Turn off SASL')}, or connect to a SASL listener.`,
         evidence: [
           step(
+            'The mechanism is refused',
             `SaslHandshake gets ${name}.`,
             inFrame(frame.request, 'body.Mechanism'),
             inFrame(frame.index, 'body.ErrorCode'),
@@ -138,9 +144,17 @@ export const saslFailed: FindingRule = ({ list, listenerOf, report }) => {
                 ? 'Upgrade librdkafka to 2.6.1 or later. Older versions repeat their own nonce, which newer brokers refuse.'
                 : 'Correct or upgrade the client: RFC 5802 requires the same nonce.',
             evidence: [
-              step('The broker sends a nonce.', inFrame(nonces.get(session)!.frame, 'body.AuthBytes.nonce')),
-              step(`${client} returns another one.`, inFrame(frame.request, 'body.AuthBytes.nonce')),
-              step(`The broker responds with ${name}.`, inFrame(frame.index, 'body.ErrorCode')),
+              step(
+                "The broker's nonce",
+                'The broker sends a nonce.',
+                inFrame(nonces.get(session)!.frame, 'body.AuthBytes.nonce'),
+              ),
+              step(
+                "The client's nonce differs",
+                `${client} returns another one.`,
+                inFrame(frame.request, 'body.AuthBytes.nonce'),
+              ),
+              step('Authentication fails', `The broker responds with ${name}.`, inFrame(frame.index, 'body.ErrorCode')),
             ],
             path: 'body.AuthBytes',
           }),
@@ -155,7 +169,12 @@ export const saslFailed: FindingRule = ({ list, listenerOf, report }) => {
           what: () => `${client} failed SASL authentication at ${listenerOf(session)} (${name}).${quote}`,
           advice,
           evidence: [
-            step(`${apiName(frame.apiKey)} gets ${name}.`, inFrame(frame.request), inFrame(frame.index, path)),
+            step(
+              'Authentication fails',
+              `${apiName(frame.apiKey)} gets ${name}.`,
+              inFrame(frame.request),
+              inFrame(frame.index, path),
+            ),
           ],
           path,
         })
@@ -172,8 +191,8 @@ export const saslFailed: FindingRule = ({ list, listenerOf, report }) => {
             `${client} likely failed SASL authentication: ${listenerOf(session)} closed the connection after its token.`,
           advice: checkCredentials(session),
           evidence: [
-            step(`${client} sends a SASL token.`, inFrame(last)),
-            step('The broker closes the connection.', closeOf(session)),
+            step('A SASL token is sent', `${client} sends a SASL token.`, inFrame(last)),
+            step('The connection is closed', 'The broker closes the connection.', closeOf(session)),
           ],
         }),
       )
@@ -214,10 +233,12 @@ export const saslSessionExpired: FindingRule = ({ list, model: { parties }, list
             "Upgrade to a client that re-authenticates (KIP-368), or raise the broker's connections.max.reauth.ms.",
           evidence: [
             step(
+              'The session begins',
               `${client} authenticates.`,
               inFrame(login.frame, lifetime === undefined ? 'body.ErrorCode' : 'body.SessionLifetimeMs'),
             ),
             step(
+              'The connection is closed',
               `${formatDuration(time - login.time)} later, the broker closes the connection at a request.`,
               inFrame(last),
               closeOf(session),
@@ -241,8 +262,8 @@ export const saslRequired: FindingRule = ({ list, model: { parties }, listenerOf
         `${session.client} does not authenticate, but ${listenerOf(session)} ${likely}requires SASL: ${evidence}.`,
       advice: `${useProtocol(session, session.connection.tls ? 'SASL_SSL' : 'SASL_PLAINTEXT', 'Turn on SASL')}, with a mechanism and credentials.`,
       evidence: [
-        step(`${session.client} begins its connection without SASL.`, inFrame(session.first)),
-        step(`${capitalise(evidence)}.`, inFrame(index, path), closeOf(session)),
+        step('The client skips SASL', `${session.client} begins its connection without SASL.`, inFrame(session.first)),
+        step("The broker's reaction", `${capitalise(evidence)}.`, inFrame(index, path), closeOf(session)),
       ],
       path,
     })

@@ -8,7 +8,7 @@ import { logEndOf, NO_LEADER, type Partition } from '../model/partitions.ts'
 import type { Reader } from '../model/readers.ts'
 import type { Sight } from '../model/sight.ts'
 import { hasCode } from './codes.ts'
-import { inFrame, inOrderOfTime, step } from './evidence.ts'
+import { inFrame, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
 import { type FindingRule, formatTime, groupBy, LONG_DELAY_MICROS, maxBy, sumOf } from './rule.ts'
 import { API } from '../../catalog/api-keys.ts'
@@ -153,13 +153,14 @@ function describeStall(model: ClusterModel, all: readonly Stall[], readers: read
   const logEnd: Sighting<number> | undefined = waiting > 0 ? logEndOf(partition) : undefined
   const later = [
     step(
+      'It is still a member',
       `At ${formatTime(end)}, ${client} is still a member of group ${group.name}, and owns ${names}.`,
-      member.assignment.at(),
       inFrame(member.frames.accepted, 'body.ErrorCode'),
     ),
-    logEnd && step(`The log of ${partition.name} reaches offset ${logEnd.value}.`, logEnd),
+    logEnd && step('Records are waiting', `The log of ${partition.name} reaches offset ${logEnd.value}.`, logEnd),
     active &&
       step(
+        'Other fetches go on',
         `${client} goes on fetching ${active.partition.name}.`,
         inFrame(active.fetching.run.last),
         active.position.at(),
@@ -179,8 +180,8 @@ function describeStall(model: ClusterModel, all: readonly Stall[], readers: read
       ? `Check whether the application has paused ${them}, or has a thread for ${them} that is blocked.`
       : "Check the client's log and threads. Its heartbeats keep the group from giving the partitions to another member.",
     evidence: [
-      step(`${client} ${stop}.`, ...(reader ? [position, inFrame(lastFetch)] : [member.assignment.at()])),
-      ...inOrderOfTime(later),
+      step('The consumer does not fetch', `${client} ${stop}.`, member.assignment.at(), position, inFrame(lastFetch)),
+      ...later,
     ],
     frames: [reader ? lastFetch : member.frames.accepted],
     path: 'header',

@@ -4,7 +4,7 @@ import { capitalise, formatCount, formatNames } from '../../bytes/quantities.ts'
 import type { TlsFailure } from '../../net/byte-stream.ts'
 import type { Session } from '../model/parties.ts'
 import type { FindingRule } from './rule.ts'
-import { closeOf, endsOf, openingOf, step } from './evidence.ts'
+import { type Claims, closeOf, openingOf, step } from './evidence.ts'
 
 interface Alert {
   readonly name: string
@@ -85,6 +85,15 @@ function describe(
 
 const MIN_REPEATS = 3
 
+function proveFailures(what: string, sessions: readonly Session[]): Claims {
+  const [first, last] = [sessions[0]!, sessions.at(-1)!]
+  const repeats = `${formatCount(sessions.length, 'connection')} fail in this way. This is the last of them.`
+  return [
+    step('TLS fails', what, openingOf(first), closeOf(first)),
+    sessions.length > 1 && step('The failure repeats', repeats, openingOf(last), closeOf(last)),
+  ]
+}
+
 export const tlsFailed: FindingRule = ({ list, model, listenerOf, report }) => {
   /** Hosts and listeners with a connection that got beyond the handshake. */
   const served = new Map<string, true>()
@@ -114,7 +123,7 @@ export const tlsFailed: FindingRule = ({ list, model, listenerOf, report }) => {
           subject,
           what,
           advice,
-          evidence: [step(what, ...endsOf(sessions).flatMap((one) => [openingOf(one), closeOf(one)]))],
+          evidence: proveFailures(what, sessions),
           ...(end === undefined ? {} : { end }),
         } as const
       }

@@ -33,7 +33,7 @@ function claimDeletion({ list, parties }: ClusterModel, { topic, deletion }: Top
   const { request, response } = deletion
   const { client } = parties.sessionOf(list.connection(request))
   const text = `${client} deleted ${topic.name} at ${formatTime(list.time(request))}, while it was in use.`
-  return step(text, inFrame(request), inFrame(response))
+  return step('The topic is deleted', text, inFrame(request), inFrame(response))
 }
 
 function claimRenewal({ list }: ClusterModel, { topic, deletion, renewal }: TopicEnd): Claim | undefined {
@@ -42,7 +42,7 @@ function claimRenewal({ list }: ClusterModel, { topic, deletion, renewal }: Topi
   const text = deletion
     ? `At ${when} it exists again, as a new topic without the old records.`
     : `${topic.name} was deleted and created again: at ${when} it has another topic id.`
-  return step(text, inFrame(renewal))
+  return step('The topic is created again', text, inFrame(renewal))
 }
 
 function describeEnd(model: ClusterModel, topicEnd: TopicEnd): RuleResult {

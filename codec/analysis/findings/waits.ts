@@ -84,11 +84,13 @@ function claimWait(wait: Wait): Claim {
   const result = isAnswered
     ? `comes ${formatDuration(lengthOf(wait))} late`
     : `has not come after ${formatDuration(lengthOf(wait))}`
-  return step(`The response to ${apiName(apiKey)} of ${session.client} ${result}.`, ...proveWait(wait))
+  const text = `The response to ${apiName(apiKey)} of ${session.client} ${result}.`
+  return step(isAnswered ? 'A response is late' : 'No response comes', text, ...proveWait(wait))
 }
 
+const RESPONDS_MEANWHILE = 'Meanwhile, the broker responds in time on another connection.'
 const claimMeanwhile = (wait: Wait | undefined): Claim | undefined =>
-  wait && step('Meanwhile, the broker responds in time on another connection.', inFrame(wait.meanwhile))
+  wait && step('The broker still responds', RESPONDS_MEANWHILE, inFrame(wait.meanwhile))
 
 function formatDelay({ waits, longest, isOpen }: Delay): string {
   const bound = waits.length > 1 ? 'up to ' : ''
@@ -151,12 +153,14 @@ function describeSlowPath(model: ClusterModel, delay: Delay): RuleResult {
   const exchange = (response: number) => [inFrame(model.list.partner(response)), inFrame(response)]
   const evidence = [
     step(
+      'This broker is always slow',
       `Each of the ${formatNumber(count)} responses from ${listener.address} took ${formatDuration(latency)} or more, whatever the API.`,
       ...exchange(frame),
     ),
     quickest &&
       quickest.fastest!.latency < latency / 2 &&
       step(
+        'Another broker is quick',
         `The quickest from ${quickest.address} took ${formatDuration(quickest.fastest!.latency)}.`,
         ...exchange(quickest.fastest!.frame),
       ),
@@ -231,6 +235,7 @@ function claimShortage({ name, shortOfReplicas, acknowledged }: Partition): Clai
   const hasRecovered = (acknowledged?.time ?? -Infinity) > shortOfReplicas!.time
   const since = hasRecovered ? '' : ', and accepted none again'
   return step(
+    'Writes are refused',
     `Then ${name} refused writes${since}: fewer replicas were in sync than min.insync.replicas.`,
     shortOfReplicas,
   )
@@ -251,7 +256,12 @@ function describeSlowReplication(context: RuleContext, delay: Delay): RuleResult
   const isLeaderResponsive = example.meanwhile >= 0
   const [node, partition] = findDropout(model, topics, start) ?? []
   const dropout =
-    partition && step(`Afterwards, broker ${node!} was not in the ISR of ${partition.name}.`, partition.isr.at())
+    partition &&
+    step(
+      'A follower is out of sync',
+      `Afterwards, broker ${node!} was not in the ISR of ${partition.name}.`,
+      partition.isr.at(),
+    )
   const short = findShortage(model, topics, longest)
   const shortage = short && claimShortage(short)
   const isFollowerLikely = dropout !== undefined || (isLeaderResponsive && delay.isLong)
@@ -307,7 +317,7 @@ function describeLosses(model: ClusterModel, { waits, cause }: Losses, delay: De
   const { party } = delay.longest.session
   const requests = `${formatCount(waits.length, 'request')} of ${party.name} (${apisOf(waits)}) got no response from ${brokersOf(model, waits)}`
   const witness = waits.find(({ meanwhile }) => meanwhile >= 0)
-  const lost = step(`${requests}.`, ...endsOf(waits).flatMap(proveWait))
+  const lost = step('Requests get no response', `${requests}.`, ...endsOf(waits).flatMap(proveWait))
   const common = { ...describeDelay(model, delay), explains: (other: Finding) => isOwnRetry(waits, other) }
   if (cause === 'idle') {
     const shortest = maxBy(waits, (wait) => -idleBefore(model, wait))
@@ -328,11 +338,12 @@ function describeLosses(model: ClusterModel, { waits, cause }: Losses, delay: De
       ),
       evidence: [
         step(
+          'The connection is idle',
           `A connection is idle for ${idle!} before a request.`,
           inFrame(lastResponseFrame),
           inFrame(shortest.request),
         ),
-        step(lost.text, ...endsOf(since).flatMap(proveWait)),
+        step('Requests get no response', lost.text, ...endsOf(since).flatMap(proveWait)),
         claimMeanwhile(since.find(({ meanwhile }) => meanwhile >= 0)),
       ],
     }
@@ -354,10 +365,16 @@ function describeLosses(model: ClusterModel, { waits, cause }: Losses, delay: De
       what: `Connections of ${formatNames(clients)} end at an age of about ${age}: ${requests}.`,
       advice: 'A proxy or load balancer likely limits the lifetime of connections. Raise that limit.',
       evidence: [
-        step(`A connection lasts for ${age}.`, openingOf(youngest.session), ...proveWait(youngest)),
+        step(
+          'The age of a connection',
+          `A connection lasts for ${age}.`,
+          openingOf(youngest.session),
+          ...proveWait(youngest),
+        ),
         ended.length > 1 &&
           step(
-            `The other side closes ${formatCount(ended.length, 'connection')} at that age.`,
+            'Connections end at one age',
+            `The other side closes ${formatCount(ended.length, 'connection')} at an age of about ${age}.`,
             ...endsOf(ended).flatMap((one) => [openingOf(one), closeOf(one)]),
           ),
         lost,
@@ -370,6 +387,10 @@ function describeLosses(model: ClusterModel, { waits, cause }: Losses, delay: De
     ...common,
     what: `${requests} within ${formatDuration(lengthOf(delay.longest))}${witness ? ', while other requests there did' : ''}.${cause ? ` ${sizes}` : ''}`,
     advice: cause ? "Check the path to the broker for an MTU that is too small, and for a proxy's size limit." : '',
-    evidence: [lost, claimMeanwhile(witness), cause && step(sizes, inFrame(smallest, 'size'))],
+    evidence: [
+      lost,
+      claimMeanwhile(witness),
+      cause && step('Only large requests are lost', sizes, inFrame(smallest, 'size')),
+    ],
   }
 }

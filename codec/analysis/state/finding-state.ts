@@ -1,7 +1,8 @@
 /** The state beside a step of a finding. Its proofs can lie far apart, and only what it is about is shown. */
 import type { FrameList } from '../../conversation/frame-list.ts'
-import type { EvidenceStep } from '../findings/evidence.ts'
+import { type EvidenceStep, timesOfStep } from '../findings/evidence.ts'
 import type { ClusterModel } from '../model/model.ts'
+import { lastFrameBy } from '../sequence/describe-rows.ts'
 import { findPartition, type OffsetStrip } from './offset-strip.ts'
 import { type ModelState, stateAfter, type StateOptions } from './state.ts'
 
@@ -17,8 +18,8 @@ export function stateOfStep(
 ): ModelState {
   const { list } = model
   const frames = listStepFrames(list, evidence, index)
-  const after = Math.max(options.after ?? -1, ...frames)
-  const changedBy = frames.filter((frame) => isSameMoment(list, frame, after))
+  const after = findStateFrame(list, evidence, index, options.after)
+  const changedBy = frames.filter((frame) => frame <= after && isSameMoment(list, frame, after))
   const stateWith = (partition: StateOptions['partition']): ModelState => {
     const found = stateAfter(model, frames, { ...options, after, changedBy, partition })
     const sections = found.sections
@@ -32,6 +33,19 @@ export function stateOfStep(
   const words = evidence[index]?.text.split(/[,.:;]?(?: |$)/) ?? []
   const [partition] = words.flatMap((word) => state.partitions.filter(({ name }) => name === word))
   return partition ? stateWith(partition) : state
+}
+
+/**
+ * The frame after which a step's state is shown. Time never runs backwards: it is not before that of the previous step,
+ * and a step that outlasts later ones, as a long wait does, stops where the first of them ends.
+ */
+function findStateFrame(list: FrameList, evidence: readonly EvidenceStep[], index: number, atLeast = -1): number {
+  const own = Math.max(atLeast, ...listStepFrames(list, evidence, index))
+  if (!list.hasTimes) return own
+  const limit = Math.min(...evidence.slice(index + 1).map((step) => Math.max(...timesOfStep(list, step))))
+  const outlasts = own >= list.first && list.time(own) > limit + MOMENT_MICROS
+  const previous = index > 0 ? findStateFrame(list, evidence, index - 1) : -1
+  return Math.max(previous, outlasts ? lastFrameBy(list, limit, own) : own)
 }
 
 const isSameMoment = (list: FrameList, earlier: number, later: number): boolean =>
