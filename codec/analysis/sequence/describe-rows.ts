@@ -21,7 +21,15 @@ import { isRoutineError } from '../usual-errors.ts'
 import { picksOf } from './api-fields.ts'
 import { CHANGED, foldKindOf, QUIET } from '../changes/changes.ts'
 import { endTimeOf, endTitle, failureOf, isClosedWhileWaiting } from './connection-ends.ts'
-import type { ArrowRow, FoldRow, FrameRange, ArrowLabel, LabelPart, SequenceRow } from './diagram.ts'
+import {
+  type ArrowLabel,
+  type ArrowRow,
+  type FoldRow,
+  type FrameRange,
+  isLongPause,
+  type LabelPart,
+  type SequenceRow,
+} from './diagram.ts'
 import { PROXIES } from './lanes.ts'
 import { join, partitionsIn, type PickContext, text } from './picks.ts'
 import { MIN_HELD_MICROS, type Sequence } from './sequence.ts'
@@ -33,7 +41,6 @@ export type BytesOf = (frame: number) => Uint8Array | undefined
 /** In larger frames, the records of Kafka's own topics are only counted. */
 const MAX_OPENED_BYTES = 1 << 16
 const MAX_FOLDED_APIS = 3
-const MIN_PAUSE_MICROS = 2e6
 
 /** The frames whose bytes `describeRows` needs. */
 export function framesOfRows({ rows, list }: Sequence, from: number, to: number): number[] {
@@ -55,9 +62,8 @@ export function describeRows(sequence: Sequence, from: number, to: number, bytes
     const [kind, frame, last] = [rows.kindOf(index), rows.frames.at(index), rows.lasts.at(index)]
     const [time] = timesOf(sequence, index)
     const previous = index > 0 ? timesOf(sequence, index - 1)[1] : time
-    // Chosen frames are far apart anyway.
-    const isPause =
-      time - previous >= MIN_PAUSE_MICROS && !sequence.options.only && rows.frames.at(index - 1) >= list.first
+    // Between chosen frames, only the chooser knows whether something is left out.
+    const isPause = isLongPause(time - previous) && !sequence.options.only && rows.frames.at(index - 1) >= list.first
     const range = sequence.rangeOf(index)
     const base = {
       index,

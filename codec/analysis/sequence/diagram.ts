@@ -92,6 +92,11 @@ export interface FoldRow extends RowBase {
 
 export type SequenceRow = ArrowRow | FoldRow
 
+const MIN_PAUSE_MICROS = 2e6
+
+/** Whether this much time between two rows is marked as a `pause`. */
+export const isLongPause = (micros: number): boolean => micros >= MIN_PAUSE_MICROS
+
 export const labelText = (label: ArrowLabel | undefined): string => label?.parts.map(({ text }) => text).join('') ?? ''
 
 /** Removes the middle of a long name: names differ at their ends, where a partition has its number too. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { rowText } from '../../index.ts'
+import { formatMermaid, rowText, sequencePicture, stateOfStep } from '../../index.ts'
 import { analyseCapture, incidentBytes } from '../../testdata/sequences.ts'
-import { drawFinding } from './finding-diagram.ts'
+import { drawFinding, withStepTexts } from './finding-diagram.ts'
 
 /** Closes, refusals, TLS alerts, held requests, and frames that were listed late. */
 const INCIDENTS = [
@@ -22,12 +22,42 @@ it.each(INCIDENTS)('draws every step of the findings of %s, in the order of time
   for (const { id, evidence } of findings) {
     const { lanes, rows } = await drawFinding(read, analysis, evidence, [])
     const drawn = new Set(rows.flatMap(({ steps }) => steps))
-    expect([...drawn].sort(), id).toEqual(evidence.map((_, i) => i + 1))
+    expect([...drawn], id).toEqual(evidence.map((_, i) => i + 1))
     const times = rows.flatMap(({ row }) => row.time ?? [])
     expect(times, id).toEqual(times.toSorted((a, b) => a - b))
+    for (const { title } of evidence) expect(title, id).toMatch(/^\S.{2,40}[^.]$/)
     const used = new Set(rows.flatMap(({ row }) => (row.kind === 'fold' ? [] : [row.from, row.to])))
     expect(used, id).toEqual(new Set(lanes.keys()))
   }
+})
+
+it.each([
+  [
+    'broker-killed',
+    ['producer', 'group order-reader', 'client not known', 'leads orders-0', 'leads orders-1', 'led orders-2'],
+  ],
+  ['blocked-loop', ['group thumbnailers', 'coordinator']],
+])('gives the lanes of %s their roles', async (name, roles) => {
+  const { read, analysis } = await analyseCapture(incidentBytes(name))
+  const { lanes } = await drawFinding(read, analysis, analysis.inspection.findings.report()[0]!.evidence, [])
+  expect(lanes.map(({ detail }) => detail)).toEqual(roles)
+})
+
+it('does not show the state of a long step after that of the next', async () => {
+  const { analysis } = await analyseCapture(incidentBytes('broker-frozen'))
+  const { evidence } = analysis.inspection.findings.report().find(({ code }) => code === 'slow-replication')!
+  const [wait, meanwhile] = evidence.map((_, i) => stateOfStep(analysis.notes.model, evidence, i).time!)
+  expect(wait).toBeLessThanOrEqual(meanwhile!)
+})
+
+it('marks a pause once, in the picture as in Mermaid', async () => {
+  const { read, analysis } = await analyseCapture(incidentBytes('idle-drop'))
+  const { evidence } = analysis.inspection.findings.report()[0]!
+  const diagram = withStepTexts(await drawFinding(read, analysis, evidence, []), evidence)
+  const noted = formatMermaid(diagram).match(/[\d.]+ s(?= later$)/gm)
+  expect(noted).toContain('7.8 s')
+  const texts = sequencePicture(diagram).shapes.flatMap((shape) => ('text' in shape ? shape.text : []))
+  expect(texts.filter((text) => text.startsWith('+'))).toEqual(noted!.map((length) => `+${length}`))
 })
 
 it('keeps the evidence in the whole sequence, and does not call a queued request held', async () => {

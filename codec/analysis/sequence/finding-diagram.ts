@@ -10,7 +10,8 @@ import { framesOf, isFirst } from '../exchanges.ts'
 import type { ConnectionEvent, EvidenceStep } from '../findings/evidence.ts'
 import { hasFailed, lacksResponse, OUTCOME_LABELS, outcomeOf } from '../outcome.ts'
 import { describeRows, lastFrameBy } from './describe-rows.ts'
-import type { ArrowRow, Diagram, FrameRange, Lane, SequenceRow } from './diagram.ts'
+import { type ArrowRow, type Diagram, type FrameRange, isLongPause, type Lane, type SequenceRow } from './diagram.ts'
+import { withRoles } from './lane-roles.ts'
 import { buildSequence, type Sequence } from './sequence.ts'
 
 type Evidence = readonly EvidenceStep[]
@@ -95,7 +96,10 @@ export async function drawFinding(
     if (isOpening || !drawnEnds.has(event.connection))
       insert(rows, { row: eventRow(sequence, event), steps: stepsOfEvent(event.connection, isOpening) })
   }
-  return { lanes: sequence.lanes.shown, rows: withFolds(list, rows, frames, analysis.searched) }
+  return {
+    lanes: withRoles(sequence, proofs, [...frames], [...ends]),
+    rows: withFolds(list, rows, frames, analysis.searched),
+  }
 }
 
 /** The frames of the exchange of the same connection and API before this frame's, if it went well. */
@@ -196,7 +200,9 @@ function withFolds(list: FrameList, rows: readonly EvidenceRow[], drawn: Readonl
     const during = span > 0 ? ` in ${formatDuration(span)}` : ''
     if (fold && i === 0) addFold(formatCount(fold.count, 'earlier exchange'), fold.range, row)
     else if (fold && !isShort) addFold(formatCount(fold.count, 'exchange') + during, fold.range, row)
-    all.push({ row: fold && isShort ? { ...row, folded: fold.count, range: fold.range } : row, steps })
+    if (fold && isShort) all.push({ row: { ...row, folded: fold.count, range: fold.range }, steps })
+    else if (!fold && i > 0 && isLongPause(span)) all.push({ row: { ...row, pause: span }, steps })
+    else all.push({ row, steps })
   }
   const rest = rows.length > 0 ? foldUpTo(end - 1) : undefined
   if (rest) addFold(formatCount(rest.count, 'later exchange'), rest.range)
@@ -218,9 +224,10 @@ export function withStepTexts({ lanes, rows }: FindingDiagram, evidence: Evidenc
     rows.findIndex(({ steps }) => steps.includes(step)) === index
   return {
     lanes,
-    rows: rows.flatMap(({ row, steps }, index) => [
-      ...steps.filter((step) => isFirstOf(step, index)).map((step) => noteAbove(row, step)),
-      row,
-    ]),
+    rows: rows.flatMap(({ row, steps }, index) => {
+      const notes = steps.filter((step) => isFirstOf(step, index)).map((step) => noteAbove(row, step))
+      // A pause comes before the notes.
+      return [...notes, row].map((one, i) => (i === 0 ? one : { ...one, pause: undefined }))
+    }),
   }
 }

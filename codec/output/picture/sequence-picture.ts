@@ -1,4 +1,5 @@
 /** Draws a sequence diagram as the page does: clients left, brokers right, and the labels in the gap between them. */
+import { formatDuration } from '../../bytes/quantities.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import {
   type ArrowRow,
@@ -115,7 +116,8 @@ export function sequencePicture(
         row.time === undefined
           ? []
           : [{ ...TIME, text: (row.time / 1e6).toFixed(row.time < 1e9 ? 3 : 0), x: MARGIN, y, fill: colours.dim }]
-      return [...bars, ...time, ...(row.kind === 'fold' ? drawFold(sheet, row, y) : drawArrow(sheet, row, y))]
+      const pause = row.pause === undefined ? [] : drawPause(colours, row.pause, top + i * ROW_HEIGHT, width)
+      return [...pause, ...bars, ...time, ...(row.kind === 'fold' ? drawFold(sheet, row, y) : drawArrow(sheet, row, y))]
     }),
     ...captionLines.map((text, i): Text => ({
       ...LABEL,
@@ -127,6 +129,16 @@ export function sequencePicture(
   ]
   const title = captionLines.join(' ') || `Sequence diagram of ${lanes.map(({ name }) => name).join(', ')}`
   return { width, height, title, shapes, ...(theme === 'both' && { darkFills: darkColours() }) }
+}
+
+/** A dotted line along the top of a row, and the pause's length above the row's time. */
+function drawPause(colours: Colours, micros: number, y: number, sheetWidth: number): PictureShape[] {
+  const width = sheetWidth - 2 * MARGIN
+  const dots = Array.from({ length: Math.floor(width / 6) }, (_, i) => `M${MARGIN + 6 * i} ${y}h2v1h-2z`).join('')
+  return [
+    { x: MARGIN, y, width, height: 1, fill: colours.rule, path: dots },
+    { ...TIME, text: `+${formatDuration(micros)}`, x: MARGIN, y: y + 11, fill: colours.ink, isBold: true },
+  ]
 }
 
 function drawFold(
