@@ -18,6 +18,7 @@ test('a finding is stepped through by keyboard, and Back and reload return to it
   await expect(step(page)).toContainText('This step has no bytes')
   await page.keyboard.press('j')
   await expect(page).toHaveURL(/\?capture=broker-killed&finding=broker-down-1&step=3$/)
+  await expect(step(page).getByRole('heading', { level: 2 })).toHaveText('orders-2 gets a new leader')
   await expect(step(page).getByRole('grid').first()).toBeVisible()
   expect(await violations(page)).toEqual([])
 
@@ -58,6 +59,19 @@ test('a fold of a finding opens in place, and Share has its steps as Mermaid tex
   await expect(rows).toHaveCount(count)
   await page.setViewportSize({ width: 390, height: 800 })
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+  // Step 3 has the longest label.
+  await page.keyboard.press('j')
+  await page.keyboard.press('j')
+  await expect(page.locator('.story-rows .is-current')).toContainText('orders-2, LeaderId 1')
+  const clipped = await page.locator('.story-rows :is(.is-current, .lane-heads) foreignObject').evaluateAll((boxes) =>
+    boxes.flatMap((box) => {
+      const text = document.createRange()
+      text.selectNodeContents(box.firstElementChild!)
+      const [inner, outer] = [text.getBoundingClientRect(), box.getBoundingClientRect()]
+      return inner.right > outer.right + 2 || inner.bottom > outer.bottom + 2 ? box.textContent : []
+    }),
+  )
+  expect(clipped).toEqual([])
 })
 
 test('a paste with a finding has a tab for it, and Back and reload return to the finding', async ({ page }) => {

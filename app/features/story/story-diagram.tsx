@@ -1,7 +1,7 @@
 /** The arrows of all steps of a story or a finding, with the current step banded and later ones dimmed. */
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import type { Lane, SequenceRow } from '../../../codec/index.ts'
-import { spreadLanes } from '../../viewer/sequence/geometry.ts'
+import { spreadLanes, wholeRowHeight } from '../../viewer/sequence/geometry.ts'
 import { LaneRoles } from '../../viewer/sequence/lane-heads.tsx'
 import { RowPicture, SequenceLegend } from '../../viewer/sequence/row-picture.tsx'
 import type { LinkTo } from './stepper.tsx'
@@ -28,6 +28,8 @@ interface StoryDiagramProps {
   readonly at: number
   readonly go: (index: number) => void
   readonly linkTo: LinkTo
+  /** Whether lanes are evenly spaced and labels stand next to their senders, as on the Sequence tab. */
+  readonly isEven?: boolean
   /** Opens a fold. Without it, folds are only notes. */
   readonly onUnfold?: (row: SequenceRow) => void
   /** The note below the diagram. */
@@ -40,18 +42,15 @@ function classOf({ steps }: Band, at: number): string | undefined {
   return at > 0 && steps[0]! > at ? 'is-later' : undefined
 }
 
-export function StoryDiagram({ lanes, bands, titles, at, go, linkTo, onUnfold, children }: StoryDiagramProps) {
+export function StoryDiagram({ lanes, bands, titles, at, go, linkTo, isEven, onUnfold, children }: StoryDiagramProps) {
   const scroller = useRef<HTMLDivElement>(null)
   const [{ width, height }, setSize] = useState(DEFAULT_SIZE)
   const rows = useMemo(() => bands.flatMap((band) => band.rows), [bands])
-  const geometry = useMemo(() => spreadLanes(lanes, rows, width), [lanes, rows, width])
+  const geometry = useMemo(() => spreadLanes(lanes, rows, width, isEven), [lanes, rows, width, isEven])
   const fitting = (height - geometry.headHeight - 4) / (rows.length + STEP_GAP * bands.length)
-  const rowHeight = geometry.isNarrow
-    ? geometry.rowHeight
-    : height === 0
-      ? 30
-      : Math.min(MAX_ROW_HEIGHT, Math.max(MIN_ROW_HEIGHT, Math.floor(fitting)))
-  const gap = geometry.isNarrow ? 0 : Math.floor(STEP_GAP * rowHeight)
+  const rowHeight = height === 0 ? 30 : Math.min(MAX_ROW_HEIGHT, Math.max(MIN_ROW_HEIGHT, Math.floor(fitting)))
+  const heightOf = (row: SequenceRow, isFirst: boolean): number =>
+    geometry.isNarrow ? wholeRowHeight(row, geometry) : rowHeight + (isFirst ? Math.floor(STEP_GAP * rowHeight) : 0)
   useLayoutEffect(() => {
     const element = scroller.current!
     const measure = (): void => {
@@ -106,7 +105,7 @@ export function StoryDiagram({ lanes, bands, titles, at, go, linkTo, onUnfold, c
                       row={row}
                       onUnfold={onUnfold}
                       lanes={lanes}
-                      geometry={{ ...geometry, rowHeight: rowHeight + (n === 0 ? gap : 0) }}
+                      geometry={{ ...geometry, rowHeight: heightOf(row, n === 0) }}
                     />
                   </div>
                 ))}

@@ -6,7 +6,7 @@
  *     3.540       |                   |      BaseOffset 1 |
  *
  * On a phone, or with too many lanes, labels lie across the whole width. A story knows all its rows, so its lanes stand as
- * far apart as their labels need.
+ * far apart as their labels need, and its rows on a phone are as tall.
  */
 import { type ArrowRow, labelText, type Lane, type SequenceRow } from '../../../codec/index.ts'
 
@@ -91,8 +91,30 @@ function labelWidthOf({ title, client = '', request, response }: ArrowRow): numb
   )
 }
 
-/** The geometry for a few lanes, as in a story: neighbours stand as far apart as the labels between them need. */
-export function spreadLanes(lanes: readonly Lane[], rows: readonly SequenceRow[], room: number): Geometry {
+/** A phone's row has two lines for its label, and this much for its arrow. */
+const NARROW_ROW_HEIGHT = 48
+export const NARROW_ARROW_HEIGHT = 13
+export const LABEL_LINE = 17
+/** How much of a line is used if it breaks only between words. */
+const LINE_FILL = 0.85
+
+/** How many lines a label needs across the whole width. */
+export function labelLinesOf(row: ArrowRow, { labelStart, labelEnd }: Geometry): number {
+  const share = labelWidthOf(row) / (labelEnd - labelStart)
+  return share <= 1 ? 1 : Math.ceil(share / LINE_FILL)
+}
+
+/** The height of a phone's row that shows all of its label. */
+export const wholeRowHeight = (row: SequenceRow, geometry: Geometry): number =>
+  NARROW_ROW_HEIGHT + (row.kind === 'fold' ? 0 : LABEL_LINE * Math.max(0, labelLinesOf(row, geometry) - 2))
+
+/** The geometry for a few lanes, as in a story: neighbours stand as far apart as the labels between them need, unless `isEven`. */
+export function spreadLanes(
+  lanes: readonly Lane[],
+  rows: readonly SequenceRow[],
+  room: number,
+  isEven = false,
+): Geometry {
   if (room < NARROW_WIDTH) return { ...measureNarrow(lanes, room), labelsAt: 'left' }
   const [start, end] = [LANES_START + 66, room - 66]
   const needs = lanes.slice(1).map(() => MAX_PITCH)
@@ -117,6 +139,7 @@ export function spreadLanes(lanes: readonly Lane[], rows: readonly SequenceRow[]
     labelEnd: room - END_MARGIN,
     labelsAt: 'left',
   })
+  if (isEven) return { ...geometryOf(needs.map(() => (end - start) / needs.length)), labelsAt: 'sender' }
   const arrows = rows.filter((row) => row.kind !== 'fold')
   const costOf = (gaps: readonly number[]): number => {
     const geometry = geometryOf(gaps)
@@ -149,7 +172,7 @@ function improveGaps(gaps: readonly number[], minGap: number, costOf: (gaps: rea
 export function placeLabel(row: ArrowRow, geometry: Geometry) {
   const width = labelWidthOf(row)
   const inOneLine = { ...placeLine(row, width, geometry), end: geometry.labelEnd }
-  const canWrap = geometry.isNarrow && labelText(row.response) === ''
+  const canWrap = geometry.isNarrow && labelText(row.response) === '' && labelLinesOf(row, geometry) === 1
   if (!canWrap || inOneLine.hiddenBars === 0) return inOneLine
   const wrappedWidth = Math.ceil(width * WRAPPED_SHARE)
   const wrapped = placeLine(row, wrappedWidth, geometry)
@@ -191,7 +214,7 @@ function measureNarrow(lanes: readonly Lane[], room: number): Geometry {
   const isUpright = own < MIN_PITCH - 10
   return {
     width: Math.max(room, start + end + own * lanes.length),
-    rowHeight: 48,
+    rowHeight: NARROW_ROW_HEIGHT,
     headHeight: isUpright ? 84 : headHeightOf(lanes, own),
     isNarrow: true,
     x: lanes.map((_, i) => Math.round(start + own * (i + 0.5))),

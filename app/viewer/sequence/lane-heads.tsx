@@ -25,9 +25,9 @@ export function LaneHeads({ lanes, geometry, onExpand }: LaneHeadsProps) {
           const { section } = lanes[first]!
           return (
             <g key={first}>
-              <foreignObject x={left - 6} y={4} width={right - left + 12} height={17}>
+              <foreignObject x={left - 2} y={4} width={right - left + 4} height={17}>
                 <p className="lane-section" title={section}>
-                  {section.length * 5.6 > right - left + 12 ? section.replace(/^group | clients$/, '') : section}
+                  {section.length * 5.6 > right - left + 4 ? section.replace(/^group | clients$/, '') : section}
                 </p>
               </foreignObject>
               <path className="lane-bracket" d={`M${left} 27v-4H${right}v4`} />
@@ -57,9 +57,24 @@ export function LaneHeads({ lanes, geometry, onExpand }: LaneHeadsProps) {
   )
 }
 
+const ROLE_LINE = 12
+const MAX_ROLE_LINES = 10
+
+/** Estimates the lines of a text that breaks after spaces and hyphens, and inside a word that is longer than a line. */
+function countLines(text: string, width: number): number {
+  const letters = Math.max(1, lettersIn(width) + 1)
+  let [lines, used] = [0, letters]
+  for (const { length } of text.match(/[^ -]+-?/g) ?? []) {
+    if (used + length > letters) [lines, used] = [lines + Math.ceil(length / letters), length % letters || letters]
+    else used += length
+  }
+  return lines
+}
+
 /** The lane heads for a few lanes: each name over its `detail`, without sections. */
 export function LaneRoles({ lanes, geometry: { x, pitch, width, isNarrow } }: LaneHeadsProps) {
-  const height = isNarrow ? 62 : 50
+  const lines = lanes.map(({ name, detail }, i) => countLines(name, pitch[i]!) + countLines(detail, pitch[i]!))
+  const height = isNarrow ? Math.max(62, 8 + ROLE_LINE * Math.min(MAX_ROLE_LINES, Math.max(...lines))) : 50
   return (
     <svg className="sequence lane-heads" width={width} height={height} aria-hidden="true">
       {lanes.map(({ id, name, detail }, i) => (

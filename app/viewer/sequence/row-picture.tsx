@@ -12,7 +12,7 @@ import {
   type Lane,
   type SequenceRow,
 } from '../../../codec/index.ts'
-import { type Geometry, LOOP, placeLabel } from './geometry.ts'
+import { type Geometry, LABEL_LINE, labelLinesOf, LOOP, NARROW_ARROW_HEIGHT, placeLabel } from './geometry.ts'
 import './sequence.css'
 
 interface RowPictureProps {
@@ -178,10 +178,10 @@ function Arrow({ row, geometry, unfold }: ArrowProps) {
         x={place.start}
         y={isNarrow ? 1 : y - 20.5}
         width={place.end - place.start}
-        height={isNarrow ? 35 : 17}
+        height={isNarrow ? rowHeight - NARROW_ARROW_HEIGHT : LABEL_LINE}
       >
         <p
-          className={isNarrow ? 'step-label is-narrow' : 'step-label'}
+          className={labelClassOf(row, geometry)}
           title={[client, title, labelText(request), labelText(response)].filter(Boolean).join(' · ')}
         >
           <span className="step-request" hidden={title + labelText(request) === ''}>
@@ -201,6 +201,16 @@ function Arrow({ row, geometry, unfold }: ArrowProps) {
       </foreignObject>
     </g>
   )
+}
+
+/** On a phone, a label that is longer than a line flows over the lines of its row. */
+function labelClassOf(row: ArrowRow, geometry: Geometry): string {
+  if (!geometry.isNarrow) return 'step-label'
+  const lines = labelLinesOf(row, geometry)
+  if (lines === 1) return 'step-label is-narrow'
+  if (lines * LABEL_LINE <= geometry.rowHeight - NARROW_ARROW_HEIGHT) return 'step-label is-flowing'
+  // The outcome of an exchange keeps its own line.
+  return row.kind === 'exchange' ? 'step-label is-narrow' : 'step-label is-flowing is-clamped'
 }
 
 function LabelParts({ label }: { readonly label: ArrowLabel | undefined }) {

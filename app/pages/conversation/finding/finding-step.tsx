@@ -15,7 +15,7 @@ import { useMaxCells, useOpenedFold, useStateQuery } from '../../../features/sta
 import { StepArrows, StepFrame } from '../../../features/story/step-parts.tsx'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { documentOf } from '../frame-documents.ts'
-import { proofParts } from './proof-parts.ts'
+import { contextParts, proofParts } from './proof-parts.ts'
 
 interface FindingStepProps {
   readonly finding: Finding
@@ -26,7 +26,7 @@ interface FindingStepProps {
 }
 
 export function FindingStep({ finding, number, diagram, onOpenFrame }: FindingStepProps) {
-  const { text = '', frames = [] } = finding.evidence[number - 1] ?? {}
+  const { title = '', text = '', frames = [] } = finding.evidence[number - 1] ?? {}
   const rows = diagram?.rows.flatMap(({ row, steps }) => (steps.includes(number) ? row : [])) ?? []
   const indexes = frames.map(({ frame }) => frame)
   const after = Math.max(-1, ...indexes, ...rows.map(({ stateFrame }) => stateFrame))
@@ -40,7 +40,7 @@ export function FindingStep({ finding, number, diagram, onOpenFrame }: FindingSt
   return (
     <div className="story-panel is-current">
       <div className="story-text">
-        <h2 className="visually-hidden">Step {number}</h2>
+        <h2>{visibleText(title)}</h2>
         <p>{visibleText(text)}</p>
         {diagram && rows.length > 0 && <StepArrows rows={rows} lanes={diagram.lanes} />}
       </div>
@@ -107,9 +107,10 @@ function ProofBytes({ frame, paths, party, onOpenFrame }: ProofBytesProps) {
     conversation.readFrame(frame).then(setFound, () => setFound(null))
   }, [conversation, frame])
   const key = paths.join('\n')
-  const outlined = useMemo(() => {
+  const parts = useMemo(() => {
     const layout = found && documentOf(found).store.getState().layout
-    return layout ? proofParts(layout, key.split('\n')) : []
+    const outlined = layout ? proofParts(layout, key.split('\n')) : []
+    return { outlined, context: layout ? contextParts(layout, outlined) : [] }
   }, [found, key])
   if (found === undefined) return null
   if (found === null) return <p className="story-part finding-note">The bytes of this frame cannot be read any more.</p>
@@ -119,7 +120,7 @@ function ProofBytes({ frame, paths, party, onOpenFrame }: ProofBytesProps) {
       title={title}
       party={party}
       document={documentOf(found)}
-      outlined={outlined}
+      {...parts}
       link={(selected) => (
         <button type="button" className="finding-link" onClick={() => onOpenFrame(frame, selected ?? paths[0])}>
           Open the whole {found.spec.format === 'recordset' ? 'batch' : 'frame'}

@@ -96,7 +96,8 @@ function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = fa
     conversation.callSequence((run) => run.drawFinding(evidence, unfolded)),
   )
   const bands = useMemo(() => bandsOf(diagram?.rows ?? []), [diagram])
-  const titles = evidence.map(({ text }) => visibleText(text))
+  const titles = evidence.map(({ title }) => visibleText(title))
+  const texts = evidence.map(({ text }) => visibleText(text))
   const siblings = all.filter(({ cause }) => cause === finding.cause)
   const effects = all.filter(({ cause }) => cause === id)
   const next = siblings[siblings.indexOf(finding) + 1]
@@ -110,7 +111,7 @@ function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = fa
     // The part that has the focus is about to be replaced.
     if (document.activeElement?.closest('.story-panel')) side.current?.focus({ preventScroll: true })
     conversation.showFinding(id, step)
-    announce(`Step ${step}. ${titles[step - 1]!}`)
+    announce(`Step ${step}. ${titles[step - 1]!}. ${texts[step - 1]!}`)
     side.current?.scrollTo(0, 0)
   }
   const linkToFinding = (other: string) => inPageLink(hrefOf(other), () => conversation.showFinding(other))
@@ -169,7 +170,7 @@ function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = fa
           )}
         </div>
         <Heading className="finding-sentence" tabIndex={-1}>
-          <Claims what={visibleText(finding.what)} titles={titles} at={at} linkTo={linkTo} />
+          <Claims what={visibleText(finding.what)} texts={texts} at={at} linkTo={linkTo} />
         </Heading>
         <Advice {...finding} />
         {effects.length > 0 && <Effects effects={effects} />}
@@ -186,6 +187,7 @@ function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = fa
           at={at}
           go={go}
           linkTo={linkTo}
+          isEven
           onUnfold={unfold}
         >
           {bands.some(({ rows }) => rows[0]!.time !== undefined) && 'Times are in seconds. '}
@@ -198,7 +200,7 @@ function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = fa
           )}
         </StoryDiagram>
       )}
-      {diagram && bands.length === 0 && <StepList titles={titles} at={at} linkTo={linkTo} />}
+      {diagram && bands.length === 0 && <StepList texts={texts} at={at} linkTo={linkTo} />}
       {isSharing && diagram && (
         <ShareFinding finding={finding} diagram={diagram} hasLink={!isPart && !state.tap} onClose={closeShare} />
       )}
@@ -208,18 +210,19 @@ function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = fa
 
 interface ClaimsProps {
   readonly what: string
-  readonly titles: readonly string[]
+  /** One for each step. */
+  readonly texts: readonly string[]
   readonly at: number
   readonly linkTo: LinkTo
 }
 
 /** Stands in for the diagram if there are no arrows, as in a log. */
-const StepList = ({ titles, at, linkTo }: Omit<ClaimsProps, 'what'>) => (
+const StepList = ({ texts, at, linkTo }: Omit<ClaimsProps, 'what'>) => (
   <ol className="story-steps finding-steps" aria-label="All steps">
-    {titles.map((title, i) => (
+    {texts.map((text, i) => (
       <li key={i}>
         <a {...linkTo(i + 1)} aria-current={i + 1 === at && 'step'}>
-          {title}
+          {text}
         </a>
       </li>
     ))}
@@ -227,10 +230,10 @@ const StepList = ({ titles, at, linkTo }: Omit<ClaimsProps, 'what'>) => (
 )
 
 /** A sentence of the finding that is also the text of a step links to that step. */
-function Claims({ what, titles, at, linkTo }: ClaimsProps) {
-  if (titles.length === 1) return what
+function Claims({ what, texts, at, linkTo }: ClaimsProps) {
+  if (texts.length === 1) return what
   return what.split(/(?<=\.)( )/).map((claim, i) => {
-    const step = claim === ' ' ? 0 : titles.findIndex((title) => title.includes(claim)) + 1
+    const step = claim === ' ' ? 0 : texts.findIndex((text) => text.includes(claim)) + 1
     return step === 0 ? (
       claim
     ) : (

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { decodeFrame } from '../../../../codec/index.ts'
 import { analyseCapture, incidentBytes } from '../../../../codec/testdata/sequences.ts'
-import { proofParts } from './proof-parts.ts'
+import { contextParts, proofParts } from './proof-parts.ts'
 
 /** For each step of the first finding, what each of its frames shows. */
 async function showSteps(name: string): Promise<string[][]> {
@@ -11,9 +11,8 @@ async function showSteps(name: string): Promise<string[][]> {
     step.frames.map(({ frame, paths }) => {
       const side = list.isResponse(frame) ? 'response' : 'request'
       const layout = decodeFrame(frames[frame]!, { side, apiKey: list.apiKey(frame), version: list.version(frame) })
-      return proofParts(layout, paths)
-        .map((part) => `${part.name}=${part.value}`)
-        .join(' ')
+      const parts = proofParts(layout, paths)
+      return [...contextParts(layout, parts), ...parts].map((part) => `${part.name}=${part.value}`).join(' ')
     }),
   )
 }
@@ -22,6 +21,10 @@ it('shows the same record in each copy of a batch, and where it is stored', asyn
   const [sent, again, stored] = await showSteps('duplicates')
   for (const shown of [sent![0], again![0], ...stored!]) expect(shown).toContain('key="charge-1" value={"n": 1,')
   expect(stored!.join().match(/baseOffset=\d/g)).toEqual([1, 2, 3, 4].map((offset) => `baseOffset=${offset}`))
+})
+
+it('shows which partition a field is about', async () => {
+  expect((await showSteps('broker-killed'))[2]).toEqual(['PartitionIndex=2 LeaderId=1'])
 })
 
 it('shows the key of a write, also if the step names all its topics', async () => {

@@ -14,6 +14,17 @@ export function proofParts(layout: Layout, paths: readonly string[]): FramePart[
   return [...new Map(parts.map((part) => [part.row, part])).values()]
 }
 
+const PARTITION_FIELDS = ['PartitionIndex', 'Index', 'Partition']
+
+/** The number of the partition that a part is about, unless it is shown already. Its place in the array is not that number. */
+export function contextParts(layout: Layout, shown: readonly FramePart[]): FramePart[] {
+  const structs = new Set(shown.map(({ row }) => layout.path(row).replace(/\.[^.]*$/, '')))
+  return [...structs]
+    .flatMap((struct) => PARTITION_FIELDS.map((name) => layout.row(`${struct}.${name}`)))
+    .filter((row) => row >= 0 && layout.isLeaf(row) && !shown.some((part) => part.row === row))
+    .flatMap((row) => frameParts(layout, layout.node(row)))
+}
+
 /** If the layout lacks the path, such as inside a compressed batch, the parts of what is around it. */
 function partsAt(layout: Layout, path: string): FramePart[] {
   const row = layout.row(path)

@@ -1,9 +1,8 @@
 import { File as NodeFile } from 'node:buffer'
 import { readFileSync } from 'node:fs'
-import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
-import { expect, it, onTestFinished, vi } from 'vitest'
-import { captureConversation } from '../../../features/conversation/conversation-store.ts'
-import { openFiles } from '../../../features/conversation/open-files.ts'
+import { fireEvent, screen, waitFor, within } from '@testing-library/react'
+import { expect, it } from 'vitest'
+import { openCapture } from '../../../testing/open-capture.ts'
 import { choose, clickAndLoad, find, findAll, renderApp, textOf } from '../../../testing/render-app.tsx'
 import { SequenceMenus, SequenceTab } from './lazy-sequence.ts'
 
@@ -16,21 +15,10 @@ const search = (): URLSearchParams => new URLSearchParams(location.search)
 const apiVersions = (id: number): string =>
   `00000012 0012 0000 0000000${id} 0008 64656d6f2d617070\n00000010 0000000${id} 0000 00000001 0012 0000 0004`
 
-const isOpenCall = (message: unknown): boolean => (message as { path?: string[] }).path?.at(-1) === 'open'
-
 async function openRebalance(query = '') {
   await Promise.all([SequenceTab.preload(), SequenceMenus.preload()])
-  const user = await renderApp(`?capture=test.pcap&tab=sequence${query}`)
-  onTestFinished(() => captureConversation.close())
-  // The files of happy-dom cannot be streamed, and those of Node lose their name on the way to a worker.
-  const clone = structuredClone
-  const cloning = vi
-    .spyOn(globalThis, 'structuredClone')
-    .mockImplementation((value, options) => (isOpenCall(value) ? value : clone(value, options)))
   const file = new NodeFile([readFileSync('public/captures/samples/rebalance.pcap')], 'test.pcap') as File
-  await act(() => Promise.resolve([file]).then(openFiles))
-  await waitFor(() => find('.sequence-tab[aria-busy=false] li')).finally(() => cloning.mockRestore())
-  return user
+  return openCapture(file, `tab=sequence${query}`, () => find('.sequence-tab[aria-busy=false] li'))
 }
 
 it('steps with J and K, shows the deciding bytes, and opens the whole frame', async () => {
