@@ -74,7 +74,7 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'classic',
-    lead: 'In nearly all APIs, old versions are classic, and new ones are [flexible](glossary/#flexible-version) (KIP-482). They encode the lengths of strings and arrays differently. ApiVersions changed in version 3, Metadata in version 9, Produce in version 9, Fetch in version 12.',
+    lead: 'Most of the older APIs began with classic versions, and later got [flexible](glossary/#flexible-version) ones (KIP-482). Newer APIs are flexible from version 0. The two kinds encode the lengths of strings and arrays differently. ApiVersions changed in version 3, Metadata in version 9, Produce in version 9, Fetch in version 12.',
     recording: 'classic',
     api: 'Metadata',
     version: 8,

@@ -78,7 +78,7 @@ const batching: Variant = {
     {
       id: 'no-key',
       title: 'Without a key, records stick to a partition',
-      text: 'These records have no key, so any partition will do. Since Kafka 3.3, the Java producer stays with one for about `batch.size` bytes, which fills batches, and then draws one at random, possibly the same. Here it has moved from partition {fullPartition} to partition {nextPartition}. One request can carry batches for both.',
+      text: 'These records have no key, so any partition will do. Since Kafka 3.3, the Java producer stays with one for about `batch.size` bytes, which fills batches, and then draws one at random, possibly the same. By default the draw favours partitions with fewer batches waiting. Here it has moved from partition {fullPartition} to partition {nextPartition}. One request can carry batches for both.',
       arrows: {
         moved: {
           request: 'Produce',
@@ -137,14 +137,17 @@ const batching: Variant = {
   ],
   ending: {
     text: [
-      'A batch is ready when it is full or has waited `linger.ms`, whichever comes first. It leaves earlier on `flush()`, or along with a ready batch for the same broker. While the broker cannot take another request, batches keep growing, even with `linger.ms=0`.',
+      'A batch is ready when it is full or has waited `linger.ms`, whichever comes first. It can leave earlier: on `flush()`, when the producer’s buffer is full, or along with a ready batch for the same broker. While the broker cannot take another request, batches keep growing, even with `linger.ms=0`.',
       'Equal keys go to one partition as long as the number of partitions and the partitioner stay the same. Clients differ: librdkafka hashes with CRC32 by default, and needs `partitioner=murmur2_random` to agree with Java.',
     ],
     settings: [
-      ['linger.ms', 'How long a batch waits for more records. The default is {default}; before Kafka 4.0 it was 0.'],
+      ['linger.ms', 'How long a batch waits for more records. Java’s default is {default}; before Kafka 4.0 it was 0.'],
       ['batch.size', 'The size at which a partition’s batch is full. The default is {default}.'],
       ['max.message.bytes', 'The largest batch that a topic accepts. The default is {default}.'],
-      ['max.request.size', 'The largest record that the producer accepts. The default is {default}.'],
+      [
+        'max.request.size',
+        'The largest record that the Java producer accepts, and about the most that it puts into one request. The default is {default}.',
+      ],
     ],
   },
 }

@@ -115,7 +115,7 @@ const compaction: Variant = {
       ],
       [
         'segment.ms',
-        'When a segment is closed, unless it fills up first. The default is {default}; here it is 1 second.',
+        'The age at which the next write closes a segment, unless it fills up first. The default is {default}; here it is 1 second.',
       ],
       [
         'min.cleanable.dirty.ratio',

@@ -107,7 +107,7 @@ const poll: Variant = {
   ending: {
     text: [
       'If the log says “consumer poll timeout has expired”, the consumer left by itself, because the application took too long between two polls. Take fewer records at once, or allow more time. A member that falls silent altogether meets the [session timeout](/learn/evicted/session/) instead.',
-      'The poll interval also holds with `group.protocol=consumer`, where the member leaves with a last heartbeat. A [static member](glossary/#static-member) that misses it keeps its partitions until its session times out.',
+      'The poll interval also holds with `group.protocol=consumer`, where the member leaves with a last heartbeat. If a [static member](glossary/#static-member) misses it, its partitions go to no other member until its session has timed out too.',
     ],
     settings: [
       ['max.poll.interval.ms', 'The longest time between two calls of `poll()`. The default is {default}.'],
@@ -210,7 +210,7 @@ const session: Variant = {
   ending: {
     text: [
       'The coordinator removes a member whose heartbeats stop for the session timeout: after a crash, a pause or a network failure. A member that is still alive finds out from its next heartbeat or commit. Whatever it had read but not committed is read again.',
-      'Slow processing does not stop the Java consumer’s heartbeats. That case is the [poll interval](/learn/evicted/), and needs other settings.',
+      'During slow processing, the Java consumer’s heartbeats go on until the [poll interval](/learn/evicted/) runs out. That case needs other settings.',
     ],
     settings: [
       ['session.timeout.ms', 'How long a member of a classic group may be silent. The default is {default}.'],

@@ -12,7 +12,7 @@ const SCENE = {
 } as const
 
 const PROBLEM =
-  'Consumers with the same `group.id` form a [group](glossary/#consumer-group) and share the work: each [partition](glossary/#partition) is read by one member at a time. Here shipping-1 reads all three partitions of orders, and shipping-2 starts. A partition has to change hands without being read by both, yet the two consumers never talk to each other.'
+  'Consumers that subscribe with the same `group.id` form a [group](glossary/#consumer-group) and share the work: each [partition](glossary/#partition) is read by one member at a time. Here shipping-1 reads all three partitions of orders, and shipping-2 starts. A partition has to change hands without being read by both, yet the two consumers never talk to each other.'
 const COORDINATOR = 'They talk to the group’s [coordinator](glossary/#coordinator).'
 
 const REBALANCING = { ErrorCode: 'REBALANCE_IN_PROGRESS' }
@@ -69,7 +69,7 @@ const eager: Variant = {
     {
       id: 'join',
       title: 'It joins, and waits',
-      text: 'The second JoinGroup starts the rebalance. It names the topics to read and the [assignor](glossary/#assignor), here `{join.Protocols.Name}`. The coordinator holds the request until every member has joined again, or `RebalanceTimeoutMs` has passed. This time the wait is {join.latency}.',
+      text: 'The second JoinGroup starts the rebalance. It names the topics to read and the [assignor](glossary/#assignor), here `{join.Protocols.Name}`. The coordinator holds the request until every member has joined again, or the longest `RebalanceTimeoutMs` among them has passed. This time the wait is {join.latency}.',
       arrows: { join: { request: 'JoinGroup', from: 'shipping-2', label: 'with its member id' } },
       bytes: [{ of: 'join', fields: ['Protocols.Name', 'Metadata.Topics'], context: ['RebalanceTimeoutMs'] }],
       explains: ['JoinGroup'],
@@ -123,8 +123,8 @@ const eager: Variant = {
   ],
   ending: {
     text: [
-      'When a consumer joins, every member gives up its partitions and joins again, and one of them divides the partitions anew. Committed offsets carry the progress from the old owner to the new. Whatever was read after the last commit is read again. Without auto commit, the application has to commit in `onPartitionsRevoked`.',
-      'The price is a pause. From step 5 to step 7 nobody owned a partition, although only one of the three moved. That is brief here, but a real group waits for its slowest member to finish the records in hand. A [cooperative rebalance](/learn/group/cooperative/) avoids the pause.',
+      'In an eager rebalance, every member gives up its partitions and joins again, and one of them divides the partitions anew. Committed offsets carry the progress from the old owner to the new. Whatever was read after the last commit is read again. Without auto commit, the application has to commit in `onPartitionsRevoked`.',
+      'The price is a pause. From step 5 to step 7 nobody owned a partition, although only one of the three moved. That is brief here, but a real group waits for its slowest member to finish the records in hand. A [cooperative rebalance](/learn/group/cooperative/) pauses only the partitions that move.',
     ],
     settings: [
       [
@@ -231,7 +231,7 @@ const cooperative: Variant = {
   ],
   ending: {
     text: [
-      'A cooperative rebalance takes two rounds: the first takes a partition from its owner, and the second gives it to the new one. Only that partition pauses. shipping-1 owned the other two throughout.',
+      'A cooperative rebalance needs two rounds to move a partition between running members: the first takes it from its owner, and the second gives it to the new one. Only that partition pauses. shipping-1 owned the other two throughout.',
       'The old owner goes on reading until it revokes the partition, and auto commit does not cover those records. To keep the new owner from reading them again, commit in `onPartitionsRevoked`.',
       'Each round still waits for every member, so one slow consumer delays the handover for all. The [protocol of KIP-848](/learn/group/kip-848/) has no rounds.',
     ],
@@ -272,7 +272,7 @@ const kip848: Variant = {
     {
       id: 'target',
       title: 'The coordinator plans the move',
-      text: 'The coordinator itself computes who should own what, and responds at once with epoch {joined.MemberEpoch}. The assignment in the response is empty, because the partition meant for shipping-2 still belongs to shipping-1.',
+      text: 'The coordinator itself computes who should own what, and responds with epoch {joined.MemberEpoch}. The assignment in the response is empty, because the partition meant for shipping-2 still belongs to shipping-1. Since Kafka 4.3, a group by default gets at most one new plan a second, so a plan can also wait for a later heartbeat.',
       arrows: { joined: { responseTo: 'join' } },
       bytes: [
         { of: 'joined', fields: ['MemberEpoch', 'Assignment.TopicPartitions'], context: ['HeartbeatIntervalMs'] },
@@ -323,7 +323,7 @@ const kip848: Variant = {
   ending: {
     text: [
       'The coordinator computes the assignment and steers each member towards it through heartbeats: first the old owner gives a partition up, then the new owner gets it. No request was held, and two of the three partitions never paused.',
-      'A slow member now delays only the partitions that it has to give up. The assignor, the heartbeat interval and the session timeout are chosen on the broker in this protocol.',
+      'A slow member now delays only the partitions that it has to give up. In this protocol the assignor runs on the broker, which also sets the heartbeat interval and the session timeout.',
     ],
     settings: [
       ['group.protocol', 'Set it to `consumer` for this protocol. The Java consumer’s default is `{default}`.'],

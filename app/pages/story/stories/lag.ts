@@ -151,7 +151,10 @@ const lag: Variant = {
         'auto.offset.reset',
         'Where to start without a usable offset: `latest` (the default), `earliest`, `none`, or since Kafka 4.0 `by_duration`.',
       ],
-      ['enable.auto.commit', 'On by default: the Java consumer commits its position regularly, and when it closes.'],
+      [
+        'enable.auto.commit',
+        'On by default: the Java consumer commits its position regularly while it polls, and when it closes.',
+      ],
       [
         'offsets.retention.minutes',
         'How long a group without members keeps its committed offsets. The default is {default}.',

@@ -21,7 +21,7 @@ const leaderChange: Variant = {
   omit: ['orders-0', 'epoch', 'sequence', 'Acks', 'HighWatermark'],
   intro: [
     'A [partition](glossary/#partition) is copied to several [brokers](glossary/#broker), but only its [leader](glossary/#leader) takes writes. Producers connect to the leader directly, because no other broker would forward their records.',
-    'When that broker restarts or fails, another [in-sync replica](glossary/#in-sync-replicas) takes over, and nobody notifies the clients. Here an operator moves it from broker {metadata.response.LeaderId} to broker {fenced.CurrentLeader.LeaderId}, while a producer and a consumer are at work.',
+    'When that broker restarts or fails, another [in-sync replica](glossary/#in-sync-replicas) takes over, and nobody notifies the clients. Here an operator moves the leadership from broker {metadata.response.LeaderId} to broker {fenced.CurrentLeader.LeaderId}, while a producer and a consumer are at work.',
   ],
   steps: [
     {
@@ -106,12 +106,15 @@ const leaderChange: Variant = {
   ],
   ending: {
     text: [
-      'A client finds the new leader by asking the old one and being refused. The error names the successor if the old leader knows it, and the leader epoch shows which information is newer. A few of these errors during a restart are routine.',
+      'Unless a refresh of its metadata comes first, a client finds the new leader by asking the old one and being refused. The error names the successor if the old leader knows it, and the leader epoch shows which information is newer. A few of these errors during a restart are routine.',
       'A leader that has crashed cannot respond at all. The client then loses its connection, and asks other brokers for Metadata until the controller has noticed and chosen a successor. Clients and brokers without KIP-951 lack the hint in the error, and also rely on Metadata.',
     ],
     settings: [
       ['metadata.max.age.ms', 'How often a client refreshes its cache without an error. The default is {default}.'],
-      ['retry.backoff.ms', 'The pause before a retry, unless the error names a new leader. The default is {default}.'],
+      [
+        'retry.backoff.ms',
+        'The pause before the first retry, unless the error names a new leader. Since Kafka 3.7, later pauses are longer. The default is {default}.',
+      ],
       [
         'broker.session.timeout.ms',
         'How long the controller waits for a silent broker before it moves its partitions. The default is {default}.',

@@ -18,6 +18,8 @@ const SCENE = {
 const PROBLEM =
   'A producer sends a record to a [broker](glossary/#broker), and the connection breaks before the response arrives. Was the record stored? The producer cannot know. If it gives up, it may lose the record; if it sends it again, it may store it twice.'
 
+const IDEMPOTENCE_DEFAULT = 'On by default in the Java producer since 3.0, though a bug left it off in 3.0.0 and 3.1.0.'
+
 const SEND: StoryStep['arrows'] = {
   send: { request: 'Produce', from: 'checkout', where: FIRST },
   forward: { request: 'Produce', from: 'Proxy', where: FIRST },
@@ -121,7 +123,7 @@ const idempotent: Variant = {
       'This covers only the producer’s own retries. If the application sends a record again, that is a new record with a new sequence number, and a restarted producer gets a new id unless it has a `transactional.id`. The broker also forgets a producer that has written nothing for `producer.id.expiration.ms`.',
     ],
     settings: [
-      ['enable.idempotence', 'On by default in the Java producer since 3.0. It needs `acks=all`, and retries.'],
+      ['enable.idempotence', `${IDEMPOTENCE_DEFAULT} It needs \`acks=all\`, and retries.`],
       [
         'max.in.flight.requests.per.connection',
         'At most 5 with idempotence, because the broker remembers five batches. The default is {default}.',
@@ -189,10 +191,10 @@ const duplicate: Variant = {
   ],
   ending: {
     text: [
-      'Without idempotence, a retry after a lost response stores the record twice. Turning retries off only trades duplicates for lost records. [With idempotence](/learn/retry/), the batch carries a producer id and a sequence number, and the broker stores it once.',
+      'Without idempotence, a retry stores the record twice if the first attempt was stored too. Turning retries off only trades duplicates for failed sends, whose records may be lost. [With idempotence](/learn/retry/), the batch carries a producer id and a sequence number, and the broker stores it once.',
     ],
     settings: [
-      ['enable.idempotence', 'On by default in the Java producer since 3.0, but off in librdkafka.'],
+      ['enable.idempotence', `${IDEMPOTENCE_DEFAULT} In librdkafka it is off by default.`],
       [
         'acks',
         'Any value but `all` turns the Java producer’s idempotence off. If `enable.idempotence=true` is set too, the producer refuses to start.',
