@@ -9,9 +9,8 @@ export interface ChosenArrow {
 }
 
 export const MAX_ARROWS = 4
-const MAX_LANES = 3
 /** What fits a card of the course. Error codes are written in a wider font. */
-const [MAX_LABEL_LETTERS, MAX_RESPONSE_LETTERS, MAX_ROLE_LETTERS] = [31, 22, 12]
+const [MAX_LABEL_LETTERS, MAX_ROLE_LETTERS] = [30, 12]
 const CODE_LETTER_WIDTH = 1.25
 
 export const arrowsOf = (rows: readonly SequenceRow[]): ArrowRow[] =>
@@ -24,18 +23,18 @@ const partsOf = ({ request, response }: ArrowRow): LabelPart[] => [
 const isCode = ({ kind }: LabelPart): boolean => kind === 'error' || kind === 'routine'
 export const hasError = (row: ArrowRow): boolean => row.isFailed || partsOf(row).some(isCode)
 
-/** The arrow `last`, and the nearest before it between the same parties; after it, if there are too few. */
+/**
+ * The arrow `last`, and the nearest before it between the same parties; after it, if there are too few. A third party
+ * would leave no room for the names of APIs and errors.
+ */
 export function arrowsAround(rows: readonly ArrowRow[], last: ArrowRow): ChosenArrow[] {
   const at = rows.indexOf(last)
   const chosen = new Set([last])
   const lanes = new Set([last.from, last.to])
-  for (const maxLanes of [lanes.size, MAX_LANES])
-    for (const row of [...rows.slice(0, at).reverse(), ...rows.slice(at)]) {
-      const isEnough = chosen.size === MAX_ARROWS || (rows.indexOf(row) > at && chosen.size > 1)
-      if (isEnough || new Set([...lanes, row.from, row.to]).size > maxLanes) continue
-      chosen.add(row)
-      lanes.add(row.from).add(row.to)
-    }
+  for (const row of [...rows.slice(0, at).reverse(), ...rows.slice(at)]) {
+    const isEnough = chosen.size === MAX_ARROWS || (rows.indexOf(row) > at && chosen.size > 1)
+    if (!isEnough && lanes.has(row.from) && lanes.has(row.to)) chosen.add(row)
+  }
   return rows.filter((row) => chosen.has(row)).map((row) => ({ row }))
 }
 
@@ -63,10 +62,7 @@ export function drawArrows(lanes: readonly Lane[], chosen: readonly ChosenArrow[
         kind: kind === 'exchange' ? 'request' : kind,
         from: used.indexOf(from),
         to: used.indexOf(to),
-        ...labelOf(
-          arrow,
-          rows.slice(0, i).some(({ exchange }) => exchange === arrow.row.exchange),
-        ),
+        ...labelOf(arrow, rows[i - 1]?.exchange === arrow.row.exchange),
         isFailed,
         bar: barAt(i),
       }
@@ -83,10 +79,10 @@ function findHeld(rows: readonly ArrowRow[]): [start: number, end: number] {
   return [-1, -1]
 }
 
-function splitClauses(parts: readonly LabelPart[]): LabelPart[][] {
+function splitClauses(parts: readonly LabelPart[], splitsLists: boolean): LabelPart[][] {
   const clauses: LabelPart[][] = [[]]
   for (const { kind, text } of parts)
-    for (const [i, piece] of (kind === 'text' ? text.split(/[,;] /) : [text]).entries()) {
+    for (const [i, piece] of (kind === 'text' || splitsLists ? text.split(/[,;] /) : [text]).entries()) {
       if (i > 0) clauses.push([])
       if (piece !== '') clauses.at(-1)!.push({ kind, text: piece })
     }
@@ -97,12 +93,18 @@ const textOf = (parts: readonly LabelPart[]): string => parts.map(({ text }) => 
 const widthOf = (parts: readonly LabelPart[]): number =>
   parts.reduce((sum, { kind, text }) => sum + text.length * (kind === 'text' ? 1 : CODE_LETTER_WIDTH), 0)
 
-/** A response drops the API's name if it follows its request, or needs the room. */
-function labelOf({ row, clause }: ChosenArrow, followsRequest: boolean): Pick<DrawnArrow, 'title' | 'label'> {
+/** A response drops the API's name if it follows its request. An error or a chosen clause matters more than that name. */
+function labelOf(
+  { row, clause }: ChosenArrow,
+  followsRequest: boolean,
+): Pick<DrawnArrow, 'title' | 'label' | 'essential'> {
   const isResponse = row.kind === 'response'
-  const clauses = [row.response, row.request].flatMap((label) => splitClauses(label?.parts ?? []))
-  const fitsTitle = (one: LabelPart[]): boolean => row.title.length + widthOf(one) < MAX_LABEL_LETTERS
-  const fits = (one: LabelPart[]): boolean => (isResponse ? widthOf(one) <= MAX_LABEL_LETTERS : fitsTitle(one))
+  if (row.kind === 'close') {
+    const [title = '', ...rest] = row.title.split(/ (?=by )/)
+    return { title, label: rest.map((text) => ({ kind: 'text', text })), essential: 'title' }
+  }
+  const clauses = [row.response, row.request].flatMap((label) => splitClauses(label?.parts ?? [], clause !== undefined))
+  const fits = (one: LabelPart[]): boolean => (isResponse ? 0 : row.title.length) + widthOf(one) <= MAX_LABEL_LETTERS
   const label =
     clause === undefined
       ? (clauses.find((one) => isResponse && one.some(isCode)) ??
@@ -110,7 +112,7 @@ function labelOf({ row, clause }: ChosenArrow, followsRequest: boolean): Pick<Dr
         [])
       : clauses.find((one) => textOf(one).includes(clause))
   if (!label) throw new RangeError(`The label of ${row.title} has no "${clause!}".`)
-  const hasTitle =
-    !isResponse || label.length === 0 || (!followsRequest && row.title.length + widthOf(label) < MAX_RESPONSE_LETTERS)
-  return { title: hasTitle ? row.title : '', label }
+  const isLabelEssential = label.length > 0 && (isResponse || clause !== undefined)
+  const hasTitle = !isResponse || label.length === 0 || !followsRequest
+  return { title: hasTitle ? row.title : '', label, essential: isLabelEssential ? 'label' : 'title' }
 }

@@ -44,7 +44,7 @@ function aboutPartition(row: ArrowRow, partition: string): ArrowRow {
 function withLatency(response: ArrowRow, request: ArrowRow): ArrowRow {
   if (response.exchange !== request.exchange) return response
   const parts = [
-    { kind: 'text', text: `${response.title} after ` },
+    { kind: 'text', text: 'after ' },
     { kind: 'value', text: formatDuration(response.time! - request.time!) },
   ] as const
   return { ...response, response: { frame: response.response!.frame, parts } }

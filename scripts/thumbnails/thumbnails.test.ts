@@ -30,7 +30,7 @@ it('draws the units from their recordings and frames', async () => {
     'producer > leader: Produce Acks -1',
     'leader > follower: Fetch 1 record',
     'follower > leader: Fetch FetchOffset 1',
-    'leader > producer: BaseOffset 0',
+    'leader > producer: Produce BaseOffset 0',
   ])
   expect(text('versions')).toEqual(['|00 63|99', '|00 23|UNSUPPORTED_VERSION'])
   expect(text('classic')).toEqual(['00 07|6c 65 74 …|"letters"', '08|6c 65 74 …|"letters"'])
@@ -40,12 +40,12 @@ it('draws the units from their recordings and frames', async () => {
   expect(text('header-exercises')).toEqual(['|00 00|0', '|·· ·· ·· ··|?'])
 })
 
-it('draws any story with two to four arrows on at most three lanes', async () => {
+it('draws any story with two to four arrows on two lanes', async () => {
   for (const { id } of STORIES) {
     const drawing = drawDefault(await resolveStory(id))
     if (drawing.kind !== 'arrows') throw new TypeError(id)
     expect([2, 3, 4], id).toContain(drawing.arrows.length)
-    expect([2, 3], id).toContain(drawing.lanes.length)
+    expect(drawing.lanes, id).toHaveLength(2)
   }
 })
 

@@ -41,7 +41,7 @@ export const STORY_DRAWINGS: Readonly<Record<string, (story: ResolvedVariant) =>
     drawChosen(story, [
       ['produce', 'Produce request', 'Acks'],
       ['copy', 'Fetch response'],
-      ['last-follower', 'Fetch request'],
+      ['last-follower', 'Fetch request', 'FetchOffset'],
       ['high-watermark', 'Produce response'],
     ]),
   retry: (story) =>
@@ -57,7 +57,7 @@ export const STORY_DRAWINGS: Readonly<Record<string, (story: ResolvedVariant) =>
       story,
       [
         ['acquire', 'ShareFetch response', 'DeliveryCount'],
-        ['acknowledge', 'ShareAcknowledge request'],
+        ['acknowledge', 'ShareAcknowledge request', 'RELEASE'],
         ['redeliver', 'ShareFetch response', 'DeliveryCount'],
       ],
       false,
@@ -67,13 +67,12 @@ export const STORY_DRAWINGS: Readonly<Record<string, (story: ResolvedVariant) =>
   'leader-change': (story) =>
     drawChosen(story, [
       ['not-leader', 'Produce request'],
-      ['not-leader', 'Produce response'],
+      ['not-leader', 'Produce response', 'LeaderId'],
       ['retry', 'Produce request', 'retry'],
       ['retry', 'Produce response'],
     ]),
   kraft: (story) =>
     drawChosen(story, [
-      ['resign', 'EndQuorumEpoch request'],
       ['vote', 'Vote request'],
       ['vote', 'Vote response'],
       ['begin', 'BeginQuorumEpoch request'],

@@ -8,6 +8,8 @@ export interface DrawnArrow {
   readonly to: number
   readonly title: string
   readonly label: readonly Pick<LabelPart, 'kind' | 'text'>[]
+  /** The one of the two that stays where there is no room for both. */
+  readonly essential: 'title' | 'label'
   readonly isFailed: boolean
   readonly bar?: Pick<Bar, 'lane' | 'part'> | undefined
   /** The number of the finding's step that it proves. */

@@ -44,7 +44,7 @@ const Arrows = ({ lanes, arrows }: ArrowsDrawing) => (
   </div>
 )
 
-const Arrow = ({ kind, from, to, title, label, isFailed, bar, step }: DrawnArrow) => (
+const Arrow = ({ kind, from, to, title, label, essential, isFailed, bar, step }: DrawnArrow) => (
   <div
     className="mini-arrow"
     data-region={kind === 'response' ? 'response' : 'request'}
@@ -53,9 +53,9 @@ const Arrow = ({ kind, from, to, title, label, isFailed, bar, step }: DrawnArrow
     data-look={[kind, to < from && 'back', isFailed && 'failed'].filter(Boolean).join(' ')}
   >
     {step !== undefined && <small>{step}</small>}
-    <div>
+    <div data-essential={essential}>
+      {title !== '' && <b>{title}</b>}
       <span>
-        {title !== '' && <b>{title} </b>}
         {label.map(({ kind: look, text }, i) => (
           <Fragment key={i}>{look === 'text' ? text : <samp data-look={look}>{text}</samp>}</Fragment>
         ))}
