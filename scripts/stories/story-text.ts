@@ -16,10 +16,18 @@ function frameLines({ title, party, base64, spec, formats, fields, context }: Re
   ]
 }
 
+/** In a former leader's log, `!` marks what the new leader had not copied. */
 const stateLines = ({ state }: ResolvedStep): string[] =>
   state.map((section) => {
-    const labels = section.kind === 'strip' ? section.cells.flatMap(({ label }) => label ?? []) : []
-    return sectionText(section) + (labels.length > 0 ? `; records ${labels.join(' ')}` : '')
+    if (section.kind !== 'strip') return sectionText(section)
+    const labels = section.cells.flatMap(({ label }) => label ?? [])
+    const formerLogs = section.followers.flatMap(({ node, formerLog }) => {
+      const cells = formerLog?.cells.map(({ first, kind, label = kind }) =>
+        first < formerLog.divergesAt ? label : `!${label}`,
+      )
+      return cells ? `; node ${node} has ${cells.join(' ')}` : []
+    })
+    return sectionText(section) + formerLogs.join('') + (labels.length > 0 ? `; records ${labels.join(' ')}` : '')
   })
 
 /** A step as the page shows it, for tests that pin what its text says: `await readStep('group/eager', 'assign')`. */

@@ -9,10 +9,8 @@
  * The log end offset, the high watermark and the last stable offset are exclusive bounds, so their pins stand between
  * cells, each at its own height. A fold is one cell that stands for many batches, and opens on a click.
  */
-import { useContext, useEffect, useRef } from 'react'
+import { useEffect, useRef } from 'react'
 import {
-  formatCount,
-  formatNumber,
   type Known,
   type OffsetRange,
   type OffsetStrip,
@@ -20,39 +18,13 @@ import {
   type StripCell,
   visibleText,
 } from '../../../codec/index.ts'
-import { Figures, formatLeader, formatList, ShowSourceContext, StateValueView } from './state-value.tsx'
+import { Figures, formatLeader, formatList, StateValueView } from './state-value.tsx'
+import { Cell, describeCell, DIVERGED, formatOffsets, MEANINGS, regionOf } from './strip-cell.tsx'
 import './state.css'
 import './strip.css'
 
 /** With more compacted batches than this, one note replaces their separate notes. */
 const MAX_COMPACTION_NOTES = 3
-
-const MEANINGS: Readonly<Record<RunKind, string>> = {
-  data: 'records',
-  committed: 'committed',
-  aborted: 'aborted',
-  open: 'in an open transaction',
-  undecided: 'transaction end not seen',
-  commit: 'commit marker',
-  abort: 'abort marker',
-  control: 'control batch',
-  removed: 'removed by compaction',
-  unseen: 'not seen',
-}
-const CELL_LABELS: Readonly<Partial<Record<StripCell['kind'], string>>> = {
-  committed: 'data',
-  undecided: 'data?',
-  unseen: '?',
-  removed: '–',
-}
-const WIDE_LABELS: typeof CELL_LABELS = {
-  commit: MEANINGS.commit,
-  abort: MEANINGS.abort,
-  undecided: 'end not seen',
-  unseen: MEANINGS.unseen,
-  removed: 'compacted',
-}
-const CONTROL_KINDS: readonly RunKind[] = ['commit', 'abort', 'control']
 
 const TRANSACTIONAL_KINDS: readonly StripCell['kind'][] = [
   'committed',
@@ -66,36 +38,11 @@ const TRANSACTIONAL_KINDS: readonly StripCell['kind'][] = [
 const LABEL_WIDTH = 72
 const MIN_CELL_WIDTH = 39
 const MAX_CELLS = 24
-const MAX_LINE_LETTERS = 7
 /** How many cells fit a strip that is this wide, in pixels. A strip with its own `minCellWidth` has no labels at its left. */
 export function countStripCells(width: number, minCellWidth?: number): number {
   const cells = minCellWidth ? width / minCellWidth : (width - LABEL_WIDTH) / (width > 700 ? 60 : MIN_CELL_WIDTH)
   return Math.min(MAX_CELLS, Math.floor(cells))
 }
-
-const formatOffsets = (first: number, end: number): string =>
-  end - first === 1 ? `Offset ${first}` : `Offsets ${first} to ${end - 1}`
-
-function describeCount(kind: RunKind, count: number): string {
-  if (kind === 'data') return formatCount(count, 'record')
-  if (kind === 'control') return formatCount(count, 'control record')
-  return CONTROL_KINDS.includes(kind) ? formatCount(count, MEANINGS[kind]) : `${formatNumber(count)} ${MEANINGS[kind]}`
-}
-
-/** `Offsets 0 to 99: 80 records, 20 removed by compaction`. */
-function describeCell({ first, end, kind, holds, batches, producerId, label }: StripCell): string {
-  const parts =
-    kind !== 'fold' && kind !== 'data' && end - first === 1
-      ? [MEANINGS[kind]]
-      : Object.entries(holds).map(([contentKind, count]) => describeCount(contentKind as RunKind, count))
-  if (label !== undefined) parts.unshift(visibleText(label))
-  if (kind === 'fold') parts.push(formatCount(batches, 'batch', 'batches'))
-  if (producerId !== undefined && kind !== 'removed') parts.push(`producer ${producerId}`)
-  return `${formatOffsets(first, end)}: ${parts.join(', ')}`
-}
-
-const COMPACT_NUMBER = new Intl.NumberFormat('en', { notation: 'compact' })
-const regionOf = (kind: StripCell['kind']): string => (CONTROL_KINDS.includes(kind as RunKind) ? 'batch' : 'record')
 
 /** The position of an offset, in cells from the left edge; undefined if it is outside the strip. */
 function locate(cells: readonly StripCell[], offset: number): number | undefined {
@@ -187,8 +134,11 @@ export function OffsetStripView({
     : cells.filter((cell) => cell.kind === 'fold' || (!hasManyCompacted && compacted.includes(cell)))
   const meaningOf = (kind: RunKind): string =>
     kind === 'open' && isInFiles ? 'open at the end of these files' : MEANINGS[kind]
+  const formerLogs = followers.flatMap(({ formerLog }) => formerLog ?? [])
+  const columns = Math.max(1, cells.length, ...formerLogs.map((log) => log.cells.length))
+  const hasDiverged = formerLogs.some((log) => log.cells.some(({ first }) => first >= log.divergesAt))
   return (
-    <div ref={root} className="strip" data-number={toBits(Math.max(1, cells.length))}>
+    <div ref={root} className="strip" data-number={toBits(columns)}>
       {((isBrief ? !isAlone : !isInFiles || leader) || drawn.length < pins.length) && (
         <Figures
           figures={{
@@ -248,26 +198,8 @@ export function OffsetStripView({
           </div>
         </div>
       )}
-      {followers.map(({ node, logEndOffset, highWatermark }) => (
-        <div key={node} className="strip-row strip-follower">
-          <b>{formatNode(node)}</b>
-          <div>
-            <div className="strip-cells" aria-hidden>
-              {cells.map(({ first, end, kind }) => (
-                <i
-                  key={first}
-                  data-region={regionOf(kind)}
-                  className={`strip-cell is-${end <= logEndOffset.value ? kind : first < logEndOffset.value ? 'fold' : 'missing'}`}
-                />
-              ))}
-            </div>
-            <p>
-              <StateValueView of={logEndOffset} name="log end" hidesBefore />
-              {logEndOffset.before !== undefined && <span aria-hidden>was {logEndOffset.before} </span>}
-              {highWatermark && <StateValueView of={highWatermark} name="high watermark" hidesBefore />}
-            </p>
-          </div>
-        </div>
+      {followers.map((follower) => (
+        <Follower key={follower.node} {...follower} name={formatNode(follower.node)} cells={cells} />
       ))}
       {consumers.map(({ client, group, isReadCommitted, position, committed }, i) => (
         <div key={i} className="strip-row strip-consumer">
@@ -293,6 +225,11 @@ export function OffsetStripView({
             <i data-region={regionOf(kind)} className={`strip-cell is-${kind}`} /> {meaningOf(kind)}
           </li>
         ))}
+        {hasDiverged && (
+          <li className="is-diverged">
+            <i className="strip-cell" /> {DIVERGED}
+          </li>
+        )}
       </ul>
       {folds.map((cell) => (
         <p key={cell.first} className="state-note" aria-hidden>
@@ -307,54 +244,40 @@ export function OffsetStripView({
   )
 }
 
-interface CellProps extends Pick<OffsetStripViewProps, 'onRange' | 'selected' | 'hasWideCells'> {
-  readonly cell: StripCell
-}
+type FollowerProps = OffsetStrip['followers'][number] & Pick<OffsetStrip, 'name' | 'cells'>
 
-function Cell({ cell, onRange, selected, hasWideCells }: CellProps) {
-  const show = useContext(ShowSourceContext)
-  const { first, end, kind, location, holds, isChanged, label } = cell
-  const text = describeCell(cell)
-  const unfold = onRange && (() => onRange([first, end]))
-  const open = kind === 'fold' ? unfold : location && show && (() => show(location.frame, undefined, location))
-  const count = kind === 'fold' ? end - first : (holds[kind] ?? 0)
-  const props = {
-    className: `strip-cell is-${kind}`,
-    'data-region': regionOf(kind),
-    title: text,
-    'aria-current': (selected && first < selected[1] && selected[0] < end) || undefined,
-    'aria-label': `${text}${isChanged ? ', changed' : ''}${kind === 'fold' && unfold ? '. Unfold' : ''}`,
-    children: (
-      <>
-        {label === undefined ? (
-          kind === 'fold' ? (
-            '…'
-          ) : (
-            ((hasWideCells ? WIDE_LABELS : CELL_LABELS)[kind] ?? kind)
-          )
-        ) : (
-          <RecordLabel text={visibleText(label)} />
-        )}
-        {end - first > 1 && <small>×{COMPACT_NUMBER.format(count)}</small>}
-      </>
-    ),
-  }
-  return (
-    <li>
-      <span className={isChanged ? 'is-changed' : undefined} aria-hidden>
-        {first >= 1e6 && <span className={first < 1e9 ? 'strip-short' : undefined}>…{String(first).slice(-5)}</span>}
-        {first < 1e9 && <span className={first >= 1e6 ? 'strip-long' : undefined}>{first}</span>}
-      </span>
-      {open ? <button type="button" onClick={open} {...props} /> : <span role="img" {...props} />}
-    </li>
-  )
-}
-
-/** Renders a record's label in at most two lines, with the break after the first word or the key. */
-function RecordLabel({ text }: { readonly text: string }) {
-  const at = text.length > MAX_LINE_LETTERS ? text.search(/[ =@-]/) + 1 : 0
-  return [text.slice(0, at), text.slice(at)].map((line, i) => line !== '' && <span key={i}>{line}</span>)
-}
+/** A follower's cells show how much of the leader's log it has. A former leader has cells of its own. */
+const Follower = ({ name, cells, logEndOffset, highWatermark, formerLog }: FollowerProps) => (
+  <div className="strip-row strip-follower">
+    <b>
+      {name} {formerLog && <small>old leader</small>}
+    </b>
+    <div>
+      {formerLog ? (
+        <ol className="strip-cells" aria-label={`Offsets on ${name}`}>
+          {formerLog.cells.map((cell) => (
+            <Cell key={cell.first} cell={cell} isDiverged={cell.first >= formerLog.divergesAt} />
+          ))}
+        </ol>
+      ) : (
+        <div className="strip-cells" aria-hidden>
+          {cells.map(({ first, end, kind }) => (
+            <i
+              key={first}
+              data-region={regionOf(kind)}
+              className={`strip-cell is-${end <= logEndOffset.value ? kind : first < logEndOffset.value ? 'fold' : 'missing'}`}
+            />
+          ))}
+        </div>
+      )}
+      <p>
+        <StateValueView of={logEndOffset} name="log end" hidesBefore />
+        {logEndOffset.before !== undefined && <span aria-hidden>was {logEndOffset.before} </span>}
+        {highWatermark && <StateValueView of={highWatermark} name="high watermark" hidesBefore />}
+      </p>
+    </div>
+  </div>
+)
 
 interface PositionProps {
   readonly name: string

@@ -93,6 +93,8 @@ export interface StoryStep {
   readonly bytes: readonly BytesQuery[]
   /** Replaces the variant's `state`. A section about which nothing is known yet is left out. */
   readonly state?: readonly StateSectionName[]
+  /** The id of the last step under the partition's former leader. The strip then compares the two leaders' logs. */
+  readonly formerLeaderAt?: string
   /**
    * Names of APIs, errors and settings, finding codes such as `duplicate-records`, and conditions of error answers
    * such as `poll-timeout`. Their pages link to this step.

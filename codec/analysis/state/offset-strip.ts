@@ -23,6 +23,15 @@ export interface FollowerView {
   readonly logEndOffset: StateValue<number>
   /** The high watermark in the leader's latest response to this follower. */
   readonly highWatermark: Known<number>
+  /** The model keeps one log for each partition, so only a caller that has an earlier strip sets it. */
+  readonly formerLog?: FormerLog
+}
+
+/** The log of a former leader, in the columns of the strip's cells. */
+export interface FormerLog {
+  readonly cells: readonly StripCell[]
+  /** The first offset that the new leader had not copied. */
+  readonly divergesAt: number
 }
 
 export interface ConsumerView {

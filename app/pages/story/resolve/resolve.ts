@@ -23,6 +23,7 @@ import {
 import type { StoryFrame, ResolvedFrame, ResolvedStep, ResolvedVariant, StateSource } from '../resolved.ts'
 import type { BytesQuery, Variant } from '../story.ts'
 import { ArrowFinder, type FoundArrow } from './find-arrows.ts'
+import { withFormerLeader } from './former-leader.ts'
 import { plainValue, type RecordedArrow, type Recording } from './recording.ts'
 
 /** The number of offset strip cells that fit beside the diagram. */
@@ -43,6 +44,7 @@ export function resolveVariant(variant: Variant, recording: Recording): Resolved
   const lanes = withContext('lanes', () => findLanes(variant, recording, fill))
   const rows = withContext('labels', () => drawRows(recording, found.flat(), lanes, fill, variant.omit))
   let last = found.flat()[0]!.arrow.row.stateFrame - 1
+  const states = new Map<string, readonly StateSection[]>()
   const steps = variant.steps.map((step, i) =>
     withContext(step.id, (): ResolvedStep => {
       const own = rows.splice(0, found[i]!.length)
@@ -50,16 +52,20 @@ export function resolveVariant(variant: Variant, recording: Recording): Resolved
       last = Math.max(last, ...own.map(({ stateFrame }) => stateFrame))
       // Include the frames that are not drawn, so that "changed" means changed since the previous step.
       const frames = Array.from({ length: last + 1 - first }, (_, n) => first + n)
-      const state = (step.state ?? variant.state).flatMap(
+      const sections = (step.state ?? variant.state).flatMap(
         (name) =>
           sectionAfter(recording.analysis.notes.model, frames, fill(name), { after: last, maxCells: MAX_CELLS }) ?? [],
       )
+      const labelled = sections.map((section) => withCellLabels(section, recording, variant.cells))
+      const { formerLeaderAt } = step
+      const state = formerLeaderAt === undefined ? labelled : withFormerLeader(labelled, states.get(formerLeaderAt))
+      states.set(step.id, state)
       return {
         id: step.id,
         title: fill(step.title),
         text: fill(step.text),
         rows: step.note === undefined ? own : [noteRow(fill(step.note), own[0] ?? rows[0]), ...own],
-        state: state.map((section) => withCellLabels(section, recording, variant.cells)),
+        state,
         frames: step.bytes.map((query) => findBytes(query, finder)),
       }
     }),

@@ -55,8 +55,7 @@ const DIVERGED: StoryStep = {
   id: 'diverged',
   title: 'The old leader comes back',
   note: 'Broker 3 restarts as a follower',
-  // The strip would draw broker 3's two records as copies of the leader's.
-  state: [],
+  formerLeaderAt: 'crash',
   text: 'Broker 3 still has order-1002, so it fetches from offset {back.FetchOffset}, and adds that its last record is from epoch {back.LastFetchedEpoch}. In the new leader’s log, that epoch ends at offset {back.response.DivergingEpoch.EndOffset}. The response says so in `DivergingEpoch`: from there on, the two logs differ.',
   arrows: {
     back: {
@@ -75,6 +74,7 @@ const DIVERGED: StoryStep = {
 
 const TRUNCATED = {
   id: 'truncated',
+  formerLeaderAt: 'crash',
   arrows: {
     refetch: {
       request: 'Fetch',
@@ -130,10 +130,10 @@ const acksOne: Variant = {
       bytes: [{ of: 'second.response', fields: ['ErrorCode', 'BaseOffset'] }],
       explains: ['broker-down'],
     },
-    // The strip would draw the old leader's log as the new leader's.
-    { ...ELECTED, state: [], explains: ['broker.session.timeout.ms'] },
+    { ...ELECTED, formerLeaderAt: 'crash', explains: ['broker.session.timeout.ms'] },
     {
       id: 'same-offset',
+      formerLeaderAt: 'crash',
       title: 'The same offset is given out again',
       text: 'checkout sends {third.records.value} to the new leader, which appends it to the log that it has. The record gets offset {third.response.BaseOffset}. Two different orders have now been acknowledged with that offset, and neither response had an error.',
       arrows: {
@@ -212,7 +212,10 @@ const acksAll: Variant = {
       bytes: [{ of: 'resent.response', fields: ['BaseOffset'], context: ['ErrorCode'] }],
       explains: ['min.insync.replicas'],
     },
-    DIVERGED,
+    {
+      ...DIVERGED,
+      text: `${DIVERGED.text} No frame shows what broker 3 has at that offset, so its cell has a question mark.`,
+    },
     {
       ...TRUNCATED,
       title: 'It truncates, and nothing is lost',

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { loadExplainer } from '../../../../codec/index.ts'
 import { readRecording } from '../../../../scripts/stories/load-stories.ts'
 import { arrowsOf, pin, valuesOf } from '../../../../scripts/stories/story-claims.ts'
+import { readStep } from '../../../../scripts/stories/story-text.ts'
 
 const numbersOf = async (name: string, id: string, field: string): Promise<number[]> =>
   (await valuesOf(name, id, field)).map((value) => parseInt(value))
@@ -140,6 +141,19 @@ describe('crash', () => {
     resent: ['BaseOffset = 1\n', 'node 1 at 2'],
     truncated: ['FetchOffset = 1\n', '"order-1002"', '"order-1003"'],
     read: ['Fetch response 3 records', '; records order-1001 order-1002 order-1003\n'],
+  })
+
+  it.each([
+    ['acks-1', 'elected', 'order-1001 !order-1002', 'order-1001'],
+    ['acks-1', 'same-offset', 'order-1001 !order-1002', 'order-1001 order-1003'],
+    ['acks-1', 'diverged', 'order-1001 !order-1002', 'order-1001 order-1003'],
+    ['acks-1', 'truncated', 'order-1001', 'order-1001 order-1003'],
+    ['acks-all', 'diverged', 'order-1001 !unseen', 'order-1001 order-1002 order-1003'],
+    ['acks-all', 'truncated', 'order-1001', 'order-1001 order-1002 order-1003'],
+  ])('shows the logs of both leaders in %s at %s', async (variant, id, old, current) => {
+    const [strip] = (await readStep(`crash/${variant}`, id)).state
+    expect(strip).toMatch(new RegExp(`^leader \\*?2 end \\*?${current.split(' ').length} `))
+    expect(strip!.split('; ').slice(-2)).toEqual([`node 3 has ${old}`, `records ${current}`])
   })
 
   it.each(['crash-acks-1', 'crash-acks-all'])('%s loses a replica from the ISR, and gets it back', async (name) => {
