@@ -56,7 +56,7 @@ export async function drawFront(): Promise<FrontPictures> {
     group,
     [
       ['join', 'JoinGroup request'],
-      ['heartbeat', 'Heartbeat response'],
+      ['commit', 'JoinGroup request'],
     ],
     false,
   )

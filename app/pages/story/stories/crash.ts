@@ -86,7 +86,7 @@ const TRUNCATED = {
   },
   bytes: [
     { of: 'refetch', fields: ['FetchOffset'] },
-    { of: 'refetch.response', fields: ['records.value'], context: ['baseOffset', 'partitionLeaderEpoch'] },
+    { of: 'refetch.response', fields: ['records.value'], context: ['baseOffset'] },
   ],
 } as const
 
