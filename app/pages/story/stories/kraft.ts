@@ -2,7 +2,7 @@
 import type { Story, Variant } from '../story.ts'
 
 const BROKER = 'Broker 4'
-const TOPIC_RECORDS = { where: { 'value.Name': 'orders' }, label: '`TopicRecord`, `PartitionRecord`' }
+const TOPIC_RECORDS = { where: { 'value.Name': 'orders' }, label: '`{copied.recordCount}` records' }
 const GRANTED = { VoteGranted: true }
 const IS_IDLE = { HighWatermark: (value: unknown) => Number(value) > 0 }
 
