@@ -54,7 +54,7 @@ const Arrow = ({ kind, from, to, title, label, essential, isFailed, bar, step }:
   >
     {step !== undefined && <small>{step}</small>}
     <div data-essential={essential}>
-      {title !== '' && <b>{title}</b>}
+      {title !== '' && <b>{title}</b>}{' '}
       <span>
         {label.map(({ kind: look, text }, i) => (
           <Fragment key={i}>{look === 'text' ? text : <samp data-look={look}>{text}</samp>}</Fragment>
