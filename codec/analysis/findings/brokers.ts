@@ -22,7 +22,7 @@ import {
   LONG_DELAY_MICROS,
   maxBy,
 } from './rule.ts'
-import { proveWait } from './waits.ts'
+import { proveWait } from './wait-evidence.ts'
 
 const CHECK_BROKER =
   'Check its log and its host. A controlled shutdown hands partitions over first; after a crash, that takes broker.session.timeout.ms.'
@@ -135,7 +135,7 @@ function describeStall({ stall }: Harm): Claim | undefined {
   const { isHeartbeat, hasGroupOffsets } = traitsOf(stall.apiKey)
   const others = hasGroupOffsets ? 'Commits' : 'Requests to a coordinator'
   const what = stall.apiKey === API.Produce ? 'Writes with acks=all' : isHeartbeat ? 'Heartbeats' : others
-  return step('The wait ends', `${what} stalled for ${formatDuration(lengthOf(stall))}.`, ...proveWait(stall))
+  return step('Requests stall', `${what} stalled for ${formatDuration(lengthOf(stall))}.`, ...proveWait(stall))
 }
 
 /** A stall surrounds the other claims in time. If there is room, its request is the first step, and its end the last. */

@@ -93,7 +93,7 @@ function describeOverlaps({ list }: ClusterModel, all: readonly Omit<Repetition,
         rewind.before,
       ),
       step(
-        'The consumer restarts',
+        'It resumes at its commit',
         `${client.name} starts again at its committed offset, ${rewind.offset}.`,
         rewind.source,
       ),

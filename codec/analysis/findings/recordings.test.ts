@@ -5,6 +5,7 @@ import { decodeFrame, hexDecode } from '../../index.ts'
 import type { FrameLine } from '../../output/line-types.ts'
 import { readExchanges, readRecords, summarise } from '../../public/read-capture.ts'
 import { listEvidenceFaults } from '../../testdata/evidence.ts'
+import { analyseCapture, incidentBytes } from '../../testdata/sequences.ts'
 
 const read = (path: string): Buffer => readFileSync(`codec/testdata/${path}`)
 const edgeCase = (name: string) => summarise(read(`edge-cases/${name}.pcap.gz`))
@@ -50,6 +51,16 @@ it('proves each claim about a dead broker in a step of its own', async () => {
   expect(evidence[2]!.frames[0]!.paths).toEqual([
     expect.stringMatching(/^body\.Topics\[\d]\.Partitions\[\d]\.LeaderId$/),
   ])
+})
+
+it.each([
+  ['slow-follower', /twice/, ['A response is late', 'A response is late']],
+  ['certificate-expired', /certificate/, ['TLS fails', 'The failure repeats']],
+])('proves that the fault of %s repeats', async (name, what, titles) => {
+  const { analysis } = await analyseCapture(incidentBytes(name))
+  const [finding] = analysis.inspection.findings.report()
+  expect(finding!.what).toMatch(what)
+  expect(finding!.evidence.map(({ title }) => title)).toEqual(titles)
 })
 
 it.each([

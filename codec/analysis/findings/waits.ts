@@ -29,6 +29,7 @@ import {
   sumOf,
   unique,
 } from './rule.ts'
+import { claimMeanwhile, claimRepeat, claimWait, proveWait } from './wait-evidence.ts'
 import { adviseFor, hasSetting } from './settings.ts'
 import {
   ageAt,
@@ -70,27 +71,6 @@ function judgeDelay(waits: readonly Wait[]): Delay {
 /** Brokers wait for each other while they start and stop. */
 const isNotable = ({ isLong, waits }: Delay): boolean =>
   isLong || waits.some(({ session }) => session.party.node === undefined)
-
-/** Its request, and the response or close that ended it. */
-export function proveWait({ session, request, apiKey, isAnswered, response }: Wait): Claim['proofs'] {
-  return [
-    inFrame(request, apiKey === API.Produce && 'body.Acks'),
-    isAnswered ? inFrame(response ?? -1) : closeOf(session),
-  ]
-}
-
-function claimWait(wait: Wait): Claim {
-  const { session, apiKey, isAnswered } = wait
-  const result = isAnswered
-    ? `comes ${formatDuration(lengthOf(wait))} late`
-    : `has not come after ${formatDuration(lengthOf(wait))}`
-  const text = `The response to ${apiName(apiKey)} of ${session.client} ${result}.`
-  return step(isAnswered ? 'A response is late' : 'No response comes', text, ...proveWait(wait))
-}
-
-const RESPONDS_MEANWHILE = 'Meanwhile, the broker responds in time on another connection.'
-const claimMeanwhile = (wait: Wait | undefined): Claim | undefined =>
-  wait && step('The broker still responds', RESPONDS_MEANWHILE, inFrame(wait.meanwhile))
 
 function formatDelay({ waits, longest, isOpen }: Delay): string {
   const bound = waits.length > 1 ? 'up to ' : ''
@@ -191,7 +171,15 @@ function describeSlowBroker(model: ClusterModel, delay: Delay, witness: Wait | u
     advice: witness
       ? 'Check it for garbage collection pauses, a slow disk and a busy CPU, and the network to it for packet loss.'
       : '',
-    evidence: [claimWait(longest), witness && claimWait(witness)],
+    evidence: [
+      claimWait(longest),
+      witness && claimWait(witness),
+      delay.stalls > 1 &&
+        claimRepeat(
+          waits.filter((one) => one !== witness),
+          longest,
+        ),
+    ],
   }
 }
 
@@ -275,7 +263,13 @@ function describeSlowReplication(context: RuleContext, delay: Delay): RuleResult
     ...describeDelay(model, delay),
     what: `${requests} took ${formatDelay(delay)} at ${brokersOf(model, waits)}${formatRepeats(delay)}. ${sentences([dropout, shortage]) || unknown}`.trimEnd(),
     advice: shortage ? BRING_BACK : isFollowerLikely ? `${waiter} ${CHECK_FOLLOWERS}` : '',
-    evidence: [claimWait(example), isLeaderResponsive && claimMeanwhile(example), dropout, shortage],
+    evidence: [
+      claimWait(example),
+      isLeaderResponsive && claimMeanwhile(example),
+      dropout,
+      shortage,
+      delay.stalls > 1 && claimRepeat(waits, example),
+    ],
     path: waits[0]!.apiKey === API.Produce ? 'body.Acks' : 'header',
   }
 }
@@ -300,7 +294,7 @@ function describeSlowRequest(model: ClusterModel, delay: Delay): RuleResult {
     ...describeDelay(model, delay),
     what: `${apisOf(waits)} of ${clientsOf(waits)} took ${formatDelay(delay)} at ${brokersOf(model, waits)}${formatRepeats(delay)}, while other requests there got their responses in time.`,
     advice: '',
-    evidence: [claimWait(longest), claimMeanwhile(longest)],
+    evidence: [claimWait(longest), claimMeanwhile(longest), delay.stalls > 1 && claimRepeat(waits, longest)],
     explains: (other) => isOwnRetry(waits, other),
   }
 }
