@@ -277,3 +277,13 @@ it.each([
   const { out } = await runWith(['summary', '-f', 'json'], readFileSync(`public/captures/stories/${name}.pcap.gz`))
   expect((JSON.parse(out) as Summary).findings.find((one) => one.code === code)?.message).toMatch(pattern)
 })
+
+it('lists a lost request when its connection closes, before its retry', async () => {
+  const { out } = await runWith(['frames', '--filter', 'Produce'], read('idle-drop'))
+  expect(out.match(/client closed|Retry after no response/g)).toEqual([
+    'client closed',
+    'Retry after no response',
+    'client closed',
+    'Retry after no response',
+  ])
+})

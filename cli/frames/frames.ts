@@ -59,7 +59,8 @@ async function frames(args: Arguments, io: Io): Promise<number> {
   if (textOption(args, 'finding') !== undefined && (!diagram || textOption(args, 'filter') !== undefined))
     throw new UsageError('--finding needs --format mermaid, and no --filter')
   const writer = openWriter(list, args, io, supply, {
-    unansweredLast: true,
+    // A reader wants a lost request beside its retry. Programs keep the order that they know.
+    unansweredLast: format !== undefined && format !== 'text',
     waitsForNames: isFile,
     onMatch: diagram?.addExchange,
   })
