@@ -146,9 +146,9 @@ it.each([
   ['Subscription', '0001 00000002 0008746f6d6361742d31 0008746f6d6361742d32 ffffffff 00000001 0008746f6d636174'],
 ])('does not take a truncated %s for the other value of the consumer protocol', (name, text) => {
   const bytes = hex(text)
-  const formats = new Set<string | undefined>()
-  for (let length = 28; length <= bytes.length; length++) formats.add(diagnose(bytes.subarray(0, length)).spec?.format)
-  expect([...formats].filter((format) => format?.includes('ConsumerProtocol'))).toEqual([
+  const formats = new Set<string>()
+  for (let length = 28; length <= bytes.length; length++) formats.add(diagnose(bytes.subarray(0, length)).spec.format)
+  expect([...formats].filter((format) => format.includes('ConsumerProtocol'))).toEqual([
     `reading:ConsumerProtocol${name}`,
   ])
 })

@@ -114,7 +114,7 @@ export const CLEAN_BONUS = 14
 /** For needing any fix. */
 export const MISTAKE_PENALTY = 2
 /** For a key or value with a length that truncation does not explain. It offsets the undecoded end of a truncated one. */
-export const MISREAD_LENGTH_PENALTY = MAX_UNDECODED_PENALTY
+export const MISREAD_LENGTH_PENALTY = 20
 /** For being one of hundreds of responses, some of which always fit after a fix. */
 export const GUESS_PENALTY = 6
 /** For an ApiVersions response with a tag buffer in its header. */
