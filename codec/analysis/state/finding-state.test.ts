@@ -21,6 +21,11 @@ it('shows the result of a request that is answered at once', async () => {
   expect(section('producer', 'goes to')).toMatchObject({ client: 'ledger-new', epoch: { isChanged: true } })
 })
 
+it('shows a consumer at the offset that it goes back to, not after the response', async () => {
+  const { section } = await openFinding('poison-record')
+  expect(section('strip', 'goes back to').consumers).toMatchObject([{ position: { value: 7 } }])
+})
+
 it('shows the assignment that a step speaks of, with proofs from the group alone', async () => {
   const { section, evidence } = await openFinding('shared-group')
   const { members } = section('group', 'did not subscribe')

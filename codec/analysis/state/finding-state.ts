@@ -51,13 +51,19 @@ function findStateFrame(list: FrameList, evidence: readonly EvidenceStep[], inde
 const isSameMoment = (list: FrameList, earlier: number, later: number): boolean =>
   !list.hasTimes || list.time(later) - list.time(earlier) < MOMENT_MICROS
 
-/** A request takes effect with its response. So a prompt one is part of the step, unless the next step is due first. */
+/** A fetch sets its consumer's position at once, and the response would move it on. */
+const showsPosition = ({ paths }: EvidenceStep['frames'][number]): boolean =>
+  paths.some((path) => path.endsWith('.FetchOffset'))
+
+/** Any other request takes effect with its response. So a prompt one is part of the step, unless the next step is due first. */
 function listStepFrames(list: FrameList, evidence: readonly EvidenceStep[], index: number): number[] {
   const framesOf = (step: EvidenceStep | undefined): number[] =>
     step?.frames.map(({ frame }) => frame).filter((frame) => frame >= list.first) ?? []
   const [own, next] = [framesOf(evidence[index]), framesOf(evidence[index + 1])]
   const nextEnd = next.length > 0 ? Math.max(...next) : Infinity
+  const positions = evidence[index]?.frames.filter(showsPosition).map(({ frame }) => frame) ?? []
   const responses = own.flatMap((frame) => {
+    if (positions.includes(frame)) return []
     const response = list.partner(frame)
     const isPrompt = response > frame && isSameMoment(list, frame, response)
     const isBeforeNext = response < nextEnd || next.includes(frame)
