@@ -155,7 +155,11 @@ function describeShortage({ short }: Harm): Claim | undefined {
   const names = formatNames(short.map(({ name }) => name))
   const proofs = short.map((one) => one.shortOfReplicas)
   return names
-    ? step('Too few replicas are left', `Without it, too few replicas are in sync to write to ${names}.`, ...proofs)
+    ? step(
+        'Too few replicas are left',
+        `With the broker gone, too few replicas are in sync to write to ${names}.`,
+        ...proofs,
+      )
     : undefined
 }
 

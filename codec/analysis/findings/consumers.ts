@@ -97,6 +97,7 @@ function describeGrowth({ list }: ClusterModel, growth: Growth): RuleResult {
     unknown: '',
   }
   const { name } = partition.topic
+  const counted = first.delivered > 0 ? ', counted from where it fetches' : ''
   return {
     severity: 'warning',
     outcome: 'delayed',
@@ -106,7 +107,7 @@ function describeGrowth({ list }: ClusterModel, growth: Growth): RuleResult {
     what: `${client.name} falls behind on ${name}: its lag grew from ${from!} to ${to!} in ${formatDuration(length)}. It ${by} ${formatCount(rateOf(done), 'record')} a second while ${formatNumber(rateOf(arrived))} arrive.`,
     advice: adviseFor(client, advice[findLagCause(growth, done) ?? 'unknown']),
     evidence: [
-      step('The lag at first', `At ${formatTime(first.time)}, its lag on ${name} is ${from!}.`, first.source),
+      step('The lag at first', `At ${formatTime(first.time)}, its lag on ${name} is ${from!}${counted}.`, first.source),
       step(
         'The lag has grown',
         `At ${formatTime(last.time)}, ${formatCount(arrived, 'record')} later, it is ${to!}.`,

@@ -198,7 +198,7 @@ function describeRepetition(model: ClusterModel, all: readonly Repetition[]): Ru
       frames.count > 1 &&
         step(
           'It happens again',
-          `It does so ${formatTimes(frames.count)}.`,
+          `After the first read, it goes back ${formatTimes(frames.count)} in all.`,
           ...endsOf(frames.list()).map((frame) => inFrame(frame)),
         ),
     ],

@@ -152,7 +152,7 @@ const acksOne: Variant = {
     {
       ...TRUNCATED,
       title: 'It truncates its log',
-      text: 'The leader’s log is the one that counts. Broker 3 cuts its own back, which deletes the last copy of order-1002, and fetches from offset {refetch.FetchOffset}. It gets {refetch.response.records.value} in its place.',
+      text: 'The leader’s log is the one that counts. Broker 3 cuts its own back, which deletes the last copy of order-1002, and fetches from offset {refetch.FetchOffset}. The response brings {refetch.response.records.value} to take its place. The strip shows the log of Broker 3 before it appends that record.',
     },
     {
       ...READ,
@@ -219,7 +219,7 @@ const acksAll: Variant = {
     {
       ...TRUNCATED,
       title: 'It truncates, and nothing is lost',
-      text: 'Broker 3 cuts its log back, and so deletes its own copy of order-1002, which was never acknowledged. Then it fetches from offset {refetch.FetchOffset}. It gets the copy that the new leader stored, and order-1003, which checkout has sent since.',
+      text: 'Broker 3 cuts its log back, and so deletes its own copy of order-1002, which was never acknowledged. Then it fetches from offset {refetch.FetchOffset}. The response brings the copy that the new leader stored, and order-1003, which checkout has sent since. The strip shows the log of Broker 3 before it appends them.',
     },
     {
       ...READ,
