@@ -2,6 +2,7 @@
 import diffSequencesModule from 'diff-sequences'
 import { crc32c } from '../bytes/crc32c.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
+import { keyFieldsOf } from '../edit/element-keys.ts'
 import { isIndexed, numberedAs } from '../layout/path.ts'
 import { bytesOf, nodeAt, type FrameTree, type Node } from './nodes.ts'
 
@@ -62,23 +63,12 @@ function matchElements(a: Siblings, b: Siblings, matches: Matches): void {
   }
 }
 
-const PARTITION_FIELD = /^(Partition(Index|Id)?|Index)$/
-
 /** The identifying fields that both versions of an element have. */
 export function findKeyFields(a: Node, b: Node): string[] {
-  const common = (a.shape.struct?.fields ?? []).filter(
-    ({ name, type }) => type.kind !== 'array' && b.shape.struct?.fields.some((field) => field.name === name),
+  const common = (a.shape.struct?.fields ?? []).filter(({ name }) =>
+    b.shape.struct?.fields.some((field) => field.name === name),
   )
-  const mapKeys = common.filter(({ schema }) => schema.mapKey)
-  const keys =
-    mapKeys.length > 0
-      ? mapKeys
-      : common.filter(
-          ({ name, schema }) => schema.entityType === 'topicName' || name === 'TopicId' || PARTITION_FIELD.test(name),
-        )
-  // The same topic has another ID in every cluster.
-  const hasName = keys.some(({ schema }) => schema.entityType === 'topicName')
-  return keys.map(({ name }) => name).filter((name) => !hasName || name !== 'TopicId')
+  return keyFieldsOf(common).map(({ name }) => name)
 }
 
 function readKey({ layout, row }: Node, names: readonly string[]): string {

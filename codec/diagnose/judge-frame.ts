@@ -1,10 +1,12 @@
 /** The library's verdict on bytes: `judgeLayout` with the cause and fix of a diagnosis. */
+import { nearestRow } from '../edit/edit.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import { hasHeader } from '../frame/frame-spec.ts'
 import { openAllCompressed } from '../frame/open-compressed.ts'
 import { formatProblem } from '../layout/format-problem.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isBroken } from '../layout/problem.ts'
+import { isValueProblem } from '../nested/values/resolve.ts'
 import { formatReaction, type Reaction } from '../rules/reaction.ts'
 import { judgeLayout, type LayoutVerdict } from '../rules/verdict.ts'
 import { formatViolation } from '../rules/violations.ts'
@@ -34,6 +36,18 @@ export function judgeDiagnosis(
   return { status: isMalformed ? 'malformed' : 'valid', violations: [] }
 }
 
+/** A problem inside a nested format leaves the frame around it well-formed, but its reader still fails. */
+function describeNestedProblem(spaces: readonly Layout[]): string | undefined {
+  for (const layout of spaces)
+    for (const problem of layout.problems) {
+      const row = problem.severity === 'warning' && !isValueProblem(problem) ? nearestRow(layout, problem.path) : -1
+      const carrier = row < 0 ? undefined : layout.lineage(row).findLast((at) => layout.shape(at).carries !== undefined)
+      if (carrier !== undefined)
+        return `The frame is well-formed, but the content of ${layout.path(carrier)} is not. ${formatProblem(problem)}`
+    }
+  return undefined
+}
+
 /** Would a broker accept these bytes? `chosen` says what they are, as in `diagnose`. Never rejects because of the bytes. */
 export async function judgeFrame(bytes: Uint8Array, chosen: Partial<FrameSpec> = {}): Promise<Verdict> {
   const diagnosis = diagnose(bytes, chosen)
@@ -48,6 +62,7 @@ export async function judgeFrame(bytes: Uint8Array, chosen: Partial<FrameSpec> =
     cause ? formatRootCause(cause, best) : problem && formatProblem(problem),
     malformed && formatReaction(malformed.reaction),
     ...violations.map(formatViolation),
+    status === 'malformed' ? undefined : describeNestedProblem(spaces),
   ]
   const message = sentences.filter(Boolean).join(' ') || 'Well-formed, and no known rule is broken.'
   return { status, violations, ...(reaction && { reaction }), ...(cause && { cause }), ...(fix && { fix }), message }

@@ -7,9 +7,11 @@ import type { CompressedField } from '../nested/compressed-field.ts'
 import { compressedField } from '../nested/compressed-field.ts'
 import { compress } from '../records/decompress.ts'
 import { findCompressedRecords } from '../records/find-compressed.ts'
+import { loadCodecsIn } from '../records/opened-batches.ts'
 import type { Edit } from './edit.ts'
-import { spliceEdit } from './edit.ts'
+import { nearestRow, spliceEdit } from './edit.ts'
 import { editInside } from './edit-inside.ts'
+import { followEdit, followRecords, hasConsequences, withListPath } from './follow/follow-edit.ts'
 import { changeRecordFormat } from './record-format.ts'
 
 /**
@@ -18,34 +20,48 @@ import { changeRecordFormat } from './record-format.ts'
  * rewrites the records if they can be read. Rejects with EncodeError.
  */
 export async function applyEdit(original: Layout, edit: Edit): Promise<Uint8Array> {
-  if (original.origin) return applyEdit(original.origin.layout, edit)
+  return (await editAndReport(original, edit)).bytes
+}
+
+export interface EditResult {
+  readonly bytes: Uint8Array
+  /** The names of the values that were lost, because the edit chose a version or type that cannot hold them. */
+  readonly dropped: readonly string[]
+}
+
+/** Like `applyEdit`, but also says what an edit with `follow` has dropped. */
+export async function editAndReport(original: Layout, edit: Edit): Promise<EditResult> {
+  if (original.origin) return editAndReport(original.origin.layout, edit)
   const layout = withRecordsAt(original, edit.path)
+  if (!hasConsequences(edit)) return { bytes: await editAnywhere(layout, edit, spliceEdit), dropped: [] }
+  await loadCodecsIn(layout)
+  const dropped = new Set<string>()
+  const listed = withListPath(layout, edit)
+  const bytes = await editAnywhere(layout, listed, (plain, own) => followEdit(plain, own, dropped))
+  const isInsideCompressed = findCompressedRecords(layout, findCompressedAncestor(layout, listed)) !== undefined
+  return { bytes: isInsideCompressed ? followRecords(layout, listed, bytes) : bytes, dropped: [...dropped] }
+}
+
+/** Makes an edit in bytes that are not compressed. */
+type Splicer = typeof spliceEdit
+
+async function editAnywhere(layout: Layout, edit: Edit, splice: Splicer): Promise<Uint8Array> {
   const ancestor = findCompressedAncestor(layout, edit)
   const holder = ancestor < 0 ? undefined : findCompressedRecords(layout, ancestor)
   if (holder) {
-    const inside = editInside(layout, holder, edit, editDecompressed)
+    const inside = editInside(layout, holder, edit, (plain, own) => editDecompressed(plain, own, splice))
     // If the compressed records cannot be read, a field that the layout shows can still be edited.
     return edit.op !== 'set' || layout.row(edit.path) < 0 ? inside : inside.catch(() => spliceEdit(layout, edit))
   }
   const field = ancestor < 0 ? undefined : compressedField(layout, ancestor)
-  if (field) return editField(layout, field, edit)
-  return (edit.op === 'set' ? await changeRecordFormat(layout, edit) : undefined) ?? spliceEdit(layout, edit)
+  if (field) return editField(layout, field, edit, splice)
+  return (edit.op === 'set' ? await changeRecordFormat(layout, edit) : undefined) ?? splice(layout, edit)
 }
 
 /** The layout with the records of the batch that the path leads into, if they are not laid out. */
 function withRecordsAt(layout: Layout, path: string): Layout {
   const row = layout.tape.hasLater ? nearestRow(layout, path) : -1
   return row < 0 ? layout : withRecords(layout, layout.start(row))
-}
-
-/** The row of the path, or of the longest part of it that has one; -1 without any. */
-function nearestRow(layout: Layout, whole: string): number {
-  for (let path = whole; ;) {
-    const row = layout.row(path)
-    const shorter = path.replace(/(?:\.[^.[\]]+|\[\d+\])$/, '')
-    if (row >= 0 || shorter === path) return row
-    path = shorter
-  }
 }
 
 /**
@@ -62,12 +78,12 @@ function findCompressedAncestor(layout: Layout, edit: Edit): number {
 const movesTimestamps = (layout: Layout, row: number): boolean => layout.shape(row).words === 'batch.baseTimestamp'
 
 /** A value in a compressed batch can be compressed itself. */
-function editDecompressed(layout: Layout, edit: Edit): Uint8Array | Promise<Uint8Array> {
+function editDecompressed(layout: Layout, edit: Edit, splice: Splicer): Uint8Array | Promise<Uint8Array> {
   const field = compressedField(layout, findCompressedAncestor(layout, edit))
-  return field ? editField(layout, field, edit) : spliceEdit(layout, edit)
+  return field ? editField(layout, field, edit, splice) : splice(layout, edit)
 }
 
-async function editField(layout: Layout, field: CompressedField, edit: Edit): Promise<Uint8Array> {
+async function editField(layout: Layout, field: CompressedField, edit: Edit, splice: Splicer): Promise<Uint8Array> {
   const inner = await openCompressed(layout, field.row)
   const isPartial = inner.origin?.layout.problems.some(
     ({ code, path }) => code === 'partial-batch' && path === inner.path(0),
@@ -77,7 +93,7 @@ async function editField(layout: Layout, field: CompressedField, edit: Edit): Pr
     inner.problems.some(({ code }) => code.startsWith('stream-') && code !== 'stream-nonstandard')
   )
     throw new EncodeError(edit.path, `${field.codec} data that can be read to its end`, 'a broken stream')
-  const bytes = spliceEdit(inner, edit)
+  const bytes = splice(inner, edit)
   return spliceEdit(layout, {
     op: 'set',
     path: layout.path(field.row),

@@ -14,75 +14,27 @@
  */
 import { EncodeError } from '../bytes/encode-error.ts'
 import type { Layout } from '../layout/layout.ts'
-import type { Role } from '../layout/shape.ts'
+import type { NodeShape, Role } from '../layout/shape.ts'
 import { encodeField } from '../message/encode.ts'
 import { isDefault } from '../message/equal.ts'
 import { checkTag, encodeTag } from '../message/tags.ts'
 import { valueOfRow } from '../message/value.ts'
 import type { ResolvedField, Value } from '../schema/types.ts'
-import { fieldRow, recordRows } from './derived-fields.ts'
+import { arrangeRecords } from './arrange-records.ts'
+import { recordRows } from './derived-fields.ts'
 import { applyWithBatch, updateEnclosingLengths, writeCount } from './enclosing-lengths.ts'
 import { concat } from '../bytes/byte-arrays.ts'
 import { encodeNewElement, encodeNode, hasElements } from './encode-node.ts'
 import { Patches } from './patches.ts'
-import { unzigzag32, uvarintAt, varintEnd, varintSize } from '../bytes/varint.ts'
-import { Writer } from '../bytes/writer.ts'
 
 /**
- * Inserts, removes or moves the records of a batch. `order` lists the old indexes in their new order; -1 stands for
- * `added[0]`, -2 for `added[1]`. Offset deltas that were 0, 1, 2 stay consecutive. Throws EncodeError if the batch has
- * no record count.
+ * With `follow: true` the frame stays coherent: new elements continue their neighbours, offsets and watermarks follow the
+ * records, and content follows its version.
  */
-function arrangeRecords(
-  layout: Layout,
-  batch: number,
-  order: readonly number[],
-  added: readonly Uint8Array[],
-  patches: Patches,
-): void {
-  const rows = recordRows(layout, batch)
-  const count = fieldRow(layout, batch, 'recordCount')
-  if (count < 0) throw new EncodeError(layout.path(batch), 'a complete batch header', 'a truncated one')
-  const start = layout.end(count)
-  const end = rows.length > 0 ? layout.end(rows.at(-1)!) : start
-  const deltas = rows.map((row) => Number(layout.value(fieldRow(layout, row, 'offsetDelta'))))
-  const counting = deltas.every((delta, i) => delta === i)
-  const parts = order.map((index, position) => {
-    const bytes =
-      index < 0 ? added[-1 - index]! : layout.bytes.slice(layout.start(rows[index]!), layout.end(rows[index]!))
-    if (counting && index !== position) return withOffsetDelta(bytes, position)
-    return index < 0 ? withOffsetDelta(bytes, (deltas.at(-1) ?? -1) - index) : bytes
-  })
-  let unchanged = 0
-  while (unchanged < order.length && order[unchanged] === unchanged) unchanged++
-  const from = unchanged === 0 ? start : layout.end(rows[unchanged - 1]!)
-  patches.add(from, end, concat(parts.slice(unchanged)))
-  if (order.length !== rows.length)
-    patches.add(
-      layout.start(count),
-      layout.end(count),
-      writeCount(layout, count, Number(layout.value(count)) + order.length - rows.length),
-    )
-}
-
-/** The record with another offset delta, and with its new length. */
-function withOffsetDelta(record: Uint8Array, delta: number): Uint8Array {
-  const lengthEnd = varintEnd(record, 0, record.length, 5)
-  const deltaStart = varintEnd(record, lengthEnd + 1, record.length, 10)
-  const deltaEnd = varintEnd(record, deltaStart, record.length, 5)
-  const length = unzigzag32(uvarintAt(record, 0))
-  const writer = new Writer(record.length + 8)
-  writer.varint(length - (deltaEnd - deltaStart) + varintSize(delta))
-  writer.raw(record.subarray(lengthEnd, deltaStart))
-  writer.varint(delta)
-  writer.raw(record.subarray(deltaEnd))
-  return writer.finish()
-}
-
 export type Edit =
   /** Gives a node another value. Adds a tagged field that is missing, and removes one that gets its default value. */
-  | { readonly op: 'set'; readonly path: string; readonly value: Value }
-  | { readonly op: 'null'; readonly path: string }
+  | { readonly op: 'set'; readonly path: string; readonly value: Value; readonly follow?: boolean }
+  | { readonly op: 'null'; readonly path: string; readonly follow?: boolean }
   /** Inserts an element into an array, a record into a batch, a header into a record, a batch (as bytes) into records. */
   | {
       readonly op: 'insert'
@@ -91,12 +43,21 @@ export type Edit =
       readonly value?: Value
       /** Instead of `value`: several elements to insert in order. An undefined one is an empty element. */
       readonly values?: readonly (Value | undefined)[]
+      readonly follow?: boolean
     }
   /** Removes an element, a record, a header, a batch or a tagged field. */
-  | { readonly op: 'remove'; readonly path: string }
-  | { readonly op: 'move'; readonly path: string; readonly to: number }
+  | { readonly op: 'remove'; readonly path: string; readonly follow?: boolean }
+  | { readonly op: 'move'; readonly path: string; readonly to: number; readonly follow?: boolean }
   /** Adds a tagged field by number to the struct at `path`. */
-  | { readonly op: 'addTag'; readonly path: string; readonly tag: number; readonly data: Uint8Array }
+  | {
+      readonly op: 'addTag'
+      readonly path: string
+      readonly tag: number
+      readonly data: Uint8Array
+      readonly follow?: boolean
+    }
+
+export type EditOf<Op extends Edit['op']> = Extract<Edit, { op: Op }>
 
 /** The new bytes. Throws EncodeError, with nothing changed, if the edit does not fit. */
 export function spliceEdit(layout: Layout, edit: Edit): Uint8Array {
@@ -120,11 +81,11 @@ function addPatches(layout: Layout, edit: Edit, patches: Patches): number {
     case 'null':
       return setValue(layout, edit.path, null, patches)
     case 'insert':
-      return insert(layout, edit.path, edit.index, edit.values ?? [edit.value], patches)
+      return insert(layout, edit, patches)
     case 'remove':
       return remove(layout, edit.path, patches)
     case 'move':
-      return move(layout, edit.path, edit.to, patches)
+      return move(layout, edit, patches)
     case 'addTag':
       return addTag(layout, rowAt(layout, edit.path), edit.tag, edit.data, patches)
   }
@@ -134,6 +95,16 @@ function rowAt(layout: Layout, path: string): number {
   const row = layout.row(path)
   if (row < 0) throw new EncodeError(path, 'a field that is there', 'none at this path')
   return row
+}
+
+/** The row of the path, or of the longest part of it that has one; -1 without any. */
+export function nearestRow(layout: Layout, whole: string): number {
+  for (let path = whole; ;) {
+    const row = layout.row(path)
+    const shorter = path.replace(/(?:\.[^.[\]]+|\[\d+\])$/, '')
+    if (row >= 0 || shorter === path) return row
+    path = shorter
+  }
 }
 
 function setValue(layout: Layout, path: string, value: Value, patches: Patches): number {
@@ -152,12 +123,19 @@ function setValue(layout: Layout, path: string, value: Value, patches: Patches):
   return shape.role === 'measure' || shape.role === 'compactMeasure' ? parent : row
 }
 
-/** Sets a tagged field that is not in the bytes yet. */
-function setAbsent(layout: Layout, path: string, value: Value, patches: Patches): number {
+/** The tagged field that a path names, whether it is in the bytes or not, and the row of its struct. */
+export function taggedFieldAt(layout: Layout, path: string): { field: ResolvedField; parent: number } | undefined {
   const [, parentPath = '', name = ''] = /^(.*?)\.?([^.[\]]+)$/.exec(path) ?? []
   const parent = layout.row(parentPath)
   const field = parent < 0 ? undefined : layout.shape(parent).struct?.tagged.find((tagged) => tagged.name === name)
-  if (!field) throw new EncodeError(path, 'a field that is there', 'none at this path')
+  return field && { field, parent }
+}
+
+/** Sets a tagged field that is not in the bytes yet. */
+function setAbsent(layout: Layout, path: string, value: Value, patches: Patches): number {
+  const tagged = taggedFieldAt(layout, path)
+  if (!tagged) throw new EncodeError(path, 'a field that is there', 'none at this path')
+  const { field, parent } = tagged
   const data = encodeField(field, value, path)
   if (isDefault(field, value)) return parent
   return addTag(layout, parent, field.tag, data, patches)
@@ -186,7 +164,7 @@ const BATCH_ROLES: readonly Role[] = ['batch', 'message', 'opaqueMessage']
 const ELEMENT_ROLES: readonly Role[] = ['element', 'entry', ...BATCH_ROLES, 'record', 'recordHeader']
 
 /** The rows of the elements of an array, a batch, a record or a record set. */
-function elementRows(layout: Layout, row: number): readonly number[] {
+export function elementRows(layout: Layout, row: number): readonly number[] {
   return layout.children(row).filter((child) => ELEMENT_ROLES.includes(layout.shape(child).role))
 }
 
@@ -202,16 +180,19 @@ function rewriteBlocks(
   return row
 }
 
-function insert(
-  layout: Layout,
-  path: string,
-  index: number | undefined,
-  values: readonly (Value | undefined)[],
-  patches: Patches,
-): number {
-  const row = layout.row(path) >= 0 ? rowAt(layout, path) : rowAt(layout, path.replace(/\.(records|headers)$/, ''))
+/** The row that an insert at this path adds to. Records and headers have no row of their own around them. */
+export const listRowAt = (layout: Layout, path: string): number =>
+  rowAt(layout, layout.row(path) >= 0 ? path : path.replace(/\.(records|headers)$/, ''))
+
+/** Whether the elements of a row are batches or messages. */
+export const isRecordSet = ({ code, words }: NodeShape): boolean =>
+  code === 'records' || code === 'compactRecords' || words === 'records'
+
+function insert(layout: Layout, edit: EditOf<'insert'>, patches: Patches): number {
+  const { path, index, values = [edit.value] } = edit
+  const row = listRowAt(layout, path)
   const shape = layout.shape(row)
-  const holdsBatches = shape.code === 'records' || shape.code === 'compactRecords' || shape.words === 'records'
+  const holdsBatches = isRecordSet(shape)
   if (!hasElements(shape) && !holdsBatches) throw new EncodeError(path, 'an array', shape.type)
   const rows = elementRows(layout, row)
   const to = Math.max(0, Math.min(index ?? rows.length, rows.length))
@@ -225,7 +206,7 @@ function insert(
   if (shape.role === 'batch') {
     const order = rows.map((_, i) => i)
     order.splice(to, 0, ...added.map((_, i) => -1 - i))
-    arrangeRecords(layout, row, order, added, patches)
+    arrangeRecords(layout, row, order, added, patches, edit.follow)
     return row
   }
   const count = layout
@@ -282,7 +263,7 @@ function remove(layout: Layout, path: string, patches: Patches): number {
   return parent
 }
 
-function move(layout: Layout, path: string, to: number, patches: Patches): number {
+function move(layout: Layout, { path, to, follow }: EditOf<'move'>, patches: Patches): number {
   const row = rowAt(layout, path)
   const parent = layout.parent(row)
   const rows = parent < 0 ? [] : elementRows(layout, parent)
@@ -294,7 +275,7 @@ function move(layout: Layout, path: string, to: number, patches: Patches): numbe
   order.splice(to, 0, ...order.splice(from, 1))
   if (layout.shape(parent).joinElements)
     return rewriteBlocks(layout, parent, patches, (all) => order.map((i) => all[i]!))
-  if (layout.shape(row).role === 'record') arrangeRecords(layout, parent, order, [], patches)
+  if (layout.shape(row).role === 'record') arrangeRecords(layout, parent, order, [], patches, follow)
   else {
     const low = Math.min(from, to)
     const high = Math.max(from, to)

@@ -22,8 +22,10 @@ export function encodeNode(layout: Layout, row: number, value: Value, path: stri
     if (role === 'recordHeader') return encodeHeader(value as unknown as RecordHeader)
     if (role === 'field' && field) return encodeField(field, value)
     if (around && field) return encodeElement(around, field, value)
-    if (struct) return encodeBody(struct as ResolvedMessage, value)
+    // A key or value with a nested format has a struct too.
     if (shape.lengthCode) return encodeContent(shape, value)
+    if (struct) return encodeBody(struct as ResolvedMessage, value)
+    if (role === 'message' && value instanceof Uint8Array) return value
     return encodeOther(shape, value)
   })
 }

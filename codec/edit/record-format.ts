@@ -7,7 +7,7 @@ import { openBatches } from '../records/opened-batches.ts'
 import { decodeRecordSet, encodeRecords } from '../records/record-set.ts'
 import type { RecordBatch } from '../records/value.ts'
 import { BATCH_HEADER, CRC_START, LOG_APPEND_TIME, NO_TIMESTAMP } from '../records/value.ts'
-import type { Edit } from './edit.ts'
+import type { EditOf } from './edit.ts'
 import {
   atOuterPath,
   decompressContentOf,
@@ -18,10 +18,8 @@ import {
   sealBatch,
 } from './edit-inside.ts'
 
-type SetEdit = Extract<Edit, { op: 'set' }>
-
 /** The new bytes of the whole layout; undefined for an edit that does not change the format, or if the records cannot be read. */
-export async function changeRecordFormat(layout: Layout, edit: SetEdit): Promise<Uint8Array | undefined> {
+export async function changeRecordFormat(layout: Layout, edit: EditOf<'set'>): Promise<Uint8Array | undefined> {
   const row = layout.row(edit.path)
   const owner = row < 0 ? -1 : layout.parent(row)
   const role = owner < 0 ? '' : layout.shape(owner).role
@@ -74,7 +72,7 @@ async function rewrite(
 }
 
 /** The batch after the change; values that do not exist in the other format are left out. */
-function convertBatch(
+export function convertBatch(
   batch: RecordBatch,
   change: Partial<Pick<RecordBatch, 'attributes' | 'magic'>>,
   path: string,

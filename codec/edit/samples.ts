@@ -18,7 +18,7 @@ const emptyBatch = (): Uint8Array =>
   encodeBatch({ partitionLeaderEpoch: 0, producerId: 0n, producerEpoch: 0, baseSequence: 0, records: [] })
 
 /** 2026-03-02 09:30:00 UTC. */
-const EXAMPLE_TIMESTAMP = 1772443800000n
+export const EXAMPLE_TIMESTAMP = 1772443800000n
 
 export const EXAMPLE_CORRELATION_ID = 7
 
@@ -49,6 +49,13 @@ const RECORD_VERSIONS: Readonly<Record<string, readonly [magic1: number, magic2:
   FetchResponse: [2, 4],
 }
 
+/** The format of the records that a version of a message carries. */
+export function magicOf(message: string, version: number): 0 | 1 | 2 {
+  const [magic1 = 0, magic2 = 0] = RECORD_VERSIONS[message] ?? []
+  if (version >= magic2) return 2
+  return version >= magic1 ? 1 : 0
+}
+
 /**
  * The kinds are `smallest`, Kafka's `defaults`, `nulls` wherever legal, `populated` with example content in every
  * field, and `example`, which fills the fields of an ordinary message and the one at the path `wanted`. Throws
@@ -57,8 +64,7 @@ const RECORD_VERSIONS: Readonly<Record<string, readonly [magic1: number, magic2:
 export function sampleValue(schema: MessageSchema, version: number, kind: SampleKind, wanted?: string): Value {
   if (kind !== 'populated' && kind !== 'example')
     return plainSample(resolveMessage(schema, version), kind, emptyBatch())
-  const [magic1 = 0, magic2 = 0] = RECORD_VERSIONS[schema.name] ?? []
-  const magic = version >= magic2 ? 2 : version >= magic1 ? 1 : 0
+  const magic = magicOf(schema.name, version)
   const isMetadataLog = schema.name === 'FetchSnapshotResponse'
   const hasTombstone = wanted?.includes('.records[3]')
   const records = isMetadataLog ? topicRecord() : shopRecords(magic, schema.type === 'response' ? 0 : -1, hasTombstone)

@@ -4,13 +4,18 @@
  */
 import { hasMessage } from '../catalog/message-schemas.ts'
 import { listRecordTypes } from '../catalog/record-types.ts'
-import { getApi } from '../catalog/apis.ts'
-import type { NestedFormat } from '../nested/nested-format.ts'
+import { getApi, stableVersion } from '../catalog/apis.ts'
+import { filledSample } from '../message/fill-example.ts'
+import { resolveMessage } from '../schema/resolve.ts'
+import { encodeFrame } from './encode-frame.ts'
+import { messageOf } from './header.ts'
+import type { Instance, NestedFormat } from '../nested/nested-format.ts'
 import { readFrame } from './decode-frame.ts'
 import type { Layout } from '../layout/layout.ts'
-import { annotate, type ChosenFormats, type Readers } from '../nested/annotate.ts'
+import { annotate, type ChosenFormats, type Readers, schemaPathOf } from '../nested/annotate.ts'
+import { surroundings } from '../nested/batch-topic.ts'
 import { BATCHES_WITHIN } from '../nested/batches-within.ts'
-import { buildFieldFormats, KNOWN_TOPICS, userData } from '../nested/field-formats.ts'
+import { buildFieldFormats, type FieldFormat, KNOWN_TOPICS, userData } from '../nested/field-formats.ts'
 import { CONNECT_ASSIGNMENT, FRAMEWORK_FORMATS, STREAMS_ASSIGNMENT } from '../nested/framework-formats.ts'
 import { OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX } from '../nested/index-files.ts'
 import { JSON_TEXT, NUMBER_FORMATS, PLAIN_TEXT } from '../nested/plain-formats.ts'
@@ -45,8 +50,18 @@ const UNRECOGNISED: NestedFormat = {
   },
 }
 
+/** Some of the requests that brokers forward. */
+const FORWARDED = ['CreateTopics', 'DeleteTopics', 'CreatePartitions', 'IncrementalAlterConfigs', 'CreateAcls']
+
+function forwardedRequest(name: string): Instance {
+  const api = getApi(name)!
+  const version = stableVersion(api)
+  const body = filledSample(resolveMessage(messageOf(api, 'request'), version), 'example', new Uint8Array(0))
+  return { label: api.request, bytes: encodeFrame({ side: 'request', apiKey: api.apiKey, version, body }).subarray(4) }
+}
+
 /** The request inside an Envelope (KIP-590): a frame without its size, which a broker forwards to the controller. */
-const REQUEST: NestedFormat = {
+export const REQUEST: NestedFormat = {
   name: 'request',
   label: 'Request without its size',
   group: 'frames',
@@ -61,6 +76,7 @@ const REQUEST: NestedFormat = {
     const { shape, subject } = readFrame(tape, start, end, { side: 'request', hasSize: false })
     return { label: `${shape.label ?? 'request'} v${String(subject.version ?? '?')}` }
   },
+  instances: () => FORWARDED.map(forwardedRequest),
 }
 
 /** Formats that are not record types. */
@@ -119,6 +135,13 @@ const getReaders = (): Readers =>
 
 /** Opens the nested formats in a layout: those that the fields are known to hold, and those chosen by hand. */
 export const opened = (plain: Layout, chosen?: ChosenFormats): Layout => annotate(plain, getReaders(), chosen)
+
+/** The formats that belong in a bytes field, given the fields before it. */
+export function fieldFormatsAt(layout: Layout, row: number): readonly FieldFormat[] {
+  const path = schemaPathOf(layout.tape, layout.lineage(row), row)
+  const choose = path === undefined ? undefined : getReaders().fields[path]
+  return [choose?.(surroundings(layout, row)) ?? []].flat()
+}
 
 /** Opens `plain` as `model` is opened, its keys and values too. */
 export function openedLike(

@@ -139,6 +139,11 @@ export interface NodeShape {
   readonly newElement?: () => Value
   /** For an array that is written in blocks: encodes it from its elements. Edits take these as bytes. */
   readonly joinElements?: (elements: readonly Uint8Array[]) => Uint8Array
+  /**
+   * For the data of a key or value: the value of its schema to start from.
+   * @internal
+   */
+  readonly encodeZero?: (() => Uint8Array) | undefined
   /** Whether `encode` gives the bytes of the parent: another union index needs another value after it. */
   readonly encodesParent?: boolean
   /** The description from a user's schema. */

@@ -66,6 +66,14 @@ function zero(type: Exclude<ResolvedType, { kind: 'struct' | 'array' }>, records
   }
 }
 
+/** Kafka's defaults, but null for bytes that can be: empty bytes are not a value of any nested format. */
+export const emptyStruct = (struct: ResolvedStruct): StructValue => ({
+  ...defaultStruct(struct),
+  ...Object.fromEntries(
+    struct.fields.filter(({ type, nullable }) => type.kind === 'bytes' && nullable).map(({ key }) => [key, null]),
+  ),
+})
+
 function defaultStruct(struct: ResolvedStruct): StructValue {
   return Object.fromEntries([...struct.fields, ...struct.tagged].map((field) => [field.key, field.default]))
 }

@@ -5,7 +5,7 @@
 import type { Layout } from '../layout/layout.ts'
 import { rowOf } from '../layout/path.ts'
 import type { Tape } from '../layout/tape.ts'
-import { CONTEXT_FIELDS, topicOf } from './field-formats.ts'
+import { CONTEXT_FIELDS, type RecordFormats, recordFormats, topicOf } from './field-formats.ts'
 import type { Surroundings } from './nested-format.ts'
 
 /** The prefix of a chosen format that is a topic. */
@@ -25,6 +25,18 @@ export function isControl(tape: Tape, batch: number): boolean {
  */
 export const findBatchTopic = (layout: Layout, batch: number, infer: () => string | undefined): string | undefined =>
   chosenTopic(layout, batch) ?? (layout.subject.kind === 'records' ? infer() : topicOf(surroundings(layout, batch)))
+
+/** The formats of the keys and values at or below a row; undefined for those of an application. */
+export function recordFormatsAt(layout: Layout, row: number): RecordFormats | undefined {
+  const { origin, subject, tape } = layout
+  if (origin) {
+    const inferred = subject.topic === undefined ? undefined : recordFormats(subject.topic)
+    return recordFormatsAt(origin.layout, origin.row) ?? inferred
+  }
+  const isInControl = layout.lineage(row).some((at) => tape.shape(at).role === 'batch' && isControl(tape, at))
+  const topic = isInControl ? 'control' : findBatchTopic(layout, row, () => subject.topic)
+  return topic === undefined ? undefined : recordFormats(topic)
+}
 
 /** The topic that was chosen by hand for a row around this row. */
 export function chosenTopic({ tape, subject }: Layout, row: number): string | undefined {

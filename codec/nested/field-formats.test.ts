@@ -21,7 +21,10 @@ describe('the user data of an assignor', () => {
   it.each(['range', 'constructor', '__proto__', 'toString', 'hasOwnProperty', ''])(
     'is recognized from its bytes if the name is "%s"',
     (name) => {
-      expect(choose(new Map([['Name', name]]))).toMatchObject({ format: { name: 'streams' }, sure: false })
+      expect(choose(new Map([['Name', name]]))).toMatchObject([
+        { format: { name: 'streams' }, sure: false, isOnlyOffered: false },
+        { format: { name: 'sticky' }, sure: false, isOnlyOffered: true },
+      ])
     },
   )
 })

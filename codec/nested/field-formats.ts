@@ -24,6 +24,8 @@ export interface FieldFormat {
   readonly sure: boolean
   /** Whether no other format is possible. Then wrong bytes are opened too, to show what is wrong. */
   readonly certain?: boolean
+  /** Whether it is never opened by itself, but is offered to fill the field with. */
+  readonly isOnlyOffered?: boolean
 }
 
 /** The nested formats of fields, by the field's path in its schema. Of several, the first that fits is opened. */
@@ -62,7 +64,11 @@ export function userData(byAssignor: Readonly<Record<string, NestedFormat>>): Fi
     const assignor = assignorOf(around)
     const named = typeof assignor === 'string' && Object.hasOwn(byAssignor, assignor) ? byAssignor[assignor] : undefined
     if (named) return { format: named, sure: true }
-    return byAssignor.stream && { format: byAssignor.stream, sure: false }
+    return Object.entries(byAssignor).map(([name, format]) => ({
+      format,
+      sure: false,
+      isOnlyOffered: name !== 'stream',
+    }))
   }
 }
 
@@ -70,6 +76,8 @@ export function userData(byAssignor: Readonly<Record<string, NestedFormat>>): Fi
 function groupFormats(byType: Readonly<Record<string, NestedFormat>>, around: Surroundings): FieldFormat[] {
   const type = around.get('ProtocolType') ?? around.get('protocolType') ?? undefined
   const sure = type !== undefined
+  if (typeof type === 'string' && !Object.hasOwn(byType, type))
+    return Object.values(byType).map((format) => ({ format, sure: false, isOnlyOffered: true }))
   return Object.entries(byType).flatMap(([name, format]) =>
     sure && name !== type ? [] : { format, sure, certain: sure },
   )
@@ -87,6 +95,12 @@ export interface RecordFormats {
    * Whether applications can have a topic of this name too. Then only keys and values that fit the format are opened.
    */
   readonly isGuess?: boolean
+}
+
+/** The type of a record, from its key: the first int16, or in a control key the one after the version. -1 without one. */
+export function keyTypeOf(formats: RecordFormats, key: Uint8Array | null): number {
+  const at = formats.key?.name === 'ControlRecordTypeSchema' ? 2 : 0
+  return key && key.length >= at + 2 ? ((key[at]! << 24) >> 16) | key[at + 1]! : -1
 }
 
 const COORDINATOR_TOPICS = ['__consumer_offsets', '__transaction_state', '__share_group_state']

@@ -1,7 +1,7 @@
 /** The type of a nested format: a structure inside the bytes of a field, of a record's key or of its value. */
 import type { Region } from '../layout/shape.ts'
 import type { Tape } from '../layout/tape.ts'
-import type { ResolvedStruct } from '../schema/types.ts'
+import type { ResolvedMessage, ResolvedStruct } from '../schema/types.ts'
 
 /** Values of fields before the bytes, by name (`ProtocolType`, `Topic`). */
 export type Surroundings = ReadonlyMap<string, unknown>
@@ -12,6 +12,15 @@ export interface FormatResult {
   readonly label: string
   /** The struct whose fields are the new rows, if there is one. */
   readonly struct?: ResolvedStruct
+}
+
+/** Bytes to start a value of a format with. */
+export interface Instance {
+  /** Its name in a menu. For a structure of the catalog, that of its schema. */
+  readonly label: string
+  readonly bytes: Uint8Array
+  /** Set if only requests, or only responses, hold it. */
+  readonly side?: 'request' | 'response'
 }
 
 export interface NestedFormat {
@@ -31,4 +40,10 @@ export interface NestedFormat {
    * become one `undecoded` row with a problem. Never throws on bytes.
    */
   readonly read: (tape: Tape, start: number, end: number, region: Region, around: Surroundings) => FormatResult
+  /**
+   * The smallest value of each form that the format has, the usual one first. The structure of `like` gets that version,
+   * others their first.
+   * @internal
+   */
+  readonly instances?: (like?: ResolvedMessage) => readonly Instance[]
 }

@@ -3,6 +3,7 @@
  */
 import type { Region } from '../layout/shape.ts'
 import { Tape } from '../layout/tape.ts'
+import { encodeMessage } from '../message/encode.ts'
 import { readBody } from '../message/read-body.ts'
 import { parseSchema } from '../schema/parse.ts'
 import { resolveMessage } from '../schema/resolve.ts'
@@ -61,6 +62,11 @@ function formatOf(name: string, label: string, schema: MessageSchema, versions: 
       readBody(tape, schema, version, start, end, region)
       return { label: `${schema.name} v${String(version)}`, struct: resolveMessage(schema, version) }
     },
+    instances: () =>
+      versions.map((version) => ({
+        label: `${schema.name} v${String(version)}`,
+        bytes: encodeMessage(schema, version, {}),
+      })),
   }
 }
 

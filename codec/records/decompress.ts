@@ -35,7 +35,7 @@ export type AnyCodec = Codec | 'zlib' | 'deflate'
 
 const loaded = new Map<AnyCodec, StreamCodec>()
 
-async function loadCodec(name: AnyCodec): Promise<StreamCodec> {
+export async function loadCodec(name: AnyCodec): Promise<StreamCodec> {
   if (loaded.has(name)) return loaded.get(name)!
   if (name === 'zlib' || name === 'deflate') {
     const { ZLIB, DEFLATE } = await import('./compression/gzip.ts')
@@ -43,6 +43,8 @@ async function loadCodec(name: AnyCodec): Promise<StreamCodec> {
   } else loaded.set(name, await codecNamed(name).load())
   return loaded.get(name)!
 }
+
+export const isCodecLoaded = (name: AnyCodec): boolean => loaded.has(name)
 
 /** Loads the code that `decompressLoaded` needs. */
 export async function loadCodecs(): Promise<void> {
@@ -124,11 +126,18 @@ export interface CompressOptions {
 }
 
 /** Compresses the bytes in the same form as Kafka's Java client. The output is not byte for byte the same. */
-export async function compress(
+export async function compress(codec: AnyCodec, bytes: Uint8Array, options?: CompressOptions): Promise<Uint8Array> {
+  await loadCodec(codec)
+  return compressLoaded(codec, bytes, options)
+}
+
+/** The same for callers that cannot wait. Throws RangeError if the codec is not loaded. */
+export function compressLoaded(
   codec: AnyCodec,
   bytes: Uint8Array,
   { magic = 2, framing = 'xerial' }: CompressOptions = {},
-): Promise<Uint8Array> {
-  const { compress: write } = await loadCodec(codec)
+): Uint8Array {
+  const write = loaded.get(codec)?.compress
+  if (!write) throw new RangeError(`The ${codec} codec is not loaded`)
   return write(bytes, magic, { framing })
 }

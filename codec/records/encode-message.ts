@@ -5,7 +5,7 @@ import { describe, writeScalar } from '../bytes/scalars.ts'
 import { Writer } from '../bytes/writer.ts'
 import { checkObject } from './check-batch.ts'
 import { codecOf, compressionOf, describeCodecs, isAllowed } from './compression/codecs.ts'
-import { compress } from './decompress.ts'
+import { compressLoaded } from './decompress.ts'
 import {
   largestDelta,
   lastDelta,
@@ -40,16 +40,16 @@ interface Message {
 
 /**
  * Writes the records as messages. Headers are refused, because messages cannot have them; producer and epoch are
- * ignored.
+ * ignored. The codec must be loaded.
  */
-export async function encodeMessages(batch: RecordBatch, path: string): Promise<Uint8Array> {
+export function encodeMessages(batch: RecordBatch, path: string): Uint8Array {
   const { magic = 2, attributes = 0, baseOffset = 0n, baseTimestamp = 0n, records } = batch
   const codec = codecOf(attributes)
   if (!isAllowed(magic, attributes))
     throw new EncodeError(`${path}.attributes`, `${describeCodecs(magic)} before magic 2`, compressionOf(attributes))
   const content = encodePlainMessages(batch, path)
   if (!codec) return content
-  const value = await compress(codec, content, { magic })
+  const value = compressLoaded(codec, content, { magic })
   const wrapper = new Writer(value.length + LOG_OVERHEAD + 32)
   const offset = baseOffset + BigInt(batch.lastOffsetDelta ?? lastDelta(records))
   const timestamp = batch.maxTimestamp ?? baseTimestamp + largestDelta(records)

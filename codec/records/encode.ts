@@ -7,7 +7,7 @@ import { varintSize, varlongSize } from '../bytes/varint.ts'
 import { Writer } from '../bytes/writer.ts'
 import { checkBatch, checkObject } from './check-batch.ts'
 import { codecOf, compressionOf } from './compression/codecs.ts'
-import { compress } from './decompress.ts'
+import { compressLoaded, loadCodec } from './decompress.ts'
 import {
   BATCH_HEADER,
   CRC_START,
@@ -24,6 +24,13 @@ import { writePlainRecord } from './encode-plain-record.ts'
 /** One batch of any magic and compression; magic 0 and 1 give messages. Rejects with EncodeError. */
 export async function encodeAnyBatch(batch: RecordBatch, path: string): Promise<Uint8Array> {
   checkBatch(batch, path)
+  const codec = codecOf(batch.attributes ?? 0)
+  if (codec) await loadCodec(codec)
+  return encodeLoadedBatch(batch, path)
+}
+
+/** The same for a batch whose codec is loaded. Throws EncodeError. */
+export function encodeLoadedBatch(batch: RecordBatch, path = 'records.batch[0]'): Uint8Array {
   const { magic = 2, attributes = 0 } = batch
   if (![0, 1, 2].includes(magic)) throw new EncodeError(`${path}.magic`, '0, 1 or 2', describe(magic))
   if (magic < 2) return encodeMessages(batch, path)
@@ -31,7 +38,7 @@ export async function encodeAnyBatch(batch: RecordBatch, path: string): Promise<
   const codec = codecOf(attributes)
   if (!codec) throw new EncodeError(`${path}.attributes`, 'a codec that is known', compressionOf(attributes))
   const plain = encodeBatch({ ...batch, attributes: attributes & ~7 }, path)
-  const records = await compress(codec, plain.subarray(BATCH_HEADER))
+  const records = compressLoaded(codec, plain.subarray(BATCH_HEADER))
   const writer = new Writer(BATCH_HEADER + records.length)
   writer.raw(plain.subarray(0, BATCH_HEADER))
   writer.patch(CRC_START + 1, Uint8Array.of(attributes & 0xff))

@@ -9,7 +9,7 @@ import { findCompressedRecords } from './find-compressed.ts'
 import type { CompressedRecords } from './find-compressed.ts'
 import type { Codec } from './compression/codecs.ts'
 import type { Decompressed, DecompressOptions } from './decompress.ts'
-import { decompress } from './decompress.ts'
+import { decompress, decompressLoaded } from './decompress.ts'
 import { laterIn } from './later-records.ts'
 import { oddEncodings } from './odd-encodings.ts'
 import { addRecordRows } from './read-records.ts'
@@ -41,19 +41,30 @@ export async function openCompressedRecords(
 ): Promise<Layout> {
   const later = laterIn(layout, row)
   if (later >= 0) return openLater(layout, later)
-  const maxRows = Math.max(MAX_ROWS, (limit ?? 0) / BYTES_PER_ROW)
   const holder = holderOf(layout, row)
   const compressed = layout.bytes.subarray(layout.start(holder.row), layout.end(holder.row))
   const content = await open(holder.codec, compressed, {
     magic: holder.magic,
     ...(limit !== undefined && { limit }),
   })
+  return layOutContent(layout, holder, content, Math.max(MAX_ROWS, (limit ?? 0) / BYTES_PER_ROW))
+}
+
+/** The same for callers that cannot wait. Undefined if the codec is not loaded. */
+export function openLoadedRecords(layout: Layout, holder: CompressedRecords): Layout | undefined {
+  const compressed = layout.bytes.subarray(layout.start(holder.row), layout.end(holder.row))
+  const content = decompressLoaded(holder.codec, compressed, { magic: holder.magic })
+  return content && layOutContent(layout, holder, content, MAX_ROWS)
+}
+
+function layOutContent(layout: Layout, holder: CompressedRecords, content: Decompressed, maxRows: number): Layout {
+  const size = layout.end(holder.row) - layout.start(holder.row)
   // A partial batch has its own problem. That its stream and its records end early only follows from it.
   const start = layout.start(holder.owner)
   const isPartial = layout.end(holder.owner) - start < LOG_OVERHEAD + int32At(layout.bytes, start + 8)
   const stream = isPartial && content.problem?.code === 'truncated' ? { ...content, problem: undefined } : content
   const labelsOf = ({ length }: Uint8Array) =>
-    [`${holder.codec}, ${String(compressed.length)} -> ${String(length)} bytes`, 'decompressed'] as const
+    [`${holder.codec}, ${String(size)} -> ${String(length)} bytes`, 'decompressed'] as const
   return contentLayout(layout, holder.row, content.bytes, labelsOf, (bytes, shape, first) => {
     const tape = readContent(bytes, shape, holder, first && !isPartial, maxRows, isPartial)
     if (first) noteStream(tape, stream, holder.magic)

@@ -2,8 +2,10 @@
 import type { Layout } from '../layout/layout.ts'
 import { childRows } from '../message/value.ts'
 import { batchValue, isBatchComplete, messageFields, messageValue, recordsIn } from './batch-values.ts'
+import { isCodec } from './compression/codecs.ts'
+import { loadCodec } from './decompress.ts'
 import { findCompressedRecords } from './find-compressed.ts'
-import { openCompressedRecords } from './open-compressed.ts'
+import { openLoadedRecords } from './open-compressed.ts'
 import type { RecordBatch, RecordValue } from './value.ts'
 
 /**
@@ -12,22 +14,37 @@ import type { RecordBatch, RecordValue } from './value.ts'
  * entry cannot be read completely.
  */
 export async function openBatches(layout: Layout, row = 0): Promise<RecordBatch[]> {
+  await loadCodecsIn(layout, row)
+  return openLoadedBatches(layout, row)
+}
+
+/** Loads the codecs of the compressed records below a row. */
+export async function loadCodecsIn(layout: Layout, row = 0): Promise<void> {
+  const types = new Set<string>()
+  for (let at = row, end = layout.subtreeEnd(row); at < end; at++)
+    if (layout.shape(at).role === 'opaque') types.add(layout.shape(at).type)
+  await Promise.all([...types].filter(isCodec).map(loadCodec))
+}
+
+/** Like `openBatches`, for callers that cannot wait. An entry whose codec is not loaded cannot be read. */
+export function openLoadedBatches(layout: Layout, row = 0): RecordBatch[] {
   const batches: RecordBatch[] = []
   for (const child of childRows(layout.tape, row)) {
     const { role } = layout.shape(child)
     if (role.endsWith('easure') || role === 'padding') continue
     const isEntry = role === 'batch' || role === 'message'
     if (!isEntry) throw unreadable(layout, child)
-    if (isBatchComplete(layout, child)) batches.push(await openEntry(layout, child))
+    if (isBatchComplete(layout, child)) batches.push(openEntry(layout, child))
   }
   return batches
 }
 
-async function openEntry(layout: Layout, row: number): Promise<RecordBatch> {
+function openEntry(layout: Layout, row: number): RecordBatch {
   const isBatch = layout.shape(row).role === 'batch'
-  if (findCompressedRecords(layout, row)) {
-    const inside = await openCompressedRecords(layout, row)
-    if (inside.problems.some(({ severity }) => severity === 'error')) throw unreadable(layout, row)
+  const holder = findCompressedRecords(layout, row)
+  if (holder) {
+    const inside = openLoadedRecords(layout, holder)
+    if (!inside || inside.problems.some(({ severity }) => severity === 'error')) throw unreadable(layout, row)
     return isBatch ? batchValue(layout, row, recordsIn(inside, 0)) : wrapperValue(layout, row, inside)
   }
   if (childRows(layout.tape, row).some((part) => ['opaque', 'undecoded'].includes(layout.shape(part).role)))

@@ -4,6 +4,7 @@ import { utf8Encode } from '../../bytes/utf8.ts'
 import type { ValueSchema, ValueType } from '../values/types.ts'
 import { AvroCursor } from './cursor.ts'
 import { addAvroRows } from './rows.ts'
+import { encodeZero } from './shapes.ts'
 import { listSteps } from './skip-steps.ts'
 import { compileReader } from './to-json.ts'
 import type { AvroType } from './types.ts'
@@ -20,6 +21,7 @@ export function createAvroSchema(files: readonly string[], type: AvroType): Omit
       return { json: read(cursor), end: cursor.at }
     },
     addRows: (...args) => addAvroRows(type, ...args),
+    encodeZero: () => encodeZero(type),
   }
   const types = [standard]
   // Top-level bytes would fit everything, so they are never guessed.
@@ -32,6 +34,7 @@ export function createAvroSchema(files: readonly string[], type: AvroType): Omit
       return { json: `"${type.logical?.format(content) ?? hexEncode(content)}"`, end: bytes.length }
     },
     addRows: () => undefined,
+    encodeZero: () => new Uint8Array(0),
   }
   return {
     kind: 'avro',

@@ -16,7 +16,7 @@ const encodeInt = (value: Value): Uint8Array => encodeScalar('varint', value, 'v
 const withLength = (bytes: Uint8Array): Uint8Array => concat([encodeInt(bytes.length), bytes])
 
 /** The encoding of a type's empty value, for a new item or another branch. */
-function encodeZero(root: AvroType): Uint8Array {
+export function encodeZero(root: AvroType): Uint8Array {
   const parts: Uint8Array[] = []
   let cost = 0
   const add = (type: AvroType, depth: number): void => {

@@ -1,7 +1,8 @@
 /** The messages of a .proto file and its imports, as field tables with their type names resolved. */
 import protobuf from 'protobufjs'
+import { concat } from '../../bytes/byte-arrays.ts'
 import type { ProtobufField, ProtobufMessage } from './field-names.ts'
-import { isScalarKind } from './shapes.ts'
+import { encodeKind, isScalarKind } from './shapes.ts'
 import { readProtobuf } from './wire-format.ts'
 import type { ValueType } from '../values/types.ts'
 import { countUnknown } from './outline.ts'
@@ -18,6 +19,47 @@ export function describeDeclaration(type: Declaration): string {
       return [field.id, field.name, field.type.split('.').at(-1), field.repeated, keyType, field.partOf?.name]
     })
   return JSON.stringify([type.fullName, fields])
+}
+
+/** Messages below this many fields are left empty, because types that refer to each other multiply. */
+const MAX_ZERO_FIELDS = 1000
+
+const FIXED_SIZES: Readonly<Record<string, number>> = {
+  fixed32: 4,
+  sfixed32: 4,
+  float: 4,
+  fixed64: 8,
+  sfixed64: 8,
+  double: 8,
+}
+/** Wire types by the size of a fixed value. */
+const FIXED_WIRE_TYPES: Readonly<Record<number, number>> = { 4: 5, 8: 1 }
+const LENGTH_DELIMITED = 2
+
+/**
+ * Each field once, with its zero value; of a oneof only the first. Encoders leave zeros out, but then there would be no
+ * row to type into.
+ */
+function encodeZero(root: ProtobufMessage): Uint8Array {
+  let count = 0
+  const encodeMessage = (message: ProtobufMessage | undefined, around: readonly ProtobufMessage[]): Uint8Array => {
+    if (!message || around.includes(message) || count > MAX_ZERO_FIELDS) return new Uint8Array(0)
+    const fields = Object.entries(message).filter(
+      ([, field], _, all) =>
+        field.oneof === undefined || all.find(([, one]) => one.oneof === field.oneof)?.[1] === field,
+    )
+    count += fields.length
+    return concat(fields.flatMap(([number, field]) => encodeField(Number(number), field, [...around, message])))
+  }
+  const encodeField = (number: number, field: ProtobufField, around: readonly ProtobufMessage[]): Uint8Array[] => {
+    const tag = (wireType: number): Uint8Array => encodeKind('uint64', number * 8 + wireType)
+    const size = FIXED_SIZES[field.kind]
+    if (size !== undefined) return [tag(FIXED_WIRE_TYPES[size]!), new Uint8Array(size)]
+    if (!['message', 'string', 'bytes'].includes(field.kind)) return [tag(0), new Uint8Array(1)]
+    const content = encodeMessage(field.fields?.(), around)
+    return [tag(LENGTH_DELIMITED), encodeKind('uint64', content.length), content]
+  }
+  return encodeMessage(root, [])
 }
 
 export class MessageTable {
@@ -58,6 +100,7 @@ export class MessageTable {
       decode: (bytes, start) => protobufToJson(bytes, start, name, this.#message(type), findMessage),
       countUnknown: (outline, maxCount) => countUnknown(this.#message(type), outline, maxCount),
       addRows: (...args) => readProtobuf(...args, this.#message(type)),
+      encodeZero: () => encodeZero(this.#message(type)),
     }
   }
 

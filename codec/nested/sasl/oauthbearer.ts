@@ -3,7 +3,7 @@
  */
 import { utf8Decode } from '../../bytes/utf8.ts'
 import type { NestedFormat } from '../nested-format.ts'
-import { EQUALS, readGs2Header, SaslRows } from './rows.ts'
+import { EQUALS, readGs2Header, saslInstance, SaslRows } from './rows.ts'
 
 const SEPARATOR = 1
 const MAX_MESSAGE_BYTES = 65536
@@ -22,6 +22,10 @@ export const SASL_OAUTHBEARER: NestedFormat = {
     const text = utf8Decode(bytes)
     return isClientFirst(text) || isRefusal(text)
   },
+  instances: () => [
+    saslInstance(`${LABEL} client-first`, 'request', 'n,,\x01auth=Bearer token\x01\x01'),
+    saslInstance(`${LABEL} server error`, 'response', '{"status":"invalid_token"}'),
+  ],
   read: (tape, start, end, region) => {
     const rows = new SaslRows(tape, start, end, region, ['\x01'])
     const first = tape.bytes[start]

@@ -1,8 +1,16 @@
 /** Writes the rows of a SASL message: pieces of text from left to right, with the names that the mechanism uses. */
-import { isUtf8 } from '../../bytes/utf8.ts'
+import { isUtf8, utf8Encode } from '../../bytes/utf8.ts'
 import type { Region, Role } from '../../layout/shape.ts'
 import type { Tape } from '../../layout/tape.ts'
+import type { Instance } from '../nested-format.ts'
 import { encodeTextWithout, note, shapeOn, undecodedShape } from '../row-helpers.ts'
+
+/** A message to start from. Its values are placeholders, because none of them may be empty. */
+export const saslInstance = (label: string, side: 'request' | 'response', text: string): Instance => ({
+  label,
+  side,
+  bytes: utf8Encode(text),
+})
 
 /** How a piece of text is shown. */
 export interface TextOptions {

@@ -4,8 +4,8 @@ import type { NodeShape, Region } from '../../layout/shape.ts'
 import { byRegion } from '../row-helpers.ts'
 import type { NestedFormat } from '../nested-format.ts'
 import { SASL_OAUTHBEARER } from './oauthbearer.ts'
-import { SASL_PLAIN } from './plain.ts'
-import { SASL_SCRAM } from './scram.ts'
+import { isUnfinishedPlain, SASL_PLAIN } from './plain.ts'
+import { isUnfinishedScram, SASL_SCRAM } from './scram.ts'
 
 const MECHANISMS: readonly NestedFormat[] = [SASL_SCRAM, SASL_OAUTHBEARER, SASL_PLAIN]
 
@@ -30,15 +30,24 @@ export function isGssapi(bytes: Uint8Array): boolean {
   return GSSAPI.some((mechanism) => start.startsWith(mechanism, 2 * at))
 }
 
+/** The bytes are known to be a SASL message here, so an empty name or password does not hide their mechanism. */
+function findMechanism(bytes: Uint8Array): NestedFormat | undefined {
+  const fitting = MECHANISMS.find((mechanism) => mechanism.fits(bytes))
+  if (fitting) return fitting
+  if (isUnfinishedScram(bytes)) return SASL_SCRAM
+  return isUnfinishedPlain(bytes) ? SASL_PLAIN : undefined
+}
+
 /** Uses the mechanism that fits. Bytes of other mechanisms become one secret row. */
 export const SASL: NestedFormat = {
   name: 'sasl',
   label: 'SASL message',
   group: 'security',
   fits: (bytes) => isGssapi(bytes) || MECHANISMS.some((mechanism) => mechanism.fits(bytes)),
+  instances: () => [SASL_PLAIN, SASL_SCRAM, SASL_OAUTHBEARER].flatMap(({ instances }) => instances?.() ?? []),
   read: (tape, start, end, region, around) => {
     const bytes = tape.bytes.subarray(start, end)
-    const found = MECHANISMS.find((mechanism) => mechanism.fits(bytes))
+    const found = findMechanism(bytes)
     if (found) return found.read(tape, start, end, region, around)
     if (start < end) tape.leaf(tape.use(token(region)), start, end)
     // The tag of a first token is [APPLICATION 0] (RFC 2743).

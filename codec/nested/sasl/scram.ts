@@ -5,7 +5,7 @@
 import { utf8Decode } from '../../bytes/utf8.ts'
 import type { NestedFormat } from '../nested-format.ts'
 import { isPlainText, note } from '../row-helpers.ts'
-import { COMMA, EQUALS, readGs2Header, SaslRows } from './rows.ts'
+import { COMMA, EQUALS, readGs2Header, saslInstance, SaslRows } from './rows.ts'
 
 /** Attributes by letter, with the names of section 5.1 of the RFC. */
 const NAMES: Readonly<Record<string, string>> = {
@@ -64,16 +64,33 @@ const MESSAGES = [CLIENT_FIRST, SERVER_FIRST, CLIENT_FINAL, SERVER_FINAL, SERVER
 
 const MAX_MESSAGE_BYTES = 65536
 
+/** The same forms, where a value may be empty. */
+const UNFINISHED_FORMS = MESSAGES.map(({ form: { source } }) => new RegExp(source.replaceAll(/(?<!z)\]\+/g, ']*')))
+
+function hasForm(bytes: Uint8Array, forms: readonly RegExp[]): boolean {
+  if (bytes.length < 2 || bytes.length > MAX_MESSAGE_BYTES || !isPlainText(bytes)) return false
+  const text = utf8Decode(bytes)
+  return forms.some((one) => one.test(text))
+}
+
+/** Whether it is a message whose values may be empty. */
+export const isUnfinishedScram = (bytes: Uint8Array): boolean => hasForm(bytes, UNFINISHED_FORMS)
+
+const FORMS = MESSAGES.map((message) => message.form)
+
 /** Any of the four messages. The first attribute shows which one it is. */
 export const SASL_SCRAM: NestedFormat = {
   name: 'sasl-scram',
   label: 'SASL SCRAM',
   group: 'security',
-  fits: (bytes) => {
-    if (bytes.length < 3 || bytes.length > MAX_MESSAGE_BYTES || !isPlainText(bytes)) return false
-    const text = utf8Decode(bytes)
-    return MESSAGES.some((message) => message.form.test(text))
-  },
+  fits: (bytes) => hasForm(bytes, FORMS),
+  // `biws` is the GS2 header `n,,` in base64.
+  instances: () => [
+    saslInstance(CLIENT_FIRST.label, 'request', 'n,,n=user,r=nonce'),
+    saslInstance(SERVER_FIRST.label, 'response', 'r=nonce,s=AAAA,i=4096'),
+    saslInstance(CLIENT_FINAL.label, 'request', 'c=biws,r=nonce,p=AAAA'),
+    saslInstance(SERVER_FINAL.label, 'response', 'v=AAAA'),
+  ],
   read: (tape, start, end, region) => {
     const rows = new SaslRows(tape, start, end, region, [','])
     const first = String.fromCharCode(tape.bytes[start] ?? 0)
