@@ -23,15 +23,22 @@ export const CONFIG_MESSAGES: readonly string[] = [
 ]
 
 /** How the names of secret configurations end: those of type PASSWORD in Kafka, and similar ones of plugins. */
-export const SECRET_CONFIG =
-  /(?:password|passwd|passphrase|secret|jaas\.config|user\.info|key|token|credentials?|certificates|certificate\.chain)$/i
+export const SECRET_ENDINGS: readonly string[] = [
+  'password',
+  'passwd',
+  'passphrase',
+  'secret',
+  'jaas.config',
+  'user.info',
+  'key',
+  'token',
+  'credential',
+  'credentials',
+  'certificates',
+  'certificate.chain',
+]
 
-/** A secret configuration in a text, unless its value is hidden as Kafka does it in its own logs. */
-const IN_TEXT =
-  /(?:password|secret|jaas\.config|user\.info|keystore\.key|token)["']?\s*[=:]\s*["']?(?!null|none|\[hidden\]|\*)[^\s"',;]/i
-
-/** Whether text reveals a password or a token. */
-export const textHasSecrets = (text: string): boolean => IN_TEXT.test(text)
+export const SECRET_CONFIG = new RegExp(`(?:${SECRET_ENDINGS.join('|').replaceAll('.', '\\.')})$`, 'i')
 
 /** Parts of such names, to search for in bytes that cannot be decoded. */
 export const SECRET_WORD = /passw|passphrase|secret|jaas|user\.info|key|token|credential|certificate/i

@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest'
+import { utf8Encode } from '../../bytes/utf8.ts'
+import { findNamedSecrets } from './echoed-secrets.ts'
+import { SECRET_ENDINGS } from './secret-fields.ts'
+import { findTextSecrets } from './text-secrets.ts'
+
+const SECRET = 'made-up-Word77'
+const secretsOf = (text: string): string[] => [
+  ...new Set(findTextSecrets(text).map(({ start, end }) => text.slice(start, end))),
+]
+
+describe.each([
+  'sasl.password=X',
+  '\tssl.key.passphrase = X',
+  'KAFKA_SASL_PASSWORD: X',
+  'export AWS_SECRET_ACCESS_KEY="X"',
+  'SCHEMA_REGISTRY_BASIC_AUTH_USER_INFO=X',
+  "{ username: 'till', password: 'X' }",
+  '{"sasl.password": "X"}',
+  "sasl_plain_password='X',",
+  "'sasl.password' => 'X',",
+  'clientSecret := "X"',
+  'conf["sasl.password"] = "X"',
+  'props.put("ssl.key.password", "X");',
+  'builder.setPassword("X")',
+  'PlainLoginModule required username="till" password="X";',
+  '- name: SASL_PASSWORD\n  value: X',
+  "AlterableConfig(name='ssl.keystore.key', value='X')",
+  'kcl --password X --user till',
+  'kcat -X sasl.password=X -L',
+  '<password>X</password>',
+  'schema.registry.url=https://till:X@registry.example.org',
+  'Authorization: Bearer X',
+  "Value not specified for key 'X' in JAAS config",
+  'Invalid value X for configuration ssl.keystore.password: too short',
+])('%s', (template) => {
+  const text = template.replace(/(?<![\w-])X(?!\w)/, SECRET)
+
+  it('has its secret in a text and in an error message of a frame', () => {
+    expect(secretsOf(text)).toEqual([SECRET])
+    const start = text.indexOf(SECRET)
+    expect(findNamedSecrets(utf8Encode(text))).toContainEqual({ start, end: start + SECRET.length })
+  })
+
+  it.skipIf(text.includes('\n'))('has it in a JSON log', () => {
+    expect(secretsOf(JSON.stringify({ message: text }))).toEqual([SECRET])
+  })
+})
+
+it.each(SECRET_ENDINGS)('a setting that ends in %s is a secret in a text, as it is in a frame', (ending) => {
+  expect(secretsOf(`plugin.${ending}=${SECRET}`)).toEqual([SECRET])
+})
+
+it.each([
+  'ConsumerRecord(topic = orders, key = k1, value = v)',
+  '{"key":"k1","payload":"v"}',
+  'record.key=k1 messageKey=k1',
+  'RequestHeader(apiKey=API_VERSIONS, apiVersion=3) api_key=18',
+  '--property print.key=true',
+  'ssl.key.password = null\n\tssl.keymanager.algorithm = SunX509',
+  'ssl.key.password = \n\tssl.protocol = TLSv1.3',
+  'sasl.jaas.config = [hidden]',
+  'password=""',
+  'password: ********',
+  'Authentication failed: Invalid username or password',
+  'PLAINTEXT://broker:9092,SSL://broker:9093',
+  'columns: ["user", "password", "email"]',
+  'if (token == null) Token::new',
+  'DescribeDelegationTokenResponseData(tokens=[], throttleTimeMs=0)',
+])('%s has none', (text) => expect(secretsOf(text)).toEqual([]))
