@@ -1,5 +1,6 @@
 /** Which errors a text has. The clients' own sentences are tested in scripts/wordings/ and scripts/kafka/. */
 import { describe, expect, it } from 'vitest'
+import { MEANINGS } from '../catalog/meaning-tables.ts'
 import { getDefinition } from '../catalog/settings/setting-table.ts'
 import { explainText } from './explain-text.ts'
 
@@ -8,6 +9,15 @@ const JAVA = '[2026-01-02 10:00:00,123] WARN [Producer clientId=a] '
 const RDKAFKA = '%3|1772443845.118|FAIL|a#consumer-1| [thrd:k:9092/2]: k:9092/2: '
 
 describe('an error code', () => {
+  it('is found by each name of the catalog, also as an exception class', () => {
+    for (const [code, { name }] of Object.entries(MEANINGS.table('errors')!.values)) {
+      if (name === 'NONE') continue
+      const words = name.toLowerCase().replace(/(?:^|_)(.)/g, (_, first: string) => first.toUpperCase())
+      for (const text of [name, `org.apache.kafka.common.errors.${words.replace(/(?:Exception|Error)$/, '')}Exception`])
+        expect(found(text), text).toEqual([Number(code)])
+    }
+  })
+
   it.each([
     ['INVALID_PRODUCER_EPOCH', 47],
     ['INVALID_REQUEST', 42],

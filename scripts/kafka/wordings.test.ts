@@ -16,14 +16,17 @@ describe.each<[string, string, (wording: (typeof wordings)[number]) => string]>(
   ['sarama', 'its text', ({ text }) => `2026/01/02 10:00:00 kafka server: ${text}`],
   ['franz-go', 'its name and message', ({ names, text }) => `kgo: unable to commit: ${names[0]}: ${text}`],
 ])('%s', (client, what, print) => {
-  it(`95 % of the codes are named by ${what}, and none wrongly`, () => {
+  // Some codes share their sentence with another code.
+  const minShare = /name$|class$/.test(what) ? 1 : 0.95
+  it(`${100 * minShare} % of the codes are named by ${what}, and none wrongly`, () => {
     const own = wordings.filter((wording) => wording.client === client)
     const results = own.map((wording) => ({ ...wording, found: explainText(print(wording)) }))
     const codesOf = ({ found }: (typeof results)[number]) => found?.answers.flatMap(({ code }) => code ?? []) ?? []
     expect(own.length).toBeGreaterThan(90)
     expect(results.filter((result) => codesOf(result).some((code) => code !== result.code))).toEqual([])
     const named = results.filter((result) => codesOf(result).length === 1 && result.found!.answers.length === 1)
-    expect(named.length / own.length).toBeGreaterThanOrEqual(0.95)
+    const unnamed = results.filter((result) => !named.includes(result)).map(print)
+    expect(named.length / own.length, unnamed.join('\n')).toBeGreaterThanOrEqual(minShare)
     expect(new Set(named.map(({ found }) => found!.client))).toEqual(new Set([client]))
   })
 })
