@@ -1,11 +1,12 @@
 /**
  * Builds the site into dist/ and the package into lib/. With `--if-stale` it does nothing if neither the sources nor the output
  * have changed since the last build, so `npm start`, `npm test` and `npm pack` reuse the build of `npm ci`.
+ * The output of the build tools is printed only if one of them fails.
  */
 // @ts-check
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 
 const SCRIPTS = ['build:site', 'build:lib', 'build:copy-site']
@@ -13,6 +14,7 @@ const OUTPUTS = ['dist', 'lib', 'codec/catalog/generated']
 /** Every other folder counts as a source, so that a new one cannot be forgotten. */
 const NOT_SOURCES = [...OUTPUTS, 'node_modules', 'bench', 'e2e', 'coverage', 'test-results', 'playwright-report']
 const STAMP = '.cache/build-stamp'
+const LOG = '.cache/build.log'
 
 // Taken before the build: a file that is saved while it runs makes the result stale.
 const sources = fingerprint(listSources(), (path) => NOT_SOURCES.includes(path) || /\.test\.tsx?$/.test(path))
@@ -30,17 +32,21 @@ function build() {
     fail(`its build tools are not installed. ${remedy}`)
   }
   rmSync(STAMP, { force: true })
+  mkdirSync(dirname(STAMP), { recursive: true })
+  // Standard output belongs to the caller: scripts parse that of `npm pack --json`.
+  console.error('Building the site and the package. This takes about a minute.')
+  const log = openSync(LOG, 'w')
   for (const script of SCRIPTS) {
-    // Standard output belongs to the caller: scripts parse that of `npm pack --json`.
     const { status } = spawnSync(`npm run --silent ${script}`, {
       shell: true,
-      stdio: ['ignore', process.stderr, process.stderr],
+      stdio: ['ignore', log, log],
       // With any other inherited value, Vite would bundle React's development build.
       env: { ...process.env, NODE_ENV: 'production' },
     })
-    if (status !== 0) fail(`\`npm run ${script}\` failed.`)
+    if (status === 0) continue
+    console.error(readFileSync(LOG, 'utf8'))
+    fail(`\`npm run ${script}\` failed.`)
   }
-  mkdirSync(dirname(STAMP), { recursive: true })
   writeFileSync(STAMP, stamp())
 }
 

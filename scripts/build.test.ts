@@ -1,6 +1,6 @@
 /** When the build runs and when it is reused, in a small project with a stand-in for npm. */
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
@@ -9,7 +9,7 @@ import { HAS_SH } from '../codec/testdata/shell.ts'
 // The stand-in is a shell script.
 const it = test.runIf(HAS_SH)
 
-const BUILT = { status: 0, stdout: '', stderr: 'build:site\nbuild:lib\nbuild:copy-site\n' }
+const BUILT = { status: 0, stdout: '', stderr: 'Building the site and the package. This takes about a minute.\n' }
 const REUSED = { status: 0, stdout: '', stderr: '' }
 
 let project = ''
@@ -36,6 +36,10 @@ beforeEach(() => {
 })
 afterEach(() => remove('.'))
 
+it('keeps the output of its steps in a log', () => {
+  expect(readFileSync(join(project, '.cache/build.log'), 'utf8')).toBe('build:site\nbuild:lib\nbuild:copy-site\n')
+})
+
 it('reuses a build when only tests, logs and tarballs have changed', () => {
   for (const path of ['app/ui/a.test.ts', 'e2e/a.spec.ts', 'test.log', 'wirescope.tgz']) write(path)
   expect(build()).toMatchObject(REUSED)
@@ -58,9 +62,10 @@ it.each(['SITE_URL', 'REPOSITORY_URL'])('rebuilds for another %s', (name) => {
   expect(build({ [name]: 'https://example.org/' })).toMatchObject(BUILT)
 })
 
-it('names the step that failed, and does not reuse its output', () => {
+it('prints all output on a failure, names the step, and does not reuse its output', () => {
   const { status, stderr } = build({ FAILING: 'build:lib' }, [])
   expect(status).toBe(1)
+  expect(stderr).toContain('build:site\nbuild:lib\n')
   expect(stderr).toContain('`npm run build:lib` failed')
   expect(build()).toMatchObject(BUILT)
 })

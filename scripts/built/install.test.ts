@@ -12,8 +12,12 @@ import { startCli } from '../../e2e/support/start-cli.ts'
 import packageJson from '../../package.json' with { type: 'json' }
 
 const TIMEOUT_MS = 900_000
+/** With room for npm's own notices. */
+const MAX_INSTALL_LINES = 25
 const CAPTURE = resolve('public/captures/samples/first-steps.pcap')
-const ENTRIES = Object.keys(packageJson.exports).map((path) => path.replace('.', 'wirescope'))
+const ENTRIES = Object.keys(packageJson.exports)
+  .filter((path) => path !== './package.json')
+  .map((path) => path.replace('.', 'wirescope'))
 const PROGRAM = `import { encodeFrame } from 'wirescope'
 ${ENTRIES.map((entry, i) => `export * as entry${i} from '${entry}'`).join('\n')}
 const header = { correlationId: 1, clientId: 'hello' }
@@ -61,19 +65,20 @@ async function pack(checkout: string, ...options: string[]): Promise<string> {
 
 async function packFreshClone(): Promise<string> {
   const clone = await snapshot()
-  await run(clone, 'npm', 'ci', '--engine-strict')
+  const { stdout, stderr } = await promisify(execFile)('npm', ['ci', '--engine-strict'], { cwd: clone, env })
+  expect(`${stdout}${stderr}`.split('\n').length, `${stdout}${stderr}`).toBeLessThan(MAX_INSTALL_LINES)
   return pack(clone)
 }
 
 /** The last two install the build tools from the registry and build again. */
 const SOURCES = [
-  { name: 'a tarball of this build', enabled: true, prepare: () => pack('.', '--ignore-scripts') },
-  { name: '`npm ci && npm pack` in a fresh clone', enabled: TEST_ALL, prepare: packFreshClone },
-  { name: 'a git URL', enabled: TEST_ALL, prepare: async () => `git+${pathToFileURL(await snapshot()).href}` },
+  { name: 'a tarball of this build', prepare: () => pack('.', '--ignore-scripts') },
+  { name: '`npm ci && npm pack` in a fresh clone', prepare: packFreshClone },
+  { name: 'a git URL', prepare: async () => `git+${pathToFileURL(await snapshot()).href}` },
 ]
 
-for (const { name, enabled, prepare } of SOURCES)
-  describe.runIf(enabled)(`installed from ${name}`, () => {
+for (const { name, prepare } of SOURCES)
+  describe.runIf(TEST_ALL)(`installed from ${name}`, () => {
     const project = newFolder()
     const cli = join(project, 'node_modules/.bin/wirescope')
     beforeAll(async () => {
@@ -98,6 +103,11 @@ for (const { name, enabled, prepare } of SOURCES)
       expect(await run(project, resolve('node_modules/typescript/bin/tsc'), ...options, 'main.ts')).toBe('')
     })
 
+    it('exports its package.json', async () => {
+      const version = await run(project, process.execPath, '--print', "require('wirescope/package.json').version")
+      expect(version).toBe(packageJson.version)
+    })
+
     it('serves the site and a capture', async () => {
       const { child, url } = await startCli(['serve', CAPTURE], { cli, cwd: project })
       onTestFinished(() => void child.kill())
@@ -111,7 +121,7 @@ for (const { name, enabled, prepare } of SOURCES)
     })
   })
 
-it('fails to pack without the build tools, and names the remedy', async () => {
+it.runIf(TEST_ALL)('fails to pack without the build tools, and names the remedy', async () => {
   const clone = newFolder()
   for (const file of ['package.json', 'scripts/build.mjs']) cpSync(file, join(clone, file))
   await expect(pack(clone)).rejects.toThrow(/Wirescope cannot be built.*npm ci/)

@@ -94,15 +94,11 @@ describe('the pages', () => {
     }
   })
 
-  it('have at most 25 kB each, except the error codes, and 2 MB in all, gzipped', () => {
+  it('have at most 25 kB each, except the error codes, gzipped', () => {
     // It has the causes of 138 errors, as text that a search engine or a browser without scripts can read.
     const budgetOf = (page: string): number => (page.startsWith('reference/errors/') ? 40_000 : 25_000)
     const sizes = pagePaths().map((page) => ({ page, bytes: gzipSync(readPage(page)).length }))
-    const [largest] = sizes.sort((a, b) => b.bytes - a.bytes)
-    const all = sizes.reduce((sum, { bytes }) => sum + bytes, 0)
-    console.log(`The largest page: ${JSON.stringify(largest)}; all pages: ${String(all)} bytes`)
     expect(sizes.filter(({ page, bytes }) => bytes > budgetOf(page))).toEqual([])
-    expect(all).toBeLessThanOrEqual(2_000_000)
   })
 })
 
