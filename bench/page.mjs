@@ -131,7 +131,7 @@ async function serve(root) {
 }
 const site = await serve(folder ?? fileURLToPath(new URL('../dist', import.meta.url)))
 const sites = { this: site, ...(against !== undefined && { other: await serve(join(against, 'dist')) }) }
-const browser = await chromium.launch({ ...found, chromiumSandbox: process.getuid?.() !== 0 })
+const browser = await chromium.launch(found)
 /** @param {string} part */
 const isWanted = (part) => only === undefined || only === part
 const keys = isWanted('keys') ? await measureKeys(browser, sites) : undefined

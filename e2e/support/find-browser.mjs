@@ -100,7 +100,15 @@ export async function ensureBrowser({ find, isNamed, isRoot, hasApt, log, run, l
     run(PLAYWRIGHT_LIBRARIES)
     error = await launchError(browser)
   }
-  return error && `${error}\nChromium does not start. Run \`${PLAYWRIGHT_LIBRARIES}\`.`
+  if (error !== undefined) return `${error}\nChromium does not start. Run \`${PLAYWRIGHT_LIBRARIES}\`.`
+  log(describeBrowser(browser))
+  return undefined
+}
+
+/** @param {{ executablePath?: string }} browser */
+function describeBrowser({ executablePath = "Playwright's headless shell" }) {
+  const advice = ` A headless shell needs half the time: \`${PLAYWRIGHT_INSTALL}\`.`
+  return `Browser tests run in ${executablePath}.${/headless.shell/.test(executablePath) ? '' : advice}`
 }
 
 /** `…/chromium-1255/chrome-linux64/chrome` -> `…/chromium_headless_shell-1255` @param {string} path */

@@ -88,6 +88,18 @@ describe('ensureBrowser', () => {
     expect(commands).toEqual(['npx playwright install --only-shell chromium'])
   })
 
+  it.each([
+    [{}, /^Browser tests run in Playwright's headless shell\.$/],
+    [{ executablePath: '/usr/bin/chromium-headless-shell' }, /in \/usr\/bin\/chromium-headless-shell\.$/],
+    [{ executablePath: '/usr/bin/chromium' }, /in \/usr\/bin\/chromium\. A headless shell needs half the time/],
+  ])('says which browser runs: %j', async (browser, expected) => {
+    const lines: string[] = []
+    const machine = { isRoot: false, hasApt: false, isNamed: false, run: () => undefined }
+    const launchError = () => Promise.resolve(undefined)
+    await ensureBrowser({ ...machine, launchError, find: () => browser, log: (line) => void lines.push(line) })
+    expect(lines).toEqual([expect.stringMatching(expected)])
+  })
+
   it('installs nothing when E2E_CHROMIUM is wrong', async () => {
     expect(await ensure({ isNamed: true })).toEqual({ problem: 'not found', commands: [] })
   })

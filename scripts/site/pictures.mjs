@@ -29,7 +29,7 @@ if ('problem' in found) throw new Error(found.problem)
 const server = createStaticServer('dist', '/').listen(0, '127.0.0.1')
 await once(server, 'listening')
 const { port } = /** @type {import('node:net').AddressInfo} */ (server.address())
-const browser = await chromium.launch({ ...found, chromiumSandbox: process.getuid?.() !== 0 })
+const browser = await chromium.launch(found)
 try {
   for (const [name, { url, prepare }] of Object.entries(PICTURES)) {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' })

@@ -1,31 +1,36 @@
 /**
- * `npm test`: builds once, then runs the other stages side by side. Prints each stage's times and ends with
- * `N passed, N failed`. With `--all` nothing is sampled or skipped, and a missing program is a failure.
+ * `npm test`: builds once, then runs the other stages side by side. Prints their progress, their times and the slowest files,
+ * and ends with `N passed, N failed`. With `--all` nothing is sampled or skipped, and a missing program is a failure.
  */
 // @ts-check
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs'
+import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
+import { setInterval } from 'node:timers'
 import { ensureBrowser } from '../../e2e/support/find-browser.mjs'
 import { kafkaTestsProblem } from '../kafka/installed.mjs'
-import { countPlaywright, countVitest, failuresInVitest, sum, withOutcome } from './count-results.mjs'
+import * as reports from './reports.mjs'
 
-/** @typedef {import('./count-results.mjs').Count} Count */
+/** @typedef {import('./reports.mjs').Count} Count */
+/** @typedef {import('./reports.mjs').FileTime} FileTime */
+/** @typedef {Count & { failures?: string[], files?: FileTime[] }} Report */
+/** @typedef {Report & { name: string, ms: number }} Result */
 
 /**
  * @typedef {object} Stage
  * @property {string} name also names its log and its JSON report
  * @property {string} script the npm script and its arguments
- * @property {(report: any) => Count} [count] without it, the stage counts as one failure when it fails
+ * @property {(report: any) => Report} [read] without it, the stage counts as one failure when it fails
+ * @property {(log: string) => string} [progress]
  * @property {true} [isSlow] runs only with `--all`
  */
-
-/** @typedef {Count & { name: string, ms: number, cpuMs: number, failures?: string[] }} Result */
 
 const REPORTS = '.cache/reports'
 /** Failed tests that are repeated at the end. */
 const MAX_FAILURES = 20
+const MAX_SLOW_FILES = 10
+const PROGRESS_INTERVAL_MS = 30_000
 /** Stages that run at once. Most of them use more than one core. */
 const CONCURRENCY = Math.max(2, Math.floor(availableParallelism() / 2))
 
@@ -39,8 +44,22 @@ const isAll = args.includes('--all')
 const vitest = (name) => ({
   name,
   script: `test:${name} -- --reporter=default --reporter=json --outputFile.json=${REPORTS}/${name}.json`,
-  count: countVitest,
+  read: (report) => ({
+    ...reports.countVitest(report),
+    failures: reports.failuresInVitest(report),
+    files: reports.timesInVitest(report),
+  }),
+  progress: reports.progressOfVitest,
 })
+
+/** @type {Stage} */
+const E2E = {
+  name: 'e2e',
+  script: isAll ? 'test:e2e' : 'test:e2e -- --grep @main',
+  // Playwright lists its failures itself at the end of its log.
+  read: (report) => ({ ...reports.countPlaywright(report), files: reports.timesInPlaywright(report) }),
+  progress: reports.progressOfPlaywright,
+}
 
 /** @type {Stage} */
 const BUILD = { name: 'build', script: 'prepare' }
@@ -50,7 +69,7 @@ const BUILD = { name: 'build', script: 'prepare' }
  * @type {readonly Stage[]}
  */
 const STAGES = [
-  { name: 'e2e', script: isAll ? 'test:e2e' : 'test:e2e -- --grep @main', count: countPlaywright },
+  E2E,
   { name: 'types', script: 'typecheck' },
   { name: 'lint', script: 'lint' },
   { name: 'format', script: 'format:check' },
@@ -73,6 +92,11 @@ process.env.TEST_SEED ??= '1'
 if (isAll) process.env.TEST_ALL = '1'
 rmSync(REPORTS, { recursive: true, force: true })
 mkdirSync(REPORTS, { recursive: true })
+console.log(`The output of each stage goes to ${REPORTS}/.`)
+
+/** @type {Set<Stage>} */
+const running = new Set()
+setInterval(printProgress, PROGRESS_INTERVAL_MS).unref()
 
 const build = await runStage(BUILD)
 const results = [build]
@@ -83,7 +107,7 @@ await Promise.all(
   }),
 )
 printSummary()
-process.exitCode = sum(results).failed === 0 ? 0 : 1
+process.exitCode = reports.sum(results).failed === 0 ? 0 : 1
 
 /** Why the tests cannot run. Checked first, because the stages take minutes. */
 async function checkSetup() {
@@ -97,57 +121,69 @@ async function checkSetup() {
 /** Output goes to a log, so that stages do not interleave. It is printed on failure. @param {Stage} stage @returns {Promise<Result>} */
 async function runStage(stage) {
   const { name, script } = stage
-  const logPath = `${REPORTS}/${name}.log`
-  console.log(`  ${name} started, output in ${logPath}`)
   const start = performance.now()
-  const log = openSync(logPath, 'w')
-  const timesPath = `${REPORTS}/${name}.times`
-  const command = `npm run --silent ${script}; status=$?; times > ${timesPath}; exit $status`
-  const [status] = await once(spawn(command, { shell: true, stdio: ['ignore', log, log] }), 'exit')
+  const log = openSync(logPathOf(stage), 'w')
+  running.add(stage)
+  // On Windows, only a shell can start npm. The command has no syntax of any shell.
+  const [status] = await once(spawn(`npm run --silent ${script}`, { shell: true, stdio: ['ignore', log, log] }), 'exit')
+  running.delete(stage)
   closeSync(log)
   const report = readReport(stage)
-  const [ms, cpuMs] = [performance.now() - start, readCpuTime(timesPath)]
-  const result = { ...report, ...withOutcome(report, status === 0), name, ms, cpuMs }
-  if (result.failed > 0) console.log(`\n── ${name}\n${readFileSync(logPath, 'utf8')}`)
+  const result = { ...report, ...reports.withOutcome(report, status === 0), name, ms: performance.now() - start }
+  if (result.failed > 0) console.log(`\n── ${name}\n${readFileSync(logPathOf(stage), 'utf8')}`)
   console.log(formatResult(result))
   return result
 }
 
-/** Milliseconds in the output of the shell's `times`: its own and its children's. @param {string} path */
-function readCpuTime(path) {
-  const times = existsSync(path) ? [...readFileSync(path, 'utf8').matchAll(/(\d+)m *([\d.]+)s/g)] : []
-  return times.reduce((total, [, minutes, seconds]) => total + (Number(minutes) * 60 + Number(seconds)) * 1000, 0)
+/** @param {Stage} stage */
+function logPathOf({ name }) {
+  return `${REPORTS}/${name}.log`
 }
 
-/** @param {Stage} stage @returns {Omit<Result, 'name' | 'ms' | 'cpuMs'>} */
-function readReport({ name, count }) {
-  if (count === undefined) return { passed: 0, failed: 0 }
+/** @param {Stage} stage @returns {Report} */
+function readReport({ name, read }) {
+  if (read === undefined) return { passed: 0, failed: 0 }
   try {
-    const report = JSON.parse(readFileSync(`${REPORTS}/${name}.json`, 'utf8'))
-    // Playwright lists its failures itself at the end.
-    return { ...count(report), failures: count === countVitest ? failuresInVitest(report) : [] }
+    return read(JSON.parse(readFileSync(`${REPORTS}/${name}.json`, 'utf8')))
   } catch {
     // A suite without a report did not run.
     return { passed: 0, failed: 1 }
   }
 }
 
+function printProgress() {
+  const stages = [...running].map(
+    (stage) => `${stage.name}: ${stage.progress?.(readFileSync(logPathOf(stage), 'utf8')) ?? 'running'}`,
+  )
+  console.log(`  after ${formatSeconds(performance.now()).trim()}, ${stages.join('; ')}`)
+}
+
+/** @param {number} ms */
+function formatSeconds(ms) {
+  return `${(ms / 1000).toFixed(0).padStart(4)} s`
+}
+
 /** @param {Result} result */
-function formatResult({ name, ms, cpuMs, passed, failed }) {
+function formatResult({ name, ms, passed, failed }) {
   const tests = passed > 0 ? `${String(passed + failed).padStart(7)} tests` : ''
-  return `${failed > 0 ? '✗' : '✓'} ${name.padEnd(9)}${(ms / 1000).toFixed(0).padStart(4)} s${(cpuMs / 1000).toFixed(0).padStart(6)} s CPU${tests}`
+  return `${failed > 0 ? '✗' : '✓'} ${name.padEnd(9)}${formatSeconds(ms)}${tests}`
 }
 
 function printSummary() {
-  const cpuMs = results.reduce((total, result) => total + result.cpuMs, 0)
-  const total = { ...sum(results), name: 'total', ms: performance.now(), cpuMs }
+  const total = { ...reports.sum(results), name: 'total', ms: performance.now() }
   for (const test of results.flatMap(({ failures = [] }) => failures).slice(0, MAX_FAILURES)) console.log(`\n✗ ${test}`)
-  console.log(`\nWall time (stages overlap) and CPU time:\n${[...results, total].map(formatResult).join('\n')}\n`)
+  console.log(`\nWall time (stages overlap):\n${[...results, total].map(formatResult).join('\n')}\n`)
+  const slowest = results
+    .flatMap(({ files = [] }) => files)
+    .sort((a, b) => b.ms - a.ms)
+    .slice(0, MAX_SLOW_FILES)
+  if (slowest.length > 0)
+    console.log(`Slowest files:\n${slowest.map(({ file, ms }) => `${formatSeconds(ms)}  ${file}`).join('\n')}\n`)
   if (missing.length > 0) console.log(`Skipped: the tests that need ${missing.join(', ')} (not installed).`)
   if (!isAll)
     console.log(
       'Only with `npm test -- --all`: all browser tests, complete sweeps, real Kafka, Firefox and WebKit,' +
-        " React's development checks, installs from a fresh clone and a git URL.",
+        " React's development checks, package installs, the manual's examples.",
     )
   console.log(`${total.passed} passed, ${total.failed} failed`)
 }

@@ -1,6 +1,17 @@
-/** Tests that the last line of `npm test` never hides a failure. */
+/** The last line of `npm test` never hides a failure, and its times and progress are those of the reports. */
+import { resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { countPlaywright, countVitest, failuresInVitest, sum, withOutcome } from './count-results.mjs'
+import {
+  countPlaywright,
+  countVitest,
+  failuresInVitest,
+  progressOfPlaywright,
+  progressOfVitest,
+  sum,
+  timesInPlaywright,
+  timesInVitest,
+  withOutcome,
+} from './reports.mjs'
 
 describe('countVitest', () => {
   it('uses the numbers in the report', () => {
@@ -56,5 +67,30 @@ describe('sum', () => {
       ]),
     ).toEqual({ passed: 4, failed: 6 })
     expect(sum([])).toEqual({ passed: 0, failed: 0 })
+  })
+})
+
+describe('the time of a file', () => {
+  it('is from its start to its end in Vitest', () => {
+    const testResults = [{ name: resolve('a.test.ts'), startTime: 1000, endTime: 1250 }]
+    expect(timesInVitest({ testResults })).toEqual([{ file: 'a.test.ts', ms: 250 }])
+  })
+
+  it('is the sum of its tests in Playwright, also in nested suites', () => {
+    const specs = [{ tests: [{ results: [{ duration: 100 }] }] }]
+    const suites = [{ file: 'a.spec.ts', specs, suites: [{ specs: [...specs, ...specs] }] }]
+    expect(timesInPlaywright({ suites })).toEqual([{ file: 'e2e/a.spec.ts', ms: 300 }])
+  })
+})
+
+describe('progress', () => {
+  it("counts Vitest's files, but not their slow tests", () => {
+    const log = ' \u001b[32m✓\u001b[39m unit a.test.ts (2 tests)\n     ✓ is slow 400ms\n ❯ unit b.test.ts (1 test)\n'
+    expect(progressOfVitest(log)).toBe('2 files done')
+  })
+
+  it("counts Playwright's tests, whatever their result", () => {
+    const log = '\nRunning 12 tests using 2 workers\n\n  ✓   1 a.spec.ts\n  ✘   2 a.spec.ts\n  -  10 b.spec.ts\n'
+    expect([progressOfPlaywright(''), progressOfPlaywright(log)]).toEqual(['starting', '3 of 12 tests done'])
   })
 })

@@ -1,7 +1,10 @@
-/** Counts what passed and failed in the JSON reports of Vitest and Playwright. */
+/** Reads what Vitest and Playwright report: what passed and failed, the time of each file, and the progress in their logs. */
 // @ts-check
+import { relative } from 'node:path'
+import { stripVTControlCharacters } from 'node:util'
 
 /** @typedef {{ passed: number, failed: number }} Count */
+/** @typedef {{ file: string, ms: number }} FileTime */
 
 /**
  * @param {any} report the output of Vitest's `json` reporter
@@ -60,3 +63,33 @@ export function sum(counts) {
     failed: 0,
   })
 }
+
+/** @param {any} report the output of Vitest's `json` reporter @returns {FileTime[]} */
+export function timesInVitest(report) {
+  return report.testResults.map((/** @type {any} */ { name, startTime, endTime }) => ({
+    file: relative('.', name),
+    ms: endTime - startTime,
+  }))
+}
+
+/** The tests of a file are added up, since they can run side by side. @param {any} report of Playwright @returns {FileTime[]} */
+export function timesInPlaywright(report) {
+  /** @param {any} part a suite, spec, test or result @returns {number} */
+  const durationOf = ({ duration = 0, suites = [], specs = [], tests = [], results = [] }) =>
+    [...suites, ...specs, ...tests, ...results].reduce((ms, part) => ms + durationOf(part), duration)
+  return report.suites.map((/** @type {any} */ suite) => ({ file: `e2e/${suite.file}`, ms: durationOf(suite) }))
+}
+
+/** @param {string} log of Vitest's default reporter, which indents a file by one space and its tests by more */
+export function progressOfVitest(log) {
+  return `${countLines(log, /^ [✓❯↓] /gm)} files done`
+}
+
+/** @param {string} log of Playwright's list reporter, which has `ok` and `x` on some Windows terminals */
+export function progressOfPlaywright(log) {
+  const total = /^Running (\d+) test/m.exec(stripVTControlCharacters(log))?.[1]
+  return total === undefined ? 'starting' : `${countLines(log, /^ +(?:[✓✘x-]|ok) +\d+ /gm)} of ${total} tests done`
+}
+
+/** @param {string} log @param {RegExp} pattern */
+const countLines = (log, pattern) => stripVTControlCharacters(log).match(pattern)?.length ?? 0
