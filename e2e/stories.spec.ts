@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test'
 import type { Story } from '../app/pages/story/story.ts'
 import { getUnit, unitsOfKind } from '../app/text/course.ts'
-import { someOf } from '../codec/testdata/runs.ts'
+import { spreadOver } from '../codec/testdata/runs.ts'
 import { findings } from './support/axe.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 
@@ -34,10 +34,17 @@ const truncatedLabels = (page: Page): Promise<string[]> =>
     .locator('.story-rows .is-current .step-label > span')
     .evaluateAll((spans) => spans.filter((one) => one.scrollWidth > one.clientWidth + 1).map((one) => one.textContent))
 
-for (const { path, question, anchors, recording } of VARIANTS) {
-  test(`${path} steps by keyboard to its capture`, async ({ page }) => {
+/** All stories share one template, so axe and the way to the capture are tested on five of them. */
+const TEMPLATE_SAMPLES = spreadOver(VARIANTS, 5)
+
+for (const variant of VARIANTS) {
+  const { path, question, anchors, recording } = variant
+  const isSample = TEMPLATE_SAMPLES.includes(variant)
+
+  test(`${path} steps by keyboard, and fits a phone`, async ({ page }) => {
     await open(page, path)
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(question)
+    if (isSample) expect(await findings(page), 'intro').toEqual([])
     for (const [i, anchor] of anchors.entries()) {
       await page.keyboard.press(i % 2 === 0 ? 'j' : 'ArrowRight')
       await expect(page).toHaveURL(new RegExp(`${path}#${anchor}$`))
@@ -46,17 +53,15 @@ for (const { path, question, anchors, recording } of VARIANTS) {
       await expect(page.locator('[aria-current="step"]')).toBeInViewport()
       await expect(page.locator(`#${anchor} .field.is-marked`).first()).toBeVisible()
       expect(await truncatedLabels(page), anchor).toEqual([])
+      if (isSample && (i === 2 || i === anchors.length - 1)) expect(await findings(page), anchor).toEqual([])
     }
     await next(page).click()
-    await page.getByRole('link', { name: 'Open this capture' }).click()
-    await expect(page.getByRole('heading', { level: 1 })).toContainText(recording)
-    await expect(page.getByRole('tab', { name: 'Sequence' })).toHaveAttribute('aria-selected', 'true')
-    await expect(page.locator('svg.sequence .step-label').first()).toBeVisible()
-  })
+    await expect(page.getByRole('link', { name: 'Open this capture' })).toHaveAttribute('href', /capture=/)
+    if (isSample) expect(await findings(page), 'end').toEqual([])
 
-  test(`${path} fits a phone`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 })
-    await open(page, path)
+    await page.evaluate((steps) => history.go(-steps), anchors.length + 1)
+    await expect(page.locator('.story-panel:visible')).toHaveId('intro')
     for (const anchor of [...anchors, 'end']) {
       await next(page).click()
       await expect(page.locator(`#${anchor} h2`)).toBeInViewport()
@@ -64,21 +69,19 @@ for (const { path, question, anchors, recording } of VARIANTS) {
       expect(await page.evaluate(() => document.documentElement.scrollWidth), anchor).toBeLessThanOrEqual(390)
     }
   })
-}
 
-for (const { path, anchors } of someOf(VARIANTS))
-  test(`axe finds nothing in ${path}`, async ({ page }) => {
-    await open(page, path)
-    for (const anchor of ['intro', ...anchors, 'end']) {
-      await expect(page.locator(`#${anchor}`)).toBeVisible()
-      if (['intro', anchors[2], anchors.at(-1), 'end'].includes(anchor))
-        expect(await findings(page), anchor).toEqual([])
-      await page.keyboard.press('j')
-    }
-    await open(page, `${path}#${anchors[2]!}`)
-    await page.emulateMedia({ colorScheme: 'dark' })
-    expect(await findings(page, ['color-contrast'])).toEqual([])
-  })
+  if (isSample)
+    test(`${path} has enough contrast when dark, and leads to its capture`, async ({ page }) => {
+      await page.emulateMedia({ colorScheme: 'dark' })
+      await open(page, `${path}#${anchors[2]!}`)
+      expect(await findings(page, ['color-contrast'])).toEqual([])
+      await open(page, `${path}#end`)
+      await page.getByRole('link', { name: 'Open this capture' }).click()
+      await expect(page.getByRole('heading', { level: 1 })).toContainText(recording)
+      await expect(page.getByRole('tab', { name: 'Sequence' })).toHaveAttribute('aria-selected', 'true')
+      await expect(page.locator('svg.sequence .step-label').first()).toBeVisible()
+    })
+}
 
 test('the course leads to a story, whose steps have URLs', { tag: '@main' }, async ({ page }) => {
   await page.goto('learn/')

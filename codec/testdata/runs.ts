@@ -10,3 +10,6 @@ export const runs = (all: number): number => Math.ceil(all / PART)
 
 /** Every fourth of a list, or all; the same ones each time. */
 export const someOf = <T>(all: readonly T[]): readonly T[] => all.filter((_, i) => i % PART === 0)
+/** A fixed number of items, evenly spread. For pages that share one template, where more would test nothing new. */
+export const spreadOver = <T>(all: readonly T[], count: number): readonly T[] =>
+  all.filter((_, i) => i % Math.ceil(all.length / count) === 0)

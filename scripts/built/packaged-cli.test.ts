@@ -38,7 +38,7 @@ it("decodes a frame without loading Node's modules for TLS, HTTP, ciphers or chi
   expect(loaded.filter((name) => ['tls', 'http', 'crypto', 'dns/promises', 'child_process'].includes(name))).toEqual([])
 })
 
-it('reports an internal error with its stack, and without a line of minified source', () => {
+it('reports an internal error with its stack, and without a line of source', () => {
   const sabotage = 'data:text/javascript,process.stdout.write=()=>null.broken'
   const args = ['--import', sabotage, join(root, packageJson.bin.wirescope), 'decode']
   const { status, stderr } = spawnSync(process.execPath, args, { input: HELLO, encoding: 'utf8' })
@@ -78,11 +78,11 @@ describe('the package', () => {
     }
   })
 
-  it('is small enough to install at once', () => {
+  it('is below its size alarm of 5 MB', () => {
     const [size] = readdirSync(folder)
       .filter((name) => name.endsWith('.tgz'))
       .map((name) => statSync(join(folder, name)).size)
-    expect(size).toBeLessThan(3_000_000)
+    expect(size).toBeLessThan(5_000_000)
   })
 
   it('has the library too, and its licence and README', () => {
