@@ -1,30 +1,22 @@
-/** The legend of the regions that are shown and of the grid's marks, with the grid's status or key hints at its right end. */
-import type { ReactNode } from 'react'
-import { REGION_NAMES, REGIONS, type Layout, type Region } from '../../codec/index.ts'
+/**
+ * The legend of the regions that are shown, with their bytes, and of the grid's marks. The grid's status or key hints
+ * are at its right end.
+ */
+import { useMemo, type ReactNode } from 'react'
+import { formatSize, REGION_NAMES, REGIONS, type Region } from '../../codec/index.ts'
 import type { DocumentState } from '../document/byte-document.ts'
 import { type ShownBytes, shownLayouts, useDocument } from '../document/shown-bytes.ts'
 import { GridStatus } from './grid/grid-status.tsx'
+import { countShares, type Share } from './grid/segments.ts'
 import './legend.css'
 
 type LegendFrame = Pick<ShownBytes, 'document' | 'meant'>
 
-/** A larger layout lists the regions of its schema, so that a keystroke does not walk all of its rows. */
-const MAX_WALKED_ROWS = 5000
-
-function listRegions(layout: Layout): Region[] {
-  if (layout.rowCount > MAX_WALKED_ROWS) return layout.tape.shapes.map(({ region }) => region)
-  const regions = new Set<Region>()
-  for (let row = 0; row < layout.rowCount; row++)
-    if (layout.isLeaf(row) && layout.end(row) > layout.start(row)) regions.add(layout.shape(row).region)
-  return [...regions]
+function useLayouts({ document, meant }: LegendFrame): Pick<DocumentState, 'layout' | 'opened'> {
+  const layout = useDocument(document, (state) => shownLayouts(state, meant).layout)
+  const opened = useDocument(document, (state) => state.opened)
+  return useMemo(() => ({ layout, opened }), [layout, opened])
 }
-
-/** A text, so that a keystroke that changes no region renders nothing. */
-const joinRegions = ({ layout, opened }: ReturnType<typeof shownLayouts>): string =>
-  [...new Set([layout, ...opened.flatMap((row) => row.layout ?? [])].flatMap(listRegions))].join()
-
-const useRegions = ({ document, meant }: LegendFrame): string =>
-  useDocument(document, (state) => joinRegions(shownLayouts(state, meant)))
 
 const hasChanges = ({ changed }: DocumentState): boolean => changed.length > 0
 
@@ -36,9 +28,13 @@ interface FramesLegendProps extends Pick<LegendProps, 'hasMarks' | 'children'> {
 /** The legend of frames that can be edited. */
 export function FramesLegend({ frames, ...legend }: FramesLegendProps) {
   const [first, last] = [frames[0]!, frames.at(-1)!]
-  const names = `${useRegions(first)},${useRegions(last)}`.split(',')
+  const both = [useLayouts(first), useLayouts(last)].slice(0, frames.length)
+  const shares = countShares(...both.map(({ layout }) => layout))
+  // Sizes are those on the wire, so a region that only decompressed bytes have is listed without one.
+  const decompressed = countShares(...both.flatMap(({ opened }) => opened.flatMap(({ layout }) => layout ?? [])))
+  const regions = REGIONS.filter((one) => [...shares, ...decompressed].some(({ region }) => region === one))
   const isChanged = [useDocument(first.document, hasChanges), useDocument(last.document, hasChanges)].includes(true)
-  return <Legend {...legend} regions={REGIONS.filter((region) => names.includes(region))} isChanged={isChanged} />
+  return <Legend {...legend} regions={regions} shares={shares} isChanged={isChanged} />
 }
 
 interface LegendProps {
@@ -47,19 +43,25 @@ interface LegendProps {
   /** Whether a corner marks changed bytes just now. */
   readonly isChanged?: boolean
   readonly regions: readonly Region[]
+  readonly shares?: readonly Share[]
   /** Key hints, shown while no grid is in use. */
   readonly children?: ReactNode
 }
 
-export function Legend({ hasMarks = false, isChanged = false, regions, children }: LegendProps) {
+export function Legend({ hasMarks = false, isChanged = false, regions, shares = [], children }: LegendProps) {
+  const sizeOf = (region: Region | null): ReactNode => {
+    const share = shares.find((one) => one.region === region)
+    return share && <b>{formatSize(share.size)}</b>
+  }
   return (
     <div className="legend">
       <ul aria-label="Legend">
         {regions.map((region) => (
           <li key={region} data-region={region}>
-            {REGION_NAMES[region]}
+            {REGION_NAMES[region]} {sizeOf(region)}
           </li>
         ))}
+        {sizeOf(null) && <li className="legend-undecoded">not decoded {sizeOf(null)}</li>}
         <li className="legend-shades" data-region="request">
           length, then content
         </li>

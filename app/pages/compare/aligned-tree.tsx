@@ -23,6 +23,7 @@ import { editKind } from '../../viewer/editors/edit-kind.ts'
 import { EditorHostProvider, useEditorHost, type EditorHost } from '../../viewer/editors/editor-host.ts'
 import { FieldEditor } from '../../viewer/editors/field-editor.tsx'
 import { valueInsteadOfNull } from '../../viewer/editors/new-value.ts'
+import { fieldStart } from '../../viewer/grid/leaves.ts'
 import { fieldWireType } from '../../viewer/tree/row-labels.ts'
 import { SIZE_AND_HEADER_PATHS, summaryText } from '../../viewer/tree/row-summary.tsx'
 import { otherSlot, type Slot } from './comparison.ts'
@@ -200,7 +201,7 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSel
   const kind = !isEditable || (shape.secret === true && !secretsShown) ? null : editKind(shape, path)
   const meaning = shape.secret === true ? undefined : meaningOf(layout, row)
   const isEditing = isSelected && kind !== null
-  const [start, end] = [layout.start(row), layout.end(row)]
+  const [start, end] = [fieldStart(layout, row), layout.end(row)]
   const secrets = secretsShown
     ? []
     : isEditable

@@ -1,13 +1,18 @@
 /** The front page: a section for each use, which shows the thing itself: a request, the paste box, the course, a finding, the APIs. */
 import { useEffect, useMemo, useState } from 'react'
-import { encodeFrame, frameParts, getApi, listApis, listReleases, plural } from '../../../codec/index.ts'
+import { encodeFrame, frameParts, getApi, type Layout, listApis, listReleases, plural } from '../../../codec/index.ts'
+import { useDocument } from '../../document/shown-bytes.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { PasteBox } from '../../features/paste/paste-box.tsx'
 import { RecentDocuments } from '../../features/recent/recent-documents.tsx'
 import { apiExampleHref, apiHref, COMPARE_HREF, RELEASES_HREF } from '../../routing/router.ts'
 import { groupedApis } from '../../features/apis/grouped-apis.ts'
 import { OpenLink } from '../../features/share/open-link.tsx'
-import { Excerpt, useFigure } from '../../viewer/fields/figure.tsx'
+import { excerptLines, type Line } from '../../viewer/fields/field-lines.ts'
+import { FieldsView } from '../../viewer/fields/fields-view.tsx'
+import { useFigure } from '../../viewer/fields/figure.tsx'
+import { FigureInspector } from '../../viewer/inspector/brief-inspector.tsx'
+import { findSideEffects } from '../../viewer/inspector/side-effects.ts'
 import { pageTitle } from '../../text/page-title.ts'
 import { ProjectLinks } from '../../ui/project-links.tsx'
 import { CaptureSection, LearnSection, Section } from './sections.tsx'
@@ -21,22 +26,30 @@ const BYTES = encodeFrame({
   body: { clientSoftwareName: 'wirescope', clientSoftwareVersion: '1.0' },
 })
 
+/** The body has a line of its own, so that it moves down as a whole when the frame no longer fits in one. */
+function splitAtBody(layout: Layout): Line[] {
+  const body = layout.row('body')
+  return excerptLines(layout, frameParts(layout))
+    .flatMap((line) => [
+      { ...line, rows: line.rows.filter((row) => row < body) },
+      { ...line, rows: line.rows.filter((row) => row >= body) },
+    ])
+    .filter(({ rows }) => rows.length > 0)
+}
+
 /** The figure of the front page: the first request of every connection, field by field, and editable. */
 function FirstRequest() {
   const { document, layout, isEdited, reset } = useFigure({ bytes: BYTES, spec: SPEC })
-  const parts = useMemo(() => frameParts(layout), [layout])
+  const lines = useMemo(() => splitAtBody(layout), [layout])
   const [selected, onSelect] = useState<string>()
+  const row = selected === undefined ? -1 : layout.row(selected)
+  const lastEdit = useDocument(document, (state) => state.lastEdit)
+  const effects = lastEdit && lastEdit.path === selected ? findSideEffects(lastEdit, { layout, opened: [] }) : []
   return (
     <figure className="first-request">
       <h2 className="visually-hidden">A first request</h2>
-      <Excerpt
-        document={document}
-        layout={layout}
-        parts={parts}
-        selected={selected}
-        onSelect={onSelect}
-        label={`${API} request fields`}
-      />
+      <FieldsView document={document} lines={lines} selected={selected} onSelect={onSelect} label={`${API} request fields`} />
+      {row >= 0 && <FigureInspector layout={layout} row={row} effects={effects} />}
       <figcaption>
         <span>
           A client’s first request: {API} v{SPEC.version}, {plural(layout.bytes.length, 'byte')}.{' '}

@@ -84,6 +84,8 @@ function RegionStrip({ grid }: { readonly grid: RefObject<HTMLElement | null> })
   )
 }
 
+/** The strip helps only where the bytes are longer than this many windows. */
+const MIN_STRIP_SCREENS = 2
 /** Browsers cannot draw an element that is higher than about 17 million pixels. */
 const MAX_DRAWN_BYTES = 450_000 * 8
 /** If the pointer moves further between press and release, it is a drag and not a click. */
@@ -139,6 +141,7 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
     firstRow: chunks.first * rowsInChunk,
     lastRow: Math.min(rowCount, chunks.end * rowsInChunk),
   }
+  const hasStrip = measured !== null && rowCount * rowHeight > MIN_STRIP_SCREENS * innerHeight
   useShowSelection(id, layout, scroller, measured)
 
   const offsetAt = (event: Pick<MouseEvent, 'clientX' | 'clientY'>): number => {
@@ -180,7 +183,7 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
   return (
     <div className="byte-grid" data-offset-digits={offsetDigits(bytes.length)} data-text={showsText}>
       <div className="byte-sheet">
-        <RegionStrip grid={scroller} />
+        {hasStrip && <RegionStrip grid={scroller} />}
         <div className="byte-ruler">
           <i />
           <i />

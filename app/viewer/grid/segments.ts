@@ -1,5 +1,5 @@
-/** Summarises a frame as stretches of one region each, few enough to draw however large the frame is. */
-import type { Layout, Region } from '../../../codec/index.ts'
+/** Summarises a frame by its regions: as stretches, few enough to draw however large the frame is, and as sums. */
+import { REGIONS, type Layout, type Region } from '../../../codec/index.ts'
 
 /** Bytes of one region; null where nothing was decoded. */
 export interface RegionSegment {
@@ -8,17 +8,20 @@ export interface RegionSegment {
   readonly region: Region | null
 }
 
-/**
- * The segments of a layout, in order. More than `maxSegments` are merged into equal slices, each with its main region.
- */
-export function segmentsOf(layout: Layout, maxSegments = 160): RegionSegment[] {
+function add(start: number, end: number, region: Region | null, into: RegionSegment[]): void {
+  const last = into.at(-1)
+  if (start >= end) return
+  if (last !== undefined && last.region === region) into[into.length - 1] = { start: last.start, end, region }
+  else into.push({ start, end, region })
+}
+
+/** The strip and the legend both need them after each keystroke. */
+const segmentsByLayout = new WeakMap<Layout, readonly RegionSegment[]>()
+
+function listSegments(layout: Layout): readonly RegionSegment[] {
+  const known = segmentsByLayout.get(layout)
+  if (known) return known
   const all: RegionSegment[] = []
-  const add = (start: number, end: number, region: Region | null, into: RegionSegment[]): void => {
-    const last = into.at(-1)
-    if (start >= end) return
-    if (last !== undefined && last.region === region) into[into.length - 1] = { start: last.start, end, region }
-    else into.push({ start, end, region })
-  }
   let at = 0
   for (let row = 0; row < layout.rowCount; row++) {
     if (!layout.isLeaf(row)) continue
@@ -28,6 +31,29 @@ export function segmentsOf(layout: Layout, maxSegments = 160): RegionSegment[] {
     at = Math.max(at, layout.end(row))
   }
   add(at, layout.bytes.length, null, all)
+  segmentsByLayout.set(layout, all)
+  return all
+}
+
+export interface Share {
+  /** Null for bytes that were not decoded. */
+  readonly region: Region | null
+  readonly size: number
+}
+
+/** The bytes of each region that the layouts have. They add up to their sizes. */
+export function countShares(...layouts: readonly Layout[]): Share[] {
+  const sizes = new Map<Region | null, number>()
+  for (const layout of layouts)
+    for (const { start, end, region } of listSegments(layout)) sizes.set(region, (sizes.get(region) ?? 0) + end - start)
+  return [...REGIONS, null].map((region) => ({ region, size: sizes.get(region) ?? 0 })).filter(({ size }) => size > 0)
+}
+
+/**
+ * The segments of a layout, in order. More than `maxSegments` are merged into equal slices, each with its main region.
+ */
+export function segmentsOf(layout: Layout, maxSegments = 160): readonly RegionSegment[] {
+  const all = listSegments(layout)
   if (all.length <= maxSegments) return all
 
   const slices: RegionSegment[] = []

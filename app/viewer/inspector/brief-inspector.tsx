@@ -1,5 +1,5 @@
 /** The inspector's three columns for a field: its bytes, its encoding, and its meaning or what its edit changed. */
-import { hexText, labelType, type Layout, printable, secretsIn } from '../../../codec/index.ts'
+import { elementName, hexText, labelType, type Layout, printable, secretsIn } from '../../../codec/index.ts'
 import type { Fault } from '../../document/shown-bytes.ts'
 import { useView } from '../../ui/view-store.ts'
 import { Column, FaultChange, FaultColumns, SideEffectsColumn } from './column.tsx'
@@ -11,21 +11,23 @@ import { NodeBytes } from './node-bytes.tsx'
 import { StepList } from './node-details.tsx'
 import { MeaningText, useMeaning } from './node-meaning.tsx'
 import type { SideEffect } from './side-effects.ts'
+import './inspector.css'
+import './brief-inspector.css'
 
-/** The kinds of length prefix that a string or byte array can have. */
-const LENGTH_KINDS = {
-  int16: { name: 'an int16', nullHex: 'ff ff' },
-  int32: { name: 'an int32', nullHex: 'ff ff ff ff' },
-  compact: { name: 'a varint, stored as N+1', nullHex: '00' },
-  zigzag: { name: 'a zigzag varint', nullHex: '01' },
+/** How the sentence about each kind of length prefix begins. */
+const LENGTH_LEADS = {
+  fixed: 'The length comes first',
+  compact: 'The length is a varint, stored as N+1',
+  zigzag: 'The length is a zigzag varint',
 } as const
 
-function findLengthKind(layout: Layout, row: number): keyof typeof LENGTH_KINDS | undefined {
+function findLengthKind(layout: Layout, row: number): keyof typeof LENGTH_LEADS | undefined {
   const prefix = prefixRow(layout, row)
   const { code } = layout.shape(prefix < 0 ? row : prefix)
-  if (prefix >= 0) return code === 'varint' ? 'zigzag' : code === 'int32' ? 'int32' : undefined
+  if (prefix >= 0 && code === 'varint') return 'zigzag'
   if (code === 'compactString' || code === 'compactBytes') return 'compact'
-  return code === 'string' ? 'int16' : code === 'bytes' ? 'int32' : undefined
+  const isFixed = prefix >= 0 ? code === 'int32' : code === 'string' || code === 'bytes'
+  return isFixed ? 'fixed' : undefined
 }
 
 /** Longer content is not checked for being text. */
@@ -39,21 +41,23 @@ function describeLength(layout: Layout, row: number, isMasked: boolean): string 
   const kind = layout.isLeaf(row) ? findLengthKind(layout, row) : undefined
   const content = layout.content(row)
   if (kind === undefined || content === undefined) return undefined
-  const { name, nullHex } = LENGTH_KINDS[kind]
   const start = fieldStart(layout, row)
   const prefix = layout.bytes.subarray(
     start,
     start < layout.start(row) ? layout.start(row) : start + prefixLength(layout, row),
   )
-  const lead = `The length is ${name}: \`${hexText(prefix)}\``
+  const lead = `${LENGTH_LEADS[kind]}: \`${hexText(prefix)}\``
   if (content === null) return `${lead} means null. No bytes follow.`
-  const stored = kind === 'compact' || kind === 'zigzag' ? `${unsignedVarint(prefix, 32).value}, which stands for ` : ''
-  const { code, nullable } = layout.shape(row)
+  const value =
+    kind === 'fixed'
+      ? `${content.length}, big-endian`
+      : `${unsignedVarint(prefix, 32).value}, which stands for ${content.length}`
+  const { code } = layout.shape(row)
   const isText =
     /string|text/i.test(code) || (!isMasked && content.length <= MAX_TEXT_BYTES && printable(content) !== null)
   const follows =
     content.length === 0 ? 'No bytes follow.' : `That many bytes follow${isText ? ', here UTF-8 text' : ''}.`
-  return `${lead} is ${stored}${content.length}. ${follows}${nullable ? ` \`${nullHex}\` would mean null.` : ''}`
+  return `${lead} is ${value}. ${follows}`
 }
 
 export interface InspectorContent extends InspectedNode {
@@ -86,7 +90,30 @@ export function BriefInspector({ isPreview, note, fault, effects, ...node }: Ins
   )
 }
 
-interface MaskedNode extends InspectedNode {
+interface FigureInspectorProps extends Omit<InspectedNode, 'bytes'> {
+  readonly effects: readonly SideEffect[]
+}
+
+/** The same below a figure. That shows the bytes, so the description takes their place. */
+export function FigureInspector({ layout, row, effects }: FigureInspectorProps) {
+  const meaning = useMeaning(layout, row, false)
+  const heading = (
+    <>
+      <b>{elementName(layout, row)}</b> <NodeExtent layout={layout} row={row} />
+    </>
+  )
+  return (
+    <div className="inspector-brief is-below-figure" role="region" aria-label="About this field">
+      <Column title={heading} className="node-meaning">
+        <MeaningText {...meaning} />
+      </Column>
+      <Encoding layout={layout} row={row} masked={false} />
+      {effects.length > 0 && <SideEffectsColumn effects={effects} />}
+    </div>
+  )
+}
+
+interface MaskedNode extends Omit<InspectedNode, 'bytes'> {
   readonly masked: boolean
 }
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { decodeFrame, exampleFrame, listApis, SIDES, smallestFrame } from '../../../codec/index.ts'
-import { countShares, describeEncoding, suggestEdit } from './frame-summary.ts'
+import { countShares } from '../grid/segments.ts'
+import { describeEncoding, suggestEdit } from './frame-summary.ts'
 
 test('every API has shares that add up, its own encoding and a field to try', () => {
   for (const api of listApis())

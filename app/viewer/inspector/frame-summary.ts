@@ -1,26 +1,5 @@
-/** What the inspector says while nothing is selected: where the bytes go, how they are encoded, and one thing to try. */
-import { encodingRules, plural, REGIONS, type Layout, type Region } from '../../../codec/index.ts'
-
-export interface Share {
-  /** Null for bytes that were not decoded. */
-  readonly region: Region | null
-  readonly size: number
-}
-
-/** The bytes of each region that the frame has. They add up to its size. */
-export function countShares(layout: Layout): Share[] {
-  const sizes = new Map<Region, number>()
-  let rest = layout.bytes.length
-  for (let row = 0; row < layout.rowCount; row++) {
-    const { role, region } = layout.shape(row)
-    if (!layout.isLeaf(row) || role === 'undecoded') continue
-    const size = layout.end(row) - layout.start(row)
-    sizes.set(region, (sizes.get(region) ?? 0) + size)
-    rest -= size
-  }
-  const shares = REGIONS.map((region) => ({ region, size: sizes.get(region) ?? 0 }))
-  return [...shares, { region: null, size: rest }].filter(({ size }) => size > 0)
-}
+/** What the inspector says while nothing is selected: how the bytes are encoded, and one thing to try. */
+import { encodingRules, plural, type Layout } from '../../../codec/index.ts'
 
 /** Describes how a frame encodes lengths, in a sentence; undefined for bytes without a schema or a record format. */
 export function describeEncoding(layout: Layout): string | undefined {

@@ -1,13 +1,9 @@
 /** The inspector while nothing is selected. */
 import { useMemo } from 'react'
-import { formatNumber, REGION_NAMES } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
-import { StripPicture } from '../grid/strip-picture.tsx'
 import { Column, TextColumn } from './column.tsx'
-import { countShares, describeEncoding, suggestEdit, type Share } from './frame-summary.ts'
-
-const MAX_SHARES_IN_LINE = 4
+import { describeEncoding, suggestEdit } from './frame-summary.ts'
 
 interface IdleInspectorProps {
   readonly bytes: ShownBytes
@@ -17,17 +13,14 @@ interface IdleInspectorProps {
 
 export function IdleInspector({ bytes: { document, meant }, isMissing }: IdleInspectorProps) {
   const layout = useDocument(document, (state) => meant ?? state.layout)
-  const [shares, encoding, suggestion] = useMemo(
-    () => [countShares(layout), describeEncoding(layout), suggestEdit(layout)] as const,
+  const [encoding, suggestion] = useMemo(
+    () => [describeEncoding(layout), suggestEdit(layout)] as const,
     [layout],
   )
   const select = (row: number): void =>
     selectionStore.getState().select(document.id, layout.path(row), 'inspector', true)
   return (
     <div className="inspector-brief inspector-idle">
-      <Column title="Where the bytes go" className={shares.length > MAX_SHARES_IN_LINE ? 'has-many-shares' : ''}>
-        <Shares shares={shares} size={layout.bytes.length} />
-      </Column>
       {encoding !== undefined && (
         <TextColumn title={layout.subject.schema ? 'Encoding of this version' : 'Encoding'} text={encoding} />
       )}
@@ -50,34 +43,5 @@ export function IdleInspector({ bytes: { document, meant }, isMissing }: IdleIns
         </p>
       </Column>
     </div>
-  )
-}
-
-/** The smallest share of the strip that a region gets, so that one of a few bytes is visible. */
-const MIN_SHARE = 1 / 100
-
-function Shares({ shares, size }: { readonly shares: readonly Share[]; readonly size: number }) {
-  const widths = shares.map((share) => Math.max(share.size, size * MIN_SHARE))
-  const sum = (count: number): number => widths.slice(0, count).reduce((a, b) => a + b, 0)
-  const stretches = shares.map(({ region }, i) => ({
-    region,
-    start: sum(i),
-    end: sum(i + 1),
-    x: sum(i),
-    width: widths[i]!,
-  }))
-  return (
-    <>
-      <div className="region-strip">
-        <StripPicture stretches={stretches} width={sum(widths.length)} />
-      </div>
-      <ul className="inspector-shares">
-        {shares.map(({ region, size: count }) => (
-          <li key={region} data-region={region ?? undefined}>
-            <b>{formatNumber(count)}</b> {region === null ? 'not decoded' : REGION_NAMES[region]}{' '}
-          </li>
-        ))}
-      </ul>
-    </>
   )
 }

@@ -17,8 +17,6 @@ import { useView } from '../../ui/view-store.ts'
 import { rowCopies } from '../copy/copy-row.ts'
 import { NodeDetails } from './node-details.tsx'
 import { findSideEffects } from './side-effects.ts'
-import './inspector.css'
-import './brief-inspector.css'
 
 /** Buttons that copy a row's path, its value, or its bytes as hexadecimal. */
 function NodeCopies({ layout, row }: { readonly layout: Layout; readonly row: number }) {

@@ -102,9 +102,9 @@ function Derivation({ layout, row, masked }: NodeProps & { readonly masked: bool
 export function StepList({ steps }: { readonly steps: readonly DerivationStep[] }) {
   return (
     <ol>
-      {steps.map(({ about, text }, i) => (
+      {steps.map(({ about, isHex, text }, i) => (
         <li key={i}>
-          <b>{about}</b> {text}{' '}
+          {isHex ? <code>{about}</code> : <b>{about}</b>} {text}{' '}
         </li>
       ))}
     </ol>

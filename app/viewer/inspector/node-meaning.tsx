@@ -1,8 +1,10 @@
-/** What a row is for, what its value means, and the same bytes read as other types. */
+/** What a row is for, what its value means, and bytes of unknown meaning read as numbers. */
 import { Suspense, useMemo } from 'react'
 import {
   base64UrlEncode,
+  isCompressed,
   type Layout,
+  printable,
   quotedText,
   readUvarint,
   unzigzag32,
@@ -20,25 +22,18 @@ interface OtherType {
   readonly text: string
 }
 
-/** Types whose value the inspector shows as text already. */
-const SHOWN_AS_TEXT: ReadonlySet<ValueCode> = new Set([
-  'string',
-  'compactString',
-  'bytes',
-  'compactBytes',
-  'rawBytes',
-  'rawText',
-])
 const MIN_PLAUSIBLE_TIME = Date.UTC(2001, 0)
 const MAX_PLAUSIBLE_TIME = Date.UTC(2101, 0)
 
-/** A node's first bytes as up to `maxCount` other types, which often shows where a client went wrong. */
-export function otherTypes(bytes: Uint8Array, code: ValueCode, maxCount = 4): OtherType[] {
+const MAX_OTHER_TYPES = 4
+
+/** The first bytes as other types, which often shows what they are, or where a client went wrong. */
+export function otherTypes(bytes: Uint8Array): OtherType[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const size = bytes.length
   const found: OtherType[] = []
   const add = (type: string, text: string): void => {
-    if (found.length < maxCount && type !== code) found.push({ type, text })
+    if (found.length < MAX_OTHER_TYPES) found.push({ type, text })
   }
   if (size === 0) return found
   if (size >= 8) {
@@ -59,14 +54,27 @@ export function otherTypes(bytes: Uint8Array, code: ValueCode, maxCount = 4): Ot
     if (size <= 5) add('varint', String(unzigzag32(varint)))
   }
   if (size === 8) add('float64', String(view.getFloat64(0)))
-  if (size === 16 && code !== 'uuid') add('uuid', base64UrlEncode(bytes))
+  if (size === 16) add('uuid', base64UrlEncode(bytes))
   const text = asText(bytes.subarray(0, 40))
-  if (text !== null && !SHOWN_AS_TEXT.has(code)) add('text', quotedText(text) + (size > 40 ? '…' : ''))
+  if (text !== null) add('text', quotedText(text) + (size > 40 ? '…' : ''))
   return found
 }
 
 const asText = (bytes: Uint8Array): string | null =>
   bytes.every((byte) => byte >= 0x20 && byte < 0x7f) ? String.fromCharCode(...bytes) : null
+
+const BYTES_CODES: ReadonlySet<ValueCode> = new Set(['bytes', 'compactBytes', 'rawBytes'])
+/** Only the start of a value is checked for being text. */
+const MAX_CHECKED_BYTES = 64
+
+/** The content of a row that no type, format or text explains; undefined for any other row. */
+function findUnknownBytes(layout: Layout, row: number): Uint8Array | undefined {
+  const { role, code } = layout.shape(row)
+  if (role === 'undecoded') return layout.bytes.subarray(layout.start(row), layout.end(row))
+  if (!BYTES_CODES.has(code) || !layout.isLeaf(row) || role === 'padding' || isCompressed(layout, row)) return undefined
+  const content = layout.content(row)
+  return content && printable(content.subarray(0, MAX_CHECKED_BYTES)) === null ? content : undefined
+}
 
 /** The link to a story is optional, so a failure to load it is not reported. */
 const ExplainedIn = lazyPart(
@@ -126,16 +134,10 @@ export function MeaningText({ description, value }: Meaning) {
 /** The column with a row's meaning and its bytes as other types. It renders nothing if both are empty. */
 export function NodeMeaning({ layout, row, masked }: NodeMeaningProps) {
   const { description, value } = useMeaning(layout, row, masked)
-  const shape = layout.shape(row)
-  const others = useMemo(
-    () =>
-      layout.isLeaf(row) && !masked
-        ? otherTypes(layout.bytes.subarray(layout.start(row), layout.end(row)), shape.code)
-        : [],
-    [layout, row, shape, masked],
-  )
-  // Do not show the same time twice.
-  const dated = /\dT\d/.test(value?.name ?? '')
+  const others = useMemo(() => {
+    const unknown = masked ? undefined : findUnknownBytes(layout, row)
+    return unknown ? otherTypes(unknown) : []
+  }, [layout, row, masked])
   const silent = description === undefined && value === undefined
   if (silent && others.length === 0) return null
   return (
@@ -143,9 +145,7 @@ export function NodeMeaning({ layout, row, masked }: NodeMeaningProps) {
       <h3 className="visually-hidden">{silent ? 'The same bytes' : 'Meaning'}</h3>
       <MeaningText description={description} value={value} />
       <dl>
-        {others
-          .filter(({ type }) => type !== 'time' || !dated)
-          .map(({ type, text }) => (
+        {others.map(({ type, text }) => (
             <div key={type}>
               <dt>as {type}</dt>
               <dd>{text}</dd>

@@ -1,5 +1,6 @@
 /** The name and the type that a row shows, and how wide their columns must be. */
 import { labelType, plural, type NodeShape } from '../../../codec/index.ts'
+import { fieldStart } from '../grid/leaves.ts'
 import { isArray, isFrameGroup, isHeaderCount, isHeaderGroup } from './compact-rules.ts'
 import type { FlatTree } from './flat-tree.ts'
 
@@ -28,10 +29,10 @@ export function rowName(flat: FlatTree, entry: number): string {
   }
 }
 
-/** The number of bytes that the row stands for. */
+/** The number of bytes that the row stands for. As in the inspector, a key or value includes its length. */
 export function rowSize(flat: FlatTree, entry: number): number {
   const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
-  return layout.end(flat.isSizeAndHeader(entry) ? layout.row('header') : row) - layout.start(row)
+  return layout.end(flat.isSizeAndHeader(entry) ? layout.row('header') : row) - fieldStart(layout, row)
 }
 
 /** The type of an array or struct field on the wire, without the name of its struct; undefined for other rows. */

@@ -1,6 +1,6 @@
 /** Numbers: the weights of their bytes, two's complement, the parts of IEEE 754, and bits that have a meaning each. */
 import { binary, type DerivationStep, power, raised, signed, sumText } from './step.ts'
-import { bitsOf, type Layout } from '../../../../codec/index.ts'
+import { bitsOf, hexText, type Layout } from '../../../../codec/index.ts'
 
 /** The meaning of each group of bits that is set, lowest first. */
 export function bitSteps(layout: Layout, row: number, bytes: Uint8Array): DerivationStep[] {
@@ -63,7 +63,9 @@ export function fixedInteger(bytes: Uint8Array, sign: boolean, written: 'big' | 
       ],
       value,
     }
-  return { steps: [{ about, text: `${first}${weights(order)}${String(value)}.` }], value }
+  const sum = `${first}${weights(order)}`
+  if (sum === '') return { steps: [{ about: hexText(bytes), isHex: true, text: `is ${value}, ${written}-endian.` }], value }
+  return { steps: [{ about, text: `${sum}${value}.` }], value }
 }
 
 /** Writes big-endian bytes as a sum, such as `117 × 256 + 48 = `; empty if one term is enough. */

@@ -5,6 +5,8 @@ import { type Layout, type Value } from '../../../../codec/index.ts'
 export interface DerivationStep {
   /** The bold words before `text`, such as `Big-endian`. */
   readonly about: string
+  /** Whether `about` is the bytes themselves, as hex. */
+  readonly isHex?: boolean
   readonly text: string
 }
 
