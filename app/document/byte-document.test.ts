@@ -98,10 +98,10 @@ describe('a document', () => {
     const document = createByteDocument(
       { id: 'one', bytes: COMMIT, spec: SPEC },
       {
-        applyEdit: (layout, edit) =>
+        editAndReport: (layout, edit) =>
           calls++ === 0
             ? Promise.reject(new TypeError('Failed to fetch dynamically imported module'))
-            : import('../../codec/index.ts').then(({ applyEdit }) => applyEdit(layout, edit)),
+            : import('../../codec/index.ts').then(({ editAndReport }) => editAndReport(layout, edit)),
       },
     )
     const path = pathOf(document, 'metadata')

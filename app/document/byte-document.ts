@@ -8,84 +8,33 @@
  *
  * Edits are asynchronous, because one inside a compressed batch may have to load a codec, so a queue keeps them in
  * order. Undo, redo, `replace` and `write` act at once: they clear the queue and raise `epoch`, which discards the edit
- * in flight. Consecutive keystrokes in one field are one undo step, and are highlighted against the bytes before it.
+ * in flight.
+ *
+ * Every keystroke in a field is applied to the rows from before the first one, and is compared with them. So no text on
+ * the way to the value can lose anything.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import {
-  applyEdit,
   type Edit,
+  editAndReport,
   formatValue,
   type Layout,
   type PrintedPart,
   type Range,
   sameBytes,
   sameSpec,
+  type Value,
 } from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
+import { say } from '../ui/messages.ts'
 import type { KnownTopics } from '../workers/paste-types.ts'
 import { changedRanges } from './changed-ranges.ts'
+import { createEditQueue } from './edit-queue.ts'
+import { hold, releaseAll } from './held-reading.ts'
 import { createHistory, type UndoHistory } from './history.ts'
 import { createRowOpener, type OpenedRow } from './opened-rows.ts'
-import { schemaStore } from './schema-store.ts'
-import { layoutOf, NO_FORMATS, type DocumentSource } from './source.ts'
-
-interface EditQueue {
-  /**
-   * Runs `work` after everything queued before it; at once if the queue is empty. Of consecutive entries with the same
-   * `key`, only the last runs. Resolves when the work was done, replaced or dropped.
-   */
-  add(work: () => unknown, key?: string): Promise<void>
-  /** Drops the queued work, because the bytes that it was meant for are gone. */
-  clear(): void
-}
-
-interface QueuedWork {
-  work: () => unknown
-  readonly key: string | undefined
-  readonly done: (() => void)[]
-}
-
-/**
- * Runs the changes of one document in order, so that each applies to the result of the previous one. Work has to handle
- * its own errors. If it rejects anyway, the rest of the queue still runs.
- */
-export function createEditQueue(): EditQueue {
-  let waiting: QueuedWork[] = []
-  let running = false
-
-  async function run(): Promise<void> {
-    running = true
-    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
-      try {
-        await next.work()
-      } catch (error) {
-        queueMicrotask(() => {
-          throw error
-        })
-      }
-      for (const done of next.done) done()
-    }
-    running = false
-  }
-
-  return {
-    add(work, key) {
-      return new Promise((resolve) => {
-        const last = waiting.at(-1)
-        if (key !== undefined && last?.key === key) {
-          last.work = work
-          last.done.push(resolve)
-        } else waiting.push({ work, key, done: [resolve] })
-        if (!running) void run()
-      })
-    },
-    clear() {
-      const dropped = waiting
-      waiting = []
-      for (const { done } of dropped) for (const resolve of done) resolve()
-    },
-  }
-}
+import { listLayouts, schemaStore, type WithLayouts } from './schema-store.ts'
+import { layoutOf, NO_FORMATS, type DocumentSource, type Formats } from './source.ts'
 
 /** How long the changes of the last edit stay highlighted. */
 export const HIGHLIGHT_MS = 4000
@@ -128,11 +77,20 @@ export interface ByteDocument {
   readonly history: UndoHistory
   /**
    * Makes one edit after those before it; a value that does not fit becomes a refusal. Resolves when the rows show the
-   * edit, also those of opened rows. Never rejects.
+   * edit, also those of opened rows. Never rejects. An edit other than `set` has `follow`, unless it says otherwise.
+   * `formats` replaces the chosen formats in the same undo step.
    */
-  edit(edit: Edit): Promise<void>
-  /** Ends typing in a field: the value stays, its refusal is cleared, and the next keystroke starts a new undo step. */
-  settle(): void
+  edit(edit: Edit, formats?: Formats): Promise<void>
+  /**
+   * Like an edit that sets the value, but the field keeps its row until `settle`: the bytes around it keep their
+   * reading, and a value that would remove the field waits.
+   */
+  type(path: string, value: Value, follow?: boolean): Promise<void>
+  /**
+   * Ends typing in a field: the value stays, its refusal is cleared, and the next keystroke starts a new undo step.
+   * `next` is the field that has the focus now.
+   */
+  settle(next?: string): void
   /** Resolves when the edits so far are in the bytes. */
   flush(): Promise<void>
   /** Reverts everything typed into a field since it was last left, and removes it from the undo history. */
@@ -144,6 +102,8 @@ export interface ByteDocument {
    * `path` is the field that they overwrite.
    */
   write(bytes: Uint8Array, run: string, path?: string): void
+  /** Replaces the bytes to follow an edit of another document with the same history, in that edit's undo step. */
+  follow(bytes: Uint8Array): void
   /** Opens the content of the compressed row at `path`, at most `limit` bytes of it. Resolves when it is there. */
   open(path: string, limit?: number): Promise<void>
   /** Opens the compressed rows of ordinary size. */
@@ -169,22 +129,40 @@ interface DocumentParts {
   /** A history to share. The default is a new one. */
   readonly history?: UndoHistory
   /** Replaces the codec's function in tests. */
-  readonly applyEdit?: typeof applyEdit
+  readonly editAndReport?: typeof editAndReport
+  /** Called when a field was set or reverted, with the layout from before its first keystroke. */
+  readonly onSet?: (path: string, before: Layout) => void
 }
 
 /** Above this size, the page gets a chance to paint and handle input between an edit and its display. */
 const LARGE_DOCUMENT_BYTES = 1 << 21
 
-const editBytes: typeof applyEdit = async (layout, edit) => {
-  const bytes = await loadCode(() => applyEdit(layout, edit), 'The compression codec')
-  if (bytes.length > LARGE_DOCUMENT_BYTES) await new Promise((resolve) => setTimeout(resolve))
-  return bytes
+const editBytes: typeof editAndReport = async (layout, edit) => {
+  const result = await loadCode(() => editAndReport(layout, edit), 'The compression codec')
+  if (result.bytes.length > LARGE_DOCUMENT_BYTES) await new Promise((resolve) => setTimeout(resolve))
+  return result
+}
+
+/** A document's source and its rows at one time. */
+type Snapshot = DocumentSource & Pick<DocumentState, 'layout' | 'opened'>
+
+/** The field being typed in. */
+interface Typing {
+  readonly path: string
+  /** The document before the first keystroke. */
+  readonly before: Snapshot
+  /** Removes the undo steps since. */
+  readonly forget: () => void
+  /** Whether the last value came from an input, which needs its row to stay. */
+  holds: boolean
+  /** The last value, if it would remove the field. */
+  waiting?: Edit | undefined
 }
 
 const NO_HIGHLIGHTS = { changed: [], was: null, lastEdit: null, refusal: null } as const
 
 export function createByteDocument(first: NewDocument, parts: DocumentParts = {}): ByteDocument {
-  const { history = createHistory(), applyEdit: splice = editBytes } = parts
+  const { history = createHistory(), editAndReport: splice = editBytes, onSet } = parts
   const original: DocumentSource = { bytes: first.bytes, spec: first.spec, formats: first.formats ?? NO_FORMATS }
   const store = createStore<DocumentState>()(() => ({
     ...original,
@@ -192,34 +170,41 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     ...NO_HIGHLIGHTS,
     opened: [],
   }))
-  const rows = createRowOpener(store)
+  let typing: Typing | undefined
+  const rows = createRowOpener(store, (path, content) => {
+    const before = typing?.holds ? typing.before.opened.find((row) => row.path === path)?.layout : undefined
+    return before ? hold(before, typing!.path, content) : content
+  })
   let { schemas } = schemaStore.getState()
   /** Increases when the bytes are replaced, so that edits that were started before are dropped. */
   let epoch = 0
   let highlightTimer: ReturnType<typeof setTimeout> | undefined
-  /** What highlights are computed against: the state before the current undo step. */
-  let base: { readonly source: DocumentSource; readonly rows: Pick<DocumentState, 'layout' | 'opened'> } | undefined
-  /**
-   * The field being typed in, the source before the first keystroke, and a function that removes the undo steps since.
-   */
-  let typing: { readonly path: string; readonly before: DocumentSource; readonly forget: () => void } | undefined
+  /** The document before the current run of keystrokes in the grid. */
+  let beforeWrite:
+    | { readonly source: DocumentSource; readonly rows: Pick<DocumentState, 'layout' | 'opened'> }
+    | undefined
 
+  const decoded = ({ bytes, spec, formats }: DocumentSource) => ({
+    bytes,
+    spec,
+    formats,
+    layout: layoutOf({ bytes, spec, formats }, first.topics?.names, first.printed),
+  })
   const source = (): DocumentSource => {
     const { bytes, spec, formats } = store.getState()
     return { bytes, spec, formats }
   }
 
   /**
-   * Decodes `next`, publishes it, and highlights its differences from `before`. If more than `maxHighlightedBytes`
-   * changed, it is a replacement rather than an edit, and nothing is highlighted.
+   * Publishes `next`, and highlights its differences from `before`. If more than `maxHighlightedBytes` changed, it is a
+   * replacement rather than an edit, and nothing is highlighted.
    */
   const show = (
-    next: DocumentSource,
+    { layout, ...next }: DocumentSource & { readonly layout: Layout },
     before: DocumentSource & { readonly layout: Layout },
     edit: Pick<DocumentState, 'was' | 'lastEdit'> | null,
     maxHighlightedBytes = Infinity,
   ): void => {
-    const layout = layoutOf(next, first.topics?.names, first.printed)
     const comparable = next.bytes !== before.bytes && sameSpec(next.spec, before.spec)
     const changed = comparable ? changedRanges(before.layout, layout) : []
     store.setState({
@@ -235,35 +220,53 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     rows.refresh()
   }
 
-  const performEdit = async (edit: Edit): Promise<void> => {
+  /** The bytes after an edit; undefined if it was refused, or if the bytes were replaced meanwhile. */
+  const tryEdit = async (layout: Layout, edit: Edit) => {
     const started = epoch
-    const before = store.getState()
-    let bytes: Uint8Array
     try {
-      bytes = await splice(before.layout, edit)
+      const result = await splice(layout, edit)
+      return started === epoch ? result : undefined
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error)
       if (started === epoch) store.setState({ refusal: { path: edit.path, message } })
+      return undefined
+    }
+  }
+
+  const performEdit = async (edit: Edit, { isTyped = false, formats }: { isTyped?: boolean; formats?: Formats }) => {
+    const { op, path } = edit
+    const now = store.getState()
+    const continued = op === 'set' && typing?.path === path ? typing : undefined
+    const before: Snapshot = continued?.before ?? now
+    const result = await tryEdit(before.layout, edit)
+    if (!result) return
+    if (continued) continued.waiting = undefined
+    const next = { ...source(), bytes: result.bytes, ...(formats && { formats }) }
+    if (isSame(next, now)) {
+      if (now.refusal !== null) store.setState({ refusal: null })
       return
     }
-    if (started !== epoch) return
-    if (sameBytes(bytes, before.bytes)) {
-      if (before.refusal !== null) store.setState({ refusal: null })
-      return
+    typing = op === 'set' ? (continued ?? { path, before, forget: history.mark(document), holds: false }) : undefined
+    let after = decoded(next)
+    if (typing) {
+      const isGone = (): boolean => before.layout.row(path) >= 0 && after.layout.row(path) < 0
+      // Content that follows a version is meant to be read differently.
+      typing.holds = isTyped && (edit.follow !== true || isGone())
+      if (typing.holds) after = { ...after, layout: hold(before.layout, path, after.layout) }
+      if (isTyped && isGone()) {
+        typing.waiting = edit
+        return
+      }
     }
-    if (edit.op !== 'set') typing = undefined
-    else if (typing?.path !== edit.path) typing = { path: edit.path, before: source(), forget: history.mark(document) }
     const from = history.record(document, source(), typing?.path)
-    if (base?.source !== from) base = { source: from, rows: { layout: before.layout, opened: before.opened } }
-    const isBack = sameBytes(bytes, from.bytes)
-    if (isBack) history.drop()
-    show(
-      { ...source(), bytes: isBack ? from.bytes : bytes },
-      { ...from, ...base.rows },
-      isBack
-        ? null
-        : { was: previousValue(base.rows.layout, edit), lastEdit: { ...base.rows, op: edit.op, path: edit.path } },
-    )
+    if (isSame(next, from)) {
+      history.drop()
+      after = { ...after, bytes: from.bytes }
+    }
+    const lastEdit = { layout: before.layout, opened: before.opened, op, path }
+    show(after, before, isSame(next, before) ? null : { was: previousValue(before, edit), lastEdit })
+    if (result.dropped.length > 0) say(`This edit dropped ${result.dropped.join(', ')}. Undo restores the values.`)
+    if (op === 'set') onSet?.(path, before.layout)
   }
   const queue = createEditQueue()
 
@@ -271,22 +274,26 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     epoch++
     queue.clear()
     typing = undefined
-    show(next, store.getState(), null, maxHighlightedBytes)
+    show(decoded(next), store.getState(), null, maxHighlightedBytes)
   }
 
-  const leaveField = (): void => {
+  const leaveField = async (next?: string): Promise<void> => {
+    if (typing?.waiting) await performEdit(typing.waiting, {})
     typing = undefined
     history.endRun()
-    if (store.getState().refusal !== null) store.setState({ refusal: null })
+    const real = releaseAll(store.getState(), next)
+    if (real || store.getState().refusal !== null) store.setState({ ...real, refusal: null })
   }
 
-  const revertTyping = (path: string): void => {
+  const revertTyping = (path: string): Promise<void> => {
     if (typing?.path === path) {
       const { before, forget } = typing
+      typing = undefined
       forget()
-      show(before, { ...before, layout: store.getState().layout }, null)
+      show(decoded(before), { ...before, layout: store.getState().layout }, null)
+      onSet?.(path, before.layout)
     }
-    leaveField()
+    return leaveField()
   }
 
   const document: ByteDocument & { readonly source: typeof source; readonly restore: typeof restore } = {
@@ -297,12 +304,17 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     history,
     source,
     restore,
-    async edit(edit) {
-      await queue.add(() => performEdit(edit), edit.op === 'set' ? edit.path : undefined)
+    async edit(edit, formats) {
+      const following = edit.op === 'set' ? edit : { follow: true, ...edit }
+      await queue.add(() => performEdit(following, { formats }), edit.op === 'set' ? edit.path : undefined)
       await rows.settled()
     },
-    settle() {
-      void queue.add(leaveField)
+    async type(path, value, follow) {
+      await queue.add(() => performEdit({ op: 'set', path, value, follow }, { isTyped: true }), path)
+      await rows.settled()
+    },
+    settle(next) {
+      void queue.add(() => leaveField(next))
     },
     flush: () => queue.add(() => undefined),
     async cancel(path) {
@@ -312,8 +324,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     replace(next) {
       const before = source()
       const after = { ...before, ...next }
-      if (sameBytes(before.bytes, after.bytes) && before.formats === after.formats && sameSpec(before.spec, after.spec))
-        return
+      if (isSame(before, after)) return
       history.record(document, before)
       restore(after, 0)
     },
@@ -324,17 +335,25 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       queue.clear()
       typing = undefined
       const from = history.record(document, source(), run, Infinity)
-      if (base?.source !== from) base = { source: from, rows: { layout: before.layout, opened: before.opened } }
+      if (beforeWrite?.source !== from)
+        beforeWrite = { source: from, rows: { layout: before.layout, opened: before.opened } }
+      const base = beforeWrite.rows
       const isBack = sameBytes(bytes, from.bytes)
       if (isBack) history.drop()
-      const was = isBack || path === undefined ? null : previousValue(base.rows.layout, { op: 'null', path })
-      const edit = isBack || path === undefined ? null : { was, lastEdit: { ...base.rows, op: 'write' as const, path } }
-      show({ ...source(), bytes: isBack ? from.bytes : bytes }, { ...from, ...base.rows }, edit, 0)
+      const edit =
+        isBack || path === undefined
+          ? null
+          : { was: previousValue(base, { op: 'null', path }), lastEdit: { ...base, op: 'write' as const, path } }
+      show(decoded({ ...source(), bytes: isBack ? from.bytes : bytes }), { ...from, ...base }, edit, 0)
+    },
+    follow(bytes) {
+      history.join(document, source())
+      restore({ ...source(), bytes })
     },
     applySchemas() {
       if (schemas === schemaStore.getState().schemas) return
       schemas = schemaStore.getState().schemas
-      store.setState({ layout: layoutOf(source(), first.topics?.names, first.printed) })
+      store.setState({ layout: decoded(source()).layout })
       rows.refresh()
     },
     open: rows.open,
@@ -346,10 +365,13 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
   return document
 }
 
+const isSame = (a: DocumentSource, b: DocumentSource): boolean =>
+  sameBytes(a.bytes, b.bytes) && a.formats === b.formats && sameSpec(a.spec, b.spec)
+
 /** The value that an edit replaces, where it replaces one. */
-function previousValue(layout: Layout, edit: Edit): DocumentState['was'] {
+function previousValue(before: WithLayouts, edit: Edit): DocumentState['was'] {
   if (edit.op !== 'set' && edit.op !== 'null') return null
-  const row = layout.row(edit.path)
-  const text = row < 0 ? '' : formatValue(layout, row).text
+  const layout = listLayouts(before).find((one) => one.row(edit.path) >= 0)
+  const text = layout ? formatValue(layout, layout.row(edit.path)).text : ''
   return text === '' ? null : { path: edit.path, text }
 }

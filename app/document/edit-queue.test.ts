@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createEditQueue } from './byte-document.ts'
+import { createEditQueue } from './edit-queue.ts'
 
 /** A queue whose work is done when the test says so. */
 function slowQueue() {

@@ -21,6 +21,8 @@ export interface UndoHistory {
    * `key`, less than `pause` milliseconds apart, are one step. Returns the state before that step.
    */
   record(document: Undoable, before: DocumentSource, key?: string, pause?: number): DocumentSource
+  /** Adds a document to the step of the current run of keystrokes, which has changed it too. */
+  join(document: Undoable, before: DocumentSource): void
   /** Forgets the newest step: the document is as it was before it. */
   drop(): void
   /** Ends a run of keystrokes, so that the next one is a step of its own. */
@@ -79,6 +81,10 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): UndoHistory {
       else if (!grouped.has(document)) grouped.set(document, before)
       return before
     },
+    join(document, before) {
+      const step = run && past.at(-1)
+      if (step && !step.has(document)) step.set(document, before)
+    },
     drop() {
       past.pop()
       run = undefined
@@ -92,7 +98,7 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): UndoHistory {
       const ahead = future
       return () => {
         const first = newest === undefined ? 0 : past.lastIndexOf(newest) + 1
-        past = past.filter((step, i) => i < first || step.size > 1 || !step.has(document))
+        past = past.filter((step, i) => i < first || !step.has(document))
         if (past.length === first) future = ahead
         run = undefined
         updateStore()

@@ -63,8 +63,11 @@ export const linkedRows = (opened: readonly OpenedRow[], selected = ''): OpenedR
 
 export const isOverLimit = ({ problems }: Layout): boolean => problems.some(({ code }) => code === 'stream-over-limit')
 
-/** Maintains `opened` in the store of a document. */
-export function createRowOpener<T extends RowsState>(store: StoreApi<T>): RowOpener {
+/** Maintains `opened` in the store of a document. `toShown` can replace the layout of a row's content. */
+export function createRowOpener<T extends RowsState>(
+  store: StoreApi<T>,
+  toShown: (path: string, content: Layout) => Layout = (_, content) => content,
+): RowOpener {
   const running = new Map<string, { readonly stop: AbortController; readonly done: Promise<void> }>()
   /** Rows that must not open automatically again. */
   const declined = new Set<string>()
@@ -89,7 +92,7 @@ export function createRowOpener<T extends RowsState>(store: StoreApi<T>): RowOpe
         const inner = await loadCode(open, 'The compression codec')
         if (stop.signal.aborted) return
         if (find(path)?.isAutomatic && isOverLimit(inner)) decline(path)
-        else change(path, { layout: inner, opening: false })
+        else change(path, { layout: toShown(path, inner), opening: false })
       } catch (error) {
         if (!stop.signal.aborted)
           change(path, { opening: false, failed: error instanceof Error ? error.message : String(error) })

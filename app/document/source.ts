@@ -16,6 +16,15 @@ export type Formats = ReadonlyMap<string, string>
 
 export const NO_FORMATS: Formats = new Map()
 
+/** The formats with another one at `path`, or with none; the same map if nothing changes. */
+export function withFormat(formats: Formats, path: string, name: string | undefined): Formats {
+  if (formats.get(path) === name) return formats
+  const changed = new Map(formats)
+  if (name === undefined) changed.delete(path)
+  else changed.set(path, name)
+  return changed
+}
+
 /**
  * The formats that identify a frame's secrets: the topic in the folder name of a log segment, and secrets repeated from
  * earlier frames.

@@ -3,7 +3,7 @@
  * are at its right end.
  */
 import { useMemo, type ReactNode } from 'react'
-import { formatSize, REGION_NAMES, REGIONS, type Region } from '../../codec/index.ts'
+import { formatSize, REGION_NAMES, REGIONS, type Layout, type Region } from '../../codec/index.ts'
 import type { DocumentState } from '../document/byte-document.ts'
 import { type ShownBytes, shownLayouts, useDocument } from '../document/shown-bytes.ts'
 import { GridStatus } from './grid/grid-status.tsx'
@@ -11,6 +11,12 @@ import { countShares, type Share } from './grid/segments.ts'
 import './legend.css'
 
 type LegendFrame = Pick<ShownBytes, 'document' | 'meant'>
+
+/** Larger content lists the regions of its schema, so that a keystroke does not walk all of its rows. */
+const MAX_WALKED_ROWS = 5000
+
+const listParts = (content: Layout): readonly Pick<Share, 'region'>[] =>
+  content.rowCount > MAX_WALKED_ROWS ? content.tape.shapes : countShares(content)
 
 function useLayouts({ document, meant }: LegendFrame): Pick<DocumentState, 'layout' | 'opened'> {
   const layout = useDocument(document, (state) => shownLayouts(state, meant).layout)
@@ -31,8 +37,10 @@ export function FramesLegend({ frames, ...legend }: FramesLegendProps) {
   const both = [useLayouts(first), useLayouts(last)].slice(0, frames.length)
   const shares = countShares(...both.map(({ layout }) => layout))
   // Sizes are those on the wire, so a region that only decompressed bytes have is listed without one.
-  const decompressed = countShares(...both.flatMap(({ opened }) => opened.flatMap(({ layout }) => layout ?? [])))
-  const regions = REGIONS.filter((one) => [...shares, ...decompressed].some(({ region }) => region === one))
+  const decompressed = both.flatMap(({ opened }) => opened.flatMap(({ layout }) => layout ?? [])).flatMap(listParts)
+  const regions = REGIONS.filter((one) =>
+    [shares, decompressed].some((parts) => parts.some(({ region }) => region === one)),
+  )
   const isChanged = [useDocument(first.document, hasChanges), useDocument(last.document, hasChanges)].includes(true)
   return <Legend {...legend} regions={regions} shares={shares} isChanged={isChanged} />
 }

@@ -71,16 +71,16 @@ it('the example "Error" shows a failed response at its code, as one step of undo
   await expectValue('response', ERROR_CODE, 'int16 1')
   expect(row('response', ERROR_CODE).getAttribute('aria-selected')).toBe('true')
   expect(valuesMenu().getAttribute('aria-label')).toBe('Values: Error')
-  expect(legend()).not.toContain('Record')
+  expect(legend().join()).not.toMatch(/Record \d/)
   await user.click(screen.getByRole('button', { name: 'Undo' }))
   await waitFor(() => expect(valuesMenu().getAttribute('aria-label')).toBe('Values: Example'))
 })
 
-it('the legend names the regions of the frames in view', async () => {
+it('the legend names the regions of the frames in view, with their bytes', async () => {
   const user = await renderApp('api/Heartbeat/?v=1&values=example')
-  expect(legend().slice(0, -2)).toEqual(['frame', 'rpc header', 'request body'])
+  expect(legend().slice(0, -2)).toEqual(['frame 4 B', 'rpc header 16 B', 'request body 55 B'])
   await user.click(screen.getByRole('tab', { name: 'Both' }))
-  expect(legend().slice(0, -2)).toEqual(['frame', 'rpc header', 'request body', 'response body'])
+  expect(legend().slice(0, -2)).toEqual(['frame 8 B', 'rpc header 20 B', 'request body 55 B', 'response body 6 B'])
 })
 
 it('a first visit shows the menus of elements, and tells that bytes can be typed over', async () => {

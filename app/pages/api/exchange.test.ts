@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import {
-  applyEdit,
+  editAndReport,
   encodeFrame,
   getApi,
   getMessage,
@@ -15,8 +15,8 @@ import { createExchange, type EditorExchange } from './exchange.ts'
 
 const OFFSET_DELETE = 47
 const PRODUCE = 0
-const open = (apiKey: number, version: number, splice?: typeof applyEdit) =>
-  createExchange(getApi(apiKey)!, version, splice && { applyEdit: splice })
+const open = (apiKey: number, version: number, splice?: typeof editAndReport) =>
+  createExchange(getApi(apiKey)!, version, splice && { editAndReport: splice })
 const set = (path: string, value: string | number): Edit => ({ op: 'set', path, value })
 const now = (exchange: EditorExchange, side: Side = 'request') => exchange[side].store.getState()
 const valueAt = (exchange: EditorExchange, path: string) => {
@@ -105,7 +105,7 @@ describe('an exchange', () => {
     let delay = 50
     const exchange = open(OFFSET_DELETE, 0, async (layout, edit) => {
       await new Promise((resolve) => setTimeout(resolve, (delay -= 10)))
-      return applyEdit(layout, edit)
+      return editAndReport(layout, edit)
     })
     const edits = ['a', 'ab', 'abc', 'abcd'].map((text) => exchange.request.edit(set('body.GroupId', text)))
     await vi.runAllTimersAsync()
@@ -116,7 +116,7 @@ describe('an exchange', () => {
   test('an edit under way is dropped when its bytes are replaced', async () => {
     const exchange = open(OFFSET_DELETE, 0, async (layout, edit) => {
       await new Promise((resolve) => setTimeout(resolve, 10))
-      return applyEdit(layout, edit)
+      return editAndReport(layout, edit)
     })
     const edit = exchange.request.edit(set('body.GroupId', 'late'))
     const bytes = Uint8Array.of(0, 0, 0, 9, 0, 0, 0, 8, 1)
@@ -183,11 +183,11 @@ test('an unedited response stays the example when the edited request changes ver
 })
 
 describe('changing the version and changing back', () => {
-  test('keeps an edit although the other version equals the example, and names the field', async () => {
+  test('keeps an edit that the other version cannot carry, and names the field', async () => {
     const exchange = createExchange(getApi('Produce')!, 9, { filling: 'example' })
     await exchange.request.edit(set('body.TopicData[0].Name', 'letters'))
     exchange.setVersion(13)
-    expect(exchange.isEdited('request')).toBe(false)
+    expect(valueAt(exchange, 'body.TopicData[0].TopicId')).not.toBe('vC5xQ0gMTWGnWl1KsLr4Wg')
     expect(exchange.store.getState().notice).toContain('The v13 request cannot carry Name.')
     await exchange.request.edit(set('body.Acks', 1))
     exchange.setVersion(9)

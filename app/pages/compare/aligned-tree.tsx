@@ -1,5 +1,5 @@
 /** The trees of two frames as one list of rows, with the editors of the ordinary tree. */
-import { useEffect, useRef, type KeyboardEvent, type ReactElement } from 'react'
+import { useEffect, useRef, useState, type KeyboardEvent, type ReactElement } from 'react'
 import { Virtualizer, type VirtualizerHandle } from 'virtua'
 import {
   DIFFERENCE_LABELS,
@@ -18,11 +18,11 @@ import { documentSecrets } from '../../document/secret-content.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { ShownBytesProvider, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
 import { Twist } from '../../ui/icons.tsx'
-import { useView } from '../../ui/view-store.ts'
+import { useView, viewStore } from '../../ui/view-store.ts'
 import { editKind } from '../../viewer/editors/edit-kind.ts'
 import { EditorHostProvider, useEditorHost, type EditorHost } from '../../viewer/editors/editor-host.ts'
 import { FieldEditor } from '../../viewer/editors/field-editor.tsx'
-import { valueInsteadOfNull } from '../../viewer/editors/new-value.ts'
+import { nullEdit } from '../../viewer/editors/new-value.ts'
 import { fieldStart } from '../../viewer/grid/leaves.ts'
 import { fieldWireType } from '../../viewer/tree/row-labels.ts'
 import { SIZE_AND_HEADER_PATHS, summaryText } from '../../viewer/tree/row-summary.tsx'
@@ -37,7 +37,9 @@ const KEYS = 'N and P go to the next and previous difference, Left and Right cho
 const pathOf = ({ layout, row }: ComparedNode): string => layout.path(row)
 const isRealDifference = ({ kind, incidental }: Pair): boolean => kind !== undefined && !incidental
 const isTypable = (node: ComparedNode | undefined): boolean =>
-  node !== undefined && (editKind(node.shape, pathOf(node)) ?? 'null') !== 'null'
+  node !== undefined &&
+  (editKind(node.shape, pathOf(node)) ?? 'null') !== 'null' &&
+  (node.shape.secret !== true || viewStore.getState().secretsShown)
 
 interface AlignedTreeProps extends ListedPairs {
   readonly isCompact: boolean
@@ -80,15 +82,11 @@ export function AlignedTree(props: AlignedTreeProps) {
   const host: EditorHost = {
     set: (path, value) => document.edit({ op: 'set', path, value }),
     edit: (edit) => document.edit(edit),
-    settle: () => document.settle(),
-    cancel: (path) => document.cancel(path),
     leaveEditor: focusTree,
-    editNext: (_, by) =>
-      select(
-        findFromActive(by, (pair) => isTypable(pair[slot]) && pair[slot]?.layout !== repaired),
-        slot,
-        true,
-      ),
+    editNext(_, by) {
+      const next = findFromActive(by, (pair) => isTypable(pair[slot]) && pair[slot]?.layout !== repaired)
+      return next && select(next, slot, true) ? pathOf(next[slot]!) : undefined
+    },
     keepFocus: (event) => event.preventDefault(),
     onEditorMount(input) {
       if (!input || !wantsFocus.current) return
@@ -198,17 +196,19 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSel
   const name = shape.role === 'element' ? `[${layout.indexOf(row)}]` : layout.name(row)
   const isSizeAndHeader = isFolded !== undefined
   const { text, encoding } = labelValue(layout, row, secretsShown)
-  const kind = !isEditable || (shape.secret === true && !secretsShown) ? null : editKind(shape, path)
+  // A value can become a secret while it is being typed. Its editor stays open then.
+  const [wasEditing, setWasEditing] = useState(false)
+  const isMasked = shape.secret === true && !secretsShown && !wasEditing
+  const kind = !isEditable || isMasked ? null : editKind(shape, path)
   const meaning = shape.secret === true ? undefined : meaningOf(layout, row)
   const isEditing = isSelected && kind !== null
+  if (wasEditing !== (isEditing && !secretsShown)) setWasEditing(!wasEditing)
   const [start, end] = [fieldStart(layout, row), layout.end(row)]
   const secrets = secretsShown
     ? []
     : isEditable
       ? documentSecrets(document.store.getState(), layout)
       : findSecrets(layout)
-  const setNull = async (isNull: boolean): Promise<void> =>
-    host.edit(isNull ? { op: 'null', path } : { op: 'set', path, value: await valueInsteadOfNull(shape) })
   return (
     <div
       className={isSelected ? 'aligned-side is-selected' : 'aligned-side'}
@@ -238,7 +238,7 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSel
           path={path}
           label={name}
           value={layout.value(row)}
-          onNull={(isNull) => void setNull(isNull)}
+          onNull={(isNull) => void host.edit(nullEdit(layout, row, isNull))}
         />
       ) : (
         <span className={kind === null || kind === 'null' ? 'row-value' : 'row-value is-typable'}>

@@ -48,7 +48,13 @@ function FirstRequest() {
   return (
     <figure className="first-request">
       <h2 className="visually-hidden">A first request</h2>
-      <FieldsView document={document} lines={lines} selected={selected} onSelect={onSelect} label={`${API} request fields`} />
+      <FieldsView
+        document={document}
+        lines={lines}
+        selected={selected}
+        onSelect={onSelect}
+        label={`${API} request fields`}
+      />
       {row >= 0 && <FigureInspector layout={layout} row={row} effects={effects} />}
       <figcaption>
         <span>

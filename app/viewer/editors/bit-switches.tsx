@@ -1,6 +1,6 @@
 /** A toggle for each named bit of a bit set. */
 import type { KnownBits } from '../../../codec/index.ts'
-import { useEditorHost } from './editor-host.ts'
+import { handleSwitchKey, useEditorHost } from './editor-host.ts'
 
 interface BitSwitchesProps {
   readonly path: string
@@ -27,7 +27,7 @@ export function BitSwitches({ path, label, value, bits }: BitSwitchesProps) {
             onClick={() => void host.set(path, value ^ mask)}
             onKeyDown={(event) => {
               const { currentTarget: button, key } = event
-              if (key === 'Escape') host.leaveEditor()
+              handleSwitchKey(event, host, path)
               const next =
                 key === 'ArrowRight' ? button.nextSibling : key === 'ArrowLeft' ? button.previousSibling : null
               if (next instanceof HTMLElement) next.focus()

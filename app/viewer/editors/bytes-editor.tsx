@@ -1,9 +1,9 @@
 /** Bytes typed as formatted JSON, text, hexadecimal or base64. */
 import { useState } from 'react'
 import { type Value, plural } from '../../../codec/index.ts'
+import { useShownBytes } from '../../document/shown-bytes.ts'
 import { Choice, openChoices } from './choice.tsx'
 import { DraftField } from './draft-field.tsx'
-import { useEditorHost } from './editor-host.ts'
 import { formatJson, isJsonContainer, restoreWhitespace } from './json-text.ts'
 import type { Parsed } from './parse-text.ts'
 import { PartSteps } from './part-steps.tsx'
@@ -24,8 +24,8 @@ const MAX_INLINE_CHARS = 18
 
 /** The input with its choice of format, and the size in bytes. */
 export function BytesEditor({ path, label, value, isNull = false }: BytesEditorProps) {
-  const host = useEditorHost()
-  const part = usePart(value, (whole) => host.set(path, whole))
+  const { document } = useShownBytes()
+  const part = usePart(value, (whole) => document.type(path, whole))
   const natural = naturalForm(part.value)
   const text = natural === 'text' && part.value.length === value.length ? textOfBytes('text', value) : ''
   const [form, setForm] = useState<BytesForm | 'JSON'>(isJsonContainer(text) ? 'JSON' : natural)

@@ -1,6 +1,6 @@
 /** A choice among named values. It is a native select, which works on every device. */
 import type { KeyboardEvent } from 'react'
-import { useEditorHost } from './editor-host.ts'
+import { handleSwitchKey, useEditorHost } from './editor-host.ts'
 
 export interface ChoiceOption<T> {
   readonly value: T
@@ -48,10 +48,7 @@ export function Choice<T extends number | bigint | string>(props: ChoiceProps<T>
         const chosen = options.find((option) => String(option.value) === event.target.value)
         if (chosen) onChoose(chosen.value)
       }}
-      onKeyDown={(event) => {
-        if (event.key === 'Tab' && host.editNext(path, event.shiftKey ? -1 : 1)) event.preventDefault()
-        if (event.key === 'Escape') host.leaveEditor()
-      }}
+      onKeyDown={(event) => handleSwitchKey(event, host, path)}
     >
       {!known && <option value={String(value)}>{unnamed}</option>}
       {options.map((option) => (

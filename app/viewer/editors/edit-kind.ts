@@ -1,5 +1,5 @@
 /** Which editor a row has. */
-import type { NodeShape } from '../../../codec/index.ts'
+import { secretsIn, type Layout, type NodeShape } from '../../../codec/index.ts'
 import { whyFixed } from './why-fixed.ts'
 
 /**
@@ -32,6 +32,25 @@ export function editKind(shape: NodeShape, path: string, isWrong = false): EditK
   if (words === 'batch.attributes' || words === 'message.attributes') return 'bits'
   return words === 'batch.magic' || words === 'message.magic' ? 'magic' : 'line'
 }
+
+const UNEXPLAINED = new Set<NodeShape['role']>(['measure', 'compactMeasure', 'opaque', 'undecoded'])
+
+/** Whether the row has bytes of a nested format that found no field in them, such as an unknown SASL token. */
+export function isUnexplained(layout: Layout, row: number): boolean {
+  const { carries, role } = layout.shape(row)
+  if (carries === undefined || !EDITABLE.has(role) || contentLabel(layout.shape(row)) !== 'bytes') return false
+  for (let child = row + 1; child < layout.subtreeEnd(row); child++)
+    if (!UNEXPLAINED.has(layout.shape(child).role)) return false
+  return true
+}
+
+/** Like `editKind`, but bytes that no format explains keep their editor. */
+export const rowEditKind = (layout: Layout, row: number, path = layout.path(row), isWrong = false): EditKind | null =>
+  isUnexplained(layout, row) ? 'bytes' : editKind(layout.shape(row), path, isWrong)
+
+/** Whether the row's editor would show a secret. An empty secret can be typed while secrets are masked. */
+export const showsSecret = (layout: Layout, row: number): boolean =>
+  (layout.shape(row).secret === true || isUnexplained(layout, row)) && secretsIn(layout, row).length > 0
 
 /** What a nullable row holds when it is not null, as the null switch calls it. */
 export const contentLabel = ({ code }: NodeShape): string =>

@@ -12,7 +12,7 @@ import {
 import { absentTagged } from './absent-tagged.ts'
 import { duplicateElement, splitElementPath, moveElement } from './element-edits.ts'
 import { editKind } from './edit-kind.ts'
-import { valueInsteadOfNull, nonDefaultValue } from './new-value.ts'
+import { nonDefaultValue, nullEdit } from './new-value.ts'
 import { parseText } from './parse-text.ts'
 import { bytesOfText, naturalForm, textOfBytes } from './text-of-bytes.ts'
 
@@ -129,8 +129,7 @@ describe('new values', () => {
         const shape = layout.shape(row)
         const path = layout.path(row)
         if (layout.value(row) !== null || editKind(shape, path) === null) continue
-        const value = await valueInsteadOfNull(shape)
-        const after = read(name, version, await applyEdit(layout, { op: 'set', path, value }))
+        const after = read(name, version, await applyEdit(layout, nullEdit(layout, row, false)))
         expect(after.value(after.row(path)), `${name} ${path}`).not.toBeNull()
         expect(after.problems, `${name} ${path}`).toEqual([])
       }

@@ -1,5 +1,5 @@
 /** What an editor needs from the tree or Fields view that contains it. */
-import { createContext, useContext, type MouseEvent } from 'react'
+import { createContext, useContext, type KeyboardEvent, type MouseEvent } from 'react'
 import type { Edit, Value } from '../../../codec/index.ts'
 
 export interface EditorHost {
@@ -7,14 +7,10 @@ export interface EditorHost {
   set(path: string, value: Value): Promise<void>
   /** Makes an edit, and then selects `thenSelect` if that path exists. */
   edit(edit: Edit, thenSelect?: string): Promise<void>
-  /** Ends typing in a field: the value stays, and its refusal is cleared. */
-  settle(): void
-  /** Reverts what was typed into a field; resolves when its old value is shown. */
-  cancel(path: string): Promise<void>
   /** Returns the focus to the host. With `by`, it also moves to the next or previous row. */
   leaveEditor(by?: 1 | -1): void
-  /** Moves the focus to the next editor, or with -1 the previous one; false at the end. */
-  editNext(from: string, by: 1 | -1): boolean
+  /** Moves the focus to the next editor, or with -1 the previous one. Returns its path; undefined at the end. */
+  editNext(from: string, by: 1 | -1): string | undefined
   /** For the `onMouseDown` of buttons: keeps the focus in the host. */
   readonly keepFocus: (event: MouseEvent) => void
   /** Called when the editor of `path` has mounted. It gets the focus if the host was waiting for it. */
@@ -29,4 +25,16 @@ export function useEditorHost(): EditorHost {
   const host = useContext(Context)
   if (host === null) throw new Error('Editors belong into a tree')
   return host
+}
+
+/**
+ * The keys of an editor that is a switch or a list: Tab and Escape work as in an input, and no letter becomes a
+ * shortcut of the page.
+ */
+export function handleSwitchKey(event: KeyboardEvent, host: EditorHost, path: string): void {
+  const { key, shiftKey, ctrlKey, metaKey, currentTarget } = event
+  if (key === 'Escape') host.leaveEditor()
+  const isLetter = /^\S$/u.test(key) && !ctrlKey && !metaKey && currentTarget instanceof HTMLButtonElement
+  const hasMoved = key === 'Tab' && host.editNext(path, shiftKey ? -1 : 1) !== undefined
+  if (isLetter || hasMoved) event.preventDefault()
 }

@@ -34,18 +34,11 @@ export function moveElement(path: string, by: -1 | 1, count: number): Edit | nul
   return element === null || to < 0 || to >= count ? null : { op: 'move', path, to }
 }
 
-/**
- * The edit that inserts an element, by default at the end. A batch is given as bytes; the codec creates other elements.
- */
-export const addElement = (list: string, value?: Uint8Array, index?: number): Edit => ({
-  op: 'insert',
-  path: insertPath(list),
-  index,
-  value,
-})
+/** The edit that inserts an element which continues its neighbours, by default at the end. */
+export const addElement = (list: string, index?: number): Edit => ({ op: 'insert', path: insertPath(list), index })
 
-/** The path that an insert edit takes for a list. Batches are inserted into the records field itself. */
-const insertPath = (list: string): string => list.replace(/\.batch$/, '')
+/** The path that an insert edit takes for a list. Batches and messages are inserted into the records field itself. */
+export const insertPath = (list: string): string => list.replace(/\.(batch|message)$/, '')
 
 /** The path of an element of the same list. */
 export const siblingPath = (path: string, index: number): string => path.replace(/\[\d+\]$/, `[${String(index)}]`)

@@ -1,6 +1,6 @@
 /** The editor of a selected row: the null switch where the row is nullable, and what fits its type. */
 import { compressionsFor, type NodeShape, type Value } from '../../../codec/index.ts'
-import { useEditorHost } from './editor-host.ts'
+import { handleSwitchKey, useEditorHost } from './editor-host.ts'
 import { BitSwitches } from './bit-switches.tsx'
 import { Choice } from './choice.tsx'
 import { BytesEditor } from './bytes-editor.tsx'
@@ -42,6 +42,9 @@ interface BoolEditorProps {
   readonly value: boolean
 }
 
+/** So that typing `true` or `false` does what it says. */
+const BOOL_KEYS: Partial<Record<string, boolean>> = { t: true, 1: true, f: false, 0: false }
+
 /** A switch that shows both values and highlights the current one. */
 function BoolEditor({ path, label, value }: BoolEditorProps) {
   const host = useEditorHost()
@@ -58,8 +61,9 @@ function BoolEditor({ path, label, value }: BoolEditorProps) {
       onClick={() => void host.set(path, !value)}
       onKeyDown={(event) => {
         if (event.key === 'ArrowUp' || event.key === 'ArrowDown') host.leaveEditor(event.key === 'ArrowUp' ? -1 : 1)
-        if (event.key === 'Tab' && host.editNext(path, event.shiftKey ? -1 : 1)) event.preventDefault()
-        if (event.key === 'Escape') host.leaveEditor()
+        const typed = BOOL_KEYS[event.key]
+        if (typed !== undefined && !event.ctrlKey && !event.metaKey) void host.set(path, typed)
+        handleSwitchKey(event, host, path)
       }}
     >
       <span data-on={!value}>false</span>
@@ -113,22 +117,22 @@ interface FieldEditorProps {
   readonly path: string
   readonly label: string
   readonly value: Value | undefined
-  /** Enables the null switch. A host that omits it has its own way to set null, and typing replaces a null. */
+  /** Enables the null switch. A host that omits it has its own way to set null. */
   readonly onNull?: ((isNull: boolean) => void) | undefined
 }
 
-const NO_BYTES = new Uint8Array(0)
+const EMPTY_VALUES: Partial<Record<EditKind, Value>> = { bytes: new Uint8Array(0) }
 
-/** Renders the null switch and the editor side by side. A null value has only the switch. */
+/** Renders the null switch and the editor side by side. Typing replaces a null. */
 export function FieldEditor({ kind, shape, path, label, value: given, onNull }: FieldEditorProps) {
   const isNull = given === null
-  const value = isNull && !onNull ? (kind === 'bytes' ? NO_BYTES : '') : given
+  const value = isNull ? (EMPTY_VALUES[kind] ?? '') : given
   return (
     <>
       {shape.nullable === true && onNull && (
-        <NullSwitch label={label} isNull={isNull} word={contentLabel(shape)} onChange={onNull} />
+        <NullSwitch path={path} label={label} isNull={isNull} word={contentLabel(shape)} onChange={onNull} />
       )}
-      {value !== null && value !== undefined && (
+      {value !== undefined && (
         <>
           {kind === 'line' && (
             <LineEditor key={path} shape={shape} path={path} label={label} value={value} isNull={isNull} />

@@ -6,6 +6,7 @@ import {
   type Cluster,
   entityTypeOf,
   hexDigits,
+  leadsContent,
   type MeaningChoice,
   type NodeShape,
   plural,
@@ -22,6 +23,7 @@ import { useEditorHost } from './editor-host.ts'
 import { matchNames, useNamedValues } from './named-values.ts'
 import { type Parsed, parseText } from './parse-text.ts'
 import { PartSteps } from './part-steps.tsx'
+import { findTimeScale, looksLikeDate, parseTime } from './typed-time.ts'
 import { useDraft } from './use-draft.ts'
 import { usePart } from './use-part.ts'
 
@@ -32,17 +34,20 @@ interface NamedValueProps {
   readonly choices: readonly MeaningChoice[]
   /** What the list shows for any other value. */
   readonly unnamed: string
+  /** Whether the number comes first, because the names only say what a version adds. */
+  readonly isVersion: boolean
   readonly onChoose: (value: Value) => void
 }
 
 /** The list of named values beside the input. */
-function NamedValue({ path, label, value, choices, unnamed, onChoose }: NamedValueProps) {
+function NamedValue({ path, label, value, choices, unnamed, isVersion, onChoose }: NamedValueProps) {
   if (typeof value !== 'number' && typeof value !== 'bigint' && typeof value !== 'string') return null
   // A string value that equals its name is shown only once.
-  const options = choices.map((choice) => ({
-    value: choice.value,
-    label: choice.name === String(choice.value) ? choice.name : `${choice.name} (${String(choice.value)})`,
-  }))
+  const labelOf = ({ name, value: own }: MeaningChoice): string => {
+    if (isVersion) return `${own} · ${name}`
+    return name === String(own) ? name : `${name} (${own})`
+  }
+  const options = choices.map((choice) => ({ value: choice.value, label: labelOf(choice) }))
   return (
     <Choice
       path={path}
@@ -94,7 +99,8 @@ function topicChoices(
 export function LineEditor({ shape, path, label, value, isNull = false }: LineEditorProps) {
   const { code, field, role } = shape
   const host = useEditorHost()
-  const layout = useDocument(useShownBytes().document, (state) => layoutWith(state, path))
+  const { document } = useShownBytes()
+  const layout = useDocument(document, (state) => layoutWith(state, path))
   const row = layout.row(path)
   const ready = row >= 0
   const topics = useBroker(({ cluster }) => cluster?.topics)
@@ -104,15 +110,19 @@ export function LineEditor({ shape, path, label, value, isNull = false }: LineEd
   const bits = ready ? bitsOf(layout, row) : undefined
   const tagged = role === 'field' && field !== undefined && field.tag >= 0
   const textual = TEXTUAL.has(code)
-  const part = usePart(asText(value), (whole) => host.set(path, whole))
+  const readDate = (typed: string): Parsed | undefined => {
+    const scale = ready && looksLikeDate(typed) ? findTimeScale(layout, row) : undefined
+    return scale && parseTime(code, scale, typed)
+  }
+  const part = usePart(asText(value), (whole) => document.type(path, whole))
   const draft = useDraft({
     path,
     label,
     shown: role === 'checksum' ? `0x${hexDigits(Number(value), 8)}` : part.value,
-    parse: (typed) => (textual ? parseText(code, typed) : parseNamed(code, choices, typed)),
+    parse: (typed) => (textual ? parseText(code, typed) : (readDate(typed) ?? parseNamed(code, choices, typed))),
     format: (next) => (role === 'checksum' ? `0x${hexDigits(Number(next), 8)}` : asText(next)),
     waits: tagged ? (next) => next === field.default : undefined,
-    set: (next) => (textual ? part.set(next as string) : host.set(path, next)),
+    set: (next) => (textual ? part.set(next as string) : document.type(path, next, ready && leadsContent(layout, row))),
     setLong: textual ? (next) => part.set(next as string).then(() => part.go(part.start)) : undefined,
   })
   const completions = useCompletions(draft, choices, !textual)
@@ -142,6 +152,7 @@ export function LineEditor({ shape, path, label, value, isNull = false }: LineEd
             value={value}
             choices={choices}
             unnamed={ownTopics ? 'Choose a topic' : 'no name'}
+            isVersion={/version$/i.test(shape.name)}
             onChoose={(chosen) => draft.change(asText(chosen))}
           />
         )}

@@ -2,7 +2,6 @@
 import { visibleJson, type NodeShape, type Value, type ValueCode } from '../../../codec/index.ts'
 import { layoutWith, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { DraftField } from './draft-field.tsx'
-import { useEditorHost } from './editor-host.ts'
 import { parseText, type Parsed } from './parse-text.ts'
 import { useDraft } from './use-draft.ts'
 
@@ -43,8 +42,8 @@ function parseStrings(text: string): Parsed {
 }
 
 export function ListEditor({ shape, path, label }: ListEditorProps) {
-  const host = useEditorHost()
-  const layout = useDocument(useShownBytes().document, (state) => layoutWith(state, path))
+  const { document } = useShownBytes()
+  const layout = useDocument(document, (state) => layoutWith(state, path))
   const row = layout.row(path)
   const code = shape.element!.kind as ValueCode
   const elements = row < 0 ? [] : layout.children(row).filter((child) => layout.shape(child).role === 'element')
@@ -58,7 +57,7 @@ export function ListEditor({ shape, path, label }: ListEditorProps) {
     format: (values) => (values as readonly Value[]).map(formatOne).join(', '),
     // An empty tagged array is not sent.
     waits: isTagged ? (values) => (values as readonly Value[]).length === 0 : undefined,
-    set: (values) => host.set(path, values),
+    set: (values) => document.type(path, values),
   })
   return (
     <span className="editor">

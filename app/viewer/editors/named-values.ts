@@ -1,7 +1,7 @@
 /** The named values of a field: their order, and those that match what is typed. */
 import { useEffect } from 'react'
 import { createStore, useStore } from 'zustand'
-import { meaningsOf, type Layout, type MeaningChoice } from '../../../codec/index.ts'
+import { leadsContent, listVersionChoices, meaningsOf, type Layout, type MeaningChoice } from '../../../codec/index.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import type * as ApiErrors from './api-errors.ts'
 
@@ -14,6 +14,13 @@ export async function loadApiErrors(what?: string): Promise<typeof ApiErrors> {
   return loaded
 }
 
+const findVersions = (layout: Layout, row: number): readonly MeaningChoice[] | undefined =>
+  leadsContent(layout, row) ? listVersionChoices(layout, row) : undefined
+
+/** Whether the row's editor offers a list of named values. */
+export const hasNamedValues = (layout: Layout, row: number): boolean =>
+  (findVersions(layout, row) ?? meaningsOf(layout, row)?.values ?? []).length > 1
+
 /** The named values of a row. Error codes begin with NONE and the errors of the frame's API. */
 export function useNamedValues(layout: Layout, row: number): readonly MeaningChoice[] {
   const { table, values = [] } = (row >= 0 && meaningsOf(layout, row)) || {}
@@ -21,7 +28,7 @@ export function useNamedValues(layout: Layout, row: number): readonly MeaningCho
   const apiKey = table === 'errors' && schema?.type === 'response' ? schema.apiKey : undefined
   useEffect(() => void (apiKey !== undefined && loadApiErrors()), [apiKey])
   const loaded = useStore(store, (state) => state.loaded)
-  if (apiKey === undefined || !loaded) return values
+  if (apiKey === undefined || !loaded) return (row >= 0 && findVersions(layout, row)) || values
   const codes = [0, ...loaded.apiHelp(apiKey).errors.map(({ code }) => code)]
   const first = [...new Set(codes)].flatMap((code) => values.filter(({ value }) => value === code))
   return [...first, ...values.filter((choice) => !first.includes(choice))]

@@ -2,22 +2,21 @@
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
-import { contentLabel, editKind } from './edit-kind.ts'
+import { contentLabel, rowEditKind, showsSecret } from './edit-kind.ts'
 
 /** A text is edited first if it is among this many values at the start, as a topic's name is after its ID. */
 const MAX_VALUES_TO_TEXT = 2
 
-/** The path of the value to edit first; undefined if there is none to type. `skipsNull` is for hosts that have no input for a null. */
-export function findFirstValue({ store }: ByteDocument, path: string, skipsNull = false): string | undefined {
+/** The path of the value to edit first; undefined if there is none to type. */
+export function findFirstValue({ store }: ByteDocument, path: string): string | undefined {
   const layout = layoutWith(store.getState(), path)
   const element = layout.row(path)
   const { role } = layout.shape(element)
   if (role === 'batch') return undefined
   const values: number[] = []
   for (let row = element; row < layout.subtreeEnd(element); row++) {
-    const kind = editKind(layout.shape(row), layout.path(row))
-    const isSkipped = skipsNull && layout.value(row) === null
-    if ((kind === 'line' || kind === 'bytes') && !isSkipped) values.push(row)
+    const kind = rowEditKind(layout, row)
+    if ((kind === 'line' || kind === 'bytes') && !showsSecret(layout, row)) values.push(row)
   }
   // A record's numbers come before its key, and are filled in already.
   const candidates = role === 'record' || role === 'message' ? values : values.slice(0, MAX_VALUES_TO_TEXT)

@@ -1,20 +1,24 @@
 /** Initial values for a field that stops being null, and for a tagged field that is added. */
 import {
-  encodeRecords,
-  zeroOf,
+  type Edit,
+  type Layout,
   type NodeShape,
   type ResolvedField,
   type ResolvedStruct,
+  startValue,
   type Value,
+  zeroOf,
 } from '../../../codec/index.ts'
 
-/** The 61 bytes of a record batch that holds no record. */
-export const emptyBatch = (): Promise<Uint8Array> => encodeRecords([{ records: [] }])
+/** The edit that sets a field to null, or from null to its smallest value. */
+export function nullEdit(layout: Layout, row: number, isNull: boolean): Edit {
+  const path = layout.path(row)
+  if (isNull) return { op: 'null', path }
+  return { op: 'set', path, value: startValue(layout, row) ?? emptyValue(layout.shape(row)), follow: true }
+}
 
-/** The smallest value that is not null. */
-export function valueInsteadOfNull(shape: NodeShape): Value | Promise<Value> {
+function emptyValue(shape: NodeShape): Value {
   const type = shape.field?.type
-  if (type?.kind === 'records') return emptyBatch()
   if (type === undefined) return shape.code === 'rawBytes' ? new Uint8Array(0) : ''
   return zeroOf(shape.role === 'element' && type.kind === 'array' ? type.element : type)
 }

@@ -1,7 +1,8 @@
 /** The switch of a nullable row between null and what it holds otherwise. */
-import { useEditorHost } from './editor-host.ts'
+import { handleSwitchKey, useEditorHost } from './editor-host.ts'
 
 interface NullSwitchProps {
+  readonly path: string
   readonly label: string
   readonly isNull: boolean
   /** The label of the non-null side: `text`, `bytes`, `array` and so on. */
@@ -10,7 +11,7 @@ interface NullSwitchProps {
 }
 
 /** Two buttons, of which the pressed one is highlighted. */
-export function NullSwitch({ label, isNull, word, onChange }: NullSwitchProps) {
+export function NullSwitch({ path, label, isNull, word, onChange }: NullSwitchProps) {
   const host = useEditorHost()
   const side = (pressed: boolean, text: string, value: boolean) => (
     <button
@@ -19,6 +20,7 @@ export function NullSwitch({ label, isNull, word, onChange }: NullSwitchProps) {
       data-null={value ? '' : undefined}
       aria-pressed={pressed}
       onClick={() => pressed || onChange(value)}
+      onKeyDown={(event) => handleSwitchKey(event, host, path)}
     >
       {text}
     </button>

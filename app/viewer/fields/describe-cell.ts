@@ -10,7 +10,7 @@ import {
   type Range,
   type Region,
 } from '../../../codec/index.ts'
-import { editKind, type EditKind } from '../editors/edit-kind.ts'
+import { rowEditKind, type EditKind } from '../editors/edit-kind.ts'
 import { listPath } from '../tree/growth.ts'
 import { namingRows, rangeOf, type Line } from './field-lines.ts'
 
@@ -106,7 +106,7 @@ export function describeCell(line: Line, row: number, showsSecrets = false): Cel
     content: LENGTHS.has(shape.role) || from < 0 ? end : from,
     value,
     note,
-    kind: editKind(shape, path),
+    kind: rowEditKind(layout, row, path),
     list: COUNTS.has(shape.role) ? listOf(layout, row) : null,
     isSummary: false,
   }

@@ -8,7 +8,7 @@ import { say } from '../../ui/messages.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
 import { addElement, splitElementPath, removeElement, siblingPath } from '../editors/element-edits.ts'
 import { beginElement, findFirstValue, finishElement } from '../editors/new-element.ts'
-import { valueInsteadOfNull } from '../editors/new-value.ts'
+import { nullEdit } from '../editors/new-value.ts'
 import { bracketsAround, describeCell, type Cell } from './describe-cell.ts'
 import { locateCell, neighbour, type Line, type Position } from './field-lines.ts'
 
@@ -117,7 +117,7 @@ export class FieldCommands implements EditorHost {
     const path = `${list}[${index}]`
     await this.edit(addElement(list), path)
     const isAdded = layoutWith(this.document.store.getState(), path).row(path) >= 0
-    const first = isAdded ? findFirstValue(this.document, path, true) : undefined
+    const first = isAdded ? findFirstValue(this.document, path) : undefined
     if (first === undefined) return
     this.select(first, true)
     beginElement(this.document, path)
@@ -133,8 +133,8 @@ export class FieldCommands implements EditorHost {
     if (value === null) bufferKeys(this.setNull(cell, false))
   }
 
-  async setNull({ layout, row, path }: Cell, isNull: boolean): Promise<void> {
-    await (isNull ? this.edit({ op: 'null', path }) : this.set(path, await valueInsteadOfNull(layout.shape(row))))
+  setNull({ layout, row }: Cell, isNull: boolean): Promise<void> {
+    return this.edit(nullEdit(layout, row, isNull))
   }
 
   /** Removes the selected element or tagged field, or makes the selected field null. */
@@ -187,31 +187,23 @@ export class FieldCommands implements EditorHost {
     else if (edit.op !== 'set' && state.refusal) say(state.refusal.message)
   }
 
-  settle(): void {
-    this.document.settle()
-  }
-
-  cancel(path: string): Promise<void> {
-    return this.document.cancel(path)
-  }
-
   leaveEditor(by?: 1 | -1): void {
-    this.settle()
+    this.document.settle()
     finishElement(this.document)
     this.focus()
     this.#state.setEditing(undefined)
     if (by) this.step(by)
   }
 
-  editNext(from: string, by: 1 | -1): boolean {
+  editNext(from: string, by: 1 | -1): string | undefined {
     const { lines } = this.#state
     for (let at = locateCell(lines, from); (at &&= neighbour(lines, at, by));) {
       const cell = this.#cellAt(at)
-      if (!this.#isEditable(cell) || cell.kind === 'null' || cell.layout.value(cell.row) === null) continue
+      if (!this.#isEditable(cell)) continue
       this.select(cell.path, true)
-      return true
+      return cell.path
     }
-    return false
+    return undefined
   }
 
   keepFocus = (event: MouseEvent): void => event.preventDefault()

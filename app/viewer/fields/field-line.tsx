@@ -32,11 +32,13 @@ function CellEditor({ cell, commands }: { readonly cell: Cell; readonly commands
   const value = kind === 'line' ? layout.value(row) : (layout.content(row) ?? layout.value(row))
   const isNull = value === null
   useLayoutEffect(() => {
-    const input = box.current?.querySelector<HTMLElement>('[data-editor]')
+    const input = box.current?.querySelector<HTMLElement>(kind === 'null' ? 'button' : '[data-editor]')
+    // The first keystroke into a null must not be selected, or the second would replace it.
+    if (input === document.activeElement) return
     if (input) input.focus({ preventScroll: true })
     else commands.focus()
     if (input instanceof HTMLInputElement || (input instanceof HTMLTextAreaElement && input.rows === 1)) input.select()
-  }, [commands, isNull])
+  }, [commands, kind, isNull])
   // Shift the editor to the left if it would cross the view's right edge.
   useLayoutEffect(() => {
     const editor = box.current

@@ -4,6 +4,7 @@
  */
 import type { FramePart, Layout, Range } from '../../../codec/index.ts'
 import type { DocumentState } from '../../document/byte-document.ts'
+import { rowEditKind } from '../editors/edit-kind.ts'
 
 export interface Line {
   readonly layout: Layout
@@ -27,9 +28,9 @@ const MAX_CELLS = 60
 const RECORDS = new Set(['record', 'message'])
 const ELEMENTS = new Set(['element', 'batch'])
 
-/** Whether the row is a record key or value with nested fields. While it is selected, it is shown as one cell. */
+/** Whether the row has rows below it, but is typed as bytes, like a record's value. While it is selected, it is one cell. */
 export const isEditedWhole = (layout: Layout, row: number): boolean =>
-  row >= 0 && !layout.isLeaf(row) && layout.shape(row).format === 'record-value' && layout.shape(row).nullable === true
+  row >= 0 && !layout.isLeaf(row) && rowEditKind(layout, row) === 'bytes'
 
 function splitLines(layout: Layout, selected: string | undefined, parts?: Line['parts']): Line[] {
   const selectedRow = selected === undefined ? -1 : layout.row(selected)

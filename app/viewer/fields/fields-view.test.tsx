@@ -23,6 +23,8 @@ it('edits a value, marks what followed, and goes on with Tab', async () => {
   await waitFor(() => expect(field('header.clientId').textContent).toContain('00 02 61 62'))
   expect(field('size').className).toContain('is-changed')
   await user.tab()
+  expect(document.activeElement).toBe(within(field('body.TransactionalId')).getByRole('textbox'))
+  await user.tab()
   expect(document.activeElement).toBe(within(field('body.Acks')).getByRole('textbox'))
   await user.keyboard('1{Escape}{ArrowRight}')
   await waitFor(() => expect(box('body.Acks').textContent).toBe('-1'))
@@ -32,7 +34,7 @@ it('edits a value, marks what followed, and goes on with Tab', async () => {
 it('starts a line with each record, and adds and removes one', async () => {
   const user = await openFields('api/Produce/?values=example')
   await user.click(screen.getByRole('button', { name: 'Add to recordCount' }))
-  await waitFor(() => expect(document.activeElement).toBe(within(field(`${RECORD}[3].value`)).getByRole('textbox')))
+  await waitFor(() => expect(document.activeElement).toBe(within(field(`${RECORD}[3].key`)).getByRole('textbox')))
   expect(within(view()).getAllByRole('row').at(-1)!.textContent).toMatch(/^Record\[3\]/)
   await user.keyboard('{Enter}{Shift>}{ArrowUp}{/Shift}{Delete}')
   await waitFor(() => expect(field(`${RECORD}[3].length`)).toBeNull())

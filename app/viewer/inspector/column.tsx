@@ -69,7 +69,10 @@ interface SideEffectsProps {
 }
 
 export function SideEffectsColumn({ effects, isExpanded = false }: SideEffectsProps) {
-  const length = effects.reduce((sum, { name, before, after }) => sum + name.length + before.length + after.length, 0)
+  const length = effects.reduce(
+    (sum, { name, before = '', after }) => sum + name.length + before.length + after.length,
+    0,
+  )
   const isDense = effects.length > MAX_ALIGNED_EFFECTS || length > 100
   return (
     <Column title="Your edit also changed" className={isDense ? 'side-effects is-long' : 'side-effects'}>
@@ -81,7 +84,8 @@ export function SideEffectsColumn({ effects, isExpanded = false }: SideEffectsPr
               <span title={`${before} → ${after}`}>recomputed</span>
             ) : (
               <>
-                {before} → <b>{after}</b>
+                {before !== undefined && `${before} → `}
+                <b>{after}</b>
               </>
             )}{' '}
           </li>

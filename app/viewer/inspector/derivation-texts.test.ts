@@ -64,10 +64,10 @@ test('the history of a field names the versions that send it, and how', () => {
   ).toEqual(['0 to 8, int16 length', '9 to 12, compact length', '13, replaced by TopicId'])
 })
 
-test('other readings leave out the type that a node has', () => {
+test('bytes are read as at most four other types', () => {
   const bytes = Uint8Array.of(0, 0, 1, 0x8b, 0xcf, 0xe5, 0x68, 0)
-  expect(otherTypes(bytes, 'int64').map(({ type }) => type)).toEqual(['time', 'int32', 'uvarint', 'float64'])
-  expect(otherTypes(new Uint8Array(0), 'string')).toEqual([])
+  expect(otherTypes(bytes).map(({ type }) => type)).toEqual(['time', 'int32', 'int64', 'uvarint'])
+  expect(otherTypes(new Uint8Array(0))).toEqual([])
 })
 
 describe('where a row is', () => {

@@ -13,10 +13,7 @@ interface IdleInspectorProps {
 
 export function IdleInspector({ bytes: { document, meant }, isMissing }: IdleInspectorProps) {
   const layout = useDocument(document, (state) => meant ?? state.layout)
-  const [encoding, suggestion] = useMemo(
-    () => [describeEncoding(layout), suggestEdit(layout)] as const,
-    [layout],
-  )
+  const [encoding, suggestion] = useMemo(() => [describeEncoding(layout), suggestEdit(layout)] as const, [layout])
   const select = (row: number): void =>
     selectionStore.getState().select(document.id, layout.path(row), 'inspector', true)
   return (

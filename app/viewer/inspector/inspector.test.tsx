@@ -1,7 +1,7 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { selectionStore } from '../../document/selection.ts'
-import { grid, inspector, renderApp, type } from '../../testing/render-app.tsx'
+import { grid, inspector, renderApp, textOf, type } from '../../testing/render-app.tsx'
 import { openInspector } from './inspector-slot.tsx'
 
 const PRODUCE = 'api/Produce/?v=13&values=example'
@@ -14,7 +14,10 @@ const buttons = (): HTMLElement[] => within(inspector()).getAllByRole('button')
 describe('the inspector', () => {
   test('summarises the frame while idle, and leads to a field to try', async () => {
     const user = await renderApp(PRODUCE)
-    expect(text()).toContain('4 frame 16 rpc header 31 request body 61 RecordBatch 138 Record 4 tagged_fields')
+    const legend = within(screen.getByRole('list', { name: 'Legend' })).getAllByRole('listitem')
+    expect(legend.slice(0, 6).map(textOf).join(', ')).toBe(
+      'frame 4 B, rpc header 16 B, request body 31 B, RecordBatch 61 B, Record 138 B, tagged_fields 4 B',
+    )
     expect(text()).toContain('Flexible: strings and arrays have a varint length')
     await user.click(within(inspector()).getByRole('button', { name: 'key' }))
     expect(selectionStore.getState().selected?.path).toBe(`${BATCH}.records[0].key`)
@@ -22,7 +25,7 @@ describe('the inspector', () => {
 
   test.each([
     [`${BATCH}.records[0].key`, 'Record[0] / key 11 bytes at 0x0075', 'zigzag varint: 14 is 20, which stands for 10.'],
-    ['header.clientId', 'client_id 8 bytes at 0x000c', 'The length is an int16: 00 06 is 6.'],
+    ['header.clientId', 'client_id 8 bytes at 0x000c', 'The length comes first: 00 06 is 6, big-endian.'],
     ['body.TransactionalId', 'Request / TransactionalId', 'stored as N+1: 00 means null.'],
     ['body.TopicData.length', 'TopicData / length 1 byte at 0x001c', '2 − 1 = 1 element'],
     ['header._tags', 'tagged_fields 1 byte at 0x0014', 'No tagged field follows.'],

@@ -146,11 +146,11 @@ export function NodeMeaning({ layout, row, masked }: NodeMeaningProps) {
       <MeaningText description={description} value={value} />
       <dl>
         {others.map(({ type, text }) => (
-            <div key={type}>
-              <dt>as {type}</dt>
-              <dd>{text}</dd>
-            </div>
-          ))}
+          <div key={type}>
+            <dt>as {type}</dt>
+            <dd>{text}</dd>
+          </div>
+        ))}
       </dl>
     </section>
   )

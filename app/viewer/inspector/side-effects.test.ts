@@ -16,7 +16,7 @@ async function effectsOf(document: ByteDocument, ...edits: Edit[]): Promise<stri
   for (const edit of edits) await document.edit(edit)
   const state = document.store.getState()
   return findSideEffects(state.lastEdit!, state).map(({ name, before, after, isChecksum }) =>
-    isChecksum ? name : `${name} ${before} ${after}`,
+    isChecksum ? name : [name, before, after].filter(Boolean).join(' '),
   )
 }
 
@@ -69,6 +69,25 @@ describe('what an edit also changed', () => {
     const effects = await effectsOf(document, setKey('order-1001-qzx7'))
     expect(effects.slice(0, 2)).toEqual(['keyLength 10 15', 'length 57 62'])
     expect(names(effects.slice(2))).toEqual(['crc', 'batchLength', 'Records', 'size'])
+  })
+
+  test('has the fields that come or go with a version', async () => {
+    const setVersion = (value: number): Edit => ({
+      op: 'set',
+      path: 'body.Protocols[0].Metadata.version',
+      value,
+      follow: true,
+    })
+    const raised = await effectsOf(openExample('JoinGroup', 'request', 9), setVersion(3))
+    expect(raised.slice(0, 2)).toEqual(['GenerationId, RackId added', 'Metadata length 32 38'])
+    const lowered = await effectsOf(openExample('JoinGroup', 'request', 9), setVersion(0))
+    expect(lowered[0]).toBe('OwnedPartitions removed')
+  })
+
+  test('has the watermarks that follow the records', async () => {
+    const path = 'body.Responses[0].Partitions[0].Records'
+    const effects = await effectsOf(openExample('Fetch', 'response', 12), { op: 'insert', path })
+    expect(effects).toEqual(expect.arrayContaining(['HighWatermark 3 4', 'LastStableOffset 3 4']))
   })
 
   test('is forgotten by an undo', async () => {

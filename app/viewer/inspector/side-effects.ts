@@ -1,11 +1,12 @@
-/** The lengths, counts, checksums and sizes that an edit changed, found by comparing the rows before and after it. */
-import { elementName, hexDigits, type Layout, type Region } from '../../../codec/index.ts'
+/** The lengths, counts, checksums and fields that followed an edit, found by comparing the rows before and after it. */
+import { elementName, hexDigits, type Layout, leadsContent, type Region } from '../../../codec/index.ts'
 import type { DocumentState, LastEdit } from '../../document/byte-document.ts'
 
 export interface SideEffect {
   readonly name: string
   readonly region: Region
-  readonly before: string
+  /** Undefined for fields that came or went: `after` is then `added` or `removed`. */
+  readonly before: string | undefined
   readonly after: string
   readonly isChecksum: boolean
 }
@@ -13,6 +14,7 @@ export interface SideEffect {
 const COMPUTED = new Set(['count', 'compactCount', 'measure', 'compactMeasure', 'prefix', 'checksum', 'tagCount'])
 /** Fields of a batch header that are recomputed when its records change. */
 const FOLLOW_RECORDS = new Set(['batch.lastOffsetDelta', 'batch.maxTimestamp', 'batch.baseTimestamp'])
+const WATERMARKS = new Set(['HighWatermark', 'LastStableOffset'])
 /** Rows that a parent can have many of. */
 const REPEATED = new Set(['element', 'record', 'batch', 'message', 'tag', 'recordHeader', 'entry'])
 const PREFIXED = new Set(['string', 'compactString', 'bytes', 'compactBytes'])
@@ -46,19 +48,28 @@ function compareLayouts(before: Layout, after: Layout, { op }: LastEdit, path: s
   const isResized = (old: number, row: number): boolean =>
     before.end(old) - before.start(old) !== after.end(row) - after.start(row)
 
+  const isReshaped = op === 'set' && edited >= 0 && leadsContent(after, edited)
+  const added = new Set<string>()
+  const removed = new Set<string>()
+
   const compare = (old: number, row: number): void => {
-    const { role, code, region, words } = after.shape(row)
+    const { role, code, region, words = '', name: ownName } = after.shape(row)
     const note = (name: string, read: (layout: Layout, row: number) => string): void => {
       const [was, is] = [read(before, old), read(after, row)]
       if (was !== is) effects.push({ name, region, before: was, after: is, isChecksum: role === 'checksum' })
     }
     if (after.isLeaf(row)) {
+      const isDerived = COMPUTED.has(role) || FOLLOW_RECORDS.has(words) || WATERMARKS.has(ownName)
       if (PREFIXED.has(code)) note(`${elementName(after, row)} length`, readLength)
-      else if (row !== edited && (COMPUTED.has(role) || FOLLOW_RECORDS.has(words ?? '')))
-        note(nameOf(after, row), readNumber)
+      else if (row !== edited && isDerived) note(nameOf(after, row), readNumber)
       return
     }
     const [olds, rows] = [splitChildren(before, old), splitChildren(after, row)]
+    if (isReshaped) {
+      const [had, has] = [listFieldNames(before, olds.single), listFieldNames(after, rows.single)]
+      for (const name of has) if (!had.includes(name)) added.add(name)
+      for (const name of had) if (!has.includes(name)) removed.add(name)
+    }
     const pairs = rows.single.flatMap((child) => {
       const partner = olds.single.find((one) => before.shape(one).name === after.shape(child).name)
       return partner === undefined ? [] : [[partner, child] as const]
@@ -75,7 +86,29 @@ function compareLayouts(before: Layout, after: Layout, { op }: LastEdit, path: s
         compare(partner, child)
   }
   if (before.rowCount > 0 && after.rowCount > 0) compare(0, 0)
-  return effects
+  const noteFields = (names: ReadonlySet<string>, change: string): SideEffect[] =>
+    names.size === 0
+      ? []
+      : [
+          {
+            name: joinNames([...names]),
+            region: after.shape(edited).region,
+            before: undefined,
+            after: change,
+            isChecksum: false,
+          },
+        ]
+  return [...noteFields(added, 'added'), ...noteFields(removed, 'removed'), ...effects]
+}
+
+const listFieldNames = (layout: Layout, rows: readonly number[]): string[] =>
+  rows.filter((row) => layout.shape(row).role === 'field').map((row) => layout.name(row))
+
+const MAX_NAMED_FIELDS = 3
+
+function joinNames(names: readonly string[]): string {
+  const named = names.slice(0, MAX_NAMED_FIELDS).join(', ')
+  return names.length > MAX_NAMED_FIELDS ? `${named}, …` : named
 }
 
 function splitChildren(layout: Layout, row: number): { readonly single: number[]; readonly repeated: number[] } {
@@ -89,7 +122,8 @@ function splitChildren(layout: Layout, row: number): { readonly single: number[]
 function nameOf(layout: Layout, row: number): string {
   const parent = layout.parent(row)
   const isLead = layout.shape(row).name === 'length' && !['record', 'root'].includes(layout.shape(parent).role)
-  return isLead ? elementName(layout, parent) : layout.name(row)
+  if (!isLead) return layout.name(row)
+  return PREFIXED.has(layout.shape(parent).code) ? `${elementName(layout, parent)} length` : elementName(layout, parent)
 }
 
 function readNumber(layout: Layout, row: number): string {

@@ -1,6 +1,7 @@
 /** Which rows can be read in another format, and the formats to offer for each. */
 import { decodeAs, type FormatInfo, formatsFor, type Layout, listFormats, visibleText } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
+import { withFormat } from '../../document/source.ts'
 import type { MenuGroup } from '../../ui/menu-content.tsx'
 
 const BYTES = new Set<string>(['bytes', 'compactBytes', 'rawBytes'])
@@ -52,10 +53,7 @@ export const formatGroups = (layout: Layout, row: number): FormatGroup[] =>
 
 /** Reads the row at `path` in a format; an empty name leaves the choice to the codec. */
 export function chooseFormat(document: ByteDocument, path: string, name: string): void {
-  const formats = new Map(document.store.getState().formats)
-  if (name === '') formats.delete(path)
-  else formats.set(path, name)
-  document.replace({ formats })
+  document.replace({ formats: withFormat(document.store.getState().formats, path, name || undefined) })
 }
 
 /** The "Read as" choices as a submenu; undefined for a row that can be read in only one way. */

@@ -34,8 +34,9 @@ export function listOf(flat: FlatTree, entry: number): GrowingList | undefined {
   const [layout, row, path] = [flat.layoutOf(entry), flat.row(entry), flat.path(entry)]
   const shape = layout.shape(row)
   if (UNREAD.has(layout.shape(layout.subtreeEnd(row) - 1).role)) return undefined
-  const last = flat.isCompact && isRecords(shape) ? layout.children(row).at(-1) : undefined
-  if (last !== undefined && layout.shape(last).role === 'batch')
+  const last = isRecords(shape) ? layout.children(row).at(-1) : undefined
+  if (last !== undefined && layout.shape(last).role === 'message') return { path: `${path}.message`, noun: 'message' }
+  if (flat.isCompact && last !== undefined && layout.shape(last).role === 'batch')
     return { path: `${layout.path(last)}.records`, noun: 'record' }
   const list = listPath(shape, path)
   return list === null ? undefined : { path: list, noun: addedNoun(shape) }

@@ -1,4 +1,4 @@
-/** Adds several elements to a list: a number of empty ones, or those of a JSON array. */
+/** Adds several elements to a list: a number of new ones, or those of a JSON array. */
 import { useEffect, useRef, useState, type KeyboardEvent, type SubmitEvent } from 'react'
 import { formatNumber, rowToKafkaJson, visibleJson } from '../../../codec/index.ts'
 import { listOf } from './growth.ts'

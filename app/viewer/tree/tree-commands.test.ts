@@ -60,10 +60,10 @@ describe('the commands of a tree', () => {
     expect([value('body.Topics'), selected()]).toEqual([2, 'body.Topics[1].Name'])
     await commands.set('body.Topics[0].Name', 'first')
     await commands.duplicate(entry('body.Topics[0]'))
-    expect([value('body.Topics'), value('body.Topics[1].Name'), selected()]).toEqual([3, 'first', 'body.Topics[1]'])
+    expect([value('body.Topics'), value('body.Topics[1].Name'), selected()]).toEqual([3, 'first-2', 'body.Topics[1]'])
     entry('body')
     await commands.move(entry('body.Topics[1]'), 1)
-    expect([value('body.Topics[2].Name'), selected()]).toEqual(['first', 'body.Topics[2]'])
+    expect([value('body.Topics[2].Name'), selected()]).toEqual(['first-2', 'body.Topics[2]'])
     await commands.remove(entry('body.Topics[2]'))
     expect([value('body.Topics'), selected()]).toEqual([2, 'body.Topics[1]'])
   })
@@ -82,29 +82,29 @@ describe('the commands of a tree', () => {
     expect(value('header.clientId')).toBe('')
   })
 
-  it('bring null records back as one empty batch, and add records and their headers', async () => {
+  it('bring null records back as a batch of one record, and add records and their headers', async () => {
     const { commands, entry, value, draw } = treeOf(PRODUCE, 9)
     const records = 'body.TopicData[0].PartitionData[0].Records'
     await commands.setNull(entry(records), true)
     expect(value(records)).toBeNull()
     await commands.setNull(entry(records), false)
-    expect(value(`${records}.batch[0].recordCount`)).toBe(0)
+    expect(value(`${records}.batch[0].recordCount`)).toBe(1)
     await commands.add(entry(`${records}.batch[0]`))
-    expect(selected()).toBe(`${records}.batch[0].records[0].key`)
+    expect(selected()).toBe(`${records}.batch[0].records[1].key`)
     draw()
     await commands.add(entry(`${records}.batch[0].records[0].headerCount`))
     expect(value(`${records}.batch[0].records[0].headers[0].key`)).toBe('')
     await commands.add(entry(records))
-    expect(value(`${records}.batch[1].recordCount`)).toBe(0)
+    expect(value(`${records}.batch[1].recordCount`)).toBe(1)
   })
 
   it('open the form for tagged fields, and go from one editor to the next', () => {
     const { commands, entry, state } = treeOf(PRODUCE, 9)
     commands.activate(entry('body._tags'))
     expect(state.tags).toBe('body._tags')
-    expect(commands.editNext('body.Acks', 1)).toBe(true)
+    expect(commands.editNext('body.Acks', 1)).toBe('body.TimeoutMs')
     expect(selected()).toBe('body.TimeoutMs')
-    expect(commands.editNext('header.correlationId', -1)).toBe(false)
+    expect(commands.editNext('header.correlationId', -1)).toBeUndefined()
   })
 })
 

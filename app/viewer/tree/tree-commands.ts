@@ -1,12 +1,14 @@
 /** What can be done in a tree, by key, by button or from an editor: selecting, opening, and the edits of elements. */
 import { createContext, useContext, type MouseEvent, type SyntheticEvent } from 'react'
-import type { Edit, Value } from '../../../codec/index.ts'
+import type { Edit, Filling, Value } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { layoutWith, READ_ONLY_NOTE, type ShownBytes } from '../../document/shown-bytes.ts'
+import { withFormat } from '../../document/source.ts'
 import { say } from '../../ui/messages.ts'
 import { bufferKeys } from '../../ui/input-buffer.ts'
+import { viewStore } from '../../ui/view-store.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
-import { editKind, type EditKind } from '../editors/edit-kind.ts'
+import { rowEditKind, showsSecret, type EditKind } from '../editors/edit-kind.ts'
 import { beginElement, findFirstValue, finishElement } from '../editors/new-element.ts'
 import { holdsScalars } from './compact-rules.ts'
 import { withOpen, type Expansion } from './expansion.ts'
@@ -30,7 +32,7 @@ export function editKindOf(flat: FlatTree, entry: number, isWrong = false): Edit
   if (flat.absent(entry) || flat.isSizeAndHeader(entry) || flat.layout.subject.fixed) return null
   const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
   if (flat.isCell(entry) && holdsScalars(layout, row)) return 'list'
-  return editKind(layout.shape(row), flat.path(entry), isWrong)
+  return rowEditKind(layout, row, flat.path(entry), isWrong)
 }
 
 /** The tree as it was last rendered, and the setters that commands use. */
@@ -151,18 +153,9 @@ export class TreeCommands implements EditorHost {
     if (input instanceof HTMLInputElement || (input instanceof HTMLTextAreaElement && input.rows === 1)) input.select()
   }
 
-  /** Ends typing in a field, and clears its refusal. */
-  settle(): void {
-    this.bytes.document.settle()
-  }
-
-  cancel(path: string): Promise<void> {
-    return this.bytes.document.cancel(path)
-  }
-
   leaveEditor(by: 0 | 1 | -1 = 0): void {
     const { element, active, flat } = this.getView()
-    this.settle()
+    this.bytes.document.settle()
     finishElement(this.bytes.document)
     element?.focus({ preventScroll: true })
     if (by !== 0) this.go(lineBeside(flat, active, by))
@@ -173,17 +166,17 @@ export class TreeCommands implements EditorHost {
     this.getView().element?.focus({ preventScroll: true })
   }
 
-  /** Focuses the editor of the next editable row, or with -1 the previous one. Returns false at the end. */
-  editNext(from: string, by: 1 | -1): boolean {
+  editNext(from: string, by: 1 | -1): string | undefined {
     const { flat } = this.getView()
+    const { secretsShown } = viewStore.getState()
     const start = flat.find(from)
     for (let entry = start + by; start >= 0 && entry >= 0 && entry < flat.length; entry += by) {
-      const kind = editKindOf(flat, entry)
-      if (kind === null || kind === 'null' || flat.layoutOf(entry).value(flat.row(entry)) === null) continue
+      const isMasked = !secretsShown && showsSecret(flat.layoutOf(entry), flat.row(entry))
+      if ((editKindOf(flat, entry) ?? 'null') === 'null' || isMasked) continue
       this.focusEditor(entry)
-      return true
+      return flat.path(entry)
     }
-    return false
+    return undefined
   }
 
   set(path: string, value: Value): Promise<void> {
@@ -244,6 +237,17 @@ export class TreeCommands implements EditorHost {
   /** Adds an absent field, or an element to `list`: by default the one that this entry is, or is an element of. */
   add(entry: number, list?: string): Promise<void> {
     return this.change((flat) => edits.add(this, flat, entry, list))
+  }
+
+  /** Gives a row the first instance of a nested format, and selects it. */
+  fill({ edit, path, format }: Filling): Promise<void> {
+    const { document } = this.bytes
+    return this.change(async () => {
+      document.settle()
+      await document.edit(edit, withFormat(document.store.getState().formats, path, format))
+      document.settle()
+      if (this.#has(path)) this.#reveal(path, path, true)
+    })
   }
 
   duplicate(entry: number): Promise<void> {

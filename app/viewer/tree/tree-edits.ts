@@ -4,12 +4,13 @@ import { editKind } from '../editors/edit-kind.ts'
 import {
   addElement,
   duplicateElement,
+  insertPath,
   splitElementPath,
   moveElement,
   removeElement,
   siblingPath,
 } from '../editors/element-edits.ts'
-import { emptyBatch, valueInsteadOfNull, nonDefaultValue } from '../editors/new-value.ts'
+import { nonDefaultValue, nullEdit } from '../editors/new-value.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { listOf } from './growth.ts'
 
@@ -21,11 +22,8 @@ export interface EditMaker {
 }
 
 /** Sets a field to null, or from null to its smallest value. */
-export async function setNull(maker: EditMaker, flat: FlatTree, entry: number, isNull: boolean): Promise<void> {
-  const path = flat.path(entry)
-  const shape = flat.shape(entry)
-  await maker.edit(isNull ? { op: 'null', path } : { op: 'set', path, value: await valueInsteadOfNull(shape) })
-}
+export const setNull = (maker: EditMaker, flat: FlatTree, entry: number, isNull: boolean): Promise<void> =>
+  maker.edit(nullEdit(flat.layoutOf(entry), flat.row(entry), isNull))
 
 /** Adds an absent field, or an element to the list that this entry is, or that it is an element of. */
 export async function add(maker: EditMaker, flat: FlatTree, entry: number, chosenList?: string): Promise<void> {
@@ -36,18 +34,12 @@ export async function add(maker: EditMaker, flat: FlatTree, entry: number, chose
   const list = chosenList ?? listOf(flat, entry)?.path ?? element?.list
   if (list === undefined) return
   const layout = flat.layoutOf(entry)
-  if (layout.value(flat.row(entry)) === null && list !== element?.list) {
-    await setNull(maker, flat, entry, false)
-    // Records that are no longer null have their first batch.
-    if (list !== path) return
-  }
   // For an element that is not a list itself, the new element comes right after it.
   const index = list === element?.list ? element.index + 1 : countOf(layout, list)
-  const value = list.endsWith('.batch') ? await emptyBatch() : undefined
-  await maker.insert(addElement(list, value, index), `${list}[${index}]`)
+  await maker.insert(addElement(list, index), `${list}[${index}]`)
 }
 
-/** Adds several empty elements to a list, or those of a JSON array. Rejects where the text is not one for this list. */
+/** Adds several elements to a list, or those of a JSON array. Rejects where the text is not one for this list. */
 export async function addSeveral(
   maker: EditMaker,
   flat: FlatTree,
@@ -61,7 +53,9 @@ export async function addSeveral(
     typeof what === 'string'
       ? elementsFromJson(flat.layoutOf(entry), list, what)
       : Array.from({ length: what }, (): undefined => undefined)
-  await maker.edit({ op: 'insert', path: list, index, values }, `${list}[${index}]`)
+  // The keys in JSON stay as they were typed, even if they repeat. Records have none, and move the watermarks.
+  const follow = typeof what === 'number' || list.endsWith('.records')
+  await maker.edit({ op: 'insert', path: insertPath(list), index, values, follow }, `${list}[${index}]`)
 }
 
 /** Inserts a copy of an element right after it, and selects the copy. */

@@ -64,7 +64,8 @@ export function fixedInteger(bytes: Uint8Array, sign: boolean, written: 'big' | 
       value,
     }
   const sum = `${first}${weights(order)}`
-  if (sum === '') return { steps: [{ about: hexText(bytes), isHex: true, text: `is ${value}, ${written}-endian.` }], value }
+  if (sum === '')
+    return { steps: [{ about: hexText(bytes), isHex: true, text: `is ${value}, ${written}-endian.` }], value }
   return { steps: [{ about, text: `${sum}${value}.` }], value }
 }
 
