@@ -76,6 +76,29 @@ describe('a new element', () => {
     expect(layout.bytes).toEqual(example('Fetch', 12).bytes)
   })
 
+  it.each([
+    ['ListConfigResources', 1, 'request', 'ResourceTypes', [2, 4, 8]],
+    ['ListGroups', 5, 'request', 'StatesFilter', ['Stable', 'PreparingRebalance', 'CompletingRebalance']],
+    ['SaslHandshake', 1, 'response', 'Mechanisms', ['PLAIN', 'SCRAM-SHA-256', 'GSSAPI', 'SCRAM-SHA-512']],
+    [
+      'DescribeClientQuotas',
+      1,
+      'request',
+      'Components',
+      ['client-id', 'user', 'ip'].map((entityType) => ({ entityType })),
+    ],
+  ] as const)('takes a free named value of an enumeration in %s', async (api, version, side, name, expected) => {
+    const layout = await follow(example(api, version, side), add(`body.${name}`), add(`body.${name}`))
+    expect(at(layout, `body.${name}`)).toMatchObject(expected)
+  })
+
+  it('gets another entity, where that is its key', async () => {
+    const layout = await follow(example('AlterClientQuotas', 1), add('body.Entries', 2))
+    const entities = ['shop-1', 'shop-2', 'shop-3'].map((entityName) => [{ entityType: 'client-id', entityName }])
+    expect(at(layout, 'body.Entries')).toMatchObject(entities.map((entity) => ({ entity })))
+    expect((await judgeFrame(layout.bytes)).status).toBe('valid')
+  })
+
   it('continues a range of offsets', async () => {
     const path = `${PARTITION}.AcquiredRecords`
     const layout = await follow(example('ShareFetch', 1, 'response'), add(path))
@@ -262,6 +285,16 @@ describe('an API version', () => {
   it('keeps a wrong magic between versions with the same format', async () => {
     const wrong = await follow(example('Produce', 9), set(PRODUCED, at(example('Produce', 2), PRODUCED)))
     expect(magicsOf(await batchesAt(step(wrong, 10).layout, PRODUCED))).toEqual([1, 1, 1])
+  })
+
+  it('forgets the id of a topic that was renamed, and the name of one that got another id', async () => {
+    const down = step(example('Fetch', 17), 12)
+    const renamed = await follow(down.layout, set('body.Topics[0].Topic', 'payments'))
+    const id = at(step(renamed, 13, down.change).layout, 'body.Topics[0].TopicId')
+    expect(id).not.toBe(at(example('Fetch', 17), 'body.Topics[0].TopicId'))
+    const up = step(example('Fetch', 12), 13)
+    const other = await follow(up.layout, set('body.Topics[0].TopicId', id))
+    expect(at(step(other, 12, up.change).layout, 'body.Topics[0].Topic')).toBe('payments')
   })
 
   it('gives different topics different ids, and ids different names', async () => {

@@ -67,7 +67,7 @@ function insert(layout: Layout, edit: EditOf<'insert'>): Uint8Array {
   const absent = layout.row(path) < 0 ? taggedFieldAt(layout, path) : undefined
   if (absent?.field.type.kind === 'array') {
     const model = exampleElement(layout, absent.parent, absent.field)
-    const made = [model, ...withFreeKeys(absent.field, model, [model], values.length - 1, false)]
+    const made = [model, ...withFreeKeys(absent.field, model, values.length - 1, { siblings: [model] })]
     return spliceEdit(layout, { op: 'set', path, value: values.map((value, i) => value ?? made[i]!) })
   }
   const row = listRowAt(layout, path)

@@ -6,6 +6,7 @@ import { fieldFormatsAt } from '../../frame/nested-formats.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { messageOfShape } from '../../layout/shape.ts'
 import { childRows, valueOfRow } from '../../message/value.ts'
+import { schemaPathOf } from '../../nested/annotate.ts'
 import { zeroOf } from '../../schema/resolve.ts'
 import type { ResolvedField, ResolvedMessage, StructValue, Value } from '../../schema/types.ts'
 import { fieldRow } from '../derived-fields.ts'
@@ -40,11 +41,13 @@ export function continueElements(layout: Layout, row: number, index: number, val
     const bytes = encode(value)
     const original = siblings[encoded.findIndex((sibling) => sameBytes(sibling, bytes))]
     if (original === undefined) return value
-    const [copy] = withFreeKeys(field, original, taken, 1, false)
+    const [copy] = withFreeKeys(field, original, 1, { siblings: taken, place: placeOf(layout, row) })
     taken.push(copy!)
     return copy
   })
 }
+
+const placeOf = (layout: Layout, row: number): string | undefined => schemaPathOf(layout.tape, layout.lineage(row), row)
 
 function makeElements(
   layout: Layout,
@@ -54,15 +57,16 @@ function makeElements(
   count: number,
 ): Value[] {
   const field = layout.shape(row).field!
+  const place = placeOf(layout, row)
   if (neighbour !== undefined)
-    return withFreeKeys(field, modelAt(layout, neighbour, true), siblings, count, count === 1)
+    return withFreeKeys(field, modelAt(layout, neighbour, true), count, { siblings, place, isToBeTyped: count === 1 })
   // The example is put in its place first, because that decides the formats inside it.
   const path = layout.path(row)
   const example = exampleElement(layout, layout.parent(row), field)
   const filled = layout.subject.read(spliceEdit(layout, { op: 'insert', path, value: example }))
   const inserted = filled.row(`${path}[0]`)
   const model = inserted < 0 ? example : modelAt(filled, inserted, false)
-  return [model, ...withFreeKeys(field, model, [model], count - 1, false)]
+  return [model, ...withFreeKeys(field, model, count - 1, { siblings: [model], place })]
 }
 
 /** The first element that the example has in an array field of the struct at `parent`. */
