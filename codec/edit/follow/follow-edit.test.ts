@@ -297,6 +297,11 @@ describe('an API version', () => {
     expect(at(step(other, 12, up.change).layout, 'body.Topics[0].Topic')).toBe('payments')
   })
 
+  it('gives a topic its id also in an array that the example leaves empty', async () => {
+    const { layout } = step(await follow(example('Fetch', 12), add('body.ForgottenTopicsData')), 13)
+    expect(at(layout, 'body.ForgottenTopicsData[0].TopicId')).toBe(at(layout, 'body.Topics[0].TopicId'))
+  })
+
   it('gives different topics different ids, and ids different names', async () => {
     const named = await follow(example('Fetch', 12), add('body.Topics', 2), set('body.Topics[1].Topic', 'payments'))
     const { layout } = step(named, 13)
