@@ -12,6 +12,7 @@ import {
   getApi,
   judgeFrame,
   type Layout,
+  listFillings,
   listVersionChoices,
   meaningsOf,
   type RecordBatch,
@@ -300,6 +301,17 @@ describe('an API version', () => {
   it('gives a topic its id also in an array that the example leaves empty', async () => {
     const { layout } = step(await follow(example('Fetch', 12), add('body.ForgottenTopicsData')), 13)
     expect(at(layout, 'body.ForgottenTopicsData[0].TopicId')).toBe(at(layout, 'body.Topics[0].TopicId'))
+  })
+
+  it("names Connect's protocol where a version begins to need it, and none for mixed content", async () => {
+    const toConnect = (layout: Layout, index: number): Promise<Layout> => {
+      const fillings = listFillings(layout, layout.row(`body.Assignments[${index}].Assignment`))
+      return follow(layout, fillings.find(({ label }) => label === 'ConnectAssignment')!.edit)
+    }
+    const mixed = await toConnect(example('SyncGroup', 4), 0)
+    const [connect, unnamed] = [step(await toConnect(mixed, 1), 5).layout, step(mixed, 5).layout]
+    expect(['Type', 'Name'].map((part) => at(connect, `body.Protocol${part}`))).toEqual(['connect', 'default'])
+    expect([at(unnamed, 'body.ProtocolType'), unnamed.problems, connect.problems]).toEqual([null, [], []])
   })
 
   it('gives different topics different ids, and ids different names', async () => {
