@@ -68,7 +68,7 @@ export function newRecord(layout: Layout, batch: number, index: number): RecordV
 }
 
 /** The version of the message around a row decides the format of its first batch. */
-function magicAt(layout: Layout, row: number): 0 | 1 | 2 {
+export function magicAt(layout: Layout, row: number): 0 | 1 | 2 {
   if (layout.shape(row).role === 'root') return 2
   const message = messageAround(layout, row)
   return message ? magicOf(message.schema.name, message.version) : 2
