@@ -7,7 +7,7 @@ export const CLI_RELEASES = [...RELEASES, '34350ba6', 'bd29b11f', '1.0.0'] as co
 export type Release = (typeof RELEASES)[number]
 
 /** Later releases have only the formats that they added. */
-type Folder = Release | '267ac80' | '34350ba6' | 'bd29b11f' | '1.0.0'
+type Folder = Release | '267ac80' | '34350ba6' | 'bd29b11f' | '1.0.0' | 'a19d1d6d'
 
 /** The content of `names.json`. */
 export interface Names {
