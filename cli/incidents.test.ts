@@ -3,13 +3,15 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { FINDING_CODES } from '../codec/analysis/findings/codes.ts'
 import { decodeFrame, hexDecode, type Side, type Summary } from '../codec/index.ts'
+import { memoize, someOf } from '../codec/testdata/runs.ts'
 import { runWith } from './testing/fake-io.ts'
 
 const FOLDER = 'codec/testdata/incidents'
 const FILES = readdirSync(FOLDER).filter((file) => file.includes('.pcap'))
 const read = (name: string): Buffer => readFileSync(`${FOLDER}/${FILES.find((file) => file.startsWith(`${name}.`))!}`)
-const summaryOf = async (name: string): Promise<Summary> =>
-  JSON.parse((await runWith(['summary', '-f', 'json'], read(name))).out) as Summary
+const summaryOf = memoize(
+  async (name) => JSON.parse((await runWith(['summary', '-f', 'json'], read(name))).out) as Summary,
+)
 const alarmsOf = ({ findings }: Summary) => findings.filter(({ severity }) => severity !== 'info')
 
 /** The severity, code and message of the first finding. */
@@ -123,10 +125,12 @@ interface Line {
   hex: string
 }
 
+const PROVEN = someOf(Object.keys(INCIDENTS))
+
 describe.each(Object.entries(INCIDENTS))('%s', (name, [kind, pattern]) => {
-  it('is one finding, with the field that proves it', async () => {
+  it('is one finding', async () => {
     const summary = await summaryOf(name)
-    const { severity, code, message, filter, frames, path, start, end } = summary.findings[0]!
+    const { severity, code, message, start, end } = summary.findings[0]!
     expect(`${severity} ${code}`).toBe(kind)
     expect(message).toMatch(pattern)
     const further = FURTHER_ALARMS[name]
@@ -136,7 +140,10 @@ describe.each(Object.entries(INCIDENTS))('%s', (name, [kind, pattern]) => {
     expect(0 <= start! && start! <= end! && end! <= summary.duration!).toBe(true)
     for (const { cause, severity, advice } of summary.findings.filter(({ cause }) => cause !== null))
       expect([severity, advice, summary.findings.find(({ id }) => id === cause)!.cause]).toEqual(['info', '', null])
-    if (code === 'tls-failed') return
+  })
+
+  it.runIf(PROVEN.includes(name) && !kind.endsWith('tls-failed'))('has the field that proves it', async () => {
+    const { filter, frames, path } = (await summaryOf(name)).findings[0]!
     const lines = (await runWith(['frames', '-f', 'jsonl', '--show-secrets', `--filter=${filter!}`], read(name))).out
       .trim()
       .split('\n')

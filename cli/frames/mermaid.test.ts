@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import mermaid from 'mermaid'
 import { expect, it } from 'vitest'
 import { encodeFrame, hexEncode } from '../../codec/index.ts'
+import { someOf } from '../../codec/testdata/runs.ts'
 import { runWith } from '../testing/fake-io.ts'
 
 const ENTITIES: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"', '#39': "'" }
@@ -35,7 +36,7 @@ it('draws a rebalance, with its held requests and folds', async () => {
   expect(out).toMatch(/^ {2}activate p\d$[^]*^ {2}deactivate p\d$/m)
 })
 
-it.each(['time<20s', 'time>30s time<36s', 'time>165s time<172s'])(
+it.each(someOf(['time<20s', 'time>30s time<36s', 'time>165s time<172s']))(
   'is valid for the brokers, proxy and closes of %s',
   async (range) => {
     const { out } = await draw(incident('six-stories.pcap.gz'), `--filter=${range} -Fetch -BrokerHeartbeat`)
@@ -57,7 +58,7 @@ it('marks a pause of seconds', async () => {
 })
 
 it('asks for a filter beyond its limit', async () => {
-  const { out, notes, status } = await draw(incident('six-stories.pcap.gz'))
+  const { out, notes, status } = await draw(incident('broker-killed.pcap.gz'))
   expect([status, out]).toEqual([2, ''])
   expect(notes).toMatch(/limit is 200: narrow it with --filter/)
 })
@@ -68,7 +69,7 @@ it('prints a command for each finding of a long capture, and each command draws 
   const commands = notes.split('\n').filter((line) => line.startsWith('  wirescope '))
   const { findings } = JSON.parse((await runWith(['summary', '-f', 'json'], capture)).out) as { findings: unknown[] }
   expect(commands).toHaveLength(findings.length)
-  for (const command of commands) {
+  for (const command of someOf(commands)) {
     const { out, status } = await runWith(command.trim().split(' ').slice(1), capture)
     expect(status, command).toBe(0)
     expect(out).toMatch(/Note over p0(,p\d)?: 1\. /)

@@ -18,6 +18,7 @@ import {
 } from '../index.ts'
 import type { Side, Value } from '../index.ts'
 import { bytesOf, messageVectors, nameOf } from '../testdata/fixtures.ts'
+import { someOf } from '../testdata/runs.ts'
 import { chunksOf } from '../testdata/traffic/found-frames.ts'
 
 const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1')
@@ -45,7 +46,7 @@ describe('a masked frame', () => {
   it('has asterisks exactly where a secret is found when every frame is read row by row', () => {
     let count = 0
     const wrong: string[] = []
-    for (const vector of messageVectors()) {
+    for (const vector of someOf(messageVectors(), ({ message }) => /Sasl|Scram|Token|Configs/.test(message))) {
       const { type, apiKey, version, frame } = vector
       if (frame === undefined || (type !== 'request' && type !== 'response')) continue
       const bytes = bytesOf(frame)

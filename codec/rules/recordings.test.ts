@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import { API, decodeFrame, findField, FrameList, readConversation } from '../index.ts'
 import { kafkaFrames } from '../testdata/capture-files.ts'
 import { bytesOf } from '../testdata/fixtures.ts'
+import { someOf } from '../testdata/runs.ts'
 import { chunksOf } from '../testdata/traffic/found-frames.ts'
 import { judgeLayout } from './verdict.ts'
 
@@ -64,7 +65,7 @@ it('says of no accepted request that brokers reject it', async () => {
   )
   const claims = new Set(pairKafkaFrames().flatMap(listFalseClaims))
   let count = 0
-  for (const file of files)
+  for (const file of someOf(files, ({ pathname }) => /franz-go-admin|sarama-versions/.test(pathname)))
     for (const exchange of await readExchanges(file)) {
       count++
       for (const claim of listFalseClaims(exchange)) claims.add(`${file.pathname.split('/').at(-1)!} ${claim}`)
@@ -75,4 +76,4 @@ it('says of no accepted request that brokers reject it', async () => {
     expect.stringMatching(/^franz-go-admin.pcap.gz API 49 v1: quota-fraction /),
     expect.stringMatching(/^sarama-versions.pcap.gz API 0 v3: old-for-zstd /),
   ])
-}, 60_000)
+})

@@ -8,8 +8,19 @@ const PART = TEST_ALL ? 1 : 4
 /** How often a property is tried, from the full number of runs. */
 export const runs = (all: number): number => Math.ceil(all / PART)
 
-/** Every fourth of a list, or all; the same ones each time. */
-export const someOf = <T>(all: readonly T[]): readonly T[] => all.filter((_, i) => i % PART === 0)
+/** Every fourth of a list, or all; the same ones each time. Items with a pinned result are always among them. */
+export const someOf = <T>(all: readonly T[], isPinned?: (item: T) => boolean): readonly T[] =>
+  all.filter((item, i) => i % PART === 0 || isPinned?.(item))
+
 /** A fixed number of items, evenly spread. For pages that share one template, where more would test nothing new. */
 export const spreadOver = <T>(all: readonly T[], count: number): readonly T[] =>
   all.filter((_, i) => i % Math.ceil(all.length / count) === 0)
+
+/** Computes once for each name, so that the tests of a file share the analysis of a recording. */
+export function memoize<T>(compute: (name: string) => T): (name: string) => T {
+  const results = new Map<string, T>()
+  return (name) => {
+    if (!results.has(name)) results.set(name, compute(name))
+    return results.get(name)!
+  }
+}

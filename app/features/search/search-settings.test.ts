@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { beforeAll, expect, it } from 'vitest'
 import { SETTING_NAMES } from '../../../codec/index.ts'
+import { someOf } from '../../../codec/testdata/runs.ts'
 import { listDescribedSettings } from '../../text/reference/settings.ts'
 import { searchAll } from './search-all.ts'
 import { loadIndex, type SearchIndex } from './search-index.ts'
@@ -33,14 +34,14 @@ it('every setting that a text names has an entry in app/text/reference/settings.
 
 it('finds each setting, and first if its name has a dot', () => {
   expect(new Set(NAMES).size).toBe(NAMES.length)
-  for (const name of NAMES) {
+  for (const name of someOf(NAMES)) {
     const hrefs = listHrefs(name)
     expect(name.includes('.') ? hrefs.slice(0, 1) : hrefs, name).toContain(`reference/settings/#${name}`)
   }
 })
 
 it('finds each setting by the names that findings give it for other clients', () => {
-  for (const [, java, ...others] of Object.values(SETTING_NAMES))
+  for (const [, java, ...others] of someOf(Object.values(SETTING_NAMES)))
     for (const other of others)
       if (java !== null && other !== null)
         expect.soft(listHrefs(other.split(' ').at(-1)!), other).toContain(`reference/settings/#${java}`)

@@ -2,6 +2,7 @@ import { act, screen, waitFor, within } from '@testing-library/react'
 import { renderToString } from 'react-dom/server'
 import { beforeAll, describe, expect, it, vi } from 'vitest'
 import { listApis, smallestFrame } from '../../../codec/index.ts'
+import { someOf } from '../../../codec/testdata/runs.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { choose, clickAndLoad, grid, hex, pane, paths, renderApp, row, type } from '../../testing/render-app.tsx'
@@ -44,7 +45,7 @@ const shortTitle = () => verdict().querySelector<HTMLElement>('.verdict-short')?
 
 describe('the first HTML of a frame pane', () => {
   it('has all bytes and rows, and nothing that was measured, for APIs of every kind', () => {
-    for (const api of listApis().filter((_, i) => i % 8 === 0))
+    for (const api of someOf(listApis().filter((_, i) => i % 8 === 0)))
       for (const side of ['request', 'response'] as const) {
         const version = api.versions.hi
         const spec = { format: 'size+header+body', side, apiKey: api.apiKey, version } as const

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { COUNTED_TERMS, FrameList, PcapngWriter, readConversation, type Connection } from '../../../codec/index.ts'
+import { someOf } from '../../../codec/testdata/runs.ts'
 import { chunksOf } from '../../../codec/testdata/traffic/found-frames.ts'
 import { ConversationReader } from './conversation-reader.ts'
 import { NewestBytes } from './live-loader.ts'
@@ -107,35 +108,33 @@ async function connected(tap: FakeTap, filter = ''): Promise<Page> {
   return page
 }
 
+const RECORDINGS = ['kcat-group-sll.pcap', 'java-client.pcap', 'kafkajs-admin-txn.pcap', 'consumer/rebalance-loop.pcap']
 const FILTERS = ['', ...COUNTED_TERMS, '-error', '"orders"', 'Fetch', '>100ms', '-records -slow']
 
-describe.each(['kcat-group-sll.pcap', 'java-client.pcap', 'kafkajs-admin-txn.pcap', 'consumer/rebalance-loop.pcap'])(
-  'the frames of %s, as they come',
-  (name) => {
-    it('give the same list, counts and matches as the file that has them', async () => {
-      const frames = await framesOf(name)
-      const tap = new FakeTap()
-      const page = await connected(tap)
-      // In parts, so that responses come after the list has shown their requests.
-      for (let at = 0; at < frames.length; at += 37) {
-        tap.frames(frames.slice(at, at + 37))
-        const filter = FILTERS[(at / 37) % FILTERS.length]!
-        await page.listed(filter)
-      }
-      tap.end()
-      await expect.poll(() => page.state!.tap!.status).toBe('ended')
-      const file = new Page()
-      await file.reader.open([new File(tap.sent, 'live.pcapng')], '')
-      expect(page.state).toMatchObject({ exchanges: file.state!.exchanges, counts: file.state!.counts })
-      for (const filter of FILTERS)
-        expect({ filter, rows: await page.listed(filter) }).toEqual({ filter, rows: await file.listed(filter) })
-    })
-  },
-)
+describe.each(someOf(RECORDINGS))('the frames of %s, as they come', (name) => {
+  it('give the same list, counts and matches as the file that has them', async () => {
+    const frames = await framesOf(name)
+    const tap = new FakeTap()
+    const page = await connected(tap)
+    // In parts, so that responses come after the list has shown their requests.
+    for (let at = 0; at < frames.length; at += 37) {
+      tap.frames(frames.slice(at, at + 37))
+      const filter = FILTERS[(at / 37) % FILTERS.length]!
+      await page.listed(filter)
+    }
+    tap.end()
+    await expect.poll(() => page.state!.tap!.status).toBe('ended')
+    const file = new Page()
+    await file.reader.open([new File(tap.sent, 'live.pcapng')], '')
+    expect(page.state).toMatchObject({ exchanges: file.state!.exchanges, counts: file.state!.counts })
+    for (const filter of FILTERS)
+      expect({ filter, rows: await page.listed(filter) }).toEqual({ filter, rows: await file.listed(filter) })
+  })
+})
 
 it('keeps a filtered list right while responses come', async () => {
   const frames = await framesOf('java-client.pcap')
-  for (const filter of ['records', '-error', '<1ms', '"orders" Fetch']) {
+  for (const filter of someOf(['records', '-error', '<1ms', '"orders" Fetch'])) {
     const tap = new FakeTap()
     const page = await connected(tap, filter)
     for (let at = 0; at < frames.length; at += 25) {

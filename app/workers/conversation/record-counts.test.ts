@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
 import { runWith } from '../../../cli/testing/fake-io.ts'
+import { someOf } from '../../../codec/testdata/runs.ts'
 import { ORDERS_ID, topicIdCaptures } from '../../../codec/testdata/topic-id-captures.ts'
 import { ConversationReader } from './conversation-reader.ts'
 import type { RecordsState } from './record-list.ts'
@@ -54,13 +55,13 @@ async function openPage(bytes: Uint8Array, filter: string, names = new Map<strin
   await reader.open([new File([new Uint8Array(bytes)], 'a.pcap')], filter)
   const settle = async () => {
     const isDone = () => seen.records?.status === 'done' && seen.state?.isFiltering === false
-    await expect.poll(isDone, { interval: 5, timeout: 20_000 }).toBe(true)
+    await expect.poll(isDone, { interval: 5 }).toBe(true)
     return { counted: seen.records!.counted, ...seen.state! }
   }
   return { reader, settle }
 }
 
-it.each([...CAPTURES.keys()])('%s', { timeout: 60_000 }, async (name) => {
+it.each(someOf([...CAPTURES.keys()], (name) => name in TOTALS || name in topicIdCaptures))('%s', async (name) => {
   const bytes = CAPTURES.get(name)!()
   const listed = countListed((await runOnFile(bytes, 'records', '-f', 'jsonl')).out)
   const total = sum(Object.values(listed))

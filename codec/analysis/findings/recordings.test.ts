@@ -5,41 +5,48 @@ import { decodeFrame, hexDecode } from '../../index.ts'
 import type { FrameLine } from '../../output/line-types.ts'
 import { readExchanges, readRecords, summarise } from '../../public/read-capture.ts'
 import { listEvidenceFaults } from '../../testdata/evidence.ts'
+import { memoize, someOf } from '../../testdata/runs.ts'
 import { analyseCapture, incidentBytes } from '../../testdata/sequences.ts'
 
 const read = (path: string): Buffer => readFileSync(`codec/testdata/${path}`)
-const edgeCase = (name: string) => summarise(read(`edge-cases/${name}.pcap.gz`))
+const summaryOf = memoize((path: string) => summarise(read(path)))
+const edgeCase = (name: string) => summaryOf(`edge-cases/${name}.pcap.gz`)
 
 const RECORDINGS = ['incidents', 'captures/findings', 'captures/consumer', 'edge-cases']
   .flatMap((folder) => readdirSync(`codec/testdata/${folder}`).map((name) => `${folder}/${name}`))
   .filter((path) => path.includes('.pcap') && !/healthy|six-stories/.test(path))
 
-it.each(RECORDINGS)('the evidence in %s names frames and fields that exist, in the order of time', async (path) => {
-  const summary = await summarise(read(path))
-  expect(summary.coverage.skipped).not.toHaveProperty('failed-rule')
-  const lines = new Map<string, FrameLine>()
-  for await (const { request, response } of readExchanges(read(path), { showSecrets: true }))
-    for (const line of [request, response]) if (line) lines.set(`${line.stream} ${line.n}`, line)
-  const layoutOf = (stream: number, n: number) => {
-    const line = lines.get(`${stream} ${n}`)
-    return line && decodeFrame(hexDecode(line.hex)!, { side: line.dir!, apiKey: line.apiKey!, version: line.version! })
-  }
-  expect(listEvidenceFaults(summary, layoutOf)).toEqual([])
-  for (const { id, evidence } of summary.findings) {
-    const starts = evidence.map(({ frames, events }) =>
-      Math.min(
-        ...frames.map(({ stream, n }) => lines.get(`${stream} ${n}`)?.t ?? NaN),
-        ...events.map(({ time }) => time!),
-      ),
-    )
-    // A truncated frame has no line, and so no time.
-    const known = starts.filter((time) => !Number.isNaN(time))
-    expect(known, id).toEqual(known.toSorted((a, b) => a - b))
-  }
-})
+it.each(someOf(RECORDINGS))(
+  'the evidence in %s names frames and fields that exist, in the order of time',
+  async (path) => {
+    const summary = await summaryOf(path)
+    expect(summary.coverage.skipped).not.toHaveProperty('failed-rule')
+    const lines = new Map<string, FrameLine>()
+    for await (const { request, response } of readExchanges(read(path), { showSecrets: true }))
+      for (const line of [request, response]) if (line) lines.set(`${line.stream} ${line.n}`, line)
+    const layoutOf = (stream: number, n: number) => {
+      const line = lines.get(`${stream} ${n}`)
+      return (
+        line && decodeFrame(hexDecode(line.hex)!, { side: line.dir!, apiKey: line.apiKey!, version: line.version! })
+      )
+    }
+    expect(listEvidenceFaults(summary, layoutOf)).toEqual([])
+    for (const { id, evidence } of summary.findings) {
+      const starts = evidence.map(({ frames, events }) =>
+        Math.min(
+          ...frames.map(({ stream, n }) => lines.get(`${stream} ${n}`)?.t ?? NaN),
+          ...events.map(({ time }) => time!),
+        ),
+      )
+      // A truncated frame has no line, and so no time.
+      const known = starts.filter((time) => !Number.isNaN(time))
+      expect(known, id).toEqual(known.toSorted((a, b) => a - b))
+    }
+  },
+)
 
 it('proves each claim about a dead broker in a step of its own', async () => {
-  const { evidence } = (await summarise(read('incidents/broker-killed.pcap.gz'))).findings[0]!
+  const { evidence } = (await summaryOf('incidents/broker-killed.pcap.gz')).findings[0]!
   expect(evidence.map(({ text }) => text)).toEqual([
     'order-api writes with acks=all, and waits for the response.',
     expect.stringMatching(/^Broker 3 .* went down at 9\.3 s/),
@@ -70,7 +77,7 @@ it.each([
   ['hot-partition', [/same key/, /1,411 of 1,500/, /other 5 partitions get 89 records together.* gets 24\.$/]],
   ['slow-follower', [/ISR of trades-0 .* acks=all/, /at 4\.0 s\. .* 4\.0 s late/, /at 10\.1 s\. .* 4\.0 s late/]],
 ])('the steps of %s say what their proofs show', async (name, patterns) => {
-  const { evidence } = (await summarise(read(`incidents/${name}.pcap.gz`))).findings[0]!
+  const { evidence } = (await summaryOf(`incidents/${name}.pcap.gz`)).findings[0]!
   expect(evidence.map(({ text }) => text)).toEqual(patterns.map((pattern): unknown => expect.stringMatching(pattern)))
 })
 
