@@ -44,8 +44,6 @@ export async function loadCodec(name: AnyCodec): Promise<StreamCodec> {
   return loaded.get(name)!
 }
 
-export const isCodecLoaded = (name: AnyCodec): boolean => loaded.has(name)
-
 /** Loads the code that `decompressLoaded` needs. */
 export async function loadCodecs(): Promise<void> {
   await Promise.all([...CODEC_NAMES, ...(['zlib', 'deflate'] as const)].map(loadCodec))
