@@ -65,4 +65,6 @@ test('errors beside a list of versions are explained on request', async ({ page 
   await expect(title(page)).toHaveText('1 error message')
   await expect(openAnswer(page)).toContainText('UNSUPPORTED_VERSION')
   await expect(page.getByRole('alert')).toHaveCount(0)
+  await page.getByRole('button', { name: 'Show the bytes' }).click()
+  await expect(title(page)).toHaveText('ApiVersions response v0')
 })

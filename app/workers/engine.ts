@@ -14,7 +14,7 @@ import {
   formatInputProblem,
   isInputProblem,
   loadExplainer,
-  mayHaveErrors,
+  findProse,
   KEY_LOG_LINE,
   loadSchemas,
   spliced,
@@ -48,14 +48,14 @@ export async function readInput(
 ): Promise<InputResult> {
   const isSecretText = typeof input === 'string' && (textHasSecrets(input) || KEY_LOG_LINE.test(input))
   const unit = typeof input === 'string' ? 'characters' : 'bytes'
-  step(`Reading ${(input.length / 1e6).toFixed(1)} million ${unit}`)
+  step(`Reading ${formatNumber(input.length)} ${unit}`)
   const {
     input: parsed,
     refused,
     frames: found,
   } = await findFrames(input, { form, schemas: await loadSchemas(sources), spans: input.length <= MAX_MARKED_TEXT })
-  const hasProse = typeof input === 'string' && mayHaveErrors(parsed)
-  const explanation = hasProse ? (await loadExplainer()).explainText(input) : undefined
+  const prose = typeof input === 'string' ? findProse(input, parsed) : undefined
+  const explanation = prose && (await loadExplainer()).explainText(prose)
   if (isInputProblem(parsed)) return { parsed, frames: [], refused: [], explanation, hasSecrets: isSecretText }
   const length = parsed.chunks.reduce((sum, { bytes }) => sum + bytes.length, 0)
   step(`Finding the frames in ${formatNumber(length)} bytes`)

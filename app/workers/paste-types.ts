@@ -34,7 +34,7 @@ export type FoundFrame = Omit<FrameWithRows, 'layout'> & {
 
 /** Counts the records in a tool's output. A record's key and value are separate frames. */
 export const countPrintedRecords = (frames: readonly FoundFrame[]): number =>
-  new Set(frames.map(({ printed }) => printed?.record)).size
+  new Set(frames.flatMap(({ printed }) => printed?.record ?? [])).size
 
 /** What an input was recognised as. Its bytes are in the frames. */
 export interface RecognisedInput extends Omit<ParsedInput, 'chunks'> {
@@ -49,7 +49,7 @@ export interface InputResult {
   readonly refused: readonly string[]
   /** The number of lines that are not blank and gave no bytes. */
   readonly skippedLines?: number
-  /** The answers to the error messages of a text without bytes. */
+  /** The answers to the error messages that no frame or record holds. */
   readonly explanation?: TextExplanation | undefined
   /** Whether there is a password, a token or a key in it. */
   readonly hasSecrets: boolean

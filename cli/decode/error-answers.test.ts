@@ -37,10 +37,43 @@ it('explains one line of a log in JSON, which is no record value', async () => {
   expect(notes).toContain('ILLEGAL_GENERATION (error 22')
 })
 
-it('lets bytes win over prose', async () => {
+it('explains the errors beside a frame, and takes the exit status from the frame', async () => {
   const { status, out, notes } = await runWith(['decode'], `${LOG}\nI sent 0000000a001200000000000affff`)
   expect([status, out.split(',')[0]]).toEqual([0, 'ApiVersions request v0'])
-  expect(notes).not.toContain('UNKNOWN_MEMBER_ID (error')
+  expect(notes).toContain('UNKNOWN_MEMBER_ID (error 25; not routine; line 1)')
+  expect(notes).not.toContain('no bytes')
+})
+
+const FRAME = 'sent 0000000a001200000000000affff'
+
+it('prints frames and answers in the order of the text', async () => {
+  let printed = ''
+  const append = (text: string): void => void (printed += `${text}\n`)
+  const text = [FRAME, 'failed: NOT_ENOUGH_REPLICAS', FRAME, 'failed: REBALANCE_IN_PROGRESS'].join('\n')
+  const write = (out: string | Uint8Array): Promise<void> => {
+    append(String(out))
+    return Promise.resolve()
+  }
+  await runWith(['decode'], text, { note: append, write })
+  expect(printed.match(/^Frame \d|^[A-Z_]+(?= \(error)/gm)).toEqual([
+    'Frame 1',
+    'NOT_ENOUGH_REPLICAS',
+    'Frame 2',
+    'REBALANCE_IN_PROGRESS',
+  ])
+})
+
+it('finds and counts errors in all sections of a long log', async () => {
+  const filler = 'nothing happened for a long time\n'.repeat(40_000)
+  const error = 'failed: NOT_ENOUGH_REPLICAS\n'
+  const text = [`${FRAME}\n`, filler, error, filler, error, 'failed: REBALANCE_IN_PROGRESS'].join('')
+  expect(JSON.parse((await runWith(['decode', '-f', 'json'], text)).out)).toMatchObject({
+    frames: [{ line: 1 }],
+    explanations: [
+      { name: 'NOT_ENOUGH_REPLICAS', count: 2, line: 40_002 },
+      { name: 'REBALANCE_IN_PROGRESS', count: 1, line: 80_004 },
+    ],
+  })
 })
 
 it('gives the way to the bytes for a log without errors', async () => {

@@ -5,32 +5,65 @@ import {
   type ErrorAnswer,
   type TextExplanation,
   formatWayToBytes,
+  type FoundSection,
   plural,
   ROUTINE_LABELS,
 } from '../../codec/index.ts'
+import type { Io } from '../io.ts'
 
-/** `hasFrames` leaves out how to get the bytes. */
-export function formatExplanation({ client, answers, omitted }: TextExplanation, hasFrames: boolean): string {
+/** Prints each answer once, before the first frame that follows its error message in the text. */
+export class ErrorNotes {
+  #waiting: { readonly line: number; readonly text: string }[] = []
+  #answered = 0
+
+  constructor(readonly io: Io) {}
+
+  /** `isWhole` says that the section is all of the text, so that its errors can be counted. */
+  begin({ explanation, count }: FoundSection, isWhole: boolean): void {
+    const answers = explanation?.answers.slice(this.#answered) ?? []
+    if (!explanation || answers.length === 0) return
+    this.#answered += answers.length
+    const hasFrames = !isWhole || count !== 0
+    const heading = isWhole ? [formatHeading(explanation, hasFrames)] : []
+    const ending = listLastLines({ ...explanation, answers }, hasFrames)
+    this.#waiting = answers.map((answer, i) => {
+      const isLast = i === answers.length - 1 && ending.length > 0
+      const lines = [
+        ...(i === 0 ? heading : []),
+        '',
+        ...answerLines(answer, isWhole),
+        ...(isLast ? ['', ...ending] : []),
+      ]
+      return { line: answer.line, text: lines.join('\n') }
+    })
+  }
+
+  noteUpTo(line: number): void {
+    const due = this.#waiting.splice(0, this.#waiting.findLastIndex((answer) => answer.line <= line) + 1)
+    if (due.length > 0) this.io.note(due.map(({ text }) => text).join('\n'))
+  }
+}
+
+function formatHeading({ client, answers, omitted }: TextExplanation, hasFrames: boolean): string {
   const source = client ? ` of ${CLIENT_LABELS[client]}` : ''
+  return `This text has ${plural(answers.length + omitted, 'error message')}${source}${hasFrames ? '' : ', and no bytes'}.`
+}
+
+function listLastLines({ client, answers, omitted }: TextExplanation, hasFrames: boolean): string[] {
   const hasClientSettings = answers.some(({ causes }) =>
     causes.some(({ settings }) => settings.some(({ owner }) => owner === 'client')),
   )
   return [
-    `This text has ${plural(answers.length + omitted, 'error message')}${source}${hasFrames ? '' : ', and no bytes'}.`,
-    ...answers.flatMap((answer) => ['', ...answerLines(answer)]),
-    '',
-    ...(omitted > 0 ? [`Only the first ${answers.length} are explained.`] : []),
-    ...(!client && hasClientSettings
-      ? ['The text names no client, so the settings are those of the Java client.']
-      : []),
-    ...(hasFrames ? [] : [`${formatWayToBytes(client)}.`]),
-  ]
-    .join('\n')
-    .trimEnd()
+    omitted > 0 && `Only the first ${answers.length} are explained.`,
+    !client && hasClientSettings && 'The text names no client, so the settings are those of the Java client.',
+    !hasFrames && `${formatWayToBytes(client)}.`,
+  ].filter((line) => line !== false)
 }
 
-function answerLines({ name, code, routine, count, line, meaning, causes, place, story }: ErrorAnswer): string[] {
-  const where = count === 1 ? `line ${line}` : `${plural(count, 'line')}, first in line ${line}`
+function answerLines(answer: ErrorAnswer, isCounted: boolean): string[] {
+  const { name, code, routine, count, line, meaning, causes, place, story } = answer
+  const counted = count === 1 ? `line ${line}` : `${plural(count, 'line')}, first in line ${line}`
+  const where = isCounted ? counted : `first in line ${line}`
   return [
     `${name} (${code === null ? 'no error code' : `error ${code}`}; ${ROUTINE_LABELS[routine].toLowerCase()}; ${where})`,
     `  ${meaning}`,

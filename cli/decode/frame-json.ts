@@ -82,6 +82,7 @@ function describeFrame(
     version: version ?? null,
     headerVersion: hasHeader ? (headerVersion ?? null) : null,
     confidence: found.sure ? 'certain' : 'could be',
+    ...(found.line !== undefined && { line: found.line }),
     ...(found.printed && { record: printedToJson(found.printed) }),
     hex: maskHex(bytes, secretsIn(layout)),
     ...parts(layout, secretsIn(layout)),

@@ -12,7 +12,6 @@ import {
   isInputProblem,
   MASK,
   quotedText,
-  textHasSecrets,
 } from '../../codec/index.ts'
 import type { Paint } from '../colours.ts'
 
@@ -63,7 +62,7 @@ const MAX_SKIP_LENGTH = 100
 
 /** Skipped text near a password or token can repeat it in another encoding, so it is masked. */
 export function skippedIn({ skipped }: Pick<ParsedInput, 'skipped'>, hide: boolean): ParsedInput['skipped'] {
-  return skipped.map((part) => (hide || textHasSecrets(part.text) ? { ...part, text: MASK } : part))
+  return hide ? skipped.map((part) => ({ ...part, text: MASK })) : skipped
 }
 
 /** The parts of the text that are not bytes, a line for each; none for parts without a letter or digit. */

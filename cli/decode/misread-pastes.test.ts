@@ -25,10 +25,14 @@ interface Expected {
   readonly onlyApi?: string
   readonly records?: Partial<Record<'key' | 'value', unknown[]>>[]
   readonly anyOf?: Expected[]
+  readonly explains?: string[]
+  readonly explainsNot?: string[]
+  readonly noApi?: true
 }
 
 interface Frame {
   readonly hex: string
+  readonly side: string | null
   readonly confidence: string
   readonly nodes: { path: string; value: unknown }[]
   readonly problems: { severity: string; message: string }[]
@@ -36,18 +40,30 @@ interface Frame {
   readonly readings: { why: string; fix: { start: number; end: number; hex: string } }[]
 }
 
+interface Explained {
+  readonly condition: string | null
+  readonly name: string
+}
+
 const TESTDATA = fileURLToPath(new URL('../../codec/testdata/', import.meta.url))
 const FOLDER = `${TESTDATA}misread-records/`
+const MIXED = `${TESTDATA}mixed-texts/`
 
 const pastes = readFileSync(`${TESTDATA}misread-pastes.jsonl`, 'utf8')
   .trim()
   .split('\n')
   .map((line) => JSON.parse(line) as Expected & { name: string; input: string; args: string[] })
 
-const files = JSON.parse(readFileSync(`${FOLDER}expected.json`, 'utf8')) as (Expected & {
-  file: string
-  args: string[]
-})[]
+interface ExpectedFile extends Expected {
+  readonly file: string
+  readonly args: string[]
+  readonly latencies?: number[]
+  readonly values?: unknown[]
+  readonly hides?: string
+}
+
+const filesOf = (folder: string) =>
+  (JSON.parse(readFileSync(`${folder}expected.json`, 'utf8')) as ExpectedFile[]).map((one) => ({ ...one, folder }))
 
 function expectFrame(frame: Frame, { values = {}, noError, causeAt, readOrFixed, ...identity }: ExpectedFrame): void {
   expect(frame).toMatchObject(identity)
@@ -62,7 +78,11 @@ function expectFrame(frame: Frame, { values = {}, noError, causeAt, readOrFixed,
 
 function expectDecoded(result: Outcome, expected: Expected): void {
   const { says = [], saysNot = [], shows = [], showsNot = [], onlyApi = '', notCertain, anyOf } = expected
-  const { frames } = JSON.parse(result.out) as { frames: Frame[] }
+  const { frames, explanations = [] } = JSON.parse(result.out) as { frames: Frame[]; explanations?: Explained[] }
+  const explained = explanations.map(({ condition, name }) => `${condition ?? ''} ${name}`).join('\n')
+  for (const pattern of expected.explains ?? []) expect(explained).toMatch(new RegExp(pattern, 'i'))
+  for (const pattern of expected.explainsNot ?? []) expect(explained).not.toMatch(new RegExp(pattern, 'i'))
+  if (expected.noApi) expect(frames.filter(({ side }) => side !== null)).toEqual([])
   if (expected.frames) expect(frames).toHaveLength(expected.frames.length)
   for (const [i, frame] of (expected.frames ?? []).entries()) expectFrame(frames[i]!, frame)
   const valuesAt = (end: string, among = frames): unknown[] =>
@@ -108,12 +128,24 @@ it.each(pastes)('$name', async ({ input, args, ...expected }) => {
 
 const { read, chunks, filesIn } = processIo()
 
-it.each(files)('$file', async ({ file, args, ...expected }) => {
-  const options = args.map((arg, i) => (args[i - 1] === '--schemas' ? FOLDER + arg : arg))
-  const format = expected.records ? 'jsonl' : 'json'
-  const result = await runWith([...options, FOLDER + file, '--format', format], '', { read, chunks, filesIn })
-  if (expected.records) expectRecords(result, expected.records)
-  else expectDecoded(result, expected)
+const parseLines = ({ out }: Outcome) =>
+  out
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line) as { latencyMs?: number | null; value?: unknown })
+
+it.each([FOLDER, MIXED].flatMap(filesOf))('$file', async ({ folder, file, args, ...expected }) => {
+  const { records, latencies, values, hides } = expected
+  const options = args.map((arg, i) => (args[i - 1] === '--schemas' ? folder + arg : arg))
+  const run = (...format: string[]) => runWith([...options, folder + file, ...format], '', { read, chunks, filesIn })
+  const result = await run('--format', (records ?? latencies ?? values) ? 'jsonl' : 'json')
+  if (records) expectRecords(result, records)
+  else if (values) expect(parseLines(result).map(({ value }) => value)).toEqual(values)
+  else if (latencies) {
+    const measured = parseLines(result).flatMap(({ latencyMs }) => latencyMs ?? [])
+    expect(measured.sort((a, b) => a - b)).toEqual(latencies)
+  } else expectDecoded(result, expected)
+  if (hides !== undefined) for (const { out, notes } of [result, await run()]) expect(out + notes).not.toContain(hides)
   if (expected.status !== undefined) expect(result.status).toBe(expected.status)
 })
 

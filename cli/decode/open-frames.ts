@@ -41,7 +41,11 @@ export async function openFrames(
   const input = await openInput(content ?? file, io, progress, isRaw)
   // A dump such as that of `tcpdump -X` can be decrypted too.
   if (!captureForm(input.head) && (inputs.keyLogs.size === 0 || isRaw))
-    return { sections: findFramesInFile(input, options, SECTION_LENGTH), isCapture: false, isDamaged: input.isDamaged }
+    return {
+      sections: findFramesInFile(input, { ...options, explainsErrors: true }, SECTION_LENGTH),
+      isCapture: false,
+      isDamaged: input.isDamaged,
+    }
   const list = new FrameList()
   const opened = [{ name: file ?? '-', chunks: input.chunks }]
   return {

@@ -16,7 +16,6 @@ import {
   isInputProblem,
   KNOWN_TOPICS,
   listFormats,
-  loadExplainer,
   type ParsedInput,
   type Side,
   topicOfSegment,
@@ -31,7 +30,7 @@ import { ProgressLine } from '../progress.ts'
 import { openSchemas, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
 import { decodeFrames, type DiagnosedFrame } from './decode-frames.ts'
-import { formatExplanation } from './error-answers.ts'
+import { ErrorNotes } from './error-answers.ts'
 import { inputNotes } from './input-notes.ts'
 import { openFrames } from './open-frames.ts'
 
@@ -62,8 +61,8 @@ export interface InputStatus {
   isIncomplete: boolean
   /** Whether it is no failure that there are no frames. */
   readonly mayBeEmpty?: boolean
-  /** The answer to the error messages of a text without bytes. */
-  readonly explanation?: TextExplanation | undefined
+  /** The answers to the error messages of the text. */
+  explanation?: TextExplanation | undefined
 }
 
 const MAX_LISTED_SKIPS = 5000
@@ -120,9 +119,8 @@ export async function readFrames(options: FrameOptions, io: Io): Promise<ReadFra
   const content = await openFrames(inputs, options.content, how, io, progress)
   const { sections } = content
   const first = (await sections.next()).value!
-  const explanation = first.prose === undefined ? undefined : (await loadExplainer()).explainText(first.prose)
+  const errors = new ErrorNotes(io)
   const found: InputStatus = {
-    explanation,
     form: content.isCapture ? 'capture' : isInputProblem(first.input) ? null : first.input.form,
     count: first.isLast ? first.count : undefined,
     skipped: [],
@@ -132,23 +130,28 @@ export async function readFrames(options: FrameOptions, io: Io): Promise<ReadFra
   }
   async function* allFrames(): AsyncGenerator<FoundFrame> {
     for (let section: FoundSection | undefined = first; section; section = (await sections.next()).value) {
-      const { input, refused } = section
+      const { input, refused, explanation } = section
+      found.explanation = explanation
       progress.clear()
       // A short snap length truncates most frames of a capture, so they are only counted.
       if (!content.isCapture) for (const note of inputNotes(section, explanation !== undefined)) io.note(note)
-      if (explanation && section === first) io.note(formatExplanation(explanation, section.count !== 0))
+      errors.begin(section, section === first && section.isLast)
       found.isIncomplete ||= isInputProblem(input) || refused.length > 0 || content.isDamaged()
-      for (const part of isInputProblem(input) ? [] : input.skipped)
-        if (found.skipped.length < MAX_LISTED_SKIPS) found.skipped.push(part)
-        else found.moreSkipped++
+      const room = MAX_LISTED_SKIPS - found.skipped.length
+      if (room > 0) found.skipped.push(...(section.listSkipped?.().slice(0, room) ?? []))
+      if (!isInputProblem(input)) found.moreSkipped += Math.max(0, input.skipped.length - room)
       for (const line of section.damagedLines) io.note(formatDamagedLine(line, input.form))
       found.isIncomplete ||= section.damagedLines.length > 0
       found.isIncomplete ||= !isInputProblem(input) && input.chunks.some(lacksBytes)
-      if (!explanation) found.skippedLines += section.skippedLines
+      if (!explanation || found.count !== 0) found.skippedLines += section.skippedLines
       for await (const frame of section.frames) {
-        yield frame
+        const line = section.lineOf?.(frame)
+        // Bytes that are only a guess say less than any error message.
+        errors.noteUpTo(frame.isTextGuessed && !frame.sure ? Infinity : (line ?? 0))
+        yield line === undefined ? frame : Object.assign(frame, { line })
         if (frame.newline !== undefined) io.note(formatNewline(frame.newline))
       }
+      errors.noteUpTo(Infinity)
     }
     if (found.moreSkipped > 0)
       io.note(`Skipped ${MAX_LISTED_SKIPS + found.moreSkipped} parts of the text; only the first are listed.`)

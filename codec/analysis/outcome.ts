@@ -34,7 +34,7 @@ export const firstFrameOf = ({ request, response }: Frames): number => (request 
 
 /** Microseconds between request and response; undefined without one of them. */
 export const latencyOf = ({ list, request, response }: Frames): number | undefined =>
-  request < 0 || response < 0 ? undefined : list.time(response) - list.time(request)
+  request < 0 || response < 0 || list.untimed.has(response) ? undefined : list.time(response) - list.time(request)
 
 // Times are in microseconds.
 const MIN_LATE_MICROS = 10_000

@@ -81,7 +81,7 @@ export function* identify(
   parts: readonly ChunkPart[],
   chosen: Chosen = {},
   state = new IdentifyState(),
-): Generator<IdentifyStep> {
+): Generator<IdentifyStep, undefined> {
   const identifier = new Identifier(parts, chosen, state)
   yield* identifier.findClients()
   for (const position of parts.keys()) yield identifier.identifyPart(position)

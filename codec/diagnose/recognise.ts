@@ -83,11 +83,25 @@ const INTEGER_FORMATS: Readonly<Record<number, FrameSpec['format']>> = {
   1: 'reading:int8',
   2: 'reading:int16',
   4: 'reading:int32',
+  8: 'reading:int64',
 }
+/** From 2001 to 2100, in milliseconds. */
+const USUAL_TIMES = { min: 1e12, max: 4.1e12 }
+
+/** A count or a time as LongSerializer writes it. With fewer zeros, the bytes can be a size or a schema id. */
+function isUsualLong(bytes: Uint8Array): boolean {
+  if (bytes.length !== 8) return false
+  const value = int32At(bytes, 0) * 2 ** 32 + (int32At(bytes, 4) >>> 0)
+  return Math.abs(value) < 2 ** 24 || (value >= USUAL_TIMES.min && value <= USUAL_TIMES.max && bytes[4] !== 0)
+}
+
+/** A few zeros are the empty form of most structures. */
+const areFewZeros = (bytes: Uint8Array): boolean => bytes.length < 8 && bytes.every((byte) => byte === 0)
 
 /** A number, or too short to tell. Bytes that were sent over a connection, and so are no `value`, begin a frame. */
 function asFragment(bytes: Uint8Array, chosen: Chosen, value: Candidate | undefined): Recognised | undefined {
-  const isFragment = bytes.length > 0 && bytes.length <= MAX_FRAGMENT_BYTES
+  const isPlainValue = value !== undefined && (isUsualLong(bytes) || areFewZeros(bytes))
+  const isFragment = bytes.length > 0 && (bytes.length <= MAX_FRAGMENT_BYTES || isPlainValue)
   if (!isFragment || chosen.format !== undefined || chosen.apiKey !== undefined) return undefined
   if (!value) return { spec: fallbackSpec(bytes, chosen), sure: false, candidates: [] }
   // JSON, or a value that fits the user's schema.
@@ -179,7 +193,9 @@ const PLAIN_FORMATS = /^reading:(?:text|json|json-members|protobuf)$/
 /** Whether bytes that fit nothing still have a size or a header, so that it helps to show where they break as a frame. */
 function startsLikeFrame(bytes: Uint8Array): boolean {
   if (bytes.length < 8) return [0, 1, 4].every((at) => (bytes[at] ?? 0) === 0)
-  if (sizeIsRight(bytes) || requestAt(bytes, 0) || requestAt(bytes, 4)) return true
+  const sized = requestAt(bytes, 4)
+  // Behind a negative size, only a client id shows a request.
+  if (sizeIsRight(bytes) || requestAt(bytes, 0) || (sized && (sized.hasClientId || int32At(bytes, 0) >= 0))) return true
   return matchSize(bytes) === 'near' || (bytes[0] === 0 && bytes[4] === 0 && mayBeKeyAndVersion(bytes, 4))
 }
 

@@ -3,7 +3,7 @@
  * client removes before it parses.
  *
  * No end confirms such a reading, and nearly any bytes begin some message. So it is tried only where the text says
- * that it omits the rest, and it needs plausible values.
+ * that it omits the rest or nothing decodes cleanly, and it needs plausible values.
  */
 import { concat } from '../bytes/byte-arrays.ts'
 import { int32At } from '../bytes/numbers.ts'

@@ -2,10 +2,12 @@
 import { int32At } from '../bytes/numbers.ts'
 import { plainBytes } from '../bytes/plain-bytes.ts'
 import { hasSize } from '../frame/frame-spec.ts'
+import { areFrames } from '../input/whole-frames.ts'
 import { NO_SCHEMAS } from '../nested/values/types.ts'
 import { type Candidate, candidatesFor, rankOf } from './candidates.ts'
+import { oddSizeOf } from './hypotheses/size.ts'
 import { Meter } from './meter.ts'
-import { type Chosen, requestAt } from './possible-specs.ts'
+import { type Chosen, matchSize, requestAt } from './possible-specs.ts'
 import { startsValidRecords } from '../records/valid-records.ts'
 import { splitFrames, type SplitPiece } from './split-frames.ts'
 import { findResponseStarts } from './response-start.ts'
@@ -68,8 +70,8 @@ export function splitChunks(chunks: readonly Chunk[], chosen: Chosen, schemas = 
       : splitFrames(bytes, chosen, previous, value)
     const lacksEnd = holes?.some(({ at, isReplaced }) => at === bytes.length && !isReplaced) === true
     const followsRequest = previous !== undefined && requestAt(previous, 4)?.hasClientId === true
-    const responseStarts =
-      value && lacksEnd && !followsRequest ? readAsResponseStart(bytes, pieces, value, meter) : undefined
+    const mayBeStart = value && !followsRequest && (lacksEnd || mayLackSizeAndEnd(bytes, value))
+    const responseStarts = mayBeStart ? readAsResponseStart(bytes, pieces, value, meter, lacksEnd) : undefined
     previous = bytes.subarray(pieces.at(-1)?.start)
     if (responseStarts) {
       const location = { start: 0, end: bytes.length, chunk, direction, connection: undefined }
@@ -91,18 +93,33 @@ export function splitChunks(chunks: readonly Chunk[], chosen: Chosen, schemas = 
 const startsRequest = (bytes: Uint8Array): boolean =>
   int32At(bytes, 0) === bytes.length - 4 && requestAt(bytes, 4)?.hasClientId === true
 
+/** Fewer bytes begin too many messages. */
+const MIN_UNMARKED_START_BYTES = 32
+
+/** For bytes that the text does not call truncated. A correlation id or a count begins with a zero, and text does not. */
+const mayLackSizeAndEnd = (bytes: Uint8Array, value: Candidate): boolean =>
+  bytes.length >= MIN_UNMARKED_START_BYTES &&
+  bytes[0] === 0 &&
+  value.score <= 0 &&
+  matchSize(bytes) === 'none' &&
+  !oddSizeOf(bytes) &&
+  !areFrames(bytes)
+
 /** Undefined unless that explains the bytes better than a value does, or than the frames that their sizes would give. */
 function readAsResponseStart(
   bytes: Uint8Array,
   pieces: readonly SplitPiece[],
   value: Candidate,
   meter: Meter,
+  lacksEnd: boolean,
 ): Candidate[] | undefined {
   const requests = [0, ...pieces.map(({ start }) => start + 4)].map((at) => requestAt(bytes, at))
   // Small numbers before a string also look like the header of Produce, whose key is 0.
   if (requests.some((request) => request?.hasClientId === true && request.apiKey > 0)) return undefined
-  const starts = findResponseStarts(bytes, meter)
+  const starts = findResponseStarts(bytes, meter).filter(({ spec }) => lacksEnd || !hasSize(spec))
   if (!starts[0]) return undefined
-  const [frame = value] = candidatesFor(bytes.subarray(0, pieces[0]!.end), {}, new Meter(), [], false)
+  const bestFor = (part: Uint8Array): Candidate => candidatesFor(part, {}, new Meter(), [], false)[0] ?? value
+  const frame = bestFor(bytes.subarray(0, pieces[0]!.end))
+  if (!lacksEnd && (frame.clean || bestFor(bytes).clean)) return undefined
   return starts[0].score > Math.max(rankOf(frame), rankOf(value)) ? starts : undefined
 }

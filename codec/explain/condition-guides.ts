@@ -307,7 +307,15 @@ export function getConditionGuide(subject: Subject): ConditionGuide {
 /** The tag and the first byte of the length that begin a Kerberos token. */
 const GSSAPI_START = 0x6082
 
-function describeUnreadable(named: string, version: string | undefined): Omit<ConditionGuide, 'routine'> {
+const MALFORMED_REQUEST = { title: 'The request is malformed', detail: 'Paste its bytes to find the mistake.' }
+
+function describeUnreadable(named: string | undefined, version: string | undefined): Omit<ConditionGuide, 'routine'> {
+  if (named === undefined)
+    return {
+      name: 'Request not understood',
+      meaning: 'The receiver could not read a request; a broker then closes the connection without a response.',
+      causes: [NEWER_CLIENT, MALFORMED_REQUEST],
+    }
   const key = Number(named)
   const api = getApi(Number.isNaN(key) ? named.replaceAll('_', '') : key)
   if (!api) return { name: `API key ${named}`, meaning: describeUnknownKey(named), causes: [NO_HEADER, NEWER_CLIENT] }
@@ -316,11 +324,7 @@ function describeUnreadable(named: string, version: string | undefined): Omit<Co
   return {
     name: `${request} not understood`,
     meaning: `API key ${api.apiKey} is ${api.name}. The receiver could not read this ${request} request; a broker then closes the connection without a response.`,
-    causes: [
-      NEWER_CLIENT,
-      { title: 'The request is malformed', detail: 'Paste its bytes to find the mistake.' },
-      ...(isSasl ? [SECURITY_MISMATCH] : []),
-    ],
+    causes: [NEWER_CLIENT, MALFORMED_REQUEST, ...(isSasl ? [SECURITY_MISMATCH] : [])],
   }
 }
 

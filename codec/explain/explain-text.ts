@@ -6,6 +6,7 @@ import { type ConditionGuide, getConditionGuide } from './condition-guides.ts'
 import { findErrorField, listApisReturning } from './error-places.ts'
 import type { Condition } from './find-conditions.ts'
 import { findErrors, type FoundError } from './find-errors.ts'
+import type { Prose } from './load-explainer.ts'
 import { STORY_STEPS_BY_ERROR } from './story-steps.ts'
 
 export interface AnswerCause extends Pick<ErrorCause, 'title' | 'detail'> {
@@ -46,10 +47,30 @@ export interface TextExplanation {
 const MAX_ANSWERS = 200
 
 /** Undefined if the text has no error of Kafka. Takes time in proportion to the text. `findErrors` explains the flag. */
-export function explainText(text: string, isKafkaAssumed = false): TextExplanation | undefined {
-  const { errors, client = null } = findErrors(text, isKafkaAssumed)
+export function explainText(prose: string | Prose, isKafkaAssumed = false): TextExplanation | undefined {
+  const searched = typeof prose === 'string' ? { text: prose, claimed: [] } : prose
+  const { errors, client = null } = findErrors(searched, isKafkaAssumed)
   const answers = errors.slice(0, MAX_ANSWERS).map((error) => toAnswer(error, client ?? 'java'))
   return answers.length === 0 ? undefined : { client, answers, omitted: errors.length - answers.length }
+}
+
+/** Adds the errors of a later section of the text, which has `lines` lines before it. */
+export function addSection(
+  earlier: TextExplanation | undefined,
+  later: TextExplanation | undefined,
+  lines: number,
+): TextExplanation | undefined {
+  if (!later) return earlier
+  const byError = new Map(earlier?.answers.map((answer) => [JSON.stringify(answer.error), answer]))
+  let omitted = Math.max(earlier?.omitted ?? 0, later.omitted)
+  for (const answer of later.answers) {
+    const key = JSON.stringify(answer.error)
+    const known = byError.get(key)
+    if (known) byError.set(key, { ...known, count: known.count + answer.count })
+    else if (byError.size < MAX_ANSWERS) byError.set(key, { ...answer, line: answer.line + lines })
+    else omitted++
+  }
+  return { client: earlier?.client ?? later.client, answers: [...byError.values()], omitted }
 }
 
 /** The same answers with the settings and clues of another client. */

@@ -37,7 +37,7 @@ const FIRST_ROW = /(?:^|\W|\\[nt])(?:0x)?0{4,16}[:|│]?\s+(?:[\da-f]{2}|\\)/i
 const ESCAPES: Partial<Record<string, string>> = { n: '\n', t: '\t', r: '' }
 
 /**
- * Unescapes strings that contain another string of bytes, as JSON logs do: `{"msg": "got b'\\x00\\x15'"}`. Removes one
+ * Unescapes strings that contain another string of bytes, as a debugger prints it: `"b'\\x00\\x15'"`. Removes one
  * level. Undefined if there are none.
  */
 function withoutNesting({ text }: SourceText): ChangedText | undefined {
@@ -53,7 +53,7 @@ function withoutNesting({ text }: SourceText): ChangedText | undefined {
     const isOfBytes = NUMERIC_ESCAPE.test(inner.replaceAll('\\\\', ''))
     if (isPrefixed && !isOfBytes) continue
     if (!isOfBytes && NESTED.test(inner) && !FIRST_ROW.test(inner))
-      changes.push(...unescapeString(text, at, extent, inner))
+      for (const change of unescapeString(text, at, extent, inner)) changes.push(change)
     opening.lastIndex = Math.max(extent.end, at + 1)
   }
   return changes.length === 0 ? undefined : applyTextChanges(text, changes)
@@ -65,7 +65,7 @@ function unescapeString(text: string, at: number, extent: QuotedExtent, inner: s
   const before = inner.slice(0, NESTED.exec(inner)!.index)
   const isQuoted = OPEN_QUOTE.test(before.replace(/\\[ntr]?/g, ' '))
   // Escapes without quotation marks of their own keep the outer ones, but not around the words beside them.
-  const words = isQuoted ? 0 : before.length - (/[^\s:=]*$/.exec(before)?.[0].length ?? 0)
+  const words = isQuoted ? 0 : before.length - (/(?<![^\s:=])[^\s:=]*$/.exec(before)?.[0].length ?? 0)
   const last = inner.lastIndexOf('\\\\')
   const length = words > 0 ? last + /^\S*/.exec(inner.slice(last))![0].length : inner.length
   const mark = isQuoted ? '' : text[at]!

@@ -1,4 +1,5 @@
 /** The type of a form's reader, and what it collects from a text: bytes with holes, skipped parts, and problems with their position. */
+import type { Range } from '../bytes/range.ts'
 import type {
   InputChunk,
   InputDirection,
@@ -12,8 +13,11 @@ import type {
 } from './parsed-input.ts'
 import { hexValue, type SourceText, skipSpace, trimEnd } from './source-text.ts'
 
-/** The result of a form's reader: the bytes without other forms, a problem, or undefined where the text does not have its form. */
-export type ReaderResult = Omit<ParsedInput, 'alternatives'> | InputProblem | undefined
+/** What a reader found. Each chunk has its `extent`, and the text that the reader did not use is in `skipped`. */
+export type Reading = Omit<ParsedInput, 'alternatives'>
+
+/** Undefined where the text does not have the reader's form. */
+export type ReaderResult = Reading | InputProblem | undefined
 
 /** Reads one form. `forced` is the form that the user chose; undefined is then reported as `not-this-form`. */
 export type FormReader = (source: SourceText, forced?: InputForm) => ReaderResult
@@ -29,10 +33,12 @@ const MAX_SPANS = 1 << 18
 export class ByteSink {
   length = 0
   readonly holes: InputHole[] = []
-  /** As in `InputChunk`. */
+  /** As in `InputChunk`. Unless they are tracked, only those of the first bytes. */
   readonly spans: number[] = []
   readonly tracksSpans: boolean
   #bytes = NOTHING
+  #start = Infinity
+  #end = 0
 
   /** `capacity` is how many bytes are expected. */
   constructor(source?: Pick<SourceText, 'tracksSpans'>, capacity = 0) {
@@ -42,8 +48,19 @@ export class ByteSink {
 
   /** Records the text range of the bytes added since the last call. */
   locate(start: number, end: number): void {
+    this.cover(start, end)
     const count = Math.min(this.length, this.tracksSpans ? MAX_SPANS : MIN_SPANS)
     while (this.spans.length < 2 * count) this.spans.push(start, end)
+  }
+
+  /** Makes a text range part of the chunk's extent. */
+  cover(start: number, end: number): void {
+    if (start < this.#start) this.#start = start
+    if (end > this.#end) this.#end = end
+  }
+
+  get extent(): Range {
+    return { start: Math.min(this.#start, this.#end), end: this.#end }
   }
 
   pushAt(byte: number, start: number, end: number): void {
@@ -73,6 +90,7 @@ export class ByteSink {
     const isLocated = this.spans.length === 2 * this.length
     for (const hole of other.holes) this.holes.push({ ...hole, at: hole.at + this.length })
     this.append(other.view())
+    this.cover(other.#start, other.#end)
     if (isLocated) for (const at of other.spans) this.spans.push(at)
   }
 
@@ -93,7 +111,7 @@ export class ByteSink {
 
   chunk(direction?: InputDirection): InputChunk {
     const bytes = this.#bytes.slice(0, this.length)
-    const whole = this.tracksSpans ? { bytes, holes: this.holes, spans: this.spans } : { bytes, holes: this.holes }
+    const whole = { bytes, holes: this.holes, spans: this.spans, extent: this.extent }
     return direction === undefined ? whole : { ...whole, direction }
   }
 

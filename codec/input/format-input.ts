@@ -5,6 +5,8 @@
 import { plural } from '../bytes/quantities.ts'
 import { quotedText, visibleText } from '../bytes/visible-text.ts'
 import { getApi } from '../catalog/apis.ts'
+import { MASK } from '../layout/secrets.ts'
+import { textHasSecrets } from '../nested/secrets/text-secrets.ts'
 import type {
   InputChunk,
   InputForm,
@@ -17,6 +19,7 @@ import type {
   SkipReason,
   Understood,
 } from './parsed-input.ts'
+import { listFormsIn } from './parsed-input.ts'
 import { CLIENT_LABELS } from './prose/clients.ts'
 import { formatWayToBytes, GET_BYTES_PAGE } from './prose/get-bytes.ts'
 
@@ -128,7 +131,9 @@ const MAX_TOOL_ERRORS = 3
 export const isGuessedRecord = ({ note }: PrintedRecord): boolean => note !== undefined && note !== 'header-names'
 
 /** Sentences on the keys and values of a tool's output that are not, or may not be, the records' bytes. */
-export function describeCaveats(form: InputForm, chunks: readonly Pick<InputChunk, 'printed'>[]): string[] {
+export function describeCaveats(form: InputForm, chunks: readonly Pick<InputChunk, 'printed' | 'form'>[]): string[] {
+  const forms = listFormsIn({ form, chunks })
+  const codePage = forms.find((one) => one.startsWith('kcat-json-cp'))?.slice(-3)
   const collect = <T>(read: (record: PrintedRecord) => T | undefined): T[] =>
     [...new Set(chunks.map(({ printed }) => printed && read(printed.record)))].filter((one) => one !== undefined)
   const caveats = new Set([...collect(({ caveats }) => caveats.key), ...collect(({ caveats }) => caveats.value)])
@@ -137,17 +142,17 @@ export function describeCaveats(form: InputForm, chunks: readonly Pick<InputChun
     ...collect(({ note }) => note).map((note) => NOTES[note]),
     ...errors.map(
       (error) =>
-        `kcat could not deserialize a key or value, so it is unknown: ${quotedText(error, 200)}. Run kcat without -s to get the bytes.`,
+        `kcat could not deserialize a key or value, so it is unknown: ${textHasSecrets(error) ? MASK : quotedText(error, 200)}. Run kcat without -s to get the bytes.`,
     ),
-    form.startsWith('kcat-json-cp') &&
-      `The text seems to be in code page ${form.slice(-3)}, as Windows PowerShell saves it, so each character was read as one byte. To be sure of the bytes, redirect kcat's output in cmd.exe or PowerShell 7.4.`,
+    codePage !== undefined &&
+      `The text seems to be in code page ${codePage}, as Windows PowerShell saves it, so each character was read as one byte. To be sure of the bytes, redirect kcat's output in cmd.exe or PowerShell 7.4.`,
     caveats.has('reference') &&
       'Java printed a reference such as [B@1a2b3c instead of the bytes. Log HexFormat.of().formatHex(record.value()), or consume with BytesDeserializer or "kcat -J".',
     caveats.has('deserialized') &&
       'The tool printed deserialized keys or values, so their text is shown, not their bytes in Kafka. "kcat -J" without -s prints the bytes.',
-    form === 'version-list' &&
+    forms.includes('version-list') &&
       'The bytes were encoded from the list as version 0. The list has no correlation id, so -1 is in its place.',
-    form === 'kcat-json-latin1' &&
+    forms.includes('kcat-json-latin1') &&
       'The text seems to have been copied as Latin-1, so each character was read as one byte. To be sure of the bytes, open the file that kcat wrote.',
   ].filter((sentence) => sentence !== false)
 }
@@ -155,9 +160,10 @@ export function describeCaveats(form: InputForm, chunks: readonly Pick<InputChun
 /** Sentences on how the text was read, where that can change the result. */
 export function describeReading({ form, skipped, chunks }: DescribedInput): string[] {
   const prefix = LOG_FORMS.includes(form) ? undefined : skipped.find(({ why }) => why === 'line-prefix')
+  const example = !prefix || textHasSecrets(prefix.text) ? '' : ` such as ${quotedText(prefix.text, MAX_PREFIX_LENGTH)}`
   const width = chunks.find(({ recordsLengthWidth }) => recordsLengthWidth)?.recordsLengthWidth
   return [
-    prefix && `Line prefixes such as ${quotedText(prefix.text, MAX_PREFIX_LENGTH)} were removed.`,
+    prefix && `Line prefixes${example} were removed.`,
     width !== undefined &&
       `The records follow their length, as in a records field. That length (${plural(width, 'byte')}) is right, and is not shown.`,
     chunks.some(({ isGuess }) => isGuess) &&

@@ -7,7 +7,7 @@ import { concat } from '../bytes/byte-arrays.ts'
 import { int32At } from '../bytes/numbers.ts'
 import { LOG_OVERHEAD, MAGIC_OFFSET } from '../records/value.ts'
 import { ByteSink } from './form-reader.ts'
-import type { InputChunk } from './parsed-input.ts'
+import type { InputChunk, InputDirection } from './parsed-input.ts'
 import { isProven } from './proof.ts'
 import { beginWithRequest, hasRequestHeader } from './whole-frames.ts'
 
@@ -27,7 +27,8 @@ export interface LiteralGroup<T> {
 }
 
 /** A group's bytes. Literals that were joined without proof are a guess. */
-export function chunkOf({ literals, sink }: LiteralGroup<Literal>, chunk = sink.chunk()): InputChunk {
+export function chunkOf({ literals, sink }: LiteralGroup<Literal>, direction?: InputDirection): InputChunk {
+  const chunk = sink.chunk(direction)
   return literals.length > 1 && !isProven(chunk.bytes) ? { ...chunk, isGuess: true } : chunk
 }
 

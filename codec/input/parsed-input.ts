@@ -174,6 +174,16 @@ export interface PrintedPart {
 
 /** Bytes that belong together: in a stream with two directions, what one side sent before the other sent something. */
 export interface InputChunk extends InputContext {
+  /**
+   * Where it is in the text: from its first byte to its last, or its whole dump, record or logged message.
+   * @internal
+   */
+  readonly extent?: Range
+  /**
+   * In a text with several forms: the one that it has.
+   * @internal
+   */
+  readonly form?: InputForm
   readonly bytes: Uint8Array
   readonly direction?: InputDirection
   readonly holes: readonly InputHole[]
@@ -288,6 +298,8 @@ export interface RequestLogEntry {
   readonly connection?: string
   /** @internal */
   readonly logged?: LineContext
+  /** @internal */
+  readonly extent?: Range
   /** On request: where the entry is in the text. */
   readonly range?: Range
   readonly line: number
@@ -295,8 +307,9 @@ export interface RequestLogEntry {
 
 /** The result for a text. */
 export interface ParsedInput {
+  /** Of a text with several forms: the one that most of it has. */
   readonly form: InputForm
-  /** None for the forms `text` and `request-log`. */
+  /** In the order of the text. The form `text` has none, and a request log has `documents` in their place. */
   readonly chunks: readonly InputChunk[]
   readonly skipped: readonly InputSkip[]
   /** If the text is a dump of nothing but packets, which can be read like a capture. `chunks` has their payloads. */
@@ -356,5 +369,20 @@ export interface InputProblem {
   /** Forms as which the text can be read. */
   readonly alternatives: readonly InputForm[]
 }
+
+/** All forms of a text. */
+export const listFormsIn = ({ form, chunks, documents }: InputForms): InputForm[] => [
+  ...new Set([form, ...chunks.map((chunk) => chunk.form ?? form), ...(documents ? ['request-log' as const] : [])]),
+]
+
+interface InputForms extends Pick<ParsedInput, 'form' | 'documents'> {
+  readonly chunks: readonly Pick<InputChunk, 'form'>[]
+}
+
+/** The chunk or the entry of a request log that has this index, as `FoundFrame.chunk` counts. */
+export const itemAt = <Chunk>(
+  { chunks, documents }: Pick<ParsedInput, 'documents'> & { readonly chunks: readonly Chunk[] },
+  index: number,
+): Chunk | RequestLogEntry | undefined => chunks[index] ?? documents?.[index - chunks.length]
 
 export const isInputProblem = (result: object): result is InputProblem => 'problem' in result

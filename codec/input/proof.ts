@@ -2,6 +2,7 @@
 import { decodePlain } from '../frame/decode.ts'
 import type { Format } from '../frame/frame-spec.ts'
 import { measureRecordsLength, startsValidRecords } from '../records/valid-records.ts'
+import { guessLink } from './packets/dumped-packet.ts'
 import { areFrames, beginWithFrame, hasRequestHeader } from './whole-frames.ts'
 
 /** A larger value is stronger. */
@@ -12,14 +13,15 @@ export type Proof = (typeof PROOF)[keyof typeof PROOF]
 export const MIN_FRAME_BYTES = 8
 
 /**
- * Proof is a size that matches, a valid CRC, or a request that decodes to its last byte. Bytes that only begin with a frame
- * or with a request header are likely.
+ * Proof is a size that matches, a valid CRC, a request that decodes to its last byte, or an IP header. Bytes that only begin
+ * with a frame or with a request header are likely.
  */
 export function proofOf(bytes: Uint8Array): Proof {
   if (bytes.length < MIN_FRAME_BYTES) return PROOF.none
   if (areFrames(bytes) || startsValidRecords(bytes) || measureRecordsLength(bytes) > 0) return PROOF.proven
   if (hasRequestHeader(bytes, 0) && decodesAsRequest(bytes, 'header+body')) return PROOF.proven
-  return beginWithFrame(bytes) ? PROOF.likely : PROOF.none
+  if (beginWithFrame(bytes)) return PROOF.likely
+  return guessLink(bytes) === undefined ? PROOF.none : PROOF.proven
 }
 
 export const isProven = (bytes: Uint8Array): boolean => proofOf(bytes) === PROOF.proven

@@ -12,6 +12,8 @@ const LABEL = new RegExp(
   `[ \\t]{0,40}(?!(?![1-9]\\d{2,6} )${NUMBER}\\s)(?:\\S{1,120}[ \\t]{1,40}){1,12}?(?=(\\|?${NUMBER}[ \\t|]{1,4}(?:0x)?[\\da-fA-F]{2,}(?:\\s|$))|([\\w+/-]{2,}={0,2})[ \\t]*$|\\*$)`,
   'my',
 )
+/** The first byte or the address of a row, directly after a mark. No label ends in one. */
+const TOUCHING_NUMBER = /(?:["'([][\da-f]{2}|(?<!\d)[:="'|](?:0x)?0(?:0|[\da-f]{3,15}:?))\s+$/i
 /** Wrapped bytes fill their lines. A shorter word could be any word. */
 const MIN_WRAP_WIDTH = 16
 
@@ -55,7 +57,7 @@ function rowAt(source: SourceText, line: number): Row | undefined {
   const start = source.lineStart(line)
   LABEL.lastIndex = start
   const [label, cells, word] = LABEL.exec(source.text) ?? []
-  if (label === undefined || !/[g-z]{2}/i.test(label)) return undefined
+  if (label === undefined || !/[g-z]{2}/i.test(label) || TOUCHING_NUMBER.test(label)) return undefined
   if (word !== undefined && isLabelledAsId(source.text, start + label.length)) return undefined
   return {
     start,

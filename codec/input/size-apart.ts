@@ -1,6 +1,6 @@
 /** Joins a frame with its size where the text shows them apart: `The size is "00 00 00 2b", then 0x00, 0x27, ...`. */
-import type { ParsedInput } from './parsed-input.ts'
-import { Skips } from './form-reader.ts'
+import { extentOf } from './claims.ts'
+import { type Reading, Skips } from './form-reader.ts'
 import type { SourceText } from './source-text.ts'
 import { areFrames } from './whole-frames.ts'
 
@@ -11,8 +11,6 @@ const SIZE =
 /** Skipped parts in which a size is searched. */
 const MAX_SEARCHED_SKIPS = 20
 
-type Read = Omit<ParsedInput, 'alternatives'>
-
 function valueOf(shown: string): number {
   if (/^\d{1,7}$/.test(shown) || /^\d{9}$/.test(shown)) return Number(shown)
   return parseInt(shown.replace(/0x|[^\da-f]/gi, ''), 16)
@@ -22,7 +20,7 @@ function valueOf(shown: string): number {
  * Prepends a size found in the skipped text, if it equals the length of the first chunk. Otherwise returns `read`
  * itself.
  */
-export function prependSize(source: SourceText, read: Read): Read {
+export function prependSize(source: SourceText, read: Reading): Reading {
   const [first, ...others] = read.chunks
   if (!first || areFrames(first.bytes)) return read
   for (const skip of read.skipped.slice(0, MAX_SEARCHED_SKIPS)) {
@@ -40,9 +38,11 @@ export function prependSize(source: SourceText, read: Read): Read {
       }
       const span = [skip.start + index, skip.start + index + shown.length]
       const spans = first.spans && [span, span, span, span, first.spans].flat()
+      const { start, end } = extentOf(first)
+      const extent = { start: Math.min(start, span[0]!), end: Math.max(end, span[1]!) }
       return {
         ...read,
-        chunks: [{ ...first, bytes, holes, ...(spans && { spans }) }, ...others],
+        chunks: [{ ...first, bytes, holes, extent, ...(spans && { spans }) }, ...others],
         skipped: skips.list(),
       }
     }

@@ -139,10 +139,7 @@ function sizeText({ list }: Exchange, frame: number): string {
 function latencyText(exchange: Exchange): string {
   const outcome = outcomeOf(exchange)
   if (outcome !== 'answered') return OUTCOME_LABELS[outcome]
-  const latency = latencyOf(exchange)!
-  return !exchange.list.hasTimes
-    ? ''
-    : latency < 1e6
-      ? `${toFixed(latency, 1e3, 1)} ms`
-      : `${(latency / 1e6).toFixed(1)} s`
+  const latency = latencyOf(exchange)
+  if (latency === undefined || !exchange.list.hasTimes) return ''
+  return latency < 1e6 ? `${toFixed(latency, 1e3, 1)} ms` : `${(latency / 1e6).toFixed(1)} s`
 }

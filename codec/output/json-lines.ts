@@ -65,7 +65,7 @@ const toSeconds = (microseconds: number): number => Math.round(microseconds) / 1
 
 /** From the rounded times, so that the lines give the same when they are read again. */
 const latencyMsOf = (list: FrameList, frame: number): number | null =>
-  list.hasTimes && list.isResponse(frame) && list.partner(frame) >= list.first
+  list.hasTimes && list.isResponse(frame) && list.partner(frame) >= list.first && !list.untimed.has(frame)
     ? (Math.round(list.time(frame)) - Math.round(list.time(list.partner(frame)))) / 1000
     : null
 

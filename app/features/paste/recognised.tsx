@@ -19,7 +19,6 @@ import {
   visibleText,
   type InputForm,
   type InputProblem,
-  type TextExplanation,
 } from '../../../codec/index.ts'
 import { Button } from '../../ui/button.tsx'
 import { usePaste } from './paste-store.ts'
@@ -182,14 +181,13 @@ function Remarks({ parsed, found }: { readonly parsed: RecognisedInput; readonly
           {sentence}
         </p>
       ))}
-      {parsed.form === 'request-log' && (
+      {parsed.documents && (
         <p className="paste-remark">
           The bytes were re-encoded from the logged values.
           {leftOut > 0 &&
             ` The log omits records: ${formatCount(leftOut, 'place')} ${leftOut === 1 ? 'has' : 'have'} an empty batch of 61 bytes instead.`}
         </p>
       )}
-      {found.explanation && <ErrorsBesideFrames explanation={found.explanation} />}
       {newline !== undefined && <p className="paste-remark">{formatNewline(newline)}</p>}
       {found.refused.map((sentence) => (
         <p key={sentence} className="error-note">
@@ -197,19 +195,6 @@ function Remarks({ parsed, found }: { readonly parsed: RecognisedInput; readonly
         </p>
       ))}
     </>
-  )
-}
-
-/** The answers need the room of the frames, so they are shown when the text is read as one without bytes. */
-function ErrorsBesideFrames({ explanation: { answers, omitted } }: { readonly explanation: TextExplanation }) {
-  const choose = usePaste((state) => state.chooseForm)
-  return (
-    <p className="paste-line">
-      The text also has {formatCount(answers.length + omitted, 'error message')}.
-      <Button variant="line" onClick={() => choose('text')}>
-        Explain errors
-      </Button>
-    </p>
   )
 }
 

@@ -255,7 +255,8 @@ export class Traffic {
     const facts = exchange.facts()
     const hasResponse = response >= 0 && !isTlsAlert(list, response)
     const queued = this.inspection.queued.get(request) ?? 0
-    const time = list.hasTimes && hasResponse && request >= 0 ? Math.max(0, latencyOf(exchange)! - queued) : undefined
+    const latency = list.hasTimes && hasResponse ? latencyOf(exchange) : undefined
+    const time = latency === undefined ? undefined : Math.max(0, latency - queued)
     const isLongPoll = waitOf(exchange) === 'waits'
     const carrier = (facts[0]?.records ?? 0) > 0 ? firstFrameOf(exchange) : (facts[1]?.records ?? 0) > 0 ? response : -1
     return {

@@ -1,37 +1,32 @@
 /** Finds the frames in input of any form. The site, the CLI and the library all use it. */
-import { EncodeError } from '../../bytes/encode-error.ts'
+import { int32At } from '../../bytes/numbers.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import { diagnose, MAX_READS_PER_FRAME } from '../diagnose.ts'
 import type { Diagnosis, Foreign } from '../diagnosis.ts'
 import { foreignProtocol } from '../foreign.ts'
 import { type Identified, identify, IdentifyState } from '../identify.ts'
-import { splitChunks } from '../split-chunks.ts'
-import { PendingByConnection } from '../../frame/pairing.ts'
+import { type ChunkPart, splitChunks } from '../split-chunks.ts'
+import { byStart, extentOf, inTextOrder } from '../../input/claims.ts'
 import { parseInput } from '../../input/parse-input.ts'
 import {
   type InputChunk,
-  type InputContext,
   type InputForm,
   type InputProblem,
   isInputProblem,
+  itemAt,
   type ParsedInput,
-  type RequestLogEntry,
 } from '../../input/parsed-input.ts'
 import { textInBytes } from '../../input/text-in-bytes.ts'
 import { withEchoes } from '../../frame/choose-format.ts'
 import { decodePlain } from '../../frame/decode.ts'
-import { bareSpec, type Format, type FrameSpec } from '../../frame/frame-spec.ts'
-import { opened } from '../../frame/nested-formats.ts'
-import type { Layout } from '../../layout/layout.ts'
-import { worstOf } from '../../layout/problem.ts'
-import { hasSecrets } from '../../layout/secrets.ts'
+import { bareSpec, type FrameSpec } from '../../frame/frame-spec.ts'
 import { KnownSecrets } from '../../nested/secrets/echoed-secrets.ts'
 import { isJsonDocument } from '../../nested/values/is-json.ts'
 import { LOGGED_PROBLEM } from '../../input/prose/no-bytes.ts'
 import { findKafkaJsonFits } from '../../nested/values/detect-kafka-json.ts'
-import type { FindOptions, FoundFrame, FoundInput, RefusedEntry, StopSignal } from './found-frame.ts'
-import { encodeLogEntry, type LoggedFrame } from './log-entry.ts'
-import { LogTimeline } from './log-timeline.ts'
+import type { FindOptions, FoundFrame, FoundInput, StopSignal } from './found-frame.ts'
+import { contextOf, inspectNested, RequestsOfOtherForms } from './frame-context.ts'
+import { LoggedFrames } from './logged-frames.ts'
 import { textAsValue, withoutRecordsLength, withRecordsLength, withReplacements } from './unframed.ts'
 import { toPrintedFrame } from './printed-frames.ts'
 
@@ -47,39 +42,120 @@ export async function findFrames(input: string | Uint8Array, options: FindOption
   return finder.find(recogniseInput(input, options.form, options.spans))
 }
 
+/** The decode budget for explaining mistakes, shared by all frames of the input. */
+const MAX_READS_PER_INPUT = 60_000
+/** The cost of a small key or value, roughly, in reads. */
+const STEPS_PER_RECORD = 200
+
+/** The place of one frame in the text, and where that frame comes from. */
+interface Slot extends Pick<InputChunk, 'extent'> {
+  readonly kind: 'record' | 'logged' | 'bytes'
+  readonly chunk: number
+}
+
 /** Finds the frames in consecutive sections of one input. Indexes and pairing continue from section to section. */
 export class FrameFinder {
   readonly slicer: TimeSlicer
-  readonly state = new IdentifyState()
-  readonly loggedRequests = new PendingByConnection<{ readonly index: number } & ApiVersion>()
-  readonly secrets = new KnownSecrets()
-  readonly #timeline: LogTimeline
-  #chunks = 0
+  readonly #state = new IdentifyState()
+  readonly #secrets = new KnownSecrets()
+  readonly #otherForms = new RequestsOfOtherForms()
+  readonly #logged: LoggedFrames
+  /** The chunks and entries of the sections so far. */
+  chunkCount = 0
 
   constructor(readonly options: FindOptions) {
     this.slicer = new TimeSlicer(options.signal)
-    this.#timeline = new LogTimeline(options.logClock)
+    this.#logged = new LoggedFrames(options, this.#secrets, this.#otherForms)
   }
 
-  async find(input: ParsedInput | InputProblem): Promise<FoundInput> {
-    if (isInputProblem(input)) return { input, refused: [], leftOut: [], count: 0, frames: noFrames() }
-    const firstChunk = this.#chunks
-    this.#chunks += (input.documents ?? input.chunks).length
-    if (input.chunks[0]?.printed) return framesOfRecords(input, firstChunk, this)
-    const printed = input.chunks.flatMap(({ frame, ...chunk }, entry) =>
-      frame ? [{ ...chunk, ...frame, entry, leftOut: [] }] : [],
+  /** Records, logged messages and bytes each have their own stages. Their frames come in the order of the text. */
+  async find(parsed: ParsedInput | InputProblem): Promise<FoundInput> {
+    if (isInputProblem(parsed)) return { input: parsed, refused: [], leftOut: [], count: 0, frames: noFrames() }
+    const { slicer } = this
+    const { spec = {}, schemas } = this.options
+    const chunks = parsed.chunks.map((chunk) => (isPlain(chunk) ? withRecordsLength(chunk, spec) : chunk))
+    const input = { ...parsed, chunks }
+    const firstChunk = this.chunkCount
+    this.chunkCount += chunks.length + (input.documents?.length ?? 0)
+    const { frames: logged, refused } = await this.#logged.encode(input, (steps) => slicer.after(steps))
+    const plain = chunks.map((chunk) =>
+      isPlain(chunk) ? withReplacements(withoutRecordsLength(chunk), spec, schemas) : undefined,
     )
-    if (printed.length === 0 && !input.documents) return framesIn(input, firstChunk, this)
-    const { logged, refused } = input.documents
-      ? await encodeEntries(input.documents, this)
-      : { logged: printed, refused: [] }
+    const plainIndexes = plain.flatMap((chunk, index) => (chunk ? index : []))
+    const parts = splitChunks(
+      plain.filter((chunk) => chunk !== undefined),
+      spec,
+      schemas,
+    ).map((part) => ({ ...part, chunk: plainIndexes[part.chunk]! }))
+    const slotsOf = (kind: Slot['kind'], indexes: readonly number[]): Slot[] =>
+      indexes.map((chunk) => ({ kind, chunk, extent: itemAt(input, chunk)!.extent }))
+    const slots = [
+      slotsOf(
+        'record',
+        chunks.flatMap(({ printed }, index) => (printed ? index : [])),
+      ),
+      slotsOf(
+        'logged',
+        logged.map(({ entry }) => entry),
+      ).sort((a, b) => byStart(extentOf(a), extentOf(b))),
+      slotsOf(
+        'bytes',
+        parts.map(({ chunk }) => chunk),
+      ),
+    ].reduce(inTextOrder)
+    const state = this.#state
+    const fromBytes = this.#identify(input, plain, parts)
+    const fromLog = this.#logged.pair(logged, () => state.count++)
+    async function* frames(): AsyncGenerator<FoundFrame> {
+      for (const { kind, chunk } of slots)
+        if (kind === 'record') {
+          state.count++
+          yield toPrintedFrame(chunks[chunk]!, firstChunk + chunk, spec)
+          await slicer.after(STEPS_PER_RECORD + chunks[chunk]!.bytes.length)
+        } else
+          for (let frame; !frame;) {
+            const step = (kind === 'logged' ? fromLog : fromBytes).next().value!
+            ;({ frame } = step)
+            if (frame) yield { ...frame, chunk: firstChunk + frame.chunk }
+            await slicer.after(step.steps)
+          }
+    }
     const leftOut = logged.flatMap((frame) => frame.leftOut)
-    const frames = framesOfLog(this.#timeline.arrange<LoggedEntryFrame>(logged, input.events), firstChunk, this)
-    return { input, refused, leftOut, count: logged.length, frames }
+    return { input, refused, leftOut, count: slots.length, frames: frames() }
+  }
+
+  *#identify(
+    input: ParsedInput,
+    chunks: readonly (InputChunk | undefined)[],
+    parts: readonly ChunkPart[],
+  ): Generator<{ readonly frame?: FoundFrame; readonly steps: number }, undefined> {
+    const { spec = {}, onProgress } = this.options
+    const identified = identify(parts, spec, this.#state)
+    const reads = Math.min(MAX_READS_PER_FRAME, Math.ceil(MAX_READS_PER_INPUT / parts.length))
+    for (const [done, part] of parts.entries()) {
+      const chunk = chunks[part.chunk]!
+      const { form = input.form, isGuess, recordsLengthWidth = 0 } = chunk
+      // For this part, a request in another form is pending on its connection too.
+      const id = int32At(part.bytes, 4)
+      const pending = this.#state.connections.of(part.connection)
+      const request = pending.peek(id) ? undefined : this.#otherForms.find(id, form)
+      if (request) pending.add(id, request)
+      let step = identified.next().value!
+      for (; !step.found; step = identified.next().value!) yield step
+      if (request) pending.cancel(id, request)
+      onProgress?.({ stage: 'frames', done, total: parts.length })
+      const isAmongWords = isGuess ?? input.skipped.some(({ why }) => why === 'code')
+      const found = isAmongWords && LITERAL_FORMS.includes(form) ? textAsValue(step.found) : step.found
+      const frame = { ...frameOf(found, chunk, spec, this.#secrets), start: part.start + recordsLengthWidth, reads }
+      yield { frame: this.#otherForms.track(frame, this.#state.count - 1, form), steps: step.steps }
+    }
   }
 }
 
-type ApiVersion = Pick<LoggedFrame, 'apiKey' | 'version'>
+const isPlain = ({ printed, frame }: InputChunk): boolean => !printed && !frame
+
+/** The forms in which programs print a key or value. */
+const LITERAL_FORMS: readonly InputForm[] = ['decimal-list', 'quoted-string', 'bit-string']
 
 /** What is wrong with a found frame. `chosen` has priority over how it was recognised. A known layout is not decoded again. */
 export function diagnoseFound(frame: FoundFrame, chosen: Partial<FrameSpec> = {}): Diagnosis {
@@ -139,52 +215,6 @@ const asBinaryInput = (bytes: Uint8Array): ParsedInput => ({
   alternatives: [],
 })
 
-/** The decode budget for explaining mistakes, shared by all frames of the input. */
-const MAX_READS_PER_INPUT = 60_000
-
-function framesIn(
-  parsed: ParsedInput,
-  firstChunk: number,
-  { options, slicer, state, secrets }: FrameFinder,
-): FoundInput {
-  const { spec = {}, schemas, onProgress } = options
-  const input = { ...parsed, chunks: parsed.chunks.map((chunk) => withRecordsLength(chunk, spec)) }
-  const chunks = input.chunks.map((chunk) => withReplacements(withoutRecordsLength(chunk), spec, schemas))
-  const parts = splitChunks(chunks, spec, schemas)
-  async function* frames(): AsyncGenerator<FoundFrame> {
-    let done = 0
-    for (const { steps, found } of identify(parts, spec, state)) {
-      if (found) {
-        const chunk = chunks[found.frame.chunk]!
-        onProgress?.({ stage: 'frames', done: done++, total: parts.length })
-        yield {
-          ...frameOf(input.form === 'decimal-list' && chunk.isGuess ? textAsValue(found) : found, chunk, spec, secrets),
-          start: found.frame.start + (chunk.recordsLengthWidth ?? 0),
-          chunk: firstChunk + found.frame.chunk,
-          reads: Math.min(MAX_READS_PER_FRAME, Math.ceil(MAX_READS_PER_INPUT / parts.length)),
-        }
-      }
-      await slicer.after(steps)
-    }
-  }
-  return { input, refused: [], leftOut: [], count: parts.length, frames: frames() }
-}
-
-/** The cost of a small key or value, roughly, in reads. */
-const STEPS_PER_RECORD = 200
-
-function framesOfRecords(input: ParsedInput, firstChunk: number, { options, slicer, state }: FrameFinder): FoundInput {
-  const count = input.chunks.length
-  state.count += count
-  async function* frames(): AsyncGenerator<FoundFrame> {
-    for (const [index, chunk] of input.chunks.entries()) {
-      yield toPrintedFrame(chunk, firstChunk + index, options.spec)
-      await slicer.after(STEPS_PER_RECORD + chunk.bytes.length)
-    }
-  }
-  return { input, refused: [], leftOut: [], count, frames: frames() }
-}
-
 /** Protocols that are not text; their bytes are shown as Kafka would read them. */
 const BINARY_PROTOCOLS: readonly Foreign['protocol'][] = ['tls', 'proxy', 'postgres', 'amqp', 'http2']
 
@@ -229,119 +259,6 @@ function frameOf(
       { ...input, time: input.times?.find((packet) => packet.end >= end)?.time ?? input.time },
       end + (frame.newline ?? 0) === all.length,
     ),
-  }
-}
-
-const contextOf = (
-  { connection, time, closed, isResponseOmitted, omitsRecords, ends }: InputContext,
-  isLast = true,
-): InputContext => ({
-  ...(connection && { connection }),
-  ...(time !== undefined && { time }),
-  ...(closed && isLast && { closed }),
-  ...(isResponseOmitted && { isResponseOmitted }),
-  ...(omitsRecords && { omitsRecords }),
-  ...(ends && { ends }),
-})
-
-/** Finds the problems and secrets that show only in nested formats, or by comparison with earlier frames. */
-function inspectNested(plain: Layout, known: KnownSecrets): Pick<FoundFrame, 'worst' | 'hasSecrets' | 'echoes'> {
-  const layout = opened(plain)
-  const echoes = known.findEchoes(layout).map(({ path }) => path)
-  known.learn(layout)
-  return {
-    worst: worstOf(layout.problems),
-    hasSecrets: hasSecrets(layout),
-    ...(echoes.length > 0 && { hasSecrets: true, echoes }),
-  }
-}
-
-interface LoggedEntryFrame extends LoggedFrame, Partial<Omit<InputChunk, 'bytes' | 'holes'>> {
-  readonly entry: number
-  readonly format?: Format
-  readonly size?: number
-}
-
-async function encodeEntries(
-  entries: readonly RequestLogEntry[],
-  finder: FrameFinder,
-): Promise<{ logged: readonly LoggedEntryFrame[]; refused: readonly RefusedEntry[] }> {
-  const logged: LoggedEntryFrame[] = []
-  const refused: RefusedEntry[] = []
-  for (const [entry, document] of entries.entries()) {
-    finder.options.onProgress?.({ stage: 'log', done: entry, total: entries.length })
-    try {
-      for (const frame of await encodeLogEntry(document)) logged.push({ ...frame, entry, logged: document.logged })
-    } catch (error) {
-      if (!(error instanceof EncodeError)) throw error
-      refused.push({ line: document.line, reason: error.message })
-    }
-    await finder.slicer.after(STEPS_PER_ENTRY)
-  }
-  return { logged, refused }
-}
-
-/** The cost of encoding an entry, roughly, in reads. */
-const STEPS_PER_ENTRY = 10_000
-
-async function* framesOfLog(
-  logged: readonly LoggedEntryFrame[],
-  firstChunk: number,
-  { slicer, state, loggedRequests, secrets }: FrameFinder,
-): AsyncGenerator<FoundFrame> {
-  const first = state.count
-  state.count += logged.length
-  // An entry of a request log holds both frames. Those of other entries can lie between them.
-  const answered = new Set(logged.flatMap(({ side, entry }) => (side === 'response' ? entry : [])))
-  const ownRequests = new Map<number, number>()
-  for (const [index, frame] of logged.entries()) {
-    const { entry, side, bytes, direction, connection, holes = [], leftOut } = frame
-    // A hole before the first byte can only be a missing size. One at the end is the rest of a truncated line.
-    const format = frame.format ?? (holes[0]?.at === 0 ? 'header+body' : 'size+header+body')
-    const inside = holes.filter(({ at }) => at > 0 && at < bytes.length)
-    const specFor = ({ apiKey, version }: ApiVersion): FrameSpec => ({
-      format,
-      ...((frame.format === undefined || frame.format === 'body') && { side }),
-      ...(apiKey >= 0 && { apiKey, version }),
-      ...(holes.length > 0 && { holes: inside }),
-    })
-    let spec = specFor(frame)
-    let layout = decodePlain(bytes, spec)
-    const idRow = layout.row('header.correlationId')
-    const correlationId = idRow < 0 ? undefined : Number(layout.value(idRow))
-    let partner = ownRequests.get(entry)
-    if (side === 'request' && answered.has(entry)) ownRequests.set(entry, first + index)
-    else if (frame.format === undefined && partner === undefined) {
-      // Without a connection name, the API helps to separate the frames of different connections.
-      const key = connection ? (correlationId ?? 0) : `${String(frame.apiKey)} ${String(correlationId)}`
-      const pending = loggedRequests.of(connection?.id)
-      if (side === 'request' && !frame.isResponseOmitted)
-        pending.add(key, { index: first + index, apiKey: frame.apiKey, version: frame.version })
-      const request = side === 'response' ? pending.take(key) : undefined
-      partner = request?.index
-      if (frame.apiKey < 0 && request) {
-        spec = specFor(request)
-        layout = decodePlain(bytes, spec)
-      }
-    }
-    yield {
-      start: 0,
-      sure: true,
-      candidates: [],
-      ...inspectNested(layout, secrets),
-      leftOut,
-      bytes,
-      chunk: firstChunk + entry,
-      spec,
-      correlationId,
-      layout,
-      holes: holes.map(({ at }) => at),
-      ...(frame.size !== undefined && { incomplete: { size: frame.size, holes } }),
-      ...(direction !== undefined && { direction }),
-      ...(partner !== undefined && { partner }),
-      ...contextOf(frame),
-    }
-    await slicer.after(layout.steps)
   }
 }
 

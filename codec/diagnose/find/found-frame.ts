@@ -22,8 +22,13 @@ export interface FoundFrame extends InputContext {
   readonly bytes: Uint8Array
   /** Where it begins in its chunk. */
   readonly start: number
-  /** The index of its chunk; for a request log, of its entry. */
+  /** The index of its chunk. The entries of a request log count on after the chunks. */
   readonly chunk: number
+  /**
+   * The line of the text in which that chunk begins, counted from 1.
+   * @internal
+   */
+  readonly line?: number
   readonly direction?: InputDirection
   readonly spec: FrameSpec
   /** For a key or value in a tool's output: its record. */

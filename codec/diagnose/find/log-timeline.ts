@@ -2,13 +2,12 @@
 import type { Side } from '../../frame/header.ts'
 import type { LineContext, NodeEvent } from '../../input/logs/line-context.ts'
 import { Clock } from '../../input/packets/dumped-packet.ts'
-import type { ConnectionEnd, InputContext } from '../../input/parsed-input.ts'
+import type { ConnectionEnd, InputContext, InputForm } from '../../input/parsed-input.ts'
 import { LoggedConnections } from './logged-connections.ts'
 
 interface LoggedMessage extends InputContext {
-  /** The index of its chunk or entry. */
-  readonly entry: number
   readonly side: Side
+  readonly form?: InputForm
   readonly logged?: LineContext | undefined
 }
 
@@ -70,6 +69,8 @@ export class LogTimeline {
   }
 
   #place<Frame extends LoggedMessage>(frame: Frame, time: number | undefined): Frame {
+    // Frames of other forms have their own connections and times.
+    if (frame.connection) return frame
     const { connection: name, node } = frame.logged ?? {}
     const connection =
       name === undefined ? node && this.#connections.byNode(node, time) : this.#connections.byName(name, time)
@@ -81,9 +82,14 @@ function inTextOrder<Frame extends LoggedMessage>(
   frames: readonly Frame[],
   events: readonly NodeEvent[],
 ): Moment<Frame>[] {
+  let messages = 0
   const moments = [
     ...events.map((event) => ({ event, time: event.time, at: event.position })),
-    ...frames.map((frame) => ({ frame, time: frame.logged?.time, at: frame.entry })),
+    ...frames.map((frame) => ({
+      frame,
+      time: frame.logged?.time,
+      at: frame.form === 'message-log' ? messages++ : messages,
+    })),
   ]
   return moments.sort((a, b) => a.at - b.at)
 }

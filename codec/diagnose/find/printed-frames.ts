@@ -5,20 +5,25 @@ import { uint16At } from '../../bytes/numbers.ts'
 import type { InputChunk, PrintedPart } from '../../input/parsed-input.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
-import { formatNamed, markerKeyIn, opened } from '../../frame/nested-formats.ts'
+import { formatNamed, isMarkerKey, markerKeyIn, opened } from '../../frame/nested-formats.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { worstOf } from '../../layout/problem.ts'
 import { hasSecrets } from '../../layout/secrets.ts'
-import { topicFormats } from '../../nested/field-formats.ts'
+import { recordFormats, topicFormats } from '../../nested/field-formats.ts'
 import { RECORD_VALUE } from '../../nested/values/value-rows.ts'
 import type { FoundFrame } from './found-frame.ts'
+
+/** Some clients pass on the marker that ends a transaction. Its value is version 0 and the coordinator's epoch. */
+const isMarker = (key: Uint8Array | null, value: Uint8Array | null): boolean =>
+  key !== null && isMarkerKey(key) && value?.length === 6 && uint16At(value, 0) === 0 && value[2] === 0
 
 /** The topics of Kafka and MirrorMaker have their own formats. */
 export function specOfPrinted({ record: { topic, key, value }, part }: PrintedPart): FrameSpec {
   const marker = part === 'key' && key ? markerKeyIn(topic, key) : undefined
   if (marker) return marker
-  const formats = topicFormats(topic)
-  const format = part === 'key' ? formats?.key : formats?.value(key ? uint16At(key, 0) : -1, key)
+  const formats = isMarker(key, value) ? recordFormats('control') : topicFormats(topic)
+  const format =
+    part === 'key' ? formats?.key : formats?.value(key ? uint16At(key, isMarker(key, value) ? 2 : 0) : -1, key)
   const bytes = part === 'key' ? key : value
   const isOwn = format && bytes && format.fits(bytes) && formatNamed(format.name)
   return { format: `reading:${isOwn ? format.name : RECORD_VALUE}` }

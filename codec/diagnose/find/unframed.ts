@@ -20,7 +20,7 @@ export function withRecordsLength(chunk: InputChunk, { format = 'recordset' }: P
 export const withoutRecordsLength = (chunk: InputChunk): InputChunk =>
   chunk.recordsLengthWidth === undefined ? chunk : { ...chunk, bytes: chunk.bytes.subarray(chunk.recordsLengthWidth) }
 
-/** Text that an exception prints as numbers is a record's value. It was not sent to a Kafka port. */
+/** Text that an exception or a traceback prints as a literal is a key or value. It was not sent to a Kafka port. */
 export function textAsValue(found: Identified): Identified {
   const { chunk, start, end, foreign } = found.frame
   if (foreign?.protocol !== 'text') return found

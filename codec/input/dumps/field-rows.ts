@@ -40,6 +40,7 @@ export const readFieldRows: FormReader = (source) => {
     part.add(at, bytes, index + row.indexOf(bytes, row.indexOf(offset) + offset.length))
     skips.addTrimmed(end, index, 'words-around-a-dump')
     end = index + row.length
+    part.sink.cover(index, end)
     if (DERIVED.test(part.heading)) skips.addTrimmed(index, end, 'derived-section')
   }
   if (!part) return undefined
@@ -60,11 +61,11 @@ class RowGroup {
   readonly heading: string
   /** The offset after the last row. */
   next: number
-  readonly #sink: ByteSink
+  readonly sink: ByteSink
   #missing = 0
 
   constructor(source: SourceText, start: number, heading: string) {
-    this.#sink = new ByteSink(source)
+    this.sink = new ByteSink(source)
     this.next = start
     this.heading = heading
   }
@@ -78,18 +79,18 @@ class RowGroup {
       if (Number.isNaN(byte)) this.#missing++
       else {
         this.#endHole()
-        this.#sink.pushAt(byte, offset + index, offset + index + digits.length)
+        this.sink.pushAt(byte, offset + index, offset + index + digits.length)
       }
     }
   }
 
   chunk(): InputChunk {
     this.#endHole()
-    return this.#sink.chunk(directionFromText(this.heading))
+    return this.sink.chunk(directionFromText(this.heading))
   }
 
   #endHole(): void {
-    if (this.#missing > 0) this.#sink.hole(this.#missing)
+    if (this.#missing > 0) this.sink.hole(this.#missing)
     this.#missing = 0
   }
 }

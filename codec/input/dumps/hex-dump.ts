@@ -1,7 +1,8 @@
 /** Reads dumps with addresses as xxd, hexdump, od, tcpdump, Wireshark and hex editors print them, and names the form. */
 import type { Range } from '../../bytes/range.ts'
 import type { InputForm, InputProblem } from '../parsed-input.ts'
-import { stripPackets } from '../packets/strip.ts'
+import { guessLink } from '../packets/dumped-packet.ts'
+import { directionOf } from '../packets/sides.ts'
 import { type FormReader, problemAt, Skips } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 import { areFrames, beginWithFrame } from '../whole-frames.ts'
@@ -41,20 +42,11 @@ export const readHexDump: FormReader = (source, forced) => {
   }
   const broken = blocks.find(({ bad }) => bad !== undefined)
   if (broken?.bad) return badCellIn(source, broken, broken.bad)
-  const pieces = blocks.map((block, i) => ({
-    before: source.text.slice(blocks[i - 1]?.end ?? 0, block.first.start),
-    sink: block.sink,
-    heading: block.heading,
-    start: block.first.start,
-    end: block.end,
+  const chunks = blocks.map(({ sink, heading, first: { start }, end, trailingTextStart }) => ({
+    ...sink.chunk(directionOf(sink.view(), heading)),
+    extent: { start, end: Math.min(end, trailingTextStart) },
   }))
-  const { chunks, packets, capture } = stripPackets(pieces, skips)
-  return {
-    form: forced ?? formOf(first, source.text, packets),
-    chunks,
-    skipped: skips.list(),
-    ...(capture && { capture }),
-  }
+  return { form: forced ?? formOf(first, source.text), chunks, skipped: skips.list() }
 }
 
 interface Read {
@@ -113,18 +105,19 @@ function badCellIn(source: SourceText, block: Block, { start, end }: Range): Inp
   const details = {
     expected: DIGITS[style.kind],
     actual: source.text.slice(start, end),
-    form: formOf(block, source.text, false),
+    form: formOf(block, source.text),
   }
   return problemAt(source, 'bad-character', { start, end }, details)
 }
 
-function formOf({ style, first, heading }: Block, text: string, packets: boolean): InputForm {
+function formOf({ style, first, heading, sink }: Block, text: string): InputForm {
   const { kind, unit, little, radix } = style
   if (kind === 'binary') return 'xxd-binary'
   if (kind === 'characters') return 'od-characters'
   if (kind === 'decimal') return 'od-decimal'
   if (kind === 'octal') return unit === 1 ? 'od-octal' : 'od-octal-words'
-  if (first.prefixed && first.colon && (packets || /\bIP6? /.test(heading))) return 'tcpdump'
+  const isPacket = guessLink(sink.view()) !== undefined || /\bIP6? /.test(heading)
+  if (first.prefixed && first.colon && isPacket) return 'tcpdump'
   if (little) return first.colon ? 'xxd-little-endian' : radix === 8 ? 'od-hex-words' : 'hexdump'
   if (first.colon) return first.prefixed ? 'hex-dump' : 'xxd'
   if (first.digits.length === 4 && unit === 1) return 'wireshark'

@@ -40,7 +40,11 @@ export const readFrameLines: FormReader = (source, forced) => {
   const elements = parseElements(source.text)
   const all = elements.map(frameIn)
   if (all.length > 0 && all.every((chunk) => chunk !== undefined))
-    return { form: 'frame-lines', chunks: withSpans(source, all), skipped: [] }
+    return {
+      form: 'frame-lines',
+      chunks: withSpans(source, withExtent(all, 0, source.text.length)),
+      skipped: [],
+    }
   if (
     all.some((chunk) => chunk !== undefined) ||
     elements.some(({ body, hex }) => body !== undefined && hex === undefined)
@@ -55,9 +59,12 @@ export const readFrameLines: FormReader = (source, forced) => {
   const chunks: InputChunk[] = []
   for (let line = 0; line < source.lineCount; line++) {
     const text = source.line(line)
-    const json = text.slice(text.indexOf('{'), text.lastIndexOf('}') + 1)
+    const [start, end] = [text.indexOf('{'), text.lastIndexOf('}') + 1]
+    const json = text.slice(start, end)
+    const at = source.lineStart(line)
     const found = mayHoldFrame(json) ? parseElements(`[${json}]`).map(frameIn) : []
-    if (found.length > 0 && found.every((chunk) => chunk !== undefined)) for (const chunk of found) chunks.push(chunk)
+    if (found.length > 0 && found.every((chunk) => chunk !== undefined))
+      for (const chunk of withExtent(found, at + start, at + end)) chunks.push(chunk)
     else skips.addLine(line, 'prose')
   }
   if (chunks.length > 0) return { form: 'frame-lines', chunks: withSpans(source, chunks), skipped: skips.list() }
@@ -71,6 +78,9 @@ export const readFrameLines: FormReader = (source, forced) => {
   const details = { expected: '"hex"', actual: '', form: 'frame-lines' } as const
   return forced === undefined ? undefined : problemAt(source, 'not-this-form', { start: 0, end: 0 }, details)
 }
+
+const withExtent = (chunks: readonly InputChunk[], start: number, end: number): InputChunk[] =>
+  chunks.map((chunk) => ({ ...chunk, extent: { start, end } }))
 
 /** Each frame is in the next `hex` of its length, or else in the next `body`. */
 function withSpans({ text, tracksSpans }: SourceText, chunks: InputChunk[]): InputChunk[] {

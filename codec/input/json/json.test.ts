@@ -77,8 +77,14 @@ describe('a request log', () => {
     const text = `[10:00] DEBUG ${entry(1)} (logger)\n{"requestHeader":\n\n${entry(3, ',"response":{"text":"}\\"{"}')} (end)`
     const { documents, document, skipped } = parsed(text)
     expect(documents).toEqual([
-      { requestHeader: { requestApiKey: 1 }, request: { n: 1 }, line: 1 },
-      { requestHeader: { requestApiKey: 3 }, request: { n: 3 }, response: { text: '}"{' }, line: 4 },
+      { requestHeader: { requestApiKey: 1 }, request: { n: 1 }, line: 1, extent: { start: 14, end: 69 } },
+      {
+        requestHeader: { requestApiKey: 3 },
+        request: { n: 3 },
+        response: { text: '}"{' },
+        line: 4,
+        extent: { start: 98, end: 180 },
+      },
     ])
     expect(document).toBe(documents![0])
     expect(skipped.map(({ text, why }) => [text.trim(), why])).toEqual([
@@ -92,7 +98,7 @@ describe('a request log', () => {
     const { document } = parsed(
       'x {"isForwarded":false,"client":{"id":{}},"requestHeader":{"a":1},"request":null,"response":null}',
     )
-    expect(document).toEqual({ requestHeader: { a: 1 }, request: null, line: 1 })
+    expect(document).toEqual({ requestHeader: { a: 1 }, request: null, line: 1, extent: { start: 2, end: 97 } })
   })
 
   it.each(['{"requestHeader":null}', '{"requestHeader":{"a":1}', '{"requestHeader":{a}}', '["requestHeader"]'])(

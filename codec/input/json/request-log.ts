@@ -34,7 +34,7 @@ export const readRequestLog: FormReader = (source, forced) => {
     if (!entry) continue
     floor = Math.max(floor, found.end)
     skips.add(end, found.start, 'prose')
-    documents.push(source.tracksSpans ? { ...entry, range: found } : entry)
+    documents.push({ ...entry, extent: found, ...(source.tracksSpans && { range: found }) })
     ;({ end } = found)
   }
   const [document] = documents
@@ -87,7 +87,7 @@ function toEntry(source: SourceText, json: string, start: number): RequestLogEnt
     return undefined
   }
   if (typeof parsed !== 'object' || parsed === null) return undefined
-  const time = readLineTime(source, start, start + json.length)
+  const time = readLineTime(source, start)
   if (!('requestHeader' in parsed)) {
     const connection = findSessionId(source.text, start, start + json.length)
     const entry = toProxyEntry(parsed, source.lineAt(start) + 1)

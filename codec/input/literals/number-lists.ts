@@ -3,7 +3,7 @@ import type { InputChunk, InputDirection, InputForm, InputProblem } from '../par
 import { chunkOf, guessFields, joinLiterals, type Literal, type LiteralGroup, splitWhere } from '../join-literals.ts'
 import { isProven, PROOF, proofOf } from '../proof.ts'
 import { isCounted, isLabelledAsBytes, isReadable } from '../prose/not-bytes.ts'
-import { type DumpedPiece, stripPackets } from '../packets/strip.ts'
+import { directionOf } from '../packets/sides.ts'
 import { ByteSink, type FormReader, problemAt, type ReaderResult, Skips } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 import { areFrames } from '../whole-frames.ts'
@@ -131,7 +131,6 @@ function toResult(source: SourceText, form: InputForm, groups: readonly LiteralG
   const { text } = source
   const skips = new Skips(source)
   const chunks: InputChunk[] = []
-  const pieces: DumpedPiece[] = []
   let end = 0
   for (const group of groups) {
     const { literals, sink } = group
@@ -142,14 +141,10 @@ function toResult(source: SourceText, form: InputForm, groups: readonly LiteralG
     }
     const heading = declarationAt(text, literals[0]!.list?.start ?? literals[0]!.start)
     const direction = peerOf(heading)
-    if (direction !== undefined) chunks.push(sink.chunk(direction))
-    else pieces.push({ sink, heading, start: literals[0]!.start, end: literals.at(-1)!.end })
+    chunks.push(direction === undefined ? chunkOf(group, directionOf(sink.view(), heading)) : sink.chunk(direction))
   }
   skipCode(skips, text, end, text.length)
-  const stripped = stripPackets(pieces, skips)
-  const isPlain = !stripped.packets && chunks.length === 0
-  const all = isPlain ? stripped.chunks.map((chunk, i) => chunkOf(groups[i]!, chunk)) : [...chunks, ...stripped.chunks]
-  return { form, chunks: all, skipped: skips.list() }
+  return { form, chunks, skipped: skips.list() }
 }
 
 const mayBeField = (text: string, item: ListWithLanguage): boolean =>

@@ -27,7 +27,7 @@ export function toKafkaJsResponses(text: string, buffers: readonly Literal[]): I
 }
 
 /** The size of a truncated payload is not known, so a hole stands in its place. */
-function withHeader({ bytes, holes, spans }: InputChunk, correlationId: number, start: number): InputChunk {
+function withHeader({ bytes, holes, spans, extent }: InputChunk, correlationId: number, start: number): InputChunk {
   const isWhole = holes.length === 0
   const writer = new Writer()
   if (isWhole) writer.int32(4 + bytes.length)
@@ -36,6 +36,7 @@ function withHeader({ bytes, holes, spans }: InputChunk, correlationId: number, 
   const shifted = holes.map((hole) => ({ ...hole, at: hole.at + head.length }))
   return {
     bytes: concat([head, bytes]),
+    extent,
     holes: isWhole ? [] : [{ at: 0, length: 4 }, ...shifted],
     ...(spans && { spans: [...Array<number>(2 * head.length).fill(start), ...spans] }),
   }

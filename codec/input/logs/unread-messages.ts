@@ -3,8 +3,10 @@ import type { Range } from '../../bytes/range.ts'
 import { problemAt } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 import type { Unread } from '../changed-text.ts'
+import { findLoggedApi } from './former-names.ts'
 
-const PRINTED = /\b(?:[A-Z]\w{1,60}(?:Request|Response)(?:Data|_v\d{1,3})|RequestHeader(?:Data)?)\(\s*\w+=/g
+const PRINTED =
+  /\b(?:[A-Z]\w{1,60}(?:Request|Response)(?:Data|_v\d{1,3})|([A-Z]\w{1,60}(?:Request|Response))|RequestHeader(?:Data)?)\(\s*\w+=/g
 /** Brackets, and the blank line after which there is another text. */
 const BRACKET_OR_BLANK_LINE = /[()]|\n\s*\n/g
 
@@ -14,6 +16,8 @@ export function findUnreadMessages(source: SourceText): Unread | undefined {
   const parts: Range[] = []
   PRINTED.lastIndex = 0
   for (let found = PRINTED.exec(text); found; found = PRINTED.exec(text)) {
+    // Without a suffix, the class can be of any other protocol.
+    if (found[1] !== undefined && !findLoggedApi(found[1])) continue
     const end = endOfBrackets(text, found.index)
     parts.push({ start: found.index, end })
     PRINTED.lastIndex = end

@@ -71,6 +71,7 @@ function groupEntries(entries: readonly RegExpExecArray[]): VersionList[] {
 function toChunk({ tracksSpans }: SourceText, { apiKeys, start, end }: VersionList): InputChunk {
   const frame = { side: 'response', apiKey: API.ApiVersions, version: 0 } as const
   const header = { correlationId: UNPRINTED_CORRELATION_ID }
+  const extent = { start, end }
   const bytes = encodeFrame({ ...frame, header, body: { errorCode: 0, apiKeys } })
-  return { bytes, holes: [], direction: 'server', frame, ...(tracksSpans && { range: { start, end } }) }
+  return { bytes, holes: [], direction: 'server', frame, extent, ...(tracksSpans && { range: extent }) }
 }

@@ -17,6 +17,9 @@ interface Turn {
   nextFrame: number
 }
 
+/** A packet or buffer as it was read from the text. */
+export type PacketText = Pick<InputChunk, 'bytes' | 'spans' | 'extent'> & { readonly tracksSpans: boolean }
+
 type Endpoints = Pick<TcpConnection, 'index' | 'names' | 'fromPort' | 'toPort'>
 
 /** A chunk with its position among those of all connections. */
@@ -32,8 +35,8 @@ const isInFrame = (turn: Turn): boolean => Math.abs(turn.nextFrame - turn.sink.l
 
 export class ChunkStream implements ByteStream {
   readonly #connection: Endpoints
-  readonly #textOf: (packetIndex: number) => ByteSink | undefined
-  readonly #views: ReadonlyMap<number, readonly ByteSink[]>
+  readonly #textOf: (packetIndex: number) => PacketText | undefined
+  readonly #views: ReadonlyMap<number, readonly PacketText[]>
   readonly #turns: Turn[] = []
   readonly #current: (Turn | undefined)[] = []
   #opener: Peer | undefined
@@ -47,8 +50,8 @@ export class ChunkStream implements ByteStream {
    */
   constructor(
     connection: Endpoints,
-    textOf: (packetIndex: number) => ByteSink | undefined,
-    views: ReadonlyMap<number, readonly ByteSink[]> = new Map(),
+    textOf: (packetIndex: number) => PacketText | undefined,
+    views: ReadonlyMap<number, readonly PacketText[]> = new Map(),
   ) {
     this.#textOf = textOf
     this.#connection = connection
@@ -65,9 +68,9 @@ export class ChunkStream implements ByteStream {
     const before = sink.length
     appendFrom(sink, data.subarray(start, end), this.#textOf(packetIndex))
     for (const view of this.#views.get(packetIndex) ?? []) {
-      if (endsWith(sink.view(), view.view())) continue
+      if (endsWith(sink.view(), view.bytes)) continue
       sink.truncate(before)
-      appendFrom(sink, view.view(), view)
+      appendFrom(sink, view.bytes, view)
     }
     turn.times.push({ end: sink.length, time })
     while (turn.nextFrame + 4 <= sink.length) {
@@ -164,9 +167,12 @@ const endsWith = (bytes: Uint8Array, tail: Uint8Array): boolean =>
   bytes.length >= tail.length && tail.every((byte, i) => byte === bytes[bytes.length - tail.length + i])
 
 /** Appends a part of a packet, with its spans. Bytes that TCP had to hold back are a copy of the packet's end. */
-function appendFrom(sink: ByteSink, bytes: Uint8Array, packet: ByteSink | undefined): void {
+function appendFrom(sink: ByteSink, bytes: Uint8Array, packet: PacketText | undefined): void {
+  if (packet?.extent) sink.cover(packet.extent.start, packet.extent.end)
   if (!packet?.tracksSpans) return sink.append(bytes)
-  const first = bytes.buffer === packet.view().buffer ? bytes.byteOffset : packet.length - bytes.length
+  const { bytes: all, spans = [] } = packet
+  const first = bytes.buffer === all.buffer ? bytes.byteOffset - all.byteOffset : all.length - bytes.length
+  const fallback = packet.extent?.end ?? 0
   for (const [i, byte] of bytes.entries())
-    sink.pushAt(byte, packet.spans[2 * (first + i)] ?? 0, packet.spans[2 * (first + i) + 1] ?? 0)
+    sink.pushAt(byte, spans[2 * (first + i)] ?? fallback, spans[2 * (first + i) + 1] ?? fallback)
 }

@@ -25,6 +25,25 @@ export function guessLink(bytes: Uint8Array): number | undefined {
   })
 }
 
+/** Ethernet fills shorter frames with zeros. */
+const MIN_ETHERNET_BYTES = 60
+
+/** Where each of several packets without anything between them ends. The last one has all that is left. */
+export function findPacketEnds(bytes: Uint8Array, link: number): number[] {
+  const parser = new PacketParser()
+  const ends: number[] = []
+  for (let start = 0; ; start = ends.at(-1)!) {
+    const rest = bytes.subarray(start)
+    parser.parse(rest, 0, rest.length, link, 0)
+    const ip = parser.outerIp
+    const length = ip + (rest[ip]! >> 4 === 6 ? 40 + uint16At(rest, ip + 4) : uint16At(rest, ip + 2))
+    const startsPacket = (at: number): boolean => at >= MIN_PACKET && guessLink(rest.subarray(at)) === link
+    const end = [length, Math.max(length, MIN_ETHERNET_BYTES)].find(startsPacket)
+    if (end === undefined) return [...ends, bytes.length]
+    ends.push(start + end)
+  }
+}
+
 function hasValidChecksum(bytes: Uint8Array, ip: number): boolean {
   let sum = 0
   for (let i = 0; i < (bytes[ip]! & 15) * 4; i += 2) sum += uint16At(bytes, ip + i)

@@ -1,24 +1,15 @@
-/** Removes the headers of dumped packets and joins their payloads; bytes that are not packets stay as they are. */
+/** Finds the packets among the chunks of any reader, removes their headers and joins their payloads. */
 import type { ByteStream } from '../../net/byte-stream.ts'
 import { LINK, PacketParser } from '../../net/packet.ts'
 import { PreludeStage } from '../../net/prelude.ts'
 import { payloadLength, TcpReassembler } from '../../net/tcp.ts'
+import { extentOf, inTextOrder } from '../claims.ts'
+import { DUMP_FORMS } from '../dumps/hex-dump.ts'
+import { type Reading, Skips } from '../form-reader.ts'
 import type { InputChunk, InputPacket } from '../parsed-input.ts'
-import type { ByteSink, Skips } from '../form-reader.ts'
-import { ChunkStream, inOrder } from './chunk-stream.ts'
-import { Clock, guessLink, parseTime } from './dumped-packet.ts'
-import { directionOf } from './sides.ts'
-
-/** One dump or one literal, perhaps a packet. */
-export interface DumpedPiece {
-  readonly sink: ByteSink
-  /** The line before it. */
-  readonly heading: string
-  /** All text since the previous piece. */
-  readonly before?: string
-  readonly start: number
-  readonly end: number
-}
+import type { SourceText } from '../source-text.ts'
+import { ChunkStream, inOrder, type PacketText } from './chunk-stream.ts'
+import { Clock, findPacketEnds, guessLink, parseTime } from './dumped-packet.ts'
 
 /** Wireshark's views of a packet that show the application's bytes better than the packet itself, and all other views. */
 const SECTION = /^(.{1,60}?)\s\(\d+\sbytes?\):?$/
@@ -29,61 +20,86 @@ const PACKET = /\b(frame|packet|ethernet)\b/i
 /** What tcpdump says of packets that are not IP. */
 const NOT_IP = /\b(?:ARP|STP|LLDP|LACPv1|ethertype)\b/
 
-interface Stripped {
-  readonly chunks: InputChunk[]
-  /** Whether any piece is a TCP packet. */
-  readonly packets: boolean
-  /** See `ParsedInput`. */
-  readonly capture?: readonly InputPacket[]
+interface DumpedPacket extends PacketText {
+  readonly link: number
+  /** The text since the previous chunk. */
+  readonly before: string
 }
 
-const plainChunk = ({ sink, heading }: DumpedPiece): InputChunk => sink.chunk(directionOf(sink.view(), heading))
+/** The chunks of a reading, by what they are. */
+interface SortedChunks {
+  readonly packets: DumpedPacket[]
+  /** By the index of their packet. */
+  readonly views: Map<number, PacketText[]>
+  readonly derived: InputChunk[]
+  readonly plain: InputChunk[]
+}
 
-/**
- * Turns dumped pieces into chunks: packets lose their headers and are joined by connection, other pieces stay whole.
- */
-export function stripPackets(pieces: readonly DumpedPiece[], skips: Skips): Stripped {
-  const dumped: { readonly piece: DumpedPiece; readonly link: number }[] = []
-  const views = new Map<number, ByteSink[]>()
-  const derived: DumpedPiece[] = []
-  const plain: DumpedPiece[] = []
-  for (const piece of pieces) {
-    const section = SECTION.exec(piece.heading)?.[1] ?? ''
-    const isView = section !== '' && !PACKET.test(section)
-    const link = isView
-      ? undefined
-      : (guessLink(piece.sink.view()) ?? (NOT_IP.test(piece.heading) ? LINK.ethernet : undefined))
-    const last = dumped.length - 1
-    if (link !== undefined) dumped.push({ piece, link })
-    else if (!isView || last < 0) plain.push(piece)
-    else if (!REASSEMBLED.test(section) && !DECRYPTED.test(section)) derived.push(piece)
-    else if (views.has(last)) views.get(last)!.push(piece.sink)
-    else views.set(last, [piece.sink])
+/** Bytes that a side of a stream sent, or that a record has, are no packet. */
+const mayBePacket = ({ printed, frame, connection }: InputChunk): boolean => !(printed ?? frame ?? connection)
+
+function sortChunks({ text, tracksSpans }: SourceText, chunks: readonly InputChunk[]): SortedChunks {
+  const sorted: SortedChunks = { packets: [], views: new Map(), derived: [], plain: [] }
+  const { packets, views, derived, plain } = sorted
+  let end = 0
+  for (const chunk of chunks) {
+    const before = text.slice(end, extentOf(chunk).start)
+    ;({ end } = extentOf(chunk))
+    const words = before.trimEnd()
+    const heading = words.slice(words.lastIndexOf('\n') + 1).trim()
+    const section = SECTION.exec(heading)?.[1] ?? ''
+    const isView = section !== '' && !PACKET.test(section) && packets.length > 0
+    const link = isView ? undefined : (guessLink(chunk.bytes) ?? (NOT_IP.test(heading) ? LINK.ethernet : undefined))
+    const last = packets.length - 1
+    if (link !== undefined) for (const one of split(chunk, link)) packets.push({ ...one, tracksSpans, link, before })
+    else if (!isView) plain.push(chunk)
+    else if (!REASSEMBLED.test(section) && !DECRYPTED.test(section)) derived.push(chunk)
+    else views.set(last, [...(views.get(last) ?? []), { ...chunk, tracksSpans }])
   }
-  if (dumped.length === 0) return { chunks: pieces.map(plainChunk), packets: false }
-  const printed = dumped.map(({ piece }) => parseTime(piece.before ?? ''))
+  return sorted
+}
+
+/** Lines of hex or base64 are read as one chunk, also if each is a packet. */
+function split(chunk: InputChunk, link: number): InputChunk[] {
+  const ends = findPacketEnds(chunk.bytes, link)
+  if (ends.length === 1) return [chunk]
+  const whole = extentOf(chunk)
+  return ends.map((end, i) => {
+    const start = ends[i - 1] ?? 0
+    const spans = chunk.spans?.slice(2 * start, 2 * end) ?? []
+    const extent = { start: spans[0] ?? whole.end, end: spans[2 * (end - start) - 1] ?? whole.end }
+    return { bytes: chunk.bytes.subarray(start, end), holes: [], spans, extent }
+  })
+}
+
+/** Packets lose their headers and are joined by connection. Other chunks stay as they are. */
+export function withPayloads(source: SourceText, reading: Reading): Reading {
+  const hasPacket = reading.chunks.some(({ bytes }) => guessLink(bytes) !== undefined)
+  const isDump = DUMP_FORMS.includes(reading.form)
+  if (!reading.chunks.every(mayBePacket) || !(hasPacket || (isDump && NOT_IP.test(source.text)))) return reading
+  const { packets, views, derived, plain } = sortChunks(source, reading.chunks)
+  if (packets.length === 0) return reading
+  const printed = packets.map(({ before }) => (isDump ? parseTime(before) : undefined))
   const times = new Clock().elapsed(printed)
-  const capture = dumped.map(({ piece, link }, i) => ({
-    bytes: piece.sink.view(),
-    link,
-    time: times[i],
-    printedTime: printed[i],
-  }))
-  const isCapture = plain.length === 0 && views.size === 0
+  const capture = packets.map(({ bytes, link }, i) => ({ bytes, link, time: times[i], printedTime: printed[i] }))
+  const asCapture = isDump && plain.length === 0 && views.size === 0 && { capture }
   const join = (skipsPreludes: boolean): Joined =>
-    new PacketJoiner(skipsPreludes, (packetIndex) => dumped[packetIndex]?.piece.sink, views).join(capture, true)
+    new PacketJoiner(skipsPreludes, (packetIndex) => packets[packetIndex], views).join(capture, true)
   const read = join(true)
-  if (!read.hasTcp) return { chunks: pieces.map(plainChunk), packets: false, ...(isCapture && { capture }) }
+  if (!read.hasTcp) return { ...reading, ...asCapture }
   // If a proxy's header is all there is, the user wants to see it.
   const { chunks, payloads, used } = read.chunks.length > 0 ? read : join(false)
-  for (const [i, { piece }] of dumped.entries()) {
+  const skips = new Skips(source)
+  for (const [i, packet] of packets.entries()) {
+    const { start, end } = extentOf(packet)
     const payload = payloads.get(i)
-    if (payload === undefined) skips.add(piece.start, piece.end, 'no-payload')
-    else if (used.has(i)) skips.add(piece.start, piece.sink.spans[2 * payload - 1] ?? piece.end, 'packet-headers')
-    else skips.add(piece.start, piece.end, 'sent-again')
+    if (payload === undefined) skips.add(start, end, 'no-payload')
+    else if (used.has(i)) skips.add(start, packet.spans?.[2 * payload - 1] ?? start, 'packet-headers')
+    else skips.add(start, end, 'sent-again')
   }
-  for (const { start, end } of derived) skips.add(start, end, 'derived-section')
-  return { chunks: [...chunks, ...plain.map(plainChunk)], packets: true, ...(isCapture && { capture }) }
+  for (const { start, end } of derived.map(extentOf)) skips.add(start, end, 'derived-section')
+  const skipped = [...reading.skipped, ...skips.list()].sort((a, b) => a.start - b.start)
+  return { form: reading.form, chunks: inTextOrder(chunks, plain), skipped, ...asCapture }
 }
 
 interface Joined {
@@ -106,8 +122,8 @@ export class PacketJoiner {
 
   constructor(
     skipsPreludes = true,
-    textOf: (packetIndex: number) => ByteSink | undefined = () => undefined,
-    views?: ReadonlyMap<number, readonly ByteSink[]>,
+    textOf: (packetIndex: number) => PacketText | undefined = () => undefined,
+    views?: ReadonlyMap<number, readonly PacketText[]>,
   ) {
     this.#tcp = new TcpReassembler({
       connections: [],

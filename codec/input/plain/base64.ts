@@ -1,5 +1,4 @@
 /** Reads base64 and base64url: a whole text of it, with or without line breaks, or long words of it among others. */
-import { stripPackets } from '../packets/strip.ts'
 import type { InputChunk } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, type ReaderResult, Skips } from '../form-reader.ts'
 import { hexValue, isDecimal, isSpace, skipSpace, type SourceText, trimEnd } from '../source-text.ts'
@@ -32,7 +31,7 @@ export const readBase64: FormReader = (source, forced) => {
   }
   const skips = new Skips(source)
   if (/\w/.test(text.slice(0, start))) skips.addTrimmed(0, start, 'prose')
-  const { chunks } = stripPackets([{ sink: outcome.sink, heading: '', start, end }], skips)
+  const chunks = [outcome.sink.chunk()]
   return { form: forced ?? (outcome.urlSafe ? 'base64url' : 'base64'), chunks, skipped: skips.list() }
 }
 

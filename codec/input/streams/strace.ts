@@ -3,10 +3,9 @@ import { int32At } from '../../bytes/numbers.ts'
 import type { Range } from '../../bytes/range.ts'
 import type { ByteStream, Peer } from '../../net/byte-stream.ts'
 import { PreludeStage } from '../../net/prelude.ts'
-import { ChunkStream, inOrder } from '../packets/chunk-stream.ts'
+import { ChunkStream, inOrder, type PacketText } from '../packets/chunk-stream.ts'
 import { Clock } from '../packets/dumped-packet.ts'
-import type { ParsedInput } from '../parsed-input.ts'
-import { type ByteSink, type FormReader, Skips } from '../form-reader.ts'
+import { type FormReader, type Reading, Skips } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 import { beginWithRequest } from '../whole-frames.ts'
 import { type Call, CallParser, hasCalls } from './strace-calls.ts'
@@ -38,11 +37,11 @@ export class StraceReader {
   /** By descriptor, then by thread. */
   readonly #open = new Map<string, Map<string, Descriptor>>()
   readonly #active = new Set<Descriptor>()
-  #buffer: ByteSink | undefined
+  #buffer: PacketText | undefined
   #calls = 0
   #connections = 0
 
-  read(source: SourceText, isLast: boolean): Omit<ParsedInput, 'alternatives'> {
+  read(source: SourceText, isLast: boolean): Reading {
     const calls = [...this.#parser.parse(source, isLast)]
     const times = this.#clock.elapsed(calls.map(({ time }) => time))
     for (const [i, call] of calls.entries()) this.#handleCall(call, times[i] ?? 0)
@@ -80,7 +79,7 @@ export class StraceReader {
     let left = result ?? buffers.reduce((sum, { sink }) => sum + sink.length, 0)
     for (const { sink, length } of buffers) {
       const [shown, sent] = [Math.min(sink.length, left), Math.min(length, left)]
-      this.#buffer = sink
+      this.#buffer = { bytes: sink.view(), spans: sink.spans, extent: sink.extent, tracksSpans: sink.tracksSpans }
       if (shown > 0) descriptor.stream.push(peer, sink.view(), 0, shown, origin)
       if (sent > shown) descriptor.stream.miss(peer, sent - shown, time)
       left -= sent

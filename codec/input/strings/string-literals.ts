@@ -213,7 +213,7 @@ export const readBareEscapes: FormReader = (source, forced) => {
   const { text } = source
   if (forced === undefined && (text.match(/\\(?:x[0-9a-fA-F]{2}|[0-3][0-7]{2})/g)?.length ?? 0) < 2) return undefined
   const skips = new Skips(source)
-  const sink = new ByteSink(source)
+  const lines: Literal[] = []
   for (let line = 0; line < source.lineCount; line++) {
     const range = escapesIn(source, line)
     if (!range) {
@@ -221,11 +221,15 @@ export const readBareEscapes: FormReader = (source, forced) => {
       continue
     }
     skips.add(source.lineStart(line), range.start, 'prose')
+    const sink = new ByteSink(source)
     const problem = readInner(source, range.start, range.end, sink, 'utf8', 'escapes')
     if (problem) return problem
+    lines.push({ ...range, sink })
     skips.add(range.end, source.lineEnd(line), 'prose')
   }
-  if (sink.length > 0) return { form: 'escapes', chunks: [sink.chunk()], skipped: skips.list() }
+  const groups = joinLiterals(lines, (unproven) => [unproven]).filter(({ sink }) => sink.length > 0)
+  if (groups.length > 0)
+    return { form: 'escapes', chunks: groups.map(({ sink }) => sink.chunk()), skipped: skips.list() }
   if (forced === undefined) return undefined
   return problemAt(source, 'not-this-form', { start: 0, end: 0 }, { expected: '\\x', actual: '', form: 'escapes' })
 }

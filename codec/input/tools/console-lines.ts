@@ -2,8 +2,10 @@
  * Finds the records in the output of kafka-console-consumer: labels such as `Offset:4`, then headers, key and value, each if its
  * `print.` property is set. Nothing is quoted, so without labels only the look of the lines shows that they are records.
  */
+import { CLAIMED } from '../claims.ts'
 import { LOGGED_PROBLEM } from '../prose/no-bytes.ts'
 import { type SourceText, trimEnd } from '../source-text.ts'
+import { parsePrefixTime } from '../unwrap/known-prefixes.ts'
 import { isAside } from '../unwrap/unwrap.ts'
 import { areFrames } from '../whole-frames.ts'
 import { type ConsoleRecord, splitRecord, toConsoleLiterals } from './console-columns.ts'
@@ -45,7 +47,8 @@ function filterLines(source: SourceText, test: (start: number, line: number) => 
 }
 
 const isOtherLine = (source: SourceText, line: number): boolean =>
-  matchAt(OTHER_LINE, source.text, source.lineStart(line)) !== null && !source.line(line).includes('\t')
+  source.line(line).includes(CLAIMED) ||
+  (matchAt(OTHER_LINE, source.text, source.lineStart(line)) !== null && !source.line(line).includes('\t'))
 
 const listContent = (source: SourceText): number[] =>
   filterLines(source, (start, line) => source.lineEnd(line) > start && !isOtherLine(source, line))
@@ -138,17 +141,19 @@ function findText(source: SourceText, isForced: boolean): ConsoleRecord[] {
     2 * records.filter(isKeyAndJson).length > records.length &&
     records.some((record) => lastField(text, record) !== 'null')
   if (isKeyed && isFromConsumer(source)) return records
-  return isJson && !records.some((record) => isLoggedError(source, record)) ? records : []
+  return isJson && !records.some((record) => isLogLine(source, record)) ? records : []
 }
 
 /** A line number or a time, as `cat -n` and the exports of log services put before a tab. */
 const NUMBER_OR_TIME = /^ *\d[\d:.,TZ+ /-]{0,40}\t/
 
+const LOGGED_FRAME = /"(?:apiKey|requestApiKey)"\s?:|RequestHeader\(/
+
 /** Whether a line is of a log: JSON behind a number or a time, or the fields that zap prints behind its message. */
-function isLoggedError({ text, wrapping }: SourceText, { start, end }: ConsoleRecord): boolean {
+function isLogLine({ text, wrapping }: SourceText, { start, end }: ConsoleRecord): boolean {
   const line = text.slice(start, end)
-  if (NUMBER_OR_TIME.test(line) && LOGGED_PROBLEM.test(line)) return true
-  return /"err(?:or)?": "/.test(line) && wrapping?.timeAt(start) !== undefined
+  if (NUMBER_OR_TIME.test(line) && (LOGGED_PROBLEM.test(line) || LOGGED_FRAME.test(line))) return true
+  return /"err(?:or)?": "/.test(line) && parsePrefixTime(wrapping?.originAt(start).stamp ?? '') !== undefined
 }
 
 /** Sentences above the command and below the trailer are no values. The trailer is on standard error, so it can also come first. */

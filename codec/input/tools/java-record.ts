@@ -2,6 +2,7 @@
  * Parses records as Java prints them: ConsumerRecord, ProducerRecord, and the bytes in Spring's SerializationException.
  * Nothing in them is quoted. The sizes in a ConsumerRecord say where key and value end.
  */
+import type { Range } from '../../bytes/range.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import { createLeaf, type Literal, matchAt, type LiteralMember, parseLiteral, toPrintedPart } from './literal.ts'
 import { BYTE_ARRAY, isEscapedBytes } from './printed-bytes.ts'
@@ -145,6 +146,22 @@ export function findSizedEnd(text: string, size: number, after: string, mayBeByt
     end += char.length
   }
   return length === size && text.startsWith(after, end) ? end : undefined
+}
+
+/** A stated size, and the line up to its value: in a ConsumerRecord, or as kafka-dump-log prints it. */
+const BEFORE_SIZED_VALUE =
+  /serialized value size = (\d+), .*?isReadOnly = \w+\), key = .*?, value = |\bvalue[sS]ize: (\d+) .*? payload: /g
+
+/** The values that have exactly their stated size, and a line break or a terminal's code. Nothing in them is wrapping. */
+export function findSizedValues(text: string): Range[] {
+  const values: Range[] = []
+  for (const { 0: before, 1: javaSize, 2: dumpedSize, index } of text.matchAll(BEFORE_SIZED_VALUE)) {
+    const [start, size] = [index + before.length, Number(javaSize ?? dumpedSize)]
+    const rest = text.slice(start, start + size + 2)
+    const length = /\p{Cc}/u.test(rest.slice(0, size)) && findSizedEnd(rest, size, javaSize ? ')' : '', false)
+    if (length && (javaSize ?? /^\r?(?:\n|$)/.test(rest.slice(length)))) values.push({ start, end: start + length })
+  }
+  return values
 }
 
 /** The parenthesis that closes the record: the last one of the first line that ends like a record, or else of the first line. */

@@ -1,6 +1,7 @@
 /** Where each tool prints the parts of a record. The first shape that an object has is its shape. */
 import type { InputForm } from '../parsed-input.ts'
 import type { CodePage } from './code-pages.ts'
+import { findMember, findPath, type Literal } from './literal.ts'
 
 /** How a string holds bytes. `typed` is the REST proxy's `{"type": "BINARY", "data": …}`. */
 export type PrintedEncoding = 'text' | CodePage | 'base64' | 'typed'
@@ -98,3 +99,57 @@ export const SHAPES: readonly RecordShape[] = [
 ]
 
 export const TOOL_FORMS: readonly InputForm[] = [...new Set(SHAPES.map(({ form }) => form))]
+
+/** Each record that is an object has one of these. */
+export const MAY_HAVE_OBJECTS =
+  /\b(?:value|payload|timestampType|data|[Oo]ffset)["']?\s?[:=]|erRecord\(|deserialize data/
+/** What is left of a record that cannot be parsed. */
+const RECORD_START =
+  /^(?:(?:Consumer|Producer)Record\(topic|Can.t deserialize|\{\s*["'](?:topic|key|value|Value)["']\s*:)/
+
+export interface Found {
+  readonly literal: Literal
+  /** Undefined for a truncated or malformed record. */
+  readonly shape: RecordShape | undefined
+  /** The outermost object around it. */
+  readonly outer: Literal
+}
+
+export function matchShapes(
+  text: string,
+  literal: Literal,
+  outer: Literal,
+  shapes: readonly RecordShape[],
+  parent = '',
+): Found[] {
+  const { kind, members, isBroken, start } = literal
+  const shape = kind === 'object' ? shapes.find((one) => hasShape(text, literal, one, parent)) : undefined
+  if (shape && isBroken !== true) return [{ literal, shape, outer }]
+  if (shape || (isBroken === true && RECORD_START.test(text.slice(start, start + 100))))
+    return [{ literal, shape: undefined, outer }]
+  const inside = members.flatMap(({ name, value }) =>
+    value.members.length > 0 ? matchShapes(text, value, outer, shapes, kind === 'array' ? parent : name) : [],
+  )
+  // A document that ends between two records.
+  const isTruncated = isBroken === true && literal === outer && inside.length > 0 && inside.at(-1)!.shape !== undefined
+  return isTruncated
+    ? [...inside, { literal: { ...literal, start: inside.at(-1)!.literal.end - 1 }, shape, outer }]
+    : inside
+}
+
+function hasShape(text: string, literal: Literal, shape: RecordShape, within: string): boolean {
+  const { name = '', needs, only, parent = within, encoding } = shape
+  if (literal.name !== name || parent !== within || !needs.every((path) => findPath(literal, path))) return false
+  if (encoding === 'typed') return isTypedData(text, findMember(literal, needs[0]!.split('.')[0])!)
+  return !only || only.test(literal.members.map((member) => member.name).join())
+}
+
+/** A key or value of the REST proxy's v3 has a type, or else names its schema. */
+function isTypedData(text: string, part: Literal): boolean {
+  const type = findMember(part, 'type')
+  if (type) return /^.(?:BINARY|STRING|JSON|AVRO|PROTOBUF|JSONSCHEMA).$/.test(text.slice(type.start, type.end))
+  return (
+    part.members.every(({ name }) => /^(?:data|schema(?:_id|_version)?|subject(?:_name_strategy)?)$/.test(name)) &&
+    part.members.length > 1
+  )
+}

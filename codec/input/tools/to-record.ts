@@ -53,8 +53,11 @@ export function toRecordChunks(
     ...(error !== null && { error }),
   }
   const showsKey = keyChunk && (!valueChunk || !isPlainKey(keyChunk.bytes))
+  const extent = { start: literal.start, end: literal.end }
   const toChunk = ({ bytes, holes, spans }: InputChunk, part: 'key' | 'value'): InputChunk =>
-    spans ? { bytes, holes, spans, printed: { record, part } } : { bytes, holes, printed: { record, part } }
+    source.tracksSpans
+      ? { bytes, holes, spans, extent, printed: { record, part } }
+      : { bytes, holes, extent, printed: { record, part } }
   const chunks = showsKey ? [toChunk(keyChunk, 'key')] : []
   if (valueChunk || !showsKey) chunks.push(toChunk(valueChunk ?? new ByteSink(source).chunk(), 'value'))
   return chunks

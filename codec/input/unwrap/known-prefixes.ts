@@ -25,6 +25,8 @@ export interface KnownPrefix {
   readonly pattern: RegExp
   /** Whether a key can look the same, so that it counts only if it is the same on several lines. */
   readonly mustRepeat?: true
+  /** Who adds it. A container's prefix tells replicas apart. A logger's prefix can also be the start of a record's value. */
+  readonly of?: 'container' | 'logger'
 }
 
 const prefix = (pattern: string, traits?: Omit<KnownPrefix, 'pattern'>): KnownPrefix => ({
@@ -36,34 +38,55 @@ const prefix = (pattern: string, traits?: Omit<KnownPrefix, 'pattern'>): KnownPr
 const OWN_TIME =
   '(?:\\d{4}-\\d\\d-\\d\\d )?[\\d:.]{8,18} (?:\\w{1,20}\\(|<\\.\\.\\. |\\+\\+\\+ |--- |\\[[ \\da-f]{1,20}\\] \\w{1,20}\\(|.{0,200}\\b(?:IP6?|IPv[46]|ARP|MPLS|STP|LLDP|ethertype)[ ,].{0,600}(?:length|tcp|UDP| > ))'
 
+const OF_CONTAINER = { of: 'container' } as const
+const REPEATED_CONTAINER = { of: 'container', mustRepeat: true } as const
+const OF_LOGGER = { of: 'logger' } as const
+
 /** A more specific pattern comes before one that matches only its start. */
 export const KNOWN_PREFIXES: readonly KnownPrefix[] = [
   // docker compose pads the container's name with at least one more space. A web page can collapse them.
   prefix(
     '[A-Za-z][\\w.-]{0,80}[-_]\\d{1,3} {2,60}\\|(?: |$)|[\\w-]{1,80}\\.\\d{1,3}\\.\\w{12,25}@\\S{1,80} {1,60}\\|(?: |$)',
+    OF_CONTAINER,
   ),
-  prefix('(?![\\da-fA-F]+ )[A-Za-z][\\w.-]{0,80}(?: {2,60}|[-_]\\d{1,3} )\\|(?: |$)', { mustRepeat: true }),
+  // A short name can consist of hex digits, as "db" does. Bytes have no bar behind them.
+  prefix('(?![\\da-fA-F]{4,} )[A-Za-z][\\w.-]{0,80}(?: {2,60}|[-_]\\d{1,3} )\\|(?: |$)', REPEATED_CONTAINER),
+  // grep with several files, perhaps with line numbers
+  prefix('[\\w./\\\\-]{1,200}\\.(?:log|txt|out|jsonl?)(?:\\.[\\d-]{1,12})?:(?:[1-9]\\d{0,6}:(?!\\d\\d:\\d\\d[.,]))?', {
+    mustRepeat: true,
+  }),
   // kubectl logs --prefix, stern, and the test runner of CodeCrafters
   prefix(
     '\\[pod/[\\w.-]{1,253}/[\\w.-]{1,63}\\](?: |$)|(?:remote: )?\\[(?:your_program|tester::#\\w{1,9}|stage-\\d{1,3})\\](?: |$)',
+    OF_CONTAINER,
   ),
-  prefix('[a-z][a-z\\d-]{0,60}-[a-z\\d]{8,10}-[a-z\\d]{5} [a-z][a-z\\d-]{0,62}(?: |$)', { mustRepeat: true }),
+  prefix('[a-z][a-z\\d-]{0,60}-[a-z\\d]{8,10}-[a-z\\d]{5} [a-z][a-z\\d-]{0,62}(?: |$)', REPEATED_CONTAINER),
   // journalctl, syslog and Heroku
   prefix(
     `${TIME} (?!${LEVEL})(?:[\\w.-]{1,64} )?[\\w./@-]{1,64}\\[[\\w.]{1,20}\\]:(?: |$)|[A-Z][a-z]{2} [ \\d]\\d ${CLOCK} (?!${LEVEL})[\\w.-]{1,64} [\\w./@-]{1,64}:(?: |$)`,
+    OF_CONTAINER,
   ),
   // The log files of Kubernetes nodes, and "gh run view --log"
   prefix(
     `${TIME} std(?:out|err) F(?: |$)|[^\\t\\n]{1,80}\\t[^\\t\\n]{1,80}\\t\\d{4}-\\d\\d-\\d\\dT[\\d:]{8}\\.\\d{7}Z(?: |$)`,
   ),
   // Log4j, Logback, Spring, zap, tracing, AWS Lambda, Python's logging and klog
-  prefix(`\\[?${TIME}\\]?(?:\\t[\\da-f-]{36})?${GAP}${BEFORE_LEVEL}${LEVEL}\\]?${AFTER_LEVEL}${END}`),
+  prefix(`\\[?${TIME}\\]?(?:\\t[\\da-f-]{36})?${GAP}${BEFORE_LEVEL}${LEVEL}\\]?${AFTER_LEVEL}${END}`, OF_LOGGER),
   prefix(
     `(?:${THREAD} )?${LEVEL}(?: {1,2}${THREAD})? {1,2}${QUALIFIED_NAME} -(?: |$)|(?:${LEVELS}):[a-z_][\\w.]{0,80}:|[IWEF]\\d{4} ${CLOCK} {1,7}\\d{1,7} ${SOURCE_FILE}\\](?: |$)`,
+    OF_LOGGER,
   ),
   // A time alone, as from kubectl, docker and Go's logger. Before a tab or a bar, it is a key.
-  prefix(`(?!${OWN_TIME})(?:\\[[\\w-]{1,30}\\] )?(?:\\[${TIME}\\]:?|${TIME}:?)(?: ${SOURCE_FILE}:)?(?: (?![|:,;] )|$)`),
+  prefix(
+    `(?!${OWN_TIME})(?:\\[[\\w-]{1,30}\\] )?(?:\\[${TIME}\\]:?|${TIME}:?)(?: ${SOURCE_FILE}:)?(?: (?![|:,;] )|$)`,
+    OF_LOGGER,
+  ),
 ]
+
+const ANY_TIME = new RegExp(TIME, 'g')
+
+/** What is the same in all prefixes of one container. docker compose widens its padding when another one starts. */
+export const nameContainer = (prefix: string): string => prefix.replace(ANY_TIME, '').replace(/\s+/g, '')
 
 const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec'
 const TIME_PARTS =

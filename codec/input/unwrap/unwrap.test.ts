@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { parseTopicDescriptions } from '../../analysis/facts/topic-index.ts'
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { describeReading } from '../format-input.ts'
+import { readLineTime } from '../logs/line-context.ts'
 import { isInputProblem, parseInput } from '../parse-input.ts'
 import { SourceText } from '../source-text.ts'
 import { WRAPPERS } from '../../testdata/paste/wrappers.ts'
@@ -64,7 +65,7 @@ it('keeps the time of each line, and the position of each character', () => {
   const text = 'app-1  | 2026-03-02T11:15:10.123456789+01:00 one\nMar  2 00:00:01 host app[1]: two\nthree'
   let times: (number | undefined)[] = []
   readUnwrapped(new SourceText(text), (source) => {
-    times = ['one', 'two', 'three'].map((word) => source.wrapping?.timeAt(source.text.indexOf(word)))
+    times = ['one', 'two', 'three'].map((word) => readLineTime(source, source.text.indexOf(word)))
     return undefined
   })
   expect(times).toEqual([
@@ -74,4 +75,10 @@ it('keeps the time of each line, and the position of each character', () => {
   ])
   const { text: unwrapped, original } = unwrapText(text)
   expect(original(unwrapped.indexOf('two'))).toBe(text.indexOf('two'))
+})
+
+it('reads a frame of 250,000 bytes from the message of a JSON log', () => {
+  const escapes = `\\x00\\x03\\xd0\\x8c${'\\x00\\x9f'.repeat(124_998)}`
+  const input = parseInput(JSON.stringify({ level: 'debug', msg: `sent b'${escapes}'` }))
+  expect(isInputProblem(input) || input.chunks.map(({ bytes }) => bytes.length)).toEqual([250_000])
 })

@@ -6,32 +6,73 @@
  *     > app-1  | 2026-03-02T10:15:10Z     00000000: 0000 0036
  *     quote, known prefixes,          indentation
  *
- * Only what has a known shape is removed, because any other text at the start of a line may be a record's key.
+ * Only what has a known shape is removed, because any other text at the start of a line may be a record's key. Nothing is
+ * removed from a record's value. An entry of a structured log becomes its message (`log-entries.ts`), which is unwrapped again.
  */
-import { applyTextChanges, type ChangedText, readAfter, type ReadResult, type TextChange } from '../changed-text.ts'
+import type { Range } from '../../bytes/range.ts'
+import { applyTextChanges, type ChangedText, readChanged, type ReadResult, type TextChange } from '../changed-text.ts'
+import { byStart, subtract } from '../claims.ts'
 import { ZERO_BYTES } from '../proof.ts'
 import { CHARACTER_CELLS } from '../quotation-marks.ts'
-import { skipSpace, SourceText, type Wrapping } from '../source-text.ts'
-import { KNOWN_PREFIXES, type KnownPrefix, parsePrefixTime } from './known-prefixes.ts'
+import { isSpace, type LineOrigin, skipSpace, SourceText, type Wrapping } from '../source-text.ts'
+import { findSizedValues } from '../tools/java-record.ts'
+import { KNOWN_PREFIXES, type KnownPrefix, nameContainer } from './known-prefixes.ts'
+import { withoutEntries } from './log-entries.ts'
+
+/** `areValues`: the user says that the text is the console consumer's, so a line that looks like a log's is a value. */
+type Step = (source: SourceText, areValues: boolean) => ChangedText | undefined
 
 /** Each works on the result of the one before. */
-const STEPS = [withoutColours, withoutQuoteMarks, withoutLineWrapping]
+const STEPS: readonly Step[] = [withoutColours, withoutQuoteMarks, withoutLineWrapping]
+/** A shipper's entry can hold Docker's, and that one the application's. */
+const MAX_ENTRY_DEPTH = 3
+
+/** The layers of a text from the outside in. Each is a change to the result of the one before. */
+function peel(pasted: SourceText, areValues: boolean): ChangedText[] {
+  const layers: ChangedText[] = []
+  let source = pasted
+  const apply = (layer: ChangedText | undefined): boolean => {
+    if (layer) source = new SourceText(layers[layers.push(layer) - 1]!.text)
+    return layer !== undefined
+  }
+  for (let depth = 0; ; depth++) {
+    for (const step of STEPS) apply(step(source, areValues))
+    if (areValues || depth === MAX_ENTRY_DEPTH || !apply(withoutStructure(source, layers.at(-1)?.wrapping)))
+      return layers
+  }
+}
 
 /** Reads a text without its wrapping. Positions in the result are those of `source`. */
-export const readUnwrapped = <T extends ReadResult | undefined>(
+export function readUnwrapped<T extends ReadResult | undefined>(
   source: SourceText,
   read: (source: SourceText) => T,
-): T => readAfter(STEPS, source, read)
+  areValues = false,
+): T {
+  const readInside = (text: SourceText, [layer, ...inner]: readonly ChangedText[]): T =>
+    layer ? readChanged(text, layer, (changed) => readInside(changed, inner)) : read(text)
+  return readInside(source, peel(source, areValues))
+}
 
 /** A text without its wrapping, for callers that are no `FormReader`. */
 export function unwrapText(text: string): ChangedText {
-  let outer: ChangedText = { text, original: (offset) => offset }
-  for (const step of STEPS) {
-    const inner = step(new SourceText(outer.text))
-    const { original } = outer
-    if (inner) outer = { text: inner.text, original: (offset) => original(inner.original(offset)) }
-  }
-  return outer
+  const layers = peel(new SourceText(text), false)
+  const original = (offset: number): number => layers.reduceRight((at, layer) => layer.original(at), offset)
+  return { text: layers.at(-1)?.text ?? text, original }
+}
+
+const MAY_HAVE_ENTRIES = /^[ \t,[]{0,40}\{\s{0,40}"|^[ \t]{0,40}[\w.@-]{1,80}=/m
+
+/** Beside the console consumer's records or above its trailer, a JSON log entry is a value. */
+function withoutStructure(source: SourceText, wrapping: Wrapping | undefined): ChangedText | undefined {
+  const { text } = source
+  if (!MAY_HAVE_ENTRIES.test(text)) return undefined
+  const lines = linesOf(source)
+  const isConsumed = wrapping?.terminalLines.some((line) => /Processed a total of [1-9]|console-consumer/.test(line))
+  if (isConsumed || lines.some((line) => matchLength(RECORD_LABEL, text, line) > 0)) return undefined
+  return withoutEntries(
+    source,
+    lines.map(({ start }) => start),
+  )
 }
 
 const ESCAPE = '\u001b'
@@ -41,12 +82,20 @@ const TERMINAL_CODE = new RegExp(
   'g',
 )
 
+/** A labelled record of the console consumer. What `grep --color` adds has a code that erases the rest of the line. */
+const COLOURED_RECORD = new RegExp(
+  `^(?:CreateTime|LogAppendTime|Partition|Offset):-?\\d+\\t(?!.*${ESCAPE}\\[K).*`,
+  'gm',
+)
+
 function withoutColours({ text }: SourceText): ChangedText | undefined {
   if (!text.includes(ESCAPE)) return undefined
-  const codes = text.matchAll(TERMINAL_CODE)
+  const toRange = ({ 0: all, index }: RegExpExecArray): Range => ({ start: index, end: index + all.length })
+  const values = [...findSizedValues(text), ...Array.from(text.matchAll(COLOURED_RECORD), toRange)].sort(byStart)
+  const codes = subtract(Array.from(text.matchAll(TERMINAL_CODE), toRange), values)
   return applyTextChanges(
     text,
-    Array.from(codes, ({ 0: code, index }) => ({ start: index, end: index + code.length, by: '' })),
+    codes.map((code) => ({ ...code, by: '' })),
   )
 }
 
@@ -60,42 +109,47 @@ interface Line {
   why?: 'line-prefix' | 'prose'
   /** Output starts at a command or an opening fence, and ends at a trailer. */
   boundary?: 'start' | 'end'
+  /** The prefixes that name its container. */
+  container?: string
 }
 
 /** Prefixes nest, as in a logger's line in a container's log with timestamps. */
 const MAX_PREFIX_DEPTH = 3
 
+/** Without the lines that continue a value whose size is stated. */
 function linesOf(source: SourceText): Line[] {
+  const values = findSizedValues(source.text)
   const lines: Line[] = []
-  for (let line = 0; line < source.lineCount; line++) {
+  for (let line = 0, next = 0; line < source.lineCount; line++) {
     const [start, end] = [source.lineStart(line), source.lineEnd(line)]
-    if (skipSpace(source.text, start, end) < end) lines.push({ lineStart: start, lineEnd: end, start, end })
+    while (next < values.length && values[next]!.end < start) next++
+    const isInValue = (values[next]?.start ?? Infinity) < start
+    if (!isInValue && skipSpace(source.text, start, end) < end)
+      lines.push({ lineStart: start, lineEnd: end, start, end })
   }
   return lines
 }
 
-function withoutLineWrapping(source: SourceText): ChangedText | undefined {
+function withoutLineWrapping(source: SourceText, areValues: boolean): ChangedText | undefined {
   // A web page can turn any space into a no-break space.
   const text = source.text.replaceAll('\u00a0', ' ')
   const lines = linesOf(source)
-  if (text.includes('```') || text.includes('~~~')) removeFences(text, lines)
+  if (/```|~~~|\{(?:code|noformat)[:}]/.test(text)) removeFences(text, lines)
   if (isCommentedOut(text)) for (const line of lines) line.start += matchLength(COMMENT_MARK, text, line)
   for (let depth = 0, isWrapped = /[:|\]]|-\w{5} /.test(text); isWrapped && depth < MAX_PREFIX_DEPTH; depth++)
-    isWrapped = KNOWN_PREFIXES.filter((prefix) => removePrefix(text, lines, prefix)).length > 0
+    isWrapped = KNOWN_PREFIXES.filter((prefix) => removePrefix(text, lines, prefix, areValues)).length > 0
   const terminalLines = removeTerminalLines(text, lines)
   removeIndentation(text, lines)
   const changes = lines.flatMap(changesOf)
   if (changes.length === 0 || !lines.some((line) => hasContent(text, line))) return undefined
   const changed = applyTextChanges(source.text, changes)
-  const prefixes = new Map(lines.map(({ lineStart, start }) => [lineStart, start]))
-  const wrapping: Wrapping = {
-    terminalLines,
-    outputLines: findOutputLines(source, lines),
-    timeAt(offset) {
-      const lineStart = source.lineStart(source.lineAt(changed.original(offset)))
-      return parsePrefixTime(text.slice(lineStart, prefixes.get(lineStart) ?? lineStart))
-    },
+  const byStartOfLine = new Map(lines.map((line) => [line.lineStart, line]))
+  const originAt = (offset: number): LineOrigin => {
+    const lineStart = source.lineStart(source.lineAt(changed.original(offset)))
+    const { start = lineStart, container } = byStartOfLine.get(lineStart) ?? {}
+    return { stamp: text.slice(lineStart, start), container: container === undefined ? '' : nameContainer(container) }
   }
+  const wrapping = { terminalLines, outputLines: findOutputLines(source, lines), originAt }
   return { ...changed, wrapping, removed: changes.filter(({ why }) => why !== undefined) }
 }
 
@@ -114,7 +168,7 @@ function changesOf({ lineStart, lineEnd, start, end, why }: Line): TextChange[] 
 }
 
 /** How much a sticky pattern matches at the start of a line's content. */
-function matchLength(pattern: RegExp, text: string, { start, end }: Line): number {
+function matchLength(pattern: RegExp, text: string, { start, end }: Range): number {
   pattern.lastIndex = start
   return start < end && pattern.test(text) ? Math.min(pattern.lastIndex, end) - start : 0
 }
@@ -152,9 +206,10 @@ const RECORD_LINE = new RegExp(`${RECORD_LABEL.source}|(?:[^\\t\\n ]{0,200}\\t)?
 const hasBareRecord = (text: string, lines: readonly Line[], prefix: RegExp): boolean =>
   lines.some((line) => matchLength(RECORD_LINE, text, line) > 0 && matchLength(prefix, text, line) === 0)
 
-/** Markdown's fence has a line of its own. Slack's is directly before the first line and after the last. */
-const OPENING_FENCE = /[ \t]{0,9}(?:(?:`{3,9}|~{3,9})[\w+-]{0,14}[ \t]{0,9}$|`{3,9})/my
-const CLOSING_FENCE = /(?:`{3,9}|^[ \t]*~{3,9})[ \t]{0,9}$/
+/** Markdown's fence has a line of its own. Those of Slack and Jira can be directly before the first line and after the last. */
+const OPENING_FENCE =
+  /[ \t]{0,9}(?:(?:`{3,9}|~{3,9})[\w+-]{0,14}[ \t]{0,9}$|`{3,9}|\{(?:code|noformat)(?::[^{}\n]{0,200})?\})/my
+const CLOSING_FENCE = /(?:`{3,9}|^[ \t]*~{3,9}| ?\{(?:code|noformat)\})[ \t]{0,9}$/
 const MAX_FENCE_LENGTH = 30
 
 function removeFences(text: string, lines: readonly Line[]): void {
@@ -180,19 +235,30 @@ const COMMENT_MARK = /[ \t]{0,9}(?:#|\/\/) ?/y
 const isCommentedOut = (text: string): boolean => /^\s*(?:#|\/\/)/.test(text) && !/^[ \t]*(?!#|\/\/)\S/m.test(text)
 
 /** Returns whether any line had the prefix. */
-function removePrefix(text: string, lines: readonly Line[], { pattern, mustRepeat }: KnownPrefix): boolean {
+function removePrefix(text: string, lines: readonly Line[], prefix: KnownPrefix, areValues: boolean): boolean {
+  const { pattern, mustRepeat, of } = prefix
   const prefixed = lines.filter((line) => matchLength(pattern, text, line) > 0)
   if (prefixed.length === 0 || hasBareRecord(text, lines, pattern)) return false
+  const isBeforeOutput = (line: Line): boolean => precedesOutput(text, line, pattern)
+  const mayBeValues = of === 'logger' && (areValues || prefixed.length <= findBareTotal(text, lines))
+  if (mayBeValues && !prefixed.some(isBeforeOutput)) return false
   if (mustRepeat) {
     const names = prefixed.map((line) => text.slice(line.start, line.start + matchLength(pattern, text, line)).trim())
-    if (new Set(names).size * 2 > names.length && !prefixed.every((line) => precedesOutput(text, line, pattern)))
-      return false
+    if (new Set(names).size * 2 > names.length && !prefixed.every(isBeforeOutput)) return false
   }
   for (const line of prefixed) {
-    line.start += matchLength(pattern, text, line)
+    const end = line.start + matchLength(pattern, text, line)
+    if (of === 'container') line.container = (line.container ?? '') + text.slice(line.start, end)
+    line.start = end
     line.why = 'line-prefix'
   }
   return true
+}
+
+/** The number of records that the console consumer reports in a line without a prefix; 0 if there is none. */
+function findBareTotal(text: string, lines: readonly Line[]): number {
+  const trailer = text.includes('Processed a total') && lines.findLast((line) => matchLength(TRAILER, text, line) > 0)
+  return trailer ? Number(/total of (\d+)/.exec(text.slice(trailer.start, trailer.end))?.[1] ?? 0) : 0
 }
 
 /** What no value begins with: labels of the console consumer, a line of kafka-topics.sh, the first row of a dump. */
@@ -254,8 +320,19 @@ function removeIndentation(text: string, lines: readonly Line[]): void {
   for (const line of indented) line.start += width
 }
 
+const MARK = new RegExp(`${TERMINAL_CODE.source}|(?:${REPLY_MARK})|${OPENING_FENCE.source}`, 'my')
+
+/** The first offset from `at` on that is no white space, colour, quotation or fence. Those are not listed as skipped. */
+export function skipMarks(text: string, at: number, end: number): number {
+  for (let start = at; ;) {
+    const length = matchLength(MARK, text, { start, end }) || Number(start < end && isSpace(text.charCodeAt(start)))
+    if (length === 0) return start
+    start += length
+  }
+}
+
 /** Whether a line that stands among a program's output is a log entry or a sentence. */
 export function isAside(text: string): boolean {
-  const line = { lineStart: 0, lineEnd: text.length, start: 0, end: text.length }
+  const line = { start: 0, end: text.length }
   return [SENTENCE, ...KNOWN_PREFIXES.map(({ pattern }) => pattern)].some((one) => matchLength(one, text, line) > 0)
 }

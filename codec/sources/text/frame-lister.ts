@@ -39,6 +39,8 @@ export class FrameLister {
   readonly #unused = new Set<number>()
   /** The index in the list of each found frame; -1 if it is not listed. */
   readonly #indexes: number[] = []
+  /** A frame without a time gets that of the one before. */
+  #time = 0
 
   /** With `listsAll`, bytes that are no frame are listed too, so the indexes of the list are those of the found frames. */
   constructor(list: FrameList, options: ReadOptions, listsAll = false) {
@@ -82,7 +84,7 @@ export class FrameLister {
       kind,
       isResponse: spec.side ? spec.side === 'response' : frame.direction === 'server',
       isComplete: frame.holes.length === 0,
-      time: time ?? 0,
+      time: (this.#time = time ?? this.#time),
       size: frame.incomplete?.size ?? bytes.length,
       apiKey,
       version,
@@ -106,6 +108,7 @@ export class FrameLister {
     if (printed) list.printed.set(index, printed)
     const request = this.#indexes[partner ?? -1] ?? -1
     if (request >= 0) list.pair(request, index)
+    if (request >= 0 && time === undefined && list.hasTimes) list.untimed.add(index)
     if (frame.connection && kind === 'message' && !list.isResponse(index))
       connection.clientId ??= clientIdAt(bytes, 0, gaps[0]?.at ?? bytes.length)
     sink?.(index, bytes, gaps)

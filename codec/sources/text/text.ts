@@ -2,7 +2,7 @@
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { LogClock } from '../../diagnose/find/log-timeline.ts'
 import type { TextExplanation } from '../../explain/explain-text.ts'
-import { isAnsweredByErrors, loadExplainer } from '../../explain/load-explainer.ts'
+import { isAnsweredByErrors } from '../../explain/load-explainer.ts'
 import { describeCaveats, describeReading, formatInputProblem, formatUnderstood } from '../../input/format-input.ts'
 import { isInputProblem } from '../../input/parsed-input.ts'
 import { DumpedCapture } from '../capture/capture.ts'
@@ -32,10 +32,10 @@ export const TEXT_SOURCE: FileSource = {
 
 const MAX_NAMED_ERRORS = 3
 
-function pointToDecode({ answers }: TextExplanation): string {
+function pointToDecode({ answers }: TextExplanation, hasFrames: boolean): string {
   const names = answers.slice(0, MAX_NAMED_ERRORS).map(({ name }) => name)
   const more = answers.length > MAX_NAMED_ERRORS ? ` and ${answers.length - MAX_NAMED_ERRORS} more` : ''
-  return `This text has error messages: ${names.join(', ')}${more}. "wirescope decode" and the Decode page explain them, and say how to get the bytes.`
+  return `This text has error messages: ${names.join(', ')}${more}. "wirescope decode" and the Decode page explain them${hasFrames ? '' : ', and say how to get the bytes'}.`
 }
 
 const logClocks = new WeakMap<FrameList, LogClock>()
@@ -65,10 +65,10 @@ export async function readTextFrames(
   let isReadingDescribed = false
   const logClock = logClocks.get(list) ?? new LogClock()
   logClocks.set(list, logClock)
-  for await (const section of findFramesInFile(content, { signal, form, logClock }, sectionLength)) {
-    const { input: found, frames, refused, count, skippedLines, damagedLines, prose } = section
-    const explanation = prose === undefined ? undefined : (await loadExplainer()).explainText(prose)
-    if (explanation) onRemark?.(pointToDecode(explanation))
+  const how = { signal, form, logClock, explainsErrors: onRemark !== undefined }
+  for await (const section of findFramesInFile(content, how, sectionLength)) {
+    const { input: found, frames, refused, count, skippedLines, damagedLines, explanation } = section
+    if (explanation && section.isLast) onRemark?.(pointToDecode(explanation, list.length > 0 || count !== 0))
     if (isInputProblem(found)) {
       if (!explanation || !isAnsweredByErrors(found)) onRemark?.(formatInputProblem(found))
       list.skip(

@@ -31,3 +31,23 @@ export const WRAPPERS: Record<string, (text: string) => string> = {
   'a stopped consumer': (text) =>
     `$ kafka-console-consumer.sh --topic orders\n${text}\n^CProcessed a total of 2 messages`,
 }
+
+const eachLine =
+  (write: (line: string, second: string) => string) =>
+  (text: string): string =>
+    text
+      .split('\n')
+      .map((line, i) => write(line, String(i % 60).padStart(2, '0')))
+      .join('\n')
+
+/** Wrappers that only logs have. */
+export const LOG_WRAPPERS: Record<string, (text: string) => string> = {
+  "Docker's JSON": eachLine((line, s) =>
+    JSON.stringify({ log: `${line}\n`, stream: 'stdout', time: `2026-03-02T10:15:${s}.1Z` }),
+  ),
+  'a JSON layout': eachLine((message, s) => JSON.stringify({ ts: 1772446510.5 + Number(s), level: 'DEBUG', message })),
+  logfmt: eachLine((line, s) => `time=2026-03-02T10:15:${s}.100Z level=DEBUG msg=${JSON.stringify(line)}`),
+  grep: before(() => 'logs/till.log:'),
+  'a service with a name of hex digits': before(() => 'db  | '),
+  Jira: (text) => `{noformat}\n${text}\n{noformat}`,
+}

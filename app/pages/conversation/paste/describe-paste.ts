@@ -7,6 +7,7 @@ import {
   isFramed,
   isInputProblem,
   type KafkaClient,
+  listFormsIn,
   listInputForms,
   type Range,
   sameSpec,
@@ -31,14 +32,16 @@ export function nameUnread({ status, found }: Pasted): string {
 }
 
 /** `from a librdkafka log without bytes`. */
-export function describeErrorSource(client: KafkaClient | null, isChosen: boolean): string {
+export function describeErrorSource(client: KafkaClient | null, isChosen: boolean, hasFrames: boolean): string {
   const source = client ? `a ${CLIENT_LABELS[client]} log` : 'a text'
-  return `from ${source} without bytes${isChosen ? ', as you chose' : ''}`
+  return `from ${source}${hasFrames ? '' : ' without bytes'}${isChosen ? ', as you chose' : ''}`
 }
 
 /** `Produce request v9`, `3 exchanges` or `3 records`. */
 export function nameFrames(frames: readonly FoundFrame[], selected: FoundFrame, rowCount: number): string {
-  if (areRecords(frames)) return formatCount(selected.printed ? countPrintedRecords(frames) : rowCount, 'record')
+  if (areRecords(frames)) return formatCount(rowCount, 'record')
+  const records = countPrintedRecords(frames)
+  if (records > 0) return `${formatCount(rowCount - records, 'exchange')} and ${formatCount(records, 'record')}`
   if (rowCount > 1) return formatCount(rowCount, 'exchange')
   const { spec, bytes } = documentOf(selected).store.getState()
   const isAsFound = sameSpec(spec, selected.spec)
@@ -67,7 +70,7 @@ export function describeSource(
     const isGuess = frames.some(({ isTextGuessed }) => isTextGuessed) && !isChosen
     const source = part
       ? 'your selection'
-      : nameForm(found.parsed.form) + describeLines(text, findTextRead(found, frames))
+      : nameForms(listFormsIn(found.parsed)) + describeLines(text, findTextRead(found, frames))
     parts.push(`${isGuess ? 'probably ' : ''}from ${source}`)
   }
   if (isChosen) parts.push('as you chose')
@@ -78,6 +81,11 @@ function describeLines(text: string, read: Range | undefined): string {
   if (!read || !text.trim().includes('\n')) return ''
   const [first, last] = [read.start, read.end - 1].map((offset) => text.slice(0, offset).split('\n').length)
   return first === last ? ` on line ${first}` : ` on lines ${first} to ${last}`
+}
+
+function nameForms(forms: readonly InputForm[]): string {
+  const names = [...new Set(forms.map(nameForm))]
+  return names.length > 2 ? `${names.length} input formats` : names.join(' and ')
 }
 
 /** The label of a form, as part of a sentence. The names of tools and languages keep their case. */

@@ -67,7 +67,13 @@ export function PasteHead({ shown, frames, selected, rowCount, children }: Paste
           <p>{describeSource(shown, rowCount > 1 ? frames : [frame], isFormChosen || isSpecChosen)}</p>
         )}
         {!shown && found?.explanation && (
-          <p>{describeErrorSource(chosenClient ?? found.explanation.client, chosenClient !== null)}</p>
+          <p>
+            {describeErrorSource(
+              chosenClient ?? found.explanation.client,
+              chosenClient !== null,
+              found.frames.length > 0,
+            )}
+          </p>
         )}
         {(isFormChosen || isSpecChosen) && <Button onClick={reset}>Reset</Button>}
         {hasPart && <Button onClick={readAllText}>Use all text</Button>}
@@ -76,7 +82,7 @@ export function PasteHead({ shown, frames, selected, rowCount, children }: Paste
       <div className="paste-actions">
         {children}
         {/* Not for a tool's records: hex would lose everything but their keys and values. */}
-        {isEdited && !frames[0]?.printed && (
+        {isEdited && !frames.some(({ printed }) => printed) && (
           <Button variant="line" title="Replaces the text with the edited bytes, as hex" onClick={writeBack}>
             Update text
           </Button>

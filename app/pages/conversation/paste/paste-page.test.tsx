@@ -40,6 +40,26 @@ it('colours the text by region and marks the faulty byte', async () => {
   await waitFor(() => expect(texts('.text-editor u')).toEqual([]))
 })
 
+const readMixed = (name: string): string => readFileSync(`codec/testdata/mixed-texts/${name}.txt`, 'utf8')
+const expectTitle = (title: string) => waitFor(() => expect(texts('h1')).toEqual([title]))
+
+it('lists the frames and the record of one text, and explains its error on request', async () => {
+  const user = await paste(readMixed('frames-record-and-error'))
+  await expectTitle('1 exchange and 1 record')
+  await waitFor(() => expect(texts('.exchange-row').join('\n')).toMatch(/Metadata.*\n.*Record/))
+  expect(texts('.paste-line')[0]).toContain('1 error message: TOPIC_AUTHORIZATION_FAILED (line 6)')
+  await user.click(screen.getByRole('button', { name: 'Explain errors' }))
+  await expectTitle('1 error message')
+  await user.click(screen.getByRole('button', { name: 'Show the bytes' }))
+  await expectTitle('1 exchange and 1 record')
+})
+
+it('shows an error before bytes that are only a guess', async () => {
+  await paste(readMixed('python-traceback'))
+  await expectTitle('1 error message')
+  expect(screen.getByRole('button', { name: 'Show the bytes' })).toBeTruthy()
+})
+
 it('calls a frame truncated, and not malformed, if the text omits its end', async () => {
   await paste(`<<0, 0, 3, 9, 0, 0, 0, 2, 0, 0, 3, 234, 0, 60, ${'98, '.repeat(30)}...>>`)
   const verdict = await screen.findByRole('group', { name: 'Verdict' })

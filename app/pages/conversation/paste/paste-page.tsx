@@ -1,5 +1,5 @@
 /** The pasted text and its frames on one screen. The frames follow as the text is typed. */
-import { type CSSProperties, useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react'
+import { type CSSProperties, type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
 import { createPortal } from 'react-dom'
 import { describePrinted, specLabel } from '../../../../codec/index.ts'
@@ -15,6 +15,7 @@ import { documentOf } from '../frame-documents.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import { type ShownBytes, useDocument } from '../../../document/shown-bytes.ts'
 import { FramesPane } from '../frames-pane.tsx'
+import { ErrorsBesideFrames, useErrorsBesideFrames } from './errors/errors-beside-frames.tsx'
 import { followText, isRetyped, liveStore, restoreEdits, showFaults } from './live-paste.ts'
 import { startsEmpty, syncPaste } from './stored-paste.ts'
 import { PasteHead } from './paste-head.tsx'
@@ -112,10 +113,14 @@ function useShownPaste() {
 }
 
 function LivePaste({ visit }: { readonly visit: Visit }) {
-  const { shown, age } = useShownPaste()
+  const { shown: read, age } = useShownPaste()
+  const errors = useErrorsBesideFrames(read?.found)
+  const shown = errors.areShown ? null : read
   const isEmpty = usePaste(({ status }) => status === 'empty')
   const withoutBytes = usePaste(({ found, status }) =>
-    status !== 'empty' && found && (lacksBytes(found) || (found.explanation && found.frames.length === 0))
+    status !== 'empty' &&
+    found &&
+    (lacksBytes(found) || (found.explanation && (found.frames.length === 0 || errors.areShown)))
       ? found
       : null,
   )
@@ -183,7 +188,7 @@ function LivePaste({ visit }: { readonly visit: Visit }) {
         <TextEditor shown={shown} hasList={rowCount > 1 || hasRecords}>
           {isEmpty && <BoxFoot />}
         </TextEditor>
-        <Notes />
+        <Notes>{read?.found && <ErrorsBesideFrames found={read.found} {...errors} />}</Notes>
         {(frames.length > 1 || hasRecords) && (
           <div className="paste-side" style={{ '--rows': rowCount } as CSSProperties}>
             <PastedConversation
@@ -217,7 +222,7 @@ function LivePaste({ visit }: { readonly visit: Visit }) {
   )
 }
 
-function Notes() {
+function Notes({ children }: { readonly children: ReactNode }) {
   const isEmpty = usePaste((state) => state.status === 'empty')
   const hasSecrets = usePaste((state) => state.hasSecrets)
   const hasDiscarded = useStore(liveStore, ({ discarded }) => discarded.length > 0)
@@ -235,6 +240,7 @@ function Notes() {
           </Button>
         </p>
       )}
+      {children}
       <InputNotes />
       {hasSecrets && !isEmpty && (
         <p className="paste-note">Not added to recent documents: it holds a password or a token.</p>

@@ -1,5 +1,5 @@
 /** Maps between the fields of a frame and the characters of the text that it was read from. */
-import { isInputProblem, type Layout, type Range } from '../../../../codec/index.ts'
+import { isInputProblem, itemAt, type Layout, type Range } from '../../../../codec/index.ts'
 import type { FoundFrame, InputResult } from '../../../workers/paste-types.ts'
 
 const spansOf = ({ parsed }: InputResult, frame: FoundFrame): readonly number[] =>
@@ -29,7 +29,7 @@ export function rangesOfField(
 ): Range[] {
   const { parsed } = found
   const row = nearestRow(layout, path)
-  const entry = isInputProblem(parsed) ? undefined : (parsed.documents ?? parsed.chunks)[frame.chunk]?.range
+  const entry = isInputProblem(parsed) ? undefined : itemAt(parsed, frame.chunk)?.range
   return entry
     ? rangesInLog(text, entry, layout, row)
     : rangesOfBytes(text, found, frame, { start: layout.start(row), end: layout.end(row) })
@@ -97,7 +97,7 @@ export function byteAtCharacter(found: InputResult, character: number): { index:
  */
 export function ignoredRanges(text: string, { parsed }: InputResult): readonly Range[] {
   if (isInputProblem(parsed)) return []
-  if (parsed.chunks.length === 0 || parsed.chunks.some(({ spans }) => !spans)) return parsed.skipped
+  if (parsed.documents || parsed.chunks.length === 0 || parsed.chunks.some(({ spans }) => !spans)) return parsed.skipped
   const used = new Uint8Array(text.length)
   for (const { spans = [] } of parsed.chunks)
     for (let i = 0; i < spans.length; i += 2) used.fill(1, spans[i], spans[i + 1])
@@ -116,7 +116,7 @@ export function findTextRead(found: InputResult, frames: readonly FoundFrame[]):
   const { parsed } = found
   if (isInputProblem(parsed)) return undefined
   const offsets = frames.flatMap((frame) => {
-    const entry = (parsed.documents ?? parsed.chunks)[frame.chunk]?.range
+    const entry = itemAt(parsed, frame.chunk)?.range
     if (entry) return [entry.start, entry.end]
     const spans = spansOf(found, frame)
     return [spans[2 * frame.start], spans[2 * (frame.start + frame.bytes.length) - 1]].filter((at) => at !== undefined)
