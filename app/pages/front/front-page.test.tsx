@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { listApis } from '../../../codec/index.ts'
 import { markOpened } from '../../features/course/progress.ts'
 import { resetProgress } from '../../features/course/stored-progress.ts'
-import { renderApp } from '../../testing/render-app.tsx'
+import { find, renderApp, textOf } from '../../testing/render-app.tsx'
 import { getUnit } from '../../text/course.ts'
 
 const link = (name: string): HTMLElement | undefined =>
@@ -19,6 +19,16 @@ test('the front page lists every API, also after Back', async () => {
   act(() => history.back())
   await screen.findByText('Begin with')
   expect(link('OffsetDelete')).toBeDefined()
+})
+
+test('an edit of the client id is explained briefly, against the value before typing', async () => {
+  const user = await renderApp('')
+  await user.click(await waitFor(() => find('.first-request [data-path="header.clientId"] .field-box')))
+  await user.keyboard('my-first-client')
+  const about = (): string => textOf(screen.getByRole('region', { name: 'About this field' }))
+  await waitFor(() => expect(about()).toContain('Your edit also changed client_id length 3 → 15 size 29 → 41'))
+  expect(about()).toContain('The length comes first: 00 0f is 15, big-endian.')
+  expect(about()).not.toContain('int64')
 })
 
 test('it shows the finding of the sample capture, and keeps its anchors', async () => {

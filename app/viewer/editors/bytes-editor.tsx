@@ -50,7 +50,17 @@ export function BytesEditor({ path, label, value, isNull = false }: BytesEditorP
     set: (bytes) => part.set(bytes as Uint8Array),
     setLong: (bytes) => part.set(bytes as Uint8Array).then(() => part.go(part.start)),
   })
+  const chooseForm = (choice: typeof form): void => {
+    draft.reset()
+    setForm(choice)
+  }
   const lossy = (form === 'text' || form === 'JSON') && natural === 'hex' && part.value.length > 0
+  // "Fill with" or an undo can replace text by bytes that are none.
+  const [seenNatural, setSeenNatural] = useState(natural)
+  if (seenNatural !== natural) {
+    setSeenNatural(natural)
+    if (lossy) chooseForm('hex')
+  }
   // The input moves only when it opens or its format changes, never during typing.
   const [opened, setOpened] = useState({ form, isWide: draft.text.length > MAX_INLINE_CHARS })
   if (opened.form !== form) setOpened({ form, isWide: opened.isWide || draft.text.length > MAX_INLINE_CHARS })
@@ -70,10 +80,7 @@ export function BytesEditor({ path, label, value, isNull = false }: BytesEditorP
           value={form}
           options={forms.map((choice) => ({ value: choice, label: choice }))}
           first={false}
-          onChoose={(choice) => {
-            draft.reset()
-            setForm(choice)
-          }}
+          onChoose={chooseForm}
         />
       </DraftField>
       <PartSteps part={part} unit="bytes" />

@@ -129,12 +129,12 @@ export function LineEditor({ shape, path, label, value, isNull = false }: LineEd
   // An input drops line breaks, so text with one needs a textarea. Switching back would lose the focus.
   const [long, setLong] = useState(textual && part.value.length > MAX_INLINE_CHARS)
   if (!long && textual && /[\n\r]/.test(draft.text)) setLong(true)
+  // By label, because a key's record type has the name `version`.
+  const isVersion = choices.length > 0 && /version$/i.test(shape.label ?? shape.name)
   const hasLongNames = choices.some(({ name }) => name.length > MAX_INLINE_CHARS)
+  const listClass = `${hasLongNames ? 'has-long-names' : ''} ${isVersion ? 'is-version' : ''}`
   return (
-    <span
-      className={long ? 'editor is-wide' : hasLongNames ? 'editor has-long-names' : 'editor'}
-      onKeyDown={openChoices}
-    >
+    <span className={`editor ${long ? 'is-wide' : listClass}`} onKeyDown={openChoices}>
       <DraftField
         long={long}
         isNull={isNull}
@@ -152,7 +152,7 @@ export function LineEditor({ shape, path, label, value, isNull = false }: LineEd
             value={value}
             choices={choices}
             unnamed={ownTopics ? 'Choose a topic' : 'no name'}
-            isVersion={/version$/i.test(shape.name)}
+            isVersion={isVersion}
             onChoose={(chosen) => draft.change(asText(chosen))}
           />
         )}

@@ -61,6 +61,8 @@ export function FaultChange({ before, after }: NonNullable<Fault['change']>) {
 
 /** How many side effects fit below the heading as an aligned list. */
 const MAX_ALIGNED_EFFECTS = 6
+/** Three names of more characters do not fit side by side in a window of 1280 px. */
+const MAX_ALIGNED_NAME = 12
 
 interface SideEffectsProps {
   readonly effects: readonly SideEffect[]
@@ -74,9 +76,10 @@ export function SideEffectsColumn({ effects, isExpanded = false }: SideEffectsPr
     0,
   )
   const isDense = effects.length > MAX_ALIGNED_EFFECTS || length > 100
+  const hasLongName = effects.some(({ name }) => name.length > MAX_ALIGNED_NAME)
   return (
     <Column title="Your edit also changed" className={isDense ? 'side-effects is-long' : 'side-effects'}>
-      <ul>
+      <ul className={hasLongName && !isDense ? 'is-wrapped' : undefined}>
         {effects.map(({ name, region, before, after, isChecksum }, i) => (
           <li key={i} data-region={region}>
             <code>{name}</code>{' '}

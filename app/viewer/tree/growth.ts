@@ -1,5 +1,5 @@
 /** The lists in a tree: what can be added to a row, under which path, and how their elements are named and counted. */
-import { type Layout, type NodeShape, plural } from '../../../codec/index.ts'
+import { type Layout, magicAt, type NodeShape, plural } from '../../../codec/index.ts'
 import { isArray, isHeaderCount, isRecords } from './compact-rules.ts'
 import type { FlatTree } from './flat-tree.ts'
 
@@ -28,15 +28,21 @@ export interface GrowingList {
 /** The roles of rows that stand for undecoded elements. Nothing can be added to a list that ends in one. */
 const UNREAD = new Set<string>(['undecoded', 'opaqueMessage'])
 
+/** Whether a records field continues with messages of magic 0 or 1. If it has no entry, the API's version decides. */
+function isMessageSet(layout: Layout, row: number): boolean {
+  const { role } = layout.shape(layout.children(row).at(-1) ?? row)
+  return role === 'message' || (role !== 'batch' && magicAt(layout, row) < 2)
+}
+
 /** The list that adding to this row makes longer. In the compact tree, a records field adds to its last batch. */
 export function listOf(flat: FlatTree, entry: number): GrowingList | undefined {
   if (flat.absent(entry)) return undefined
   const [layout, row, path] = [flat.layoutOf(entry), flat.row(entry), flat.path(entry)]
   const shape = layout.shape(row)
   if (UNREAD.has(layout.shape(layout.subtreeEnd(row) - 1).role)) return undefined
-  const last = isRecords(shape) ? layout.children(row).at(-1) : undefined
-  if (last !== undefined && layout.shape(last).role === 'message') return { path: `${path}.message`, noun: 'message' }
-  if (flat.isCompact && last !== undefined && layout.shape(last).role === 'batch')
+  if (isRecords(shape) && isMessageSet(layout, row)) return { path: `${path}.message`, noun: 'message' }
+  const last = flat.isCompact && isRecords(shape) ? layout.children(row).at(-1) : undefined
+  if (last !== undefined && layout.shape(last).role === 'batch')
     return { path: `${layout.path(last)}.records`, noun: 'record' }
   const list = listPath(shape, path)
   return list === null ? undefined : { path: list, noun: addedNoun(shape) }
