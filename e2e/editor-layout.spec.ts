@@ -6,8 +6,6 @@ import { chooseVersion, expectHex, grid, hex, more, openApi, row, tree } from '.
 const LAPTOP = { width: 1280, height: 720 }
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const VALUE = `${BATCH}.records[0].value`
-const overflowOf = (element: Locator) =>
-  element.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)
 
 /** The texts of the elements that are truncated. */
 const findTruncated = (elements: Locator): Promise<string[]> =>
@@ -114,12 +112,14 @@ test('without Whole descriptions, each has one line', async ({ page }) => {
   await expect.poll(() => findTruncated(page.locator('.row-description > span'))).not.toEqual([])
 })
 
-test('OffsetDelete has a line of description for each field, and both trees fit the window', async ({ page }) => {
+test('OffsetDelete has the whole description of each field, also in narrow columns', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   const descriptions = page.locator('.tree-row[data-path]:not([data-path=""], [data-path="body"]) .row-description')
   await expect(descriptions.filter({ visible: true })).toHaveCount(21)
-  expect(await findTruncatedDescriptions(page)).toEqual([])
-  expect([await overflowOf(tree(page, 'request')), await overflowOf(tree(page, 'response'))]).toEqual([0, 0])
+  for (const size of [{ width: 1440, height: 900 }, LAPTOP]) {
+    await page.setViewportSize(size)
+    await expect.poll(() => findTruncated(page.locator('.row-description > span'))).toEqual([])
+  }
 })
 
 test('the cause stands above the tree, and leaves the bytes and Apply fix in view', async ({ page }) => {

@@ -10,6 +10,7 @@ async function typeHex(page: Page, path: string, bytes: string): Promise<void> {
   await row(page, 'request', path).click()
   await row(page, 'request', path).getByRole('combobox', { name: 'Format' }).selectOption({ label: 'hex' })
   await row(page, 'request', path).getByRole('textbox').fill(bytes)
+  await page.keyboard.press('Enter')
 }
 
 async function readAs(page: Page, side: Side, path: string, format: string): Promise<void> {
