@@ -96,6 +96,7 @@ const REASONS: Record<SkipReason, string> = {
   'packet-headers': 'network headers (Ethernet, IP, TCP)',
   'no-payload': 'a packet without payload',
   'sent-again': 'a retransmission',
+  'logged-twice': 'a message that another line repeats',
   'derived-section': 'a derived view of the bytes above',
   'words-around-a-dump': 'lines around the dump',
   'stream-header': 'the header of the stream',

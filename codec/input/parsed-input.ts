@@ -242,6 +242,7 @@ export type SkipReason =
   | 'packet-headers'
   | 'no-payload'
   | 'sent-again'
+  | 'logged-twice'
   | 'derived-section'
   | 'words-around-a-dump'
   | 'stream-header'

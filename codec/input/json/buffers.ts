@@ -1,6 +1,6 @@
 /** Reads a Buffer as Node prints it: `<Buffer 00 01>`, `{"type":"Buffer","data":[0,1]}` inside any JSON, and an array's JSON. */
-import { chunksOf, type Literal } from '../join-literals.ts'
-import { toKafkaJsResponses } from '../logs/kafkajs-log.ts'
+import type { Literal } from '../join-literals.ts'
+import { chunksOfBuffers } from '../logs/kafkajs-log.ts'
 import type { InputForm, InputProblem } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../form-reader.ts'
 import { hexValue, isDecimal, isSpace, skipSpace, type SourceText } from '../source-text.ts'
@@ -53,7 +53,7 @@ function readAll(
   }
   if (literals.length > 0) {
     if (/\w/.test(text.slice(end))) skips.add(end, text.length, 'code')
-    return { form, chunks: toKafkaJsResponses(text, literals) ?? chunksOf(text, literals), skipped: skips.list() }
+    return { form, chunks: chunksOfBuffers(text, literals), skipped: skips.list() }
   }
   return forced
     ? problemAt(source, 'not-this-form', { start: 0, end: 0 }, { expected: 'Buffer', actual: '', form })

@@ -3,7 +3,8 @@ import { concat } from '../../bytes/byte-arrays.ts'
 import { Writer } from '../../bytes/writer.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { inRange } from '../../schema/versions.ts'
-import type { Literal } from '../join-literals.ts'
+import { inTextOrder } from '../claims.ts'
+import { chunksOf, type Literal } from '../join-literals.ts'
 import type { InputChunk } from '../parsed-input.ts'
 
 const BEFORE_PAYLOAD =
@@ -11,19 +12,21 @@ const BEFORE_PAYLOAD =
 /** The error's message stands between the name and the bytes. */
 const MAX_DISTANCE = 2000
 
-/** A frame for each Buffer, or undefined if one of them is not such a response. */
-export function toKafkaJsResponses(text: string, buffers: readonly Literal[]): InputChunk[] | undefined {
-  const chunks: InputChunk[] = []
-  let from = 0
-  for (const { sink, start, end } of buffers) {
-    const [, key, version, id] = BEFORE_PAYLOAD.exec(text.slice(Math.max(from, start - MAX_DISTANCE), start)) ?? []
-    const api = key === undefined ? undefined : getApi(Number(key))
-    if (!api || !inRange(api.versions, Number(version))) return undefined
-    const frame = { side: 'response', apiKey: api.apiKey, version: Number(version) } as const
-    chunks.push({ ...withHeader(sink.chunk(), Number(id), start), direction: 'server', frame })
-    from = end
-  }
-  return chunks
+/** The frame of a Buffer that is such a response. Its line begins no earlier than `from`. */
+function toResponse(text: string, from: number, { sink, start }: Literal): InputChunk | undefined {
+  const [, key, version, id] = BEFORE_PAYLOAD.exec(text.slice(Math.max(from, start - MAX_DISTANCE), start)) ?? []
+  const api = key === undefined ? undefined : getApi(Number(key))
+  if (!api || !inRange(api.versions, Number(version))) return undefined
+  const frame = { side: 'response', apiKey: api.apiKey, version: Number(version) } as const
+  return { ...withHeader(sink.chunk(), Number(id), start), direction: 'server', frame }
+}
+
+/** The chunks of a text's Buffers. The same log has others too, such as the subscriptions of a group. */
+export function chunksOfBuffers(text: string, buffers: readonly Literal[]): InputChunk[] {
+  const responses = buffers.map((buffer, i) => toResponse(text, buffers[i - 1]?.end ?? 0, buffer))
+  const others = buffers.filter((_, i) => !responses[i])
+  const frames = responses.filter((response) => response !== undefined)
+  return others.length === 0 ? frames : inTextOrder(frames, chunksOf(text, others))
 }
 
 /** The size of a truncated payload is not known, so a hole stands in its place. */
