@@ -33,8 +33,8 @@ const WAYS: Readonly<Record<KafkaClient, WayToBytes>> = {
   sarama: { advice: `sarama logs no messages. ${CAPTURE}`, command: TCPDUMP, anchor: 'go' },
   'franz-go': { advice: `franz-go logs requests without their fields. ${CAPTURE}`, command: TCPDUMP, anchor: 'go' },
   'kafka-python': {
-    advice: 'kafka-python logs its messages at DEBUG. Run this before the client starts, and paste the log',
-    command: 'logging.basicConfig(level=logging.DEBUG)',
+    advice: `The log of kafka-python can lack bytes and times. ${CAPTURE}`,
+    command: TCPDUMP,
     anchor: 'kafka-python',
   },
 }

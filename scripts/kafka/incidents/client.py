@@ -1,5 +1,6 @@
 """confluent-kafka (librdkafka) and kafka-python in the roles of the incidents. clients.mjs describes the arguments."""
 import itertools
+import logging
 import sys
 import threading
 import time
@@ -7,6 +8,8 @@ import time
 family, role, *pairs = sys.argv[1:]
 options = dict(pair.split("=", 1) for pair in pairs)
 topic = options["topic"]
+if "log" in options:
+    logging.basicConfig(level=options["log"])
 stopped = threading.Event()
 threading.Thread(target=lambda: (sys.stdin.read(), stopped.set()), daemon=True).start()
 

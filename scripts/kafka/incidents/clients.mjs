@@ -29,9 +29,17 @@ const COMMANDS = {
   kafkajs: [process.execPath, join(HERE, 'client.mjs')],
 }
 
-export function installClients() {
-  const run = (command, ...options) => execFileSync(command, options, { cwd: HERE, stdio: 'inherit' })
+const run = (command, ...options) => execFileSync(command, options, { cwd: HERE, stdio: 'inherit' })
+
+export function installPythonClients() {
   mkdirSync(FOLDER, { recursive: true })
+  if (existsSync(PYTHON)) return
+  run('python3', '-m', 'venv', join(FOLDER, 'python'))
+  run(PYTHON, '-m', 'pip', 'install', '-q', 'confluent-kafka==2.16.2', 'kafka-python==3.0.13')
+}
+
+export function installClients() {
+  installPythonClients()
   if (!existsSync(STREAMS))
     run(
       'mvn',
@@ -40,10 +48,6 @@ export function installClients() {
       '-Dartifact=org.apache.kafka:kafka-streams:4.4.0',
       `-DoutputDirectory=${FOLDER}`,
     )
-  if (!existsSync(PYTHON)) {
-    run('python3', '-m', 'venv', join(FOLDER, 'python'))
-    run(PYTHON, '-m', 'pip', 'install', '-q', 'confluent-kafka==2.16.2', 'kafka-python==3.0.13')
-  }
   run('javac', '-proc:none', '-cp', CLASS_PATH, '-d', FOLDER, 'Client.java')
   run('go', 'build', '-o', join(FOLDER, 'client'), '.')
 }
@@ -56,9 +60,9 @@ function commandOf(family, role, options) {
   return [...JAVA, `org.apache.kafka.tools.${name}`, '--bootstrap-server', options.brokers, ...rest]
 }
 
-export function startClient(family, role, options) {
+export function startClient(family, role, options, env = {}) {
   const [command, ...rest] = commandOf(family, role, options)
-  const child = spawn(command, rest)
+  const child = spawn(command, rest, { env: { ...process.env, ...env } })
   const ended = once(child, 'close')
   let output = ''
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text))
@@ -70,6 +74,7 @@ export function startClient(family, role, options) {
   const done = () => until(() => child.exitCode === 0, 'end cleanly')
   return {
     done,
+    output: () => output,
     ready: () => until(() => /^ready$/m.test(output), 'get ready'),
     prints: (pattern) => until(() => pattern.test(output), `print ${pattern}`),
     stop: () => (child.stdin.end(), done()),
