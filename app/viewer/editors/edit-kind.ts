@@ -36,7 +36,7 @@ export function editKind(shape: NodeShape, path: string, isWrong = false): EditK
 const UNEXPLAINED = new Set<NodeShape['role']>(['measure', 'compactMeasure', 'opaque', 'undecoded'])
 
 /** Whether the row has bytes of a nested format that found no field in them, such as an unknown SASL token. */
-export function isUnexplained(layout: Layout, row: number): boolean {
+function isUnexplained(layout: Layout, row: number): boolean {
   const { carries, role } = layout.shape(row)
   if (carries === undefined || !EDITABLE.has(role) || contentLabel(layout.shape(row)) !== 'bytes') return false
   for (let child = row + 1; child < layout.subtreeEnd(row); child++)

@@ -12,7 +12,7 @@ import {
 import { absentTagged } from './absent-tagged.ts'
 import { duplicateElement, splitElementPath, moveElement } from './element-edits.ts'
 import { editKind } from './edit-kind.ts'
-import { nonDefaultValue, nullEdit } from './new-value.ts'
+import { addTagged, nullEdit } from './new-value.ts'
 import { parseText } from './parse-text.ts'
 import { bytesOfText, naturalForm, textOfBytes } from './text-of-bytes.ts'
 
@@ -147,14 +147,21 @@ describe('new values', () => {
       expect(absent.length).toBeGreaterThan(0)
       for (const field of absent) {
         const path = `body.${field.name}`
-        const after = read(
-          name,
-          version,
-          await applyEdit(layout, { op: 'set', path, value: nonDefaultValue(field) }),
-          side,
-        )
+        const after = read(name, version, await applyEdit(layout, addTagged(path, field)), side)
         expect(after.row(path), path).toBeGreaterThan(0)
       }
     }
+  })
+
+  it('gives a tagged array the element of the example', async () => {
+    const layout = frame('ApiVersions', 3, 'smallest', 'response')
+    const field = absentTagged(layout, layout.row('body')).find(({ name }) => name === 'SupportedFeatures')!
+    const after = read(
+      'ApiVersions',
+      3,
+      await applyEdit(layout, addTagged('body.SupportedFeatures', field)),
+      'response',
+    )
+    expect(after.value(after.row('body.SupportedFeatures[0].MaxVersion'))).toBeGreaterThan(0)
   })
 })

@@ -23,10 +23,16 @@ function emptyValue(shape: NodeShape): Value {
   return zeroOf(shape.role === 'element' && type.kind === 'array' ? type.element : type)
 }
 
+/** The edit that adds an absent tagged field. An array gets its first element as any other array does. */
+export const addTagged = (path: string, field: ResolvedField): Edit =>
+  field.type.kind === 'array'
+    ? { op: 'insert', path, follow: true }
+    : { op: 'set', path, value: nonDefaultValue(field) }
+
 /**
  * The initial value of an added tagged field. It differs from the default, since a field at its default is not written.
  */
-export function nonDefaultValue(field: ResolvedField): Value {
+function nonDefaultValue(field: ResolvedField): Value {
   const { type, default: standard } = field
   const zero = zeroOf(type)
   switch (type.kind) {

@@ -4,7 +4,7 @@ import type { Layout } from '../../../codec/index.ts'
 import { labelType } from '../../../codec/index.ts'
 import { useEditorHost } from './editor-host.ts'
 import { absentTagged } from './absent-tagged.ts'
-import { nonDefaultValue } from './new-value.ts'
+import { addTagged } from './new-value.ts'
 import { parseText } from './parse-text.ts'
 import { FormButtons } from './form-buttons.tsx'
 import { bytesOfText } from './text-of-bytes.ts'
@@ -74,10 +74,7 @@ export function TagForm({ layout, path, row, onClose }: TagFormProps) {
           className="tag-known"
           onClick={() => {
             onClose()
-            void host.edit(
-              { op: 'set', path: inStruct(field.name), value: nonDefaultValue(field) },
-              inStruct(field.name),
-            )
+            void host.edit(addTagged(inStruct(field.name), field), inStruct(field.name))
             host.leaveEditor()
           }}
         >

@@ -167,12 +167,13 @@ export class TreeCommands implements EditorHost {
   }
 
   editNext(from: string, by: 1 | -1): string | undefined {
-    const { flat } = this.getView()
+    const { flat, wrong } = this.getView()
     const { secretsShown } = viewStore.getState()
     const start = flat.find(from)
     for (let entry = start + by; start >= 0 && entry >= 0 && entry < flat.length; entry += by) {
       const isMasked = !secretsShown && showsSecret(flat.layoutOf(entry), flat.row(entry))
-      if ((editKindOf(flat, entry) ?? 'null') === 'null' || isMasked) continue
+      const kind = editKindOf(flat, entry, wrong.includes(flat.path(entry)))
+      if (kind === null || kind === 'null' || isMasked) continue
       this.focusEditor(entry)
       return flat.path(entry)
     }

@@ -10,7 +10,7 @@ import {
   removeElement,
   siblingPath,
 } from '../editors/element-edits.ts'
-import { nonDefaultValue, nullEdit } from '../editors/new-value.ts'
+import { addTagged, nullEdit } from '../editors/new-value.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { listOf } from './growth.ts'
 
@@ -29,7 +29,7 @@ export const setNull = (maker: EditMaker, flat: FlatTree, entry: number, isNull:
 export async function add(maker: EditMaker, flat: FlatTree, entry: number, chosenList?: string): Promise<void> {
   const path = flat.path(entry)
   const absent = flat.absent(entry)
-  if (absent) return maker.insert({ op: 'set', path, value: nonDefaultValue(absent) }, path)
+  if (absent) return maker.insert(addTagged(path, absent), path)
   const element = splitElementPath(path)
   const list = chosenList ?? listOf(flat, entry)?.path ?? element?.list
   if (list === undefined) return
