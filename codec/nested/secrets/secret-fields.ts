@@ -27,6 +27,8 @@ export const SECRET_ENDINGS: readonly string[] = [
   'password',
   'passwd',
   'passphrase',
+  '.pass',
+  '.pwd',
   'secret',
   'jaas.config',
   'user.info',
@@ -41,4 +43,4 @@ export const SECRET_ENDINGS: readonly string[] = [
 export const SECRET_CONFIG = new RegExp(`(?:${SECRET_ENDINGS.join('|').replaceAll('.', '\\.')})$`, 'i')
 
 /** Parts of such names, to search for in bytes that cannot be decoded. */
-export const SECRET_WORD = /passw|passphrase|secret|jaas|user\.info|key|token|credential|certificate/i
+export const SECRET_WORD = /pass|pwd|secret|jaas|user\.info|key|token|credential|certificate/i

@@ -22,7 +22,15 @@ describe.each([
   'clientSecret := "X"',
   'conf["sasl.password"] = "X"',
   'props.put("ssl.key.password", "X");',
+  'props.put(SslConfigs.SSL_KEYSTORE_PASSWORD_CONFIG, "X");',
+  'props.put(SaslConfigs.SASL_JAAS_CONFIG,\n    "X");',
   'builder.setPassword("X")',
+  'plain.Auth{User: "till", Pass: "X"}',
+  'export KAFKA_SASL_PASS=X',
+  'KAFKA_PWD=X',
+  'rpk topic list -X pass=X',
+  'keytool -list -storepass X',
+  'curl -u till:X https://registry.example.org',
   'PlainLoginModule required username="till" password="X";',
   '- name: SASL_PASSWORD\n  value: X',
   "AlterableConfig(name='ssl.keystore.key', value='X')",
@@ -48,13 +56,17 @@ describe.each([
 })
 
 it.each(SECRET_ENDINGS)('a setting that ends in %s is a secret in a text, as it is in a frame', (ending) => {
-  expect(secretsOf(`plugin.${ending}=${SECRET}`)).toEqual([SECRET])
+  expect(secretsOf(`plugin.${ending.replace(/^\./, '')}=${SECRET}`)).toEqual([SECRET])
 })
 
 it.each([
   'ConsumerRecord(topic = orders, key = k1, value = v)',
   '{"key":"k1","payload":"v"}',
   'record.key=k1 messageKey=k1',
+  '--- PASS: TestProduce (0.01s) bypass=cache',
+  'PWD=/home/till',
+  'docker run -u 1000:1000 kafka',
+  'send(key, "paid") new ProducerRecord<>("orders", key, "paid")',
   'RequestHeader(apiKey=API_VERSIONS, apiVersion=3) api_key=18',
   '--property print.key=true',
   'ssl.key.password = null\n\tssl.keymanager.algorithm = SunX509',
