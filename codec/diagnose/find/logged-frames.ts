@@ -48,7 +48,7 @@ export class LoggedFrames {
     pause: (steps: number) => Promise<void>,
   ): Promise<{ frames: readonly EntryFrame[]; refused: readonly RefusedEntry[] }> {
     const messages = chunks.flatMap((chunk, entry): EntryFrame | [] =>
-      chunk.frame ? { form, ...chunk, ...chunk.frame, entry, leftOut: [] } : [],
+      chunk.frame ? { ...chunk, ...chunk.frame, form: chunk.form ?? form, entry, leftOut: [] } : [],
     )
     const entries: EntryFrame[] = []
     const refused: RefusedEntry[] = []

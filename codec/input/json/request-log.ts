@@ -13,6 +13,7 @@ const MAX_SEARCH_DISTANCE = 4000
 
 export const readRequestLog: FormReader = (source, forced) => {
   const { text } = source
+  if (forced === undefined && !text.includes(KEY) && !text.includes('"header"')) return undefined
   const skips = new Skips(source)
   const documents: RequestLogEntry[] = []
   let end = 0

@@ -47,19 +47,28 @@ export function findLoggedApi(name: string): ApiInfo | undefined {
   return getApi(name) ?? getApi(FORMER_APIS[bare] ?? bare)
 }
 
+type FieldFinder = (name: string, current: number) => FieldSchema | undefined
+
+/** A log prints the same structs again and again. */
+const finders = new WeakMap<readonly FieldSchema[], FieldFinder>()
+
+export function getFieldFinder(message: string, fields: readonly FieldSchema[]): FieldFinder {
+  if (!finders.has(fields)) finders.set(fields, createFieldFinder(message, fields))
+  return finders.get(fields)!
+}
+
 /**
  * For one struct of a message. A former name can be another field's
  * name today, so it counts only if its field comes after the one at the index `current`.
  */
-export function createFieldFinder(
-  message: string,
-  fields: readonly FieldSchema[],
-): (name: string, current: number) => FieldSchema | undefined {
+function createFieldFinder(message: string, fields: readonly FieldSchema[]): FieldFinder {
   const renames = FORMER_NAMES[message] ?? {}
   const byName = new Map(fields.map((field) => [normalise(field.name), field]))
   const byFormerName = new Map(fields.map((field) => [normalise(renames[field.name] ?? ''), field]))
+  const keys = new Map(fields.map(({ name }) => [name.charAt(0).toLowerCase() + name.slice(1), normalise(name)]))
   return (name, current) => {
-    const renamed = byFormerName.get(normalise(name))
-    return renamed && fields.indexOf(renamed) > current ? renamed : byName.get(normalise(name))
+    const key = keys.get(name) ?? normalise(name)
+    const renamed = byFormerName.get(key)
+    return renamed && fields.indexOf(renamed) > current ? renamed : byName.get(key)
   }
 }

@@ -1,6 +1,7 @@
 /** Infers what the bytes of a dumped packet do not say: its link type and its time. */
 import { int32At, uint16At } from '../../bytes/numbers.ts'
 import { LINK, PacketParser } from '../../net/packet.ts'
+import { areFrames } from '../whole-frames.ts'
 
 const LINKS = [LINK.raw, LINK.ethernet, LINK.sll, LINK.sll2, LINK.null]
 /** AF_INET, and AF_INET6 of the BSDs, in both byte orders. */
@@ -28,7 +29,7 @@ export function guessLink(bytes: Uint8Array): number | undefined {
 /** Ethernet fills shorter frames with zeros. */
 const MIN_ETHERNET_BYTES = 60
 
-/** Where each of several packets without anything between them ends. The last one has all that is left. */
+/** Where each of several packets without anything between them ends. The last one has all that is left, unless that is frames. */
 export function findPacketEnds(bytes: Uint8Array, link: number): number[] {
   const parser = new PacketParser()
   const ends: number[] = []
@@ -39,7 +40,7 @@ export function findPacketEnds(bytes: Uint8Array, link: number): number[] {
     const length = ip + (rest[ip]! >> 4 === 6 ? 40 + uint16At(rest, ip + 4) : uint16At(rest, ip + 2))
     const startsPacket = (at: number): boolean => at >= MIN_PACKET && guessLink(rest.subarray(at)) === link
     const end = [length, Math.max(length, MIN_ETHERNET_BYTES)].find(startsPacket)
-    if (end === undefined) return [...ends, bytes.length]
+    if (end === undefined) return [...ends, areFrames(rest.subarray(length)) ? start + length : bytes.length]
     ends.push(start + end)
   }
 }

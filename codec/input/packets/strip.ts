@@ -51,8 +51,12 @@ function sortChunks({ text, tracksSpans }: SourceText, chunks: readonly InputChu
     const isView = section !== '' && !PACKET.test(section) && packets.length > 0
     const link = isView ? undefined : (guessLink(chunk.bytes) ?? (NOT_IP.test(heading) ? LINK.ethernet : undefined))
     const last = packets.length - 1
-    if (link !== undefined) for (const one of split(chunk, link)) packets.push({ ...one, tracksSpans, link, before })
-    else if (!isView) plain.push(chunk)
+    if (link !== undefined) {
+      const ends = findPacketEnds(chunk.bytes, link)
+      for (const [i, to] of ends.entries())
+        packets.push({ ...slice(chunk, ends[i - 1] ?? 0, to), tracksSpans, link, before })
+      if (ends.at(-1)! < chunk.bytes.length) plain.push(slice(chunk, ends.at(-1)!, chunk.bytes.length))
+    } else if (!isView) plain.push(chunk)
     else if (!REASSEMBLED.test(section) && !DECRYPTED.test(section)) derived.push(chunk)
     else views.set(last, [...(views.get(last) ?? []), { ...chunk, tracksSpans }])
   }
@@ -60,16 +64,12 @@ function sortChunks({ text, tracksSpans }: SourceText, chunks: readonly InputChu
 }
 
 /** Lines of hex or base64 are read as one chunk, also if each is a packet. */
-function split(chunk: InputChunk, link: number): InputChunk[] {
-  const ends = findPacketEnds(chunk.bytes, link)
-  if (ends.length === 1) return [chunk]
+function slice(chunk: InputChunk, start: number, end: number): InputChunk {
+  if (end - start === chunk.bytes.length) return chunk
   const whole = extentOf(chunk)
-  return ends.map((end, i) => {
-    const start = ends[i - 1] ?? 0
-    const spans = chunk.spans?.slice(2 * start, 2 * end) ?? []
-    const extent = { start: spans[0] ?? whole.end, end: spans[2 * (end - start) - 1] ?? whole.end }
-    return { bytes: chunk.bytes.subarray(start, end), holes: [], spans, extent }
-  })
+  const spans = chunk.spans?.slice(2 * start, 2 * end) ?? []
+  const extent = { start: spans[0] ?? whole.end, end: spans[2 * (end - start) - 1] ?? whole.end }
+  return { bytes: chunk.bytes.subarray(start, end), holes: [], spans, extent }
 }
 
 /** Packets lose their headers and are joined by connection. Other chunks stay as they are. */
