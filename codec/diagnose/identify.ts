@@ -23,6 +23,7 @@ import { recognise } from './recognise.ts'
 import { startsValidRecords } from '../records/valid-records.ts'
 import { isHandshakeResponse, SASL_HANDSHAKE_V0 } from './split-frames.ts'
 import { type Chunk, type ChunkPart, splitChunks } from './split-chunks.ts'
+import { isValueSpec } from './value-reading.ts'
 import { FOLLOWS_BONUS, LABELLED_RESPONSE_BONUS, PROVEN_VALUE, WEAK_SCORE } from './weights.ts'
 
 /** One frame, or another piece of a chunk. */
@@ -242,11 +243,12 @@ function asResponseTo(
   if (!own) return undefined
   const isStated = chosen.side === 'response'
   const isWhole = int32At(bytes, 0) === bytes.length - 4
+  // A registry's prefix begins with zeros, which are neither a size nor, by themselves, the correlation id 0.
+  const isFramedValue = rival !== undefined && isValueSpec(rival.spec) && rival.score >= 0 && !isWhole && !own.clean
   // Bytes too short for a header are no evidence against it.
+  const isUnopposed = lacksSize || bytes.length <= 8 || (rival ? mayBeChance(rival, spec) : isWhole)
   const isLikely =
-    lacksSize ||
-    bytes.length <= 8 ||
-    (rival ? mayBeChance(rival, spec) : isWhole) ||
+    (isUnopposed && !isFramedValue) ||
     (rival
       ? rankOf(own) + (isStated ? LABELLED_RESPONSE_BONUS : FOLLOWS_BONUS) >= rankOf(rival)
       : isStated || own.score > 0)
