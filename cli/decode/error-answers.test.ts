@@ -46,15 +46,32 @@ it('explains the errors beside a frame, and takes the exit status from the frame
 
 const FRAME = 'sent 0000000a001200000000000affff'
 
-it('prints frames and answers in the order of the text', async () => {
+/** Standard output and standard error, as a terminal shows them. */
+async function printTogether(text: string): Promise<string> {
   let printed = ''
   const append = (text: string): void => void (printed += `${text}\n`)
-  const text = [FRAME, 'failed: NOT_ENOUGH_REPLICAS', FRAME, 'failed: REBALANCE_IN_PROGRESS'].join('\n')
   const write = (out: string | Uint8Array): Promise<void> => {
     append(String(out))
     return Promise.resolve()
   }
   await runWith(['decode'], text, { note: append, write })
+  return printed
+}
+
+it.each(["b'hello'", "b'\\x00\\x01hello'"])('prints the error of a traceback before a guess at %s', async (value) => {
+  const printed = await printTogether(
+    `  producer.send("invoices", key=b'k1', value=${value}).get(10)\nkafka.errors.TopicAuthorizationFailedError: [Error 29]`,
+  )
+  expect(printed.match(/^Frame \d|^[A-Z_]+(?= \(error)/gm)).toEqual([
+    'TOPIC_AUTHORIZATION_FAILED',
+    'Frame 1',
+    'Frame 2',
+  ])
+})
+
+it('prints frames and answers in the order of the text', async () => {
+  const text = [FRAME, 'failed: NOT_ENOUGH_REPLICAS', FRAME, 'failed: REBALANCE_IN_PROGRESS'].join('\n')
+  const printed = await printTogether(text)
   expect(printed.match(/^Frame \d|^[A-Z_]+(?= \(error)/gm)).toEqual([
     'Frame 1',
     'NOT_ENOUGH_REPLICAS',

@@ -17,6 +17,7 @@ import {
   KNOWN_TOPICS,
   listFormats,
   type ParsedInput,
+  ranksBelowErrors,
   type Side,
   topicOfSegment,
 } from '../../codec/index.ts'
@@ -146,8 +147,7 @@ export async function readFrames(options: FrameOptions, io: Io): Promise<ReadFra
       if (!explanation || found.count !== 0) found.skippedLines += section.skippedLines
       for await (const frame of section.frames) {
         const line = section.lineOf?.(frame)
-        // Bytes that are only a guess say less than any error message.
-        errors.noteUpTo(frame.isTextGuessed && !frame.sure ? Infinity : (line ?? 0))
+        errors.noteUpTo(ranksBelowErrors(frame) ? Infinity : (line ?? 0))
         yield line === undefined ? frame : Object.assign(frame, { line })
         if (frame.newline !== undefined) io.note(formatNewline(frame.newline))
       }

@@ -1,6 +1,6 @@
 /** A text can have both frames and error messages. The answers need the room of the frames, so the page shows one of the two. */
 import { useState } from 'react'
-import { formatCount } from '../../../../../codec/index.ts'
+import { formatCount, ranksBelowErrors } from '../../../../../codec/index.ts'
 import { Button } from '../../../../ui/button.tsx'
 import type { InputResult } from '../../../../workers/paste-types.ts'
 
@@ -13,7 +13,7 @@ interface ErrorChoice {
 export function useErrorsBesideFrames(found: InputResult | null | undefined): ErrorChoice {
   const names = found?.frames.length ? found.explanation?.answers.map(({ name }) => name).join() : undefined
   const [choice, setChoice] = useState<{ names: string | undefined; areShown: boolean }>()
-  const areGuesses = found?.frames.every(({ sure, isTextGuessed, spec }) => !sure && (isTextGuessed ?? !spec.side))
+  const areGuesses = found?.frames.every(ranksBelowErrors)
   return {
     areShown: names !== undefined && (choice?.names === names ? choice.areShown : areGuesses === true),
     show: (areShown) => setChoice({ names, areShown }),
