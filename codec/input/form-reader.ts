@@ -11,7 +11,7 @@ import type {
   ParsedInput,
   SkipReason,
 } from './parsed-input.ts'
-import { hexValue, type SourceText, skipSpace, trimEnd } from './source-text.ts'
+import { hexValue, SourceText, skipSpace, trimEnd } from './source-text.ts'
 
 /** What a reader found. Each chunk has its `extent`, and the text that the reader did not use is in `skipped`. */
 export type Reading = Omit<ParsedInput, 'alternatives'>
@@ -39,16 +39,27 @@ export class ByteSink {
   #bytes = NOTHING
   #start = Infinity
   #end = 0
+  readonly #source: SourceText | undefined
+  readonly #lineStarts = { indexes: [] as number[], offsets: [] as number[] }
+  #lineEnd = -1
+  /** How many bytes have their text range. */
+  #located = 0
 
-  /** `capacity` is how many bytes are expected. */
+  /** `capacity` is how many bytes are expected. Lines are noted only for a whole `SourceText`. */
   constructor(source?: Pick<SourceText, 'tracksSpans'>, capacity = 0) {
     if (capacity > 0) this.#bytes = new Uint8Array(capacity)
     this.tracksSpans = source?.tracksSpans === true
+    this.#source = source instanceof SourceText ? source : undefined
   }
 
   /** Records the text range of the bytes added since the last call. */
   locate(start: number, end: number): void {
     this.cover(start, end)
+    if (start > this.#lineEnd && this.#source) {
+      this.#startLine(this.#located, start)
+      this.#lineEnd = this.#source.lineEnd(this.#source.lineAt(start))
+    }
+    this.#located = this.length
     const count = Math.min(this.length, this.tracksSpans ? MAX_SPANS : MIN_SPANS)
     while (this.spans.length < 2 * count) this.spans.push(start, end)
   }
@@ -89,7 +100,10 @@ export class ByteSink {
   appendSink(other: ByteSink): void {
     const isLocated = this.spans.length === 2 * this.length
     for (const hole of other.holes) this.holes.push({ ...hole, at: hole.at + this.length })
+    const { indexes, offsets } = other.#lineStarts
+    for (const [i, index] of indexes.entries()) this.#startLine(this.length + index, offsets[i]!)
     this.append(other.view())
+    this.#located = this.length
     this.cover(other.#start, other.#end)
     if (isLocated) for (const at of other.spans) this.spans.push(at)
   }
@@ -101,6 +115,9 @@ export class ByteSink {
   /** Removes the bytes beyond a length. */
   truncate(length: number): void {
     this.length = length
+    this.#located = Math.min(this.#located, length)
+    const { indexes, offsets } = this.#lineStarts
+    indexes.length = offsets.length = indexes.findLastIndex((index) => index <= length) + 1
     this.spans.length = Math.min(this.spans.length, 2 * length)
   }
 
@@ -111,8 +128,14 @@ export class ByteSink {
 
   chunk(direction?: InputDirection): InputChunk {
     const bytes = this.#bytes.slice(0, this.length)
-    const whole = { bytes, holes: this.holes, spans: this.spans, extent: this.extent }
+    const lines = this.#lineStarts.indexes.length > 1 && { lineStarts: this.#lineStarts }
+    const whole = { bytes, holes: this.holes, spans: this.spans, extent: this.extent, ...lines }
     return direction === undefined ? whole : { ...whole, direction }
+  }
+
+  #startLine(index: number, offset: number): void {
+    this.#lineStarts.indexes.push(index)
+    this.#lineStarts.offsets.push(offset)
   }
 
   #grow(needed: number): void {

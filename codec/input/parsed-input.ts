@@ -172,6 +172,15 @@ export interface PrintedPart {
   readonly part: 'key' | 'value'
 }
 
+/**
+ * The first byte of each line: its index in the chunk, and its offset in the text.
+ * @internal
+ */
+export interface LineStarts {
+  readonly indexes: readonly number[]
+  readonly offsets: readonly number[]
+}
+
 /** Bytes that belong together: in a stream with two directions, what one side sent before the other sent something. */
 export interface InputChunk extends InputContext {
   /**
@@ -179,6 +188,11 @@ export interface InputChunk extends InputContext {
    * @internal
    */
   readonly extent?: Range
+  /**
+   * For bytes in several lines, except those of a dump.
+   * @internal
+   */
+  readonly lineStarts?: LineStarts
   /**
    * In a text with several forms: the one that it has.
    * @internal

@@ -40,9 +40,16 @@ export function prependSize(source: SourceText, read: Reading): Reading {
       const spans = first.spans && [span, span, span, span, first.spans].flat()
       const { start, end } = extentOf(first)
       const extent = { start: Math.min(start, span[0]!), end: Math.max(end, span[1]!) }
+      const lineStarts = first.lineStarts && {
+        ...first.lineStarts,
+        indexes: first.lineStarts.indexes.map((at) => at + 4),
+      }
       return {
         ...read,
-        chunks: [{ ...first, bytes, holes, extent, ...(spans && { spans }) }, ...others],
+        chunks: [
+          { ...first, bytes, holes, extent, ...(spans && { spans }), ...(lineStarts && { lineStarts }) },
+          ...others,
+        ],
         skipped: skips.list(),
       }
     }

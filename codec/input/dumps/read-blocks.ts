@@ -148,7 +148,9 @@ class BlockReader {
     this.#source = source
     this.#row = first
     this.#repeats = repeats
-    this.block = { style, first, sink: new ByteSink(source), heading, end: first.end, trailingTextStart: Infinity }
+    // All frames of a dump have its first line.
+    const sink = new ByteSink({ tracksSpans: source.tracksSpans })
+    this.block = { style, first, sink, heading, end: first.end, trailingTextStart: Infinity }
   }
 
   /** Whether a line belongs to the block. */
