@@ -31,35 +31,58 @@ export function readBlocks(source: SourceText, skips: Skips, hint?: StyleHint): 
   const blocks: Block[] = []
   const between: number[] = []
   const repeats = { left: MAX_REPEATED_BYTES }
-  let reader: BlockReader | undefined
+  /** The latest reader, and that of each container, because their rows can interleave. */
+  let latest: BlockReader | undefined
+  const readers = new Map<string, BlockReader>()
   /** The last line of prose since the previous block, which becomes the next block's heading; -1 if there is none. */
   let headingLine = -1
   for (let line = 0; line < source.lineCount; line++) {
+    const reader = readers.size > 1 ? (readers.get(containerOf(source, line)) ?? latest) : latest
     if (reader?.consume(line)) continue
     const found = firstRow(source, line, hint)
     if (found) {
-      reader?.finish()
-      reader = new BlockReader(
+      const container = containerOf(source, line)
+      readers.get(container)?.finish()
+      latest = new BlockReader(
         source,
         found.style,
         found.row,
         headingLine < 0 ? '' : headingAt(source, headingLine),
         repeats,
       )
-      blocks.push(reader.block)
+      readers.set(container, latest)
+      blocks.push(latest.block)
       headingLine = -1
     } else if (skipSpace(source.text, source.lineStart(line), source.lineEnd(line)) < source.lineEnd(line)) {
       between.push(line)
       headingLine = line
     }
   }
-  reader?.finish()
+  for (const reader of readers.values()) reader.finish()
   if (blocks.length > 0) {
     for (const { trailingTextStart, end } of blocks) skips.addTrimmed(trailingTextStart, end, 'words-around-a-dump')
     for (const line of between)
       skips.addLine(line, isColumnHeader(source, line) ? 'column-header' : 'words-around-a-dump')
   }
   return blocks
+}
+
+const containerOf = (source: SourceText, line: number): string =>
+  source.wrapping?.originAt(source.lineStart(line)).container ?? ''
+
+/** How many lines are searched for those of the same container. */
+const MAX_INTERLEAVED_LINES = 16
+
+/** Up to `count` lines after one: those of its container, or any if that prints no more, as where each has its own process id. */
+function linesAfter(source: SourceText, line: number, count: number): number[] {
+  const container = containerOf(source, line)
+  const end = Math.min(source.lineCount, line + 1 + (container === '' ? count : MAX_INTERLEAVED_LINES))
+  const [own, all]: [number[], number[]] = [[], []]
+  for (let next = line + 1; next < end && own.length < count; next++) {
+    all.push(next)
+    if (container === '' || containerOf(source, next) === container) own.push(next)
+  }
+  return own.length > 0 ? own : all.slice(0, count)
 }
 
 /** The nearest line of words before a block, without the headings of its columns. */
@@ -98,7 +121,7 @@ const mayStandAlone = (row: DumpRow): boolean =>
 /** The next row with its address in the same position, and whether rows were left out before it. */
 function nextRow(source: SourceText, row: DumpRow): { next?: DumpRow; squeezed: boolean } {
   let squeezed = false
-  for (let line = row.line + 1; line < Math.min(source.lineCount, row.line + 4); line++) {
+  for (const line of linesAfter(source, row.line, 3)) {
     const next = rowAfter(source, line, row.words)
     if (next && Math.abs(next.digits.length - row.digits.length) <= 1 && next.colon === row.colon)
       return { next, squeezed }
@@ -113,7 +136,7 @@ const ROWS_TO_CHAIN = 6
 /** A row and those directly after it. */
 function rowsFrom(source: SourceText, first: DumpRow): DumpRow[] {
   const rows = [first]
-  for (let line = first.line + 1; line < Math.min(source.lineCount, first.line + ROWS_TO_CHAIN); line++) {
+  for (const line of linesAfter(source, first.line, ROWS_TO_CHAIN - 1)) {
     if (endsWithStar(source, line, first.words)) continue
     const row = rowAfter(source, line, first.words)
     if (row?.colon !== first.colon) break

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { parseTopicDescriptions } from '../../analysis/facts/topic-index.ts'
-import { utf8Decode } from '../../bytes/utf8.ts'
+import { utf8Decode, utf8Encode } from '../../bytes/utf8.ts'
 import { describeReading } from '../format-input.ts'
 import { readLineTime } from '../logs/line-context.ts'
 import { isInputProblem, parseInput } from '../parse-input.ts'
 import { SourceText } from '../source-text.ts'
 import { WRAPPERS } from '../../testdata/paste/wrappers.ts'
+import { WRITERS } from '../../testdata/paste/writers.ts'
 import { readUnwrapped, unwrapText } from './unwrap.ts'
 
 const VALUES = ['\\x00\\x00\\x00\\x00\\x07\\x0Ckettle\\xF4&', '\\x00\\x00\\x00\\x00\\x07\\x06mug\\x94\\x0A']
@@ -81,4 +82,27 @@ it('reads a frame of 250,000 bytes from the message of a JSON log', () => {
   const escapes = `\\x00\\x03\\xd0\\x8c${'\\x00\\x9f'.repeat(124_998)}`
   const input = parseInput(JSON.stringify({ level: 'debug', msg: `sent b'${escapes}'` }))
   expect(isInputProblem(input) || input.chunks.map(({ bytes }) => bytes.length)).toEqual([250_000])
+})
+
+describe.each(['xxd', 'hexdump -C', 'wireshark'])('dumps of %s', (form) => {
+  const frames = ['a', 'b'].map((letter) =>
+    Uint8Array.of(0, 0, 0, 71, 0, 0, 0, 41, ...utf8Encode(`${letter}-0123456789 `.repeat(6).slice(0, 67))),
+  )
+  const rowsOf = (bytes: Uint8Array): string[] => WRITERS[form]!(bytes).trimEnd().split('\n')
+  const chunksIn = (lines: readonly string[]) => {
+    const input = parseInput(lines.join('\n'))
+    return isInputProblem(input) ? input : input.chunks.map(({ bytes }) => bytes)
+  }
+
+  it.each([1, 2, 3])('stay apart if two containers take turns after %i rows', (turn) => {
+    const lines = frames
+      .flatMap((bytes, i) => rowsOf(bytes).map((row, at) => ({ text: `app-${i + 1}  | ${row}`, at })))
+      .sort((a, b) => Math.floor(a.at / turn) - Math.floor(b.at / turn))
+    expect(chunksIn(lines.map(({ text }) => text))).toEqual(frames)
+  })
+
+  it('stay whole if each row has another process id', () => {
+    const lines = frames.flatMap(rowsOf).map((row, i) => `Mar 02 10:00:00 host1 logger[${800 + i}]: ${row}`)
+    expect(chunksIn(lines)).toEqual(frames)
+  })
 })
