@@ -1,5 +1,10 @@
-/** Finding the bytes in text: small pastes, and how the time grows with the text. */
+/** Finding the bytes in text: small pastes, a client's log of 10 MB, and how the time grows with the text. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
 import { encodeFrame, parseInput } from '../build.mjs'
+import { bestUsage } from '../commands.mjs'
 import { measure } from '../measure.mjs'
 
 const frameOf = (correlationId) =>
@@ -39,6 +44,21 @@ const LONG = {
 }
 const ENTRIES = 1000
 
+const LOG_BYTES = 10e6
+
+function measureLog() {
+  const log = gunzipSync(readFileSync(new URL('../../codec/testdata/logs/java-debug.log.gz', import.meta.url)))
+  const folder = mkdtempSync(join(tmpdir(), 'wirescope-bench-'))
+  try {
+    const file = join(folder, 'client.log')
+    writeFileSync(file, `${log}\n`.repeat(Math.ceil(LOG_BYTES / log.length)))
+    const { seconds } = bestUsage(['frames', file])
+    return { what: 'wirescope frames, a Java client’s log of 10 MB', value: seconds, unit: 's', maxRatio: 1.15 }
+  } finally {
+    rmSync(folder, { recursive: true })
+  }
+}
+
 export async function rows() {
   const small = await measure(Object.entries(SMALL).map(([name, text]) => ({ name, run: () => parseInput(text) })))
   const growth = []
@@ -53,6 +73,7 @@ export async function rows() {
   }
   return [
     ...[...small].map(([name, { cpu }]) => ({ what: `parse ${name}`, value: 1000 * cpu, unit: 'µs', maxRatio: 1 })),
+    measureLog(),
     ...growth,
   ]
 }
