@@ -87,6 +87,8 @@ describe('Fill with', () => {
       'SCRAM client-first',
       'SCRAM client-final',
       'OAUTHBEARER client-first',
+      'OAUTHBEARER with an authorization id',
+      'OAUTHBEARER with an extension',
     ])
     expect(labelsAt(example('SaslAuthenticate', 2, 'response'), AUTH)).toEqual([
       'SCRAM server-first',

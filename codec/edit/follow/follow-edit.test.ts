@@ -180,6 +180,12 @@ describe('batches', () => {
     expect([await offsetsOf(layout), watermarksOf(layout)]).toEqual([[3n], [4n, 4n]])
   })
 
+  it('give a marker a producer also if no batch has one', async () => {
+    const start = example('Fetch', 12, 'response')
+    const layout = await follow(start, abortMarkerAt(start, start.row(FETCHED))!.edit)
+    expect(await batchesAt(layout, FETCHED)).toMatchObject([{ producerId: -1n }, { producerId: 0n, producerEpoch: 0 }])
+  })
+
   it('end with an abort marker of the last producer', async () => {
     const start = await follow(example('Fetch', 12, 'response'), set(`${FETCHED}.batch[0].producerId`, 4n))
     const { edit, typePath } = abortMarkerAt(start, start.row(FETCHED))!

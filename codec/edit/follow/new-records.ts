@@ -165,6 +165,8 @@ export function abortMarkerAt(layout: Layout, row: number): MarkerEdit | undefin
   if (!isFetched || magicAt(layout, row) < 2) return undefined
   const entries = listEntries(layout, row).filter(({ isPartial }) => !isPartial)
   const previous = entries.at(-1)
+  // Every marker has a producer. Without one in the batches, it gets the first id that a broker gives.
+  const { producerId = 0n, producerEpoch = 0 } = entries.findLast((entry) => entry.producerId >= 0n) ?? {}
   const formats = recordFormats('control')!
   const key = smallestLike(formats.key)!
   const header = headerAfter(layout, row, previous)
@@ -172,8 +174,8 @@ export function abortMarkerAt(layout: Layout, row: number): MarkerEdit | undefin
     ...header,
     magic: 2,
     attributes: TRANSACTIONAL | CONTROL,
-    producerId: previous?.producerId ?? -1n,
-    producerEpoch: previous?.producerEpoch ?? -1,
+    producerId,
+    producerEpoch,
     records: [{ key, value: valueForKey(formats, key) }],
   })
   const path = layout.path(row)

@@ -24,6 +24,8 @@ export const SASL_OAUTHBEARER: NestedFormat = {
   },
   instances: () => [
     saslInstance(`${LABEL} client-first`, 'request', 'n,,\x01auth=Bearer token\x01\x01'),
+    saslInstance(`${LABEL} with an authorization id`, 'request', 'n,a=user,\x01auth=Bearer token\x01\x01'),
+    saslInstance(`${LABEL} with an extension`, 'request', 'n,,\x01auth=Bearer token\x01name=value\x01\x01'),
     saslInstance(`${LABEL} server error`, 'response', '{"status":"invalid_token"}'),
   ],
   read: (tape, start, end, region) => {
