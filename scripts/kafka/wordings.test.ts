@@ -7,6 +7,9 @@ import { LIBRARIES } from './installed.mjs'
 
 const wordings = [...readJavaWordings(join(LIBRARIES, '*')), ...readLibrdkafkaWordings(), ...readGoWordings()]
 
+/** Alone, the first is more often the client's own timeout, and the second is an ordinary word. With their messages they count. */
+const AMBIGUOUS = ['Caused by: org.apache.kafka.common.errors.TimeoutException', 'KafkaError{code=UNKNOWN}']
+
 describe.each<[string, string, (wording: (typeof wordings)[number]) => string]>([
   ['java', 'its message', ({ text }) => `WARN [Producer clientId=a] failed: ${text}`],
   ['java', 'its name', ({ names }) => `WARN [Consumer clientId=a] {orders=${names[0]}}`],
@@ -26,7 +29,8 @@ describe.each<[string, string, (wording: (typeof wordings)[number]) => string]>(
     expect(results.filter((result) => codesOf(result).some((code) => code !== result.code))).toEqual([])
     const named = results.filter((result) => codesOf(result).length === 1 && result.found!.answers.length === 1)
     const unnamed = results.filter((result) => !named.includes(result)).map(print)
-    expect(named.length / own.length, unnamed.join('\n')).toBeGreaterThanOrEqual(minShare)
+    const missed = unnamed.filter((text) => !AMBIGUOUS.includes(text))
+    expect(1 - missed.length / own.length, missed.join('\n')).toBeGreaterThanOrEqual(minShare)
     expect(new Set(named.map(({ found }) => found!.client))).toEqual(new Set([client]))
   })
 })
