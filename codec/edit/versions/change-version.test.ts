@@ -79,3 +79,10 @@ test('hidden values follow their elements when another is removed', async () => 
   const bytes = await applyEdit(decode(there), { op: 'remove', path: 'body.TopicData[0]' })
   expect(body(change({ bytes, version: 13 }, 9, there))).toMatchObject({ topicData: topicData.slice(1) })
 })
+
+test('a tagged field counts as dropped only if it was sent', () => {
+  const { encode, change } = messageOf('Fetch', 'response')
+  const partition = { currentLeader: { leaderId: 1, leaderEpoch: 2 } }
+  const { dropped } = change(encode(12, { responses: [{ topic: 'orders', partitions: [partition] }] }), 11)
+  expect(dropped).toEqual(['CurrentLeader'])
+})
