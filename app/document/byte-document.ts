@@ -26,7 +26,7 @@ import {
   type Value,
 } from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
-import { say } from '../ui/messages.ts'
+import { sayRetractably } from '../ui/messages.ts'
 import type { KnownTopics } from '../workers/paste-types.ts'
 import { changedRanges } from './changed-ranges.ts'
 import { createEditQueue } from './edit-queue.ts'
@@ -179,6 +179,8 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
   /** Increases when the bytes are replaced, so that edits that were started before are dropped. */
   let epoch = 0
   let highlightTimer: ReturnType<typeof setTimeout> | undefined
+  /** Closes the message about what the last edit dropped. It is only true of the bytes that this edit left. */
+  let retractDropped: (() => void) | undefined
   /** The document before the current run of keystrokes in the grid. */
   let beforeWrite:
     | { readonly source: DocumentSource; readonly rows: Pick<DocumentState, 'layout' | 'opened'> }
@@ -215,6 +217,8 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       lastEdit: edit?.lastEdit ?? null,
       refusal: null,
     })
+    retractDropped?.()
+    retractDropped = undefined
     clearTimeout(highlightTimer)
     highlightTimer = setTimeout(() => store.setState({ changed: [], was: null }), HIGHLIGHT_MS)
     rows.refresh()
@@ -265,7 +269,8 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     }
     const lastEdit = { layout: before.layout, opened: before.opened, op, path }
     show(after, before, isSame(next, before) ? null : { was: previousValue(before, edit), lastEdit })
-    if (result.dropped.length > 0) say(`This edit dropped ${result.dropped.join(', ')}. Undo restores the values.`)
+    if (result.dropped.length > 0)
+      retractDropped = sayRetractably(`This edit dropped ${result.dropped.join(', ')}. Undo restores the values.`)
     if (op === 'set') onSet?.(path, before.layout)
   }
   const queue = createEditQueue()

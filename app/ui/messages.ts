@@ -38,6 +38,13 @@ export function announce(text: string): void {
 /** Shows a confirmation, which disappears after its reading time. */
 export const say = (text: string): void => show({ text, isWarning: false, actions: [] })
 
+/** Like `say`, for a text that can stop being true. Returns a function that takes it back. */
+export function sayRetractably(text: string): () => void {
+  say(text)
+  const id = shown
+  return () => closeMessage(id)
+}
+
 /** Shows a warning, which stays until it is closed. */
 export const warn = (text: string, more?: Partial<Pick<Message, 'actions' | 'onClose'>>): void =>
   show({ text, isWarning: true, actions: [], ...more })
