@@ -34,7 +34,17 @@ function isMessageSet(layout: Layout, row: number): boolean {
   return role === 'message' || (role !== 'batch' && magicAt(layout, row) < 2)
 }
 
-/** The list that adding to this row makes longer. In the compact tree, a records field adds to its last batch. */
+const CONTROL_FLAG = 0x20
+
+const isControlBatch = (layout: Layout, batch: number): boolean =>
+  layout
+    .children(batch)
+    .some((row) => layout.shape(row).words === 'batch.attributes' && (Number(layout.value(row)) & CONTROL_FLAG) !== 0)
+
+/**
+ * The list that adding to this row makes longer. In the compact tree, a records field adds to its last batch. After a
+ * control batch, which holds no data, the record comes in a new batch.
+ */
 export function listOf(flat: FlatTree, entry: number): GrowingList | undefined {
   if (flat.absent(entry)) return undefined
   const [layout, row, path] = [flat.layoutOf(entry), flat.row(entry), flat.path(entry)]
@@ -43,7 +53,7 @@ export function listOf(flat: FlatTree, entry: number): GrowingList | undefined {
   if (isRecords(shape) && isMessageSet(layout, row)) return { path: `${path}.message`, noun: 'message' }
   const last = flat.isCompact && isRecords(shape) ? layout.children(row).at(-1) : undefined
   if (last !== undefined && layout.shape(last).role === 'batch')
-    return { path: `${layout.path(last)}.records`, noun: 'record' }
+    return { path: isControlBatch(layout, last) ? `${path}.batch` : `${layout.path(last)}.records`, noun: 'record' }
   const list = listPath(shape, path)
   return list === null ? undefined : { path: list, noun: addedNoun(shape) }
 }
