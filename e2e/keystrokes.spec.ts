@@ -148,3 +148,24 @@ test('a switch takes its word, and no key is a shortcut there', async ({ page })
   await frame.typeOn('body.timeoutMs', '5\t,true,')
   await frame.expectValues('body.', { timeoutMs: 5, validateOnly: true })
 })
+
+test('keys that follow Enter on a null, or Add batch, arrive in the new value', async ({ page }) => {
+  const frame = await openExample(page, ...PRODUCE)
+  await frame.row('body.TransactionalId').locator('.row-name').click()
+  await page.keyboard.type('\ntx,1\n')
+  await frame.menu('body.TopicData[0].PartitionData[0].Records', 'Add batch')
+  await page.keyboard.type('key,1\n')
+  await frame.expectValues('body.', {
+    TransactionalId: 'tx,1',
+    'TopicData[0].PartitionData[0].Records.batch[1].records[0].key': 'key,1',
+  })
+})
+
+test('Tab stops at a masked value, and typing replaces it', async ({ page }) => {
+  const frame = await openExample(page, ...SASL)
+  await frame.focus('body.AuthBytes.authenticationId')
+  await frame.typeOn('body.AuthBytes.authenticationId', 'bob\ts3,cret\n')
+  await expect(frame.row('body.AuthBytes.password').getByRole('textbox')).toHaveValue('')
+  await showSecrets(frame, page)
+  await frame.expectValues('body.', { AuthBytes: '\0bob\0s3,cret' })
+})

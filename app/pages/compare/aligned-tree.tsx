@@ -1,5 +1,5 @@
 /** The trees of two frames as one list of rows, with the editors of the ordinary tree. */
-import { useEffect, useRef, useState, type KeyboardEvent, type ReactElement } from 'react'
+import { useEffect, useRef, type KeyboardEvent, type ReactElement } from 'react'
 import { Virtualizer, type VirtualizerHandle } from 'virtua'
 import {
   DIFFERENCE_LABELS,
@@ -19,7 +19,7 @@ import { selectionStore } from '../../document/selection.ts'
 import { ShownBytesProvider, useShownBytes, type ShownBytes } from '../../document/shown-bytes.ts'
 import { Twist } from '../../ui/icons.tsx'
 import { useView, viewStore } from '../../ui/view-store.ts'
-import { editKind } from '../../viewer/editors/edit-kind.ts'
+import { editKind, isTyped, showsSecret } from '../../viewer/editors/edit-kind.ts'
 import { EditorHostProvider, useEditorHost, type EditorHost } from '../../viewer/editors/editor-host.ts'
 import { FieldEditor } from '../../viewer/editors/field-editor.tsx'
 import { nullEdit } from '../../viewer/editors/new-value.ts'
@@ -39,7 +39,7 @@ const isRealDifference = ({ kind, incidental }: Pair): boolean => kind !== undef
 const isTypable = (node: ComparedNode | undefined): boolean =>
   node !== undefined &&
   (editKind(node.shape, pathOf(node)) ?? 'null') !== 'null' &&
-  (node.shape.secret !== true || viewStore.getState().secretsShown)
+  (node.shape.secret !== true || isTyped(editKind(node.shape, pathOf(node))) || viewStore.getState().secretsShown)
 
 interface AlignedTreeProps extends ListedPairs {
   readonly isCompact: boolean
@@ -196,13 +196,11 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSel
   const name = shape.role === 'element' ? `[${layout.indexOf(row)}]` : layout.name(row)
   const isSizeAndHeader = isFolded !== undefined
   const { text, encoding } = labelValue(layout, row, secretsShown)
-  // A value can become a secret while it is being typed. Its editor stays open then.
-  const [wasEditing, setWasEditing] = useState(false)
-  const isMasked = shape.secret === true && !secretsShown && !wasEditing
-  const kind = !isEditable || isMasked ? null : editKind(shape, path)
+  const isMasked = !secretsShown && showsSecret(layout, row)
+  const ownKind = isEditable ? editKind(shape, path) : null
+  const kind = isMasked && !isTyped(ownKind) ? null : ownKind
   const meaning = shape.secret === true ? undefined : meaningOf(layout, row)
   const isEditing = isSelected && kind !== null
-  if (wasEditing !== (isEditing && !secretsShown)) setWasEditing(!wasEditing)
   const [start, end] = [fieldStart(layout, row), layout.end(row)]
   const secrets = secretsShown
     ? []
@@ -237,6 +235,7 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSel
           shape={shape}
           path={path}
           label={name}
+          isMasked={isMasked}
           value={layout.value(row)}
           onNull={(isNull) => void host.edit(nullEdit(layout, row, isNull))}
         />

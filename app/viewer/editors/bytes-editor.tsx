@@ -17,17 +17,18 @@ interface BytesEditorProps {
   readonly value: Uint8Array
   /** Whether the empty value stands for null. */
   readonly isNull?: boolean
+  readonly isMasked: boolean
 }
 
 /** The longest text that fits in the value column beside the format selector. */
 const MAX_INLINE_CHARS = 18
 
 /** The input with its choice of format, and the size in bytes. */
-export function BytesEditor({ path, label, value, isNull = false }: BytesEditorProps) {
+export function BytesEditor({ path, label, value, isNull = false, isMasked }: BytesEditorProps) {
   const { document } = useShownBytes()
-  const part = usePart(value, (whole) => document.type(path, whole))
+  const part = usePart(value, (whole) => document.type(path, whole), isMasked)
   const natural = naturalForm(part.value)
-  const text = natural === 'text' && part.value.length === value.length ? textOfBytes('text', value) : ''
+  const text = !isMasked && natural === 'text' && part.value.length === value.length ? textOfBytes('text', value) : ''
   const [form, setForm] = useState<BytesForm | 'JSON'>(isJsonContainer(text) ? 'JSON' : natural)
   const forms = form === 'JSON' || isJsonContainer(text) ? (['JSON', ...BYTES_FORMS] as const) : BYTES_FORMS
   const format = (bytes: Value): string => {
@@ -44,6 +45,7 @@ export function BytesEditor({ path, label, value, isNull = false }: BytesEditorP
   const draft = useDraft({
     path,
     label,
+    isMasked,
     shown: format(part.value),
     parse,
     format,
@@ -54,7 +56,7 @@ export function BytesEditor({ path, label, value, isNull = false }: BytesEditorP
     draft.reset()
     setForm(choice)
   }
-  const lossy = (form === 'text' || form === 'JSON') && natural === 'hex' && part.value.length > 0
+  const lossy = !isMasked && (form === 'text' || form === 'JSON') && natural === 'hex' && part.value.length > 0
   // "Fill with" or an undo can replace text by bytes that are none.
   const [seenNatural, setSeenNatural] = useState(natural)
   if (seenNatural !== natural) {

@@ -1,5 +1,6 @@
 /** The input for a value, with a note on its size or a message on why it does not fit. */
 import { useEffect, useId, type AriaAttributes, type ReactNode } from 'react'
+import { MASK } from '../../../codec/index.ts'
 import type { FieldDraft } from './use-draft.ts'
 
 interface DraftFieldProps {
@@ -33,10 +34,11 @@ export function DraftField({
   children,
 }: DraftFieldProps) {
   const noteId = useId()
-  const { attach, text, message, hint, change, onPaste, onBlur, onKeyDown } = draft
+  const { attach, text, hidesValue, message, hint, change, onPaste, onBlur, onKeyDown } = draft
   useEffect(() => {
     if (message !== undefined) document.getElementById(noteId)?.parentElement?.scrollIntoView({ block: 'nearest' })
   }, [message, noteId])
+  const valueNote = hidesValue ? `${MASK} Typing replaces it.` : note
   const shared = {
     ...attributes,
     ref: attach,
@@ -77,7 +79,7 @@ export function DraftField({
         }
         role="status"
       >
-        {message ?? hint ?? (isNull ? undefined : note)}
+        {message ?? hint ?? (isNull ? undefined : valueNote)}
       </span>
     </>
   )

@@ -7,6 +7,9 @@ import { whyFixed } from './why-fixed.ts'
  */
 export type EditKind = 'line' | 'list' | 'bool' | 'bytes' | 'bits' | 'magic' | 'null'
 
+/** Whether the editor is an input for one value. Only these can replace a masked value without showing it. */
+export const isTyped = (kind: EditKind | null): boolean => kind === 'line' || kind === 'bytes'
+
 const EDITABLE = new Set<NodeShape['role']>(['field', 'element', 'tagData', 'nullContent'])
 
 /** These fields have no editor, because the page's API and version selectors set them. */
@@ -48,7 +51,7 @@ function isUnexplained(layout: Layout, row: number): boolean {
 export const rowEditKind = (layout: Layout, row: number, path = layout.path(row), isWrong = false): EditKind | null =>
   isUnexplained(layout, row) ? 'bytes' : editKind(layout.shape(row), path, isWrong)
 
-/** Whether the row's editor would show a secret. An empty secret can be typed while secrets are masked. */
+/** Whether the row's editor holds a secret. An empty value is none. */
 export const showsSecret = (layout: Layout, row: number): boolean =>
   (layout.shape(row).secret === true || isUnexplained(layout, row)) && secretsIn(layout, row).length > 0
 

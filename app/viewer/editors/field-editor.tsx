@@ -117,6 +117,8 @@ interface FieldEditorProps {
   readonly path: string
   readonly label: string
   readonly value: Value | undefined
+  /** Whether the value is a masked secret: the input starts empty, and typing replaces the whole value. */
+  readonly isMasked: boolean
   /** Enables the null switch. A host that omits it has its own way to set null. */
   readonly onNull?: ((isNull: boolean) => void) | undefined
 }
@@ -124,7 +126,7 @@ interface FieldEditorProps {
 const EMPTY_VALUES: Partial<Record<EditKind, Value>> = { bytes: new Uint8Array(0) }
 
 /** Renders the null switch and the editor side by side. Typing replaces a null. */
-export function FieldEditor({ kind, shape, path, label, value: given, onNull }: FieldEditorProps) {
+export function FieldEditor({ kind, shape, path, label, value: given, isMasked, onNull }: FieldEditorProps) {
   const isNull = given === null
   const value = isNull ? (EMPTY_VALUES[kind] ?? '') : given
   return (
@@ -135,12 +137,20 @@ export function FieldEditor({ kind, shape, path, label, value: given, onNull }: 
       {value !== undefined && (
         <>
           {kind === 'line' && (
-            <LineEditor key={path} shape={shape} path={path} label={label} value={value} isNull={isNull} />
+            <LineEditor
+              key={path}
+              isMasked={isMasked}
+              shape={shape}
+              path={path}
+              label={label}
+              value={value}
+              isNull={isNull}
+            />
           )}
           {kind === 'list' && <ListEditor key={path} shape={shape} path={path} label={label} />}
           {kind === 'bool' && <BoolEditor key={path} path={path} label={label} value={value === true} />}
           {kind === 'bytes' && value instanceof Uint8Array && (
-            <BytesEditor key={path} path={path} label={label} value={value} isNull={isNull} />
+            <BytesEditor key={path} isMasked={isMasked} path={path} label={label} value={value} isNull={isNull} />
           )}
           {kind === 'magic' && typeof value === 'number' && (
             <MagicEditor key={path} path={path} label={label} value={value} />

@@ -68,6 +68,7 @@ interface LineEditorProps {
   readonly value: Value
   /** Whether the empty value stands for null. */
   readonly isNull?: boolean
+  readonly isMasked: boolean
 }
 
 const TEXTUAL = new Set<NodeShape['code']>(['string', 'compactString', 'rawText'])
@@ -96,7 +97,7 @@ function topicChoices(
 }
 
 /** The input, the names or bits of its value, and its size or why it does not fit. */
-export function LineEditor({ shape, path, label, value, isNull = false }: LineEditorProps) {
+export function LineEditor({ shape, path, label, value, isNull = false, isMasked }: LineEditorProps) {
   const { code, field, role } = shape
   const host = useEditorHost()
   const { document } = useShownBytes()
@@ -106,7 +107,7 @@ export function LineEditor({ shape, path, label, value, isNull = false }: LineEd
   const topics = useBroker(({ cluster }) => cluster?.topics)
   const ownTopics = ready ? topicChoices(topics, entityTypeOf(layout, row)) : undefined
   const named = useNamedValues(layout, row)
-  const choices = ownTopics ?? named
+  const choices = isMasked ? [] : (ownTopics ?? named)
   const bits = ready ? bitsOf(layout, row) : undefined
   const tagged = role === 'field' && field !== undefined && field.tag >= 0
   const textual = TEXTUAL.has(code)
@@ -114,10 +115,11 @@ export function LineEditor({ shape, path, label, value, isNull = false }: LineEd
     const scale = ready && looksLikeDate(typed) ? findTimeScale(layout, row) : undefined
     return scale && parseTime(code, scale, typed)
   }
-  const part = usePart(asText(value), (whole) => document.type(path, whole))
+  const part = usePart(asText(value), (whole) => document.type(path, whole), isMasked)
   const draft = useDraft({
     path,
     label,
+    isMasked,
     shown: role === 'checksum' ? `0x${hexDigits(Number(value), 8)}` : part.value,
     parse: (typed) => (textual ? parseText(code, typed) : (readDate(typed) ?? parseNamed(code, choices, typed))),
     format: (next) => (role === 'checksum' ? `0x${hexDigits(Number(next), 8)}` : asText(next)),

@@ -17,11 +17,16 @@ export interface ValuePart<T> {
   readonly go: (start: number) => void
 }
 
-/** The visible part of `whole`, initially its beginning. `set` replaces the whole value. */
-export function usePart<T extends string | Uint8Array>(whole: T, set: (whole: T) => Promise<void>): ValuePart<T> {
+/** The visible part of `whole`, initially its beginning. `set` replaces the whole value. With `isOnePart`, the part is all of it. */
+export function usePart<T extends string | Uint8Array>(
+  whole: T,
+  set: (whole: T) => Promise<void>,
+  isOnePart = false,
+): ValuePart<T> {
   // After an edit, `behind` counts the part's end from the end of the whole, so that the part grows with typing and
   // shrinks with undo.
-  const [bounds, setBounds] = useState<{ readonly start: number; readonly behind?: number }>({ start: 0 })
+  const [chosen, setBounds] = useState<{ readonly start: number; readonly behind?: number }>({ start: 0 })
+  const bounds = isOnePart ? { start: 0, behind: 0 } : chosen
   const change = useRef(Promise.resolve())
   const { length } = whole
   const start = safeBoundary(whole, bounds.start)

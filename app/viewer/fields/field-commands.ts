@@ -5,6 +5,7 @@ import type { ByteDocument } from '../../document/byte-document.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
 import { bufferKeys } from '../../ui/input-buffer.ts'
 import { say } from '../../ui/messages.ts'
+import { isTyped } from '../editors/edit-kind.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
 import { addElement, splitElementPath, removeElement, siblingPath } from '../editors/element-edits.ts'
 import { beginElement, findFirstValue, finishElement } from '../editors/new-element.ts'
@@ -43,7 +44,8 @@ export class FieldCommands implements EditorHost {
 
   #isEditable(cell: Cell): boolean {
     const { isReadOnly, secretsOf } = this.#state
-    return !isReadOnly && cell.kind !== null && !overlaps(secretsOf(cell.layout), cell.start, cell.end)
+    if (isReadOnly || cell.kind === null) return false
+    return isTyped(cell.kind) || !overlaps(secretsOf(cell.layout), cell.start, cell.end)
   }
 
   focus(): void {
@@ -116,11 +118,15 @@ export class FieldCommands implements EditorHost {
   async #add(list: string, index: number): Promise<void> {
     const path = `${list}[${index}]`
     await this.edit(addElement(list), path)
-    const isAdded = layoutWith(this.document.store.getState(), path).row(path) >= 0
-    const first = isAdded ? findFirstValue(this.document, path) : undefined
-    if (first === undefined) return
-    this.select(first, true)
-    beginElement(this.document, path)
+    if (this.#editFirstValue(path)) beginElement(this.document, path)
+  }
+
+  /** Opens the first input of the new content at `path`. Returns whether it has one. */
+  #editFirstValue(path: string): boolean {
+    const isThere = layoutWith(this.document.store.getState(), path).row(path) >= 0
+    const first = isThere ? findFirstValue(this.document, path) : undefined
+    if (first !== undefined) this.select(first, true)
+    return first !== undefined
   }
 
   #enter(): void {
@@ -133,8 +139,9 @@ export class FieldCommands implements EditorHost {
     if (value === null) bufferKeys(this.setNull(cell, false))
   }
 
-  setNull({ layout, row }: Cell, isNull: boolean): Promise<void> {
-    return this.edit(nullEdit(layout, row, isNull))
+  async setNull({ layout, row, path }: Cell, isNull: boolean): Promise<void> {
+    await this.edit(nullEdit(layout, row, isNull))
+    if (!isNull) this.#editFirstValue(path)
   }
 
   /** Removes the selected element or tagged field, or makes the selected field null. */

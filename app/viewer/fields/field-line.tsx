@@ -24,8 +24,14 @@ import type { Line } from './field-lines.ts'
 
 const MAX_WIDTH = 560
 
+interface CellEditorProps {
+  readonly cell: Cell
+  readonly commands: FieldCommands
+  readonly isMasked: boolean
+}
+
 /** The tree's editor for one cell. It lies over the value, so that no other field moves when it opens. */
-function CellEditor({ cell, commands }: { readonly cell: Cell; readonly commands: FieldCommands }) {
+function CellEditor({ cell, commands, isMasked }: CellEditorProps) {
   const { layout, row, path, kind, name } = cell
   const box = useRef<HTMLDivElement>(null)
   // `content` is a view of the bytes, where `value` would copy them.
@@ -70,6 +76,7 @@ function CellEditor({ cell, commands }: { readonly cell: Cell; readonly commands
           value={value}
           shape={layout.shape(row)}
           label={name}
+          isMasked={isMasked}
           onNull={(toNull) => void commands.setNull(cell, toNull)}
         />
       )}
@@ -242,7 +249,7 @@ function Field({ cell, line, context, selectedRow, isActive, isEditing, isChange
             {role === 'opaque' && (!isReadOnly || cell.layout.subject.fixed) && (
               <Decompression cell={cell} commands={commands} onOpen={activate} />
             )}
-            {isEditing && <CellEditor cell={cell} commands={commands} />}
+            {isEditing && <CellEditor isMasked={isMasked} cell={cell} commands={commands} />}
           </div>
         </div>
         {closes.map((bracket) => (

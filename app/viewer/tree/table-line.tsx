@@ -135,9 +135,7 @@ function TableCell({ flat, entry, marks, active, selected, isExact }: LineProps)
       aria-selected={isSelected}
       title={meaning === '' ? undefined : meaning}
       // The whole cell is the box of its value.
-      onClick={() =>
-        content.kind === null || content.isMasked ? commands.go(entry, false) : commands.focusEditor(entry, false)
-      }
+      onClick={() => (content.isTypable ? commands.focusEditor(entry, false) : commands.go(entry, false))}
     >
       {absent ? (
         <AddButton what={absent.name} onAdd={() => commands.add(entry)} />

@@ -8,7 +8,7 @@ import { say } from '../../ui/messages.ts'
 import { bufferKeys } from '../../ui/input-buffer.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
-import { rowEditKind, showsSecret, type EditKind } from '../editors/edit-kind.ts'
+import { isTyped, rowEditKind, showsSecret, type EditKind } from '../editors/edit-kind.ts'
 import { beginElement, findFirstValue, finishElement } from '../editors/new-element.ts'
 import { holdsScalars } from './compact-rules.ts'
 import { withOpen, type Expansion } from './expansion.ts'
@@ -134,11 +134,14 @@ export class TreeCommands implements EditorHost {
 
   /** Moves the focus into the editor of a row. */
   focusEditor(entry: number, scroll = true): void {
-    const { flat, element } = this.getView()
-    const path = flat.path(entry)
     this.go(entry, scroll)
+    this.#requestFocus(this.getView().flat.path(entry), entry)
+  }
+
+  /** Focuses the editor of `path`: now if it is open already, and otherwise when it mounts. */
+  #requestFocus(path: string, entry = this.getView().flat.find(path)): void {
     this.#wanted = path
-    const input = element?.querySelector<HTMLElement>(`#tree-${this.id}-${entry} [data-editor]`)
+    const input = this.getView().element?.querySelector<HTMLElement>(`#tree-${this.id}-${entry} [data-editor]`)
     if (input) this.onEditorMount(input, path)
   }
 
@@ -173,7 +176,7 @@ export class TreeCommands implements EditorHost {
     for (let entry = start + by; start >= 0 && entry >= 0 && entry < flat.length; entry += by) {
       const isMasked = !secretsShown && showsSecret(flat.layoutOf(entry), flat.row(entry))
       const kind = editKindOf(flat, entry, wrong.includes(flat.path(entry)))
-      if (kind === null || kind === 'null' || isMasked) continue
+      if (kind === null || kind === 'null' || (isMasked && !isTyped(kind))) continue
       this.focusEditor(entry)
       return flat.path(entry)
     }
@@ -197,11 +200,18 @@ export class TreeCommands implements EditorHost {
       return
     }
     await document.edit(edit)
-    if (!this.#has(path)) return
+    if (this.#editFirstValue(path)) beginElement(document, path)
+  }
+
+  /** Shows the new content at `path`, and focuses its first input. Returns whether it has one. */
+  #editFirstValue(path: string): boolean {
+    const { document } = this.bytes
+    if (!this.#has(path)) return false
     const first = document.store.getState().refusal ? undefined : findFirstValue(document, path)
-    this.#wanted = first ?? null
+    this.#wanted = null
     this.#reveal(path, first ?? path, true)
-    if (first !== undefined) beginElement(document, path)
+    if (first !== undefined) this.#requestFocus(first)
+    return first !== undefined
   }
 
   #has(path: string): boolean {
@@ -224,15 +234,14 @@ export class TreeCommands implements EditorHost {
     })
   }
 
-  /** Sets a field to null, or from null to its smallest value. */
+  /** Sets a field to null, or from null to its smallest value, which is then edited. */
   setNull(entry: number, isNull: boolean): Promise<void> {
     const { flat } = this.getView()
     const path = flat.path(entry)
-    if (!isNull) {
-      this.go(entry, false)
-      if (editKindOf(flat, entry) !== 'null') this.#wanted = path
-    }
-    return this.change(() => edits.setNull(this, flat, entry, isNull))
+    return this.change(async () => {
+      await edits.setNull(this, flat, entry, isNull)
+      if (!isNull) this.#editFirstValue(path)
+    })
   }
 
   /** Adds an absent field, or an element to `list`: by default the one that this entry is, or is an element of. */
@@ -240,14 +249,14 @@ export class TreeCommands implements EditorHost {
     return this.change((flat) => edits.add(this, flat, entry, list))
   }
 
-  /** Gives a row the first instance of a nested format, and selects it. */
+  /** Gives a row the first instance of a nested format, and starts editing it. */
   fill({ edit, path, format }: Filling): Promise<void> {
     const { document } = this.bytes
     return this.change(async () => {
       document.settle()
       await document.edit(edit, withFormat(document.store.getState().formats, path, format))
       document.settle()
-      if (this.#has(path)) this.#reveal(path, path, true)
+      this.#editFirstValue(path)
     })
   }
 
