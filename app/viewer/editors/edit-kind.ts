@@ -12,6 +12,9 @@ export const isTyped = (kind: EditKind | null): boolean => kind === 'line' || ki
 
 const EDITABLE = new Set<NodeShape['role']>(['field', 'element', 'tagData', 'nullContent'])
 
+/** Entries are mostly syntax, but a client chooses these. */
+const CHOSEN_ENTRIES = new Set<NodeShape['words']>(['sasl.extension', 'sasl.extensionName'])
+
 /** These fields have no editor, because the page's API and version selectors set them. */
 const SET_BY_PAGE = new Set(['header.apiKey', 'header.apiVersion'])
 
@@ -21,7 +24,8 @@ const SET_BY_PAGE = new Set(['header.apiKey', 'header.apiVersion'])
  */
 export function editKind(shape: NodeShape, path: string, isWrong = false): EditKind | null {
   if (isWrong && whyFixed(shape, path) !== null) return 'line'
-  if (!EDITABLE.has(shape.role) || SET_BY_PAGE.has(path)) return null
+  const isEditable = EDITABLE.has(shape.role) || CHOSEN_ENTRIES.has(shape.words)
+  if (!isEditable || SET_BY_PAGE.has(path)) return null
   // Bytes with a nested format are edited through their fields. But a key or value is decoded automatically, even while
   // it is being typed, so it keeps its editor.
   if (shape.format === 'record-value' && shape.nullable === true) return 'bytes'

@@ -27,6 +27,17 @@ test.each([
   await waitFor(() => expect(hex('request')).toContain(hexEncode(utf8Encode('tx,1'))))
 })
 
+test('the name and value of a SASL extension take every key', async () => {
+  const user = await renderApp('api/SaslAuthenticate/?values=example')
+  await rowMenu(user, 'request', 'body.AuthBytes', 'Fill with', 'OAUTHBEARER with an extension')
+  await user.click(await waitFor(() => find('.row-value', row('request', 'body.AuthBytes.attribute[1]'))))
+  await expectInput('body.AuthBytes.attribute[1]')
+  await user.keyboard('{Control>}a{/Control}logicalCluster={Tab}')
+  await expectInput('body.AuthBytes.extension[0]')
+  await user.keyboard('{Control>}a{/Control}lkc-9,x{Enter}')
+  await waitFor(() => expect(hex('request')).toContain(hexEncode(utf8Encode('\x01logicalCluster=lkc-9,x\x01\x01'))))
+})
+
 describe('new content opens at its first input', () => {
   test('a batch', async () => {
     const user = await renderApp(FETCH)

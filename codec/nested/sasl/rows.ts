@@ -18,6 +18,8 @@ export interface TextOptions {
   readonly secret?: boolean
   /** Whether several pieces can have this name. */
   readonly entry?: boolean
+  /** The key of its description, if that is not its name. */
+  readonly words?: string
 }
 
 export class SaslRows {
@@ -38,20 +40,20 @@ export class SaslRows {
   }
 
   /** Adds a row from here to `end`. A name that occurs again gets a number. */
-  text(name: string, end: number, { secret = false, entry = false }: TextOptions = {}): void {
+  text(name: string, end: number, { secret = false, entry = false, words = name }: TextOptions = {}): void {
     const role: Role = entry || this.#used.has(name) ? 'entry' : 'field'
     this.#used.add(name)
     const { region } = this
     const shape = shapeOn(
       this.tape,
-      `sasl ${region} ${role} ${name} ${String(secret)} ${this.terminators.join('')}`,
+      `sasl ${region} ${role} ${name} ${words} ${String(secret)} ${this.terminators.join('')}`,
       () => ({
         name,
         type: 'string',
         region,
         role,
         code: 'rawText',
-        words: `sasl.${name}`,
+        words: `sasl.${words}`,
         encode: encodeTextWithout(name, this.terminators),
         ...(secret ? { secret } : {}),
       }),
