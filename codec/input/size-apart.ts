@@ -1,5 +1,6 @@
 /** Joins a frame with its size where the text shows them apart: `The size is "00 00 00 2b", then 0x00, 0x27, ...`. */
 import { extentOf } from './claims.ts'
+import { DUMP_FORMS } from './dumps/hex-dump.ts'
 import { type Reading, Skips } from './form-reader.ts'
 import type { SourceText } from './source-text.ts'
 import { areFrames } from './whole-frames.ts'
@@ -25,7 +26,13 @@ export function prependSize(source: SourceText, read: Reading): Reading {
   if (!first || areFrames(first.bytes)) return read
   for (const skip of read.skipped.slice(0, MAX_SEARCHED_SKIPS)) {
     for (const { 0: shown, index } of skip.text.matchAll(SIZE)) {
-      if (valueOf(shown) !== first.bytes.length) continue
+      // A dump ends with the address after its last byte, which equals its length.
+      const isClosingAddress =
+        index === 0 &&
+        /^[\da-f]{8}$/i.test(shown) &&
+        skip.start > extentOf(first).start &&
+        DUMP_FORMS.includes(read.form)
+      if (isClosingAddress || valueOf(shown) !== first.bytes.length) continue
       const bytes = new Uint8Array(4 + first.bytes.length)
       new DataView(bytes.buffer).setInt32(0, first.bytes.length)
       bytes.set(first.bytes, 4)
