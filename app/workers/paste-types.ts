@@ -49,7 +49,7 @@ export interface InputResult {
   readonly refused: readonly string[]
   /** The number of lines that are not blank and gave no bytes. */
   readonly skippedLines?: number
-  /** The answers to the error messages that no frame or record holds. */
+  /** The explanations of the error messages that no frame or record holds. */
   readonly explanation?: TextExplanation | undefined
   /** Whether there is a password, a token or a key in it. */
   readonly hasSecrets: boolean

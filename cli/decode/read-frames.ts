@@ -62,7 +62,7 @@ export interface InputStatus {
   isIncomplete: boolean
   /** Whether it is no failure that there are no frames. */
   readonly mayBeEmpty?: boolean
-  /** The answers to the error messages of the text. */
+  /** The explanations of the error messages of the text. */
   explanation?: TextExplanation | undefined
 }
 

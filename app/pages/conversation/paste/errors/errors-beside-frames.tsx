@@ -1,4 +1,4 @@
-/** A text can have both frames and error messages. The answers need the room of the frames, so the page shows one of the two. */
+/** A text can have both frames and error messages. The explanations need the room of the frames, so the page shows one of the two. */
 import { useState } from 'react'
 import { formatCount, ranksBelowErrors } from '../../../../../codec/index.ts'
 import { Button } from '../../../../ui/button.tsx'
