@@ -1,4 +1,4 @@
-/** A row of a request as a rule's condition sees it: its value, its neighbours and its elements. */
+/** A row of a request, or of its response, as a rule's condition sees it: its value, its neighbours and its elements. */
 import { int32At } from '../bytes/numbers.ts'
 import type { Layout } from '../layout/layout.ts'
 import { LOG_OVERHEAD } from '../records/value.ts'

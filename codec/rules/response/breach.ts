@@ -1,0 +1,63 @@
+/** What the rules for a response read, and how they report. */
+import { quotedText } from '../../bytes/visible-text.ts'
+import type { RequestField } from '../field.ts'
+
+/** A row of either side. */
+export type Field = RequestField
+
+/** A struct of the response, and what asks for it in the request. */
+export interface Pair {
+  /** The name of the API. */
+  readonly api: string
+  readonly response: Field
+  /** Undefined if the request does not name it exactly once, as in a fetch session. */
+  readonly asked: Field | undefined
+  /** The request's body. */
+  readonly request: Field
+}
+
+export interface Breach {
+  readonly field: Field
+  /** What is wrong, as a sentence with the values. */
+  readonly title: string
+  /** The rule, without values. */
+  readonly rule: string
+  /** A few words for the field's row. */
+  readonly label: string
+  /** The field of the request that it contradicts. By default, the element that asks for the struct. */
+  readonly asked?: Field | undefined
+  /** Only for the rules that were released as remarks. */
+  readonly code?: 'correlation-id' | 'null-records' | 'nothing-whole'
+  /** Set if Kafka can send the same when its log changes while it builds the response: how likely that is the cause. */
+  readonly race?: 'likely' | 'unlikely' | undefined
+}
+
+export type Report = (breach: Breach) => void
+export type StructRule = (pair: Pair, report: Report) => void
+
+/** Rules by the name of a field. They apply to every struct that has this field and reports no error. */
+export type RulesByField = Readonly<Record<string, StructRule>>
+
+export const exists = ({ row }: Field): boolean => row >= 0
+
+export const hasError = (struct: Field): boolean => Boolean(struct.get('ErrorCode').number)
+
+/** The bytes of a field without their length, and not copied. */
+export const contentOf = (field: Field): Uint8Array | null | undefined =>
+  exists(field) ? field.layout.content(field.row) : undefined
+
+const MAX_QUOTED_LENGTH = 60
+
+/** A number, or a string in quotes. */
+export function show({ value }: Field): string {
+  if (typeof value === 'string') return `“${quotedText(value, MAX_QUOTED_LENGTH).slice(1, -1)}”`
+  return typeof value === 'number' || typeof value === 'bigint' ? String(value) : 'null'
+}
+
+/** For a value that is wrong in itself. */
+export const wrongValue = (field: Field, label: string, rule: string): Breach => ({
+  field,
+  title: `${field.name} is ${show(field)}.`,
+  label,
+  rule,
+})

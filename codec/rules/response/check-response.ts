@@ -1,0 +1,134 @@
+/**
+ * Does a response match its request? There are four rules: pairing (here), mirror, reference and offsets (a file each).
+ * They name fields, so they hold for every API that has these fields. To add a case, list it under a field's name in
+ * its rule's table, and test it in check-response.test.ts. analysis/findings/responses.test.ts shows whether Kafka keeps it.
+ */
+import { hexDigits } from '../../bytes/hex.ts'
+import type { Range } from '../../bytes/range.ts'
+import { apiName } from '../../catalog/api-keys.ts'
+import type { Layout } from '../../layout/layout.ts'
+import { isBroken } from '../../layout/problem.ts'
+import { RequestField } from '../field.ts'
+import { type Breach, exists, type Field, hasError, type Pair, type Report, show } from './breach.ts'
+import { MIRROR_RULES, SubjectMatcher } from './mirror.ts'
+import { OFFSET_RULES } from './offsets.ts'
+import { REFERENCE_RULES } from './reference.ts'
+import { bySchema } from './subjects.ts'
+
+const KINDS = ['pairing', 'mirror', 'reference', 'offsets'] as const
+type Kind = (typeof KINDS)[number]
+
+interface MarkedField extends Range {
+  readonly path: string
+  /** A few words for its row. */
+  readonly label: string
+}
+
+/** A broken rule, with its field in the response. */
+export interface ResponseMismatch extends MarkedField, Pick<Breach, 'title' | 'rule' | 'race'> {
+  readonly kind: Kind
+  /** Programs depend on the codes. */
+  readonly code: NonNullable<Breach['code']> | `response-${Kind}`
+  /** The field of the request that it concerns, if any. */
+  readonly request?: MarkedField
+}
+
+const MAX_MISMATCHES = 20
+
+export const PAIRING_RULE =
+  'Each request that expects a response gets exactly one, with its correlation id, in the order of the requests.'
+
+const TABLES = [
+  ['mirror', MIRROR_RULES],
+  ['reference', REFERENCE_RULES],
+  ['offsets', OFFSET_RULES],
+] as const
+
+const listRules = bySchema(({ name }) =>
+  TABLES.flatMap(([kind, rules]) => (rules[name] ? { kind, check: rules[name] } : [])),
+)
+
+const listStructArrays = bySchema(({ name, type }) =>
+  type.kind === 'array' && type.element.kind === 'struct' ? name : [],
+)
+
+const fieldAt = (layout: Layout, path: string): Field => new RequestField(layout, layout.row(path))
+
+/** Checksums are not verified. Fields that a log omits could have any value, and so could those of a newer version. */
+const isReadable = ({ layout: { tape, subject }, row }: Field): boolean =>
+  row >= 0 &&
+  subject.readAs === undefined &&
+  !tape.problems.some(({ code, severity }) => isBroken(severity) || code === 'left-out' || code === 'too-many-rows')
+
+function checkPairing({ request, response }: Pair, report: Report): void {
+  const asked = fieldAt(request.layout, 'header.correlationId')
+  const field = fieldAt(response.layout, 'header.correlationId')
+  if (exists(asked) && exists(field) && asked.value !== field.value)
+    report({
+      field,
+      asked,
+      code: 'correlation-id',
+      title: `The correlation id is ${show(field)}, but the request has ${show(asked)}.`,
+      label: `Should be ${show(asked)}`,
+      rule: 'A response must repeat the correlation id of its request.',
+    })
+  else if (request.get('Acks').number === 0 && exists(response))
+    report({
+      field: exists(field) ? field : response,
+      asked: request.get('Acks'),
+      title: 'The request expects no response.',
+      label: 'No response is expected',
+      rule: 'A broker sends no response to a Produce request with Acks 0.',
+    })
+}
+
+function checkBodies(bodies: Pair, add: (kind: Kind, breach: Breach) => void): void {
+  const { api, request } = bodies
+  const matcher = new SubjectMatcher(bodies, (breach) => add('mirror', breach))
+  matcher.match({ asked: [request], listed: [bodies.response] })
+  const visit = (response: Field, outerKey?: Field): void => {
+    // Beside an error code, the other fields are placeholders.
+    if (hasError(response)) return
+    const { element: asked, key = outerKey } = matcher.askedFor.get(response.row) ?? {}
+    for (const { kind, check } of listRules(response))
+      check({ api, request, response, asked }, (breach) => add(kind, { ...breach, asked: breach.asked ?? key }))
+    for (const name of listStructArrays(response))
+      for (const element of response.get(name).elements) visit(element, key)
+  }
+  visit(bodies.response)
+}
+
+function mark({ layout, row }: Field, label: string): MarkedField {
+  return { path: layout.path(row), start: layout.start(row), end: layout.end(row), label }
+}
+
+/**
+ * The rules that a response breaks, in the order pairing, mirror, reference, offsets. If either body does not decode, or
+ * the versions differ, only pairing is checked. Compressed batches need not be open.
+ * What is likely a race in a busy Kafka is left out, unless the caller can rule that out and sets `includesRaces`.
+ */
+export function checkResponse(response: Layout, request: Layout, { includesRaces = false } = {}): ResponseMismatch[] {
+  const { side, apiKey, version } = response.subject
+  const isExchange = side === 'response' && request.subject.side === 'request' && request.subject.apiKey === apiKey
+  if (!isExchange || apiKey === undefined) return []
+  const found: ResponseMismatch[] = []
+  const add = (kind: Kind, { field, asked, label, code, ...texts }: Breach): void => {
+    if (found.length === MAX_MISMATCHES || (texts.race === 'likely' && !includesRaces)) return
+    const inRequest = asked && exists(asked) && mark(asked, kind === 'pairing' ? 'Sent here' : 'Asked for here')
+    found.push({
+      kind,
+      code: code ?? `response-${kind}`,
+      ...texts,
+      ...mark(field, label),
+      ...(inRequest && { request: inRequest }),
+    })
+  }
+  const asked = fieldAt(request, 'body')
+  const bodies = { api: apiName(apiKey), request: asked, asked, response: fieldAt(response, 'body') }
+  checkPairing(bodies, (breach) => add('pairing', breach))
+  if (version === request.subject.version && isReadable(asked) && isReadable(bodies.response)) checkBodies(bodies, add)
+  return found.sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))
+}
+
+export const formatMismatch = ({ start, path, title, rule, request }: ResponseMismatch): string =>
+  `At 0x${hexDigits(start)}, ${path}: ${title} ${rule}${request ? ` See ${request.path} in the request.` : ''}`
