@@ -3,6 +3,7 @@ import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import type { Layout, Range, ResolvedField } from '../../codec/index.ts'
 import type { ByteDocument, DocumentState } from './byte-document.ts'
+import type { NodeRef } from './selection.ts'
 
 export interface ShownBytes {
   readonly document: ByteDocument
@@ -16,6 +17,8 @@ export interface ShownBytes {
   readonly fault?: Fault | undefined
   /** The causes of a malformed frame, in byte order. They are told above the tree, so the inspector does not repeat `fault`. */
   readonly mistakes?: readonly Mistake[] | undefined
+  /** Its fields that take part in a mismatch between a response and its request. */
+  readonly ruleMarks?: readonly RuleMark[] | undefined
   /** The frame as it was meant, which grid, tree and inspector show in place of the document's layout. */
   readonly meant?: Layout | undefined
   /** In a conversation: the names of topics by id, and the action that filters by a row's value, if there is one. */
@@ -55,6 +58,21 @@ export interface Mistake {
   /** What the fix writes in place of `range`; undefined if that is not known or could be secret. */
   readonly replacement?: Uint8Array | undefined
   readonly isUnsure?: boolean | undefined
+}
+
+export interface RuleMark extends Pick<Mistake, 'number' | 'path'> {
+  /** A few words for its row. */
+  readonly label: string
+  /** True in the response; false for the request's field, which only shows what was asked. */
+  readonly isWrong: boolean
+  /** The path of the wrong field in the response. */
+  readonly wrongPath: string
+}
+
+/** The request's field for the selected field of its response. It is scrolled into view with it. */
+export function findAskedPath({ document, ruleMarks }: ShownBytes, selected: NodeRef | null): string | undefined {
+  if (!selected || selected.document === document.id) return undefined
+  return ruleMarks?.find(({ isWrong, wrongPath }) => !isWrong && wrongPath === selected.path)?.path
 }
 
 /** How a row differs from the version before. */

@@ -13,6 +13,7 @@ import { Splitter } from '../../ui/splitter.tsx'
 import { Tabs } from '../../ui/tabs.tsx'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { NARROW, ONE_SIDE, useMedia } from '../../ui/use-media.ts'
+import { MismatchBar } from '../../viewer/diagnosis/mismatch-bar.tsx'
 import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { VerdictSlot } from '../../viewer/diagnosis/verdict-slot.tsx'
 import { FrameSide, type SideHandle } from './frame-side.tsx'
@@ -157,6 +158,7 @@ export function FramePane(props: FramePaneProps) {
         </div>
         {send && <BrokerBar {...send}>{isBadgeBelow && frame.badge}</BrokerBar>}
       </ShownBytesProvider>
+      <MismatchBar frames={frames} />
       <div
         id="side-panel"
         className="panes"

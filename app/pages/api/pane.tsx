@@ -1,6 +1,7 @@
 /** The request and the response of an API in the frame pane, and what only this page does with them. */
 import { useCallback, useMemo } from 'react'
-import { SIDES, type Side } from '../../../codec/index.ts'
+import { sameBytes, SIDES, type Side } from '../../../codec/index.ts'
+import { brokerStore } from '../../document/broker-store.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { NO_FORMATS, sourceOfResponse } from '../../document/source.ts'
@@ -70,6 +71,18 @@ function followStep(next: NextStep, exchange: EditorExchange, side: Side): void 
   }
 }
 
+/** Editing the request must not blame a response that the visitor has left alone. */
+function isResponseChecked(exchange: EditorExchange): boolean {
+  const has = (side: Side, bytes: Uint8Array | undefined): boolean =>
+    bytes !== undefined && sameBytes(exchange[side].store.getState().bytes, bytes)
+  if (exchange.hasSampleResponse()) return false
+  // A received or imported response belongs to the request that it came with.
+  const attempt = brokerStore.getState().attempts.get(exchange.request)
+  if (has('response', attempt?.result?.response?.bytes)) return has('request', attempt?.bytes)
+  if (!has('response', exchange.original('response').bytes)) return true
+  return exchange.isEdited('request') && has('request', exchange.original('request').bytes)
+}
+
 function useSide(side: Side): PaneFrame {
   const exchange = useExchange()
   const stepOf = useExchangeState((state) => state.steps[side])
@@ -80,6 +93,7 @@ function useSide(side: Side): PaneFrame {
       heading: <code className="pane-message">{exchange.api[side]}</code>,
       badge: side === 'response' && <ResponseOrigin request={exchange.request} />,
       partner: exchange[side === 'request' ? 'response' : 'request'],
+      isChecked: () => isResponseChecked(exchange),
       onStep: (next) => followStep(next, exchange, side),
       findOriginal: () => exchange.original(side),
     }),

@@ -62,7 +62,7 @@ export function Remarks({ frame }: SlotProps) {
       <DiagnosisPanel frame={frame} />
     </Suspense>
   )
-  if (isPhone && needsCard(verdict) && !isWithheld) return <div className="remarks">{panel}</div>
+  if (isPhone && needsCard(verdict) && !frame.mismatches && !isWithheld) return <div className="remarks">{panel}</div>
   const isUntold = isPhone && (verdict.note ?? verdict.fault) !== undefined && verdict !== PLACEHOLDERS
   if (name === undefined && !isUntold) return null
   return (

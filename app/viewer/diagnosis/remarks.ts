@@ -12,7 +12,10 @@ export interface FrameRemark {
 }
 
 /** Broken rules, problems and remarks, each once, and without those that the verdict or a cause has told. */
-export function listRemarks({ verdict, diagnosis, isGuess }: JudgedFrame, state: JudgedState): FrameRemark[] {
+export function listRemarks(
+  { verdict, diagnosis, isGuess, mismatches = [] }: JudgedFrame,
+  state: JudgedState,
+): FrameRemark[] {
   const { title, note, fault, mistakes = [] } = verdict
   const told = [title, note, fault?.cause, ...mistakes.map(({ text }) => text)].join(' ')
   const { violations } = judgeState(state, isGuess)
@@ -28,7 +31,7 @@ export function listRemarks({ verdict, diagnosis, isGuess }: JudgedFrame, state:
         offset: state.layout.problems.includes(one) ? one.start : undefined,
       })),
       ...(diagnosis?.remarks ?? [])
-        .filter(({ code }) => !violations.some((one) => one.code === code))
+        .filter(({ code }) => ![...violations, ...mismatches].some((one) => one.code === code))
         .map(({ text, path, offset }) => ({ text: withRowLabels(text), path, offset })),
     ].filter(({ text }) => !told.includes(text)),
   ]

@@ -5,10 +5,11 @@ import type { ByteDocument } from '../../document/byte-document.ts'
 import { type Mistake, type ShownBytes, useDocument } from '../../document/shown-bytes.ts'
 import type { DocumentSource } from '../../document/source.ts'
 import { repairedBytes, typedBytes } from '../grid/byte-writer.ts'
-import { type FrameSpec, plural, UNRECOGNISED_FORMAT } from '../../../codec/index.ts'
+import { type FrameSpec, plural, type ResponseMismatch, UNRECOGNISED_FORMAT } from '../../../codec/index.ts'
 import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
 import { diagnoseInWorker } from '../../workers/run-job.ts'
 import { Stopped } from '../../workers/worker-client.ts'
+import { useMismatches } from './use-mismatches.ts'
 import {
   describeGuess,
   findValueWarning,
@@ -102,6 +103,8 @@ export interface PaneFrame {
   readonly findOriginal?: () => DocumentSource
   /** The request of a response, or the response of a request. */
   readonly partner?: ByteDocument | undefined
+  /** Whether a response, as it is now, is checked against its partner. By default it is. */
+  readonly isChecked?: () => boolean
 }
 
 /** A layout as it was meant, and the mistakes with their rows in it. */
@@ -109,6 +112,8 @@ export type MeantFrame = Required<Pick<ShownBytes, 'meant' | 'mistakes'>>
 
 export interface JudgedFrame extends PaneFrame, DiagnosisState {
   readonly verdict: FrameVerdict
+  /** The rules that a response breaks, if there are any. */
+  readonly mismatches?: readonly ResponseMismatch[]
   /** Whether the worker is still looking for the cause. */
   readonly isPending: boolean
   /** Switches between the frame as it was meant and as it is read; undefined if there is only the latter. */
@@ -122,7 +127,7 @@ export interface JudgedFrame extends PaneFrame, DiagnosisState {
 export function useVerdicts([first, second]: readonly PaneFrame[]): readonly JudgedFrame[] {
   const a = useVerdict(first!, true)
   const b = useVerdict(second ?? first!, second !== undefined)
-  return useMemo(() => (second ? [a, b] : [a]), [a, b, second])
+  return useMismatches(useMemo(() => (second ? [a, b] : [a]), [a, b, second]))
 }
 
 /**

@@ -52,7 +52,7 @@ export function VerdictSlot({ frame, namesFrame }: VerdictSlotProps) {
     <div className="verdict" role="group" aria-label="Verdict" aria-busy={isPending} data-level={level}>
       <Icon name={verdict.isCalm ? 'info' : level} />
       <p ref={sentence} role="status" tabIndex={-1} title={verdict.mistakes ? note : (verdict.fault?.cause ?? note)}>
-        {namesFrame && (!isOk || verdict.isCalm) && `${frame.name}: `}
+        {namesFrame && !frame.mismatches && (!isOk || verdict.isCalm) && `${frame.name}: `}
         <b>{title}</b> {note}
       </p>
       <b className="verdict-short" aria-hidden="true" data-text={verdict.shortTitle ?? SHORT_TITLES[level]} />

@@ -13,7 +13,7 @@ import {
   type Problem,
   type Range,
 } from '../../../codec/index.ts'
-import { FIX_TO_OPEN, useDocument } from '../../document/shown-bytes.ts'
+import { FIX_TO_OPEN, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { splitElementPath } from '../editors/element-edits.ts'
 import { FieldEditor } from '../editors/field-editor.tsx'
@@ -179,6 +179,7 @@ interface FieldProps extends Pick<FieldLineProps, 'selectedRow' | 'isEditing'> {
 }
 
 function Field({ cell, line, context, selectedRow, isActive, isEditing, isChanged, isFaulty, maxBytes }: FieldProps) {
+  const { ruleMarks } = useShownBytes()
   const { commands, isReadOnly } = context
   const { layout, row, path, start, content, end } = cell
   const { role, region } = layout.shape(row)
@@ -201,6 +202,7 @@ function Field({ cell, line, context, selectedRow, isActive, isEditing, isChange
     active: isActive,
     changed: isChanged,
     faulty: isFaulty,
+    mismatched: ruleMarks?.some((mark) => path === mark.path || path === `${mark.path}.length`) === true,
     marked: line.marked?.has(row) === true,
     truncated: isTruncated,
     unread: role === 'undecoded',

@@ -13,7 +13,7 @@ import {
 } from 'react'
 import { formatNumber, type Layout, type Range } from '../../../codec/index.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
-import { useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
+import { findAskedPath, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { showRows } from '../../ui/show-rows.ts'
 import { useView } from '../../ui/view-store.ts'
 import { ByteRows, CHUNK_BYTES } from './byte-rows.tsx'
@@ -288,7 +288,8 @@ function useShowSelection(
   size: GridSize | null,
 ): void {
   const selected = useSelection((state) => state.selected)
-  const { counterpart } = useShownBytes()
+  const shown = useShownBytes()
+  const counterpart = shown.counterpart ?? findAskedPath(shown, selected)
   const follow = useEffectEvent((isRearranged: boolean) => {
     const isShown = selected?.document === id && (isRearranged || selected.from !== 'grid')
     const path = isShown ? selected.path : counterpart

@@ -138,10 +138,14 @@ interface MarksProps extends MarkArea {
 /** All marks of a grid. */
 export function Marks({ editor, caret, ...area }: MarksProps) {
   const isWriting = useWriting(editor) !== null
+  const { ruleMarks } = useShownBytes()
   return (
     <>
       {!isWriting && <ChangeMarks {...area} />}
       <CauseMark {...area} />
+      {ruleMarks?.map(({ path }, i) => (
+        <MismatchMark key={i} {...area} path={path} />
+      ))}
       <StopMark {...area} />
       <CoveredMark {...area} />
       <HoverMark {...area} />
@@ -248,6 +252,17 @@ function CauseMark(area: MarkArea) {
   return (
     node && area.layout.shape(row).role !== 'undecoded' && <NodeBoxes {...area} {...node} kind="cause is-certain" />
   )
+}
+
+/** A dashed box around a field in which response and request do not match. Of a large array, only the count is boxed. */
+function MismatchMark({ path, ...area }: MarkArea & { readonly path: string }) {
+  const { layout, columns } = area
+  const node = useNode(layout, path)
+  if (node === null) return null
+  const { start, end } = node.range
+  const row = layout.row(path)
+  const isLarge = end - start > MAX_BOXED_ROWS * columns && !layout.isLeaf(row)
+  return <NodeBoxes {...area} range={{ start, end: isLarge ? layout.end(row + 1) : end }} name="" kind="mismatch" />
 }
 
 /** A box around the bytes of a mistake, or a bar where bytes are missing, with its number. */

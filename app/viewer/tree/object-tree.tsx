@@ -18,8 +18,8 @@ import {
   useState,
 } from 'react'
 import { Virtualizer, type VirtualizerHandle } from 'virtua'
-import { type Selection, selectionStore } from '../../document/selection.ts'
-import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
+import { type Selection, selectionStore, useSelection } from '../../document/selection.ts'
+import { findAskedPath, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { useDescriptions } from '../../text/use-descriptions.ts'
 import { showRows } from '../../ui/show-rows.ts'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
@@ -179,13 +179,14 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
       problems,
       fault: bytes.fault,
       mistakes: bytes.mistakes,
+      ruleMarks: bytes.ruleMarks,
       wrong,
       changed,
       was,
       stepOf,
       descriptions,
     }),
-    [problems, bytes.fault, bytes.mistakes, wrong, changed, was, stepOf, descriptions],
+    [problems, bytes.fault, bytes.mistakes, bytes.ruleMarks, wrong, changed, was, stepOf, descriptions],
   )
   useImperativeHandle(ref, () => ({ expandAll: (open) => setExpansion(open ? ALL_OPEN : ALL_CLOSED) }), [setExpansion])
 
@@ -218,12 +219,15 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
   useEffect(() => {
     if (located !== null) follow(located)
   }, [located, isEveryField])
+  const askedPath = useSelection((state) => findAskedPath(bytes, state.selected))
   const keepInView = (): void => {
-    if (selected >= 0) scrollTo(selected)
+    const asked = askedPath === undefined ? undefined : flat.locate(askedPath)
+    const entry = asked ? flat.nearest(asked) : selected
+    if (entry >= 0) scrollTo(entry)
   }
   // The descriptions change the heights of the rows when they load.
-  const onDescriptions = useEffectEvent(keepInView)
-  useEffect(() => onDescriptions(), [descriptions])
+  const onRowsMoved = useEffectEvent(keepInView)
+  useEffect(() => onRowsMoved(), [descriptions, askedPath])
   // The tree is resized when something else in the pane opens or closes.
   useResized(element, keepInView)
 

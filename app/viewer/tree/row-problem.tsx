@@ -1,4 +1,5 @@
 /** A row's problem, with the codec's message. */
+import type { RuleMark } from '../../document/shown-bytes.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { formatProblem, isBroken, type Problem } from '../../../codec/index.ts'
@@ -30,6 +31,19 @@ export const RowRule = ({ rule }: { readonly rule: string }) => (
     <Icon name="warning" /> {rule}
   </span>
 )
+
+/** What a row has to do with the rules that a response breaks. `name` is for a cell, whose note is below its line. */
+export function RowMismatch({ marks, name }: { readonly marks: readonly RuleMark[]; readonly name?: string }) {
+  const [{ number, isWrong, label }] = marks as [RuleMark]
+  return (
+    <span className="row-description row-rule">
+      {number === undefined && isWrong && <Icon name="warning" />}
+      {marks.map((one) => one.number !== undefined && <MistakeNumber key={one.number} number={one.number} />)}{' '}
+      {name !== undefined && `${name}: `}
+      <b>{label}</b>
+    </span>
+  )
+}
 
 /**
  * Removes the location from a message that is shown beside its row. A field without a row of its own keeps its name.

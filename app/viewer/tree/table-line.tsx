@@ -6,7 +6,7 @@ import { describeEntry } from './describe-row.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { rowName, rowType } from './row-labels.ts'
 import { Popup, RowActions } from './row-menu.tsx'
-import { MistakeNumber, RowProblem, RowRule } from './row-problem.tsx'
+import { MistakeNumber, RowMismatch, RowProblem, RowRule } from './row-problem.tsx'
 import { AddButton, RowValue, useRowContent } from './row-value.tsx'
 import { fieldType } from './table-columns.ts'
 import { useTreeCommands } from './tree-commands.ts'
@@ -75,6 +75,9 @@ export const TableLine = memo(function TableLine(props: LineProps) {
             )
           if (marks.fault?.rule !== undefined && marks.fault.path === flat.path(cell))
             return <RowRule key={cell} rule={marks.fault.rule} />
+          const ruleMarks = marks.ruleMarks?.filter((one) => one.path === flat.path(cell)) ?? []
+          if (ruleMarks.length > 0 && !problem)
+            return <RowMismatch key={cell} marks={ruleMarks} name={flat.shape(cell).name} />
           return problem && <RowProblem key={cell} problem={problem} path={path} />
         })}
         {popup && <Popup flat={flat} entry={popup.entry} kind={popup.kind} left={popup.left} />}
@@ -120,6 +123,7 @@ function TableCell({ flat, entry, marks, active, selected, isExact }: LineProps)
   const className = classNames({
     'table-cell': true,
     'is-absent': absent !== undefined,
+    'is-asked': marks.ruleMarks?.some((one) => one.path === path && !one.isWrong) === true,
     'is-hovered': isHovered,
     'is-selected': isSelected,
     'is-active': active === entry,

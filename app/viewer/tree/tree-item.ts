@@ -10,6 +10,7 @@ export interface TreeMarks {
   readonly problems: ReadonlyMap<string, Problem>
   readonly fault: ShownBytes['fault']
   readonly mistakes: ShownBytes['mistakes']
+  readonly ruleMarks: ShownBytes['ruleMarks']
   /** The paths of rows with a problem, or that had one since they were selected. */
   readonly wrong: readonly string[]
   /** The bytes that the last edit changed. */

@@ -33,7 +33,7 @@ export interface Listing {
 const TABLE_MARGIN = 90
 
 export function useListing(isCompact: boolean, element: RefObject<HTMLElement | null>): Listing {
-  const { document, fault, mistakes } = useShownBytes()
+  const { document, fault, mistakes, ruleMarks } = useShownBytes()
   const layout = useShownLayout()
   const opened = useDocument(document, (state) => state.opened)
   const selection = useSelection(({ selected }) => (selected?.document === document.id ? selected : null))
@@ -53,9 +53,9 @@ export function useListing(isCompact: boolean, element: RefObject<HTMLElement | 
   const faultPath = mistakes ? undefined : fault?.path
   const wrong = useMemo(() => {
     const paths = [...problems].flatMap(([path, { severity }]) => (severity === 'info' ? [] : [path]))
-    const blamed = mistakes?.map(({ path }) => path) ?? []
+    const blamed = [...(mistakes ?? []), ...(ruleMarks ?? [])].map(({ path }) => path)
     return [...paths, ...[...blamed, faultPath, held].filter((path): path is string => Boolean(path))]
-  }, [problems, mistakes, faultPath, held])
+  }, [problems, mistakes, ruleMarks, faultPath, held])
   const selectedWrong = selection && wrong.includes(selection.path) ? selection.path : undefined
   if (selectedWrong !== held) setHeld(selectedWrong)
   // A click on a byte selects its field; a link can request the byte's own row.

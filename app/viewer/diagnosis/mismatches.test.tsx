@@ -1,0 +1,45 @@
+import { act, screen, waitFor } from '@testing-library/react'
+import { expect, it } from 'vitest'
+import { encodeFrame, hexEncode } from '../../../codec/index.ts'
+import { selectionStore } from '../../document/selection.ts'
+import { openExchanges } from '../../pages/api/stored-exchange.ts'
+import { findAll, renderApp, type } from '../../testing/render-app.tsx'
+
+const verdict = (): HTMLElement => screen.getByRole('group', { name: 'Verdict' })
+const findBar = (): Promise<HTMLElement> => screen.findByRole('list', { name: 'Broken rules' })
+
+async function expectNoWarning(): Promise<void> {
+  await waitFor(() => expect([verdict().getAttribute('aria-busy'), findAll('.mismatch-bar')]).toEqual(['false', []]))
+}
+
+it('opens a pasted pair on its mismatch, and marks both sides', async () => {
+  const message = { apiKey: 3, version: 4, header: { correlationId: 2 } }
+  const request = encodeFrame({ ...message, side: 'request', body: { topics: [{ name: 'orders' }] } })
+  const response = encodeFrame({ ...message, side: 'response', body: {} })
+  await renderApp(`?paste#hex=${hexEncode(request)}%20${hexEncode(response)}`)
+  expect((await findBar()).textContent).toContain('The topic “orders” is missing. A Metadata response lists every')
+  await waitFor(() =>
+    expect(verdict().textContent.trim()).toBe('Well-formed, but the response does not match its request.'),
+  )
+  expect(findAll('.row-rule b').map((one) => one.textContent)).toEqual(['Asked for here', '“orders” is missing'])
+  await waitFor(() => expect(selectionStore.getState().selected?.path).toBe('body.Topics'))
+})
+
+it('checks a response in the editor only once it is edited, and then after every edit', async () => {
+  const user = await renderApp('api/DeleteGroups/?v=2&values=example')
+  const exchange = [...openExchanges.values()].at(-1)!
+  await type(user, 'request', 'body.GroupsNames[0]', 'audit')
+  await act(() => exchange.request.edit({ op: 'set', path: 'header.correlationId', value: 99 }))
+  act(() => exchange.setVersion(1))
+  await expectNoWarning()
+
+  await type(user, 'response', 'body.Results[0].GroupId', 'other')
+  await waitFor(async () => expect((await findBar()).textContent).toContain('The group “other” is not in the request.'))
+  await type(user, 'request', 'body.GroupsNames[0]', 'other')
+  await expectNoWarning()
+
+  for (const kind of ['populated', 'nulls', 'smallest'] as const) {
+    act(() => exchange.fill('response', kind))
+    await expectNoWarning()
+  }
+})

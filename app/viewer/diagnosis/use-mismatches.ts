@@ -1,0 +1,92 @@
+/** Checks the response of a pane against its request, after every edit of either, and marks what does not match. */
+import { useEffect, useMemo, useSyncExternalStore } from 'react'
+import { useStore } from 'zustand'
+import { createStore } from 'zustand/vanilla'
+import type { checkResponse, Layout, ResponseMismatch } from '../../../codec/index.ts'
+import { selectionStore } from '../../document/selection.ts'
+import type { RuleMark } from '../../document/shown-bytes.ts'
+import { loadCode } from '../../ui/load-code.ts'
+import type { JudgedFrame, PaneFrame } from './use-verdicts.ts'
+import type { FrameVerdict } from './verdict.ts'
+
+const MISMATCHED: FrameVerdict = {
+  level: 'warning',
+  title: 'Well-formed, but the response does not match its request.',
+  shortTitle: 'Mismatch',
+}
+
+const NONE: readonly ResponseMismatch[] = []
+
+const rulesStore = createStore<{ readonly check?: typeof checkResponse }>()(() => ({}))
+
+async function loadRules(): Promise<void> {
+  rulesStore.setState({ check: (await import('./response-rules.ts')).checkResponse })
+}
+
+/** A store whose value is undefined until the rules have loaded. Equal results are one object, so typing causes no render. */
+function watchMismatches(frame: PaneFrame | undefined, check: typeof checkResponse | undefined) {
+  const stores = frame?.partner && !frame.isStale ? [frame.shown.document.store, frame.partner.store] : []
+  let inputs: readonly (Layout | string | undefined)[] = []
+  let result: readonly ResponseMismatch[] | undefined = NONE
+  return {
+    subscribe: (onChange: () => void) => {
+      const stops = stores.map((store) => store.subscribe(onChange))
+      return () => stops.forEach((stop) => stop())
+    },
+    read: () => {
+      const [response, request] = stores.map((store) => store.getState())
+      if (!response || !request) return NONE
+      const { layout, newElement } = response
+      const now = [layout, request.layout, newElement]
+      if (now.every((input, i) => input === inputs[i])) return result
+      inputs = now
+      // The rules wait until the user has left an element that was just added.
+      const all = frame?.isChecked?.() === false ? NONE : check?.(layout, request.layout)
+      const found = all?.filter(({ path }) => !newElement || !path.startsWith(newElement))
+      if (JSON.stringify(found) !== JSON.stringify(result)) result = found
+      return result
+    },
+  }
+}
+
+/** A malformed frame, or one with a fix, says that first. */
+const ranksHigher = ({ level, fix }: FrameVerdict): boolean => level === 'error' || fix !== undefined
+
+function withMismatches(frame: JudgedFrame, isResponse: boolean, mismatches: readonly ResponseMismatch[]): JudgedFrame {
+  const ruleMarks = mismatches.flatMap((one, i): RuleMark | [] => {
+    const field = isResponse ? one : one.request
+    const number = mismatches.length > 1 ? i + 1 : undefined
+    return field ? { path: field.path, label: field.label, number, isWrong: isResponse, wrongPath: one.path } : []
+  })
+  if (!isResponse) return { ...frame, shown: { ...frame.shown, ruleMarks } }
+  return { ...frame, mismatches, verdict: MISMATCHED, shown: { ...frame.shown, fault: undefined, ruleMarks } }
+}
+
+/** Returns the frames with the verdict and the marks of the rules that the response breaks. */
+export function useMismatches(frames: readonly JudgedFrame[]): readonly JudgedFrame[] {
+  const response = frames.find(({ shown }) => shown.document.store.getState().spec.side === 'response')
+  const { check } = useStore(rulesStore)
+  const { subscribe, read } = useMemo(() => watchMismatches(response, check), [response, check])
+  const found = useSyncExternalStore(subscribe, read, () => NONE)
+  const isLoading = found === undefined
+  useEffect(() => {
+    if (isLoading) void loadCode(loadRules)
+  }, [isLoading])
+
+  const mismatches = found && response && !ranksHigher(response.verdict) ? found : NONE
+  const [document, partner, path] = [response?.shown.document, response?.partner, mismatches[0]?.path]
+  // A pair opens on its first mismatch. An edit never moves the selection.
+  useEffect(() => {
+    if (!document || !partner || path === undefined) return
+    const { selected, select } = selectionStore.getState()
+    const isUntouched = [document, partner].every(
+      ({ id, store, original }) => id !== selected?.document && store.getState().bytes === original.bytes,
+    )
+    if (isUntouched) select(document.id, path, 'inspector')
+  }, [document, partner, path])
+
+  return useMemo(() => {
+    if (isLoading) return frames.map((frame) => ({ ...frame, isPending: true }))
+    return mismatches.length === 0 ? frames : frames.map((one) => withMismatches(one, one === response, mismatches))
+  }, [frames, response, mismatches, isLoading])
+}
