@@ -168,6 +168,8 @@ it('has a recording and a row in the docs for every finding', () => {
   const recorded = [
     ...Object.values(INCIDENTS).map(([kind]) => kind.split(' ')[1]),
     ...readdirSync('codec/testdata/captures/findings').map((file) => file.split('.')[0]),
+    // cli/responses.test.ts has its recordings.
+    'response-mismatch',
     // cli/summary.test.ts has a recording of the first. The tests in codec/analysis/findings/ have made-up traffic for the others.
     'advertised-listener-unreachable',
     ...['log-truncated', 'slow-request', 'instance-fenced', 'early-commit', 'topic-created', 'no-partitions'],

@@ -1,6 +1,8 @@
 /** Diagnoses the frames of an input one after another, and opens their compressed content. */
 import type { Diagnosis, FoundFrame, FoundInput, FrameSpec, Layout, Severity } from '../../codec/index.ts'
 import {
+  checkResponse,
+  decodeAs,
   diagnoseFound,
   FactReader,
   FrameList,
@@ -13,10 +15,16 @@ import {
   withRecords,
   worstOf,
   type LayoutVerdict,
+  type ResponseMismatch,
 } from '../../codec/index.ts'
 import { EXIT } from '../command.ts'
 import type { ProgressLine } from '../progress.ts'
 import type { SchemaSupply } from '../schemas/schema-supply.ts'
+
+export interface InputFrame extends FoundFrame {
+  /** The request of a response, if it is not among the frames. */
+  readonly request?: Layout
+}
 
 export interface DiagnosedFrame {
   readonly index: number
@@ -28,6 +36,8 @@ export interface DiagnosedFrame {
   /** The frame itself, then the decompressed content of its batches, in order. */
   readonly spaces: readonly Layout[]
   readonly verdict: LayoutVerdict
+  /** For a response whose request is known: the rules that it breaks. */
+  readonly mismatches: readonly ResponseMismatch[]
   /** The worst severity of all problems. */
   readonly severity: Severity | 'none'
 }
@@ -47,14 +57,44 @@ export interface DecodeFramesOptions {
   readonly onLimit?: (note: string) => void
 }
 
+/** Requests that never get a response, as with acks=0, must not fill the memory. */
+const MAX_PENDING_BYTES = 64 << 20
+const ENTRY_BYTES = 1024
+
+/** The requests that have no response yet, by their index among the frames. */
+class RecentRequests {
+  readonly #entries = new Map<number, { readonly bytes: Uint8Array; readonly spec: FrameSpec }>()
+  #size = 0
+  #oldest = 0
+
+  add(index: number, bytes: Uint8Array, spec: FrameSpec): void {
+    while (this.#size > MAX_PENDING_BYTES) this.#delete(this.#oldest++)
+    this.#entries.set(index, { bytes: new Uint8Array(bytes), spec })
+    this.#size += ENTRY_BYTES + bytes.length
+  }
+
+  remove(index = -1): Layout | undefined {
+    const entry = this.#entries.get(index)
+    this.#delete(index)
+    return entry && decodeAs(entry.bytes, entry.spec)
+  }
+
+  #delete(index: number): void {
+    const entry = this.#entries.get(index)
+    if (entry) this.#size -= ENTRY_BYTES + entry.bytes.length
+    this.#entries.delete(index)
+  }
+}
+
 /** `chosen` is what the options say about every frame. */
 export async function* decodeFrames(
-  { count, frames }: Pick<FoundInput, 'count' | 'frames'>,
+  { count, frames }: Pick<FoundInput, 'count'> & { readonly frames: AsyncIterable<InputFrame> },
   chosen: Partial<FrameSpec>,
   progress: ProgressLine,
   { limit, topic, supply, topicNames = new Map(), onLimit }: DecodeFramesOptions = {},
 ): AsyncGenerator<DiagnosedFrame> {
   let index = 0
+  const requests = new RecentRequests()
   const reader = new FactReader(new FrameList())
   for (const [id, name] of topicNames) reader.nameTopic(id, name)
   for await (const found of frames) {
@@ -72,7 +112,10 @@ export async function* decodeFrames(
     const spaces = await openAllCompressed(diagnosis.layout, { limit, onLimit })
     const severity = worstOf([diagnosis, ...spaces.slice(1).flatMap(({ problems }) => problems)])
     const verdict = judgeDiagnosis(diagnosis, spaces.slice(1))
-    yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, verdict, severity }
+    if (diagnosis.spec.side === 'request') requests.add(index, found.bytes, diagnosis.spec)
+    const request = found.request ?? requests.remove(found.partner)
+    const mismatches = request ? checkResponse(layout, request) : []
+    yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, verdict, mismatches, severity }
     // A closed pipe is noticed only if other events can be handled in between.
     await progress.yieldToEvents()
   }

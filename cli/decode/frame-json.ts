@@ -7,6 +7,7 @@ import {
   findSecrets,
   formatExplanation,
   formatForeign,
+  formatMismatch,
   formatProblem,
   formatReaction,
   formatRemark,
@@ -186,7 +187,12 @@ function* nodesOf(spaces: readonly Layout[], secretsIn: (space: Layout) => reado
   }
 }
 
-function* problemsOf({ spaces, diagnosis, verdict: { violations, malformed } }: DiagnosedFrame): Iterable<Json> {
+function* problemsOf({
+  spaces,
+  diagnosis,
+  mismatches,
+  verdict: { violations, malformed },
+}: DiagnosedFrame): Iterable<Json> {
   for (const [i, space] of spaces.entries())
     for (const problem of space.problems)
       yield problemJson(problem, i, problem === malformed?.problem ? malformed.reaction : undefined)
@@ -196,7 +202,13 @@ function* problemsOf({ spaces, diagnosis, verdict: { violations, malformed } }: 
     const problem = { code, severity: 'warning', start, end, path, expected: null, actual: null, message }
     yield { ...problem, ...(reaction && { reaction: { ...reaction } }) }
   }
-  for (const remark of withoutViolations(diagnosis.remarks, violations)) {
+  for (const mismatch of mismatches) {
+    const { code, start, end, path, request } = mismatch
+    const message = formatMismatch(mismatch)
+    const problem = { code, severity: 'warning', start, end, path, expected: null, actual: null, message }
+    yield { ...problem, ...(request && { request: { start: request.start, end: request.end, path: request.path } }) }
+  }
+  for (const remark of withoutViolations(diagnosis.remarks, [...violations, ...mismatches])) {
     const { code, severity, offset, end, path } = remark
     yield { code, severity, start: offset, end, path, expected: null, actual: null, message: formatRemark(remark) }
   }

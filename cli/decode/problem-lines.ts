@@ -7,6 +7,7 @@ import {
   findSecrets,
   formatExplanation,
   formatForeign,
+  formatMismatch,
   formatProblem,
   formatReaction,
   formatRemark,
@@ -49,7 +50,7 @@ export function formatHeading(frame: DiagnosedFrame, paint: Paint): string {
 
 /** Problems, their root cause, and what would fit. */
 export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets: boolean): string[] {
-  const { diagnosis, spaces, found } = frame
+  const { diagnosis, spaces, found, mismatches } = frame
   const { violations, malformed } = frame.verdict
   const { problems, remarks, rootCause, consequences = [], explanations, foreign, layout } = diagnosis
   const line = (severity: Severity, text: string): string => `${paint(INKS[severity], severity)}: ${text}`
@@ -83,7 +84,10 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
     ...(isMistake && found.isTextGuessed ? [DEPENDS_ON_READING] : []),
     ...(malformed ? [formatReaction(malformed.reaction)] : []),
     ...violations.map((violation) => line('warning', formatViolation(violation))),
-    ...withoutViolations(remarks, violations).map((remark) => line(remark.severity, formatRemark(remark))),
+    ...mismatches.map((mismatch) => line('warning', formatMismatch(mismatch))),
+    ...withoutViolations(remarks, [...violations, ...mismatches]).map((remark) =>
+      line(remark.severity, formatRemark(remark)),
+    ),
     ...(offered.length === 0 ? [] : ['Fixes and alternatives:']),
     ...offered.flatMap((texts, i) => texts.map((text, j) => (j === 0 ? `  ${i + 1}. ${text}` : `     ${text}`))),
     ...moreText(others.slice(MAX_ALTERNATIVES)),

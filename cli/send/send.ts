@@ -1,16 +1,8 @@
 /** `wirescope send`: sends the requests of a file to a broker, and prints the responses as `decode` does. */
-import {
-  decodeRequest,
-  findFrames,
-  findSendRefusal,
-  KnownSecrets,
-  type FoundFrame,
-  InputError,
-  plural,
-} from '../../codec/index.ts'
+import { decodeRequest, findFrames, findSendRefusal, KnownSecrets, InputError, plural } from '../../codec/index.ts'
 import { sizeOption, textOption } from '../arguments.ts'
 import type { Arguments, Command } from '../command.ts'
-import { decodeFrames } from '../decode/decode-frames.ts'
+import { decodeFrames, type InputFrame } from '../decode/decode-frames.ts'
 import { PRINT_HELP } from '../decode/decode-help.ts'
 import { PRINT_OPTIONS, printFrames } from '../decode/decode.ts'
 import { type InputStatus, READ_OPTIONS, type ReadFrames } from '../decode/read-frames.ts'
@@ -124,7 +116,7 @@ async function* sendAll(
   options: SenderOptions,
   io: Reporter & Pick<Io, 'stopped'>,
   fail: (message: string) => void,
-): AsyncGenerator<FoundFrame> {
+): AsyncGenerator<InputFrame> {
   const cancel = new AbortController()
   void io.stopped().then(() => cancel.abort())
   let remaining = requests.length
@@ -153,11 +145,12 @@ async function* sendAll(
       report(
         `${label(index, requests)}${message}${redirect ? ` To send it there, use --node ${redirect.nodeId}.` : ''}`,
       )
-      secrets.learn(decodeRequest(bytes))
+      const request = decodeRequest(bytes)
+      secrets.learn(request)
       if (!response) continue
       for await (const frame of (await findFrames(response.bytes, { form: 'binary', spec: response.spec })).frames) {
         const echoes = secrets.findEchoes(frame.layout).map(({ path }) => path)
-        yield echoes.length === 0 ? frame : { ...frame, echoes, hasSecrets: true }
+        yield { ...frame, request, ...(echoes.length > 0 && { echoes, hasSecrets: true }) }
       }
       if (hasWrongId === true) return
     }

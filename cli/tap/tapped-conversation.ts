@@ -1,5 +1,14 @@
 /** Splits the bytes that go through the tap into frames, masks their secrets, and buffers them. */
-import { FrameList, KafkaStream, maskFrame, plainBytes, type PeerClose } from '../../codec/index.ts'
+import {
+  apiName,
+  ExchangeChecker,
+  FrameList,
+  KafkaStream,
+  maskFrame,
+  OrderChecker,
+  plainBytes,
+  type PeerClose,
+} from '../../codec/index.ts'
 import { FrameBuffer } from './frame-buffer.ts'
 import type { ConnectionWatcher, TappedConnection, TapWatcher } from './tap-watcher.ts'
 
@@ -20,6 +29,10 @@ export class TappedConversation implements TapWatcher {
   readonly #started = performance.now()
   /** Host and protocol of the clients that do not speak Kafka. They often reconnect, and are reported once. */
   readonly #foreignClients = new Set<string>()
+  readonly #exchanges = new ExchangeChecker(this.list)
+  readonly #order = new OrderChecker(this.list)
+  /** Each broken rule is reported once for each API. */
+  readonly #brokenRules = new Set<string>()
   #isFull = false
 
   constructor(options: ConversationOptions) {
@@ -65,9 +78,24 @@ export class TappedConversation implements TapWatcher {
   /** Microseconds since the start of the list. */
   readonly #now = (time = performance.now()): number => (time - this.#started) * 1000
 
+  #checkResponse(index: number, bytes: Uint8Array): void {
+    const { list } = this
+    const mismatches = this.#exchanges.check(index, bytes) ?? []
+    for (const { request, path, title, rule } of mismatches.concat(this.#order.check(index) ?? [])) {
+      const api = apiName(list.apiKey(request))
+      if (this.#brokenRules.has(api + rule)) continue
+      this.#brokenRules.add(api + rule)
+      const [, broker] = list.connections[list.connection(index)]!.names
+      this.#options.note(
+        `Warning: the ${api} response of ${broker} does not match its request, at ${path}. ${title} ${rule}`,
+      )
+    }
+  }
+
   readonly #addFrame = (index: number, bytes: Uint8Array): void => {
     const { showSecrets, keep, note } = this.#options
     this.buffer.add(showSecrets ? bytes : maskFrame(this.list, index, bytes))
+    this.#checkResponse(index, bytes)
     if (this.#isFull || this.buffer.first === 0) return
     this.#isFull = true
     note(

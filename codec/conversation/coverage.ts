@@ -21,6 +21,11 @@ const CAVEATS = {
     'printed records have a guessed encoding or columns',
   ],
   'unpaired-response': ['skipped', 'response lacks its request', 'responses lack their request'],
+  'unchecked-response': [
+    'skipped',
+    'response was not compared with its request, because a large input is sampled',
+    'responses were not compared with their requests, because a large input is sampled',
+  ],
   'unknown-version': ['skipped', 'request has an unknown API or version', 'requests have an unknown API or version'],
   'large-batch': ['skipped', 'batch is over 64 MiB when decompressed', 'batches are over 64 MiB when decompressed'],
   'failed-rule': [

@@ -94,6 +94,7 @@ export class KafkaStream implements ByteStream {
   begin(client: Peer): void {
     if (!this.#probation) return
     this.#connection.client = this.#client = client
+    this.#connection.isWhole ??= true
     for (const half of this.#directions) half.isInSync = true
   }
 
@@ -157,6 +158,7 @@ export class KafkaStream implements ByteStream {
         hidesFrames: length > inFrame || isEstimate,
       })
     if (inFrame > 0) {
+      this.#connection.isWhole = false
       ;(half.gaps ??= []).push({ at: half.length, length: inFrame })
       half.left -= inFrame
       if (half.left === 0) this.#finish(half, time)
@@ -269,6 +271,7 @@ export class KafkaStream implements ByteStream {
   #loseSync(half: PartialFrame): void {
     half.reset()
     half.isInSync = false
+    this.#connection.isWhole = false
   }
 
   /** Reads the size, and later the rest of the head. False if this is not a frame. */

@@ -35,6 +35,11 @@ export interface Connection {
    * @internal
    */
   gaps?: ConnectionGap[]
+  /**
+   * Whether all its bytes so far were read as frames, from its start. Then what the input lacks was never sent.
+   * @internal
+   */
+  isWhole?: boolean
 }
 
 /** Times are in microseconds since the start of the list. */

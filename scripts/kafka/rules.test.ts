@@ -2,7 +2,15 @@
 import { connect, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { decodeFrame, errorName, getApi, judgeFrame, valueOf, type StructValue } from '../../codec/index.ts'
+import {
+  checkResponse,
+  decodeFrame,
+  errorName,
+  getApi,
+  judgeFrame,
+  valueOf,
+  type StructValue,
+} from '../../codec/index.ts'
 import { listFrameCases } from '../../codec/testdata/rules/frame-cases.ts'
 import { listRuleCases, OVERSIZED_CASE, type RuleCase } from '../../codec/testdata/rules/rule-cases.ts'
 import { batch, encodeRequest, TOPIC, type Cluster } from '../../codec/testdata/rules/sound-requests.ts'
@@ -54,7 +62,10 @@ async function send(socket: Socket, api: string, version: number, frame: Uint8Ar
     // ApiVersions refuses a version in v0.
     const isRefusal = api === 'ApiVersions' && response.readInt16BE(8) === 35
     const spec = { side: 'response', apiKey: getApi(api)!.apiKey, version: isRefusal ? 0 : version } as const
-    const { body } = valueOf(decodeFrame(response, spec)) as { body: StructValue }
+    const layout = decodeFrame(response, spec)
+    // Most of these are error responses, and all must keep the rules for a response.
+    expect(checkResponse(layout, decodeFrame(frame))).toEqual([])
+    const { body } = valueOf(layout) as { body: StructValue }
     if (attempt === MAX_RETRIES || !retries.some((pattern) => pattern.test(listErrors(body).join()))) return body
     await sleep(100)
   }

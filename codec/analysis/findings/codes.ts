@@ -10,6 +10,7 @@ export const FINDING_CODES = [
   'tls-required',
   'tls-to-plaintext',
   'malformed-frame',
+  'response-mismatch',
   'unsupported-version',
   'sasl-not-enabled',
   'sasl-failed',

@@ -290,7 +290,8 @@ const isPastWait = (finding: Finding): boolean =>
  */
 function escalate(cause: Candidate, { severity, outcome, what, advice, evidence }: Finding): void {
   const isDamage = outcome === 'lost' || outcome === 'duplicated'
-  if (isDamage && outcome !== cause.outcome) {
+  // After a wrong response, the effect's text would blame the client.
+  if (isDamage && outcome !== cause.outcome && cause.code !== 'response-mismatch') {
     cause.what += ` ${what}`
     cause.advice = `${cause.advice} ${advice}`.trim()
     cause.evidence = [...cause.evidence.slice(0, MAX_STEPS - 1), { ...evidence.at(-1)!, text: what }]

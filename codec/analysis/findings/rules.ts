@@ -29,6 +29,7 @@ import { acks0ConnectionClosed, duplicateRecords, logTruncated } from './produce
 import { fetchHeld, noPartitions, startsAtEnd, topicCreated } from './quiet.ts'
 import { slowRebalance } from './rebalances.ts'
 import { malformedFrame, throttled, unsupportedVersion } from './requests.ts'
+import { responseMismatch } from './responses.ts'
 import { retries } from './retries.ts'
 import type { FindingRule } from './rule.ts'
 import {
@@ -50,6 +51,7 @@ export const FINDING_RULES: Readonly<Record<FindingCode, FindingRule>> = {
   'tls-required': tlsRequired,
   'tls-to-plaintext': tlsToPlaintext,
   'malformed-frame': malformedFrame,
+  'response-mismatch': responseMismatch,
   'unsupported-version': unsupportedVersion,
   'sasl-not-enabled': saslNotEnabled,
   'sasl-failed': saslFailed,

@@ -56,12 +56,13 @@ export class Inspection {
     readonly list: FrameList,
     readonly notes = new ConversationNotes(list),
     decompressors?: Decompressors,
+    codes: readonly FindingCode[] = FINDING_CODES,
   ) {
     this.loads = new RecordLoads(decompressors)
     this.model = notes.model
     this.model.followAll()
     this.findings = new FindingLog(this.model)
-    this.#rules = FINDING_CODES.map((code) => {
+    this.#rules = codes.map((code) => {
       const hooks = FINDING_RULES[code](this.#contextFor(code))
       this.findings.register(code, hooks.review)
       return this.#guardHooks(code, hooks)

@@ -49,8 +49,11 @@ interface Match {
 const asksNothing = (element: Field): boolean =>
   listSubjectArrays(element).some(({ name }) => /Partition|Topics/.test(name) && element.get(name).value === 0)
 
-const nameSubject = ({ noun }: SubjectArray, key: Field): string =>
-  noun === 'partition' ? `Partition ${show(key)}` : `The ${key.name === 'TopicId' ? 'topic id' : noun} ${show(key)}`
+function nameSubject({ noun }: SubjectArray, key: Field): string {
+  if (noun === 'partition') return `Partition ${show(key)}`
+  if (noun === 'resource') return `The resource ${show(key)} of type ${show(key.sibling('ResourceType'))}`
+  return `The ${key.name === 'TopicId' ? 'topic id' : noun} ${show(key)}`
+}
 
 /** Matches the arrays of two bodies level by level, and reports the elements that are missing, not requested or repeated. */
 export class SubjectMatcher {
@@ -114,7 +117,7 @@ export class SubjectMatcher {
   }
 
   #reportMissing(array: SubjectArray, field: Field, asked: Field): void {
-    const failure = this.#aResponse.includes('Metadata') ? 'it does not exist' : 'it failed'
+    const failure = field.layout.subject.apiKey === API.Metadata ? 'it does not exist' : 'it failed'
     this.report({
       field,
       asked,

@@ -1,0 +1,196 @@
+/** Applies the rules for a response (rules/response/) to the frames of a list, for the findings and the tap. */
+import { API } from '../catalog/api-keys.ts'
+import { decodePlainFrame } from '../frame/decode-frame.ts'
+import type { Layout } from '../layout/layout.ts'
+import { checkResponse, PAIRING_RULE, type ResponseMismatch } from '../rules/response/check-response.ts'
+import { setBounded, ShortLivedMap } from './bounded-collections.ts'
+import type { FrameList } from './frame-list.ts'
+import { lacksSize, specOf } from './listed-spec.ts'
+
+export interface ListedMismatch extends Pick<ResponseMismatch, 'title' | 'rule' | 'path'> {
+  /** The indices of the frames. */
+  readonly request: number
+  readonly response: number
+  readonly requestPath: string | undefined
+}
+
+/**
+ * Checking an exchange takes many times as long as the rest of its analysis, so a large input is sampled. After
+ * `EXACT_BYTES`, each API has an allowance, to which each of its frames adds a share of its size.
+ */
+const EXACT_BYTES = 2 << 20
+const ALLOWANCE_BYTES = 8 << 10
+const SAMPLED_SHARE = 1 / 512
+/** The overhead of decoding a frame, counted as this many bytes. */
+const FRAME_COST_BYTES = 256
+
+/** What a race in Kafka can explain is reported only if at least this share of the responses with records has it, and this many. */
+const MIN_RACE_SHARE = 0.25
+const MIN_RACES = { unlikely: 1, likely: 3 }
+
+const hasBatch = ({ tape }: Layout): boolean => tape.shapes.some(({ region }) => region === 'batch')
+
+type ApiCounts = Record<'allowance' | 'withRecords' | 'races', number>
+
+/** Compares each response with the request that has its correlation id. */
+export class ExchangeChecker {
+  readonly #requests = new ShortLivedMap<Uint8Array>()
+  /** By API key. */
+  readonly #counts: ApiCounts[] = []
+  #exactBytes = EXACT_BYTES
+
+  /** `onSkip` is called for each response that the sample leaves out. */
+  constructor(
+    private readonly list: FrameList,
+    private readonly onSkip?: () => void,
+  ) {}
+
+  /** Consumes the next frame of the list. Undefined unless it is a response that was checked. */
+  check(index: number, bytes: Uint8Array): readonly ListedMismatch[] | undefined {
+    const { list } = this
+    if (list.apiKey(index) < 0 || !list.isComplete(index)) return undefined
+    const counts = (this.#counts[list.apiKey(index)] ??= { allowance: ALLOWANCE_BYTES, withRecords: 0, races: 0 })
+    const cost = FRAME_COST_BYTES + bytes.length
+    counts.allowance += cost * SAMPLED_SHARE
+    if (!list.isResponse(index)) {
+      if (counts.allowance <= 0) return undefined
+      this.#spend(counts, cost)
+      this.#requests.set(index, new Uint8Array(bytes))
+      return undefined
+    }
+    const request = list.partner(index)
+    if (request < list.first || !list.isComplete(request)) return undefined
+    if (this.#requests.get(request)) {
+      this.#spend(counts, cost)
+      return this.#compare(request, index, bytes, counts)
+    }
+    this.onSkip?.()
+    return undefined
+  }
+
+  #compare(request: number, response: number, bytes: Uint8Array, counts: ApiCounts): ListedMismatch[] {
+    const requestBytes = this.#requests.get(request)!
+    this.#requests.delete(request)
+    const [asked, layout] = [this.#decode(request, requestBytes), this.#decode(response, bytes)]
+    const found = checkResponse(layout, asked, { includesRaces: true })
+    if (hasBatch(layout) || hasBatch(asked)) counts.withRecords++
+    if (found.some(({ race }) => race)) counts.races++
+    const isFrequent = counts.races >= counts.withRecords * MIN_RACE_SHARE
+    return found
+      .filter(({ race }) => !race || (isFrequent && counts.races >= MIN_RACES[race]))
+      .filter(({ rule }, i, all) => all.findIndex((other) => other.rule === rule) === i)
+      .map(({ title, rule, path, request: field }) => ({
+        title,
+        rule,
+        path,
+        request,
+        response,
+        requestPath: field?.path,
+      }))
+  }
+
+  /** Single records get no rows, because no rule reads them. */
+  #decode(index: number, bytes: Uint8Array): Layout {
+    const { side = 'request', apiKey, version } = specOf(this.list, index, bytes)
+    return decodePlainFrame(bytes, { side, apiKey, version, hasSize: !lacksSize(this.list, index, bytes) }, 0)
+  }
+
+  #spend(counts: ApiCounts, cost: number): void {
+    if (this.#exactBytes > 0) this.#exactBytes -= cost
+    else counts.allowance -= cost
+  }
+}
+
+/** How many frames are searched for the next request of a connection. */
+const MAX_SEARCHED_FRAMES = 2000
+const CORRELATION_ID = 'header.correlationId'
+
+function describe(request: number, response: number, title: string): ListedMismatch {
+  return { request, response, title, rule: PAIRING_RULE, path: CORRELATION_ID, requestPath: CORRELATION_ID }
+}
+
+/**
+ * The part of the pairing rule that needs a whole connection: responses with an unknown id, repeated, out of order or
+ * left out. A capture that lost frames looks whole once it is saved again, so what such a loss explains is not reported.
+ */
+export class OrderChecker {
+  /** By connection: the latest request that has had its turn. */
+  readonly #latest: number[] = []
+  /** By connection: a pending request of an API that has had no response yet. */
+  readonly #waiting = new Map<number, number>()
+  /** Produce needs none with acks=0. */
+  readonly #apisWithResponse = new Set<number>([API.Produce])
+
+  constructor(private readonly list: FrameList) {}
+
+  /** Consumes the next frame of the list. */
+  check(frame: number): ListedMismatch | undefined {
+    const { list } = this
+    if (list.kind(frame) !== 'message' || !this.#sawAll(frame)) return undefined
+    const connection = list.connection(frame)
+    if (list.isResponse(frame))
+      return list.partner(frame) < 0 ? this.#checkUnpaired(frame, connection) : this.#checkTurn(frame, connection)
+    if (!this.#apisWithResponse.has(list.apiKey(frame)) && !this.#waiting.has(connection))
+      setBounded(this.#waiting, connection, frame)
+    return undefined
+  }
+
+  /** Whether a mismatch still holds, now that the frames and gaps after it are known. */
+  isProven({ request, response }: ListedMismatch): boolean {
+    const { list } = this
+    if (request < list.first || !this.#sawAll(response)) return false
+    if (list.partner(request) >= 0) return list.partner(request) <= response
+    if (list.partner(response) >= 0) return !this.#apisWithResponse.has(list.apiKey(request))
+    const next = this.#findRequest(response, response, Math.min(list.length, response + MAX_SEARCHED_FRAMES))
+    const id = list.correlationId(response)
+    const fitsLostRequest = next >= 0 && list.correlationId(request) < id && id < list.correlationId(next)
+    return !fitsLostRequest
+  }
+
+  #checkTurn(response: number, connection: number): ListedMismatch | undefined {
+    const request = this.list.partner(response)
+    this.#apisWithResponse.add(this.list.apiKey(request))
+    if (request < (this.#latest[connection] ?? -1))
+      return describe(request, response, 'It comes after the response to a later request.')
+    this.#latest[connection] = request
+    const waiting = this.#waiting.get(connection)
+    if (waiting === undefined || waiting > request) return undefined
+    this.#waiting.delete(connection)
+    if (waiting === request || waiting < this.list.first) return undefined
+    return describe(waiting, response, 'The response to a later request comes in its place.')
+  }
+
+  #checkUnpaired(response: number, connection: number): ListedMismatch | undefined {
+    const { list } = this
+    const latest = this.#latest[connection] ?? -1
+    // Live traffic can have dropped its request.
+    if (list.first > Math.max(0, latest) || !list.isComplete(response)) return undefined
+    const id = list.correlationId(response)
+    if (latest >= 0 && list.partner(latest) >= 0 && list.correlationId(latest) === id) {
+      const title = `The correlation id ${id} has already had its response.`
+      return describe(latest, response, title)
+    }
+    const request = this.#findRequest(response, Math.max(latest + 1, response - MAX_SEARCHED_FRAMES), response)
+    if (request < 0) return undefined
+    this.#latest[connection] = request
+    this.#waiting.delete(connection)
+    return describe(
+      request,
+      response,
+      `The correlation id is ${id}, but the request has ${list.correlationId(request)}.`,
+    )
+  }
+
+  #sawAll(frame: number): boolean {
+    return this.list.connections[this.list.connection(frame)]!.isWhole === true
+  }
+
+  /** The first request in a range of frames that is on the connection of `response`; -1 without one. */
+  #findRequest(response: number, start: number, end: number): number {
+    const { list } = this
+    const connection = list.connection(response)
+    for (let frame = start; frame < end; frame++)
+      if (list.connection(frame) === connection && !list.isResponse(frame) && list.apiKey(frame) >= 0) return frame
+    return -1
+  }
+}
