@@ -15,7 +15,7 @@ const SAMPLE_MS = 12
 /** Milliseconds for one call. @typedef {{ cpu: number, wall: number }} Times */
 /**
  * A line of the table. `goal` is the highest good value, or with `isLeast` the lowest; without it the line is only for
- * information. `maxRatio` is a goal against commit bd29b11f: how many times its time or memory this build may take. `clock` is
+ * information. `maxRatio` is a goal against commit a19d1d6d: how many times its time or memory this build may take. `clock` is
  * the same figure in wall time.
  *
  * @typedef {{ what: string, against?: string, value: number, clock?: number, unit: string, goal?: number, maxRatio?: number, isLeast?: boolean }} Row

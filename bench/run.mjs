@@ -1,12 +1,18 @@
 /**
  * `npm run bench`: one table with the speed of Wirescope beside other programs and beside its goals. `-- --json` prints the
  * rows as JSON, `-- --only records,metadata` measures only these groups, and `-- --against FOLDER` also measures a built
- * checkout of commit bd29b11f, for the goals that are relative to it. docs/performance.md explains the table.
+ * checkout of commit a19d1d6d, for the goals that are relative to it. docs/performance.md explains the table.
+ *
+ * The two builds run at the same time, and on one core where `taskset` can pin them. So a change in the machine's speed
+ * affects both alike. One after the other, it can look like a difference of 20%.
  */
 // @ts-check
-import { spawnSync } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { resolve } from 'node:path'
+import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { withBuildRatios } from './measure.mjs'
@@ -46,16 +52,16 @@ const { json, only, group, against } = parseArgs({
 }).values
 // The processes of the groups inherit it.
 if (against !== undefined) process.env['BENCH_AGAINST'] = resolve(against)
-if (group === undefined) printAll(only?.split(',') ?? GROUPS)
+if (group === undefined) await printAll(only?.split(',') ?? GROUPS)
 else console.log(JSON.stringify(await (await import(`./groups/${group}.mjs`)).rows()))
 
 /** @param {readonly string[]} wanted */
-function printAll(wanted) {
+async function printAll(wanted) {
   const unknown = wanted.find((name) => !GROUPS.includes(name))
   if (unknown !== undefined) throw new Error(`There is no group ${unknown}, only ${GROUPS.join(', ')}`)
-  const rows = wanted
-    .flatMap(measureGroup)
-    .map((row) => ({ ...row, ...(row.goal !== undefined && { missed: isMissed(row) }) }))
+  const measured = []
+  for (const name of wanted) measured.push(...(await measureGroup(name)))
+  const rows = measured.map((row) => ({ ...row, ...(row.goal !== undefined && { missed: isMissed(row) }) }))
   const [processor] = cpus()
   const date = new Date().toISOString().slice(0, 10)
   const about = { processor: processor?.model ?? 'unknown', node: process.version, date }
@@ -63,25 +69,28 @@ function printAll(wanted) {
   else console.log([`${about.processor}, Node ${about.node}, ${date}`, '', ...table(rows)].join('\n'))
 }
 
-/** The other build is measured only if a goal is relative to it. @param {string} name @returns {Row[]} */
-function measureGroup(name) {
-  const rows = rowsOf(name)
-  if (against === undefined || rows.every(({ maxRatio }) => maxRatio === undefined)) return rows
-  return withBuildRatios(rows, rowsOf(name, resolve(against)))
+/** The other build is measured only if a goal is relative to it. @param {string} name @returns {Promise<Row[]>} */
+async function measureGroup(name) {
+  const source = readFileSync(new URL(`./groups/${name}.mjs`, import.meta.url), 'utf8')
+  if (against === undefined || !source.includes('maxRatio')) return rowsOf(name)
+  const pin = spawnSync('taskset', ['-c', '0', 'true']).status === 0 ? ['taskset', '-c', '0'] : []
+  const [own, other] = await Promise.all([rowsOf(name, undefined, pin), rowsOf(name, resolve(against), pin)])
+  // Wall times on a shared core say nothing.
+  return withBuildRatios(own, other).map(({ clock: _, ...row }) => row)
 }
 
 /**
  * In a process of its own, so that no group pays for the garbage and the compiled code of another.
  *
- * @param {string} name @param {string} [build] @returns {Row[]}
+ * @param {string} name @param {string} [build] @param {readonly string[]} [pin] @returns {Promise<Row[]>}
  */
-function rowsOf(name, build) {
-  const args = [fileURLToPath(import.meta.url), '--group', name]
-  const { status, stdout } = spawnSync(process.execPath, args, {
+async function rowsOf(name, build, pin = []) {
+  const [program, ...args] = [...pin, process.execPath, fileURLToPath(import.meta.url), '--group', name]
+  const child = spawn(program, args, {
     stdio: ['ignore', 'pipe', 'inherit'],
-    encoding: 'utf8',
     env: { ...process.env, BENCH_BUILD: build },
   })
+  const [stdout, [status]] = await Promise.all([text(child.stdout), once(child, 'exit')])
   if (status === 0) return JSON.parse(stdout)
   console.error(`The group ${name} failed, so its rows are not in the table.`)
   process.exitCode = 1

@@ -7,7 +7,7 @@ import { writeMetadata } from '../write-metadata.mjs'
 
 const hexOf = (bytes) => Buffer.from(bytes).toString('hex')
 
-/** Clients are imported last, because that can slow down the other measurements: see docs/performance.md. */
+/** Clients are imported last, because importing `@platformatic/kafka` almost halves the speed of decoding. */
 const CLIENTS = [
   {
     name: 'kafkajs',

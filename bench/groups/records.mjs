@@ -6,7 +6,7 @@ import * as wirescope from '../wirescope.mjs'
 
 const hexOf = (bytes) => Buffer.from(bytes).toString('hex')
 
-/** Clients are imported last, because that can slow down the other measurements: see docs/performance.md. */
+/** Clients are imported last, because importing `@platformatic/kafka` almost halves the speed of decoding. */
 const CLIENTS = [
   { name: 'kafkajs', load: () => import('../kafkajs.mjs'), minSpeedup: 20 },
   { name: 'platformatic', load: () => import('../platformatic.mjs') },

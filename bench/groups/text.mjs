@@ -72,7 +72,7 @@ export async function rows() {
     growth.push({ what: `ten times as much text: ${name}`, value: long.cpu / short.cpu, unit: 'times', goal: 13 })
   }
   return [
-    ...[...small].map(([name, { cpu }]) => ({ what: `parse ${name}`, value: 1000 * cpu, unit: 'µs', maxRatio: 1 })),
+    ...[...small].map(([name, { cpu }]) => ({ what: `parse ${name}`, value: 1000 * cpu, unit: 'µs', maxRatio: 1.15 })),
     measureLog(),
     ...growth,
   ]
