@@ -15,10 +15,10 @@ import type {
   PrintedNote,
   PrintedRecord,
   ParsedInput,
-  SizeMeaning,
   SkipReason,
-  Understood,
 } from './parsed-input.ts'
+import type { SizeMeaning } from './prose/false-sizes.ts'
+import type { Understood } from './prose/understood.ts'
 import { listFormsIn } from './parsed-input.ts'
 import { CLIENT_LABELS } from './prose/clients.ts'
 import { formatWayToBytes, GET_BYTES_PAGE } from './prose/get-bytes.ts'

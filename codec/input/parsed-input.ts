@@ -4,6 +4,7 @@ import type { KafkaClient } from '../catalog/settings/client-setting.ts'
 import type { Side } from '../frame/header.ts'
 import type { Format } from '../frame/frame-spec.ts'
 import type { LineContext, NodeEvent } from './logs/line-context.ts'
+import type { Understood } from './prose/understood.ts'
 import type { ConnectionClose } from '../net/byte-stream.ts'
 import type { RecordHeader } from '../records/value.ts'
 
@@ -274,32 +275,6 @@ export interface InputSkip {
   readonly column: number
   readonly text: string
   readonly why: SkipReason
-}
-
-/** One thing that a text without bytes says. */
-export interface InputFact {
-  readonly name: string
-  readonly value: string
-  /** What a number really is, such as the text `HTTP` that was read as a size. */
-  readonly meaning?: SizeMeaning
-  readonly line: number
-}
-
-/** The meaning of four bytes that a program read as a size. */
-export interface SizeMeaning {
-  readonly protocol: 'http' | 'http-request' | 'http2' | 'tls' | 'ssh' | 'amqp' | 'line-breaks' | 'text'
-  /** The four bytes as text, or for TLS the kind of record, such as `handshake`. */
-  readonly text: string
-  /** For TLS, such as `TLS 1.2`. */
-  readonly version?: string
-  /** Eight hex digits. */
-  readonly hex: string
-}
-
-/** A text that has no bytes but can be understood. */
-export interface Understood {
-  readonly kind: 'kafka-dump-log' | 'size-in-message' | 'unsupported-version'
-  readonly facts: readonly InputFact[]
 }
 
 /** A request and its response as a broker's request log writes them: parsed JSON, with integers beyond 2^53 as bigint. */

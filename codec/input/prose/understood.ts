@@ -2,11 +2,25 @@
  * The readers behind `ParsedInput.understood`, for texts without bytes. `explain/` has the full answer to an error message,
  * and finds false sizes and rejected versions in the same way.
  */
-import type { InputFact, Understood } from '../parsed-input.ts'
 import { type FormReader, problemAt } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 import { findRejectedVersions } from './api-mentions.ts'
-import { findFalseSizes } from './false-sizes.ts'
+import { findFalseSizes, type SizeMeaning } from './false-sizes.ts'
+
+/** One thing that a text without bytes says. */
+export interface InputFact {
+  readonly name: string
+  readonly value: string
+  /** What a number really is, such as the text `HTTP` that was read as a size. */
+  readonly meaning?: SizeMeaning
+  readonly line: number
+}
+
+/** A text that has no bytes but can be understood. */
+export interface Understood {
+  readonly kind: 'kafka-dump-log' | 'size-in-message' | 'unsupported-version'
+  readonly facts: readonly InputFact[]
+}
 
 /** Keys that kafka-dump-log prints; several of them on a line identify it. */
 const DUMP_KEYS =
