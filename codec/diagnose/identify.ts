@@ -4,7 +4,7 @@
  * is left is ranked against all APIs (recognise.ts).
  */
 import { int32At } from '../bytes/numbers.ts'
-import { PendingByConnection, type PendingRequests } from '../frame/pairing.ts'
+import { PendingByConnection } from '../frame/pairing.ts'
 import { type Candidate, candidatesFor, mayBeOtherResponse, rankOf } from './candidates.ts'
 import type { Chosen } from './possible-specs.ts'
 import { allowed, requestAt } from './possible-specs.ts'
@@ -106,6 +106,8 @@ class Identifier {
   /** The position of the last part with each correlation id. */
   readonly #lastWithId: ReadonlyMap<number, number>
   #previous: PreviousRequest | undefined
+  /** The last request, also after its response. Bare bytes that follow can be further attempts at that response. */
+  #lastRequest: PreviousRequest | undefined
 
   constructor(
     readonly parts: readonly ChunkPart[],
@@ -132,6 +134,7 @@ class Identifier {
     const part = this.parts[position]!
     const side = this.chosen.side ?? sideOf(part, this.#clients)
     const meter = this.#recogniser.meter.part()
+    this.#dropEarlierAttempts(position)
     const reading =
       this.#readByHeader(part, side, meter) ?? this.#readAsToken(part) ?? this.#readByContent(position, side, meter)
     this.#trackLogin(part, reading)
@@ -142,11 +145,27 @@ class Identifier {
     return { steps: meter.steps, tried: meter.tried, found: { frame, ...(layout && { layout }) } }
   }
 
+  /** Of several attempts at one request, the only response belongs to the last. */
+  #dropEarlierAttempts(position: number): void {
+    const [part, last] = [this.parts[position]!, this.#previous]
+    if (!last || !isBare(part) || this.#lastWithId.get(last.id) !== position) return
+    const pending = this.state.connections.of(undefined)
+    const isEarlierAttempt = (request: PendingRequest | undefined): boolean =>
+      request !== undefined && request.index < last.index && request.spec.apiKey === last.spec.apiKey
+    while (isEarlierAttempt(pending.peek(last.id))) pending.take(last.id)
+  }
+
+  #findRequest(part: ChunkPart): FrameSpec | undefined {
+    const id = int32At(part.bytes, 4)
+    const answered = isBare(part) && this.#lastRequest?.id === id ? this.#lastRequest : undefined
+    return (this.state.connections.of(part.connection).peek(id) ?? answered)?.spec
+  }
+
   /** As a request, or as the response to the request with its correlation id. */
   #readByHeader(part: ChunkPart, side: Chosen['side'], meter: Meter): Reading | undefined {
     const request = side === 'response' ? undefined : (this.#requests.get(part) ?? readAsRequest(part, this.chosen))
     this.#requests.delete(part)
-    const paired = side === 'request' ? undefined : readAsResponse(part, this.state.connections.of(part.connection))
+    const paired = side === 'request' ? undefined : readAsResponse(part, this.#findRequest(part))
     for (const one of [request, paired]) if (one) meter.count(one.layout)
     const read = choose(request, paired)
     if (!read) return undefined
@@ -187,7 +206,8 @@ class Identifier {
   #pair({ connection }: ChunkPart, { spec, sure, follows }: Reading, id: number | undefined): number | undefined {
     const index = this.state.count++
     const pending = this.state.connections.of(connection)
-    this.#previous = spec.side === 'request' && sure && id !== undefined ? { spec, id, connection } : undefined
+    this.#previous = spec.side === 'request' && sure && id !== undefined ? { index, spec, id, connection } : undefined
+    if (spec.side === 'request') this.#lastRequest = this.#previous
     if (follows) return pending.take(follows.id)?.index
     if (id === undefined) return undefined
     if (spec.side === 'request') pending.add(id, { index, spec })
@@ -195,6 +215,9 @@ class Identifier {
     return undefined
   }
 }
+
+/** Bytes that no text places on a connection were put together by hand. */
+const isBare = ({ connection, direction }: ChunkPart): boolean => connection === undefined && direction === undefined
 
 function toFrame(part: ChunkPart, reading: Reading, correlationId?: number, partner?: number): IdentifiedFrame {
   const { chunk, start, end, newline } = part
@@ -220,8 +243,7 @@ interface PendingRequest {
   readonly spec: FrameSpec
 }
 
-interface PreviousRequest {
-  readonly spec: FrameSpec
+interface PreviousRequest extends PendingRequest {
   readonly id: number
   readonly connection: number | undefined
 }
@@ -342,9 +364,8 @@ function readAsRequest({ bytes, sized }: ChunkPart, chosen: Chosen): DecodedCand
 }
 
 /** The frame as the response to the request that has its correlation id. */
-function readAsResponse({ bytes }: ChunkPart, pending: PendingRequests<PendingRequest>): DecodedCandidate | undefined {
+function readAsResponse({ bytes }: ChunkPart, request: FrameSpec | undefined): DecodedCandidate | undefined {
   if (bytes.length < 8 || startsValidRecords(bytes)) return undefined
-  const request = pending.peek(int32At(bytes, 4))?.spec
   if (!request) return undefined
   const { apiKey, version } = request
   return readCandidate(bytes, { format: 'size+header+body', side: 'response', apiKey, version })

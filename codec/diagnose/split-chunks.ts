@@ -10,6 +10,7 @@ import { Meter } from './meter.ts'
 import { type Chosen, matchSize, requestAt } from './possible-specs.ts'
 import { startsValidRecords } from '../records/valid-records.ts'
 import { splitFrames, type SplitPiece } from './split-frames.ts'
+import { findOwnLines } from './split-lines.ts'
 import { findResponseStarts } from './response-start.ts'
 import { readAsValue, splitValues } from './value-reading.ts'
 import { PROVEN_VALUE } from './weights.ts'
@@ -26,6 +27,11 @@ export interface Chunk {
    * @internal
    */
   readonly holes?: readonly { readonly at: number; readonly isReplaced?: boolean }[]
+  /**
+   * The first byte of each line of the text.
+   * @internal
+   */
+  readonly lineStarts?: { readonly indexes: readonly number[] }
 }
 
 /** A piece of a chunk, which may be a frame. */
@@ -51,7 +57,7 @@ export function splitChunks(chunks: readonly Chunk[], chosen: Chosen, schemas = 
   const isOpen = [chosen.format, chosen.side, chosen.apiKey, chosen.version].every((one) => one === undefined)
   let previous: Uint8Array | undefined
   const meter = new Meter(TRUNCATED_BUDGET)
-  return chunks.flatMap(({ bytes: given, direction, connection, holes }, chunk) => {
+  const split = ({ bytes: given, direction, connection, holes }: Chunk, chunk: number): ChunkPart[] => {
     const bytes = plainBytes(given)
     const whole = bytes.length > 0 && (format !== 'size+header+body' || startsValidRecords(bytes))
     // What was sent over a connection is no key or value, and neither is a request with a client id.
@@ -75,7 +81,7 @@ export function splitChunks(chunks: readonly Chunk[], chosen: Chosen, schemas = 
     previous = bytes.subarray(pieces.at(-1)?.start)
     if (responseStarts) {
       const location = { start: 0, end: bytes.length, chunk, direction, connection: undefined }
-      return { ...location, sized: hasSize(responseStarts[0]!.spec), alone: true, value, responseStarts, bytes }
+      return [{ ...location, sized: hasSize(responseStarts[0]!.spec), alone: true, value, responseStarts, bytes }]
     }
     const alone = pieces.length === 1
     return pieces.map((piece) => ({
@@ -87,8 +93,27 @@ export function splitChunks(chunks: readonly Chunk[], chosen: Chosen, schemas = 
       value: alone && !piece.newline ? value : undefined,
       bytes: bytes.subarray(piece.start, piece.end),
     }))
+  }
+  return chunks.flatMap((chunk, index) => {
+    const { bytes, lineStarts } = chunk
+    const hasFrames = format === 'size+header+body' && lineStarts && !startsValidRecords(bytes)
+    const cuts = hasFrames ? findOwnLines(plainBytes(bytes), lineStarts.indexes) : []
+    if (cuts.length === 0) return split(chunk, index)
+    return [0, ...cuts].flatMap((from, i) =>
+      split(sliceChunk(chunk, from, cuts[i]), index).map((part) => ({
+        ...part,
+        start: from + part.start,
+        end: from + part.end,
+      })),
+    )
   })
 }
+
+const sliceChunk = ({ bytes, holes = [], ...chunk }: Chunk, start: number, end?: number): Chunk => ({
+  ...chunk,
+  bytes: bytes.subarray(start, end),
+  holes: holes.map((hole) => ({ ...hole, at: hole.at - start })),
+})
 
 const startsRequest = (bytes: Uint8Array): boolean =>
   int32At(bytes, 0) === bytes.length - 4 && requestAt(bytes, 4)?.hasClientId === true

@@ -7,7 +7,7 @@ import { SASL_FRAME } from '../nested/sasl/frame.ts'
 import { countNewlineBytes } from '../nested/values/damage.ts'
 import { type Candidate, candidatesFor, rankOf } from './candidates.ts'
 import { decodesCleanly } from './severe-problems.ts'
-import { hasSizeTwice } from './hypotheses/size.ts'
+import { hasSizeTwice, withRightSize } from './hypotheses/size.ts'
 import { Meter } from './meter.ts'
 import { type Chosen, isOfUnknownApi, requestAt, startsPartialBatch, MAX_SIZE_ERROR } from './possible-specs.ts'
 import { MIN_UNSIZED_SCORE, PROVEN_VALUE } from './weights.ts'
@@ -64,7 +64,7 @@ export function splitFrames(
     (bytes.length - at > MAX_SIZE_ERROR &&
       int32At(bytes, at + 4) === int32At(bytes, last.start + 8) &&
       requestAt(bytes, last.start + 4)?.hasClientId === true)
-  if (!startsNext && needsMore(bytes.subarray(last.start, last.end), chosen, before)) return withRest
+  if (!startsNext && needsMore(bytes.subarray(last.start), last.end - last.start, chosen, before)) return withRest
   // The bytes after the last complete frame must be the start of another one; otherwise the sizes were not sizes.
   const sized = bytes.length - at < 4 || startsFrame(bytes, at)
   return sized || pieces.length > 1 || requestAt(bytes, 4)
@@ -203,10 +203,16 @@ function knownSpec(frame: Uint8Array, chosen: Chosen, previousRequest?: Uint8Arr
     : { format, side: chosen.side ?? 'response', apiKey, version }
 }
 
-/** Whether the fields of a known frame do not end within its size. */
-function needsMore(frame: Uint8Array, chosen: Chosen, previousRequest?: Uint8Array): boolean {
+/** Whether the fields of the first frame in some bytes go on after `end`, where its size ends it. */
+function needsMore(bytes: Uint8Array, end: number, chosen: Chosen, previousRequest?: Uint8Array): boolean {
+  const frame = bytes.subarray(0, end)
   const spec = knownSpec(frame, chosen, previousRequest)
-  return spec !== undefined && !decodesCleanly(decodePlain(frame, spec))
+  if (spec) return !decodesCleanly(decodePlain(frame, spec))
+  if (bytes.length - end > MAX_SIZE_ERROR || bytes.length > MAX_COMPARED_BYTES) return false
+  const [without, withRest] = [frame, withRightSize(bytes, { width: 4 })].map(
+    (one) => candidatesFor(one, { ...chosen, format: 'size+header+body' }, new Meter(), [], false)[0],
+  )
+  return withRest?.clean === true && (without?.clean !== true || rankOf(withRest) > rankOf(without))
 }
 
 function startsFrame(bytes: Uint8Array, at: number): boolean {

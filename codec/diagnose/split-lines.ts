@@ -1,0 +1,86 @@
+/**
+ * Finds the lines of a text that begin a frame although no size leads there. Without that, a frame with a wrong size
+ * would swallow the next one:
+ *
+ *     00000013 0012 0000 00000001 0005 68656c6c6f    the size is 4 too large
+ *     0000000f 0012 0000 00000002 0005 68656c6c6f    begins a frame, by its header
+ */
+import { int32At } from '../bytes/numbers.ts'
+import { decodePlain } from '../frame/decode.ts'
+import { MIN_FRAME_BYTES } from '../input/proof.ts'
+import { areFrames, hasRequestHeader } from '../input/whole-frames.ts'
+import { candidatesFor } from './candidates.ts'
+import { Meter } from './meter.ts'
+import { MAX_SIZE_ERROR, requestAt } from './possible-specs.ts'
+import { decodesCleanly } from './severe-problems.ts'
+
+const FORMAT = 'size+header+body'
+/** Correlation ids count up, so those of neighbouring frames are close. */
+const MAX_ID_DISTANCE = 16
+
+/** The offsets, among `lineStarts`, at which the bytes are to be divided. */
+export function findOwnLines(bytes: Uint8Array, lineStarts: readonly number[]): number[] {
+  if (areFrames(bytes)) return []
+  const boundaries = new Set([...lineStarts, bytes.length])
+  const meter = new Meter()
+  const cuts: number[] = []
+  let broken = skipWholeFrames(bytes, 0, boundaries)
+  for (const [line, start] of lineStarts.entries()) {
+    if (start - broken < MIN_FRAME_BYTES) continue
+    const end = start + 4 + int32At(bytes, start)
+    const isWhole = end - start >= MIN_FRAME_BYTES && boundaries.has(end)
+    const before = bytes.subarray(broken, start)
+    const own = bytes.subarray(start, isWhole ? end : lineStarts[line + 1])
+    const areSingleLines = lineStarts[line - 1] === broken && end === (lineStarts[line + 1] ?? bytes.length)
+    const isFrame = isWhole
+      ? isRequest(own) || hasRelatedId(own, before) || (areSingleLines && isPlausible(own, meter))
+      : isAnotherAttempt(own, before)
+    if (!isFrame) continue
+    cuts.push(start)
+    broken = skipWholeFrames(bytes, start, boundaries)
+  }
+  return cuts
+}
+
+/** Follows the sizes from an offset, and returns the last end of a line that they lead to. */
+function skipWholeFrames(bytes: Uint8Array, from: number, boundaries: ReadonlySet<number>): number {
+  let last = from
+  for (let at = from; at + 4 <= bytes.length && int32At(bytes, at) > 0;) {
+    at += 4 + int32At(bytes, at)
+    if (boundaries.has(at)) last = at
+  }
+  return last
+}
+
+/** A number before zeros reads as Produce v0, so that API needs a client id. */
+const isRequest = (frame: Uint8Array): boolean =>
+  hasRequestHeader(frame, 4) ||
+  (Boolean(requestAt(frame, 4)?.apiKey) && decodesCleanly(decodePlain(frame, { format: FORMAT, side: 'request' })))
+
+/** Whether a frame is the response to the bytes before it, or another response like them. */
+function hasRelatedId(frame: Uint8Array, before: Uint8Array): boolean {
+  const id = int32At(frame, 4)
+  const request = requestAt(before, 4)
+  if (request && id === int32At(before, 8)) {
+    const { apiKey, version } = request
+    if (decodesCleanly(decodePlain(frame, { format: FORMAT, side: 'response', apiKey, version }))) return true
+  }
+  // A field with an int32 length also ends with its line, but then the size before it is far from that line.
+  return hasNearlyRightSize(before) && Math.abs(id - int32At(before, 4)) <= MAX_ID_DISTANCE
+}
+
+function isPlausible(frame: Uint8Array, meter: Meter): boolean {
+  const [best] = candidatesFor(frame, { format: FORMAT }, meter)
+  return best !== undefined && best.clean && !best.isAbsurd
+}
+
+const hasNearlyRightSize = (frame: Uint8Array): boolean =>
+  frame.length > MIN_FRAME_BYTES && Math.abs(int32At(frame, 0) + 4 - frame.length) <= MAX_SIZE_ERROR
+
+/** Whether a line whose own size is wrong too repeats the header of the frame before it, or is a request of its own. */
+function isAnotherAttempt(line: Uint8Array, before: Uint8Array): boolean {
+  const repeatsHeader = int32At(line, 4) === int32At(before, 4)
+  const areNearlyRight = hasNearlyRightSize(line) && hasNearlyRightSize(before)
+  if (!hasRequestHeader(line, 4)) return repeatsHeader && areNearlyRight
+  return areNearlyRight || (repeatsHeader && hasRequestHeader(before, 4))
+}
