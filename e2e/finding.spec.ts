@@ -2,6 +2,7 @@
 import { expect, type Page, test } from '@playwright/test'
 import { findings as violations } from './support/axe.ts'
 import { selected } from './support/conversation.ts'
+import { more } from './support/editor.ts'
 import { LiveTap } from './support/live-tap.ts'
 
 const stepper = (page: Page) => page.getByRole('navigation', { name: 'Steps' })
@@ -74,13 +75,13 @@ test('a fold of a finding opens in place, and Share has its steps as Mermaid tex
   expect(clipped).toEqual([])
 })
 
-test('a paste with a finding has a tab for it, and Back and reload return to the finding', async ({ page }) => {
+test('a paste with a finding opens as a conversation, and Back and reload return to the finding', async ({ page }) => {
   await page.goto('decode/')
   // A Heartbeat v0 request, and GROUP_AUTHORIZATION_FAILED.
   await page
     .getByRole('textbox', { name: 'Bytes in any form' })
     .fill('0000001b 000c 0000 00000001 0004 64656d6f 0004 73686f70 00000001 0001 6d\n00000006 00000001 001e')
-  await page.getByRole('tab', { name: 'Findings' }).click()
+  await more(page, 'Open as a conversation')
   await page.getByRole('button', { name: 'Step through' }).click()
   await expect(step(page)).toContainText('00 1e')
   await step(page)
@@ -88,7 +89,7 @@ test('a paste with a finding has a tab for it, and Back and reload return to the
     .click()
   await expect(page.locator('[data-path="body.ErrorCode"][aria-selected=true]').first()).toBeVisible()
   await page.goBack()
-  await expect(page).toHaveURL(/decode\/\?tab=findings&finding=[\w-]+$/)
+  await expect(page).toHaveURL(/decode\/\?tab=overview&finding=[\w-]+$/)
   await expect(step(page)).toContainText('00 1e')
   await page.reload()
   await expect(step(page)).toContainText('00 1e')

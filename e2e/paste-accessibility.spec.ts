@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { severeFindings } from './support/axe.ts'
-import { BROKEN, paste, TWO_MISTAKES } from './support/paste.ts'
+import { BROKEN, items, paste, TWO_MISTAKES } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 
 for (const colorScheme of ['light', 'dark'] as const)
@@ -8,7 +8,7 @@ for (const colorScheme of ['light', 'dark'] as const)
     await page.emulateMedia({ colorScheme })
     // A broken frame and a valid one.
     await paste(page, `${BROKEN} 00000012 0012 0000 00000007 0008 64656d6f2d617070`)
-    await page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option').first().click()
+    await items(page).first().click()
     await expect(page.locator('ins').first()).toBeVisible()
     expect(await severeFindings(page)).toEqual([])
     await paste(page, TWO_MISTAKES)

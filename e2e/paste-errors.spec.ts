@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test'
 import { severeFindings } from './support/axe.ts'
 import { openApi } from './support/editor.ts'
-import { box, openChange, reading } from './support/paste.ts'
+import { box, items, openChange, reading } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 
 const LOG = `%7|1772443851.204|HEARTBEAT|billing#consumer-1| [thrd:main]: heartbeat: REBALANCE_IN_PROGRESS
@@ -11,21 +11,18 @@ const LOG = `%7|1772443851.204|HEARTBEAT|billing#consumer-1| [thrd:main]: heartb
 %6|1772444453.730|FAIL|billing#consumer-1| [thrd:kafka-1:9092/1]: Disconnected`
 
 const title = (page: Page) => page.getByRole('heading', { level: 1 })
-const openAnswer = (page: Page) => page.locator('.error-answer[open]')
+const openAnswer = (page: Page) => page.locator('.error-answer')
 
 test('each error has one answer, and the first that is not routine is open', { tag: '@main' }, async ({ page }) => {
   await page.goto('decode/')
   await box(page).fill(LOG)
   await expect(title(page)).toHaveText('3 error messages')
   await expect(reading(page)).toHaveText('from a librdkafka log without bytes')
-  await expect(page.locator('.error-answer h2')).toHaveText([
-    'REBALANCE_IN_PROGRESS error 27',
-    'UNKNOWN_MEMBER_ID error 25',
-    'Connection closed no error code, in 2 lines',
-  ])
+  await expect(items(page)).toHaveText([/REBALANCE_IN_PROGRESS/, /UNKNOWN_MEMBER_ID/, /Connection closed.*in 2 lines/])
+  await expect(page.locator('.error-answer h2')).toHaveText('UNKNOWN_MEMBER_ID error 25')
   await expect(openAnswer(page)).toContainText('Look for MAXPOLL')
   await expect(openAnswer(page).locator('[data-look=marked]')).toHaveText('ErrorCode00 1925')
-  await expect(page.locator('.text-editor u')).toHaveText([/REBALANCE/, /UNKNOWN/, 'Disconnected', 'Disconnected'])
+  await expect(page.locator('.text-editor u')).toHaveText([/UNKNOWN/])
   expect(await severeFindings(page)).toEqual([])
 
   await openChange(page)
@@ -41,8 +38,9 @@ test('on a phone, an answer opens by keyboard and fits the screen', async ({ pag
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto('decode/')
   await box(page).fill(LOG)
-  await page.locator('.error-answer summary').last().press('Enter')
-  await expect(openAnswer(page)).toHaveCount(2)
+  await page.getByRole('listbox', { name: 'Found in the text' }).press('End')
+  await expect(openAnswer(page)).toContainText('Connection closed')
+  await expect(page.locator('.text-editor u')).toHaveText(['Disconnected', 'Disconnected'])
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
   await openAnswer(page).last().getByRole('link', { name: 'Get the bytes' }).click()
   await expect(page).toHaveURL(/manual\/get-the-bytes\/#librdkafka$/)
@@ -60,11 +58,10 @@ test('the search takes a message without a code to its answer', async ({ page })
 test('errors beside a list of versions are explained on request', async ({ page }) => {
   await page.goto('decode/')
   await box(page).fill('Produce(0): 0 to 9,\nFetch(1): 0 to 12\nkafka: UNSUPPORTED_VERSION')
-  await expect(title(page)).toHaveText('ApiVersions response v0')
-  await page.getByRole('button', { name: 'Explain errors' }).click()
-  await expect(title(page)).toHaveText('1 error message')
+  await expect(title(page)).toHaveText('1 frame and 1 error message')
+  await items(page).last().click()
   await expect(openAnswer(page)).toContainText('UNSUPPORTED_VERSION')
   await expect(page.getByRole('alert')).toHaveCount(0)
-  await page.getByRole('button', { name: 'Show the bytes' }).click()
-  await expect(title(page)).toHaveText('ApiVersions response v0')
+  await items(page).first().click()
+  await expect(page.getByRole('grid', { name: /ApiVersions v0 response/ })).toBeVisible()
 })

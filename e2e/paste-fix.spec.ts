@@ -179,12 +179,14 @@ test('a broken frame opens in the editor with its diagnosis, and is fixed there'
   await expectBytes(response.getByRole('grid'), BROKEN)
 })
 
-test('after a fix the page counts the bytes it shows, and the paste box offers them', async ({ page }) => {
-  await paste(page, COMPACT)
-  await expect(reading(page)).toHaveText('51 bytes, from hex')
+test('after a fix, text that is no plain hex is marked as the original, and can be updated', async ({ page }) => {
+  const text = Buffer.from(COMPACT, 'hex').toString('base64')
+  await paste(page, text)
+  await expect(reading(page)).toHaveText('51 bytes, from base64')
   await fixButton(page).click()
-  await expect(reading(page)).toHaveText('52 bytes, from hex')
-  await expect(box(page)).toHaveValue(COMPACT)
+  await expect(reading(page)).toHaveText('52 bytes, from base64')
+  await expect(box(page)).toHaveValue(text)
+  await expect(page.getByText('Original text, without your edits')).toBeVisible()
   await page.getByRole('button', { name: 'Update text' }).click()
   await expect(box(page)).toHaveValue(/^00 00 00 30 /)
   await expect(box(page)).toBeFocused()

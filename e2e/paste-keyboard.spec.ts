@@ -1,12 +1,6 @@
 import { expect, type Page } from '@playwright/test'
-import { BROKEN, box, expectBytes, REPAIRED, pastedGrid, verdict } from './support/paste.ts'
+import { BROKEN, box, expectBytes, REPAIRED, pastedGrid, pressPaste, verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
-
-/** Puts a text on the clipboard, as copying it elsewhere does. */
-async function copy(page: Page, text: string): Promise<void> {
-  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
-  await page.evaluate((copied) => navigator.clipboard.writeText(copied), text)
-}
 
 /** Presses Tab until the button of this name has the focus. */
 async function tabTo(page: Page, name: string): Promise<void> {
@@ -24,10 +18,9 @@ async function tabTo(page: Page, name: string): Promise<void> {
 test('bytes are pasted, read and fixed from the front page by keyboard only', async ({ page }) => {
   await page.goto('')
   await expect(box(page)).toBeVisible()
-  await copy(page, BROKEN)
   await page.keyboard.press('v')
   await expect(box(page)).toBeFocused()
-  await page.keyboard.press('Control+v')
+  await pressPaste(page, BROKEN)
   const title = page.getByRole('heading', { level: 1, name: /ApiVersions response v5/ })
   await expect(title).toBeFocused()
   const grid = pastedGrid(page, 'ApiVersions v5 response')
@@ -55,9 +48,8 @@ test('pasting outside a field decodes at once, and Back returns', { tag: '@main'
   await page.goto('api/OffsetDelete/')
   const grid = page.getByRole('grid', { name: 'Bytes of the request' })
   await expect(grid).toBeVisible()
-  await copy(page, BROKEN)
   await grid.focus()
-  await page.keyboard.press('Control+v')
+  await pressPaste(page, BROKEN)
   await expect(box(page)).toHaveValue(BROKEN)
   await expectBytes(pastedGrid(page, 'ApiVersions v5 response'), BROKEN)
   await page.goBack()

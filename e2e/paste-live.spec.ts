@@ -1,10 +1,9 @@
 import { expect } from '@playwright/test'
-import { box, expectBytes, pastedGrid, verdict } from './support/paste.ts'
+import { box, expectBytes, paste, pastedGrid, verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 
 test.use({ viewport: { width: 1280, height: 720 } })
 
-const RESPONSE = '00000014 00000007 00 0000 02 0012 0000 0004 00 00000000 00'
 const FIXED = '00000013 00000007 0000 02 0012 0000 0004 00 00000000 00'
 
 test('a sample is diagnosed beside its request, follows the text, and keeps its fix through undo', async ({ page }) => {
@@ -31,14 +30,22 @@ test('a sample is diagnosed beside its request, follows the text, and keeps its 
   await page.keyboard.type('0')
   await expect(page.locator('#paste-found')).toContainText('odd number of hex digits')
   await expectBytes(grid, FIXED)
-  await page.keyboard.type('1')
-  await expectBytes(grid, `${RESPONSE}01`)
-  await page.getByRole('button', { name: 'Undo text change' }).click()
-  await expectBytes(grid, FIXED)
-
-  await box(page).press('Control+End')
-  await page.keyboard.insertText('02')
-  await expectBytes(grid, `${RESPONSE}02`)
   await page.keyboard.press('Control+z')
-  await expectBytes(grid, FIXED)
+  await expect(verdict(page).getByRole('status')).toHaveText('Well-formed')
+  await expect(box(page)).toHaveValue(new RegExp(`\n${FIXED}$`))
+})
+
+test('a fix that a change of the original text discards can be restored', async ({ page }) => {
+  await paste(page, '[0, 0, 0, 15, 0, 18, 0, 0, 0, 0, 0, 7, 0, 1, 99]')
+  const grid = pastedGrid(page, 'ApiVersions v0 request')
+  await page.getByRole('button', { name: 'Apply fix' }).click()
+  for (const undo of [
+    () => page.getByRole('button', { name: 'Undo text change' }).click(),
+    () => page.keyboard.press('Control+z'),
+  ]) {
+    for (const key of ['Control+End', 'ArrowLeft', 'Shift+ArrowLeft', '8']) await box(page).press(key)
+    await expectBytes(grid, '0000000f 0012 0000 00000007 0001 62')
+    await undo()
+    await expectBytes(grid, '0000000b 0012 0000 00000007 0001 63')
+  }
 })

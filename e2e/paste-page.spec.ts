@@ -65,7 +65,7 @@ test('the text takes the room that a small frame leaves', async ({ page }) => {
 
 test('the text of several exchanges opens on request', async ({ page }) => {
   await decode(page, `${REQUEST}\n${LOG}`)
-  await expect(title(page)).toHaveText('2 exchanges')
+  await expect(title(page)).toHaveText('2 frames')
   await page.getByRole('button', { name: 'All 11 lines' }).click()
   await expect(page.locator('[data-line="11"]')).toBeInViewport()
   await page.getByRole('button', { name: 'Fewer lines' }).click()

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { readFileSync } from 'node:fs'
-import { expectBytes, paste, pastedGrid } from './support/paste.ts'
+import { expectBytes, items, paste, pastedGrid } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 
 const REQUEST = '00000012 0012 0000 00000007 0008 64656d6f2d617070'
@@ -25,9 +25,14 @@ Node 1: 127.0.0.1:9092
 
 test('a followed stream shows requests beside their responses', { tag: '@main' }, async ({ page }) => {
   await paste(page, STREAM)
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('2 exchanges')
-  const rows = page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option')
-  await expect(rows).toHaveText([/ApiVersions v0.*22 B.*20 B/, /OffsetDelete v0.*request.*30 B/])
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('3 frames')
+  const rows = items(page)
+  await expect(rows).toHaveText([
+    /ApiVersions request v0.*22 bytes/,
+    /ApiVersions response v0.*20 bytes/,
+    /OffsetDelete request v0.*30 bytes/,
+  ])
+  await rows.first().click()
   await page.getByRole('tab', { name: 'Both' }).click()
   await expectBytes(pastedGrid(page, 'ApiVersions v0 request'), REQUEST)
   await expectBytes(pastedGrid(page, 'ApiVersions v0 response'), RESPONSE)
@@ -41,6 +46,7 @@ test('request and response of a stream open side by side in the editor, and the 
   page,
 }) => {
   await paste(page, STREAM)
+  await items(page).first().click()
   await page.getByRole('button', { name: 'Open in editor' }).first().click()
   await expect(page.getByRole('heading', { level: 1, name: 'ApiVersions' })).toBeVisible()
   await page.getByRole('tab', { name: 'Both' }).click()
@@ -48,17 +54,18 @@ test('request and response of a stream open side by side in the editor, and the 
   await expectBytes(page.getByRole('grid', { name: 'Bytes of the response' }), RESPONSE)
   await expect(page).toHaveURL(/api\/ApiVersions\/\?v=0.*#1\./)
   await page.goBack()
-  await expect(page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option')).toHaveCount(2)
+  await expect(items(page)).toHaveCount(3)
 })
 
-test('a paste has the filter, the notes and the Save menu of a capture', async ({ page }) => {
+test('as a conversation, a paste has the filter, the notes and the Save menu of a capture', async ({ page }) => {
   const refused = RESPONSE.replace('00000007 0000', '00000007 002a')
   await paste(page, [LATER, REQUEST, refused].join('\n'))
+  await page.getByRole('button', { name: 'Open as a conversation' }).click()
   const frames = page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option')
   await page.getByRole('button', { name: 'Errors 1' }).click()
   await expect(frames).toHaveText([/ApiVersions.*INVALID_REQUEST/])
   await frames.last().click()
-  await expect(page.getByRole('group', { name: 'Notes on the exchange' })).toContainText('INVALID_REQUEST')
+  await expect(page.locator('.exchange-notes')).toContainText('INVALID_REQUEST')
 
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Save exchanges' }).click()

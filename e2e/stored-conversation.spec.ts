@@ -4,7 +4,7 @@ import { encodeFrame } from '../codec/index.ts'
 import { incidentBytes } from '../codec/testdata/sequences.ts'
 import { startDrop } from './support/conversation.ts'
 import { expectStored } from './support/stored-documents.ts'
-import { BROKEN, expectBytes, REPAIRED, paste, pastedGrid } from './support/paste.ts'
+import { BROKEN, expectBytes, items, REPAIRED, paste, pastedGrid } from './support/paste.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 
 const METADATA = '00000014 0003 0001 00000007 0006 636c69656e74 00000000'
@@ -12,11 +12,8 @@ const EDITED = '00000015 0003 0001 00000007 0007 636c69656e7473 00000000'
 const REQUEST = /^Bytes of Metadata v1 request/
 const RESPONSE = /^Bytes of ApiVersions v5 response/
 
-const frames = (page: Page) => page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option')
-
 async function editClient(page: Page): Promise<void> {
   const row = page.locator('[data-path="header.clientId"]')
-  await page.locator('[data-path="header"] .row-twist').click()
   await row.click()
   await row.getByRole('textbox').fill('clients')
   await expectBytes(pastedGrid(page, REQUEST), EDITED)
@@ -24,15 +21,15 @@ async function editClient(page: Page): Promise<void> {
 
 test('frames, the chosen one and its edits are there again after a reload', { tag: '@main' }, async ({ page }) => {
   await paste(page, `${REPAIRED}\n${METADATA}`)
-  await expect(frames(page)).toHaveCount(2)
-  await frames(page).last().click()
+  await expect(items(page)).toHaveCount(2)
+  await items(page).last().click()
   await editClient(page)
-  await frames(page).first().click()
+  await items(page).first().click()
   await expectBytes(pastedGrid(page, RESPONSE), REPAIRED)
   await expectStored(page, [/^Pasted bytes, ApiVersions v5 response and 1 more: .*00000014.*636c69656e7473/s])
   await page.reload()
   await expectBytes(pastedGrid(page, RESPONSE), REPAIRED)
-  await frames(page).last().click()
+  await items(page).last().click()
   await expectBytes(pastedGrid(page, REQUEST), EDITED)
 })
 
@@ -79,12 +76,14 @@ test('a file that is too large for a text is there again after a reload', async 
     mimeType: 'application/octet-stream',
     buffer: Buffer.concat(Array<Uint8Array>(40).fill(frame)),
   })
-  await expect(frames(page).first()).toHaveAttribute('aria-setsize', '40')
+  await page.getByRole('tab', { name: 'Exchanges 40' }).click()
+  await page.getByRole('listbox', { name: 'Exchanges' }).getByRole('option').first().click()
+  await expect(page.locator('.exchange-notes')).toContainText(/client "c{255}…"/)
+  await page.getByRole('button', { name: 'Show the frames' }).click()
   await expectStored(page, [/^Pasted bytes, Metadata v1 request and 39 more/])
   await page.reload()
-  await expect(frames(page).first()).toHaveAttribute('aria-setsize', '40')
+  await expect(items(page).first()).toHaveAttribute('aria-setsize', '40')
   await expect(pastedGrid(page, REQUEST)).toBeVisible()
-  await expect(page.locator('.exchange-notes')).toContainText(/client "c{255}…"/)
 })
 
 test('a text with a password is not stored, and the page says so', async ({ page }) => {

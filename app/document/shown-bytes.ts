@@ -9,6 +9,8 @@ export interface ShownBytes {
   readonly document: ByteDocument
   /** What the bytes are called, such as `Request`. */
   readonly title: string
+  /** Whether the tree unfolds the header if all rows then fit. A prerendered tree must not, because its rows would move. */
+  readonly unfoldsHeader?: boolean
   /** The path of the compressed row whose content is shown; undefined for the document's own bytes. */
   readonly row?: string
   /** The bytes that most likely caused the error after them. */
@@ -57,6 +59,8 @@ export interface Mistake {
   readonly range?: Range | undefined
   /** What the fix writes in place of `range`; undefined if that is not known or could be secret. */
   readonly replacement?: Uint8Array | undefined
+  /** Whether the frame only lacks its end. The lengths that reach beyond it are then no faults. */
+  readonly isTruncation?: boolean
   readonly isUnsure?: boolean | undefined
 }
 

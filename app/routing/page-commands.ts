@@ -4,6 +4,8 @@ import { useLayoutEffect } from 'react'
 export interface PageCommands {
   /** Undoes the last step, or redoes it with `true`. Returns whether there was one. */
   readonly undo?: (redo: boolean) => boolean
+  /** Takes a text that was pasted outside any field. Returns false to leave it to a new paste. */
+  readonly paste?: (text: string) => boolean
   /** Steps `by` versions up or down. */
   readonly stepVersion?: (by: number) => void
   /** Switches between one side and both. */

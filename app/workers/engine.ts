@@ -1,7 +1,8 @@
 /** Finds the frames in an input, and diagnoses a frame. It runs in the paste worker, and directly in an embed. */
 import {
   formatNumber,
-  countSkippedLines,
+  listSkippedLines,
+  recogniseClient,
   diagnose,
   explanationTitle,
   formatCauses,
@@ -25,12 +26,11 @@ import {
   type InputForm,
   type SchemaSources,
 } from '../../codec/index.ts'
-import { listRegions } from './list-regions.ts'
+import { countLines, ItemLister } from './paste-items.ts'
 import {
   type ExplainedCause,
   type MainProblem,
   type FoundFrame,
-  MAX_COLOURED_TEXT,
   MAX_MARKED_TEXT,
   type InputResult,
   type WorkerDiagnosis,
@@ -38,6 +38,9 @@ import {
 
 /** The number of matching specs that are offered. */
 const MAX_CANDIDATES = 12
+
+/** How much of a log's start is searched for signs of its client. */
+const CLIENT_SAMPLE_LENGTH = 20_000
 
 /** Reads text or binary data. `step` receives progress messages. */
 export async function readInput(
@@ -56,24 +59,28 @@ export async function readInput(
   } = await findFrames(input, { form, schemas: await loadSchemas(sources), spans: input.length <= MAX_MARKED_TEXT })
   const prose = typeof input === 'string' ? findProse(input, parsed) : undefined
   const explanation = prose && (await loadExplainer()).explainText(prose)
-  if (isInputProblem(parsed)) return { parsed, frames: [], refused: [], explanation, hasSecrets: isSecretText }
+  const source = new SourceText(typeof input === 'string' ? input : '')
+  const skipped = listSkippedLines(source, parsed)
+  const lister = new ItemLister(explanation?.answers)
+  const ofText = { explanation, skippedLines: skipped.length, lines: countLines(source, skipped, explanation?.answers) }
+  if (isInputProblem(parsed))
+    return { ...ofText, parsed, frames: [], items: lister.list(), refused: [], hasSecrets: isSecretText }
   const length = parsed.chunks.reduce((sum, { bytes }) => sum + bytes.length, 0)
   step(`Finding the frames in ${formatNumber(length)} bytes`)
   const frames: FoundFrame[] = []
   let hasSecrets = isSecretText
   for await (const frame of found) {
     hasSecrets ||= frame.hasSecrets
-    frames.push({
-      ...asMessage(frame),
-      ...(input.length <= MAX_COLOURED_TEXT && !frame.foreign && { regions: listRegions(frame.layout) }),
-    })
+    frames.push(asMessage(frame))
+    lister.add(frame, parsed)
   }
   return {
     // The chunks are sent without their bytes, which the frames have.
     parsed: { ...parsed, chunks: parsed.chunks.map(({ bytes, ...chunk }) => ({ ...chunk, length: bytes.length })) },
     frames,
-    explanation,
-    skippedLines: typeof input === 'string' ? countSkippedLines(new SourceText(input), parsed) : 0,
+    ...ofText,
+    items: lister.list(),
+    client: recogniseClient(source.text.slice(0, CLIENT_SAMPLE_LENGTH)),
     refused: refused
       .map(({ line, reason }) => `Line ${String(line)}: ${reason}`)
       .concat(

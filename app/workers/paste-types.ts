@@ -6,15 +6,13 @@ import type {
   InputChunk,
   InputProblem,
   ParsedInput,
+  Range,
+  KafkaClient,
   Splice,
 } from '../../codec/index.ts'
-import type { RegionRun } from './list-regions.ts'
 
 /** In longer texts, the page neither highlights nor dims characters. */
 export const MAX_MARKED_TEXT = 200_000
-
-/** Longer texts are not coloured by region. */
-export const MAX_COLOURED_TEXT = 20_000
 
 /** What other frames, or the folder of a segment, say about the topics of a frame. */
 export interface KnownTopics {
@@ -28,23 +26,41 @@ export interface KnownTopics {
 /** A frame as the worker found it, without its layout. */
 export type FoundFrame = Omit<FrameWithRows, 'layout'> & {
   readonly topics?: KnownTopics
-  /** The regions of its fields, if its text is short enough to be coloured. */
-  readonly regions?: readonly RegionRun[]
 }
 
-/** Counts the records in a tool's output. A record's key and value are separate frames. */
-export const countPrintedRecords = (frames: readonly FoundFrame[]): number =>
-  new Set(frames.flatMap(({ printed }) => printed?.record ?? [])).size
+/** A printed record's key and value are separate frames. Any other frame counts as a value alone. */
+export const countRecords = (frames: readonly FoundFrame[]): number =>
+  new Set(frames.map((frame) => frame.printed?.record ?? frame)).size
 
 /** What an input was recognised as. Its bytes are in the frames. */
 export interface RecognisedInput extends Omit<ParsedInput, 'chunks'> {
   readonly chunks: readonly (Omit<InputChunk, 'bytes'> & { readonly length: number })[]
 }
 
+/** A row of a paste's list: a frame, a run of records, or a distinct error message. */
+export interface PasteItem {
+  readonly kind: 'frame' | 'records' | 'error'
+  /** Its index among the frames, or among the answers. A run of records has `count` frames from there on. */
+  readonly index: number
+  readonly count: number
+  /** Its characters; an error message can have several places. Binary input has none. */
+  readonly ranges: readonly Range[]
+  /** The lowest is shown first. */
+  readonly rank: number
+  /** For a frame: the index of its request, or of its last response. */
+  readonly partner?: number | undefined
+}
+
 /** Everything that was found in an input. */
 export interface InputResult {
   readonly parsed: RecognisedInput | InputProblem
   readonly frames: readonly FoundFrame[]
+  /** In the order of the text. */
+  readonly items: readonly PasteItem[]
+  /** Counts of the lines that are not blank, and the runs of those that were not read. */
+  readonly lines?: { readonly count: number; readonly unread: number; readonly unreadRuns: readonly Range[] }
+  /** The client that logged the text. */
+  readonly client?: KafkaClient | undefined
   /** Entries of a request log that could not be encoded, a sentence each. */
   readonly refused: readonly string[]
   /** The number of lines that are not blank and gave no bytes. */

@@ -22,12 +22,17 @@ export async function readPart(
   const columnOf = ({ line, column }: { readonly line: number; readonly column: number }): number =>
     line === blankLines.length + 1 ? column + indent : column
 
-  const { parsed } = found
-  if (isInputProblem(parsed))
-    return { ...found, hasSecrets, parsed: { ...parsed, offset: parsed.offset + shift, column: columnOf(parsed) } }
-  return {
+  const { parsed, items, lines } = found
+  const moved: InputResult = {
     ...found,
     hasSecrets,
+    items: items.map((item) => ({ ...item, ranges: item.ranges.map(move) })),
+    ...(lines && { lines: { ...lines, unreadRuns: lines.unreadRuns.map(move) } }),
+  }
+  if (isInputProblem(parsed))
+    return { ...moved, parsed: { ...parsed, offset: parsed.offset + shift, column: columnOf(parsed) } }
+  return {
+    ...moved,
     parsed: {
       ...parsed,
       chunks: parsed.chunks.map((chunk) => ({

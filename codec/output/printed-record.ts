@@ -15,6 +15,14 @@ function bytesToText(bytes: Uint8Array | null, headerName?: string): string {
   return decoded ? `0x${decoded.text}` : 'null'
 }
 
+/** `orders: key 4711, value {"total":30}`, with only what the tool printed. */
+export function summarisePrinted(record: PrintedPart['record']): string {
+  const parts = (['key', 'value'] as const)
+    .filter((part) => record[part] !== null || !record.caveats[part])
+    .map((part) => `${part} ${bytesToText(record[part])}`)
+  return [record.topic, parts.join(', ')].filter(Boolean).join(': ')
+}
+
 /** `Value of tides[0], offset 4, key "pier-7": 33 bytes`, with only what the tool printed. */
 export function describePrinted({ record, part }: PrintedPart): string {
   const { topic, partition, offset, timestamp, key, value, headers, caveats } = record

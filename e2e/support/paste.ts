@@ -11,6 +11,17 @@ export async function paste(page: Page, text: string): Promise<void> {
   await expect(page.getByRole('button', { name: 'Change', exact: true })).toBeVisible()
 }
 
+/** Pastes a text with the keyboard, wherever the focus is. */
+export async function pressPaste(page: Page, text: string): Promise<void> {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await page.evaluate((copied) => navigator.clipboard.writeText(copied), text)
+  await page.keyboard.press('Control+v')
+}
+
+/** The rows of the list of what was found. */
+export const items = (page: Page): Locator =>
+  page.getByRole('listbox', { name: 'Found in the text' }).getByRole('option')
+
 /** The line beside the heading that says how the text was read. */
 export const reading = (page: Page): Locator => page.locator('.paste-reading > p')
 

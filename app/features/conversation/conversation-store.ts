@@ -57,12 +57,13 @@ export class Conversation {
   }
 
   /** Reads files in place of what is open. */
-  open(files: readonly File[], view: FirstView): void {
+  open(files: readonly File[], { frames, ...view }: FirstView & Partial<Pick<OpenConversation, 'frames'>>): void {
     const { filter, selected, tab = 'overview', follow = '', finding = '', findingStep = 1 } = view
     const topicNames = recallTopicNames(files[0]!)
-    this.#begin({ files, filter, tab, follow, finding, findingStep, topicNames }, selected)
+    this.#begin({ files, frames, filter, tab, follow, finding, findingStep, topicNames }, selected)
     if (topicNames.size > 0) this.#send((reader) => reader.nameTopics(topicNames))
     if (tab === 'overview') this.watchOverview(true)
+    if (frames) return this.#send((reader) => reader.openPaste(frames, filter, files[0]!.name))
     const { keyLogs } = keyLogStore.getState()
     this.#send((reader) => reader.open(files, filter, keyLogs))
     this.#stopKeyLogs = keyLogStore.subscribe((now) => {

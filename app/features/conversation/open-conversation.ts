@@ -8,6 +8,7 @@ import type {
   OverviewData,
   ReadExchange,
 } from '../../workers/conversation/types.ts'
+import type { FoundFrame } from '../../workers/paste-types.ts'
 
 export const CAPTURE_TABS = ['overview', 'sequence', 'exchanges', 'records'] as const
 export type CaptureTab = (typeof CAPTURE_TABS)[number]
@@ -33,8 +34,10 @@ export interface OpenConversation {
     readonly path: string | undefined
     readonly record?: RecordPosition
   } | null
-  /** The open files; empty for live traffic and for a paste. */
+  /** The open files; empty for live traffic and for a table of records. */
   readonly files: readonly File[]
+  /** The frames that were found in a pasted text. They are listed in place of its file. */
+  readonly frames: readonly FoundFrame[] | undefined
   readonly isLive: boolean
   /** Null until the worker's first report. */
   readonly state: ConversationState | null
@@ -57,6 +60,7 @@ export interface OpenConversation {
 
 export const NO_CONVERSATION: OpenConversation = {
   files: [],
+  frames: undefined,
   isLive: false,
   state: null,
   failure: '',

@@ -9,6 +9,9 @@ import { readPreference, writePreference } from '../../ui/preferences.ts'
 /** The width of the window from which an overview opens in Both. */
 const MIN_OVERVIEW_WIDTH = 1280
 
+const isWide = (): boolean =>
+  typeof matchMedia === 'undefined' || matchMedia(`(min-width: ${MIN_OVERVIEW_WIDTH}px)`).matches
+
 export interface PaneViewState {
   readonly isBoth: boolean
   readonly isEveryField: boolean
@@ -48,9 +51,13 @@ export class PaneView {
 
   /** Sets the tab and the tree for newly loaded frames, unless the URL or the visitor has chosen them. */
   setOverview(isOverview: boolean): void {
-    const isWide = typeof matchMedia === 'undefined' || matchMedia(`(min-width: ${MIN_OVERVIEW_WIDTH}px)`).matches
-    const { isBoth = isOverview && isWide, isEveryField = isOverview } = this.#choice
+    const { isBoth = isOverview && isWide(), isEveryField = isOverview } = this.#choice
     this.store.setState({ isBoth, isEveryField })
+  }
+
+  /** A pasted pair opens in Both if that fits, whatever was chosen for other frames. */
+  preferBoth(isPreferred: boolean): void {
+    this.store.setState({ isBoth: (isPreferred && isWide()) || this.#choice.isBoth === true })
   }
 
   /** Returns to the compact tree, unless every field was chosen. The tab stays. */

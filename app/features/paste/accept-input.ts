@@ -15,7 +15,8 @@ type PasteTarget = Pick<ReturnType<typeof pasteStore.getState>, 'setText' | 'set
 export function replaceTextWithFrames(frames: readonly Uint8Array[]): void {
   const { setText, setFile } = pasteStore.getState()
   const size = frames.reduce((sum, bytes) => sum + bytes.length, 0)
-  if (size <= MAX_HEX_TEXT_BYTES) setText(frames.map((bytes) => hexText(bytes)).join('\n'), true)
+  pasteStore.setState({ form: null, part: null })
+  if (size <= MAX_HEX_TEXT_BYTES) setText(frames.map((bytes) => hexText(bytes)).join('\n'))
   else
     setFile(
       new File(
@@ -49,4 +50,4 @@ export async function acceptInput(
 }
 
 /** Normalises line endings to LF, as a textarea does, so that offsets in its text match those in the store. */
-const withLineFeeds = (text: string): string => text.replace(/\r\n?/g, '\n')
+export const withLineFeeds = (text: string): string => text.replace(/\r\n?/g, '\n')

@@ -1,4 +1,5 @@
 /** Handles a paste outside any field, and a drop anywhere on the page. */
+import { pageCommands } from '../../routing/page-commands.ts'
 import { tryToLoad } from '../../ui/load-code.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { captureConversation } from '../conversation/conversation-store.ts'
@@ -53,7 +54,8 @@ export function listenForPasteAndDrop(isTyping: (target: EventTarget | null) => 
     const files = [...(event.clipboardData?.files ?? [])]
     if (text.trim() === '' && files.length === 0) return
     event.preventDefault()
-    void acceptAndShow(text.trim() === '' ? files : text)
+    if (text.trim() === '') void acceptAndShow(files)
+    else if (!pageCommands().paste?.(text)) void acceptAndShow(text)
   }
   let isPrepared = false
   const onDragOver = (event: DragEvent): void => {

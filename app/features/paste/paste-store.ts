@@ -3,15 +3,16 @@ import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import { type InputForm, isBroken, type Range } from '../../../codec/index.ts'
 import { schemaStore } from '../../document/schema-store.ts'
-import type { FoundFrame, InputResult } from '../../workers/paste-types.ts'
+import type { FoundFrame, InputResult, PasteItem } from '../../workers/paste-types.ts'
 import { readInWorker } from '../../workers/run-job.ts'
 
 /** How long a long text must stay unchanged before it is read. A short one is read after each keystroke. */
 const DEBOUNCE_MS = 250
-const MAX_SHORT_TEXT_LENGTH = 20_000
+export const MAX_SHORT_TEXT_LENGTH = 20_000
 
 /** A paste: its input, the result of reading it, and the selected frame. */
 export interface Pasted {
+  /** As it was typed or pasted. The page writes the frames' edits into what it shows of it. */
   readonly text: string
   /** Binary data that is too large to be shown as text, in place of a text. */
   readonly file: File | null
@@ -26,6 +27,8 @@ export interface Pasted {
   readonly found: InputResult | null
   /** The index of the frame that is shown. */
   readonly selected: number
+  /** The index of the error message that is shown in place of that frame. */
+  readonly selectedError: number | null
 }
 
 export interface PasteState extends Pasted {
@@ -37,8 +40,12 @@ export interface PasteState extends Pasted {
   readonly isEdited: boolean
   /** Whether the user was typing in another page's box, and so continues in the paste page's box. */
   readonly isTyping: boolean
+  /** How many requests and responses the last change has pasted; 0 if it was typed. */
+  readonly pastedFrames: number
   /** Sets the text and reads it. With `isNew`, the chosen input format and frame are reset. */
   readonly setText: (text: string, isNew?: boolean) => void
+  /** Sets a text of which `range` was just pasted, and selects what that holds. */
+  readonly addText: (text: string, range: Range) => void
   /** Sets binary data, and reads it at once. */
   readonly setFile: (file: File) => void
   /** Reads the text in another input format; null detects it again. */
@@ -48,6 +55,7 @@ export interface PasteState extends Pasted {
   readonly cancel: () => void
   /** Shows another frame. */
   readonly select: (index: number) => void
+  readonly selectItem: (item: PasteItem) => void
   /** Shows one frame that comes from elsewhere in the page, with no text. */
   readonly show: (frame: FoundFrame) => void
   /** Restores an earlier paste. If its reading was unfinished, it starts again. */
@@ -66,16 +74,42 @@ export const EMPTY_PASTE: Pasted = {
   failure: '',
   found: null,
   selected: 0,
+  selectedError: null,
 }
 
-/** The index of the frame to show first: the first faulty one, or else the first. A record opens at its value. */
-function findFirstShown(frames: readonly FoundFrame[]): number {
-  const faulty = frames.findIndex(
-    ({ worst, expectedCorrelationId }) => isBroken(worst) || expectedCorrelationId !== undefined,
-  )
-  const printed = frames[0]?.printed
-  return faulty >= 0 ? faulty : printed?.part === 'key' && printed.record.value ? 1 : 0
+type Selection = Pick<Pasted, 'selected' | 'selectedError'>
+
+/** A record opens at its value, and a run of them at the first faulty one. */
+function selectionOf({ kind, index, count }: PasteItem, frames: readonly FoundFrame[]): Selection {
+  if (kind === 'error') return { selected: 0, selectedError: index }
+  const faulty = frames.slice(index, index + count).findIndex(({ worst }) => isBroken(worst))
+  const printed = frames[index]?.printed
+  const first = printed?.part === 'key' && printed.record.value ? 1 : 0
+  return { selected: index + (faulty >= 0 ? faulty : first), selectedError: null }
 }
+
+export const findSelectedItem = (
+  items: readonly PasteItem[],
+  { selected, selectedError }: Selection,
+): PasteItem | undefined =>
+  items.find(({ kind, index, count }) =>
+    kind === 'error'
+      ? index === selectedError
+      : selectedError === null && selected >= index && selected < index + count,
+  )
+
+const findMostImportant = (items: readonly PasteItem[]): PasteItem | undefined =>
+  items.reduce<PasteItem | undefined>((best, item) => (best && best.rank <= item.rank ? best : item), undefined)
+
+export const listItemsIn = (items: readonly PasteItem[], { start, end }: Range): PasteItem[] =>
+  items.filter(({ ranges }) => ranges.some((range) => range.start < end && range.end > start))
+
+/** The number of requests and responses among some items. */
+export const countMessages = ({ frames, items }: Pick<InputResult, 'frames' | 'items'>): number =>
+  items.filter(({ kind, index }) => kind === 'frame' && frames[index]!.spec.side !== undefined).length
+
+/** While this stays the same, so does the selection. */
+const countFound = (found: InputResult | null): string => `${found?.frames.length} ${found?.items.length}`
 
 /** The chosen part of a text after one edit has made that `text`; null if nothing of it is left. */
 function movePart({ part, text: before }: Pasted, text: string): Range | null {
@@ -98,8 +132,20 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
   let running: { stop: AbortController; done: Promise<void> } | undefined
   /** Whether a short read is running. It is not aborted, because it ends sooner than a new worker would start. */
   let isBriefRead = false
-  /** The frame count of the last text that had frames. While it stays the same, so does the selection. */
-  let frameCount = 0
+  /** `countFound` of the last text that had something. */
+  let counts = ''
+  /** What was pasted, and has not been read yet. */
+  let pasted: Range | 'all' | undefined
+
+  const showResult = (found: InputResult): void => {
+    const { frames, items, hasSecrets } = found
+    const added = pasted === 'all' ? items : listItemsIn(items, pasted ?? { start: 0, end: 0 })
+    const next = findMostImportant(added.length > 0 || counts === countFound(found) ? added : items)
+    if (items.length > 0) counts = countFound(found)
+    pasted = undefined
+    const pastedFrames = countMessages({ frames, items: added })
+    set({ status: 'read', found, hasSecrets, pastedFrames, ...(next && selectionOf(next, frames)) })
+  }
 
   const read = (): Promise<void> => {
     clearTimeout(timer)
@@ -123,10 +169,7 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
           await work()
           return
         }
-        const { length } = found.frames
-        const selected = length === 0 || length === frameCount ? get().selected : findFirstShown(found.frames)
-        frameCount = length || frameCount
-        set({ status: 'read', found, selected, hasSecrets: found.hasSecrets })
+        showResult(found)
       } catch (error) {
         if (stop.signal.aborted) return
         isBriefRead = false
@@ -163,20 +206,28 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
     hasSecrets: false,
     isEdited: false,
     isTyping: false,
+    pastedFrames: 0,
     setText: (text, isNew = false) => {
       const isEmpty = text.trim() === ''
       const part = isNew ? null : movePart(get(), text)
       if (isBriefRead && !isNew && !isEmpty) return set({ text, part })
       halt()
-      if (isNew || isEmpty) frameCount = 0
+      if (isNew || isEmpty) counts = ''
+      pasted = isNew ? 'all' : undefined
       if (isEmpty) return set({ ...EMPTY_PASTE, text })
       set({ text, part, file: null, status: 'reading', step: 'Reading', ...(isNew && { form: null }) })
       if (isNew || text.length <= MAX_SHORT_TEXT_LENGTH) void read()
       else timer = setTimeout(() => void read(), DEBOUNCE_MS)
     },
+    addText: (text, range) => {
+      pasted = range
+      const isReading = isBriefRead && get().form === null && get().part === null
+      set({ text, file: null, form: null, part: null, status: 'reading' })
+      if (!isReading) void read()
+    },
     setFile: (file) => {
-      frameCount = 0
-      set({ text: '', file, form: null, part: null })
+      pasted = 'all'
+      set({ text: '', file, form: null, part: null, status: 'reading' })
       void read()
     },
     chooseForm: (form) => {
@@ -184,7 +235,7 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
       if (get().file !== null || get().text.trim() !== '') void read()
     },
     choosePart: (part) => {
-      frameCount = 0
+      counts = ''
       set({ part, form: null })
       void read()
     },
@@ -192,17 +243,20 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
       halt()
       set({ status: 'stopped', found: null })
     },
-    select: (selected) => set({ selected }),
+    select: (selected) => set({ selected, selectedError: null }),
+    selectItem: (item) => set(selectionOf(item, get().found?.frames ?? [])),
     show: (frame) => {
       halt()
       const parsed = { form: 'hex', chunks: [], skipped: [], alternatives: [] } as const
-      set({ ...EMPTY_PASTE, status: 'read', found: { parsed, frames: [frame], refused: [], hasSecrets: false } })
+      const items = [{ kind: 'frame', index: 0, count: 1, ranges: [], rank: 0 }] as const
+      set({ ...EMPTY_PASTE, status: 'read', found: { parsed, frames: [frame], items, refused: [], hasSecrets: false } })
     },
-    restore: (pasted) => {
+    restore: (earlier) => {
       halt()
-      frameCount = pasted.found?.frames.length ?? 0
-      set(pasted)
-      if (pasted.status === 'reading') void read()
+      counts = countFound(earlier.found)
+      pasted = undefined
+      set({ ...earlier, pastedFrames: 0 })
+      if (earlier.status === 'reading') void read()
     },
     settled: async () => {
       if (timer !== undefined) void read()

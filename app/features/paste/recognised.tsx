@@ -19,6 +19,7 @@ import {
   visibleText,
   type InputForm,
   type InputProblem,
+  type Range,
 } from '../../../codec/index.ts'
 import { Button } from '../../ui/button.tsx'
 import { usePaste } from './paste-store.ts'
@@ -33,8 +34,8 @@ const MAX_LISTED_SKIPS = 100
 const PROGRESS_DELAY_MS = 400
 const MAX_LISTED_HOLES = 3
 
-/** Progress, errors, and remarks on the text. */
-export function InputNotes() {
+/** Progress, errors, and remarks on the bytes of the text while some are shown. */
+export function InputNotes({ showsBytes }: { readonly showsBytes: boolean }) {
   const status = usePaste((state) => state.status)
   const failure = usePaste((state) => state.failure)
   const found = usePaste((state) => state.found)
@@ -48,8 +49,13 @@ export function InputNotes() {
         (isInputProblem(found.parsed) ? (
           <Problem problem={found.parsed} />
         ) : (
-          <Remarks parsed={found.parsed} found={found} />
+          showsBytes && <Remarks parsed={found.parsed} found={found} />
         ))}
+      {found?.refused.map((sentence) => (
+        <p key={sentence} className="error-note">
+          {sentence}
+        </p>
+      ))}
     </>
   )
 }
@@ -81,7 +87,7 @@ function Progress() {
   )
 }
 
-function selectText(start: number, end: number): void {
+export function selectText({ start, end }: Range): void {
   const box = document.getElementById(PASTE_FIELD)
   if (!(box instanceof HTMLTextAreaElement)) return
   // Browsers scroll to the caret on focus, but not to a selection.
@@ -90,10 +96,14 @@ function selectText(start: number, end: number): void {
   box.setSelectionRange(start, end)
 }
 
+interface FormChoiceProps {
+  readonly parsed: RecognisedInput | InputProblem
+  readonly onChoose: (form: InputForm | null) => void
+}
+
 /** The choice of input format. Other formats that fit come first in the list. */
-export function FormChoice({ parsed }: { readonly parsed: RecognisedInput | InputProblem }) {
+export function FormChoice({ parsed, onChoose }: FormChoiceProps) {
   const form = usePaste((state) => state.form)
-  const choose = usePaste((state) => state.chooseForm)
   const forms = listInputForms()
   const labelOf = (wanted: InputForm | undefined): string =>
     forms.find((one) => one.form === wanted)?.label ?? 'Not detected'
@@ -103,7 +113,7 @@ export function FormChoice({ parsed }: { readonly parsed: RecognisedInput | Inpu
       label="Input format"
       origin={form === null ? 'detected' : 'chosen'}
       value={form ?? ''}
-      onChoose={(value) => choose((value || null) as InputForm | null)}
+      onChoose={(value) => onChoose((value || null) as InputForm | null)}
     >
       <option value="">{form === null ? labelOf(parsed.form) : 'Detect automatically'}</option>
       {parsed.alternatives.length > 0 && (
@@ -139,7 +149,7 @@ function Problem({ problem }: { readonly problem: InputProblem }) {
       </p>
       <div className="paste-line">
         {problem.problem !== 'empty' && (
-          <Button variant="line" onClick={() => selectText(offset, offset + Math.max(1, token.length))}>
+          <Button variant="line" onClick={() => selectText({ start: offset, end: offset + Math.max(1, token.length) })}>
             Go to line {line}, column {column}
           </Button>
         )}
@@ -189,16 +199,17 @@ function Remarks({ parsed, found }: { readonly parsed: RecognisedInput; readonly
         </p>
       )}
       {newline !== undefined && <p className="paste-remark">{formatNewline(newline)}</p>}
-      {found.refused.map((sentence) => (
-        <p key={sentence} className="error-note">
-          {sentence}
-        </p>
-      ))}
     </>
   )
 }
 
-export function Skipped({ found: { parsed, skippedLines = 0, hasSecrets } }: { readonly found: InputResult }) {
+interface SkippedProps {
+  readonly found: InputResult
+  /** Gives the place of a range in the box. */
+  readonly move: (range: Range) => Range
+}
+
+export function Skipped({ found: { parsed, skippedLines = 0, hasSecrets }, move }: SkippedProps) {
   const skipped = isInputProblem(parsed) ? [] : parsed.skipped
   if (skipped.length === 0) return null
   return (
@@ -207,7 +218,7 @@ export function Skipped({ found: { parsed, skippedLines = 0, hasSecrets } }: { r
       <ol>
         {skipped.slice(0, MAX_LISTED_SKIPS).map(({ start, end, line, column, text, why }) => (
           <li key={`${start} ${why}`}>
-            <button type="button" onClick={() => selectText(start, end)}>
+            <button type="button" onClick={() => selectText(move({ start, end }))}>
               {line}:{column}
             </button>
             <span>{formatSkipReason(why)}</span>

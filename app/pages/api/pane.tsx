@@ -6,6 +6,7 @@ import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { NO_FORMATS, sourceOfResponse } from '../../document/source.ts'
 import { isWholeFrame, openExchange } from '../../features/share/open-exchange.ts'
+import { useVisit } from '../../routing/router.ts'
 import { pasteStore } from '../../features/paste/paste-store.ts'
 import { openPaste } from '../../features/paste/show-paste-box.ts'
 import { sendRequest } from '../../features/send/broker-client.ts'
@@ -86,9 +87,10 @@ function isResponseChecked(exchange: EditorExchange): boolean {
 function useSide(side: Side): PaneFrame {
   const exchange = useExchange()
   const stepOf = useExchangeState((state) => state.steps[side])
+  const unfoldsHeader = useVisit().handover[side] !== undefined
   return useMemo(
     () => ({
-      shown: { ...shownSide(exchange, side), stepOf },
+      shown: { ...shownSide(exchange, side), stepOf, unfoldsHeader },
       name: SIDE_LABELS[side],
       heading: <code className="pane-message">{exchange.api[side]}</code>,
       badge: side === 'response' && <ResponseOrigin request={exchange.request} />,
@@ -97,7 +99,7 @@ function useSide(side: Side): PaneFrame {
       onStep: (next) => followStep(next, exchange, side),
       findOriginal: () => exchange.original(side),
     }),
-    [exchange, side, stepOf],
+    [exchange, side, stepOf, unfoldsHeader],
   )
 }
 

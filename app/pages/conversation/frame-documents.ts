@@ -1,5 +1,5 @@
 /** The editable documents of a conversation's frames. Each is created when its frame is first shown. */
-import { type ProblemCode, sameSpec } from '../../../codec/index.ts'
+import { type ProblemCode, sameBytes, sameSpec, worstOf } from '../../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
 import { formatsOf } from '../../document/source.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
@@ -20,11 +20,23 @@ export function onFrameEdit(listener: (document: ByteDocument) => void): () => v
 /** The document of a frame; undefined if the frame has not been shown yet. */
 export const knownDocument = (frame: FoundFrame): ByteDocument | undefined => documents.get(frame)
 
-/** Lets a frame that was found again continue the document of the same frame in an earlier text. */
+/** Lets a frame that was found again, as it was or with its edits, continue its document from an earlier text. */
 export function shareDocument(earlier: FoundFrame, frame: FoundFrame): void {
-  documents.set(frame, documentOf(earlier))
+  const document = documentOf(earlier)
+  documents.set(frame, document)
+  const { bytes, spec } = document.store.getState()
   // Edits are detected by comparing these two by identity.
-  Object.assign(frame, { bytes: earlier.bytes, spec: earlier.spec })
+  Object.assign(frame, {
+    bytes: sameBytes(frame.bytes, bytes) ? bytes : earlier.bytes,
+    spec: sameSpec(frame.spec, spec) ? spec : earlier.spec,
+  })
+}
+
+/** A frame with its edits. */
+export function withEdits(frame: FoundFrame): FoundFrame {
+  const now = knownDocument(frame)?.store.getState()
+  if (!now || (now.bytes === frame.bytes && now.spec === frame.spec)) return frame
+  return { ...frame, bytes: now.bytes, spec: now.spec, worst: worstOf(now.layout.problems) }
 }
 
 /** The bytes of a frame with its edits. */

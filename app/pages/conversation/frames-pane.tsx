@@ -1,5 +1,5 @@
 /** A pasted or captured frame and its partner in the frame pane, with the inspector and the Share dialog. */
-import { type ReactNode, useEffect, useMemo, useState } from 'react'
+import { type ReactNode, useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import {
   DEPENDS_ON_READING,
   describePrinted,
@@ -38,6 +38,10 @@ interface FramesPaneProps extends Pick<FramePaneProps, 'current' | 'onCurrent' |
   readonly isListed?: boolean
   /** Whether the text that the frames were read from has changed since. */
   readonly isStale?: boolean
+  /** Whether two frames open side by side in a wide window. */
+  readonly prefersBoth?: boolean
+  /** The page's own items for the "…" menu. */
+  readonly menuItems?: readonly MenuItem[]
   /** Gets the frames whose verdict is final, whenever that may have changed. */
   readonly onJudged?: (shown: readonly ShownBytes[]) => void
   /** Wraps the inspector, for example in a portal. */
@@ -49,11 +53,14 @@ export function FramesPane({
   shown,
   isListed = false,
   isStale = false,
+  prefersBoth = false,
+  menuItems = [],
   wrapInspector,
   onJudged,
   ...pane
 }: FramesPaneProps) {
   const [view] = useState(() => new PaneView())
+  useLayoutEffect(() => view.preferBoth(prefersBoth), [view, prefersBoth])
   const first = usePaneFrame(frames[0]!, shown[0]!, shown[1], { isListed, isStale })
   const second = usePaneFrame(frames.at(-1)!, shown.at(-1)!, shown[0], { isListed, isStale })
   const judged = useVerdicts(frames.length > 1 ? [first, second] : [first])
@@ -69,6 +76,7 @@ export function FramesPane({
   const open = (): void => openDocument(document, current.partner)
   const usePageItems = (isPhone: boolean): MenuItem[] => [
     ...(isPhone && canOpen ? [{ label: 'Open in editor', onSelect: open }] : []),
+    ...menuItems,
     createPresentItem(judged.indexOf(current)),
   ]
   const request = shown[0]!.document
@@ -79,6 +87,7 @@ export function FramesPane({
       <FramePane
         {...pane}
         view={view}
+        isTabLocal={prefersBoth}
         usePageItems={usePageItems}
         frames={judged}
         send={canSend ? { request, onSend: () => void send(request, frames[0]!) } : undefined}

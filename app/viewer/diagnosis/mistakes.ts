@@ -1,11 +1,14 @@
 /** The causes of a malformed frame, as the panel above the tree tells them and grid, tree and text mark them. */
 import {
+  formatCount,
+  formatNumber,
   formatProblem,
   hasSecrets,
   hexDigits,
   hexText,
   isBroken,
   type Layout,
+  MAX_FRAME_BYTES,
   type Problem,
   sameBytes,
   type Splice,
@@ -76,4 +79,27 @@ export function blameTyping(
     replacement: isUndone && !isSecret ? old : undefined,
   }
   return { mistake, bytes }
+}
+
+/** Whether the bytes end inside a field, and the size and all lengths agree that more should follow. */
+export function isTruncated({ problems }: Layout): boolean {
+  const severe = problems.filter(({ severity }) => isBroken(severity))
+  const size = severe.find(({ code }) => code === 'size-mismatch')
+  const isSizePossible = size !== undefined && Number(size.actual) <= MAX_FRAME_BYTES
+  return isSizePossible && severe.length > 1 && severe.every(({ severity }) => severity === 'incomplete')
+}
+
+/** The one mistake of such a frame, at its end. */
+export function blameTruncation(layout: Layout): Mistake {
+  const { length } = layout.bytes
+  const { actual, expected } = layout.problems.find(({ code }) => code === 'size-mismatch')!
+  const missing = Number(actual) - Number(expected)
+  return {
+    title: `Truncated after ${formatNumber(length)} of ${formatCount(length + missing, 'byte')}`,
+    text: 'The size and the lengths before the end agree.',
+    remedy: 'Paste the rest of the frame.',
+    path: findPath(layout, '', length - 1),
+    range: { start: length, end: length },
+    isTruncation: true,
+  }
 }

@@ -35,7 +35,7 @@ import type { DocumentState } from '../../document/byte-document.ts'
 import { listLayouts } from '../../document/schema-store.ts'
 import type { Fault, Mistake } from '../../document/shown-bytes.ts'
 import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
-import { blameTyping, findPath, listMistakes, type Typed } from './mistakes.ts'
+import { blameTruncation, blameTyping, findPath, isTruncated, listMistakes, type Typed } from './mistakes.ts'
 
 /** The bytes and spec that result from following an explanation or its fix. */
 export interface NextStep {
@@ -199,6 +199,8 @@ function judgeBytes(state: JudgedState, { diagnosis, repaired, typed, isGuess }:
     const own = judgeProblem(state, worst)
     return { ...own, fault: { ...own.fault!, fix }, fix: { spec: state.spec, bytes: repaired } }
   }
+  if (verdict && !verdict.fix && isTruncated(state.layout))
+    return { ...verdict, mistakes: [blameTruncation(state.layout)] }
   if (verdict) return verdict
   const ofValue = findValueWarning(state)
   if (ofValue) return { level: 'warning', title: TITLES[ofValue.code] ?? 'The value does not fit its schema.' }

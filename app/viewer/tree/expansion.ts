@@ -14,6 +14,7 @@ const FRAME_KEY = '/Frame'
 
 export const UNTOUCHED: Expansion = { open: undefined, chosen: new Map() }
 export const ALL_OPEN: Expansion = { open: true, chosen: new Map() }
+export const HEADER_OPEN: Expansion = { open: undefined, chosen: new Map([[FRAME_KEY, true]]) }
 /** Only the root is open. */
 export const ALL_CLOSED: Expansion = { open: false, chosen: new Map([['', true]]) }
 

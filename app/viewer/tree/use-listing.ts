@@ -1,12 +1,20 @@
 /** The entries of a tree, and which of them is selected. A new selection unfolds the ancestors of its row. */
-import { useLayoutEffect, useMemo, useState, type Dispatch, type RefObject, type SetStateAction } from 'react'
+import {
+  useEffectEvent,
+  useLayoutEffect,
+  useMemo,
+  useState,
+  type Dispatch,
+  type RefObject,
+  type SetStateAction,
+} from 'react'
 import { bySeverity, type Layout, type Problem } from '../../../codec/index.ts'
 import type { OpenedRow } from '../../document/opened-rows.ts'
 import { useSelection, type Selection } from '../../document/selection.ts'
 import { useDocument, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { useView } from '../../ui/view-store.ts'
 import { isUnwrapped, ownerRow } from './compact-rules.ts'
-import { ancestorKeys, UNTOUCHED, withOpen, type Expansion } from './expansion.ts'
+import { ancestorKeys, HEADER_OPEN, UNTOUCHED, withOpen, type Expansion } from './expansion.ts'
 import { locate, type DecompressedLayouts, type FlatTree } from './flat-tree.ts'
 import { flattenLayout } from './flatten.ts'
 
@@ -33,7 +41,7 @@ export interface Listing {
 const TABLE_MARGIN = 90
 
 export function useListing(isCompact: boolean, element: RefObject<HTMLElement | null>): Listing {
-  const { document, fault, mistakes, ruleMarks } = useShownBytes()
+  const { document, fault, mistakes, ruleMarks, unfoldsHeader } = useShownBytes()
   const layout = useShownLayout()
   const opened = useDocument(document, (state) => state.opened)
   const selection = useSelection(({ selected }) => (selected?.document === document.id ? selected : null))
@@ -44,10 +52,11 @@ export function useListing(isCompact: boolean, element: RefObject<HTMLElement | 
   const isPointed = pointed !== null && selection?.from === 'tree'
 
   const contents = useMemo(() => findContents(layout, opened), [layout, opened])
-  const problems = useMemo(
-    () => new Map([...contents.values(), layout].flatMap((one) => [...problemsByPath(one)])),
-    [layout, contents],
-  )
+  const isTruncated = mistakes?.[0]?.isTruncation === true
+  const problems = useMemo(() => {
+    const all = [...contents.values(), layout].flatMap((one) => [...problemsByPath(one)])
+    return new Map(isTruncated ? all.filter(([, { severity }]) => severity !== 'incomplete') : all)
+  }, [layout, contents, isTruncated])
   // A selected row that had a problem stays listed while the user corrects it.
   const [held, setHeld] = useState<string>()
   const faultPath = mistakes ? undefined : fault?.path
@@ -69,6 +78,20 @@ export function useListing(isCompact: boolean, element: RefObject<HTMLElement | 
     () => flattenLayout(layout, { isCompact, expansion, contents, tableWidth, pinned: wrong, wanted: wantedRow }),
     [layout, isCompact, expansion, contents, tableWidth, wrong, wantedRow],
   )
+
+  const unfoldHeader = useEffectEvent(() => {
+    // The causes of a malformed frame will need the room.
+    if (!unfoldsHeader || !isCompact || expansion !== UNTOUCHED || wrong.length > 0) return
+    const spare = countSpareRows(element.current!)
+    if (spare <= 0) return
+    const unfolded = flattenLayout(layout, { isCompact, expansion: HEADER_OPEN, contents, tableWidth, pinned: wrong })
+    if (unfolded.length - flat.length <= spare) setExpansion(HEADER_OPEN)
+  })
+  // Once, when the tree first has a size.
+  const isMeasured = width !== Infinity
+  useLayoutEffect(() => {
+    if (isMeasured) unfoldHeader()
+  }, [isMeasured])
 
   const found = useMemo(() => (selection ? flat.locate(selection.path) : undefined), [flat, selection])
   const located = found ? selection : null
@@ -92,6 +115,14 @@ export function useListing(isCompact: boolean, element: RefObject<HTMLElement | 
   const isExact = selected >= 0 && flat.path(selected) === selection?.path
   const maxLength = Math.max(...[layout, ...contents.values()].map(({ bytes }) => bytes.length))
   return { flat, problems, wrong, located, selected, isExact, maxLength, setExpansion, point }
+}
+
+/** The height of a row whose description takes two lines. */
+const TALL_ROW_HEIGHT = 34
+
+function countSpareRows(tree: HTMLElement): number {
+  const [box, last] = [tree, tree.lastElementChild ?? tree].map((element) => element.getBoundingClientRect().bottom)
+  return Math.floor((Math.min(box!, innerHeight) - last!) / TALL_ROW_HEIGHT)
 }
 
 function isOmittedPath(layout: Layout, contents: DecompressedLayouts, path: string | undefined): boolean {

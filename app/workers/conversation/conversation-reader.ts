@@ -119,19 +119,17 @@ export class ConversationReader {
   }
 
   /** Reads the frames of a paste. Resolves when the analysis is complete. */
-  async openPaste(frames: readonly FoundFrame[], filter = ''): Promise<void> {
+  async openPaste(frames: readonly FoundFrame[], filter = '', name = 'paste'): Promise<void> {
     this.#stored.addFrames(frames)
-    const loader = (this.#loader = new FileLoader(this.#parts, [], 'paste'))
+    const loader = (this.#loader = new FileLoader(this.#parts, [], name))
     this.filter(filter)
     await loader.run()
   }
 
-  /** Stops the reader that this one replaces, and continues with its schemas and the rows in view. */
+  /** Stops the reader that this one replaces, and continues with its schemas and its list of records. */
   continueFrom(previous: ConversationReader): void {
-    this.#shown.view = previous.#shown.view
     this.#analysis.records.schemas = previous.#analysis.records.schemas
     this.records.continueFrom(previous.records)
-    this.sequence.continueFrom(previous.sequence)
     previous.#shown.setFilter('')
     if (previous.#loadingSources) void this.setSchemas(previous.#loadingSources)
   }

@@ -116,15 +116,6 @@ export class SequenceRun {
     this.#window = { from: 0, to: this.#window.to - this.#window.from }
   }
 
-  /** Takes over from the reader of a paste that has changed. */
-  continueFrom(previous: SequenceRun): void {
-    this.#view = previous.#view
-    this.#window = previous.#window
-    this.#moved = previous.#moved
-    this.#revision = previous.#revision
-    previous.watch(undefined)
-  }
-
   /**
    * Marks the diagram as stale, and schedules a layout. An urgent update abandons the current one, and skips the rest
    * between layouts.

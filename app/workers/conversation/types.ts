@@ -142,8 +142,6 @@ export interface ExchangeRow {
   /** A short summary: the topics or groups, and the records. */
   readonly about: string
   readonly errors: readonly FrameError[]
-  /** What is wrong with its bytes, in a word or two. Shown in place of the errors. */
-  readonly fault?: string | undefined
   /** Notes on the exchange, such as a retry or throttling, a sentence each. */
   readonly notes: readonly string[]
   /** The notes in a word or two each, for the row itself. */

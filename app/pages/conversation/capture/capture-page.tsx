@@ -85,6 +85,7 @@ function MissingFile() {
 
 const SHARED_VIEW =
   'It opens this tab with its filter. The file is not in the link: unless it is a sample, the recipient is asked for it.'
+const SHARED_PASTE = 'It opens this tab with its filter. If the text is not in the link, the recipient is asked for it.'
 
 /** Windows that show either the list or the exchange. */
 const ONE_PART = '(max-width: 1023px)'
@@ -102,7 +103,18 @@ const TABS: Readonly<Record<CaptureTab, Tab>> = {
   records: { title: 'Records', count: (_, records) => records, Panel: RecordsTab },
 }
 
-export function CapturePage({ visit }: { readonly visit: Visit }) {
+/** A tab with nothing in it is left out, unless it is the open one. */
+const listTabs = ({ counts }: ConversationState, open: CaptureTab): CaptureTab[] =>
+  CAPTURE_TABS.filter((id) => id !== 'records' || id === open || counts.records > 0)
+
+interface CapturePageProps {
+  readonly visit: Visit
+  /** For a paste, which is open already: where its frames come from, and the error messages of its text. */
+  readonly paste?: Readonly<Record<'source' | 'errors', ReactNode>>
+}
+
+export function CapturePage({ visit, paste }: CapturePageProps) {
+  const isPaste = paste !== undefined
   const state = useConversationState((open) => open.state)
   const failure = useConversationState((open) => open.failure)
   const records = useConversationState((open) => open.records?.counted)
@@ -139,12 +151,13 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
     hadFinding.current = hasFinding
   }, [hasFinding])
   useEffect(() => {
+    if (isPaste) return
     void openFromUrl(visit).then((hasFiles) => {
       setMissing(!hasFiles)
       if (hasFiles) setOpened(visit)
     })
-  }, [visit])
-  useEffect(() => syncUrl(visit), [visit])
+  }, [visit, isPaste])
+  useEffect(() => syncUrl(visit, isPaste), [visit, isPaste])
   useEffect(() => listenForKeys(), [])
   const isLog = state?.log !== undefined
   usePageCommands(useMemo(() => ({ isLog }), [isLog]))
@@ -201,7 +214,11 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
         {state && !state.log && (
           <>
             <div className="capture-top">
-              {state.tap ? <LiveHead state={state} tap={state.tap} /> : <FileHead state={state} />}
+              {state.tap ? (
+                <LiveHead state={state} tap={state.tap} />
+              ) : (
+                <FileHead state={state} source={paste?.source} />
+              )}
               <div className="capture-bar">
                 <Tabs
                   className="capture-tabs"
@@ -209,7 +226,7 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
                   panel="capture-panel"
                   value={tab}
                   onChange={(next) => captureConversation.showTab(next)}
-                  tabs={CAPTURE_TABS.map((id) => ({
+                  tabs={listTabs(state, tab).map((id) => ({
                     id,
                     title: TABS[id].title,
                     count: TABS[id].count?.(state, records),
@@ -227,7 +244,7 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
             </div>
             <div className="capture-body">
               <div id="capture-panel" className="capture-panel" role="tabpanel" aria-label={title}>
-                <Panel state={state} onOpen={open} />
+                <Panel state={state} onOpen={open} errors={paste?.errors} />
               </div>
               {exchange && (
                 <>
@@ -241,7 +258,7 @@ export function CapturePage({ visit }: { readonly visit: Visit }) {
           </>
         )}
       </main>
-      {isSharing && <ShareUrl what={SHARED_VIEW} onClose={closeShare} />}
+      {isSharing && <ShareUrl what={isPaste ? SHARED_PASTE : SHARED_VIEW} onClose={closeShare} />}
     </div>
   )
 }

@@ -7,7 +7,7 @@ import { pushPageUrl, replacePageUrl, type Visit } from '../../../routing/router
 const PLACE = ['tab', 'finding', 'follow'] as const
 const IN_URL = [...PLACE, 'findingStep', 'filter', 'selected', 'step'] as const
 
-function searchOf(open: OpenConversation): string {
+function searchOf(open: OpenConversation, isPaste: boolean): string {
   const { isLive, filter, selected, tab, follow, step, finding, findingStep } = open
   const search = new URLSearchParams(currentUrl().search)
   // Until the files are read, only the URL knows.
@@ -25,10 +25,11 @@ function searchOf(open: OpenConversation): string {
       : String(tab === 'sequence' && step?.exchange === selected ? step.frame : selected),
   )
   const tabName = isLog && tab === 'exchanges' ? LOG_URL_NAMES.tab : tab
-  set('tab', tab === defaultTab(search) ? '' : tabName)
+  // Without a tab, the URL of a paste names its text.
+  set('tab', tab === defaultTab(search) && !isPaste ? '' : tabName)
   set('finding', finding)
   set('step', finding === '' || findingStep === 1 ? '' : String(findingStep))
-  return search.toString().replace(/\b(live|serve)=/, '$1')
+  return search.toString().replace(/\b(live|serve|paste)=/, '$1')
 }
 
 /** Whether the user has gone to another place. After Back, Forward or a link, the URL names it already. */
@@ -39,11 +40,11 @@ function hasMoved(now: OpenConversation, before: OpenConversation): boolean {
 }
 
 /** Returns a cleanup function. */
-export function syncUrl(visit: Visit): () => void {
+export function syncUrl(visit: Visit, isPaste: boolean): () => void {
   return captureConversation.store.subscribe((now, before) => {
     if ((now.files.length > 0 || now.isLive) && IN_URL.some((key) => now[key] !== before[key])) {
       const write = hasMoved(now, before) ? pushPageUrl : replacePageUrl
-      write(visit, searchOf(now), currentUrl().hash)
+      write(visit, searchOf(now, isPaste), currentUrl().hash)
     }
     if (now.state && before.state && now.state.filter !== before.state.filter) captureConversation.showSelected()
   })

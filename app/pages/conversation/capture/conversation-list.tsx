@@ -1,5 +1,5 @@
 /** The table of exchanges, and the common filters. */
-import { useCallback, useState } from 'react'
+import { type ReactNode, useCallback, useState } from 'react'
 import { formatNumber } from '../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
@@ -57,6 +57,8 @@ export interface TabProps {
   readonly state: ConversationState
   /** Reveals the selected exchange. In a narrow window, it then covers the tab. */
   readonly onOpen: () => void
+  /** The error messages of a pasted text, for the overview. */
+  readonly errors?: ReactNode
 }
 
 export function ConversationList({ state, onOpen }: TabProps) {
@@ -104,13 +106,14 @@ export function Chips({ state }: { readonly state: ConversationState }) {
   const conversation = useConversation()
   const { filter, counts, exchanges, searched, phase } = state
   const isSearching = phase === 'reading' || searched < 1
+  const chips = CHIPS.filter((chip) => counts[chip.filter] > 0 || chip.filter === filter)
   return (
     <div className="list-chips" role="group" aria-label="Common filters">
       <div>
         <button type="button" aria-pressed={filter === ''} onClick={() => conversation.filter('')}>
           All <b>{formatNumber(exchanges)}</b>
         </button>
-        {CHIPS.map(({ filter: word, label }) => (
+        {chips.map(({ filter: word, label }) => (
           <button
             key={word}
             type="button"

@@ -23,22 +23,11 @@ interface ConversationRowsProps {
   readonly onScroll?: (first: number, visible: number) => void
   /** Reveals the selected exchange. In a narrow window, it then covers the list. */
   readonly onOpen: () => void
-  /** Adds what the page knows of an exchange and the worker does not. */
-  readonly revise?: (row: ExchangeRow) => ExchangeRow
   /** For a list of something else than exchanges. */
   readonly items?: { readonly label: string; readonly Row: ComponentType<RowProps> }
 }
 
-export function ConversationRows({
-  filter,
-  count,
-  moved,
-  tap,
-  onScroll,
-  onOpen,
-  revise,
-  items,
-}: ConversationRowsProps) {
+export function ConversationRows({ filter, count, moved, tap, onScroll, onOpen, items }: ConversationRowsProps) {
   const Item = items?.Row ?? Row
   const conversation = useConversation()
   const from = useConversationState((state) => state.from)
@@ -80,7 +69,7 @@ export function ConversationRows({
         rows.map((row, i) => (
           <Item
             key={from + i}
-            row={revise && row.kind === 'exchange' ? revise(row) : row}
+            row={row}
             count={count}
             index={from + i}
             top={topOf(from + i)}
@@ -136,9 +125,8 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
       </div>
     )
   const { frame, client, broker, version, about, errors, notes, marks, sizes, outcome } = row
-  const isUsual = row.isUsual && row.fault === undefined
-  const error =
-    row.fault ?? (FAILURES.includes(outcome) ? OUTCOME_LABELS[outcome] : errors.map(({ name }) => name).join(', '))
+  const { isUsual } = row
+  const error = FAILURES.includes(outcome) ? OUTCOME_LABELS[outcome] : errors.map(({ name }) => name).join(', ')
   return (
     <div
       {...common}

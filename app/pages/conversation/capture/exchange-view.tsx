@@ -156,7 +156,7 @@ function ExchangeHead({ exchange, shown, current, onBack, heading }: ExchangeHea
 }
 
 /** The errors of an exchange, and what the frames around it show. */
-export function ExchangeNotes({ row }: Pick<ReadExchange, 'row'>) {
+function ExchangeNotes({ row }: Pick<ReadExchange, 'row'>) {
   if (row.errors.length + row.notes.length + row.details.length === 0) return null
   return (
     <ul className="exchange-notes">

@@ -39,9 +39,11 @@ interface FileHeadProps {
   readonly state: ConversationState
   /** A log has its own heading, counts and filter box. */
   readonly parts?: Readonly<Record<'title' | 'counts' | 'filter', ReactNode>>
+  /** A paste has its own notes on what was read and stored. */
+  readonly source?: ReactNode
 }
 
-export function FileHead({ state, parts }: FileHeadProps) {
+export function FileHead({ state, parts, source }: FileHeadProps) {
   const conversation = useConversation()
   const { phase, name, exchanges, connections, clients, brokers, duration, size, bytesRead, hasSecrets } = state
   const { hasKeys = false, withoutKey = 0 } = state
@@ -108,8 +110,8 @@ export function FileHead({ state, parts }: FileHeadProps) {
       )}
       {withoutKey > 0 && <EncryptedNote count={withoutKey} />}
       {(phase === 'done' || phase === 'stopped') && <TopicNamesNote unnamed={state.unnamedTopics} />}
-      {!isReading && <CoverageNotes state={state} isOpen={exchanges === 0} />}
-      {(hasSecrets || hasKeys) && phase === 'done' && (
+      {source ?? (!isReading && <CoverageNotes state={state} isOpen={exchanges === 0} />)}
+      {(hasSecrets || hasKeys) && phase === 'done' && !source && (
         <p className="list-note">
           Not added to recent documents: it holds {hasKeys ? 'session keys' : 'a password or a token'}
         </p>

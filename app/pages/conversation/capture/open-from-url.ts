@@ -9,30 +9,32 @@ import type { Visit } from '../../../routing/router.ts'
 import { loadSchemaLibrary, returnBorrowedSchemas } from '../../../features/schemas/start-schemas.ts'
 import { EMPTY_SET, parseSchemaSet } from '../../../features/schemas/stored-schemas.ts'
 import { loadCode } from '../../../ui/load-code.ts'
+import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { decompressFileInWorker } from '../../../workers/run-job.ts'
 import { connect, isLiveUrl } from '../live/connect.ts'
 
 /** Opens the conversation of a visit. Resolves to false if this browser does not have its files. */
 export async function openFromUrl({ document, isReturn }: Visit): Promise<boolean> {
   const name = new URLSearchParams(currentUrl().search).get('capture') ?? ''
-  const view = readViewFromUrl()
   if (isLiveUrl()) {
+    const view = readViewFromUrl()
     connect(view.filter, view.tab)
     returnTo(view, isReturn)
     return true
   }
   await (findSample(name)?.hasSchemas === true ? borrowSampleSchemas(name) : returnBorrowedSchemas())
-  const open = captureConversation.store.getState()
   const files = (await findDocumentFiles(document)) ?? (await loadSample(name))
   if (!files) return false
-  if (open.files === files) {
-    // The user, or a log that chooses its first tab, can have moved on while the files were looked up.
-    returnTo(readViewFromUrl(), isReturn)
-    return true
-  }
   rememberFiles(document, files)
-  captureConversation.open(files, view)
+  showFiles(files, isReturn)
   return true
+}
+
+/** Shows the place that the URL names. Files that are open already are not read again. */
+export function showFiles(files: readonly File[], isReturn: boolean, frames?: readonly FoundFrame[]): void {
+  const view = readViewFromUrl()
+  if (captureConversation.store.getState().files === files) returnTo(view, isReturn)
+  else captureConversation.open(files, { ...view, frames })
 }
 
 /** Shows a place in the conversation that is still open. */

@@ -2,8 +2,3 @@
 import { lazyPart } from '../../../ui/lazy-part.tsx'
 
 export const FindingStory = lazyPart(async () => (await import('./finding-story.tsx')).FindingStory, 'The finding')
-
-export const PastedFindings = lazyPart(
-  async () => (await import('./pasted-findings.tsx')).PastedFindings,
-  'The list of findings',
-)

@@ -2,14 +2,13 @@
 import {
   CLIENT_LABELS,
   formatCount,
+  formatNumber,
   type FrameSpec,
   type InputForm,
   isFramed,
   isInputProblem,
   type KafkaClient,
-  listFormsIn,
   listInputForms,
-  type Range,
   sameSpec,
   specTitle,
   UNRECOGNISED_FORMAT,
@@ -17,32 +16,55 @@ import {
 import type { Pasted } from '../../../features/paste/paste-store.ts'
 import { lacksBytes } from '../../../features/paste/recognised.tsx'
 import { asPartOfSentence } from '../../../viewer/diagnosis/verdict.ts'
-import { countPrintedRecords, type FoundFrame } from '../../../workers/paste-types.ts'
+import { countRecords, type FoundFrame, type InputResult } from '../../../workers/paste-types.ts'
 import { bytesNow, documentOf, startsNoFrame } from '../frame-documents.ts'
-import { areRecords } from './pasted-conversation.tsx'
-import { findTextRead } from './text-ranges.ts'
+import { showText } from './shown-text.ts'
 
-/** The title of a text without frames. */
+/** Whether a request and its response are all that was found. */
+export const isPair = ({ items }: InputResult): boolean => items.length === 2 && items[0]!.partner !== undefined
+
+export const hasList = (found: InputResult): boolean => found.items.length > 1 && !isPair(found)
+
+export function formOf({ parsed }: InputResult, { chunk }: FoundFrame): InputForm {
+  if (isInputProblem(parsed)) return 'text'
+  const isLogEntry = parsed.documents !== undefined && chunk >= parsed.chunks.length
+  return isLogEntry ? 'request-log' : (parsed.chunks[chunk]?.form ?? parsed.form)
+}
+
+export const isLog = ({ parsed: { form } }: InputResult): boolean => form === 'message-log' || form === 'request-log'
+
+const joinWithAnd = (parts: readonly string[]): string =>
+  [parts.slice(0, -1).join(', '), parts.at(-1)].filter(Boolean).join(' and ')
+
+/** The title of a text in which nothing was found. */
 export function nameUnread({ status, found }: Pasted): string {
   // While a text without frames is typed in, the last result stands.
-  if (status === 'reading' && found?.frames.length !== 0) return 'Decoding…'
-  const { answers, omitted = 0 } = found?.explanation ?? {}
-  if (answers) return formatCount(answers.length + omitted, 'error message')
+  if (status === 'reading' && found?.items.length !== 0) return 'Decoding…'
   return found && lacksBytes(found) ? 'No bytes found' : 'Not decoded'
 }
 
 /** `from a librdkafka log without bytes`. */
-export function describeErrorSource(client: KafkaClient | null, isChosen: boolean, hasFrames: boolean): string {
+export function describeErrorSource(client: KafkaClient | null, isChosen: boolean): string {
   const source = client ? `a ${CLIENT_LABELS[client]} log` : 'a text'
-  return `from ${source}${hasFrames ? '' : ' without bytes'}${isChosen ? ', as you chose' : ''}`
+  return `from ${source} without bytes${isChosen ? ', as you chose' : ''}`
 }
 
-/** `Produce request v9`, `3 exchanges` or `3 records`. */
-export function nameFrames(frames: readonly FoundFrame[], selected: FoundFrame, rowCount: number): string {
-  if (areRecords(frames)) return formatCount(rowCount, 'record')
-  const records = countPrintedRecords(frames)
-  if (records > 0) return `${formatCount(rowCount - records, 'exchange')} and ${formatCount(records, 'record')}`
-  if (rowCount > 1) return formatCount(rowCount, 'exchange')
+/** `Produce request v9`, `Metadata v4 request and response` or `2 frames and 1 error message`. */
+export function nameFound(found: InputResult): string {
+  const { frames, items, explanation } = found
+  const [first] = frames
+  if (isPair(found)) return `${specTitle(documentOf(first!).store.getState().spec)} request and response`
+  if (first && !first.printed && frames.length === 1 && !explanation) return nameFrame(first)
+  const runs = items.filter(({ kind }) => kind === 'records')
+  const counts = {
+    frame: items.filter(({ kind }) => kind === 'frame').length,
+    record: countRecords(runs.flatMap(({ index, count }) => frames.slice(index, index + count))),
+    'error message': explanation ? explanation.answers.length + explanation.omitted : 0,
+  }
+  return joinWithAnd(Object.entries(counts).flatMap(([noun, count]) => (count > 0 ? formatCount(count, noun) : [])))
+}
+
+function nameFrame(selected: FoundFrame): string {
   const { spec, bytes } = documentOf(selected).store.getState()
   const isAsFound = sameSpec(spec, selected.spec)
   if (isAsFound && selected.foreign) return 'Not Kafka'
@@ -51,45 +73,60 @@ export function nameFrames(frames: readonly FoundFrame[], selected: FoundFrame, 
   return isGuess ? `Probably ${asPartOfSentence(nameSpec(spec))}` : nameSpec(spec)
 }
 
-function nameSpec(spec: FrameSpec): string {
+export function nameSpec(spec: FrameSpec): string {
   if (!isFramed(spec)) return specTitle(spec)
   const version = spec.version === undefined ? '' : ` v${spec.version}`
   return `${specTitle({ ...spec, version: undefined })} ${spec.side ?? 'frame'}${version}`
 }
 
-/** `245 bytes, from hex on lines 2 to 9`. */
-export function describeSource(
-  { text, found, part }: Pasted,
-  frames: readonly FoundFrame[],
-  isChosen: boolean,
-): string {
-  const size = frames.reduce((sum, frame) => sum + bytesNow(frame).length, 0)
-  const amount = frames.length === 1 && !frames[0]!.printed ? formatCount(size, 'byte') : ''
-  const parts = [amount]
-  if (found && !isInputProblem(found.parsed) && text !== '') {
-    const isGuess = frames.some(({ isTextGuessed }) => isTextGuessed) && !isChosen
-    const source = part
-      ? 'your selection'
-      : nameForms(listFormsIn(found.parsed)) + describeLines(text, findTextRead(found, frames))
-    parts.push(`${isGuess ? 'probably ' : ''}from ${source}`)
-  }
-  if (isChosen) parts.push('as you chose')
-  return parts.filter(Boolean).join(', ')
+/** `245 bytes, from hex on lines 2 to 9`, or `from 4 of 6 lines`. */
+export function describeSource(pasted: Pasted, isChosen: boolean): string {
+  const found = pasted.found!
+  const { frames } = found
+  const isOneFrame = frames.length === 1 && !frames[0]!.printed && !hasList(found)
+  const isGuess = frames.some(({ isTextGuessed }) => isTextGuessed) && !isChosen && !found.explanation
+  return [
+    isOneFrame && formatCount(bytesNow(frames[0]!).length, 'byte'),
+    pasted.text !== '' && `${isGuess ? 'probably ' : ''}from ${nameSource(pasted, found)}`,
+    isChosen && 'as you chose',
+  ]
+    .filter(Boolean)
+    .join(', ')
 }
 
-function describeLines(text: string, read: Range | undefined): string {
-  if (!read || !text.trim().includes('\n')) return ''
-  const [first, last] = [read.start, read.end - 1].map((offset) => text.slice(0, offset).split('\n').length)
-  return first === last ? ` on line ${first}` : ` on lines ${first} to ${last}`
+function nameSource(pasted: Pasted, found: InputResult): string {
+  if (pasted.part) return 'your selection'
+  const { count = 0, unread = 0 } = found.lines ?? {}
+  if (hasList(found) && unread > 0) return `${formatNumber(count - unread)} of ${formatCount(count, 'line')}`
+  if (found.explanation) return formatCount(count, 'line')
+  const [start, end] = [found.items[0]?.ranges[0]?.start, found.items.at(-1)?.ranges[0]?.end]
+  if (count < 2 || start === undefined || end === undefined) return nameForms(found)
+  const [first, last] = showText(pasted).linesOf({ start, end })
+  if (first === last) return `${nameForms(found)} on line ${first}`
+  return `${nameForms(found)} on lines ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`
 }
 
-function nameForms(forms: readonly InputForm[]): string {
-  const names = [...new Set(forms.map(nameForm))]
+/** `From 436 lines of a Java client log. 183 lines have no frame.` */
+export function describeConversationSource(found: InputResult, withoutRecords: number): string {
+  const { parsed, client, lines, skippedLines = 0, frames } = found
+  const form = parsed.form === 'message-log' && client ? `a ${CLIENT_LABELS[client]} client log` : nameForms(found)
+  const source = lines?.count ? `${formatCount(lines.count, 'line')} of ${form}` : form
+  const edits = frames.some((frame) => bytesNow(frame) !== frame.bytes) ? ', with your edits' : ''
+  const gaps = [
+    skippedLines > 0 && `${formatCount(skippedLines, 'line has', 'lines have')} no frame`,
+    withoutRecords > 0 && `${formatCount(withoutRecords, 'frame is', 'frames are')} logged without records`,
+  ].filter(Boolean)
+  return `From ${source}${edits}.${gaps.length > 0 ? ` ${gaps.join(', and ')}.` : ''}`
+}
+
+function nameForms(found: InputResult): string {
+  const forms = new Set(found.frames.map((frame) => formOf(found, frame)))
+  const names = [...new Set([...forms].map(nameForm))]
   return names.length > 2 ? `${names.length} input formats` : names.join(' and ')
 }
 
 /** The label of a form, as part of a sentence. The names of tools and languages keep their case. */
-function nameForm(form: InputForm): string {
+export function nameForm(form: InputForm): string {
   if (form === 'hex' || form === 'hex-in-text' || form === 'hex-list') return 'hex'
   const label =
     listInputForms()

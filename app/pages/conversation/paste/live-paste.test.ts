@@ -6,6 +6,7 @@ import { PASTE_SAMPLES } from '../../../features/paste/sample-texts.ts'
 import { readInput } from '../../../workers/engine.ts'
 import { bytesNow, documentOf } from '../frame-documents.ts'
 import { followText, liveStore, restoreEdits } from './live-paste.ts'
+import { showText } from './shown-text.ts'
 import { ignoredRanges, rangesOfField } from './text-ranges.ts'
 
 const read = (text: string) => readInput(text, undefined, () => undefined)
@@ -29,7 +30,12 @@ it.each([
   const text = marked.replace(/[«»]/g, '')
   const found = await read(text)
   const frame = found.frames[0]!
-  const ranges = rangesOfField(text, found, frame, decodeAs(frame.bytes, frame.spec), 'header.correlationId')
+  const ranges = rangesOfField(
+    showText({ text, found, status: 'read' }),
+    frame,
+    decodeAs(frame.bytes, frame.spec),
+    'header.correlationId',
+  )
   expect(
     ranges.reduceRight(
       (all, { start, end }) => `${all.slice(0, start)}«${all.slice(start, end)}»${all.slice(end)}`,
@@ -67,17 +73,18 @@ const shownFrame = () => liveStore.getState().shown!.found!.frames[0]!
 
 it('keeps edits while their frame is unchanged, and restores those that are discarded', async () => {
   onTestFinished(followText())
-  await type(HEX)
+  const list = '[0, 0, 0, 11, 0, 18, 0, 0, 0, 0, 0, 7, 0, 1, 99]'
+  await type(list)
   const bytes = shownFrame().bytes.with(-1, 0x64)
   documentOf(shownFrame()).replace({ bytes })
-  for (const text of [`${HEX} 0`, `${HEX} # a note`]) {
+  for (const text of [list.replace('99', '999'), `${list} # a note`]) {
     await type(text)
     expect([bytesNow(shownFrame()), liveStore.getState().discarded]).toEqual([bytes, []])
   }
-  await type(HEX.replace('07', '08'))
+  await type(list.replace('7', '8'))
   expect(bytesNow(shownFrame())[11]).toBe(8)
   expect(restoreEdits()).toBe(true)
-  expect([bytesNow(shownFrame()), pasteStore.getState().text]).toEqual([bytes, `${HEX} # a note`])
+  expect([bytesNow(shownFrame()), pasteStore.getState().text]).toEqual([bytes, `${list} # a note`])
 })
 
 it('keeps a chosen API while a frame is retyped', async () => {
@@ -87,4 +94,19 @@ it('keeps a chosen API while a frame is retyped', async () => {
   documentOf(shownFrame()).replace({ spec })
   await type('0000000a 00000007 00000000 0010')
   expect(documentOf(shownFrame()).store.getState().spec).toEqual(spec)
+})
+
+it.each([
+  [HEX, 'cok', '0000000d 0012 0000 00000007 0003 636f6b'],
+  [HEX, '', '0000000a 0012 0000 00000007 0000'],
+  ['00:00:00:0B:00:12:00:00:00:00:00:07:00:01:63', 'co', '00:00:00:0C:00:12:00:00:00:00:00:07:00:02:63:6F'],
+  ['0000000b # size\n0012 0000 00000007 0001 # length\n63', '', '0000000a # size\n0012 0000 00000007 0000 # length\n'],
+  [`I sent this:\n${HEX}\nWhy?`, 'co', 'I sent this:\n0000000c 0012 0000 00000007 0002 636f\nWhy?'],
+])('writes an edit into %j as that is written, and undo restores it', async (text, value, edited) => {
+  onTestFinished(followText())
+  await type(text)
+  await documentOf(shownFrame()).edit({ op: 'set', path: 'header.clientId', value })
+  expect(showText(pasteStore.getState()).text).toBe(edited)
+  documentOf(shownFrame()).undo()
+  expect(showText(pasteStore.getState()).text).toBe(text)
 })

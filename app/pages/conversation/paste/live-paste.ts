@@ -5,9 +5,10 @@ import type { ShownBytes } from '../../../document/shown-bytes.ts'
 import { type Pasted, pasteStore } from '../../../features/paste/paste-store.ts'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { bytesNow, documentOf, knownDocument, shareDocument } from '../frame-documents.ts'
+import { isPlainHex, showText } from './shown-text.ts'
 
 interface LiveState {
-  /** The last text that had frames. It stays on screen while a byte is half typed. */
+  /** The last text in which something was found. It stays on screen while a byte is half typed. */
   readonly shown: Pasted | null
   /** Earlier texts whose frames had edits, the newest last. */
   readonly discarded: readonly Pasted[]
@@ -27,22 +28,32 @@ export function showFaults(shown: readonly ShownBytes[]): void {
 const MAX_TYPED_BYTES = 8
 
 const framesOf = (pasted: Pasted | null): readonly FoundFrame[] => pasted?.found?.frames ?? []
+const hasItems = ({ found }: Pasted): boolean => found !== null && found.items.length > 0
 
 /** Keeps `liveStore` up to date with the paste store. Returns a cleanup function. */
 export function followText(): () => void {
   const first = pasteStore.getState()
-  liveStore.setState({ shown: framesOf(first).length > 0 ? first : null, discarded: [] })
+  liveStore.setState({ shown: hasItems(first) ? first : null, discarded: [] })
   return pasteStore.subscribe((now, before) => {
     const { shown, discarded } = liveStore.getState()
     // Undo in the text box gives an earlier text again.
     const earlier =
-      now.text === before.text || now.text === '' ? undefined : discarded.findLast(({ text }) => text === now.text)
+      now.text === before.text || now.text === ''
+        ? undefined
+        : discarded.findLast((one) => showText(one).text === now.text)
     if (earlier) queueMicrotask(() => restoreEdits(earlier))
-    else if (now.found !== shown?.found && (now.status === 'empty' || framesOf(now).length > 0)) {
-      const isLost = shown !== null && !carryOver(framesOf(shown), framesOf(now))
+    else if (now.found !== shown?.found && (now.status === 'empty' || hasItems(now))) {
+      const isLost = shown !== null && !carryOver(shown, framesOf(now))
       liveStore.setState({ shown: now.found && now, discarded: isLost ? [...discarded, shown] : discarded })
     }
   })
+}
+
+/** Makes the text as it is shown, with the frames' edits, the one that is read. Call it before reading it in another way. */
+export function commitText(): void {
+  const paste = pasteStore.getState()
+  const { text, move } = showText(paste)
+  if (text !== paste.text) pasteStore.setState({ text, part: paste.part && move(paste.part), status: 'reading' })
 }
 
 /** Goes back to an earlier text, with the edits of its frames. Returns false if no edits were discarded. */
@@ -57,23 +68,24 @@ export function restoreEdits(earlier = liveStore.getState().discarded.at(-1)): b
  * Gives unchanged frames their documents, and retyped ones the format that was chosen for them. Returns false if edits
  * are lost.
  */
-function carryOver(before: readonly FoundFrame[], after: readonly FoundFrame[]): boolean {
-  const arePreserved = before.map((frame, index) => {
+function carryOver(before: Pasted, after: readonly FoundFrame[]): boolean {
+  const arePreserved = framesOf(before).map((frame, index) => {
     const document = knownDocument(frame)
     if (!document || after.some((other) => knownDocument(other) === document)) return true
     const { bytes, spec } = document.store.getState()
     const retyped = after[index]
     const candidates = [...(retyped ? [retyped] : []), ...after].filter((other) => !knownDocument(other))
+    const isInText = bytes === frame.bytes || isPlainHex(before, frame)
     const same = candidates.find(
       (other) =>
-        sameBytes(other.bytes, frame.bytes) &&
-        sameSpec(other.spec, frame.spec) &&
+        (sameBytes(other.bytes, bytes) || (!isInText && sameBytes(other.bytes, frame.bytes))) &&
+        (sameSpec(other.spec, frame.spec) || sameSpec(other.spec, spec)) &&
         other.printed?.record.topic === frame.printed?.record.topic,
     )
     if (same) shareDocument(frame, same)
     else if (retyped && !knownDocument(retyped) && !sameSpec(spec, frame.spec) && isRetyped(bytes, retyped.bytes))
       documentOf(retyped).replace({ spec })
-    return same !== undefined || bytes === frame.bytes || (retyped !== undefined && sameBytes(bytes, bytesNow(retyped)))
+    return same !== undefined || isInText || (retyped !== undefined && sameBytes(bytes, bytesNow(retyped)))
   })
   return arePreserved.every(Boolean)
 }

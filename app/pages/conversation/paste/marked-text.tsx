@@ -1,51 +1,52 @@
-/** The coloured copy of a pasted text. Bytes have the colours of their regions, ignored text is dimmed, and the selected field and mistakes are marked. */
+/** The coloured copy of a pasted text. The selected frame has the colours of its regions, unread text is dimmed, and the selected field and mistakes are marked. */
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { useStore } from 'zustand'
-import {
-  decodeAs,
-  type ErrorAnswer,
-  isInputProblem,
-  type Layout,
-  type Range,
-  type Region,
-} from '../../../../codec/index.ts'
+import { decodeAs, isInputProblem, type Layout, type Range, type Region } from '../../../../codec/index.ts'
 import { useSelection } from '../../../document/selection.ts'
 import type { Mistake, ShownBytes } from '../../../document/shown-bytes.ts'
 import { moveRanges, type Pasted, usePaste } from '../../../features/paste/paste-store.ts'
 import { PASTE_FIELD } from '../../../features/paste/show-paste-box.ts'
-import { listRegions } from '../../../workers/list-regions.ts'
-import type { FoundFrame } from '../../../workers/paste-types.ts'
-import { bytesNow, documentOf, knownDocument } from '../frame-documents.ts'
+import type { FoundFrame, PasteItem } from '../../../workers/paste-types.ts'
+import { documentOf, knownDocument } from '../frame-documents.ts'
+import { hasList, isPair } from './describe-paste.ts'
+import { listRegions } from './list-regions.ts'
 import { faultStore } from './live-paste.ts'
+import { type ShownText, showText } from './shown-text.ts'
 import { findFaultyBytes, ignoredRanges, rangesOfBytes, rangesOfField } from './text-ranges.ts'
 
-const findMeantLayout = (frame: FoundFrame, faulty = faultStore.getState().faulty): Layout | undefined =>
-  faulty.find(({ meant }) => meant?.bytes === frame.bytes)?.meant
+/** Larger frames are not coloured by region. */
+const MAX_COLOURED_BYTES = 10_000
 
-/** The layout of a frame as it was pasted, without later edits. */
-export function pastedLayout(frame: FoundFrame): Layout {
+/** The layout of a frame as the text has it. */
+export function layoutInText(
+  { outdated }: ShownText,
+  frame: FoundFrame,
+  faulty = faultStore.getState().faulty,
+): Layout {
+  if (outdated.includes(frame)) return decodeAs(frame.bytes, frame.spec)
   const { bytes, layout } = documentOf(frame).store.getState()
-  return findMeantLayout(frame) ?? (bytes === frame.bytes ? layout : decodeAs(frame.bytes, frame.spec))
+  return faulty.find(({ meant }) => meant?.bytes === bytes)?.meant ?? layout
 }
 
-function useSelectedRanges(shown: Pasted | null): readonly Range[] {
+function useSelectedRanges(shown: ShownText | null): readonly Range[] {
   const selected = useSelection((state) => state.selected)
   const range = useSelection((state) => state.range)
   return useMemo(() => {
     const frame = selected && shown?.found?.frames.find((one) => knownDocument(one)?.id === selected.document)
-    if (!frame || !shown?.found) return []
-    return range && range.row === undefined && bytesNow(frame) === frame.bytes
-      ? rangesOfBytes(shown.text, shown.found, frame, range)
-      : rangesOfField(shown.text, shown.found, frame, pastedLayout(frame), selected.path)
+    if (!frame || !shown) return []
+    return range && range.row === undefined && !shown.outdated.includes(frame)
+      ? rangesOfBytes(shown, frame, range)
+      : rangesOfField(shown, frame, layoutInText(shown, frame), selected.path)
   }, [shown, selected, range])
 }
 
-/** The characters of the bytes that the verdict blames, for each mistake. An edited frame no longer has the text's bytes. */
-function listFaultLayers({ text, found }: Pasted, faulty: readonly ShownBytes[]): Layer[] {
+/** The characters of the bytes that the verdict blames, for each mistake. */
+function listFaultLayers(shown: ShownText, frames: readonly FoundFrame[], faulty: readonly ShownBytes[]): Layer[] {
   return faulty.flatMap(({ document, fault, mistakes }) => {
-    const frame = found?.frames.find((one) => knownDocument(one) === document)
-    if (!frame || !found || !fault || frame.foreign || bytesNow(frame) !== frame.bytes) return []
-    const layout = pastedLayout(frame)
+    const frame = frames.find((one) => knownDocument(one) === document)
+    if (!frame || !fault || frame.foreign || shown.outdated.includes(frame)) return []
+    const layout = layoutInText(shown, frame, faulty)
+    const isRoutine = mistakes === undefined
     const blamed: readonly Pick<Mistake, 'path' | 'range' | 'number'>[] = mistakes ?? [fault]
     return blamed.map(({ path, number, range: bytes = findFaultyBytes(layout, path) }): Layer => {
       // Missing bytes are marked at the end of the byte before them.
@@ -53,13 +54,14 @@ function listFaultLayers({ text, found }: Pasted, faulty: readonly ShownBytes[])
       const marked = isMissing
         ? { start: bytes.start - 1, end: bytes.start }
         : { ...bytes, end: Math.max(bytes.end, 1) }
-      const ranges = rangesOfBytes(text, found, frame, marked)
+      const ranges = rangesOfBytes(shown, frame, marked)
       // A request log has no characters for single bytes, so mark the whole field.
-      if (ranges.length === 0) return { Tag: 'u', number, ranges: rangesOfField(text, found, frame, layout, path) }
+      if (ranges.length === 0) return { Tag: 'u', number, isRoutine, ranges: rangesOfField(shown, frame, layout, path) }
       return {
         Tag: 'u',
         number,
         ranges,
+        isRoutine,
         isMissing,
         ...(isMissing && { region: layout.shape(layout.at(marked.start)).region }),
       }
@@ -67,63 +69,85 @@ function listFaultLayers({ text, found }: Pasted, faulty: readonly ShownBytes[])
   })
 }
 
-const listErrorLayers = (answers: readonly ErrorAnswer[] = []): Layer[] =>
-  answers.map(({ ranges, routine }, i) => ({
-    Tag: 'u',
-    ranges,
-    number: answers.length > 1 ? i + 1 : undefined,
-    isRoutine: routine !== 'not-routine',
-  }))
-
-function listRegionLayers({ text, found }: Pasted, faulty: readonly ShownBytes[]): Layer[] {
-  if (!found) return []
+function listRegionLayers(shown: ShownText, frames: readonly FoundFrame[], faulty: readonly ShownBytes[]): Layer[] {
   const layers = new Map<string, Layer & { readonly ranges: Range[] }>()
-  const regionsOf = (frame: FoundFrame): FoundFrame['regions'] => {
-    const meant = frame.regions && findMeantLayout(frame, faulty)
-    return meant ? listRegions(meant) : frame.regions
-  }
-  for (const frame of found.frames)
-    for (const { region, isPrefix, ...run } of regionsOf(frame) ?? []) {
+  for (const frame of frames.filter(({ foreign, bytes }) => !foreign && bytes.length <= MAX_COLOURED_BYTES))
+    for (const { region, isPrefix, ...run } of listRegions(layoutInText(shown, frame, faulty))) {
       const key = `${region} ${isPrefix}`
       if (!layers.has(key)) layers.set(key, { Tag: 'i', region, isPrefix, ranges: [] })
-      layers.get(key)!.ranges.push(...rangesOfBytes(text, found, frame, run))
+      layers.get(key)!.ranges.push(...rangesOfBytes(shown, frame, run))
     }
   return [...layers.values()]
 }
 
+/** The marks of the selected item: its colours, which lie below the selected field, and its faults above that. */
+function markItem(
+  shown: ShownText,
+  item: PasteItem,
+  selected: number,
+  faulty: readonly ShownBytes[],
+): [Layer[], Layer[]] {
+  const found = shown.found!
+  const ranges = item.ranges.map(shown.move)
+  if (item.kind === 'error')
+    return [[], [{ Tag: 'u', ranges, isRoutine: found.explanation!.answers[item.index]!.routine !== 'not-routine' }]]
+  const frames = isPair(found) ? found.frames : [found.frames[selected]!]
+  const regions = listRegionLayers(
+    shown,
+    frames.filter((frame) => !shown.outdated.includes(frame)),
+    faulty,
+  )
+  // A logged message has no characters for its bytes.
+  const isWhole = hasList(found) && regions.every((layer) => layer.ranges.length === 0)
+  return [isWhole ? [{ Tag: 'i', ranges }] : regions, listFaultLayers(shown, frames, faulty)]
+}
+
+interface MarkedTextProps {
+  /** The text in the box. While it is read, it differs from that of `pasted`. */
+  readonly text: string
+  readonly pasted: Pasted | null
+  readonly item: PasteItem | undefined
+}
+
 /** A text box cannot style parts of its text, so its own text is transparent, and this copy lies exactly below it. */
-export function MarkedText({ text, shown }: { readonly text: string; readonly shown: Pasted | null }) {
-  const part = usePaste((state) => state.part)
+export function MarkedText({ text, pasted, item }: MarkedTextProps) {
+  const shown = pasted && showText(pasted)
+  const chosenPart = usePaste((state) => state.part)
+  const part = chosenPart && shown?.text === text ? shown.move(chosenPart) : chosenPart
+  const frame = usePaste((state) => state.selected)
   const copy = useRef<HTMLPreElement>(null)
   const problem = usePaste(({ found, status }) =>
     status === 'read' && found && isInputProblem(found.parsed) ? found.parsed : null,
   )
   const selected = useSelectedRanges(shown)
   const faulty = useStore(faultStore, (state) => state.faulty)
-  const answers = usePaste(({ found, status }) =>
-    status === 'read' && !part ? found?.explanation?.answers : undefined,
+  const [colours, faults] = useMemo(
+    () => (shown?.found && item ? markItem(shown, item, frame, faulty) : [[], []]),
+    [shown, item, frame, faulty],
   )
-  const faults = useMemo(
-    () => (shown ? listFaultLayers(shown, faulty) : listErrorLayers(answers)),
-    [shown, faulty, answers],
-  )
-  const colours = useMemo(
-    (): Layer[] =>
-      shown?.found
-        ? [{ Tag: 'span', ranges: ignoredRanges(shown.text, shown.found) }, ...listRegionLayers(shown, faulty)]
-        : [],
-    [shown, faulty],
-  )
+  const dimmed = useMemo((): Layer[] => {
+    if (!pasted?.found || !shown) return []
+    return [
+      { Tag: 'span', ranges: ignoredRanges(pasted.text, pasted.found).map(shown.move) },
+      { Tag: 'em', ranges: pasted.found.lines?.unreadRuns.map(shown.move) ?? [] },
+    ]
+  }, [pasted, shown])
   useEffect(() => {
     if (document.activeElement?.id !== PASTE_FIELD) showLineOf(copy.current?.querySelector('mark'))
   }, [selected])
+  // Also when the box gets another height, which the frame below it decides.
   useEffect(() => {
-    const isTyping = copy.current?.closest('[data-open]') && document.activeElement?.id === PASTE_FIELD
-    if (!isTyping)
-      showLineOf(['mark', 'u', 'i'].map((tag) => copy.current?.querySelector<HTMLElement>(tag)).find(Boolean))
+    const show = (): void => {
+      const isTyping = copy.current?.closest('[data-open]') && document.activeElement?.id === PASTE_FIELD
+      if (!isTyping)
+        showLineOf(['mark', 'u', 'i'].map((tag) => copy.current?.querySelector<HTMLElement>(tag)).find(Boolean))
+    }
+    const observer = new ResizeObserver(show)
+    observer.observe(copy.current!.closest('.text-editor')!)
+    return () => observer.disconnect()
   }, [colours, faults])
   const before = shown?.text ?? text
-  const layers: Layer[] = [...colours, { Tag: 'mark', ranges: selected }, ...faults]
+  const layers: Layer[] = [...dimmed, ...colours, { Tag: 'mark', ranges: selected }, ...faults]
   const invalid =
     problem && problem.problem !== 'no-bytes'
       ? [{ start: problem.offset, end: problem.offset + problem.token.length }]
@@ -153,24 +177,24 @@ function showLineOf(mark: HTMLElement | null | undefined): void {
   const scroller = mark?.closest('.text-editor')
   if (!mark || !scroller) return
   const line = parseFloat(getComputedStyle(mark).lineHeight)
-  const top = Math.floor(mark.offsetTop / line) * line
+  const top = Math.floor((mark.offsetTop + line / 2) / line) * line
   const lastTop = (Math.floor(scroller.clientHeight / line) - 1) * line
   if (top < scroller.scrollTop || top > scroller.scrollTop + lastTop)
-    scroller.scrollTop = top - Math.min(line, lastTop - line)
+    scroller.scrollTop = top - Math.max(0, Math.min(line, lastTop - line))
 }
 
 interface Layer {
   /**
-   * The element that marks the ranges: `span` for ignored text, `i` for a region, `mark` for the selection, `u` for a
+   * The element that marks the ranges: `span` for ignored text, `em` for unread lines, `i` for a region, `mark` for the selection, `u` for a
    * fault.
    */
-  readonly Tag: 'span' | 'i' | 'mark' | 'u'
+  readonly Tag: 'span' | 'em' | 'i' | 'mark' | 'u'
   readonly region?: Region
   readonly isPrefix?: boolean
   /** For a mistake: its number, and whether it is that bytes are missing after the range. */
   readonly number?: number | undefined
   readonly isMissing?: boolean
-  /** For an error message that is no fault. */
+  /** For a warning, or an error message that is no fault. */
   readonly isRoutine?: boolean
   readonly ranges: readonly Range[]
 }
@@ -184,15 +208,17 @@ function markUp(text: string, layers: readonly Layer[]): ReactNode[] {
   for (const [index, { ranges }] of layers.entries()) for (const { start, end } of ranges) marks.fill(index, start, end)
   const parts: ReactNode[] = []
   const numbered = layers.filter(({ number }) => number !== undefined)
+  const unreadRuns = layers.find(({ Tag }) => Tag === 'em')?.ranges ?? []
+  const unreadLines = new Set(unreadRuns.map(({ start }) => text.lastIndexOf('\n', start) + 1))
   let [line, lineEnd] = [0, 0]
   for (let start = 0, end = 0; start < text.length; start = end) {
     if (start === lineEnd) {
       parts.push(<b key={parts.length} data-line={++line} />)
       lineEnd = (line < MAX_NUMBERED_LINES && text.indexOf('\n', start) + 1) || text.length
       const inLine = numbered.filter(({ ranges: [first] }) => first && first.start >= start && first.start < lineEnd)
-      const [numbers, isRoutine] = [inLine.map(({ number }) => number), inLine.every((layer) => layer.isRoutine)]
       if (inLine.length > 0)
-        parts.push(<b key={parts.length} data-mistakes={numbers.join()} data-routine={isRoutine || undefined} />)
+        parts.push(<b key={parts.length} data-mistakes={inLine.map(({ number }) => number).join()} />)
+      if (unreadLines.has(start)) parts.push(<b key={parts.length} data-unread />)
     }
     while (end < lineEnd && marks[end] === marks[start]) end++
     const layer = layers[marks[start]!]

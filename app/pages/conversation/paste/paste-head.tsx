@@ -1,7 +1,6 @@
 /** The heading of a paste: what it is and how its text was read, the control that changes both, and the page's actions. */
-import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
-import { describeReading, isInputProblem, sameSpec } from '../../../../codec/index.ts'
-import { openFiles } from '../../../features/conversation/open-files.ts'
+import { useEffect, useRef, useState } from 'react'
+import { describeReading, type InputForm, isInputProblem, sameSpec } from '../../../../codec/index.ts'
 import { acceptInput, replaceTextWithFrames } from '../../../features/paste/accept-input.ts'
 import { type Pasted, pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
 import { FormChoice, Skipped } from '../../../features/paste/recognised.tsx'
@@ -12,46 +11,43 @@ import { Button } from '../../../ui/button.tsx'
 import { FileButton } from '../../../ui/file-button.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import type { FoundFrame, InputResult } from '../../../workers/paste-types.ts'
-import { bytesNow, countFrameEdits, documentOf, onFrameEdit } from '../frame-documents.ts'
+import { bytesNow, documentOf } from '../frame-documents.ts'
 import { OtherCandidates } from '../other-candidates.tsx'
-import { describeErrorSource, describeSource, nameFrames, nameUnread } from './describe-paste.ts'
+import { describeErrorSource, describeSource, hasList, nameFound, nameUnread } from './describe-paste.ts'
 import { ClientChoice, useChosenClient } from './errors/client-choice.tsx'
-import { areRecords } from './pasted-conversation.tsx'
+import { commitText } from './live-paste.ts'
+import { goToConversation, isConversation } from './pasted-conversation.tsx'
+import { showText, useFrameEdits } from './shown-text.ts'
 import './paste-head.css'
 
-/** With more frames than this, the page offers to open them as a capture, with times and lanes. */
-const MAX_FRAMES_WITHOUT_TIMELINE = 4
-
 interface PasteHeadProps {
-  /** Null if the text has no frames, or is still being read. */
+  /** Null if nothing was found in the text, or if it is still being read. */
   readonly shown: Pasted | null
-  readonly frames: readonly FoundFrame[]
-  readonly selected: number
-  /** The number of exchanges or records. */
-  readonly rowCount: number
-  /** Further actions. */
-  readonly children: ReactNode
+  /** The selected frame. */
+  readonly frame: FoundFrame | undefined
 }
 
-export function PasteHead({ shown, frames, selected, rowCount, children }: PasteHeadProps) {
-  useSyncExternalStore(onFrameEdit, countFrameEdits)
+export function PasteHead({ shown, frame }: PasteHeadProps) {
+  useFrameEdits()
+  const { frames = [], explanation } = shown?.found ?? {}
   const unread = usePaste((paste) => (shown ? '' : nameUnread(paste)))
   const found = usePaste((paste) => paste.found)
   const isFormChosen = usePaste(({ form }) => form !== null)
   const hasPart = usePaste(({ part }) => part !== null)
   const chosenClient = useChosenClient()
-  const isEdited = frames.some((frame) => bytesNow(frame) !== frame.bytes)
-  useEffect(() => pasteStore.setState({ isEdited }), [isEdited, frames])
-  const frame = shown ? frames[selected] : undefined
+  const isEdited = frames.some((one) => bytesNow(one) !== one.bytes)
+  useEffect(() => pasteStore.setState({ isEdited }), [isEdited, shown])
+  const isOutdated = shown !== null && showText(shown).outdated.length > 0
   const state = frame && documentOf(frame).store.getState()
   // A fix can change the format too, but that is no choice of the user's.
   const isSpecChosen = frame !== undefined && state?.bytes === frame.bytes && !sameSpec(state.spec, frame.spec)
   const reset = (): void => {
     if (isSpecChosen) documentOf(frame).replace({ spec: frame.spec })
-    if (isFormChosen) pasteStore.getState().chooseForm(null)
+    if (isFormChosen) chooseForm(null)
     focusChange()
   }
   const readAllText = (): void => {
+    commitText()
     pasteStore.getState().choosePart(null)
     showPasteBox()
   }
@@ -61,34 +57,27 @@ export function PasteHead({ shown, frames, selected, rowCount, children }: Paste
   }
   return (
     <div className="paste-head">
-      <h1 tabIndex={-1}>{frame ? nameFrames(frames, frame, rowCount) : unread}</h1>
+      <h1 tabIndex={-1}>{shown?.found ? nameFound(shown.found) : unread}</h1>
       <div className="paste-reading">
-        {shown && frame && (
-          <p>{describeSource(shown, rowCount > 1 ? frames : [frame], isFormChosen || isSpecChosen)}</p>
-        )}
-        {!shown && found?.explanation && (
-          <p>
-            {describeErrorSource(
-              chosenClient ?? found.explanation.client,
-              chosenClient !== null,
-              found.frames.length > 0,
-            )}
-          </p>
+        {shown && frames.length > 0 && <p>{describeSource(shown, isFormChosen || isSpecChosen)}</p>}
+        {explanation && frames.length === 0 && (
+          <p>{describeErrorSource(chosenClient ?? explanation.client, chosenClient !== null)}</p>
         )}
         {(isFormChosen || isSpecChosen) && <Button onClick={reset}>Reset</Button>}
         {hasPart && <Button onClick={readAllText}>Use all text</Button>}
         {found && <Change found={found} frame={frame} />}
       </div>
       <div className="paste-actions">
-        {children}
         {/* Not for a tool's records: hex would lose everything but their keys and values. */}
-        {isEdited && !frames.some(({ printed }) => printed) && (
+        {isOutdated && !frames.some(({ printed }) => printed) && (
           <Button variant="line" title="Replaces the text with the edited bytes, as hex" onClick={writeBack}>
             Update text
           </Button>
         )}
-        {frames.length > MAX_FRAMES_WITHOUT_TIMELINE && !areRecords(frames) && (
-          <Button onClick={showTimeline}>Show timeline</Button>
+        {shown?.found && hasList(shown.found) && isConversation(shown) && (
+          <Button className="paste-onward" onClick={goToConversation}>
+            Open as a conversation
+          </Button>
         )}
         <span className="paste-open">
           <FileButton variant="quiet" label="A file with bytes" onFiles={(files) => void acceptInput(files)}>
@@ -104,9 +93,9 @@ export function PasteHead({ shown, frames, selected, rowCount, children }: Paste
   )
 }
 
-function showTimeline(): void {
-  const { text, file, part } = pasteStore.getState()
-  openFiles([file ?? new File([text.slice(part?.start, part?.end)], 'Pasted text')])
+function chooseForm(form: InputForm | null): void {
+  commitText()
+  pasteStore.getState().chooseForm(form)
 }
 
 const focusChange = (): void => document.querySelector<HTMLElement>('.paste-change > button')?.focus()
@@ -154,11 +143,11 @@ function Choices({ found, frame }: ChangeProps) {
   return (
     <div className="paste-choices" role="group" aria-label="How the text is read" tabIndex={-1}>
       {hasBytes && <OtherCandidates frame={frame} document={documentOf(frame)} />}
-      {found.explanation && <ClientChoice detected={found.explanation.client} />}
-      <FormChoice parsed={parsed} />
+      {found.explanation && !frame && <ClientChoice detected={found.explanation.client} />}
+      <FormChoice parsed={parsed} onChoose={chooseForm} />
       {hasBytes && <SpecChoice document={documentOf(frame)} found={frame} />}
       {!isInputProblem(parsed) && describeReading(parsed).map((sentence) => <p key={sentence}>{sentence}</p>)}
-      <Skipped found={found} />
+      <Skipped found={found} move={showText(pasteStore.getState()).move} />
       <p>Wrong lines? Select the right ones in the text.</p>
     </div>
   )

@@ -35,7 +35,6 @@ it('colours the text by region and marks the faulty byte', async () => {
   await waitFor(() => expect(texts('.text-editor u')).toEqual(['00']))
   expect(document.querySelector('.text-editor u')!.previousElementSibling!.textContent).toBe('00000007')
   expect(texts('.text-editor [data-region="frame"]')).toEqual(['0000001b', '00000014'])
-  await screen.findByRole('button', { name: 'Save exchanges' })
   await user.click(within(screen.getByRole('group', { name: 'Verdict' })).getByRole('button', { name: 'Apply fix' }))
   await waitFor(() => expect(texts('.text-editor u')).toEqual([]))
 })
@@ -43,21 +42,24 @@ it('colours the text by region and marks the faulty byte', async () => {
 const readMixed = (name: string): string => readFileSync(`codec/testdata/mixed-texts/${name}.txt`, 'utf8')
 const expectTitle = (title: string) => waitFor(() => expect(texts('h1')).toEqual([title]))
 
-it('lists the frames and the record of one text, and explains its error on request', async () => {
-  const user = await paste(readMixed('frames-record-and-error'))
-  await expectTitle('1 exchange and 1 record')
-  await waitFor(() => expect(texts('.exchange-row').join('\n')).toMatch(/Metadata.*\n.*Record/))
-  expect(texts('.paste-line')[0]).toContain('1 error message: TOPIC_AUTHORIZATION_FAILED (line 6)')
-  await user.click(screen.getByRole('button', { name: 'Explain errors' }))
-  await expectTitle('1 error message')
-  await user.click(screen.getByRole('button', { name: 'Show the bytes' }))
-  await expectTitle('1 exchange and 1 record')
+const ROW = '.paste-items [role=option]'
+
+it('lists the frames, the record and the error of one text, and shows the error', async () => {
+  await paste(readMixed('frames-record-and-error'))
+  await expectTitle('2 frames, 1 record and 1 error message')
+  expect(texts(ROW)).toEqual([
+    'Line 2 Metadata request v12 orders logged by Java',
+    'Line 4 Metadata response v12 orders: TOPIC_AUTHORIZATION_FAILED · answers line 2 73 bytes of hex',
+    'Line 5 Record orders: key 4711, value {"total":30} printed by Java',
+    'Line 6 Error message TOPIC_AUTHORIZATION_FAILED Java exception',
+  ])
+  expect(texts(`${ROW}[aria-selected=true] b`)).toEqual(['Error message'])
 })
 
 it('shows an error before bytes that are only a guess', async () => {
   await paste(readMixed('python-traceback'))
-  await expectTitle('1 error message')
-  expect(screen.getByRole('button', { name: 'Show the bytes' })).toBeTruthy()
+  await waitFor(() => expect(texts(`${ROW}[aria-selected=true] b`)).toEqual(['Error message']))
+  expect(texts(ROW)).toHaveLength(2)
 })
 
 it('calls a frame truncated, and not malformed, if the text omits its end', async () => {
@@ -70,44 +72,52 @@ it('calls a frame truncated, and not malformed, if the text omits its end', asyn
 it('lists such a frame as a truncated guess', async () => {
   const truncated = (id: number) => `<<0, 0, 3, ${id}, 0, 0, 0, 2, 0, 0, 3, 234, 0, 60, ${'98, '.repeat(30)}...>>`
   await paste(`${truncated(8)}\n${truncated(9)}`)
-  const list = await screen.findByRole('listbox', { name: 'Exchanges' })
+  const list = await screen.findByRole('listbox', { name: 'Found in the text' })
   await waitFor(() => expect(list.textContent).toMatch(/(?:truncated · best guess.*){2}/))
 })
 
 it('lists bytes that are not recognised without calling them malformed', async () => {
   await paste('<<159, 60, 225, 183, 212, 138, 242, 101, 201, 3, 142>>\n<<201, 3, 142, 189, 167, 241, 159, 60, 225>>')
-  const list = await screen.findByRole('listbox', { name: 'Exchanges' })
+  const list = await screen.findByRole('listbox', { name: 'Found in the text' })
   await waitFor(() => expect(list.textContent).toMatch(/(?:Not recognised.*){2}/))
   expect(list.textContent).not.toContain('malformed')
 })
 
-it('shows no list, filter or counts for a single exchange', async () => {
+it('shows no list for a single exchange', async () => {
   await paste(`${REQUEST}\n${RESPONSE}`)
-  await screen.findByRole('button', { name: 'Save exchanges' })
-  expect(document.querySelector('.list-filter, .list-chips, .exchange-rows')).toBeNull()
+  await expectTitle('ApiVersions v0 request and response')
+  expect(document.querySelector(ROW)).toBeNull()
 })
 
-it('keeps its worker and its filter while the text is typed in', async () => {
-  const user = await paste([REQUEST, RESPONSE, LATER].join('\n'))
-  await user.type(await screen.findByLabelText('Filter exchanges'), 'OffsetDelete')
-  await waitFor(() => expect(texts('.exchange-api b')).toEqual(['OffsetDelete v0']))
+it('stays on the page while more than eight frames are typed', async () => {
+  await paste(REQUEST)
+  await expectTitle('ApiVersions request v0')
+  fireEvent.change(box(), { target: { value: `${REQUEST}\n`.repeat(9) } })
+  await expectTitle('9 frames')
+})
+
+it('keeps the worker and the filter of its records while the text is typed in', async () => {
+  const user = await paste('Offset:1\tpier\thigh\nOffset:2\tlock\tlow')
+  await findRecords(2)
+  await user.type(screen.getByLabelText('Filter records'), 'key:pier')
+  await findRecords(1)
   const terminate = vi.spyOn(Worker.prototype, 'terminate')
   onTestFinished(() => terminate.mockRestore())
-  for (const text of [' ', '  ', `\n${LATER}`]) {
+  for (const text of [' ', '  ', '\nOffset:3\tpier\tlow']) {
     fireEvent.change(box(), { target: { value: box().value + text } })
     await act(() => pasteStore.getState().settled())
   }
-  await waitFor(() => expect(texts('.exchange-api b')).toEqual(['OffsetDelete v0', 'OffsetDelete v0']))
+  await findRecords(2)
   expect(terminate).not.toHaveBeenCalled()
 })
 
 it('lists bytes that are no frame, and moves through the list by keyboard', async () => {
   const user = await paste([REQUEST, RESPONSE, LATER, '474554202f20485454502f312e310d0a0d0a'].join('\n'))
-  await waitFor(() => expect(texts('.exchange-error')).toEqual(['', '', 'not Kafka']))
-  await user.click(document.querySelector('.exchange-row')!)
+  await waitFor(() => expect(texts(`${ROW} code`)).toEqual(['not Kafka']))
+  await user.click(document.querySelector(ROW)!)
   await waitFor(() => expect(shownHex()).toBe(REQUEST.replaceAll(' ', '')))
-  act(() => screen.getByRole('listbox', { name: 'Exchanges' }).focus())
-  await user.keyboard('j')
+  act(() => screen.getByRole('listbox', { name: 'Found in the text' }).focus())
+  await user.keyboard('jj')
   await waitFor(() => expect(shownHex()).toBe(LATER.replaceAll(' ', '')))
 })
 

@@ -1,98 +1,80 @@
-/** The pasted text and its frames on one screen. The frames follow as the text is typed. */
-import { type CSSProperties, type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react'
+/** The decode page: the pasted text, the list of what was found in it, and the selected item. They follow as the text is typed. */
+import { Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
-import { createPortal } from 'react-dom'
-import { describePrinted, specLabel } from '../../../../codec/index.ts'
-import { usePageCommands } from '../../../routing/page-commands.ts'
-import { pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
+import { countMessages, findSelectedItem, pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
 import { InputNotes, lacksBytes } from '../../../features/paste/recognised.tsx'
 import { PASTE_FIELD, showPasteBox } from '../../../features/paste/show-paste-box.ts'
+import { usePageCommands } from '../../../routing/page-commands.ts'
 import type { Visit } from '../../../routing/router.ts'
+import { pageTitle } from '../../../text/page-title.ts'
 import { Button } from '../../../ui/button.tsx'
-import { Tabs } from '../../../ui/tabs.tsx'
-import type { FoundFrame } from '../../../workers/paste-types.ts'
+import { lazyPart } from '../../../ui/lazy-part.tsx'
 import { documentOf } from '../frame-documents.ts'
-import { selectionStore } from '../../../document/selection.ts'
-import { type ShownBytes, useDocument } from '../../../document/shown-bytes.ts'
-import { FramesPane } from '../frames-pane.tsx'
-import { ErrorsBesideFrames, useErrorsBesideFrames } from './errors/errors-beside-frames.tsx'
-import { followText, isRetyped, liveStore, restoreEdits, showFaults } from './live-paste.ts'
-import { startsEmpty, syncPaste } from './stored-paste.ts'
+import { hasList } from './describe-paste.ts'
+import { useClientChoiceWhile } from './errors/client-choice.tsx'
+import { appendText, findBox } from './insert-text.ts'
+import { ItemList } from './item-list.tsx'
+import { followText, isRetyped, liveStore, restoreEdits } from './live-paste.ts'
 import { PasteHead } from './paste-head.tsx'
-import { PASTE_TABS, usePastePlace } from './paste-place.ts'
 import { BoxFoot, Introduction, StartingPoints } from './paste-start.tsx'
-import { areRecords, PastedConversation } from './pasted-conversation.tsx'
+import {
+  goToConversation,
+  isConversation,
+  namesConversation,
+  openConversation,
+  PastedConversation,
+} from './pasted-conversation.tsx'
+import { SelectedFrame } from './selected-frame.tsx'
+import { showText } from './shown-text.ts'
+import { startsEmpty, syncPaste } from './stored-paste.ts'
 import { TextEditor } from './text-editor.tsx'
 import { TextWithoutBytes } from './text-without-bytes.tsx'
-import { pageTitle } from '../../../text/page-title.ts'
 import './paste-page.css'
 
-const SPLIT = { name: 'paste-panes', label: 'Width of the request' }
+const SelectedError = lazyPart(
+  async () => (await import('./errors/error-answers.tsx')).loadSelectedError(),
+  'The explanation',
+)
 
-interface FrameViewProps {
-  readonly frames: readonly FoundFrame[]
-  readonly selected: number
-  /** The other frame of its exchange, or the other part of its record. */
-  readonly partner: number | undefined
-  readonly isStale: boolean
-  /** Where the inspector goes, at the foot of the page. */
-  readonly inspectorContainer: HTMLElement | null
-}
-
-/** The selected frame of a paste and its partner, the request first. */
-function FrameView({ frames, selected, partner = selected, isStale, inspectorContainer }: FrameViewProps) {
-  const [left, right] = [Math.min(selected, partner), Math.max(selected, partner)]
-  const [first, second] = [useShown(frames[left]!), useShown(frames[right]!)]
-  const shown = useMemo(() => (left === right ? [first] : [first, second]), [left, right, first, second])
-  useEffect(() => {
-    const { selected: field, clear } = selectionStore.getState()
-    if (!shown.some(({ document }) => document.id === field?.document)) clear()
-  }, [shown])
-  // Undo and "Decode as" apply to the frame that was used last.
-  const onCurrent = useCallback(
-    (index: number) => pasteStore.getState().select(index === 0 ? left : right),
-    [left, right],
-  )
-  return (
-    <FramesPane
-      frames={left === right ? [frames[left]!] : [frames[left]!, frames[right]!]}
-      shown={shown}
-      current={selected === left ? 0 : 1}
-      onCurrent={onCurrent}
-      split={SPLIT}
-      isStale={isStale}
-      onJudged={showFaults}
-      wrapInspector={(inspector) => inspectorContainer && createPortal(inspector, inspectorContainer)}
-    />
-  )
-}
-
-function useShown(frame: FoundFrame): ShownBytes {
-  const document = documentOf(frame)
-  const title = useDocument(document, ({ spec }) => specLabel(spec))
-  return useMemo(() => ({ document, title }), [document, title])
-}
-
-const NO_FRAMES: readonly FoundFrame[] = []
+/** Pasting more frames at once opens them as a conversation. */
+const MAX_LISTED_FRAMES = 8
 
 export function PastePage({ visit }: { readonly visit: Visit }) {
-  const [ready, setReady] = useState(() => (startsEmpty(visit) ? visit : undefined))
+  const [view, setView] = useState<'waiting' | 'text' | 'conversation'>(() => (startsEmpty(visit) ? 'text' : 'waiting'))
+  const [lacksText, setLacksText] = useState(false)
   // Apply the visit before the first paint, so that another paste is never shown for a moment.
   useLayoutEffect(() => {
-    const early = document.querySelector<HTMLTextAreaElement>(`textarea#${PASTE_FIELD}`)?.value
-    const stop = syncPaste(visit, () => setReady(visit))
+    const early = findBox()?.value
+    const wantsConversation = namesConversation()
+    const showConversation = (): void => {
+      const isThere = isConversation(pasteStore.getState())
+      if (isThere) openConversation(visit)
+      setLacksText(!isThere)
+      setView(isThere ? 'conversation' : 'text')
+    }
+    const stop = syncPaste(
+      visit,
+      () => wantsConversation || setView('text'),
+      () => wantsConversation && showConversation(),
+    )
     // It was typed or pasted into the prerendered box.
     if (early) pasteStore.getState().setText(early, true)
     return stop
   }, [visit])
   useLayoutEffect(followText, [visit])
+  const isLong = usePaste(({ pastedFrames }) => pastedFrames > (lacksText ? 1 : MAX_LISTED_FRAMES))
+  useLayoutEffect(() => {
+    if (isLong && view === 'text') goToConversation()
+  }, [isLong, view])
   useEffect(() => {
-    document.title = pageTitle({ page: 'paste' })
-  }, [])
-  return ready === visit ? (
-    <LivePaste visit={visit} />
-  ) : (
-    <main id="main" className="paste-page" tabIndex={-1} data-page="paste" />
+    if (view === 'text') document.title = pageTitle({ page: 'paste' })
+  }, [view])
+  if (view === 'conversation') return <PastedConversation visit={visit} />
+  if (view === 'text' && !isLong) return <LivePaste lacksText={lacksText} />
+  return (
+    <main id="main" className="paste-page" tabIndex={-1} data-page="paste">
+      <InputNotes showsBytes={false} />
+    </main>
   )
 }
 
@@ -105,47 +87,30 @@ function useShownPaste() {
   const age = usePaste(({ found, text, status }) => {
     if (!last) return 'gone'
     if (found === last.found && status === 'read') return 'current'
-    const isTyped = isRetyped(last.text, text)
+    const isTyped = isRetyped(showText(last).text, text)
     if (status === 'reading') return isTyped && found === last.found ? 'waiting' : 'stale'
     return isTyped && found && !lacksBytes(found) ? 'stale' : 'gone'
   })
   return { shown: age === 'gone' ? null : last, age }
 }
 
-function LivePaste({ visit }: { readonly visit: Visit }) {
-  const { shown: read, age } = useShownPaste()
-  const errors = useErrorsBesideFrames(read?.found)
-  const shown = errors.areShown ? null : read
+/** `lacksText`: whether the URL names a conversation whose text this browser does not have. */
+function LivePaste({ lacksText }: { readonly lacksText: boolean }) {
+  const { shown, age } = useShownPaste()
+  const found = shown?.found
   const isEmpty = usePaste(({ status }) => status === 'empty')
-  const withoutBytes = usePaste(({ found, status }) =>
-    status !== 'empty' &&
-    found &&
-    (lacksBytes(found) || (found.explanation && (found.frames.length === 0 || errors.areShown)))
-      ? found
-      : null,
-  )
-  const frames = shown?.found?.frames ?? NO_FRAMES
-  const selected = usePaste((state) => Math.min(state.selected, frames.length - 1))
-  const pairs = useMemo(() => partnersOf(frames), [frames])
+  const withoutBytes = usePaste((now) => (now.found?.items.length === 0 && lacksBytes(now.found) ? now.found : null))
+  const item = usePaste((now) => findSelectedItem(found?.items ?? [], now))
+  const selected = usePaste((now) => now.selected)
   const [foot, setFoot] = useState<HTMLElement | null>(null)
-  const [actions, setActions] = useState<HTMLElement | null>(null)
-  const frame = frames[selected]
+  const frame = item && item.kind !== 'error' ? found?.frames[selected] : undefined
   const current = frame && documentOf(frame)
-  const hasRecords = areRecords(frames)
-  const isAbsent = frame?.printed?.record[frame.printed.part] === null
-  const rowCount = frames.length - pairs.size / 2
-  const [place, go] = usePastePlace(visit)
-  const [panel, setPanel] = useState<HTMLElement | null>(null)
-  const hasSequence = frames.length > 1 && !hasRecords
-  const [hasFindings, setHasFindings] = useState(false)
-  const views = PASTE_TABS.filter(({ id }) => id !== 'findings' || hasFindings)
-  const { id: view, title: viewTitle } = views.find(({ id }) => id === place.tab && hasSequence) ?? PASTE_TABS[0]
-  const showsSequence = view !== 'frames'
-  const sequence = panel ? { panel, view } : undefined
+  useClientChoiceWhile(found?.explanation !== undefined)
   usePageCommands(
     useMemo(
       () => ({
         undo: (redo: boolean) => (redo ? current?.redo() === true : current?.undo() === true || restoreEdits()),
+        paste: appendText,
       }),
       [current],
     ),
@@ -171,47 +136,30 @@ function LivePaste({ visit }: { readonly visit: Visit }) {
         {isEmpty ? (
           <Introduction />
         ) : (
-          <PasteHead shown={age === 'stale' ? null : shown} frames={frames} selected={selected} rowCount={rowCount}>
-            {hasSequence && (
-              <Tabs
-                className="capture-tabs"
-                label="Views"
-                panel="main"
-                tabs={views}
-                value={view}
-                onChange={(tab) => go(tab)}
-              />
-            )}
-            <span ref={setActions} className="paste-save" />
-          </PasteHead>
+          <PasteHead shown={age === 'stale' ? null : shown} frame={age === 'stale' ? undefined : frame} />
         )}
-        <TextEditor shown={shown} hasList={rowCount > 1 || hasRecords}>
+        {isEmpty && lacksText && (
+          <p className="paste-missing" role="status">
+            This URL names a view of a pasted text that this browser does not have. Paste the text to continue.
+          </p>
+        )}
+        <TextEditor shown={shown} item={item}>
           {isEmpty && <BoxFoot />}
         </TextEditor>
-        <Notes>{read?.found && <ErrorsBesideFrames found={read.found} {...errors} />}</Notes>
-        {(frames.length > 1 || hasRecords) && (
-          <div className="paste-side" style={{ '--rows': rowCount } as CSSProperties}>
-            <PastedConversation
-              frames={frames}
-              pairs={pairs}
-              selected={selected}
-              sequence={sequence}
-              place={place}
-              go={go}
-              actions={actions}
-              onFindings={setHasFindings}
-            />
-          </div>
-        )}
+        {found && item && hasList(found) && <ItemList shown={shown} selected={item} />}
+        <Notes showsBytes={item?.kind !== 'error'} />
         {isEmpty && <StartingPoints />}
         {withoutBytes && <TextWithoutBytes found={withoutBytes} />}
-        {showsSequence && <div ref={setPanel} className="paste-sequence" role="tabpanel" aria-label={viewTitle} />}
-        {isAbsent && <p className="paste-absent paste-note">{describePrinted(frame.printed)}</p>}
-        {frame && !showsSequence && !isAbsent && (
-          <FrameView
-            frames={frames}
+        {found?.explanation && item?.kind === 'error' && (
+          <Suspense>
+            <SelectedError explanation={found.explanation} index={item.index} hasFrames={countMessages(found) > 0} />
+          </Suspense>
+        )}
+        {found && item && frame && (
+          <SelectedFrame
+            found={found}
+            item={item}
             selected={selected}
-            partner={pairs.get(selected)}
             isStale={age === 'stale'}
             inspectorContainer={foot}
           />
@@ -222,7 +170,7 @@ function LivePaste({ visit }: { readonly visit: Visit }) {
   )
 }
 
-function Notes({ children }: { readonly children: ReactNode }) {
+function Notes({ showsBytes }: { readonly showsBytes: boolean }) {
   const isEmpty = usePaste((state) => state.status === 'empty')
   const hasSecrets = usePaste((state) => state.hasSecrets)
   const hasDiscarded = useStore(liveStore, ({ discarded }) => discarded.length > 0)
@@ -240,22 +188,10 @@ function Notes({ children }: { readonly children: ReactNode }) {
           </Button>
         </p>
       )}
-      {children}
-      <InputNotes />
+      <InputNotes showsBytes={showsBytes} />
       {hasSecrets && !isEmpty && (
         <p className="paste-note">Not added to recent documents: it holds a password or a token.</p>
       )}
     </div>
   )
-}
-
-/** The index of the other frame of each exchange, or the other part of each record, from both sides. */
-function partnersOf(frames: readonly FoundFrame[]): ReadonlyMap<number, number> {
-  const partners = new Map<number, number>()
-  for (const [index, frame] of frames.entries()) {
-    const partner =
-      frame.printed && frame.printed.record === frames[index - 1]?.printed?.record ? index - 1 : frame.partner
-    if (partner !== undefined) partners.set(index, partner).set(partner, index)
-  }
-  return partners
 }

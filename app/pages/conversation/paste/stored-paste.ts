@@ -4,14 +4,17 @@ import { type BytesInUrl, findBytesInUrl } from '../../../routing/bytes-in-url.t
 import { formatNumber, crc32c, plural, specLabel, visibleText } from '../../../../codec/index.ts'
 import { createAutosave, type DocumentSnapshot } from '../../../document/autosave.ts'
 import { documentHasSecrets } from '../../../document/secret-content.ts'
+import { selectionStore } from '../../../document/selection.ts'
 import { formatsOf, type DocumentSource } from '../../../document/source.ts'
 import { claimDocument, storedDocuments } from '../../../features/recent/site-storage.ts'
 import { renameDocument } from '../../../features/recent/open-documents.ts'
-import { EMPTY_PASTE, pasteStore, type Pasted } from '../../../features/paste/paste-store.ts'
+import { EMPTY_PASTE, findSelectedItem, pasteStore, type Pasted } from '../../../features/paste/paste-store.ts'
 import { PASTE_HREF, type Visit } from '../../../routing/router.ts'
 import { foreignProtocolName } from '../../../text/foreign-protocol.ts'
-import { countPrintedRecords, type FoundFrame } from '../../../workers/paste-types.ts'
+import { flushWrites } from '../../../ui/flush-writes.ts'
+import { countRecords, type FoundFrame, type InputResult } from '../../../workers/paste-types.ts'
 import { documentOf, knownDocument, onFrameEdit } from '../frame-documents.ts'
+import { isRetyped } from './live-paste.ts'
 
 /** A frame that was edited. */
 interface EditedFrame extends DocumentSource {
@@ -26,10 +29,14 @@ interface StoredPaste extends Pick<Pasted, 'form' | 'selected'> {
   readonly edited: readonly EditedFrame[]
   /** Absent in what earlier releases stored. */
   readonly part?: Pasted['part']
+  readonly selectedError?: Pasted['selectedError']
+  readonly field?: OpenPaste['field']
 }
 
 interface OpenPaste {
   pasted: Pasted
+  /** The path of the selected field of the selected frame. */
+  field?: string | undefined
   readonly autosave: () => void
 }
 
@@ -43,19 +50,29 @@ onFrameEdit((edited) => {
 })
 
 /**
- * Shows the paste of a visit, and stores it after each change. `onReady` is called once it is known what to show.
- * Returns a cleanup function.
+ * Shows the paste of a visit, and stores it after each change. `onReady` is called once it is known what to show,
+ * and `onRead` once that is read and has its edits. Returns a cleanup function.
  */
-export function syncPaste({ document, isReturn, handover }: Visit, onReady: () => void): () => void {
+export function syncPaste(
+  { document, isReturn, handover }: Visit,
+  onReady: () => void,
+  onRead: () => void,
+): () => void {
   let stopped = false
   let stopAutosave = (): void => undefined
   const autosave = (readAt?: number): void => {
-    if (!stopped) stopAutosave = autosaveShownPaste(document, readAt)
+    if (stopped) return
+    stopAutosave = autosaveShownPaste(document, readAt)
+    void pasteStore
+      .getState()
+      .settled()
+      .then(() => stopped || onRead())
   }
   const known = open.get(document)
   if (known || !isReturn) {
     if (known) pasteStore.getState().restore(known.pasted)
     else if (!handover.hasPaste) showBytesFromUrl()
+    selectField(known?.field)
     autosave()
     onReady()
   } else void restorePaste(document, onReady).then(autosave)
@@ -83,18 +100,43 @@ function autosaveShownPaste(document: string, readAt: number | undefined): () =>
   const one = known ?? createOpenPaste(document, readAt)
   shown = one
   if (!known && readAt === undefined) one.autosave()
-  return pasteStore.subscribe((now, before) => {
-    if (now.status !== 'read' || (now.found === before.found && now.selected === before.selected)) return
-    // A half-typed text must not replace the stored one with its edits.
-    if (now.found?.frames.length === 0 && one.pasted.found?.frames.length) return
-    one.pasted = now
+  const save = (): void => {
+    const [now, before, field] = [pasteStore.getState(), one.pasted, findSelectedField()]
+    // Until a text is read, its secrets are not known.
+    if (now.status !== 'read' && now.status !== 'empty') return
+    if (field === one.field && STORED_KEYS.every((key) => now[key] === before[key])) return
+    Object.assign(one, { pasted: now, field })
     one.autosave()
-  })
+    // A reload can come at once, and browsers do not wait for a write that begins then.
+    if (!isRetyped(before.text, now.text) || before.found === null) setTimeout(() => void flushWrites())
+  }
+  const stops = [pasteStore.subscribe(save), selectionStore.subscribe(save)]
+  return () => {
+    for (const stop of stops) stop()
+  }
+}
+
+const STORED_KEYS = ['found', 'selected', 'selectedError'] as const
+
+function findSelectedFrame(): FoundFrame | undefined {
+  const { found, selected } = pasteStore.getState()
+  return found?.frames[selected]
+}
+
+function findSelectedField(): string | undefined {
+  const [frame, field] = [findSelectedFrame(), selectionStore.getState().selected]
+  return frame && field?.document === knownDocument(frame)?.id ? field?.path : undefined
+}
+
+function selectField(path: string | undefined): void {
+  const frame = findSelectedFrame()
+  if (frame && path !== undefined) selectionStore.getState().select(documentOf(frame).id, path, 'inspector')
 }
 
 function createOpenPaste(first: string, readAt: number | undefined): OpenPaste {
   const one: OpenPaste = {
     pasted: pasteStore.getState(),
+    field: findSelectedField(),
     autosave: createAutosave(first, {
       documents: storedDocuments,
       ...(readAt !== undefined && { readAt }),
@@ -111,47 +153,53 @@ function createOpenPaste(first: string, readAt: number | undefined): OpenPaste {
   return one
 }
 
-/** The snapshot to store: null if there are no frames, `secret` if it must not be stored. */
+/** The snapshot to store: null if nothing was read, `secret` if it must not be stored. */
 function createSnapshot(one: OpenPaste): DocumentSnapshot | null | 'secret' {
-  const { text, file, form, part, found, selected } = one.pasted
+  const { text, file, form, part, found, selected, selectedError, status } = one.pasted
   const frames = found?.frames ?? []
   const states = frames.map((frame) => knownDocument(frame)?.store.getState())
   const hasSecrets = found?.hasSecrets === true || states.some((state) => state && documentHasSecrets(state))
   if (one === shown) pasteStore.setState({ hasSecrets })
-  const [first] = frames
   if (hasSecrets) return 'secret'
-  if (!first) return null
+  if (!found || status !== 'read') return null
   const edited = frames.flatMap((frame, index): EditedFrame[] => {
     const { bytes, spec, formats } = states[index] ?? { ...frame, formats: formatsOf(frame) }
     const isEdited = bytes !== frame.bytes || spec !== frame.spec || formats.size > 0
     return isEdited ? [{ index, found: crc32c(frame.bytes), bytes, spec, formats }] : []
   })
-  const input = file ?? (text === '' ? first : new Blob([text]))
-  const content: StoredPaste = { input, form, part, selected, edited }
-  const name = first.printed
-    ? describeRecords(frames)
-    : first.foreign
-      ? foreignProtocolName(first.foreign)
-      : specLabel(first.spec)
+  const input = file ?? (text === '' ? frames[0]! : new Blob([text]))
+  const content: StoredPaste = { input, form, part, selected, selectedError, field: one.field, edited }
   return {
     href: PASTE_HREF,
-    title: 'Pasted bytes',
-    about: frames.length === 1 || first.printed ? name : `${name} and ${formatNumber(frames.length - 1)} more`,
-    size: [input instanceof Blob ? input.size : first.bytes.length, ...edited.map(({ bytes }) => bytes.length)].reduce(
+    title: frames.length > 0 ? 'Pasted bytes' : 'Pasted text',
+    about: describeContent(found),
+    size: [input instanceof Blob ? input.size : input.bytes.length, ...edited.map(({ bytes }) => bytes.length)].reduce(
       (sum, size) => sum + size,
     ),
     content,
   }
 }
 
+function describeContent({ frames, items, explanation }: InputResult): string {
+  const [first] = frames
+  if (first?.printed) return describeRecords(frames)
+  const name = first ? nameFrame(first) : (explanation?.answers[0]?.name ?? 'No bytes')
+  const others = (frames.length || items.length) - 1
+  return others > 0 ? `${name} and ${formatNumber(others)} more` : name
+}
+
+const nameFrame = ({ foreign, spec }: FoundFrame): string => (foreign ? foreignProtocolName(foreign) : specLabel(spec))
+
 function describeRecords(frames: readonly FoundFrame[]): string {
   const topic = frames[0]!.printed?.record.topic
-  return plural(countPrintedRecords(frames), 'record') + (topic ? ` of ${visibleText(topic)}` : '')
+  return (
+    plural(countRecords(frames.filter(({ printed }) => printed)), 'record') + (topic ? ` of ${visibleText(topic)}` : '')
+  )
 }
 
 /** Restores the stored paste on a return visit. Resolves to the time of its last change. */
 async function restorePaste(document: string, onReady: () => void): Promise<number | undefined> {
-  const { restore, show, select, settled } = pasteStore.getState()
+  const { restore, show, settled } = pasteStore.getState()
   restore(EMPTY_PASTE)
   const stored = await storedDocuments.read(document)
   const content = stored && parseStoredPaste(stored.content)
@@ -161,18 +209,19 @@ async function restorePaste(document: string, onReady: () => void): Promise<numb
     onReady()
     return undefined
   }
-  const { input, form, part = null, selected, edited } = content
+  const { input, form, part = null, selected, selectedError = null, field, edited } = content
   if (!(input instanceof Blob)) show(input)
   else if (input instanceof File) restore({ ...EMPTY_PASTE, status: 'reading', form, file: input })
   else restore({ ...EMPTY_PASTE, status: 'reading', form, part, text: await input.text() })
   onReady()
   await settled()
-  const frames = pasteStore.getState().found?.frames ?? []
+  const { frames = [], items = [] } = pasteStore.getState().found ?? {}
   for (const { index, found, ...source } of edited) {
     const frame = frames[index]
     if (frame && crc32c(frame.bytes) === found) documentOf(frame).replace(source)
   }
-  if (frames[selected]) select(selected)
+  if (findSelectedItem(items, { selected, selectedError })) pasteStore.setState({ selected, selectedError })
+  selectField(field)
   return stored.info.changedAt
 }
 

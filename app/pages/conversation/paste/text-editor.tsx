@@ -1,10 +1,12 @@
 /** The box with the pasted text, which is always editable. It has the height that the frame below it leaves. */
 import {
   type ComponentProps,
+  type KeyboardEvent,
   type MouseEvent,
   type ReactNode,
   type RefObject,
   useEffect,
+  useLayoutEffect,
   useRef,
   useState,
 } from 'react'
@@ -12,75 +14,97 @@ import { useStore } from 'zustand'
 import { formatCount, formatNumber, type Range, visibleText } from '../../../../codec/index.ts'
 import { schemaStore } from '../../../document/schema-store.ts'
 import { selectionStore } from '../../../document/selection.ts'
+import { withLineFeeds } from '../../../features/paste/accept-input.ts'
 import { PASTE_FIELD_PROPS } from '../../../features/paste/paste-box.tsx'
-import { type Pasted, pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
+import {
+  findSelectedItem,
+  listItemsIn,
+  type Pasted,
+  pasteStore,
+  usePaste,
+} from '../../../features/paste/paste-store.ts'
+import { selectText } from '../../../features/paste/recognised.tsx'
 import { PASTE_FIELD, showPasteBox } from '../../../features/paste/show-paste-box.ts'
+import { pageCommands } from '../../../routing/page-commands.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { Splitter } from '../../../ui/splitter.tsx'
 import { useView } from '../../../ui/view-store.ts'
-import { MAX_MARKED_TEXT } from '../../../workers/paste-types.ts'
+import { type InputResult, MAX_MARKED_TEXT, type PasteItem } from '../../../workers/paste-types.ts'
 import { readInWorker } from '../../../workers/run-job.ts'
 import { documentOf } from '../frame-documents.ts'
-import { faultStore } from './live-paste.ts'
-import { MarkedText, pastedLayout } from './marked-text.tsx'
+import { hasList } from './describe-paste.ts'
+import { changeText, findBox, insertText, onOwnLine } from './insert-text.ts'
+import { commitText, faultStore } from './live-paste.ts'
+import { layoutInText, MarkedText } from './marked-text.tsx'
+import { type ShownText, showText, useFrameEdits } from './shown-text.ts'
 import { byteAtCharacter } from './text-ranges.ts'
 import './text-editor.css'
 
 interface TextEditorProps {
   readonly shown: Pasted | null
-  /** Whether a list chooses among several frames, of which none decides the height. */
-  readonly hasList: boolean
+  /** The selected item. */
+  readonly item: PasteItem | undefined
   /** Shown inside the box, below the text. */
   readonly children: ReactNode
 }
 
-export function TextEditor({ shown, hasList, children }: TextEditorProps) {
-  const text = usePaste((state) => state.text)
+export function TextEditor({ shown, item, children }: TextEditorProps) {
+  useFrameEdits()
+  const inBox = showText(usePaste((state) => state))
+  const { text } = inBox
+  const isOriginal = inBox.outdated.length > 0 && text !== ''
   const isEmpty = usePaste(({ status }) => status === 'empty')
   const awaitsFrames = usePaste(({ status, found }) => status === 'reading' && !found)
-  const hasSecrets = usePaste(({ found }) => found?.hasSecrets === true)
+  const hasSecrets = usePaste((now) => now.found !== null && (now.found.hasSecrets || now.hasSecrets))
   const secretsShown = useView((view) => view.secretsShown)
   const [isRevealed, setRevealed] = useState(() => pasteStore.getState().isTyping)
   const [isOpen, setOpen] = useState(isRevealed)
   const selection = useTextSelection()
   const scroller = useRef<HTMLDivElement>(null)
-  const isCut = useFittedHeight(scroller, shown, { hasList, isOpen }) || text.length > MAX_MARKED_TEXT
+  const isCut = useFittedHeight(scroller, shown, isOpen) || text.length > MAX_MARKED_TEXT
+  const unmarked = text.length > MAX_MARKED_TEXT && item?.kind === 'error' ? item.ranges[0] : undefined
+  useEffect(() => showUnmarked(unmarked), [unmarked])
   if (hasSecrets && !secretsShown && !isRevealed)
     return (
       <div className="paste-source is-masked">
         The text is hidden because it holds a password or a token.
-        <Button id={PASTE_FIELD} variant="line" onClick={() => setRevealed(true)}>
+        <Button id={PASTE_FIELD} variant="line" ref={takeLostFocus} onClick={() => setRevealed(true)}>
           Show text
         </Button>
       </div>
     )
-  const selectField = ({ currentTarget: { selectionStart, selectionEnd } }: MouseEvent<HTMLTextAreaElement>): void => {
-    const found = shown?.text === text && selectionStart === selectionEnd ? shown.found : null
-    const byte = found && byteAtCharacter(found, selectionStart)
-    if (!byte) return
-    const frame = found.frames[byte.index]!
-    const layout = pastedLayout(frame)
-    pasteStore.getState().select(byte.index)
-    selectionStore.getState().select(documentOf(frame).id, layout.path(layout.at(byte.offset)), 'inspector')
+  const onClick = ({ currentTarget: { selectionStart, selectionEnd } }: MouseEvent<HTMLTextAreaElement>): void => {
+    if (selectionStart === selectionEnd) selectAt(inBox, selectionStart)
   }
   const onInput = ({ inputType, data }: InputEvent): void => {
-    setRevealed(true)
     const isKeystroke = data?.length === 1 || /^deleteContent|^insertLineBreak/.test(inputType)
+    // The box must not vanish while a secret is typed. A pasted one is hidden, unless the text showed one already.
+    setRevealed(isKeystroke || hasSecrets || inputType.includes('Composition'))
     if (isKeystroke || isEmpty) setOpen(isKeystroke)
   }
   return (
-    <div className="paste-source" data-open={isOpen || (!shown && !awaitsFrames) ? '' : undefined}>
+    <div
+      className="paste-source"
+      data-open={isOpen || (!shown && !awaitsFrames) ? '' : undefined}
+      data-original={isOriginal || undefined}
+    >
       <div ref={scroller} className={text.length > MAX_MARKED_TEXT ? 'text-editor is-plain' : 'text-editor'}>
         <div>
-          {text.length <= MAX_MARKED_TEXT && !isEmpty && <MarkedText text={text} shown={shown} />}
+          {text.length <= MAX_MARKED_TEXT && !isEmpty && <MarkedText text={text} pasted={shown} item={item} />}
           <PasteField
+            value={text}
             autoFocus={isRevealed || isEmpty}
             onInput={({ nativeEvent }) => onInput(nativeEvent)}
-            onClick={selectField}
+            onClick={onClick}
           />
         </div>
       </div>
+      {isOriginal && (
+        <p className="paste-original" role="status">
+          Original text, without your edits
+        </p>
+      )}
       {selection && <SelectionOffer text={text} {...selection} />}
       {shown && (isCut || (isOpen && countLines(text) > MIN_LINES)) && (
         <button
@@ -98,6 +122,41 @@ export function TextEditor({ shown, hasList, children }: TextEditorProps) {
     </div>
   )
 }
+
+function takeLostFocus(element: HTMLElement | null): void {
+  if (document.activeElement === document.body) element?.focus()
+}
+
+/** A text that is too long for marks is scrolled by its caret. */
+function showUnmarked(range: Range | undefined): void {
+  const focused = document.activeElement
+  if (!range || focused === findBox()) return
+  selectText({ start: range.start, end: range.start })
+  if (focused instanceof HTMLElement) focused.focus({ preventScroll: true })
+}
+
+/** Selects the field that has a character, or else what was found there or on its line. */
+function selectAt(shown: ShownText, at: number): void {
+  const { text, found, move } = shown
+  if (!found) return
+  const paste = pasteStore.getState()
+  const byte = byteAtCharacter(shown, at)
+  if (byte) {
+    const frame = found.frames[byte.index]!
+    const layout = layoutInText(shown, frame)
+    paste.select(byte.index)
+    selectionStore.getState().select(documentOf(frame).id, layout.path(layout.at(byte.offset)), 'inspector')
+    return
+  }
+  const items = found.items.map((item) => ({ ...item, ranges: item.ranges.map(move) }))
+  const line = { start: text.lastIndexOf('\n', at - 1) + 1, end: `${text}\n`.indexOf('\n', at) }
+  // The last one, because a run of records can reach across the line of an error.
+  const item = listItemsIn(items, { start: at, end: at + 1 }).at(-1) ?? listItemsIn(items, line).at(-1)
+  if (item && item !== findSelectedItem(items, paste)) paste.selectItem(item)
+}
+
+/** The share of the window that a text can take above a list or an explanation. */
+const LISTED_TEXT_SHARE = 0.2
 
 /** As in text-editor.css. */
 const MIN_LINES = 3
@@ -121,11 +180,7 @@ const TextSplitter = () => (
  * Lets the text grow by the room that grid and tree do not need. That is measured for each new text, verdict and size of
  * the window, so selecting and unfolding move nothing. Returns whether some of the text is out of view.
  */
-function useFittedHeight(
-  scroller: RefObject<HTMLElement | null>,
-  shown: Pasted | null,
-  { hasList, isOpen }: { readonly hasList: boolean; readonly isOpen: boolean },
-): boolean {
+function useFittedHeight(scroller: RefObject<HTMLElement | null>, shown: Pasted | null, isOpen: boolean): boolean {
   const [isCut, setCut] = useState(false)
   const faulty = useStore(faultStore, (state) => state.faulty)
   useEffect(() => {
@@ -133,7 +188,7 @@ function useFittedHeight(
     if (!box) return
     const fit = (): void => {
       const line = parseFloat(getComputedStyle(box).lineHeight)
-      const lines = shown && !hasList && !isOpen ? Math.floor((box.clientHeight + measureSpareHeight()) / line) : 0
+      const lines = shown?.found && !isOpen ? Math.floor(measureRoom(shown.found, box) / line) : 0
       box.parentElement!.style.setProperty('--lines', String(lines || 0))
       setCut(box.scrollHeight > box.clientHeight + line / 2)
     }
@@ -146,8 +201,16 @@ function useFittedHeight(
       clearTimeout(timer)
       removeEventListener('resize', fit)
     }
-  }, [scroller, shown, hasList, isOpen, faulty])
+  }, [scroller, shown, isOpen, faulty])
   return isCut
+}
+
+/** With several items, none of them decides the height. */
+function measureRoom(found: InputResult, box: HTMLElement): number {
+  const { kind, count, index } = found.items[0]!
+  if (hasList(found) || kind === 'error') return innerHeight * LISTED_TEXT_SHARE
+  const hasTable = count > 1 || found.frames[index]!.printed !== undefined
+  return hasTable ? 0 : box.clientHeight + measureSpareHeight()
 }
 
 /** The least room below the content of a grid or tree; negative if one of them scrolls. */
@@ -179,8 +242,6 @@ function useTextSelection(): Range | null {
   return selection
 }
 
-const findBox = (): HTMLTextAreaElement | null => document.querySelector(`textarea#${PASTE_FIELD}`)
-
 /** How long a selection must stay the same before it is read. */
 const SELECTION_DELAY_MS = 150
 
@@ -208,6 +269,7 @@ function SelectionOffer({ text, start, end }: Range & { readonly text: string })
   }, [selected, isNew])
   if (!isNew || read.selected !== selected || read.size === 0) return null
   const choose = (): void => {
+    commitText()
     pasteStore.getState().choosePart({ start, end })
     findBox()?.setSelectionRange(start, start)
     showPasteBox()
@@ -222,26 +284,47 @@ function SelectionOffer({ text, start, end }: Range & { readonly text: string })
   )
 }
 
+/** The box's own undo knows nothing of the edits that were written into its text. */
+function undoEdit(event: KeyboardEvent): void {
+  const paste = pasteStore.getState()
+  const isUndo = (event.ctrlKey || event.metaKey) && event.key === 'z' && !event.shiftKey
+  if (isUndo && showText(paste).text !== paste.text && pageCommands().undo?.(false)) event.preventDefault()
+}
+
 function PasteField(props: ComponentProps<'textarea'>) {
-  const text = usePaste((state) => state.text)
   const file = usePaste((state) => state.file)
-  const replacesAll = useRef(false)
+  const element = useRef<HTMLTextAreaElement>(null)
+  const replaced = useRef<Range>(undefined)
+  // React's `onBeforeInput` is another event, which not all browsers fire for a paste.
+  useLayoutEffect(() => {
+    const box = element.current!
+    const onBeforeInput = (event: InputEvent): void => {
+      const at = { start: box.selectionStart, end: box.selectionEnd }
+      const isInsertion = event.inputType === 'insertText' || event.inputType === 'insertFromPaste'
+      const added = isInsertion ? withLineFeeds(event.data ?? '') : ''
+      const line = onOwnLine(box.value, at, added)
+      replaced.current = isInsertion && line === added ? at : undefined
+      if (line === added) return
+      event.preventDefault()
+      insertText(line, at)
+    }
+    box.addEventListener('beforeinput', onBeforeInput)
+    return () => box.removeEventListener('beforeinput', onBeforeInput)
+  }, [])
   return (
     <textarea
       {...PASTE_FIELD_PROPS}
+      ref={element}
       placeholder={
         file
           ? `${visibleText(file.name)}: binary data, ${formatNumber(file.size)} bytes`
           : 'Paste text, or drop files here'
       }
       aria-describedby="paste-found"
-      value={text}
-      onBeforeInput={({ currentTarget: box }) =>
-        (replacesAll.current = box.selectionEnd - box.selectionStart === text.length)
-      }
+      onKeyDown={undoEdit}
       onChange={({ target }) => {
-        pasteStore.getState().setText(target.value, replacesAll.current)
-        replacesAll.current = false
+        changeText(target.value, replaced.current)
+        replaced.current = undefined
       }}
       {...props}
     />

@@ -1,15 +1,13 @@
 /** Maps between the fields of a frame and the characters of the text that it was read from. */
 import { isInputProblem, itemAt, type Layout, type Range } from '../../../../codec/index.ts'
 import type { FoundFrame, InputResult } from '../../../workers/paste-types.ts'
-
-const spansOf = ({ parsed }: InputResult, frame: FoundFrame): readonly number[] =>
-  (isInputProblem(parsed) ? undefined : parsed.chunks[frame.chunk]?.spans) ?? []
+import type { ShownText } from './shown-text.ts'
 
 /** The characters of some bytes of a frame. Neighbours with only a separator between them are one range. */
-export function rangesOfBytes(text: string, found: InputResult, frame: FoundFrame, bytes: Range): Range[] {
-  const spans = spansOf(found, frame)
+export function rangesOfBytes({ text, spansOf }: ShownText, frame: FoundFrame, bytes: Range): Range[] {
+  const spans = spansOf(frame)
   const ranges: { start: number; end: number }[] = []
-  for (let at = frame.start + bytes.start; at < frame.start + bytes.end && 2 * at < spans.length; at++) {
+  for (let at = bytes.start; at < bytes.end && 2 * at < spans.length; at++) {
     const [start, end] = [spans[2 * at]!, spans[2 * at + 1]!]
     const last = ranges.at(-1)
     if (last && start >= last.start && /^[ ,:]{0,3}$/.test(text.slice(last.end, start)))
@@ -19,20 +17,14 @@ export function rangesOfBytes(text: string, found: InputResult, frame: FoundFram
   return ranges
 }
 
-/** The characters of a field. `layout` is that of the frame as it was pasted. */
-export function rangesOfField(
-  text: string,
-  found: InputResult,
-  frame: FoundFrame,
-  layout: Layout,
-  path: string,
-): Range[] {
-  const { parsed } = found
+/** The characters of a field. `layout` is that of the frame as the text has it. */
+export function rangesOfField(shown: ShownText, frame: FoundFrame, layout: Layout, path: string): Range[] {
+  const parsed = shown.found?.parsed
   const row = nearestRow(layout, path)
-  const entry = isInputProblem(parsed) ? undefined : itemAt(parsed, frame.chunk)?.range
+  const entry = !parsed || isInputProblem(parsed) ? undefined : itemAt(parsed, frame.chunk)?.range
   return entry
-    ? rangesInLog(text, entry, layout, row)
-    : rangesOfBytes(text, found, frame, { start: layout.start(row), end: layout.end(row) })
+    ? rangesInLog(shown.text, shown.move(entry), layout, row)
+    : rangesOfBytes(shown, frame, { start: layout.start(row), end: layout.end(row) })
 }
 
 /** The row of a path, or of its nearest ancestor if the field is inside compressed bytes or was added by an edit. */
@@ -82,9 +74,12 @@ function rangesInLog(text: string, entry: Range, layout: Layout, row: number): R
 }
 
 /** The frame and the byte that a character is part of. */
-export function byteAtCharacter(found: InputResult, character: number): { index: number; offset: number } | undefined {
-  for (const [index, frame] of found.frames.entries()) {
-    const spans = spansOf(found, frame).slice(2 * frame.start, 2 * (frame.start + frame.bytes.length))
+export function byteAtCharacter(
+  { found, spansOf }: ShownText,
+  character: number,
+): { index: number; offset: number } | undefined {
+  for (const [index, frame] of found?.frames.entries() ?? []) {
+    const spans = spansOf(frame)
     const at = spans.findLastIndex((start, i) => i % 2 === 0 && start <= character && character <= spans[i + 1]!)
     if (at >= 0) return { index, offset: at / 2 }
   }
@@ -95,8 +90,9 @@ export function byteAtCharacter(found: InputResult, character: number): { index:
  * The characters to dim: everything but the bytes, such as offsets and ASCII columns; in a log, everything but its
  * entries.
  */
-export function ignoredRanges(text: string, { parsed }: InputResult): readonly Range[] {
-  if (isInputProblem(parsed)) return []
+export function ignoredRanges(text: string, { parsed, explanation }: InputResult): readonly Range[] {
+  // The words around an error message belong to it.
+  if (isInputProblem(parsed) || explanation) return []
   if (parsed.documents || parsed.chunks.length === 0 || parsed.chunks.some(({ spans }) => !spans)) return parsed.skipped
   const used = new Uint8Array(text.length)
   for (const { spans = [] } of parsed.chunks)
@@ -109,18 +105,4 @@ export function ignoredRanges(text: string, { parsed }: InputResult): readonly R
     start = used.indexOf(0, end)
   }
   return ranges
-}
-
-/** The characters from the first byte of these frames to their last; undefined if the reader does not say. */
-export function findTextRead(found: InputResult, frames: readonly FoundFrame[]): Range | undefined {
-  const { parsed } = found
-  if (isInputProblem(parsed)) return undefined
-  const offsets = frames.flatMap((frame) => {
-    const entry = itemAt(parsed, frame.chunk)?.range
-    if (entry) return [entry.start, entry.end]
-    const spans = spansOf(found, frame)
-    return [spans[2 * frame.start], spans[2 * (frame.start + frame.bytes.length) - 1]].filter((at) => at !== undefined)
-  })
-  offsets.sort((a, b) => a - b)
-  return offsets.length === 0 ? undefined : { start: offsets[0]!, end: offsets.at(-1)! }
 }

@@ -1,5 +1,4 @@
-/** What the page says under a text that holds no bytes: the answers to its error messages, or else how to get the bytes. */
-import { Suspense } from 'react'
+/** What the page says under a text that holds neither bytes nor an error message: how to get the bytes. */
 import {
   describeNoBytes,
   formatInputProblem,
@@ -7,22 +6,10 @@ import {
   GET_BYTES_PAGE,
   isInputProblem,
 } from '../../../../codec/index.ts'
-import { lazyPart } from '../../../ui/lazy-part.tsx'
 import type { InputResult } from '../../../workers/paste-types.ts'
 import { WayToBytes } from './errors/way-to-bytes.tsx'
 
-const ErrorAnswers = lazyPart(
-  async () => (await import('./errors/error-answers.tsx')).loadErrorAnswers(),
-  'The explanation',
-)
-
-export function TextWithoutBytes({ found: { parsed, explanation } }: { readonly found: InputResult }) {
-  if (explanation)
-    return (
-      <Suspense>
-        <ErrorAnswers explanation={explanation} />
-      </Suspense>
-    )
+export function TextWithoutBytes({ found: { parsed } }: { readonly found: InputResult }) {
   const isAboutKafka = isInputProblem(parsed) && (parsed.client !== undefined || parsed.mentions !== undefined)
   return (
     <div className="paste-without-bytes" role="status">

@@ -135,17 +135,21 @@ it('leaves the KRaft elections for another subject', async () => {
 
 it('draws a paste of one exchange', async () => {
   await Promise.all([SequenceTab.preload(), SequenceMenus.preload()])
-  await renderApp('?paste')
-  fireEvent.change(screen.getByRole('textbox', { name: 'Bytes in any form' }), { target: { value: apiVersions(7) } })
+  await renderApp('?paste&tab=sequence')
+  fireEvent.change(await screen.findByRole('textbox', { name: 'Bytes in any form' }), {
+    target: { value: apiVersions(7) },
+  })
   await clickAndLoad(await screen.findByRole('tab', { name: 'Sequence' }))
   await waitFor(() => expect(steps()).toEqual(['demo-app to Broker: ApiVersions; response 1 API']))
 })
 
 it('draws a paste, and leads back to its frames', async () => {
   await Promise.all([SequenceTab.preload(), SequenceMenus.preload()])
-  const user = await renderApp('?paste')
+  const user = await renderApp('?paste&tab=sequence')
   const text = [7, 8].map(apiVersions)
-  fireEvent.change(screen.getByRole('textbox', { name: 'Bytes in any form' }), { target: { value: text.join('\n') } })
+  fireEvent.change(await screen.findByRole('textbox', { name: 'Bytes in any form' }), {
+    target: { value: text.join('\n') },
+  })
   await clickAndLoad(await screen.findByRole('tab', { name: 'Sequence' }))
   await waitFor(() => expect(steps()).toEqual(Array(2).fill('demo-app to Broker: ApiVersions; response 1 API')))
   await waitFor(() => expect(find('[aria-current=step]').getAttribute('value')).toBe('1'))

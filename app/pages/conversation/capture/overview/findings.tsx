@@ -16,7 +16,7 @@ import { formatCaptureTime } from '../format-time.ts'
 import { useFirstRows } from './tables.tsx'
 
 const SEVERITY_LABELS = { error: 'Error', warning: 'Warning', info: 'Info' } as const
-const FIRST_FINDINGS = 12
+const FIRST_FINDINGS = 3
 /** Matches a setting in a finding's advice, such as `linger.ms` or `acks=all`. */
 const SETTING = /\b([a-z][a-z-]*(?:[._][a-z]+)+(?:=\w+)?|[a-z]+=\w+)/
 

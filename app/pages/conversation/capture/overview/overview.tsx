@@ -1,6 +1,6 @@
-/** The first tab of a capture: its timeline, findings and tables, for the exchanges that match the filter. */
-import { type ReactNode, useEffect, useMemo, useState } from 'react'
-import { labelTables } from '../../../../../codec/index.ts'
+/** The first tab of a capture: its findings, timeline and tables, for the exchanges that match the filter. */
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
+import { labelTables, timeRangeOf } from '../../../../../codec/index.ts'
 import { currentUrl } from '../../../../routing/browser-history.ts'
 import { ClientComparison, UpgradeCheck } from '../../../../features/compare/clients.tsx'
 import { useConversation, useConversationState } from '../../../../features/conversation/conversation-store.ts'
@@ -17,7 +17,7 @@ import { Timeline } from './timeline.tsx'
 import './overview.css'
 
 /** `children` replace the tables of traffic. */
-export function Overview({ state, onOpen, children }: TabProps & { readonly children?: ReactNode }) {
+export function Overview({ state, onOpen, errors, children }: TabProps & { readonly children?: ReactNode }) {
   const conversation = useConversation()
   const overview = useConversationState((open) => open.overview)
   const files = useConversationState((open) => open.files)
@@ -26,6 +26,7 @@ export function Overview({ state, onOpen, children }: TabProps & { readonly chil
     conversation.watchOverview(true)
     return () => conversation.watchOverview(false)
   }, [conversation, files])
+  const [lead, holdLead] = useHeldHeight(timeRangeOf(state.filter) !== undefined)
   if (!overview) return null
   const sample = findSample(new URLSearchParams(currentUrl().search).get('capture') ?? '')
   const showField: ShowSource = (frame, path, record) => {
@@ -40,8 +41,11 @@ export function Overview({ state, onOpen, children }: TabProps & { readonly chil
           <b>{sample.title}</b> {sample.why}
         </p>
       )}
-      {overview.timeline && <Timeline {...overview.timeline} findings={overview.findings} />}
-      {(state.matches > 0 || overview.findings.length > 0) && <Findings overview={overview} state={state} />}
+      <div ref={lead} className="overview-lead">
+        {(state.matches > 0 || overview.findings.length > 0) && <Findings overview={overview} state={state} />}
+        {errors}
+      </div>
+      {overview.timeline && <Timeline {...overview.timeline} findings={overview.findings} onSelecting={holdLead} />}
       {state.matches === 0 ? (
         <EmptyListNote state={state} />
       ) : (
@@ -49,6 +53,24 @@ export function Overview({ state, onOpen, children }: TabProps & { readonly chil
       )}
     </div>
   )
+}
+
+/**
+ * Keeps the timeline in place although the findings above it change: they cannot grow while a range is being selected,
+ * and cannot shrink until it is cleared.
+ */
+function useHeldHeight(hasRange: boolean) {
+  const element = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    if (!hasRange) element.current?.style.removeProperty('min-height')
+  }, [hasRange])
+  const hold = (isSelecting: boolean): void => {
+    const { style } = element.current!
+    if (isSelecting) style.minHeight = `${element.current!.getBoundingClientRect().height}px`
+    style.maxHeight = isSelecting ? style.minHeight : ''
+    style.overflowY = isSelecting ? 'clip' : ''
+  }
+  return [element, hold] as const
 }
 
 const CLIENT_TABS = [

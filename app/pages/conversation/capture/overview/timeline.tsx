@@ -25,14 +25,27 @@ const MAX_MARKS = 200
 
 interface TimelineProps extends TimelineData {
   readonly findings: readonly Finding[]
+  /** Called when the selection of a range begins and ends. */
+  readonly onSelecting: (isSelecting: boolean) => void
 }
 
-export function Timeline({ scale: { start, step, count }, intervals, totals, lanes, findings }: TimelineProps) {
+export function Timeline({
+  scale: { start, step, count },
+  intervals,
+  totals,
+  lanes,
+  findings,
+  onSelecting,
+}: TimelineProps) {
   const conversation = useConversation()
   const filter = useConversationState((open) => open.filter)
   /** Interval indexes: `cursor` is under the pointer or keyboard, and `anchor` is where a selection began. */
   const [cursor, setCursor] = useState<number | null>(null)
-  const [anchor, setAnchor] = useState<number | null>(null)
+  const [anchor, storeAnchor] = useState<number | null>(null)
+  const setAnchor = (interval: number | null): void => {
+    onSelecting(interval !== null)
+    storeAnchor(interval)
+  }
   const clamp = (interval: number): number => Math.max(0, Math.min(count - 1, interval))
   const at = clamp(cursor ?? 0)
   const spanOf = (a: number, b: number): TimeRange => [

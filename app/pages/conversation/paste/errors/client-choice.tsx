@@ -11,9 +11,8 @@ const chosenClientStore = createStore<KafkaClient | null>()(() => null)
 export const useChosenClient = (): KafkaClient | null => useStore(chosenClientStore)
 
 /** The choice ends with the answers that it was made for. */
-export function useClientWhileShown(): KafkaClient | null {
-  useEffect(() => () => chosenClientStore.setState(null, true), [])
-  return useChosenClient()
+export function useClientChoiceWhile(hasAnswers: boolean): void {
+  useEffect(() => (hasAnswers ? () => chosenClientStore.setState(null, true) : undefined), [hasAnswers])
 }
 
 export function ClientChoice({ detected }: { readonly detected: KafkaClient | null }) {

@@ -1,5 +1,5 @@
-/** One answer for each distinct error message of a text. */
-import { type ComponentType, useMemo } from 'react'
+/** The explanation of an error message: of the selected one on the decode page, and of each in the overview of a pasted log. */
+import { type ComponentType, useMemo, useState } from 'react'
 import steps from 'virtual:thumbnails/steps'
 import {
   type AnswerCause,
@@ -7,6 +7,7 @@ import {
   type ErrorAnswer,
   type TextExplanation,
   formatCount,
+  formatNumber,
   type KafkaClient,
   loadExplainer,
   ROUTINE_LABELS,
@@ -15,94 +16,144 @@ import type { Thumbnails } from '../../../../features/thumbnail/drawing.ts'
 import { Thumbnail } from '../../../../features/thumbnail/thumbnail.tsx'
 import { linkKips } from '../../../../text/kip-links.tsx'
 import { Icon } from '../../../../ui/icons.tsx'
-import { useClientWhileShown } from './client-choice.tsx'
+import { useChosenClient } from './client-choice.tsx'
 import { OnTheWire } from './on-the-wire.tsx'
 import { WayToBytes } from './way-to-bytes.tsx'
 import './error-answers.css'
 
-export async function loadErrorAnswers(): Promise<ComponentType<{ readonly explanation: TextExplanation }>> {
+interface SelectedErrorProps {
+  readonly explanation: TextExplanation
+  readonly index: number
+  readonly hasFrames: boolean
+}
+
+export async function loadSelectedError(): Promise<ComponentType<SelectedErrorProps>> {
   const { forClient } = await loadExplainer()
-  return function ErrorAnswers({ explanation }) {
-    const chosen = useClientWhileShown()
+  return function SelectedError({ explanation, index, hasFrames }) {
+    const chosen = useChosenClient()
     const { answers, client, omitted } = useMemo(
       () => (chosen ? forClient(explanation, chosen) : explanation),
       [explanation, chosen],
     )
-    const firstOpen = answers.find(({ routine }) => routine === 'not-routine') ?? answers[0]
+    const answer = answers[index]!
     return (
-      <div className="error-answers">
-        {answers.map((answer, index) => (
-          <Answer
-            key={JSON.stringify(answer.error)}
-            answer={answer}
-            number={answers.length > 1 ? index + 1 : undefined}
-            client={client}
-            isOpen={answer === firstOpen}
-          />
-        ))}
-        {omitted > 0 && <p>The text has {formatCount(omitted, 'more error')}, which are not explained.</p>}
-      </div>
+      <section className="error-answer">
+        <header>
+          <h2 tabIndex={-1}>
+            <Name {...answer} /> <small>{answer.code === null ? 'no error code' : `error ${answer.code}`}</small>
+          </h2>
+          <Routine {...answer} />
+        </header>
+        <Answer answer={answer} client={client} hasFrames={hasFrames} />
+        <Omitted count={omitted} />
+      </section>
     )
   }
 }
 
-interface AnswerProps {
-  readonly answer: ErrorAnswer
-  readonly number: number | undefined
-  readonly client: KafkaClient | null
-  readonly isOpen: boolean
+interface ErrorListProps {
+  readonly explanation: TextExplanation
+  readonly isFirstOpen: boolean
+  /** Shows the first line of the answer with this index. */
+  readonly onLine: (index: number) => void
 }
 
-function Answer({ answer, number, client, isOpen }: AnswerProps) {
-  const { name, code, routine, count, meaning, causes, place, story } = answer
+const isRoutine = ({ routine }: ErrorAnswer): boolean => routine !== 'not-routine'
+
+export function ErrorList({ explanation: { answers, client, omitted }, isFirstOpen, onLine }: ErrorListProps) {
+  const [chosen, setChosen] = useState<ReadonlyMap<ErrorAnswer, boolean>>(new Map())
+  const sorted = answers.toSorted((a, b) => Number(isRoutine(a)) - Number(isRoutine(b)))
   return (
-    <details className="error-answer" data-routine={routine} open={isOpen}>
-      <summary>
-        {number !== undefined && <span className="error-number">{number}</span>}
-        <h2>
-          {code === null ? name : <code>{name}</code>}{' '}
-          <small>
-            {code === null ? 'no error code' : `error ${code}`}
-            {count > 1 && `, in ${formatCount(count, 'line')}`}
-          </small>
-        </h2>
-        <span className="error-routine">{ROUTINE_LABELS[routine]}</span>
-        <span className="error-summary">{meaning.split(/(?<=\.) (?=[A-Z])/)[0]}</span>
-        <Icon name="down" />
-      </summary>
-      <div className="error-body">
-        <div>
-          <p className="error-meaning">
-            {linkKips(meaning)}
-            {code !== null && (
-              <>
-                {' '}
-                <a href={`reference/errors/#${name}`}>More in the reference</a>
-              </>
-            )}
-          </p>
-          {causes.length > 0 && <Causes causes={causes} client={client} />}
-          <h3>To see what really happened, get the bytes</h3>
-          <WayToBytes client={client} />
-        </div>
-        {(place ?? story) && (
-          <div className="error-aside">
-            {place && code !== null && <OnTheWire place={place} code={code} />}
-            {story && (
-              <section>
-                <h3>
-                  See it happen <small>in a recording</small>
-                </h3>
-                <Thumbnail drawings={(steps as Thumbnails)[story.href]} />
-                <p>
-                  <a href={story.href}>{story.title}</a> <small>Step {story.step}</small>
-                </p>
-              </section>
-            )}
-          </div>
+    <section className="error-list" aria-labelledby="error-list-title">
+      <h2 id="error-list-title">{formatCount(answers.length + omitted, 'error message')} in the text</h2>
+      <ul>
+        {sorted.map((answer, i) => {
+          const isOpen = chosen.get(answer) ?? (isFirstOpen && i === 0)
+          return (
+            <li key={JSON.stringify(answer.error)}>
+              <header>
+                <Routine {...answer} />
+                <button
+                  type="button"
+                  aria-expanded={isOpen}
+                  onClick={() => setChosen(new Map(chosen).set(answer, !isOpen))}
+                >
+                  <Name {...answer} />
+                </button>
+                <span className="error-summary">{!isOpen && answer.meaning.split(/(?<=\.) (?=[A-Z])/)[0]}</span>
+                <span className="error-lines">
+                  {answer.count > 1 && `${formatCount(answer.count, 'line')}, first in `}
+                  <button type="button" onClick={() => onLine(answers.indexOf(answer))}>
+                    line {formatNumber(answer.line)}
+                  </button>
+                </span>
+                <Icon name={isOpen ? 'up' : 'down'} size={12} />
+              </header>
+              {isOpen && <Answer answer={answer} client={client} hasFrames />}
+            </li>
+          )
+        })}
+      </ul>
+      <Omitted count={omitted} />
+    </section>
+  )
+}
+
+const Name = ({ name, code }: ErrorAnswer) => (code === null ? name : <code>{name}</code>)
+
+const Routine = ({ routine }: ErrorAnswer) => (
+  <span className="error-routine" data-routine={routine}>
+    {ROUTINE_LABELS[routine]}
+  </span>
+)
+
+const Omitted = ({ count }: { readonly count: number }) =>
+  count > 0 && <p>The text has {formatCount(count, 'more error')}, which are not explained.</p>
+
+interface AnswerProps {
+  readonly answer: ErrorAnswer
+  readonly client: KafkaClient | null
+  readonly hasFrames: boolean
+}
+
+function Answer({ answer: { name, code, meaning, causes, place, story }, client, hasFrames }: AnswerProps) {
+  return (
+    <div className="error-body">
+      <div>
+        <p className="error-meaning">
+          {linkKips(meaning)}
+          {code !== null && (
+            <>
+              {' '}
+              <a href={`reference/errors/#${name}`}>More in the reference</a>
+            </>
+          )}
+        </p>
+        {causes.length > 0 && <Causes causes={causes} client={client} />}
+        {!hasFrames && (
+          <>
+            <h3>To see what really happened, get the bytes</h3>
+            <WayToBytes client={client} />
+          </>
         )}
       </div>
-    </details>
+      {(place ?? story) && (
+        <div className="error-aside">
+          {place && code !== null && <OnTheWire place={place} code={code} />}
+          {story && (
+            <section>
+              <h3>
+                See it happen <small>in a recording</small>
+              </h3>
+              <Thumbnail drawings={(steps as Thumbnails)[story.href]} />
+              <p>
+                <a href={story.href}>{story.title}</a> <small>Step {story.step}</small>
+              </p>
+            </section>
+          )}
+        </div>
+      )}
+    </div>
   )
 }
 

@@ -1,8 +1,8 @@
-/** The colours of a frame's bytes, as plain data: the worker sends them with each frame, for the pasted text. */
-import type { Layout, Range, Region, Role } from '../../codec/index.ts'
+/** The colours of a frame's bytes, for the pasted text. */
+import type { Layout, Range, Region, Role } from '../../../../codec/index.ts'
 
 /** The bytes of a field, or of the length before it. */
-export interface RegionRun extends Range {
+interface RegionRun extends Range {
   readonly region: Region
   readonly isPrefix: boolean
 }

@@ -1,0 +1,111 @@
+/** The words of one row in a paste's list. */
+import {
+  checkResponse,
+  CLIENT_LABELS,
+  errorName,
+  formatCount,
+  formatNames,
+  hasHeader,
+  isBroken,
+  isRoutineError,
+  judgeLayout,
+  type Layout,
+  summarisePrinted,
+  UNRECOGNISED_FORMAT,
+} from '../../../../codec/index.ts'
+import { foreignProtocolName } from '../../../text/foreign-protocol.ts'
+import { isTruncated } from '../../../viewer/diagnosis/mistakes.ts'
+import { outlineFrame } from '../../../workers/frame-outline.ts'
+import { countRecords, type FoundFrame, type InputResult, type PasteItem } from '../../../workers/paste-types.ts'
+import { documentOf, lacksEnd, withEdits } from '../frame-documents.ts'
+import { formOf, nameForm, nameSpec } from './describe-paste.ts'
+import type { ShownText } from './shown-text.ts'
+
+interface ItemWords {
+  readonly name: string
+  readonly about?: string
+  /** The names of its errors, or what is wrong with its bytes. */
+  readonly error?: string
+  readonly isRoutine?: boolean
+  readonly notes?: readonly (string | false | undefined)[]
+  readonly origin: string
+}
+
+/** More than a row has room for. */
+const MAX_ABOUT_LENGTH = 300
+
+export function describeItem(item: PasteItem, shown: ShownText): ItemWords {
+  const words = { frame: describeFrame, records: describeRecords, error: describeError }[item.kind](item, shown)
+  return { ...words, about: words.about?.slice(0, MAX_ABOUT_LENGTH) ?? '' }
+}
+
+function describeError({ index, ranges: [range] }: PasteItem, { found, text, move }: ShownText): ItemWords {
+  const { answers, client } = found!.explanation!
+  const { name, routine, count } = answers[index]!
+  const isException = range !== undefined && text.endsWith('Exception', move(range).end)
+  return {
+    name: 'Error message',
+    error: name,
+    isRoutine: routine !== 'not-routine',
+    notes: [routine !== 'not-routine' && routine.replace('-', ' '), count > 1 && `in ${formatCount(count, 'line')}`],
+    origin: client ? `${CLIENT_LABELS[client]} ${isException ? 'exception' : 'message'}` : '',
+  }
+}
+
+function describeRecords({ index, count }: PasteItem, { found }: ShownText): ItemWords {
+  const frames = found!.frames.slice(index, index + count)
+  const [first] = frames as [FoundFrame]
+  const records = countRecords(frames)
+  const origin = describeOrigin(found!, first)
+  const notes = [!first.sure && 'best guess', frames.some((frame) => withEdits(frame) !== frame) && 'edited since']
+  if (records === 1 && !first.printed) return { name: 'Key or value', notes, origin }
+  if (records === 1) return { name: 'Record', about: summarisePrinted(first.printed!.record), notes, origin }
+  const topics = new Set(frames.flatMap(({ printed }) => printed?.record.topic ?? []))
+  return { name: formatCount(records, 'record'), about: formatNames([...topics]), notes, origin }
+}
+
+const layoutNow = (frame: FoundFrame): Layout => documentOf(frame).store.getState().layout
+
+function describeFrame({ index, partner = index }: PasteItem, { found, linesOf }: ShownText): ItemWords {
+  const { frames, items } = found!
+  const frame = frames[index]!
+  const { spec, worst } = withEdits(frame)
+  const isAsFound = spec === frame.spec
+  const origin = describeOrigin(found!, frame)
+  if (frame.foreign && isAsFound)
+    return { name: foreignProtocolName(frame.foreign).replace(/^an? /, ''), error: 'not Kafka', origin }
+  const name = nameSpec(spec)
+  if (spec.format === UNRECOGNISED_FORMAT) return { name, origin }
+  const request = partner < index ? items.find((one) => one.kind === 'frame' && one.index === partner) : undefined
+  const notes = [
+    !frame.sure && isAsFound && 'best guess',
+    request?.ranges[0] && `answers line ${linesOf(request.ranges[0])[0]}`,
+  ]
+  const layout = layoutNow(frame)
+  // The values of a malformed frame can be misread.
+  if (isBroken(worst)) {
+    const lacksOnlyEnd = worst === 'incomplete' && (lacksEnd(frame) || isTruncated(layout))
+    return { name, error: lacksOnlyEnd ? 'truncated' : 'malformed', notes, origin }
+  }
+  const { names, errorCodes } = outlineFrame(layout)
+  const [violation] = hasHeader(spec) ? judgeLayout(layout).violations : []
+  const [mismatch] = request ? checkResponse(layout, layoutNow(frames[partner]!)) : []
+  return {
+    name,
+    about: formatNames(names),
+    error: errorCodes.map(errorName).join(', '),
+    isRoutine: errorCodes.every((code) => isRoutineError(spec.apiKey ?? -1, code)),
+    notes: [...notes, violation?.rule, mismatch?.title],
+    origin,
+  }
+}
+
+function describeOrigin(found: InputResult, frame: FoundFrame): string {
+  const form = formOf(found, frame)
+  if (form === 'request-log') return 'from a request log'
+  if (form === 'message-log') return found.client ? `logged by ${CLIENT_LABELS[found.client]}` : 'from a log'
+  if (form === 'java-record') return 'printed by Java'
+  if (frame.printed) return `from ${nameForm(form)}`
+  const size = formatCount(withEdits(frame).bytes.length, 'byte')
+  return form === 'binary' ? size : `${size} of ${nameForm(form)}`
+}

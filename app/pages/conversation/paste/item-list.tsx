@@ -1,0 +1,90 @@
+/** The list of all that was found in a paste. Its rows show the frames with their edits. */
+import { useMemo, useState } from 'react'
+import { formatNumber, visibleText } from '../../../../codec/index.ts'
+import { type Pasted, pasteStore } from '../../../features/paste/paste-store.ts'
+import { NARROW, useMedia } from '../../../ui/use-media.ts'
+import { VirtualList } from '../../../ui/virtual-list.tsx'
+import type { PasteItem } from '../../../workers/paste-types.ts'
+import { describeItem } from './describe-item.ts'
+import { type ShownText, showText, useFrameEdits } from './shown-text.ts'
+import './item-list.css'
+
+const ROW_HEIGHT = { wide: 32, narrow: 48 }
+/** Rows drawn above and below the visible ones. */
+const OVERSCAN_ROWS = 10
+
+const idOf = (row: number): string => `paste-item-${row}`
+
+const focusSelection = (): void =>
+  document.querySelector<HTMLElement>('.record-table, .pane.is-current .tree, .error-answer h2')?.focus()
+
+export function ItemList({ shown, selected }: { readonly shown: Pasted; readonly selected: PasteItem }) {
+  useFrameEdits()
+  const { items } = shown.found!
+  const height = useMedia(NARROW) ? ROW_HEIGHT.narrow : ROW_HEIGHT.wide
+  const [top, setTop] = useState(0)
+  const current = items.indexOf(selected)
+  const wanted = useMemo(() => ({ row: current }), [current])
+  const from = Math.max(0, Math.min(top, items.length) - OVERSCAN_ROWS)
+  const drawn = items.slice(from, top + 2 * OVERSCAN_ROWS)
+  const { selectItem } = pasteStore.getState()
+  return (
+    <VirtualList
+      className="paste-items"
+      role="listbox"
+      aria-label="Found in the text"
+      aria-activedescendant={drawn.includes(selected) ? idOf(current) : undefined}
+      count={items.length}
+      rowHeight={height}
+      moved={0}
+      isLive={false}
+      filter=""
+      selected={current}
+      wanted={wanted}
+      onView={(first) => setTop(Math.floor(first))}
+      onStep={(by) => selectItem(items[Math.max(0, Math.min(items.length - 1, current + by))]!)}
+      onOpen={focusSelection}
+    >
+      {(topOf) =>
+        drawn.map((item, i) => (
+          <div
+            key={from + i}
+            id={idOf(from + i)}
+            role="option"
+            aria-selected={item === selected}
+            aria-posinset={from + i + 1}
+            aria-setsize={items.length}
+            style={{ top: topOf(from + i), height }}
+            onClick={() => selectItem(item)}
+          >
+            <Cells item={item} text={showText(shown)} position={from + i + 1} />
+          </div>
+        ))
+      }
+    </VirtualList>
+  )
+}
+
+interface CellsProps {
+  readonly item: PasteItem
+  readonly text: ShownText
+  /** Stands for the line, which binary input lacks. */
+  readonly position: number
+}
+
+function Cells({ item, text, position }: CellsProps) {
+  const { name, about, error, isRoutine, notes = [], origin } = describeItem(item, text)
+  const [range] = item.ranges
+  const remarks = notes.filter(Boolean).join(' · ')
+  return (
+    <>
+      <small>{range ? `Line ${formatNumber(text.linesOf(range)[0])}` : formatNumber(position)}</small> <b>{name}</b>{' '}
+      <span>
+        {about && visibleText(about) + (error ? ': ' : '')}
+        {error && <code data-routine={isRoutine || undefined}>{error}</code>}
+        {remarks && <small>{about || error ? ` · ${remarks}` : remarks}</small>}
+      </span>{' '}
+      <small>{origin}</small>
+    </>
+  )
+}

@@ -1,0 +1,82 @@
+/** The selected frame of a paste beside its partner, or the selected record below its table. */
+import { useCallback, useEffect, useMemo } from 'react'
+import { createPortal } from 'react-dom'
+import { describePrinted, specLabel } from '../../../../codec/index.ts'
+import { selectionStore } from '../../../document/selection.ts'
+import { type ShownBytes, useDocument } from '../../../document/shown-bytes.ts'
+import { pasteStore } from '../../../features/paste/paste-store.ts'
+import type { FoundFrame, InputResult, PasteItem } from '../../../workers/paste-types.ts'
+import { documentOf } from '../frame-documents.ts'
+import { FramesPane } from '../frames-pane.tsx'
+import { isPair } from './describe-paste.ts'
+import { showFaults } from './live-paste.ts'
+import { goToConversation } from './pasted-conversation.tsx'
+import { PastedRecords } from './pasted-records.tsx'
+
+const SPLIT = { name: 'paste-panes', label: 'Width of the request' }
+const PAIR_ITEMS = [{ label: 'Open as a conversation', onSelect: goToConversation }]
+
+interface SelectedFrameProps {
+  readonly found: InputResult
+  readonly item: PasteItem
+  readonly selected: number
+  readonly isStale: boolean
+  /** Where the inspector goes, at the foot of the page. */
+  readonly inspectorContainer: HTMLElement | null
+}
+
+export function SelectedFrame(props: SelectedFrameProps) {
+  const { found, item, selected } = props
+  const { frames } = found
+  const { printed } = frames[selected]!
+  const otherPart = [selected - 1, selected + 1].find((at) => printed && frames[at]?.printed?.record === printed.record)
+  const partner = item.partner ?? otherPart ?? selected
+  const [left, right] = [Math.min(selected, partner), Math.max(selected, partner)]
+  const hasTable = printed !== undefined || item.count > 1
+  return (
+    <>
+      {hasTable && <PastedRecords frames={frames} run={item} shown={right} />}
+      {printed?.record[printed.part] === null ? (
+        <p className="paste-absent paste-note">{describePrinted(printed)}</p>
+      ) : (
+        <Sides {...props} left={left} right={right} />
+      )}
+    </>
+  )
+}
+
+function Sides(props: SelectedFrameProps & Readonly<Record<'left' | 'right', number>>) {
+  const { found, selected, left, right, isStale, inspectorContainer } = props
+  const { frames } = found
+  const [first, second] = [useShown(frames[left]!), useShown(frames[right]!)]
+  const shown = useMemo(() => (left === right ? [first] : [first, second]), [left, right, first, second])
+  useEffect(() => {
+    const { selected: field, clear } = selectionStore.getState()
+    if (field?.document !== (selected === left ? first : second).document.id) clear()
+  }, [first, second, selected, left])
+  // Undo and "Decode as" apply to the frame that was used last.
+  const onCurrent = useCallback(
+    (index: number) => pasteStore.getState().select(index === 0 ? left : right),
+    [left, right],
+  )
+  return (
+    <FramesPane
+      frames={left === right ? [frames[left]!] : [frames[left]!, frames[right]!]}
+      shown={shown}
+      current={selected === left ? 0 : 1}
+      onCurrent={onCurrent}
+      split={SPLIT}
+      isStale={isStale}
+      prefersBoth={isPair(found)}
+      menuItems={isPair(found) ? PAIR_ITEMS : []}
+      onJudged={showFaults}
+      wrapInspector={(inspector) => inspectorContainer && createPortal(inspector, inspectorContainer)}
+    />
+  )
+}
+
+function useShown(frame: FoundFrame): ShownBytes {
+  const document = documentOf(frame)
+  const title = useDocument(document, ({ spec }) => specLabel(spec))
+  return useMemo(() => ({ document, title, unfoldsHeader: true }), [document, title])
+}

@@ -1,0 +1,122 @@
+/**
+ * The text that the box shows: the pasted one, with the edits of frames in plain hex written into it.
+ *
+ *     pasted text + the frames' documents --showText--> the box --a keystroke or paste--> the next pasted text
+ *
+ * It is derived, and never stored. So it cannot disagree with those frames, and undoing an edit restores it exactly.
+ */
+import { useSyncExternalStore } from 'react'
+import { hexEncode, isInputProblem, type Range, sameBytes, SourceText } from '../../../../codec/index.ts'
+import type { Pasted } from '../../../features/paste/paste-store.ts'
+import type { FoundFrame, InputResult } from '../../../workers/paste-types.ts'
+import { bytesNow, countFrameEdits, onFrameEdit } from '../frame-documents.ts'
+
+export interface ShownText {
+  readonly text: string
+  readonly found: InputResult | null
+  /** The edited frames whose text is no plain hex, and so still has their original bytes. */
+  readonly outdated: readonly FoundFrame[]
+  /** Start and end in `text` of each byte of a frame in turn. */
+  readonly spansOf: (frame: FoundFrame) => readonly number[]
+  /** Where a range of the pasted text is in `text`. */
+  readonly move: (range: Range) => Range
+  /** The first and last line of such a range, from 1. */
+  readonly linesOf: (range: Range) => readonly [number, number]
+}
+
+type ReadText = Pick<Pasted, 'text' | 'found'>
+
+const chunkOf = ({ found }: ReadText, frame: FoundFrame) =>
+  !found || isInputProblem(found.parsed) ? undefined : found.parsed.chunks[frame.chunk]
+
+const pastedSpans = (pasted: ReadText, frame: FoundFrame): readonly number[] =>
+  chunkOf(pasted, frame)?.spans?.slice(2 * frame.start, 2 * (frame.start + frame.bytes.length)) ?? []
+
+/** Whether a frame is hex on lines of its own, with nothing else but separators and comments. */
+export function isPlainHex(pasted: ReadText, frame: FoundFrame): boolean {
+  const { text, found } = pasted
+  const form = chunkOf(pasted, frame)?.form ?? found?.parsed.form
+  if ((form !== 'hex' && form !== 'hex-in-text') || frame.holes.length > 0 || frame.connection) return false
+  const spans = pastedSpans(pasted, frame)
+  const arePairs = spans.length > 0 && spans.every((at, i) => i % 2 === 0 || at - spans[i - 1]! === 2)
+  const lines = text.slice(text.lastIndexOf('\n', spans[0]) + 1, spans.at(-1))
+  return arePairs && !/[^\s\da-fx,:"'|-]/i.test(lines.replace(/(?:#|\/\/|;|--).*/g, ''))
+}
+
+const cache = new WeakMap<InputResult, { readonly edits: number; readonly shown: ShownText }>()
+
+export function showText({ text, found, status }: Pick<Pasted, 'text' | 'found' | 'status'>): ShownText {
+  // While a text is read, `found` is that of the one before.
+  if (!found || status !== 'read') return writeEdits({ text, found: null })
+  const edits = countFrameEdits()
+  if (cache.get(found)?.edits !== edits) cache.set(found, { edits, shown: writeEdits({ text, found }) })
+  return cache.get(found)!.shown
+}
+
+/** Renders the calling component again after each edit of a frame. */
+export const useFrameEdits = (): number => useSyncExternalStore(onFrameEdit, countFrameEdits, () => 0)
+
+function writeEdits(pasted: ReadText): ShownText {
+  const isEdited = (frame: FoundFrame): boolean =>
+    bytesNow(frame) !== frame.bytes && !sameBytes(bytesNow(frame), frame.bytes)
+  const edited = pasted.found?.frames.filter(isEdited) ?? []
+  const written = new Map<FoundFrame, readonly number[]>()
+  const shifts: { readonly from: number; readonly by: number }[] = []
+  let [text, from] = ['', 0]
+  for (const frame of edited.filter((one) => isPlainHex(pasted, one))) {
+    const spans = pastedSpans(pasted, frame)
+    const moved: number[] = []
+    text += pasted.text.slice(from, spans[0])
+    for (const { gap, digits } of rewriteHex(pasted.text, spans, frame.bytes, bytesNow(frame))) {
+      text += gap + digits
+      if (digits !== '') moved.push(text.length - 2, text.length)
+    }
+    from = spans.at(-1)!
+    written.set(frame, moved)
+    shifts.push({ from, by: text.length - from })
+  }
+  text += pasted.text.slice(from)
+  const shift = (at: number): number => at + (shifts.findLast((one) => one.from <= at)?.by ?? 0)
+  let source: SourceText | undefined
+  const lineAt = (at: number): number => (source ??= new SourceText(text)).lineAt(at) + 1
+  const spansOf = (frame: FoundFrame): readonly number[] =>
+    written.get(frame) ?? written.set(frame, pastedSpans(pasted, frame).map(shift)).get(frame)!
+  return {
+    text,
+    found: pasted.found,
+    outdated: edited.filter((frame) => !written.has(frame)),
+    spansOf,
+    move: ({ start, end }) => ({ start: shift(start), end: shift(end) }),
+    linesOf: ({ start, end }) => [lineAt(shift(start)), lineAt(Math.max(shift(start), shift(end) - 1))],
+  }
+}
+
+/** The digits of each new byte, and the text before them. Spacing, case and comments stay as they were written. */
+function rewriteHex(text: string, spans: readonly number[], before: Uint8Array, after: Uint8Array) {
+  const gaps = Array.from(before, (_, i) => (i === 0 ? '' : text.slice(spans[2 * i - 1], spans[2 * i])))
+  const isUpperCase = before.some((_, i) => /[A-F]/.test(text.slice(spans[2 * i], spans[2 * i + 1])))
+  const hex = isUpperCase ? hexEncode(after).toUpperCase() : hexEncode(after)
+  const grown = after.length - before.length
+  const at = findSplice(before, after)
+  const separator = /^[ ,:-]*/.exec(gaps[1] ?? '')![0]
+  const kept = [
+    ...gaps.slice(0, at),
+    ...Array<string>(Math.max(0, grown)).fill(separator),
+    ...gaps.slice(at - Math.min(0, grown)),
+  ]
+  const cells = kept.map((gap, i) => ({ gap, digits: hex.slice(2 * i, 2 * i + 2) }))
+  const comments = gaps.slice(at, at - Math.min(0, grown)).filter((gap) => /[^\s,:|-]/.test(gap))
+  return cells.toSpliced(at, 0, { gap: comments.join(''), digits: '' })
+}
+
+/** The offset at which inserting or removing the difference in length leaves the most bytes as they are. */
+function findSplice(before: Uint8Array, after: Uint8Array): number {
+  const shorter = Math.min(before.length, after.length)
+  // Not before the first byte, which has no separator.
+  let [best, bestGain, gain] = [Math.min(1, shorter), 0, 0]
+  for (let i = best; i < shorter; i++) {
+    gain += Number(before[i] === after[i]) - Number(before.at(i - shorter) === after.at(i - shorter))
+    if (gain >= bestGain) [best, bestGain] = [i + 1, gain]
+  }
+  return best
+}

@@ -1,0 +1,166 @@
+/** Whole tasks on the decode page: an author's loop, a text of several things, and a log that opens as a conversation. */
+import { readFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
+import { expect, type Page } from '@playwright/test'
+import { exampleFrame, getApi, hexEncode } from '../codec/index.ts'
+import { severeFindings } from './support/axe.ts'
+import { box, causes, expectBytes, fixButton, items, paste, pressPaste, reading, verdict } from './support/paste.ts'
+import { test } from './support/shared-tab.ts'
+import { expectStored } from './support/stored-documents.ts'
+
+const BROKEN = '000000130012000000000001000568656c6c6f'
+const FIXED = '0000000f0012000000000001000568656c6c6f'
+const NEXT = '0000000f0012000000000002000568656c6c6f'
+const RESPONSE = '00000010 00000002 0000 00000001 0012 0000 0004'
+const EDITED = RESPONSE.replace(/4$/, '3')
+
+const title = (page: Page) => page.getByRole('heading', { level: 1 })
+const selectedItem = (page: Page) => items(page).and(page.locator('[aria-selected=true]'))
+
+test('text, heading, verdict and bytes agree through an author’s whole loop', { tag: '@main' }, async ({ page }) => {
+  const expectPage = async (heading: string, lines: string[], status = /^Well-formed$/): Promise<void> => {
+    await expect(box(page)).toHaveValue(lines.join('\n'))
+    await expect(title(page)).toHaveText(heading)
+    await expectBytes(page.locator('.pane.is-current').getByRole('grid'), lines.at(-1)!)
+    await expect(verdict(page).getByRole('status')).toHaveText(status)
+  }
+  await paste(page, BROKEN)
+  await expectPage('ApiVersions request v0', [BROKEN], /^Malformed: 1 mistake/)
+  await fixButton(page).press('Enter')
+  await expectPage('ApiVersions request v0', [FIXED])
+
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  for (const key of ['v', 'Control+a', 'Control+c', 'End']) await page.keyboard.press(key)
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(FIXED)
+  await pressPaste(page, NEXT)
+  await expectPage('2 frames', [FIXED, NEXT])
+  await page.keyboard.press('Control+z')
+  await expectPage('ApiVersions request v0', [FIXED])
+  await pressPaste(page, NEXT)
+  await expectPage('2 frames', [FIXED, NEXT])
+  await title(page).focus()
+  await pressPaste(page, RESPONSE)
+  await expectPage('3 frames', [FIXED, NEXT, RESPONSE])
+  await expect(selectedItem(page)).toContainText('answers line 2')
+
+  const field = page.locator('[data-path="body.ApiKeys[0].MaxVersion"]')
+  await field.click()
+  await field.getByRole('textbox').fill('3')
+  await page.keyboard.press('Enter')
+  await expectPage('3 frames', [FIXED, NEXT, EDITED])
+  await page.keyboard.press('Control+z')
+  await expectPage('3 frames', [FIXED, NEXT, RESPONSE])
+  await page.keyboard.press('Control+y')
+  await expectPage('3 frames', [FIXED, NEXT, EDITED])
+
+  await page.getByRole('link', { name: 'Learn', exact: true }).click()
+  await page.locator('main a[href="learn/crash/"]').first().click()
+  await expect(page).toHaveURL(/learn\/crash/)
+  await page.evaluate(() => history.go(-2))
+  await expectPage('3 frames', [FIXED, NEXT, EDITED])
+  await expectStored(page, [/^Pasted bytes, ApiVersions v0 request and 2 more.*001200000003/s])
+  await page.reload()
+  await expectPage('3 frames', [FIXED, NEXT, EDITED])
+  await expect(field).toHaveAttribute('aria-selected', 'true')
+
+  await page.getByRole('button', { name: 'Share' }).click()
+  const link = page.getByRole('textbox', { name: 'Link' })
+  await expect(link).toHaveValue(/#/)
+  await page.goto(await link.inputValue())
+  await expectBytes(page.locator('.pane[data-side=request]'), NEXT)
+  await expectBytes(page.locator('.pane[data-side=response]'), EDITED)
+})
+
+test('the lines and rows of a mixed text select each other', async ({ page }) => {
+  await paste(page, readFileSync('codec/testdata/mixed-texts/frames-record-and-error.txt', 'utf8'))
+  await expect(reading(page)).toHaveText('from 4 of 6 lines')
+  await expect(page.locator('.text-editor [data-unread]')).toHaveCount(2)
+  await expect(page.locator('.error-answer')).toContainText('No ACL')
+  expect(await severeFindings(page)).toEqual([])
+  await page.getByRole('listbox', { name: 'Found in the text' }).press('ArrowUp')
+  await expect(page.getByRole('grid', { name: 'Records' })).toContainText('4711')
+  await expect(page.locator('.text-editor u')).toHaveCount(0)
+  await box(page).click({ position: { x: 80, y: 28 } })
+  await expect(selectedItem(page)).toContainText('Metadata request v12')
+})
+
+test('a log opens on its findings and errors, and both of its pages outlive a reload', async ({ page }) => {
+  await page.goto('decode/')
+  await box(page).focus()
+  await pressPaste(page, gunzipSync(readFileSync('codec/testdata/logs/java-debug.log.gz')).toString())
+  const expectOverview = async (): Promise<void> => {
+    await expect(title(page)).toHaveText('Pasted log')
+    await expect(page.locator('.findings')).toContainText('went down')
+    await expect(page.locator('.error-list [aria-expanded=false]')).toHaveText([
+      'No connection',
+      'Connection closed',
+      'NOT_LEADER_OR_FOLLOWER',
+    ])
+  }
+  await expectOverview()
+  await expect(page.getByRole('tab', { name: /^Records/ })).toHaveCount(0)
+  expect(await severeFindings(page)).toEqual([])
+  await expectStored(page, [/^Pasted bytes/])
+  await page.reload()
+  await expectOverview()
+
+  const timeline = page.getByRole('slider')
+  const place = await timeline.boundingBox()
+  await timeline.click({ position: { x: 2, y: 10 } })
+  await expect(page.locator('.findings')).toContainText('No findings')
+  expect((await timeline.boundingBox())!.y).toBeCloseTo(place!.y, 0)
+  await page.getByRole('button', { name: 'Clear range' }).click()
+
+  await page.getByRole('button', { name: 'line 282' }).click()
+  await expect(selectedItem(page)).toContainText('Line 282')
+  await expect(page).toHaveURL(/decode\/$/)
+  await page.goBack()
+  await expectOverview()
+  await page.goBack()
+  await expect(title(page)).toHaveText(/frames and 3 error messages$/)
+  await page.reload()
+  await expect(title(page)).toHaveText(/frames and 3 error messages$/)
+})
+
+test('an error line that replaces a frame outlives a reload', async ({ page }) => {
+  const line = 'org.apache.kafka.common.errors.NotLeaderOrFollowerException'
+  await paste(page, FIXED)
+  await box(page).fill(line)
+  await expectStored(page, [/^Pasted text, NOT_LEADER_OR_FOLLOWER/])
+  await page.reload()
+  await expect(box(page)).toHaveValue(line)
+  await expect(page.locator('.error-answer h2')).toContainText('NOT_LEADER_OR_FOLLOWER')
+})
+
+test('a secret that is pasted into the box is hidden', async ({ page }) => {
+  await page.goto('decode/')
+  await box(page).focus()
+  await pressPaste(page, `sasl.password=hunter2\n${FIXED}`)
+  await expect(page.getByRole('button', { name: 'Show text' })).toBeFocused()
+  await expect(page.getByRole('main')).not.toContainText('hunter2')
+})
+
+test('a truncated frame has one fault, until its rest is pasted', async ({ page }) => {
+  const frame = hexEncode(exampleFrame(getApi('Produce')!, 'request', 9))
+  await paste(page, frame.slice(0, 300))
+  await expect(causes(page)).toHaveText(['Truncated after 150 of 245 bytes'])
+  await expect(page.locator('.row-problem')).toHaveCount(0)
+  await pressPaste(page, frame.slice(300))
+  await expect(verdict(page).getByRole('status')).toHaveText('Well-formed')
+})
+
+test('a pair opens side by side, and a small frame with its header unfolded', async ({ page }) => {
+  await paste(page, NEXT)
+  await expect(page.locator('[data-path="header.clientId"]')).toBeInViewport()
+  await pressPaste(page, RESPONSE)
+  await expect(title(page)).toHaveText('ApiVersions v0 request and response')
+  await expect(reading(page)).toHaveText('from hex on lines 1 and 2')
+  await expect(page.getByRole('tab', { name: 'Both' })).toHaveAttribute('aria-selected', 'true')
+})
+
+test('the URL of a conversation asks for a text that this browser lacks', async ({ page }) => {
+  await page.goto('decode/?tab=sequence')
+  await expect(page.getByText('Paste the text to continue')).toBeVisible()
+  await box(page).fill(`${NEXT}\n${RESPONSE}`)
+  await expect(page.getByRole('tab', { name: 'Sequence' })).toHaveAttribute('aria-selected', 'true')
+})
