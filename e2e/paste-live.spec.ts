@@ -14,7 +14,7 @@ test('a sample is diagnosed beside its request, follows the text, and keeps its 
   await expect(verdict(page)).toHaveAttribute('data-level', 'error')
   await expect(page.getByRole('tab', { name: 'Request' })).not.toHaveAttribute('data-mark')
   await expect(page.locator('.causes')).toContainText('KIP-511')
-  await expect(page.locator('.text-editor pre span').first()).toHaveText("# The client's request")
+  await expect(page.locator('.text-editor pre em').first()).toHaveText("# The client's request")
 
   await page.getByRole('tab', { name: 'Request' }).click()
   await page.locator('[data-path="body.ClientSoftwareName"]').click()

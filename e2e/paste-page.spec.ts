@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test'
 import { exampleFrame, getApi, hexText } from '../codec/index.ts'
 import { severeFindings } from './support/axe.ts'
-import { box, openChange, reading, verdict } from './support/paste.ts'
+import { box, items, openChange, reading, verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 import { expectStored } from './support/stored-documents.ts'
 
@@ -87,6 +87,7 @@ test('a selection is decoded alone by keyboard, also after a reload', async ({ p
   await expect(reading(page)).toHaveText('30 bytes, from your selection')
   await expect(box(page)).toHaveValue(text)
   await page.getByRole('button', { name: 'Use all text' }).click()
+  await items(page).first().click()
   await expect(page.locator('.text-editor [data-region="frame"]').first()).toHaveText('00000012')
 })
 

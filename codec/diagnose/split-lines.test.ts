@@ -47,6 +47,7 @@ it('keeps attempts apart that are wrapped, truncated or all wrong', async () => 
   expect(await split(wrapped(first), wrapped(REQUEST))).toEqual([first, REQUEST])
   expect(await split(REQUEST.slice(0, 60), REQUEST)).toEqual([REQUEST.slice(0, 60), REQUEST])
   expect(await split(resized(RESPONSE, -1), RESPONSE)).toEqual([resized(RESPONSE, -1), RESPONSE])
+  expect(await split(first, REQUEST.replace(/../g, '$& '))).toEqual([first, REQUEST])
   expect(await split(first, second, REQUEST)).toEqual([first, second, REQUEST])
 })
 

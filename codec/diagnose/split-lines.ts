@@ -15,8 +15,6 @@ import { MAX_SIZE_ERROR, requestAt } from './possible-specs.ts'
 import { decodesCleanly } from './severe-problems.ts'
 
 const FORMAT = 'size+header+body'
-/** Correlation ids count up, so those of neighbouring frames are close. */
-const MAX_ID_DISTANCE = 16
 
 /** The offsets, among `lineStarts`, at which the bytes are to be divided. */
 export function findOwnLines(bytes: Uint8Array, lineStarts: readonly number[]): number[] {
@@ -32,9 +30,8 @@ export function findOwnLines(bytes: Uint8Array, lineStarts: readonly number[]): 
     const before = bytes.subarray(broken, start)
     const own = bytes.subarray(start, isWhole ? end : lineStarts[line + 1])
     const areSingleLines = lineStarts[line - 1] === broken && end === (lineStarts[line + 1] ?? bytes.length)
-    const isFrame = isWhole
-      ? isRequest(own) || hasRelatedId(own, before) || (areSingleLines && isPlausible(own, meter))
-      : isAnotherAttempt(own, before)
+    const isSound = isWhole && (isRequest(own) || isResponseTo(before, own) || isBeyondSize(before, own))
+    const isFrame = isSound || isAnotherAttempt(own, before) || (isWhole && areSingleLines && isPlausible(own, meter))
     if (!isFrame) continue
     cuts.push(start)
     broken = skipWholeFrames(bytes, start, boundaries)
@@ -54,20 +51,19 @@ function skipWholeFrames(bytes: Uint8Array, from: number, boundaries: ReadonlySe
 
 /** A number before zeros reads as Produce v0, so that API needs a client id. */
 const isRequest = (frame: Uint8Array): boolean =>
-  hasRequestHeader(frame, 4) ||
+  requestAt(frame, 4)?.hasClientId === true ||
   (Boolean(requestAt(frame, 4)?.apiKey) && decodesCleanly(decodePlain(frame, { format: FORMAT, side: 'request' })))
 
-/** Whether a frame is the response to the bytes before it, or another response like them. */
-function hasRelatedId(frame: Uint8Array, before: Uint8Array): boolean {
-  const id = int32At(frame, 4)
+function isResponseTo(before: Uint8Array, frame: Uint8Array): boolean {
   const request = requestAt(before, 4)
-  if (request && id === int32At(before, 8)) {
-    const { apiKey, version } = request
-    if (decodesCleanly(decodePlain(frame, { format: FORMAT, side: 'response', apiKey, version }))) return true
-  }
-  // A field with an int32 length also ends with its line, but then the size before it is far from that line.
-  return hasNearlyRightSize(before) && Math.abs(id - int32At(before, 4)) <= MAX_ID_DISTANCE
+  if (!request || int32At(frame, 4) !== int32At(before, 8)) return false
+  const { apiKey, version } = request
+  return decodesCleanly(decodePlain(frame, { format: FORMAT, side: 'response', apiKey, version }))
 }
+
+/** A field with an int32 length looks like a frame too, but its own frame's size has about enough room for it. */
+const isBeyondSize = (before: Uint8Array, frame: Uint8Array): boolean =>
+  hasNearlyRightSize(before) && frame.length > 2 * MAX_SIZE_ERROR
 
 function isPlausible(frame: Uint8Array, meter: Meter): boolean {
   const [best] = candidatesFor(frame, { format: FORMAT }, meter)
@@ -77,7 +73,7 @@ function isPlausible(frame: Uint8Array, meter: Meter): boolean {
 const hasNearlyRightSize = (frame: Uint8Array): boolean =>
   frame.length > MIN_FRAME_BYTES && Math.abs(int32At(frame, 0) + 4 - frame.length) <= MAX_SIZE_ERROR
 
-/** Whether a line whose own size is wrong too repeats the header of the frame before it, or is a request of its own. */
+/** Whether a line whose own size may be wrong too repeats the header of the frame before it, or is a request of its own. */
 function isAnotherAttempt(line: Uint8Array, before: Uint8Array): boolean {
   const repeatsHeader = int32At(line, 4) === int32At(before, 4)
   const areNearlyRight = hasNearlyRightSize(line) && hasNearlyRightSize(before)

@@ -144,6 +144,8 @@ function* wordsInLines(source: SourceText): Generator<TextChange> {
         !(isHex || ENCODED.test(text.slice(from, to + 1)))
       )
         break
+      // Hex in groups is not the end of a long word.
+      if (isHex && MORE_GROUPS.test(text.slice(to, Math.min(to + 80, source.lineEnd(line + 1))))) break
       // The next sentence can begin with a number.
       if (STARTS_SENTENCE.test(text.slice(from, from + 80)) && isProvenWord(text, start, last, isHex)) break
       breaks.push({ start: last, end: from, by: '' })
@@ -159,6 +161,7 @@ function* wordsInLines(source: SourceText): Generator<TextChange> {
   }
 }
 
+const MORE_GROUPS = /^(?: +(?:[\da-f]{2})+\b){2}/i
 const STARTS_SENTENCE = /^[\w-]{4,}(?: +|[./:])\w/
 const ZERO_START = /^\s*(?:00|0[xb]0|AA|\[0|0[, ])/
 

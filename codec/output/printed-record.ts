@@ -19,7 +19,10 @@ function bytesToText(bytes: Uint8Array | null, headerName?: string): string {
 export function summarisePrinted(record: PrintedPart['record']): string {
   const parts = (['key', 'value'] as const)
     .filter((part) => record[part] !== null || !record.caveats[part])
-    .map((part) => `${part} ${bytesToText(record[part])}`)
+    .map((part) => {
+      const decoded = decodeHeaderValue(record[part])
+      return `${part} ${decoded?.format === 'text' && decoded.text !== '' ? decoded.text : bytesToText(record[part])}`
+    })
   return [record.topic, parts.join(', ')].filter(Boolean).join(': ')
 }
 

@@ -309,7 +309,7 @@ function StopMark(area: MarkArea) {
   const { layout, columns } = area
   const { mistakes = [] } = useShownBytes()
   const offset = useMemo(() => (layout.subject.fixed ? -1 : findStop(layout)), [layout])
-  if (offset < 0) return null
+  if (offset < 0 || mistakes[0]?.isTruncation) return null
   // A stop at the end of a full row is drawn after its last byte, not in a new row.
   const behind = offset > 0 && offset === layout.bytes.length && offset % columns === 0
   const column = behind ? columns : offset % columns

@@ -25,7 +25,7 @@ export function IdleInspector({ bytes: { document, meant }, isMissing }: IdleIns
         <p>
           {isMissing && 'The selected field is not in these bytes. '}
           {meant ? (
-            'Apply the fix, then choose Update text to get the corrected hex.'
+            'Apply the fix, then copy the corrected bytes.'
           ) : suggestion ? (
             <>
               {suggestion.before}{' '}

@@ -88,10 +88,15 @@ export function useListing(isCompact: boolean, element: RefObject<HTMLElement | 
     if (unfolded.length - flat.length <= spare) setExpansion(HEADER_OPEN)
   })
   // Once, when the tree first has a size.
-  const isMeasured = width !== Infinity
   useLayoutEffect(() => {
-    if (isMeasured) unfoldHeader()
-  }, [isMeasured])
+    const observer = new ResizeObserver(() => {
+      if (!element.current?.offsetWidth) return
+      observer.disconnect()
+      unfoldHeader()
+    })
+    observer.observe(element.current!)
+    return () => observer.disconnect()
+  }, [element])
 
   const found = useMemo(() => (selection ? flat.locate(selection.path) : undefined), [flat, selection])
   const located = found ? selection : null

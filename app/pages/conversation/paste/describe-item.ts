@@ -59,7 +59,8 @@ function describeRecords({ index, count }: PasteItem, { found }: ShownText): Ite
   const origin = describeOrigin(found!, first)
   const notes = [!first.sure && 'best guess', frames.some((frame) => withEdits(frame) !== frame) && 'edited since']
   if (records === 1 && !first.printed) return { name: 'Key or value', notes, origin }
-  if (records === 1) return { name: 'Record', about: summarisePrinted(first.printed!.record), notes, origin }
+  if (records === 1 && !found!.hasSecrets)
+    return { name: 'Record', about: summarisePrinted(first.printed!.record), notes, origin }
   const topics = new Set(frames.flatMap(({ printed }) => printed?.record.topic ?? []))
   return { name: formatCount(records, 'record'), about: formatNames([...topics]), notes, origin }
 }

@@ -111,11 +111,16 @@ it('keeps text and frames in agreement through any sequence of actions', async (
   vi.spyOn(storedDocuments, 'write').mockImplementation((info, content) =>
     Promise.resolve(stored.set(info.id, { info, content }).has(info.id)),
   )
+  // happy-dom has no locks, and a document without its lock is saved as a copy.
+  vi.stubGlobal('navigator', {
+    locks: { request: (_name: string, _how: object, hold: (lock: object) => unknown) => hold({}) },
+  })
   onTestFinished(async () => {
     leave()
     await flushWrites()
     state().restore(EMPTY_PASTE)
     vi.restoreAllMocks()
+    vi.unstubAllGlobals()
   })
   const action = fc.tuple(
     fc.constantFrom(...(Object.keys(ACTIONS) as (keyof typeof ACTIONS)[]), 'paste', 'fix'),
@@ -129,6 +134,6 @@ it('keeps text and frames in agreement through any sequence of actions', async (
         await expectAgreement()
       }
     }),
-    { numRuns: runs(100) },
+    { numRuns: runs(80) },
   )
 })

@@ -34,14 +34,21 @@ const pastedSpans = (pasted: ReadText, frame: FoundFrame): readonly number[] =>
 
 /** Whether a frame is hex on lines of its own, with nothing else but separators and comments. */
 export function isPlainHex(pasted: ReadText, frame: FoundFrame): boolean {
-  const { text, found } = pasted
-  const form = chunkOf(pasted, frame)?.form ?? found?.parsed.form
-  if ((form !== 'hex' && form !== 'hex-in-text') || frame.holes.length > 0 || frame.connection) return false
+  const { text } = pasted
   const spans = pastedSpans(pasted, frame)
-  const arePairs = spans.length > 0 && spans.every((at, i) => i % 2 === 0 || at - spans[i - 1]! === 2)
-  const lines = text.slice(text.lastIndexOf('\n', spans[0]) + 1, spans.at(-1))
-  return arePairs && !/[^\s\da-fx,:"'|-]/i.test(lines.replace(/(?:#|\/\/|;|--).*/g, ''))
+  if (spans.length === 0 || frame.holes.length > 0 || frame.connection || frame.printed) return false
+  const [start, end] = [spans[0]!, spans.at(-1)!]
+  const before = withoutSeparators(text.slice(text.lastIndexOf('\n', start) + 1, start))
+  const after = withoutSeparators(text.slice(end).split('\n', 1)[0]!)
+  // Other frames can share its lines, but not the address of a dump.
+  const hasOwnLines = (frame.start > 0 ? HEX_DIGITS : /^(?:0x)?$/).test(before) && HEX_DIGITS.test(after)
+  const arePairs = spans.every((at, i) => i % 2 === 0 || at - spans[i - 1]! === 2)
+  return hasOwnLines && arePairs && withoutSeparators(text.slice(start, end)) === hexEncode(frame.bytes)
 }
+
+const HEX_DIGITS = /^[\da-f]*$/
+
+const withoutSeparators = (text: string): string => text.replace(/(?:#|\/\/|;|--).*|[\s,:"'`|-]/g, '').toLowerCase()
 
 const cache = new WeakMap<InputResult, { readonly edits: number; readonly shown: ShownText }>()
 
