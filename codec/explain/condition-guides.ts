@@ -230,7 +230,7 @@ const GUIDES: Readonly<Record<PlainCondition, ConditionGuide>> = {
         settings: ['socket.request.max.bytes', 'max.request.size'],
       },
       {
-        title: 'The four bytes are no size',
+        title: 'The four bytes are not a size',
         detail: 'A client that writes its own frames has left out the size, or has lost its place in the stream.',
       },
       {
@@ -265,7 +265,7 @@ const GUIDES: Readonly<Record<PlainCondition, ConditionGuide>> = {
         settings: ['fetch.max.bytes'],
       },
       {
-        title: 'The four bytes are no size',
+        title: 'The four bytes are not a size',
         detail: 'The port belongs to another protocol.',
         settings: ['bootstrap.servers'],
       },

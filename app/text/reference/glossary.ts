@@ -6,6 +6,10 @@ export const GLOSSARY: Readonly<Record<string, string>> = {
   ACL: 'An access control entry: it allows or denies a principal an operation on a resource, such as READ on a topic. It takes effect only if the cluster has an authorizer.',
   Assignor:
     'The algorithm that divides a group’s partitions among its members. In a classic group one member runs it, and under the consumer protocol the coordinator.',
+  'At least once':
+    'No record is lost, but one can be stored or processed twice. It takes a producer that retries with acks=all, and a consumer that commits after processing.',
+  'At most once':
+    'No record is stored or processed twice, but one can be lost. It takes a producer that does not retry, and a consumer that commits before processing.',
   'Bootstrap server':
     'An address at which a client first asks for Metadata. It then connects to the addresses that the brokers advertise.',
   Broker: 'A Kafka server. It stores partitions and handles the requests of clients.',
@@ -24,6 +28,8 @@ export const GLOSSARY: Readonly<Record<string, string>> = {
     'An int32 that the client chooses for a request, and the broker echoes in the response. On one connection, responses arrive in the order of the requests.',
   Epoch:
     'A counter that rises when a role changes hands or starts anew. Leaders, producers, brokers and group members have one, so that a request from an earlier one can be refused.',
+  'Exactly once':
+    'Each record takes effect once, despite retries and crashes. Idempotence covers a producer’s own retries, and a transaction commits results together with the offsets of their input. Effects outside Kafka are not covered.',
   Fencing:
     'Refusing a party that has been replaced, usually because its epoch is too old. A fenced broker is one that the controller keeps from leading, as when its heartbeats stop.',
   'Fetch session':

@@ -69,7 +69,7 @@ export const GROUP_ERRORS: ErrorTable = {
   MEMBER_ID_REQUIRED: {
     api: 'JoinGroup',
     routine: 'routine',
-    more: 'It is the first step of a normal join, and no failure.',
+    more: 'It is the first step of a normal join, not a failure.',
     causes: [
       {
         title: 'A new member joins a classic group',

@@ -30,7 +30,7 @@ const WAYS: Readonly<Record<KafkaClient, WayToBytes>> = {
     command: TCPDUMP,
     anchor: 'librdkafka',
   },
-  sarama: { advice: `sarama logs no messages. ${CAPTURE}`, command: TCPDUMP, anchor: 'go' },
+  sarama: { advice: `sarama does not log requests or responses. ${CAPTURE}`, command: TCPDUMP, anchor: 'go' },
   'franz-go': { advice: `franz-go logs requests without their fields. ${CAPTURE}`, command: TCPDUMP, anchor: 'go' },
   'kafka-python': {
     advice: `The log of kafka-python can lack bytes and times. ${CAPTURE}`,

@@ -39,14 +39,14 @@ const batching: Variant = {
   },
   intro: [
     'An application sends one [record](glossary/#record) at a time, but a broker receives [batches](glossary/#record-batch). In between, the producer picks a [partition](glossary/#partition) for each record, and collects that partition’s records in memory.',
-    'How long does a record wait there, and where does it go? Here the Java producer writes to the topic orders, which has three partitions on one broker. We restart it with different settings, and compare its requests.',
+    'How long does a record wait there, and where does it go? Here the Java producer writes to the topic “orders”, which has three partitions on one broker. We restart it with different settings, and compare its requests.',
   ],
   steps: [
     {
       id: 'single',
       title: 'Without waiting, each record travels alone',
       note: 'linger.ms=0',
-      text: 'checkout sends three orders, with a pause of 100 ms after each. With `linger.ms=0` the producer does not wait for more, so each gets a [Produce](/api/Produce/) request of its own. Each takes {one.size} bytes, of which the order is {one.valueLength}. Most of the rest is the headers of the request and of the batch.',
+      text: 'checkout sends three records, with a pause of 100 ms after each. With `linger.ms=0` the producer does not wait for more, so each gets a [Produce](/api/Produce/) request of its own. Each request has {one.size} bytes, and the record’s value is only {one.valueLength} of them. Most of the rest is the headers of the request and of the batch.',
       arrows: {
         one: { ...withOrder(1001), label: ONE_RECORD },
         two: { ...withOrder(1002), label: ONE_RECORD },
@@ -59,7 +59,7 @@ const batching: Variant = {
       id: 'linger',
       title: 'linger.ms lets records share a batch',
       note: 'linger.ms=1000',
-      text: 'Now a batch may wait a second, counted from its first record. Three orders at the same pace leave together, in {batch.size} bytes instead of {singleBytes}, and need only one response. The price is latency: the first order has waited the whole second.',
+      text: 'Now a batch may wait a second, counted from its first record. Three records sent at the same pace leave together, in {batch.size} bytes instead of {singleBytes}, and need only one response. The price is latency: the first record has waited the whole second.',
       arrows: { batch: { ...withOrder(1004), label: '`{batch.recordCount}` records, `{batch.size}` bytes' } },
       bytes: [{ of: 'batch', fields: ['recordCount'], context: ['records.value'] }],
       explains: ['linger.ms'],
@@ -78,7 +78,7 @@ const batching: Variant = {
     {
       id: 'no-key',
       title: 'Without a key, records stick to a partition',
-      text: 'These records have no key, so any partition will do. Since Kafka 3.3, the Java producer stays with one for about `batch.size` bytes, which fills batches, and then draws one at random, possibly the same. By default the draw favours partitions with fewer batches waiting. Here it has moved from partition {fullPartition} to partition {nextPartition}. One request can carry batches for both.',
+      text: 'These records have no key, so any partition will do. Since Kafka 3.3, the Java producer stays with one for about `batch.size` bytes, which fills batches, and then picks one at random, possibly the same. By default it favours partitions with fewer batches waiting. Here it has moved from partition {fullPartition} to partition {nextPartition}. One request can carry batches for both.',
       arrows: {
         moved: {
           request: 'Produce',
@@ -92,7 +92,7 @@ const batching: Variant = {
       id: 'keys',
       title: 'A key decides the partition',
       note: 'The records now have keys',
-      text: 'By default the Java producer takes the murmur2 hash of the key’s bytes, modulo the number of partitions. Both orders of alice go to partition {alice}, where they keep their order, and carol’s goes to partition {carol}. Each partition has its own batch, and batches for the same broker can share a request.',
+      text: 'By default the Java producer takes the murmur2 hash of the key’s bytes, modulo the number of partitions. Both records with the key “alice” go to partition {alice}, where they keep their order, and the one with “carol” goes to partition {carol}. Each partition has its own batch, and batches for the same broker can share a request.',
       arrows: { keyed: { ...withOrder(2001), label: 'alice to partition `{alice}`, carol to `{carol}`' } },
       bytes: [{ of: 'keyed', fields: ['Index', 'records.key'] }],
       explains: ['hot-partition'],
@@ -101,7 +101,7 @@ const batching: Variant = {
       id: 'more-partitions',
       title: 'More partitions move a key',
       note: 'The topic gets a fourth partition',
-      text: 'The hash is the same, but it is now taken modulo four, and alice’s orders go to partition {aliceLater}. Her earlier ones stay in partition {alice}, so a consumer may read the new ones first. The broker does not object: it never compares the partition with the key.',
+      text: 'The hash is the same, but it is now taken modulo four, and records with the key “alice” go to partition {aliceLater}. The earlier ones stay in partition {alice}, so a consumer may read the new ones first. The broker does not object: it never compares the partition with the key.',
       arrows: { rekeyed: { ...withOrder(3001), label: 'alice to partition `{aliceLater}`, carol to `{carol}`' } },
       bytes: [{ of: 'rekeyed', fields: ['Index', 'records.key'] }],
       explains: ['key-in-two-partitions'],
@@ -129,7 +129,7 @@ const batching: Variant = {
       id: 'never-sent',
       title: 'The producer has a limit of its own',
       note: 'A send of 2 MB fails at once',
-      text: 'A record above `max.request.size`, measured before compression, never reaches the wire: the next request has only the small order that followed it. The Java producer reports RecordTooLargeException for both limits. If the message says “when serialized”, the limit is the producer’s.',
+      text: 'A record above `max.request.size`, measured before compression, never reaches the wire: the next request has only the small record that followed it. The Java producer reports RecordTooLargeException for both limits. If the message says “when serialized”, the limit is the producer’s.',
       arrows: { small: { ...withOrder(4001), label: '`1` record, `{small.size}` bytes' } },
       bytes: [{ of: 'small', fields: ['recordCount'], context: ['records.value'] }],
       explains: ['record-too-large', 'max.request.size'],

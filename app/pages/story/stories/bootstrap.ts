@@ -68,7 +68,7 @@ const bootstrap: Variant = {
       id: 'repaired',
       title: 'The broker advertises the right address',
       note: 'The broker restarts with a new advertised.listeners',
-      text: 'The repair is on the broker: `advertised.listeners` now has the address that works from where the client is. We start checkout again with the same settings. This time Metadata names port {repaired.response.Port}.',
+      text: 'The fix is on the broker: `advertised.listeners` now has the address that works from where the client is. We start checkout again with the same settings. This time Metadata names port {repaired.response.Port}.',
       arrows: { repaired: { ...METADATA, withResponse: 'the broker is at port `{repaired.response.Port}`' } },
       bytes: [{ of: 'repaired.response', fields: ['Host', 'Port'], context: ['NodeId'] }],
     },

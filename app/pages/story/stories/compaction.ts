@@ -18,7 +18,7 @@ const compaction: Variant = {
   cells: 'key=value',
   omit: ['prices-0', 'epoch', 'sequence', 'Acks', 'HighWatermark'],
   intro: [
-    'In the topic prices, each record has a product as its key and a price as its value. A new reader needs only the latest price of each product. Keeping every change would fill the disk, but deleting by age would lose the prices that rarely change.',
+    'In the topic “prices”, each record has a product as its key and a price as its value. A new consumer needs only the latest price of each product. Keeping every change would fill the disk, but deleting by age would lose the prices that rarely change.',
     '[Compaction](glossary/#compaction) keeps the latest record of each key. The log cleaner does the work, in the background of each [broker](glossary/#broker) that stores the partition. It sends nothing over the network, so we read the same partition three times and compare.',
   ],
   steps: [
@@ -37,7 +37,7 @@ const compaction: Variant = {
     },
     {
       id: 'before',
-      title: 'At first, a reader gets everything',
+      title: 'At first, a consumer gets everything',
       text: 'Compaction does not happen on writing, so shop-1 gets all {before.response.recordCount:word} records. The batch stores a base [offset](glossary/#offset), and each record stores its distance from that in `offsetDelta`. Here the base is {before.response.baseOffset}.',
       arrows: { before: { ...FROM_START, from: 'shop-1' } },
       bytes: [{ of: 'before.response', fields: ['offsetDelta'], context: ['baseOffset', 'records.key'] }],
@@ -78,7 +78,7 @@ const compaction: Variant = {
       id: 'tombstone',
       title: 'The tombstone has a deadline',
       note: 'The delete horizon passes',
-      text: 'The cleaner kept the tombstone, so that a reader who already knows pear learns of its deletion. It also gave the batch a deadline, the delete horizon, as brokers do since Kafka 3.1. The deadline is stored in `baseTimestamp`. The records are older than that, so their `timestampDelta` is now negative. After the deadline, a record for {later.records.key} closes the next segment.',
+      text: 'The cleaner kept the tombstone, so that a consumer that already knows pear learns of its deletion. It also gave the batch a deadline, the delete horizon, as brokers have done since Kafka 3.1. The deadline is stored in `baseTimestamp`. The records are older than that, so their `timestampDelta` is now negative. After the deadline, a record for {later.records.key} closes the next segment.',
       arrows: { later: { request: 'Produce', withResponse: true } },
       bytes: [
         {
@@ -106,7 +106,7 @@ const compaction: Variant = {
   ending: {
     text: [
       'The cleaner leaves the latest record of each key, at its old offset and in its old order, inside a batch that keeps its range. A batch that has no record left is usually dropped. Gaps between offsets are normal in a compacted topic.',
-      'The first cleaning after its delete horizon removes a tombstone. A reader that has seen a key and then falls further behind than that can miss the deletion, and keeps the old value.',
+      'The first cleaning after its delete horizon removes a tombstone. A consumer that has seen a key and then falls further behind than that can miss the deletion, and keeps the old value.',
     ],
     settings: [
       [
@@ -123,7 +123,7 @@ const compaction: Variant = {
       ],
       [
         'delete.retention.ms',
-        'How long a tombstone at least outlives its first cleaning. The default is {default}; here it is 4 seconds.',
+        'The minimum time for which a tombstone is kept after its first cleaning. The default is {default}; here it is 4 seconds.',
       ],
     ],
   },

@@ -21,11 +21,11 @@ const SCENE = {
 const PROBLEM =
   'A partition’s [leader](glossary/#leader) stores a record first, and its [followers](glossary/#follower) copy it a moment later. If the leader crashes in that moment, a follower takes over without the record. What that costs depends on what the producer has been told.'
 const SETUP =
-  'The topic orders has one partition with three [replicas](glossary/#replica) and `min.insync.replicas=2`. We pause the followers to stretch that moment, and then kill the leader.'
+  'The topic “orders” has one partition with three [replicas](glossary/#replica) and `min.insync.replicas=2`. We pause the followers to stretch that moment, and then kill the leader.'
 
 const COPIED: StoryStep = {
   id: 'copied',
-  title: 'The first order is on all replicas',
+  title: 'The first record is on all replicas',
   text: 'checkout sends {first.records.value} to the leader, broker 3. Both followers copy it, and confirm that by [fetching the next offset](/learn/replication/). This record will survive the crash.',
   arrows: {
     first: { request: 'Produce', where: FIRST, label: '`{first.records.value}`', withResponse: true },
@@ -140,8 +140,8 @@ const acksOne: Variant = {
     {
       id: 'same-offset',
       formerLeaderAt: 'crash',
-      title: 'The same offset is given out again',
-      text: 'checkout sends {third.records.value} to the new leader, which appends it to the log that it has. The record gets offset {third.response.BaseOffset}. Two different orders have now been acknowledged with that offset, and neither response had an error.',
+      title: 'The same offset is assigned again',
+      text: 'checkout sends {third.records.value} to the new leader, which appends it to the log that it has. The record gets offset {third.response.BaseOffset}. Two different records have now been acknowledged with that offset, and neither response had an error.',
       arrows: {
         third: {
           request: 'Produce',
@@ -158,11 +158,11 @@ const acksOne: Variant = {
     {
       ...TRUNCATED,
       title: 'It truncates its log',
-      text: 'The leader’s log is the one that counts. Broker 3 cuts its own back, which deletes the last copy of order-1002, and fetches from offset {refetch.FetchOffset}. The response brings {refetch.response.records.value} to take its place. The log of broker 3 below does not have it yet.',
+      text: 'The leader’s log is the one that counts. Broker 3 truncates its own, which deletes the last copy of order-1002, and fetches from offset {refetch.FetchOffset}. The response contains {refetch.response.records.value} to take its place. The log of broker 3 below does not have it yet.',
     },
     {
       ...READ,
-      title: 'An acknowledged order is missing',
+      title: 'An acknowledged record is missing',
       text: 'Broker 3 has caught up and is in sync again, so the cluster looks healthy. shipping reads the partition from its beginning, and gets {read.response.records.value:list}. The offsets have no gap that would give the loss away.',
     },
   ],
@@ -210,7 +210,7 @@ const acksAll: Variant = {
       id: 'resent',
       formerLeaderAt: 'crash',
       title: 'The producer sends it again',
-      text: 'The new leader appends {resent.records.value} at offset {resent.response.BaseOffset}, and responds once broker 1 has it too. Two replicas are in sync, which is just enough for `min.insync.replicas=2`. Had broker 2 copied the record before the crash, it would have [recognised the repeat](/learn/retry/).',
+      text: 'The new leader appends {resent.records.value} at offset {resent.response.BaseOffset}, and responds once broker 1 has it too. Two replicas are in sync, which is just enough for `min.insync.replicas=2`. Had broker 2 copied the record before the crash, it would have [recognised the duplicate](/learn/retry/).',
       arrows: {
         resent: {
           request: 'Produce',
@@ -232,11 +232,11 @@ const acksAll: Variant = {
     {
       ...TRUNCATED,
       title: 'It truncates, and nothing is lost',
-      text: 'Broker 3 cuts its log back, and so deletes its own copy of order-1002, which was never acknowledged. Then it fetches from offset {refetch.FetchOffset}. The response brings the copy that the new leader stored, and order-1003. The log of broker 3 below does not have them yet.',
+      text: 'Broker 3 truncates its log, and so deletes its own copy of order-1002, which was never acknowledged. Then it fetches from offset {refetch.FetchOffset}. The response contains the copy that the new leader stored, and order-1003. The log of broker 3 below does not have them yet.',
     },
     {
       ...READ,
-      title: 'Every order is there, once',
+      title: 'Every record is there, once',
       text: 'Broker 3 has caught up and is in sync again. shipping reads the partition from its beginning, and gets {read.response.records.value:list}. The crash has cost the producer only time.',
     },
   ],

@@ -24,12 +24,12 @@ const poll: Variant = {
   values: { untilLeave: (arrow) => (arrow('leave').time - arrow('read.response').time).toFixed(1) },
   intro: [
     PROBLEM,
-    'Here the process is healthy, but slow: shipping needs a second for each order, and commits when it has handled all that `poll()` returned. It is a Java consumer with the classic group protocol. We lowered `max.poll.interval.ms` to 3 seconds.',
+    'Here the process is healthy, but slow: shipping needs a second for each record, and commits when it has handled all that `poll()` returned. It is a Java consumer with the classic group protocol. We lowered `max.poll.interval.ms` to 3 seconds.',
   ],
   steps: [
     {
       id: 'join',
-      title: 'A member brings two timeouts',
+      title: 'A member has two timeouts',
       text: 'shipping names both in [JoinGroup](/api/JoinGroup/). `SessionTimeoutMs` is how long the [coordinator](glossary/#coordinator) waits for a heartbeat, and `RebalanceTimeoutMs` carries `max.poll.interval.ms`, the time allowed between two calls of `poll()`. Here they are {join.SessionTimeoutMs} ms and {join.RebalanceTimeoutMs} ms.',
       arrows: {
         join: { ...JOIN, label: 'poll interval `{join.RebalanceTimeoutMs}` ms' },
@@ -40,13 +40,13 @@ const poll: Variant = {
     {
       id: 'fetch',
       title: 'One poll returns too much work',
-      text: 'A [Fetch](/api/Fetch/) brings {read.response.recordCount:word} orders, and `poll()` hands them all to the application. At a second each, it will not call `poll()` again in time.',
+      text: 'A [Fetch](/api/Fetch/) returns {read.response.recordCount:word} records, and `poll()` hands them all to the application. At a second each, it will not call `poll()` again in time.',
       arrows: { read: READ },
       bytes: [{ of: 'read.response', fields: ['recordCount'], context: ['records.value'] }],
     },
     {
       id: 'heartbeat',
-      title: 'The heartbeats go on',
+      title: 'The heartbeats continue',
       text: 'While the application works, a background thread of the consumer sends each [Heartbeat](/api/Heartbeat/). The coordinator sees a healthy member. That is why a longer session timeout would not help here.',
       arrows: { beat: BEAT },
       bytes: [{ of: 'beat.response', fields: ['ErrorCode'] }],
@@ -73,7 +73,7 @@ const poll: Variant = {
     {
       id: 'again',
       title: 'The same records come again',
-      text: 'The [committed offset](glossary/#committed-offset) is still {offsets.response.CommittedOffset}, so shipping gets the same orders. They would take as long as before, and the commit would fail again. A Java consumer can repeat this for ever, always busy and never further. Auto commit does not help, because it waits for the next `poll()` too.',
+      text: 'The [committed offset](glossary/#committed-offset) is still {offsets.response.CommittedOffset}, so shipping gets the same records. They would take as long as before, and the commit would fail again. A Java consumer can repeat this forever: it stays busy, but makes no progress. Auto commit does not help, because it waits for the next `poll()` too.',
       arrows: { offsets: { request: 'OffsetFetch', withResponse: true }, reread: READ },
       bytes: [
         { of: 'offsets.response', fields: ['CommittedOffset'] },
@@ -83,9 +83,9 @@ const poll: Variant = {
     },
     {
       id: 'fewer',
-      title: 'The repair: fewer records for each poll',
+      title: 'The fix: fewer records for each poll',
       note: 'shipping restarts with max.poll.records=1',
-      text: 'The Fetch still brings {fetched.response.recordCount:word} orders, because `max.poll.records` is not sent to the broker. The consumer keeps them in memory, and each `poll()` returns one.',
+      text: 'The Fetch still returns {fetched.response.recordCount:word} records, because `max.poll.records` is not sent to the broker. The consumer keeps them in memory, and each `poll()` returns one.',
       arrows: { fetched: READ },
       bytes: [{ of: 'fetched.response', fields: ['recordCount'] }],
       explains: ['max.poll.records'],
@@ -93,7 +93,7 @@ const poll: Variant = {
     {
       id: 'commits',
       title: 'Now every commit succeeds',
-      text: 'The application is no faster, but it polls every second, and stays a member. Each [OffsetCommit](/api/OffsetCommit/) moves the group on by one order. The last commits offset {last.CommittedOffset}.',
+      text: 'The application is no faster, but it polls every second, and stays a member. Each [OffsetCommit](/api/OffsetCommit/) advances the group by one record. The last commits offset {last.CommittedOffset}.',
       arrows: {
         firstCommit: { request: 'OffsetCommit', label: 'offset `1`', withResponse: true },
         last: { request: 'OffsetCommit', where: { CommittedOffset: 5 }, label: 'offset `5`', withResponse: true },
@@ -106,7 +106,7 @@ const poll: Variant = {
   ],
   ending: {
     text: [
-      'If the log says “consumer poll timeout has expired”, the consumer left by itself, because the application took too long between two polls. Take fewer records at once, or allow more time. A member that falls silent altogether meets the [session timeout](/learn/evicted/session/) instead.',
+      'If the log says “consumer poll timeout has expired”, the consumer left by itself, because the application took too long between two polls. Take fewer records at once, or allow more time. A member that falls silent altogether hits the [session timeout](/learn/evicted/session/) instead.',
       'The poll interval also holds with `group.protocol=consumer`, where the member leaves with a last heartbeat. There the failure is easy to miss: in Kafka 4.4, a late `commitSync()` without arguments can return normally, and commit nothing.',
       'If a [static member](glossary/#static-member) misses the poll interval, its partitions go to no other member until its session has timed out too.',
     ],
@@ -130,13 +130,13 @@ const session: Variant = {
   ],
   intro: [
     PROBLEM,
-    'Here shipping-1 stands still for 9 seconds, heartbeats included, as in a long garbage collection. We lowered its `session.timeout.ms` to 6 seconds. Both members are Java consumers with the classic group protocol, and as the topic has one partition, shipping-2 has nothing to read at first.',
+    'Here shipping-1 freezes for 9 seconds, heartbeats included, as in a long garbage collection. We lowered its `session.timeout.ms` to 6 seconds. Both members are Java consumers with the classic group protocol, and as the topic has one partition, shipping-2 has nothing to read at first.',
   ],
   steps: [
     {
       id: 'join',
       title: 'A member says how long it may be silent',
-      text: 'shipping-1 names its session timeout in [JoinGroup](/api/JoinGroup/), here {join.SessionTimeoutMs} ms. If the [coordinator](glossary/#coordinator) hears nothing from it for that long, it takes it for dead. shipping-1 gets the partition, and reads {read.records.value}.',
+      text: 'shipping-1 names its session timeout in [JoinGroup](/api/JoinGroup/), here {join.SessionTimeoutMs} ms. If the [coordinator](glossary/#coordinator) hears nothing from it for that long, it considers the member dead. shipping-1 gets the partition, and reads {read.records.value}.',
       arrows: {
         join: { ...JOIN, from: 'shipping-1', label: 'session timeout `{join.SessionTimeoutMs}` ms' },
         read: { response: 'Fetch', to: 'shipping-1', where: FIRST, label: '`{read.records.value}`' },
@@ -146,7 +146,7 @@ const session: Variant = {
     {
       id: 'heartbeat',
       title: 'Each heartbeat renews the session',
-      text: 'A background thread sends a [Heartbeat](/api/Heartbeat/) every `heartbeat.interval.ms`, and each one starts the timeout anew. shipping-1 is still at work on its order, and has not committed it.',
+      text: 'A background thread sends a [Heartbeat](/api/Heartbeat/) every `heartbeat.interval.ms`, and each one restarts the timeout. shipping-1 is still processing its record, and has not committed it.',
       arrows: { alive: { ...BEAT, from: 'shipping-1' } },
       bytes: [{ of: 'alive', fields: ['MemberId'], context: ['GenerationId'] }],
       explains: ['heartbeat.interval.ms'],
@@ -154,7 +154,7 @@ const session: Variant = {
     {
       id: 'removed',
       title: 'The coordinator removes it',
-      note: 'shipping-1 stands still, and its session runs out',
+      note: 'shipping-1 freezes, and its session expires',
       text: 'Nothing is sent to shipping-1, since a broker only responds. The first sign on the wire goes to the other member: its heartbeat gets {beat.response.ErrorCode:name}, because the group has begun a [rebalance](/learn/group/). That does not say who is gone, so the state below still lists shipping-1.',
       arrows: { beat: { ...BEAT, from: 'shipping-2', partner: { ErrorCode: 'REBALANCE_IN_PROGRESS' } } },
       bytes: [{ of: 'beat.response', fields: ['ErrorCode'] }],
@@ -162,7 +162,7 @@ const session: Variant = {
     },
     {
       id: 'takeover',
-      title: 'The other member reads the same order',
+      title: 'The other member reads the same record',
       text: 'shipping-2 is the only member of the new [generation](glossary/#generation), and gets the partition. It starts at the [committed offset](glossary/#committed-offset), which is still {offsets.CommittedOffset}. So {reread.records.value} is handled a second time.',
       arrows: {
         joined: { response: 'JoinGroup', to: 'shipping-2', label: 'generation `{joined.GenerationId}`, alone' },
@@ -175,7 +175,7 @@ const session: Variant = {
       id: 'commit-fails',
       title: 'The late commit is refused',
       note: 'shipping-1 wakes up',
-      text: 'shipping-1 finishes its order, and sends [OffsetCommit](/api/OffsetCommit/) with its old member id. The coordinator responds with {commit.response.ErrorCode:name}, and the application gets a CommitFailedException. Otherwise a former member could overwrite the progress of the new owner.',
+      text: 'shipping-1 finishes its record, and sends [OffsetCommit](/api/OffsetCommit/) with its old member id. The coordinator responds with {commit.response.ErrorCode:name}, and the application gets a CommitFailedException. Otherwise a former member could overwrite the progress of the new owner.',
       arrows: { commit: { request: 'OffsetCommit', from: 'shipping-1', withResponse: true } },
       bytes: [
         { of: 'commit', fields: ['MemberId'], context: ['CommittedOffset'] },
@@ -185,7 +185,7 @@ const session: Variant = {
     },
     {
       id: 'longer',
-      title: 'The repair: a longer session',
+      title: 'The fix: a longer session',
       note: 'shipping-1 restarts with the default timeout',
       text: 'Now shipping-1 joins with a session timeout of {rejoin.SessionTimeoutMs} ms. It gets the partition back, and reads {next.records.value}.',
       arrows: {
@@ -202,7 +202,7 @@ const session: Variant = {
     {
       id: 'survives',
       title: 'The same pause goes unnoticed',
-      note: 'shipping-1 stands still for 9 seconds again',
+      note: 'shipping-1 freezes for 9 seconds again',
       text: 'The session outlasts the pause, so there is no rebalance, and the commit succeeds. The price is paid when a member really dies without leaving: its partitions then go unread for the whole timeout.',
       arrows: { committed: { request: 'OffsetCommit', from: 'shipping-1', withResponse: true } },
       bytes: [{ of: 'committed.response', fields: ['ErrorCode'] }],
@@ -211,7 +211,7 @@ const session: Variant = {
   ending: {
     text: [
       'The coordinator removes a member whose heartbeats stop for the session timeout: after a crash, a pause or a network failure. A member that is still alive finds out from its next heartbeat or commit. Whatever it had read but not committed is read again.',
-      'During slow processing, the Java consumer’s heartbeats go on until the [poll interval](/learn/evicted/) runs out. That case needs other settings.',
+      'During slow processing, the Java consumer’s heartbeats continue until the [poll interval](/learn/evicted/) runs out. That case needs other settings.',
     ],
     settings: [
       ['session.timeout.ms', 'How long a member of a classic group may be silent. The default is {default}.'],

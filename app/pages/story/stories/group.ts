@@ -12,7 +12,7 @@ const SCENE = {
 } as const
 
 const PROBLEM =
-  'Consumers that subscribe with the same `group.id` form a [group](glossary/#consumer-group) and share the work: each [partition](glossary/#partition) is read by one member at a time. Here shipping-1 reads all three partitions of orders, and shipping-2 starts. A partition has to change hands without being read by both, yet the two consumers never talk to each other.'
+  'Consumers that subscribe with the same `group.id` form a [group](glossary/#consumer-group) and share the work: each [partition](glossary/#partition) is read by one member at a time. Here shipping-1 reads all three partitions of the topic “orders”, and shipping-2 starts. A partition has to change hands without being read by both, yet the two consumers never talk to each other.'
 const COORDINATOR = 'They talk to the group’s [coordinator](glossary/#coordinator).'
 
 const REBALANCING = { ErrorCode: 'REBALANCE_IN_PROGRESS' }
@@ -61,7 +61,7 @@ const eager: Variant = {
     {
       id: 'member-id',
       title: 'It asks for a member id',
-      text: 'The first [JoinGroup](/api/JoinGroup/) has an empty member id. The coordinator responds with {hello.response.ErrorCode:name} and a new id, which is routine and no failure. Because the consumer knows its id before it joins, a retry cannot add it to the group twice. A [static member](glossary/#static-member) skips this step.',
+      text: 'The first [JoinGroup](/api/JoinGroup/) has an empty member id. The coordinator responds with {hello.response.ErrorCode:name} and a new id, which is routine, not a failure. Because the consumer knows its id before it joins, a retry cannot add it to the group twice. A [static member](glossary/#static-member) skips this step.',
       arrows: { hello: { request: 'JoinGroup', from: 'shipping-2', where: { MemberId: '' }, withResponse: true } },
       bytes: [{ of: 'hello.response', fields: ['ErrorCode', 'MemberId'] }],
       explains: ['MEMBER_ID_REQUIRED'],
@@ -123,7 +123,7 @@ const eager: Variant = {
   ],
   ending: {
     text: [
-      'In an eager rebalance, every member gives up its partitions and joins again, and one of them divides the partitions anew. Committed offsets carry the progress from the old owner to the new. Whatever was read after the last commit is read again. Without auto commit, the application has to commit in `onPartitionsRevoked`.',
+      'In an eager rebalance, every member gives up its partitions and joins again, and one of them reassigns the partitions. Committed offsets carry the progress from the old owner to the new. Whatever was read after the last commit is read again. Without auto commit, the application has to commit in `onPartitionsRevoked`.',
       'The price is a pause. From step 5 to step 7 nobody owned a partition, although only one of the three moved. That is brief here, but a real group waits for its slowest member to finish the records in hand. A [cooperative rebalance](/learn/group/cooperative/) pauses only the partitions that move.',
     ],
     settings: [
@@ -198,7 +198,7 @@ const cooperative: Variant = {
     },
     {
       id: 'keep-reading',
-      title: 'Meanwhile, reading goes on',
+      title: 'Meanwhile, reading continues',
       text: 'While its JoinGroup waits, shipping-1 keeps sending [Fetch](/api/Fetch/) requests for records. Within a [fetch session](glossary/#fetch-session), a Fetch lists only what has changed since the one before. This one drops partition {reading.ForgottenTopicsData.Partitions:list}, and leaves the other two running.',
       arrows: { reading: { request: 'Fetch', from: 'shipping-1', where: { ForgottenTopicsData: isPositive } } },
       bytes: [{ of: 'reading', fields: ['ForgottenTopicsData.Partitions'], context: ['SessionId'] }],
@@ -226,13 +226,13 @@ const cooperative: Variant = {
     },
     {
       ...RESUME,
-      text: `shipping-2 asks with [OffsetFetch](/api/OffsetFetch/) ${RESUMES} No record is read twice here, but only because the topic is idle. On a busy topic, shipping-1 would have read on after its commit in step 2, and shipping-2 would read those records again.`,
+      text: `shipping-2 asks with [OffsetFetch](/api/OffsetFetch/) ${RESUMES} No record is read twice here, but only because the topic is idle. On a busy topic, shipping-1 would have kept reading after its commit in step 2, and shipping-2 would read those records again.`,
     },
   ],
   ending: {
     text: [
       'A cooperative rebalance needs two rounds to move a partition between running members: the first takes it from its owner, and the second gives it to the new one. Only that partition pauses. shipping-1 owned the other two throughout.',
-      'The old owner goes on reading until it revokes the partition, and the Java consumer’s auto commit, unlike librdkafka’s, does not cover those records. To keep the new owner from reading them again, commit in `onPartitionsRevoked`.',
+      'The old owner keeps reading until it revokes the partition, and the Java consumer’s auto commit, unlike librdkafka’s, does not cover those records. To keep the new owner from reading them again, commit in `onPartitionsRevoked`.',
       'Each round still waits for every member, so one slow consumer delays the handover for all. The [protocol of KIP-848](/learn/group/kip-848/) has no rounds.',
     ],
     settings: [
@@ -290,7 +290,7 @@ const kip848: Variant = {
     {
       id: 'commit',
       title: 'It saves its progress',
-      text: 'shipping-1 stops reading that one partition, and goes on with the other two. Because `enable.auto.commit` is on, it sends [OffsetCommit](/api/OffsetCommit/) before it lets go. The [committed offset](glossary/#committed-offset) names the next record to read. Here it is {commit.CommittedOffset}, because one record was read.',
+      text: 'shipping-1 stops reading that one partition, and continues with the other two. Because `enable.auto.commit` is on, it sends [OffsetCommit](/api/OffsetCommit/) before it lets go. The [committed offset](glossary/#committed-offset) names the next record to read. Here it is {commit.CommittedOffset}, because one record was read.',
       arrows: { commit: { request: 'OffsetCommit', from: 'shipping-1', withResponse: true } },
       bytes: [{ of: 'commit', fields: ['CommittedOffset'], context: ['PartitionIndex'] }],
     },
@@ -307,7 +307,7 @@ const kip848: Variant = {
     {
       id: 'assign',
       title: 'The new member gets the partition',
-      text: 'The next heartbeat of shipping-2 brings partition {handed.response.Partitions:list}. Its epoch stays {handed.response.MemberEpoch}: the plan has not changed, it has only been carried out.',
+      text: 'The next heartbeat of shipping-2 returns partition {handed.response.Partitions:list}. Its epoch stays {handed.response.MemberEpoch}: the plan has not changed, it has only been carried out.',
       arrows: { handed: { request: HEARTBEAT, from: 'shipping-2', partner: { Partitions: 1 }, withResponse: true } },
       bytes: [{ of: 'handed.response', fields: ['Partitions'], context: ['MemberEpoch'] }],
     },

@@ -70,7 +70,7 @@ const kraft: Variant = {
     {
       id: 'pre-vote',
       title: 'A voter asks whether it could win',
-      text: '{preVote.from} first holds a trial: a [Vote](/api/Vote/) request with `PreVote` set. The trial changes nothing, so a node with a bad connection cannot unseat a healthy leader. {preVote.to} agrees, and with the asker’s own vote that makes two of three. Controllers hold this trial since Kafka 4.0 (KIP-996).',
+      text: '{preVote.from} first holds a trial: a [Vote](/api/Vote/) request with `PreVote` set. The trial changes nothing, so a node with a bad connection cannot unseat a healthy leader. {preVote.to} agrees, and with the candidate’s own vote that makes two of three. Controllers have held this trial since Kafka 4.0 (KIP-996).',
       arrows: {
         preVoted: { response: 'Vote', where: GRANTED, partner: { PreVote: true }, label: 'granted' },
         preVote: { requestOf: 'preVoted' },
@@ -145,7 +145,7 @@ const kraft: Variant = {
     {
       id: 'apply',
       title: 'The broker applies them',
-      text: 'The controller responds to the Envelope, and the broker passes the result to the client. Independently of that, the broker’s next Fetch response brings high watermark {committed.HighWatermark}. Only then does it apply the records, and create the partition on its disk.',
+      text: 'The controller responds to the Envelope, and the broker passes the result to the client. Independently of that, the broker’s next Fetch response has high watermark {committed.HighWatermark}. Only then does it apply the records, and create the partition on its disk.',
       arrows: {
         committed: { response: 'Fetch', to: BROKER, where: { HighWatermark: '{stored.FetchOffset}' } },
         unwrapped: { responseTo: 'envelope' },

@@ -26,13 +26,13 @@ const lag: Variant = {
   },
   intro: [
     'A new [consumer](glossary/#consumer) starts, the topic has records, and it reads none of them. Another one restarts, and reads some twice. Both follow from the same fact: reading removes nothing from a partition, so every consumer has to be told where to begin.',
-    'Here the Java consumer shipping reads the only partition of orders. It is alone in its [group](glossary/#consumer-group), and has `enable.auto.commit=false`, so it saves its progress only when the application says so.',
+    'Here the Java consumer shipping reads the only partition of the topic “orders”. It is alone in its [group](glossary/#consumer-group), and has `enable.auto.commit=false`, so it saves its progress only when the application says so.',
   ],
   steps: [
     {
       id: 'no-commit',
       title: 'A new group has no offset',
-      text: 'checkout has written {first.recordCount:word} orders. Then shipping joins its group, and asks the [coordinator](glossary/#coordinator) with [OffsetFetch](/api/OffsetFetch/) for the group’s [committed offset](glossary/#committed-offset). It gets {ask.response.CommittedOffset}, which means that there is none.',
+      text: 'checkout has written {first.recordCount:word} records. Then shipping joins its group, and asks the [coordinator](glossary/#coordinator) with [OffsetFetch](/api/OffsetFetch/) for the group’s [committed offset](glossary/#committed-offset). It gets {ask.response.CommittedOffset}, which means that there is none.',
       arrows: { first: { request: 'Produce', partner: { ErrorCode: 0 } }, ask: ASK },
       bytes: [{ of: 'ask.response', fields: ['CommittedOffset'] }],
       explains: ['OffsetFetch'],
@@ -51,7 +51,7 @@ const lag: Variant = {
     {
       id: 'nothing',
       title: 'It reads nothing, and nothing fails',
-      text: 'shipping sends a [Fetch](/api/Fetch/) for offset {empty.FetchOffset}, and the response has no records and no error. The consumer looks stuck, but it is only waiting for new records. The earlier orders are still in the log.',
+      text: 'shipping sends a [Fetch](/api/Fetch/) for offset {empty.FetchOffset}, and the response has no records and no error. The consumer looks stuck, but it is only waiting for new records. The earlier records are still in the log.',
       arrows: { empty: { request: 'Fetch', from: 'shipping', withResponse: 'no records' } },
       bytes: [{ of: 'empty', fields: ['FetchOffset'] }],
       explains: ['starts-at-end'],
@@ -72,7 +72,7 @@ const lag: Variant = {
     {
       id: 'commit',
       title: 'It reads, and commits',
-      text: 'shipping gets the three orders. Its position, the offset of the next record to read, is kept only in its memory, so it saves it with [OffsetCommit](/api/OffsetCommit/). It commits {commit.CommittedOffset}, one more than the offset of the last record that it has handled.',
+      text: 'shipping gets the three records. Its position, the offset of the next record to read, is kept only in its memory, so it saves it with [OffsetCommit](/api/OffsetCommit/). It commits {commit.CommittedOffset}, one more than the offset of the last record that it has handled.',
       arrows: { read: readOf('order-1001'), commit: { ...COMMIT, label: 'offset `{commit.CommittedOffset}`' } },
       bytes: [{ of: 'commit', fields: ['CommittedOffset'] }],
       explains: ['enable.auto.commit'],
@@ -80,7 +80,7 @@ const lag: Variant = {
     {
       id: 'position',
       title: 'The position runs ahead of the commit',
-      text: 'Two more orders arrive, and shipping’s next Fetch shows its new position, {ahead.FetchOffset}. Then the application gets stuck on them, and neither commits nor polls. Fetching commits nothing, so the group’s offset is still {commit.CommittedOffset}.',
+      text: 'Two more records arrive, and shipping’s next Fetch shows its new position, {ahead.FetchOffset}. Then the application gets stuck on them, and neither commits nor polls. Fetching commits nothing, so the group’s offset is still {commit.CommittedOffset}.',
       arrows: {
         more: { request: 'Produce', where: { 'records.value': 'order-1004' } },
         received: { response: 'Fetch', where: { 'records.value': 'order-1004' } },
@@ -92,7 +92,7 @@ const lag: Variant = {
     {
       id: 'lag',
       title: 'Lag is the end minus the commit',
-      text: 'checkout writes on. To find the group’s [lag](glossary/#lag), a tool such as `kafka-consumer-groups.sh` asks for two offsets, and subtracts. The log ends at {end.response.Offset} and the commit is {seen.response.CommittedOffset}, so the lag is {lag}, although shipping has already received two of those records.',
+      text: 'checkout keeps writing. To find the group’s [lag](glossary/#lag), a tool such as `kafka-consumer-groups.sh` asks for two offsets, and subtracts. The log ends at {end.response.Offset} and the commit is {seen.response.CommittedOffset}, so the lag is {lag}, although shipping has already received two of those records.',
       arrows: {
         yetMore: { request: 'Produce', where: { 'records.value': 'order-1006' } },
         seen: { ...ASK, from: 'operator' },
@@ -123,8 +123,8 @@ const lag: Variant = {
     {
       id: 'out-of-range',
       title: 'The log does not wait for a consumer',
-      note: 'shipping is down; two orders come, old ones are deleted',
-      text: '[Retention](glossary/#retention) deletes records whether or not they were read; here we did it with DeleteRecords. shipping comes back to offset {gone.FetchOffset}, and gets [OFFSET_OUT_OF_RANGE](errors/#OFFSET_OUT_OF_RANGE). So `auto.offset.reset` applies again. With `earliest` it goes on at offset {reset.response.Offset}, and never sees the order in between.',
+      note: 'shipping is down; two records arrive, old ones are deleted',
+      text: '[Retention](glossary/#retention) deletes records whether or not they were read; here we did it with DeleteRecords. shipping comes back to offset {gone.FetchOffset}, and gets [OFFSET_OUT_OF_RANGE](errors/#OFFSET_OUT_OF_RANGE). So `auto.offset.reset` applies again. With `earliest` it continues at offset {reset.response.Offset}, and never sees the record in between.',
       arrows: {
         gone: { request: 'Fetch', partner: { ErrorCode: 'OFFSET_OUT_OF_RANGE' }, withResponse: true },
         reset: LIST,
@@ -143,8 +143,8 @@ const lag: Variant = {
   ],
   ending: {
     text: [
-      'Unless the application seeks, a consumer starts at its group’s committed offset. `auto.offset.reset` counts only if there is none, or if the log does not have that offset. What was read but not committed is read again.',
-      'A group’s lag is the end of the log minus the committed offset, where the end is the [high watermark](glossary/#high-watermark). If the lag grows although the commit moves, the consumer is too slow. If it grows and the commit stands still, the consumer is stuck, gone, or does not commit. The Java consumer’s own metric `records-lag` counts from its position instead, so the two can differ.',
+      'Unless the application seeks, a consumer starts at its group’s committed offset. `auto.offset.reset` counts only if there is none, or if the log does not have that offset. What was read but not committed is read again. So a consumer that commits after processing handles each record [at least once](glossary/#at-least-once), as long as the log still has it.',
+      'A group’s lag is the end of the log minus the committed offset, where the end is the [high watermark](glossary/#high-watermark). If the lag grows although the commit moves, the consumer is too slow. If it grows and the commit does not move, the consumer is stuck, gone, or does not commit. The Java consumer’s own metric `records-lag` counts from its position instead, so the two can differ.',
       'With [transactions](/learn/transaction/), a healthy consumer can have lag too. With `read_committed` it waits at an open transaction. And a marker takes an offset, so a commit just after the last record leaves a lag of 1.',
     ],
     settings: [

@@ -50,7 +50,7 @@ const leaderChange: Variant = {
       id: 'fenced',
       title: 'The leader changes, and the fetch fails',
       note: 'The controller makes {resend.to} the leader',
-      text: 'The [controller](glossary/#controller) picks the new leader and [tells only the brokers](/learn/kraft/). {fenced.from} ends the waiting Fetch with {fenced.Partitions.ErrorCode:name}: the consumer’s epoch is too old. The response also names the new leader, its epoch and its address, as brokers do since Kafka 3.7 (KIP-951).',
+      text: 'The [controller](glossary/#controller) picks the new leader and [tells only the brokers](/learn/kraft/). {fenced.from} ends the waiting Fetch with {fenced.Partitions.ErrorCode:name}: the consumer’s epoch is too old. The response also names the new leader, its epoch and its address, as brokers have done since Kafka 3.7 (KIP-951).',
       arrows: { fenced: { response: 'Fetch', to: 'shipping', where: { ErrorCode: 'FENCED_LEADER_EPOCH' } } },
       bytes: [
         {
@@ -64,7 +64,7 @@ const leaderChange: Variant = {
     {
       id: 'validate',
       title: 'The consumer checks its position',
-      text: 'After an unclean election, a new leader can lack records that the consumer has already read. So the Java consumer asks it with [OffsetForLeaderEpoch](/api/OffsetForLeaderEpoch/) where epoch {check.LeaderEpoch} ended. It ended at offset {check.response.EndOffset}. That is not before shipping’s position, so nothing is missing, and it fetches on.',
+      text: 'After an unclean election, a new leader can lack records that the consumer has already read. So the Java consumer asks it with [OffsetForLeaderEpoch](/api/OffsetForLeaderEpoch/) where epoch {check.LeaderEpoch} ended. It ended at offset {check.response.EndOffset}. That is not before shipping’s position, so nothing is missing, and it keeps fetching.',
       arrows: {
         check: { request: 'OffsetForLeaderEpoch', partner: { ErrorCode: 0 }, withResponse: true },
         resume: { request: 'Fetch', from: 'shipping', to: '{check.to}' },
@@ -92,7 +92,7 @@ const leaderChange: Variant = {
     {
       id: 'retry',
       title: 'It retries at the new leader',
-      text: 'The named epoch is newer than the cached one, so checkout sends the record straight to {resend.to}, and refreshes its metadata on the side. The record gets offset {resend.response.BaseOffset} and reaches the consumer. Neither application has seen an error.',
+      text: 'The named epoch is newer than the cached one, so checkout sends the record straight to {resend.to}, and refreshes its metadata in the background. The record gets offset {resend.response.BaseOffset} and reaches the consumer. Neither application has seen an error.',
       arrows: {
         refresh: { request: 'Metadata', from: 'checkout', withResponse: true },
         resend: { request: 'Produce', where: SECOND, partner: { ErrorCode: 0 }, withResponse: true },

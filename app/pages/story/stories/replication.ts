@@ -20,7 +20,7 @@ const replication: Variant = {
   omit: ['orders-0', 'epoch', 'sequence'],
   intro: [
     'Any [broker](glossary/#broker) can fail, so a [partition](glossary/#partition) is usually kept on several, as [replicas](glossary/#replica). The [leader](glossary/#leader) takes all writes, and the [followers](glossary/#follower) copy them a moment later.',
-    'That moment is the problem: if the leader fails before the copies exist, the record is gone. When may the leader tell the producer that a record is safe, and when may a consumer see it? Here the topic orders has one partition on three brokers. We slowed the followers down, so that you can see who waits for whom.',
+    'That moment is the problem: if the leader fails before the copies exist, the record is gone. When may the leader tell the producer that a record is safe, and when may a consumer see it? Here the topic “orders” has one partition on three brokers. We slowed the followers down, so that you can see who waits for whom.',
   ],
   steps: [
     {
@@ -95,7 +95,7 @@ const replication: Variant = {
     {
       id: 'followers-learn',
       title: 'The followers learn it last',
-      text: 'A follower hears of the new high watermark only in its next Fetch response. Nobody waits for that: the followers already have the record, and either of them could take over with it.',
+      text: 'A follower hears of the new high watermark only in its next Fetch response. Only a consumer that fetches from a follower waits for that (KIP-392). The followers already have the record, and either of them could take over with it.',
       arrows: {
         learn2: { response: 'Fetch', to: 'Broker 2', where: { HighWatermark: 1 } },
         learn3: { response: 'Fetch', to: 'Broker 3', where: { HighWatermark: 1 } },
@@ -124,7 +124,7 @@ const replication: Variant = {
   ending: {
     text: [
       '`acks=all` waits until the high watermark has passed the record: until every in-sync replica has fetched it and asked for the next one. It does not wait for a disk. By default a replica leaves flushing to the operating system, and safety comes from the copies.',
-      'The ISR can shrink to the leader alone, and then “all” means one copy. `min.insync.replicas=2` prevents that: with fewer in-sync replicas, the leader refuses the write with [NOT_ENOUGH_REPLICAS](errors/#NOT_ENOUGH_REPLICAS). In Kafka 4.4 the high watermark then stands still too, so consumers do not get what is written with `acks=1` meanwhile.',
+      'The ISR can shrink to the leader alone, and then “all” means one copy. `min.insync.replicas=2` prevents that: with fewer in-sync replicas, the leader refuses the write with [NOT_ENOUGH_REPLICAS](errors/#NOT_ENOUGH_REPLICAS). In Kafka 4.4 the high watermark then stops advancing too, so consumers do not get what is written with `acks=1` meanwhile.',
       'The minimum never counts for more than the number of replicas, so it does nothing for a partition that has only one. Three replicas with a minimum of two, as here, keep working when one broker is down.',
     ],
     settings: [

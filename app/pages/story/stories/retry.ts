@@ -54,7 +54,7 @@ const idempotent: Variant = {
   state: ['partition:orders-0', 'producer:checkout'],
   intro: [
     PROBLEM,
-    'An [idempotent producer](glossary/#idempotent-producer) can safely send it again, because the broker recognises the repeat. To show how, we put a proxy between the two that loses one response.',
+    'An [idempotent producer](glossary/#idempotent-producer) can safely send it again, because the broker recognises the duplicate. To show how, we put a proxy between the two that loses one response.',
   ],
   steps: [
     {
@@ -111,7 +111,7 @@ const idempotent: Variant = {
     {
       id: 'read',
       state: ['partition:orders-0'],
-      title: 'The consumer reads each order once',
+      title: 'The consumer reads each record once',
       text: 'shipping fetches the partition from its beginning and gets {read.response.records.value:list}. Three Produce requests reached the broker, and it stored two records.',
       arrows: READ,
       bytes: [{ of: 'read.response', fields: ['records.value'], context: ['baseOffset'] }],
@@ -119,8 +119,8 @@ const idempotent: Variant = {
   ],
   ending: {
     text: [
-      'A retried record is stored once because its batch carries a producer id and a sequence number, and the broker remembers the latest ones. They are stored with the batch, so a replica that takes over knows them too. [Without idempotence](/learn/retry/duplicate/), the same fault stores the order twice.',
-      'This covers only the producer’s own retries. If the application sends a record again, that is a new record with a new sequence number, and a restarted producer gets a new id unless it has a `transactional.id`. The broker also forgets a producer that has written nothing for `producer.id.expiration.ms`.',
+      'A retried record is stored once because its batch carries a producer id and a sequence number, and the broker remembers the latest ones. They are stored with the batch, so a replica that takes over knows them too. [Without idempotence](/learn/retry/duplicate/), the same fault stores the record twice.',
+      'Retries alone write a record [at least once](glossary/#at-least-once), and idempotence makes that [exactly once](glossary/#exactly-once). This covers only the producer’s own retries. If the application sends a record again, that is a new record with a new sequence number, and a restarted producer gets a new id unless it has a `transactional.id`. The broker also forgets a producer that has written nothing for `producer.id.expiration.ms`.',
     ],
     settings: [
       ['enable.idempotence', `${IDEMPOTENCE_DEFAULT} It needs \`acks=all\`, and retries.`],
@@ -141,7 +141,7 @@ const duplicate: Variant = {
   state: ['partition:orders-0'],
   intro: [
     PROBLEM,
-    'This producer runs with `enable.idempotence=false`, so nothing helps the broker to recognise a repeat. We put a proxy between the two that loses one response.',
+    'This producer runs with `enable.idempotence=false`, so nothing helps the broker to recognise a duplicate. We put a proxy between the two that loses one response.',
   ],
   steps: [
     {
@@ -154,7 +154,7 @@ const duplicate: Variant = {
     {
       id: 'stored',
       title: 'The broker stores it',
-      text: 'The record gets [offset](glossary/#offset) {stored.BaseOffset}. For the broker, the matter is finished.',
+      text: 'The record gets [offset](glossary/#offset) {stored.BaseOffset}. The broker has nothing more to do.',
       arrows: { stored: { responseTo: 'forward' } },
       bytes: [{ of: 'stored', fields: ['BaseOffset'], context: ['ErrorCode'] }],
     },
@@ -169,7 +169,7 @@ const duplicate: Variant = {
     {
       id: 'stored-twice',
       title: 'The broker stores it again',
-      text: 'The repeat is appended like any other batch, at offset {success.BaseOffset}. The producer sees one success, and never learns of the copy at offset {stored.BaseOffset}.',
+      text: 'The duplicate is appended like any other batch, at offset {success.BaseOffset}. The producer sees one success, and never learns of the copy at offset {stored.BaseOffset}.',
       arrows: SECOND_RESPONSE,
       bytes: [{ of: 'success', fields: ['BaseOffset'], context: ['ErrorCode'] }],
       explains: ['duplicate-records'],
@@ -177,21 +177,21 @@ const duplicate: Variant = {
     {
       id: 'next',
       title: 'Nothing looks wrong',
-      text: 'The second order, {next.records.value}, gets offset {next.response.BaseOffset}. No response has had an error code, and the application was told that both of its records are stored.',
+      text: 'The second record, {next.records.value}, gets offset {next.response.BaseOffset}. No response has had an error code, and the application was told that both of its records are stored.',
       arrows: NEXT,
       bytes: [{ of: 'next.response', fields: ['BaseOffset'], context: ['ErrorCode'] }],
     },
     {
       id: 'read',
-      title: 'The consumer reads an order twice',
-      text: 'shipping fetches the partition from its beginning and gets {read.response.records.value:list}. The copies have different offsets, so Kafka treats them as different records. Unless the application checks the order number, it ships the first order twice.',
+      title: 'The consumer reads a record twice',
+      text: 'shipping fetches the partition from its beginning and gets {read.response.records.value:list}. The copies have different offsets, so Kafka treats them as different records. Unless the application detects the duplicate, it processes the first record twice.',
       arrows: READ,
       bytes: [{ of: 'read.response', fields: ['records.value'], context: ['baseOffset'] }],
     },
   ],
   ending: {
     text: [
-      'Without idempotence, a retry stores the record twice if the first attempt was stored too. Turning retries off only trades duplicates for failed sends, whose records may be lost. [With idempotence](/learn/retry/), the batch carries a producer id and a sequence number, and the broker stores it once.',
+      'Without idempotence, a retry stores the record twice if the first attempt was stored too: the record is written [at least once](glossary/#at-least-once). Turning retries off only trades duplicates for failed sends, whose records may be lost. [With idempotence](/learn/retry/), the batch carries a producer id and a sequence number, and the broker stores it once.',
     ],
     settings: [
       ['enable.idempotence', `${IDEMPOTENCE_DEFAULT} In librdkafka it is off by default.`],

@@ -19,7 +19,7 @@ const shareGroup: Variant = {
   cells: 'value',
   omit: ['emails-0', 'epoch', 'sequence', 'Acks', 'ShareSessionEpoch'],
   intro: [
-    'In an ordinary [consumer group](/learn/group/), each partition has one reader, and its progress is a single position. That suits ordered events, but not a queue of jobs: one slow job holds up all behind it, and a second worker has nothing to do.',
+    'In an ordinary [consumer group](/learn/group/), each partition has one consumer, and its progress is a single position. That suits ordered events, but not a queue of jobs: one slow job holds up all behind it, and a second worker has nothing to do.',
     'In a [share group](glossary/#share-group), several consumers can read the same partition, and its [leader](glossary/#leader) tracks each record separately. Here two mailers work through a topic with one partition, in which each record is an email to send.',
   ],
   steps: [
@@ -27,7 +27,7 @@ const shareGroup: Variant = {
       id: 'jobs',
       state: ['partition:emails-0'],
       title: 'Three jobs arrive',
-      text: 'signup writes {jobs.recordCount:word} addresses to the topic emails, in one batch. They get [offsets](glossary/#offset) 0 to 2. Nothing about the topic is special: the queue exists only in how it is read.',
+      text: 'signup writes {jobs.recordCount:word} addresses to the topic “emails”, in one batch. They get [offsets](glossary/#offset) 0 to 2. Nothing about the topic is special: the queue exists only in how it is read.',
       arrows: { jobs: { request: 'Produce', withResponse: true } },
       bytes: [{ of: 'jobs', fields: ['records.value'] }],
     },
@@ -64,7 +64,7 @@ const shareGroup: Variant = {
     {
       id: 'overtake',
       title: 'It skips the locked records',
-      text: 'The first three records are taken, so mailer-2 acquires only offset {takeToo.response.AcquiredRecords.FirstOffset}. It sends that email, and accepts the record with [ShareAcknowledge](/api/ShareAcknowledge/). The last job is done before the first: a share group does not keep the order.',
+      text: 'The first three records are taken, so mailer-2 acquires only offset {takeToo.response.AcquiredRecords.FirstOffset}. It sends that email, and accepts the record with [ShareAcknowledge](/api/ShareAcknowledge/). The last job is done before the first: a share group does not preserve ordering.',
       arrows: {
         takeToo: { request: 'ShareFetch', from: 'mailer-2', partner: { DeliveryCount: 1 }, withResponse: true },
         accept: { request: 'ShareAcknowledge', from: 'mailer-2', withResponse: true },

@@ -161,7 +161,8 @@ const transaction: Variant = {
     text: [
       'A `read_committed` consumer waits because it may not read past the start of an open transaction. Offsets skip because markers and aborted records have offsets too, but never reach the application. So a gap need not mean lost data, and subtracting offsets does not count records.',
       'The outcome is atomic, but its visibility is not. Each partition gets its marker at its own time. If debit and credit go to two partitions, a consumer can see one before the other.',
-      'A Java consumer has to ask for this protection. With its default isolation level, ledger would have got every record at once, including “{mistake.records.value}”.',
+      'An application that reads from Kafka and writes back to it can commit its offsets in the same transaction. For `read_committed` consumers, each input then takes effect [exactly once](glossary/#exactly-once).',
+      'A Java consumer has to ask for `read_committed`. With its default isolation level, ledger would have got every record at once, including “{mistake.records.value}”.',
     ],
     settings: [
       ['isolation.level', 'Set it to `read_committed` in consumers. The Java default is `{default}`.'],
