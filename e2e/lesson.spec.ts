@@ -9,11 +9,13 @@ test(
     await page.goto('learn/')
     await page.getByRole('link', { name: 'Start', exact: true }).click()
     await expect(page.getByRole('heading', { name: 'The illustrated Kafka connection' })).toBeVisible()
+    await expect(page.getByRole('gridcell').first()).toBeInViewport()
+    await expect(page.getByText('write.mjs: the producer')).toBeHidden()
     const exchange = page.getByRole('button', { name: /Please store “ping”/ })
     await expect(exchange).toHaveAttribute('aria-expanded', 'false')
     await exchange.click()
     await expect(page).toHaveURL(/learn\/connection\/#produce$/)
-    const request = page.getByRole('region', { name: 'Producer to broker' }).filter({ visible: true })
+    const request = page.getByRole('region', { name: 'Producer to broker: Produce' }).filter({ visible: true })
     await expect(request.getByRole('gridcell', { name: /^value 70 69 6e 67/ })).toContainText('"ping"')
     await exchange.click()
     await expect(request).toHaveCount(0)
@@ -88,7 +90,7 @@ test('the bytes of a frame can be saved', async ({ page }) => {
   await page.goto('learn/connection/#produce')
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('region', { name: 'Producer to broker' }).getByTitle('Save these bytes').click(),
+    page.getByRole('region', { name: 'Producer to broker: Produce' }).getByTitle('Save these bytes').click(),
   ])
   expect(download.suggestedFilename()).toBe('ping-3-Produce-request.bin')
   expect(readFileSync(await download.path()).readInt32BE()).toBe(readFileSync(await download.path()).length - 4)
@@ -118,7 +120,7 @@ test('on paper, all exchanges are open', async ({ page }) => {
 test('the calculations are a narrow column beside the bytes', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 })
   await page.goto('learn/connection/#produce')
-  const request = page.getByRole('region', { name: 'Producer to broker' }).filter({ visible: true })
+  const request = page.getByRole('region', { name: 'Producer to broker: Produce' }).filter({ visible: true })
   const [whole, note] = await Promise.all([request.boundingBox(), request.getByRole('note').first().boundingBox()])
   expect(note!.width).toBeLessThan(whole!.width / 3)
   expect(note!.x + note!.width).toBeCloseTo(whole!.x + whole!.width, 0)

@@ -1,10 +1,9 @@
 /** The illustrated connection: one program writes a word, another reads it, and every byte between them is explained. */
 import { useEffect, useEffectEvent, useState } from 'react'
-import { formatNumber, REGIONS, utf8Encode } from '../../../codec/index.ts'
+import { formatNumber, REGIONS } from '../../../codec/index.ts'
 import { lessonHref, type Visit } from '../../routing/router.ts'
 import { Legend } from '../../viewer/legend.tsx'
-import { Button } from '../../ui/button.tsx'
-import { save } from '../../ui/save-bytes.ts'
+import { ExampleProgram } from '../../features/course/example-program.tsx'
 import { ExchangeItem } from './exchange-item.tsx'
 import { fillText } from '../../text/fill-text.ts'
 import { recordedLayout } from './frame-text.tsx'
@@ -13,32 +12,16 @@ import { CONNECTION_TEXT } from './connection-text.ts'
 import { useAnchor } from './use-anchor.ts'
 import { RecordingLink } from './recording-link.tsx'
 
-const SOURCES = import.meta.glob<string>('../../../examples/*.mjs', { query: '?raw', import: 'default', eager: true })
+const SOURCES = import.meta.glob<string>(['../../../examples/*.mjs', '!**/broker.mjs'], {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+})
 const PROGRAMS = {
   'write.mjs': 'the producer',
   'read.mjs': 'the consumer',
   'find-topic.mjs': 'finds the leader',
   'connection.mjs': 'sends requests and reads responses',
-}
-
-/** The programs whose traffic the lesson shows, to read and to download. */
-function ExamplePrograms() {
-  return Object.entries(PROGRAMS).map(([name, role]) => {
-    const source = SOURCES[`../../../examples/${name}`]!
-    return (
-      <details key={name} className="program">
-        <summary>
-          <code>{name}</code>: {role}
-        </summary>
-        <Button variant="line" onClick={() => save(utf8Encode(source), name)}>
-          Download {name}
-        </Button>
-        <pre tabIndex={0}>
-          <code>{source}</code>
-        </pre>
-      </details>
-    )
-  })
 }
 
 const RECORDED = recordedExchanges('ping')
@@ -54,7 +37,7 @@ const RECORD_VALUE = fillText(
 )
 
 /** The ids of the exchanges that were open when the reader left the page. They open again on return. */
-let lastOpen: ReadonlySet<string> = new Set()
+let lastOpen: ReadonlySet<string> = new Set([CONNECTION_TEXT[0]!.id])
 
 /** The top of an exchange that has been scrolled to is less than this far from the top of the window. */
 const SCROLL_TOP_PX = 150
@@ -72,12 +55,17 @@ function exchangeInView(): number {
     : boxes.findLastIndex((box) => box.getBoundingClientRect().top < SCROLL_TOP_PX)
 }
 
+const unfoldRun = (): void => document.getElementById('run')?.setAttribute('open', '')
+
 export function ConnectionPage({ visit }: { readonly visit: Visit }) {
   const [anchor, setAnchor] = useAnchor(visit)
   const [open, setOpen] = useState(lastOpen)
   useEffect(() => {
     lastOpen = open
   }, [open])
+  useEffect(() => {
+    if (anchor?.id === 'run') unfoldRun()
+  }, [anchor])
   const isOpen = (id: string): boolean => open.has(id) || anchor?.id === id
   const isAllOpen = CONNECTION_TEXT.every(({ id }) => isOpen(id))
   const toggle = (id: string): void => {
@@ -123,7 +111,9 @@ export function ConnectionPage({ visit }: { readonly visit: Visit }) {
           {isAllOpen ? 'Close all' : 'Open all'}
         </button>
         <RecordingLink name="ping" />
-        <a href={`${lessonHref('connection')}#run`}>Run it yourself</a>
+        <a href={`${lessonHref('connection')}#run`} onClick={unfoldRun}>
+          Run it yourself
+        </a>
         <span className="lesson-keys">
           <kbd>J</kbd> <kbd>K</kbd> next, previous
         </span>
@@ -151,13 +141,17 @@ export function ConnectionPage({ visit }: { readonly visit: Visit }) {
           />
         ))}
       </ol>
-      <section id="run">
-        <h2>Run it yourself</h2>
+      <details id="run" className="lesson-run">
+        <summary>
+          <h2>Run it yourself</h2>
+        </summary>
         <p>
           The producer and the consumer need Node.js, a broker and the <a href="manual/#install">Wirescope library</a>.
           Save these four files in one folder, or run them from a checkout as below.
         </p>
-        <ExamplePrograms />
+        {Object.entries(PROGRAMS).map(([name, about]) => (
+          <ExampleProgram key={name} name={name} about={about} source={SOURCES[`../../../examples/${name}`]!} />
+        ))}
         <pre tabIndex={0}>
           <code>{`npm ci && npm run build:lib
 node examples/write.mjs localhost:9092 letters ping
@@ -181,7 +175,7 @@ node examples/read.mjs localhost:9092 letters`}</code>
           version and the tagged fields. If it does not respond at all, the size is probably too large. The reference
           explains every <a href="reference/errors/">error code</a>.
         </p>
-      </section>
+      </details>
     </>
   )
 }

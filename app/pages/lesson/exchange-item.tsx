@@ -58,7 +58,7 @@ export function ExchangeItem({
             <span>{fillText(text.responseSummary, recordedLayout(response))}</span>
           </button>
         </h2>
-        <span className="exchange-api">
+        <span className="lesson-api">
           {request.api} <span>v{request.spec.version}</span>
         </span>
         <span className="exchange-strips">
