@@ -4,14 +4,26 @@ import { ApiPage } from './pages/api/api-page.tsx'
 import { UnknownPage } from './pages/unknown/unknown-page.tsx'
 import { asPage, lazyPart, type LazyPart } from './ui/lazy-part.tsx'
 import { returnBorrowedSchemas, consumeLinkedSchemas } from './features/schemas/start-schemas.ts'
+import { routeOf } from './routing/route-of.ts'
 import { navigationHooks, pageLoaders, type Visit } from './routing/router.ts'
 
 interface PageProps {
   readonly visit: Visit
 }
 
-/** Shows one frame inside another site's page. */
-export const Embed = lazyPart(async () => (await import('./pages/embed/embed.tsx')).loadEmbed(), 'This frame', asPage)
+/** Shows a story or one frame inside another site's page. */
+export const Embed = lazyPart(
+  async () => {
+    // Without the manifest no service worker is registered: only the site itself is cached for offline use.
+    document.querySelector('link[rel="manifest"]')?.remove()
+    addEventListener('hashchange', () => location.reload())
+    if (routeOf(new URL(location.href)).page === 'story')
+      return (await import('./pages/story/story-embed.tsx')).loadEmbed()
+    return (await import('./pages/embed/embed.tsx')).loadEmbed()
+  },
+  'This frame',
+  asPage,
+)
 
 export const PAGES: Readonly<Record<Visit['route']['page'], ComponentType<PageProps> & Partial<LazyPart<PageProps>>>> =
   {

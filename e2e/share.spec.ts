@@ -91,6 +91,40 @@ for (const [what, query, parts] of [
     })
   })
 
+test('the embed of a story presents it at its step, and keeps the rest of the site outside', async ({ page }) => {
+  await page.goto('learn/crash/#elected')
+  await share(page, 'Embed')
+  const field = dialog(page).getByRole('textbox', { name: 'Code' })
+  const code = await field.inputValue()
+  await dialog(page)
+    .getByRole('button', { name: /^Metadata response/ })
+    .click()
+  await expect(field).toHaveValue(/Metadata/)
+  await page.setViewportSize({ width: 680, height: 800 })
+  await withArticle(code, async (url) => {
+    await page.goto(url)
+    const frame = page.frameLocator('iframe')
+    await expect(frame.getByRole('heading', { name: 'The ISR shrinks' })).toBeInViewport()
+    await expect(frame.getByRole('region', { name: 'Sequence diagram' })).toBeInViewport()
+    const entries = await page.evaluate(() => history.length)
+    await frame.getByRole('link', { name: 'Next', exact: true }).click()
+    await expect(frame.getByRole('link', { name: 'Open in Wirescope' })).toHaveAttribute(
+      'href',
+      'learn/crash/#same-offset',
+    )
+    expect(await page.evaluate(() => history.length)).toBe(entries)
+    const [tab] = await Promise.all([
+      page.context().waitForEvent('page'),
+      frame.getByRole('link', { name: 'Open the whole frame' }).first().click(),
+    ])
+    await expect(tab).toHaveURL(/paste|decode/)
+    await tab.close()
+    await frame.getByRole('link', { name: 'acks=all', exact: true }).click()
+    await expect(frame.getByText('This producer has acks=all')).toBeVisible()
+    await expect(frame.getByRole('banner')).toHaveCount(0)
+  })
+})
+
 test('the code of an embed has the height of what it shows', async ({ page }) => {
   for (const part of ['request&at=body.Acks', 'response&at=body.Responses[0]']) {
     await page.setViewportSize({ width: 1280, height: 720 })

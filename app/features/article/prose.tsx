@@ -19,11 +19,38 @@ const withCode = (text: string, renderText: (text: string) => ReactNode): ReactN
     .split(/`([^`]+)`/)
     .map((part, i) => (i % 2 === 0 ? <Fragment key={i}>{renderText(part)}</Fragment> : <code key={i}>{part}</code>))
 
-export function Prose({ text = '' }: { readonly text: string | undefined }) {
+interface ProseProps {
+  readonly text: string | undefined
+  /** Names that would read as ordinary words, such as the client “shipping”. They are set apart. */
+  readonly names?: readonly string[]
+}
+
+/** A word, or several that are joined as in `shipping-1`. */
+const WORD = /(\w+(?:[-.]\w+)*)/
+
+function withNames(text: string, names: readonly string[]): ReactNode {
+  // As in `withCode`, every second part is marked.
+  const parts = ['']
+  for (const word of text.split(WORD))
+    if (names.includes(word)) parts.push(word, '')
+    else parts.push(parts.pop()! + word)
+  return parts.map((part, i) =>
+    i % 2 === 0 ? (
+      <Fragment key={i}>{linkKips(part)}</Fragment>
+    ) : (
+      <b key={i} className="lane-mention">
+        {part}
+      </b>
+    ),
+  )
+}
+
+export function Prose({ text = '', names }: ProseProps) {
+  const renderText = names ? (part: string) => withNames(part, names) : linkKips
   // Splitting gives text, label, target, text, and so on.
   return text.split(LINK).map((part, i, parts) => (
     <Fragment key={i}>
-      {i % 3 === 0 && withCode(part, linkKips)}
+      {i % 3 === 0 && withCode(part, renderText)}
       {i % 3 === 1 && <a href={hrefOf(parts[i + 1]!)}>{withCode(part, String)}</a>}
     </Fragment>
   ))

@@ -27,12 +27,16 @@ export function linksAround(unit: Unit) {
   }
 }
 
-export const BackAndNext = ({ back, next, nextLabel }: ReturnType<typeof linksAround>) => (
+interface BackAndNextProps extends ReturnType<typeof linksAround> {
+  readonly onNext?: () => void
+}
+
+export const BackAndNext = ({ back, next, nextLabel, onNext }: BackAndNextProps) => (
   <nav className="unit-steps" aria-label="Steps">
     <a className="button button-line" href={back}>
       <Icon name="left" /> Back
     </a>
-    <a className="button button-solid" href={next}>
+    <a className="button button-solid" href={next} onClick={onNext}>
       {nextLabel} <Icon name="right" />
     </a>
   </nav>
@@ -68,11 +72,17 @@ export const ProgressBar = ({
   </p>
 )
 
-const NextCard = ({ unit: { id, href, number, name, about } }: UnitProps) => (
+interface NextCardProps extends Pick<Unit, 'href' | 'name' | 'about'> {
+  /** The unit whose thumbnail is shown. A variant has none. */
+  readonly id?: string
+  readonly place: string
+}
+
+const NextCard = ({ id, href, place, name, about }: NextCardProps) => (
   <a className="next-unit" href={href}>
-    <UnitThumbnail id={id} />
+    {id !== undefined && <UnitThumbnail id={id} />}
     <span>
-      <span>Next: unit {number}</span> <b>{name}</b> <span>{about}</span>
+      <span>Next: {place}</span> <b>{name}</b> <span>{about}</span>
     </span>
   </a>
 )
@@ -82,7 +92,7 @@ function CourseEnd({ progress: { current } }: { readonly progress: Progress }) {
     <div className="course-end">
       <h2>{current ? 'This is the last unit' : 'You have finished the course'}</h2>
       <p>
-        Now connect a real client to your broker and watch it through <a href="manual/tap/">the tap</a>, or{' '}
+        Now watch your own application through <a href="manual/tap/">the tap</a>, or{' '}
         <a href={PASTE_HREF}>decode bytes of your own</a>. <a href="reference/">The reference</a> has every API.
       </p>
     </div>
@@ -92,20 +102,28 @@ function CourseEnd({ progress: { current } }: { readonly progress: Progress }) {
 interface UnitEndProps extends UnitProps {
   /** Back and Next, if the page has them nowhere else. */
   readonly steps?: ReactNode
+  /** The story's variant that comes before the next unit. */
+  readonly nextVariant?: { readonly label: string; readonly href: string }
   /** More links, before the one to the course. */
   readonly children?: ReactNode
 }
 
-export function UnitEnd({ unit, steps, children }: UnitEndProps) {
-  const progress = useProgress()
+function findNextCard(unit: Unit, variant: UnitEndProps['nextVariant']): NextCardProps | undefined {
+  if (variant) return { href: variant.href, place: 'another variant', name: variant.label, about: unit.name }
   const next = unitAfter(unit)
+  return next && { ...next, place: `unit ${next.number}` }
+}
+
+export function UnitEnd({ unit, steps, nextVariant, children }: UnitEndProps) {
+  const progress = useProgress()
+  const next = findNextCard(unit, nextVariant)
   return (
     <div className="unit-end">
       <div className="unit-end-head">
         <ProgressBar progress={progress} />
         {steps}
       </div>
-      {next ? <NextCard unit={next} /> : <CourseEnd progress={progress} />}
+      {next ? <NextCard {...next} /> : <CourseEnd progress={progress} />}
       <p className="unit-links">
         {children}
         <a href={lessonHref()}>The whole course</a>

@@ -1,4 +1,4 @@
-/** The code that shows a frame or a field inside another page. */
+/** The code that shows a story, a frame or a field inside another page. */
 import { framePicture } from '../../../codec/index.ts'
 import { linkSchemas, withSchemas } from '../../document/schema-link.ts'
 import { EmbedFigure, EmbedFooter } from '../../viewer/fields/embed-figure.tsx'
@@ -15,6 +15,33 @@ const FOOTER_HEIGHT_PX = 80
 const EXPLANATION_HEIGHT_PX = 255
 const MAX_HEIGHT_PX = 600
 
+/** Room for a step's text and its arrows, also in one column. */
+const STORY_HEIGHT_PX = 720
+
+const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('"', '&quot;')
+
+const iframeCode = (href: string, title: string, height: number): string =>
+  `<iframe src="${escaped(href)}" title="${escaped(title)}" width="100%" height="${String(height)}" frameborder="0" loading="lazy"></iframe>`
+
+export interface EmbeddedStory {
+  readonly href: string
+  readonly title: string
+  /** A sentence that says where it opens. */
+  readonly what: string
+}
+
+export const StoryEmbedPanel = ({ href, title, what }: EmbeddedStory) => (
+  <>
+    <p className="share-what">
+      {what} Readers step through its diagram, text and bytes inside your page.{' '}
+      <a href={href} target="_blank" rel="noopener">
+        Preview in a new tab
+      </a>
+    </p>
+    <CopyField label="Code" frames={[]} showSecrets={false} text={iframeCode(href, title, STORY_HEIGHT_PX)} />
+  </>
+)
+
 export function EmbedPanel({ subject, showSecrets }: { readonly subject: SharedFrame; readonly showSecrets: boolean }) {
   const { layout, part, caption } = subject
   const plain = embedHref(subject, showSecrets)
@@ -29,7 +56,6 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: SharedF
     Math.ceil(height * ROW_HEIGHT_RATIO) + FOOTER_HEIGHT_PX + (isField ? EXPLANATION_HEIGHT_PX : 0),
   )
   const siteHref = siteHrefOfEmbed(href)
-  const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('"', '&quot;')
   return (
     <>
       <p className="share-what">
@@ -38,12 +64,7 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: SharedF
           Preview in a new tab
         </a>
       </p>
-      <CopyField
-        label="Code"
-        frames={[subject]}
-        showSecrets={showSecrets}
-        text={`<iframe src="${escaped(href)}" title="${escaped(caption)}" width="100%" height="${String(size)}" frameborder="0" loading="lazy"></iframe>`}
-      />
+      <CopyField label="Code" frames={[subject]} showSecrets={showSecrets} text={iframeCode(href, caption, size)} />
       {href.length > MAX_SAFE_URL_LENGTH && (
         <p className="share-note">Some programs truncate URLs of more than 8,000 characters. Use a picture there.</p>
       )}

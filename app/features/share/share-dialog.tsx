@@ -7,7 +7,7 @@ import { Segmented } from '../../ui/segmented.tsx'
 import { PRESENTED_FRAMES, readPresent, writePresent } from '../../routing/router.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { CopyField } from './copy-field.tsx'
-import { EmbedPanel } from './embed-panel.tsx'
+import { type EmbeddedStory, EmbedPanel, StoryEmbedPanel } from './embed-panel.tsx'
 import { LinkPanel, type SharedLink } from './link-panel.tsx'
 import { PicturePanel } from './picture-panel.tsx'
 import { Presentation } from './presentation.tsx'
@@ -20,6 +20,8 @@ interface ShareDialogProps {
   readonly onClose: () => void
   /** False on a page that presents itself. */
   readonly canPresent?: boolean
+  /** What Embed offers before the frames. With it, `shown` may be empty. */
+  readonly story?: EmbeddedStory
 }
 
 const MODES = [
@@ -40,15 +42,15 @@ export function ShareUrl({ what, onClose }: { readonly what: string; readonly on
 }
 
 /** The Share dialog, or the presentation if the URL has `present`. */
-export function ShareDialog({ shown, link, onClose, canPresent = true }: ShareDialogProps) {
+export function ShareDialog({ canPresent = true, ...props }: ShareDialogProps) {
+  const { shown, onClose } = props
   const [presented, setPresented] = useState(readPresent)
   const present = (frame: number): void => {
     const value = PRESENTED_FRAMES[frame] ?? ''
     writePresent(value)
     setPresented(value)
   }
-  if (presented === null || !canPresent)
-    return <ShareChoices shown={shown} link={link} onClose={onClose} canPresent={canPresent} onPresent={present} />
+  if (presented === null || !canPresent) return <ShareChoices {...props} canPresent={canPresent} onPresent={present} />
   const close = (): void => {
     writePresent(null)
     onClose()
@@ -62,44 +64,49 @@ function ShareChoices({
   link,
   onClose,
   canPresent,
+  story,
   onPresent,
 }: ShareDialogProps & { readonly onPresent: (frame: number) => void }) {
   const [subjects] = useState(() => listSharedFrames(shown))
   const [mode, setMode] = useState<(typeof MODES)[number]['value']>('link')
-  const [chosen, setChosen] = useState(0)
+  const [wanted, setWanted] = useState<string>()
+  const choices = [
+    ...(story && mode === 'embed' ? [{ value: 'story', label: 'Story' }] : []),
+    ...subjects.map(({ label }, i) => ({ value: String(i), label })),
+  ]
+  const chosen = (choices.find(({ value }) => value === wanted) ?? choices[0])?.value ?? ''
+  const isOffered = { link: true, embed: true, picture: subjects.length > 0, present: canPresent }
   const [secrets, setSecrets] = useState<(typeof SECRET_CHOICES)[number]['value']>('mask')
   const showSecrets = secrets === 'include'
-  const subject = subjects[chosen]!
+  const subject = chosen === 'story' ? undefined : subjects[Number(chosen)]
   return (
     <Dialog title="Share" onClose={onClose}>
       <div className="share-choices">
         <Segmented
           label="How to share"
-          options={MODES.filter(({ value }) => canPresent || value !== 'present')}
+          options={MODES.filter(({ value }) => isOffered[value])}
           value={mode}
           onChange={(next) =>
             next === 'present'
-              ? onPresent(shown.findIndex(({ document }) => document === subject.document))
+              ? onPresent(shown.findIndex(({ document }) => document === subject?.document))
               : setMode(next)
           }
         />
-        {mode !== 'link' && subjects.length > 1 && (
-          <Segmented
-            label="What to share"
-            options={subjects.map(({ label }, i) => ({ value: String(i), label }))}
-            value={String(chosen)}
-            onChange={(value) => setChosen(Number(value))}
-          />
+        {mode !== 'link' && choices.length > 1 && (
+          <Segmented label="What to share" options={choices} value={chosen} onChange={setWanted} />
         )}
-        {(mode === 'link' || mode === 'embed') && subjects.some(({ state }) => documentHasSecrets(state)) && (
-          <Segmented label="Secrets" options={SECRET_CHOICES} value={secrets} onChange={setSecrets} />
-        )}
+        {(mode === 'link' || mode === 'embed') &&
+          subject &&
+          subjects.some(({ state }) => documentHasSecrets(state)) && (
+            <Segmented label="Secrets" options={SECRET_CHOICES} value={secrets} onChange={setSecrets} />
+          )}
       </div>
       {mode === 'link' && (
         <LinkPanel link={link(showSecrets)} showSecrets={showSecrets} frames={subjects.filter(({ part }) => !part)} />
       )}
-      {mode === 'embed' && <EmbedPanel key={chosen} subject={subject} showSecrets={showSecrets} />}
-      {mode === 'picture' && <PicturePanel subject={subject} />}
+      {story && chosen === 'story' && <StoryEmbedPanel {...story} />}
+      {mode === 'embed' && subject && <EmbedPanel key={chosen} subject={subject} showSecrets={showSecrets} />}
+      {mode === 'picture' && subject && <PicturePanel subject={subject} />}
     </Dialog>
   )
 }

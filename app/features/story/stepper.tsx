@@ -46,7 +46,7 @@ interface StepperProps {
   readonly next?: ReactNode
   readonly linkTo: LinkTo
   /** The pages that Back and Next lead to at the two ends. Without them, they are disabled there. */
-  readonly around?: { readonly back: string; readonly next: string; readonly nextLabel: string }
+  readonly around?: { readonly back?: string; readonly next?: string; readonly nextLabel?: string }
 }
 
 /** Back and Next stay links at the ends, so that they keep the focus. */
@@ -72,7 +72,7 @@ export function Stepper({ at, titles, label, first = 0, next = 'Next', linkTo, a
         <Icon name="left" /> Back
       </a>
       <a className="button button-solid" {...(at >= last ? linkAtEnd(around?.next) : linkTo(at + 1))}>
-        {around && at === last ? around.nextLabel : next} <Icon name="right" />
+        {(at === last && around?.nextLabel) || next} <Icon name="right" />
       </a>
     </nav>
   )

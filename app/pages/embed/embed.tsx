@@ -68,9 +68,6 @@ interface EmbedProps {
 
 /** Resolves to a component that shows what the URL of the page names. Rejects with a LoadFailure. */
 export async function loadEmbed(): Promise<ComponentType<EmbedProps>> {
-  // Without the manifest no service worker is registered: only the site itself is cached for offline use.
-  document.querySelector('link[rel="manifest"]')?.remove()
-  addEventListener('hashchange', () => window.location.reload())
   try {
     const frame = await loadEmbeddedFrame(window.location)
     return ({ onInteractive }) => <Embed {...frame} onInteractive={onInteractive} />

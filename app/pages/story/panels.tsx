@@ -25,12 +25,14 @@ const Panel = ({ id, isCurrent, children }: PanelState & { readonly id: string; 
   </div>
 )
 
-const Paragraphs = ({ texts }: { readonly texts: readonly string[] }) =>
-  texts.map((text) => (
+function Paragraphs({ texts, lanes }: { readonly texts: readonly string[]; readonly lanes: readonly Lane[] }) {
+  const clients = lanes.filter(({ kind }) => kind === 'client').map(({ name }) => name)
+  return texts.map((text) => (
     <p key={text}>
-      <Prose text={text} />
+      <Prose text={text} names={clients} />
     </p>
   ))
+}
 
 interface IntroProps extends PanelState {
   readonly story: StoryInfo
@@ -42,7 +44,7 @@ export const IntroPanel = ({ story, variant, linkTo, isCurrent }: IntroProps) =>
   <Panel id="intro" isCurrent={isCurrent}>
     <div className="story-text">
       <h2>{getUnit(story.id).about}</h2>
-      <Paragraphs texts={variant.intro} />
+      <Paragraphs texts={variant.intro} lanes={variant.lanes} />
     </div>
     <div className="story-part">
       <h3>Steps</h3>
@@ -73,7 +75,7 @@ export const StepPanel = ({ step: { id, title, text, rows, state, frames }, numb
         <span className="story-number">{number}. </span>
         {title}
       </h2>
-      <Paragraphs texts={[text]} />
+      <Paragraphs texts={[text]} lanes={lanes} />
       <StepArrows rows={rows} lanes={lanes} />
     </div>
     {state.length > 0 && (
@@ -152,13 +154,14 @@ interface EndProps extends PanelState {
 
 const hasReferenceEntry = (name: string): boolean => listDescribedSettings().some((setting) => setting.name === name)
 
-export function EndPanel({ story, info, variant: { ending }, captureHref, isCurrent }: EndProps) {
-  const otherVariants = story.variants.filter((one) => one !== info)
+export function EndPanel({ story, info, variant: { ending, lanes }, captureHref, isCurrent }: EndProps) {
+  const nextVariant = story.variants[story.variants.indexOf(info) + 1]
+  const otherVariants = story.variants.filter((one) => one !== info && one !== nextVariant)
   return (
     <Panel id="end" isCurrent={isCurrent}>
       <div className="story-text">
         <h2>What to remember</h2>
-        <Paragraphs texts={ending.text} />
+        <Paragraphs texts={ending.text} lanes={lanes} />
       </div>
       <div className="story-part">
         <h3>The settings that control it</h3>
@@ -175,7 +178,7 @@ export function EndPanel({ story, info, variant: { ending }, captureHref, isCurr
           ))}
         </dl>
       </div>
-      <UnitEnd unit={getUnit(story.id)}>
+      <UnitEnd unit={getUnit(story.id)} nextVariant={nextVariant}>
         {otherVariants.map(({ id, label, href }) => (
           <a key={id} href={href}>
             Variant: {label}

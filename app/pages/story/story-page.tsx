@@ -17,9 +17,9 @@ const MOVED_CHAPTERS: Readonly<Record<string, string>> = { group: 'assignment', 
 
 const VARIANTS = STORIES.flatMap((story) =>
   story.variants.map((info) => {
-    const load = async (): Promise<ComponentType> => {
+    const load = async (): Promise<ComponentType<{ readonly isEmbedded: boolean }>> => {
       const variant = (await loaders[`${story.id}/${info.id}`]!()).default as ResolvedVariant
-      return () => <StoryView story={story} info={info} variant={variant} />
+      return (props) => <StoryView {...props} story={story} info={info} variant={variant} />
     }
     return { story: story.id, id: info.id, View: lazyPart(load, 'This story', asPage) }
   }),
@@ -34,7 +34,7 @@ function findVariant(story: string, id: string | undefined) {
 export const preloadVariant = async (story: string, id?: string): Promise<void> =>
   findVariant(story, id)?.View.preload()
 
-function StoryPage({ visit: { route } }: { readonly visit: Visit }) {
+function StoryPage({ visit: { route }, isEmbedded = false }: { readonly visit: Visit; readonly isEmbedded?: boolean }) {
   const { story = '', variant } = route.page === 'story' ? route : {}
   useEffect(() => {
     const { hash } = currentUrl()
@@ -42,7 +42,7 @@ function StoryPage({ visit: { route } }: { readonly visit: Visit }) {
     if (chapter !== undefined && /^#frame(?:\/|$)/.test(hash)) location.replace(absoluteUrl(lessonHref(chapter) + hash))
   }, [story])
   const found = findVariant(story, variant)
-  return found ? <found.View /> : asPage('There is no such story.')
+  return found ? <found.View isEmbedded={isEmbedded} /> : asPage('There is no such story.')
 }
 
 /** Loads the page with the variant that the URL names, so that React can hydrate the prerendered HTML at once. */

@@ -29,15 +29,26 @@ interface StoryViewProps {
   readonly story: StoryInfo
   readonly info: VariantInfo
   readonly variant: ResolvedVariant
+  /** An embed is always presented, and is no part of the reader's course. */
+  readonly isEmbedded: boolean
 }
 
-export function StoryView({ story, info, variant }: StoryViewProps) {
+/** Back and Next go through a story's variants before they leave it. `search` keeps the mode. */
+function linksToVariants({ variants }: StoryInfo, info: VariantInfo, search: string) {
+  const [before, after] = [variants[variants.indexOf(info) - 1], variants[variants.indexOf(info) + 1]]
+  return {
+    ...(before && { back: `${before.href}${search}#end` }),
+    ...(after && { next: after.href + search, nextLabel: 'Next variant' }),
+  }
+}
+
+export function StoryView({ story, info, variant, isEmbedded }: StoryViewProps) {
   const { steps, lanes, recording } = variant
   const unit = getUnit(story.id)
   const side = useRef<HTMLDivElement>(null)
   const anchors = ['intro', ...steps.map(({ id }) => id), 'end']
   const titles = ['Introduction', ...steps.map(({ title }, i) => `Step ${i + 1}: ${title}`), 'Summary']
-  const { isHydrated, at, isPresenting, go, linkTo, present } = useStepping(info.href, anchors, (index) => {
+  const { isHydrated, at, isPresenting, go, linkTo, present } = useStepping(info.href, anchors, isEmbedded, (index) => {
     const text = document.getElementById(anchors[index]!)?.querySelector('.story-text p')?.textContent ?? ''
     announce(`${titles[index]!}. ${text}`)
     // The panel that has the focus is about to be hidden.
@@ -45,21 +56,24 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
     side.current?.scrollTo(0, 0)
     scrollTo(0, Math.min(scrollY, document.querySelector<HTMLElement>('.story-head')!.offsetHeight))
   })
+  const isInSite = isHydrated && !isEmbedded
   useEffect(() => {
     document.title = pageTitle({ page: 'story', variant: info, step: steps[at - 1]?.title })
   }, [steps, at, info])
   useEffect(() => {
-    if (!isHydrated) return
+    if (!isInSite) return
     const step = steps[at - 1]
     markOpened(unit, step && { href: `${info.href}#${step.id}`, step: at, steps: steps.length })
     if (at > steps.length) markDone(unit)
-  }, [isHydrated, unit, info, steps, at])
-  // Before hydration, and without JavaScript, the state's values are plain text.
-  const showSource = useMemo(() => (isHydrated ? showSourceIn(variant) : undefined), [isHydrated, variant])
+  }, [isInSite, unit, info, steps, at])
+  // Before hydration, without JavaScript and in an embed, the state's values are plain text.
+  const showSource = useMemo(() => (isInSite ? showSourceIn(variant) : undefined), [isInSite, variant])
   const bands = useMemo(() => shortenRows(steps).map((rows, i) => ({ steps: [i + 1], rows })), [steps])
   const isSharing = useShare()
   const captureHref = storyCaptureHref(recording)
-  const classes = ['story-page', isHydrated && 'is-live', isPresenting && 'is-presenting']
+  const classes = ['story-page', isHydrated && 'is-live', (isPresenting || isEmbedded) && 'is-presenting']
+  const siteSearch = isPresenting ? '?present' : ''
+  const search = isEmbedded ? '?embed' : siteSearch
   return (
     <main id="main" className={classes.filter(Boolean).join(' ')} tabIndex={-1}>
       <header className="story-head">
@@ -68,7 +82,7 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
         {story.variants.length > 1 && (
           <nav className="segmented" aria-label="Variants">
             {story.variants.map(({ id, label, href }) => (
-              <a key={id} href={isPresenting ? `${href}?present` : href} aria-current={id === info.id && 'page'}>
+              <a key={id} href={href + search} aria-current={id === info.id && 'page'}>
                 {label}
               </a>
             ))}
@@ -77,16 +91,22 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
         <p className="story-source">
           A real recording: <a href={captureHref}>{recording}.pcap</a>
         </p>
-        <Button variant="line" className="story-present" onClick={() => present(!isPresenting)}>
-          {isPresenting ? 'Exit' : 'Present'}
-        </Button>
+        {isEmbedded ? (
+          <a className="story-present" href={`${info.href}#${anchors[at]!}`} target="_blank" rel="noopener">
+            Open in Wirescope
+          </a>
+        ) : (
+          <Button variant="line" className="story-present" onClick={() => present(!isPresenting)}>
+            {isPresenting ? 'Exit' : 'Present'}
+          </Button>
+        )}
       </header>
       <Stepper
         at={at}
         titles={titles.slice(1, -1)}
         label={steps[at - 1] ? undefined : titles[at]}
         linkTo={linkTo}
-        around={linksAround(unit)}
+        around={{ ...(!isEmbedded && linksAround(unit)), ...linksToVariants(story, info, search) }}
       />
       <div ref={side} className="story-side" role="region" aria-label="Story" tabIndex={0}>
         <IntroPanel story={story} variant={variant} linkTo={linkTo} isCurrent={at === 0} />
@@ -109,7 +129,7 @@ export function StoryView({ story, info, variant }: StoryViewProps) {
       </StoryDiagram>
       {isSharing && (
         <Suspense fallback={<PendingOverlay onLeave={closeShare} />}>
-          <ShareStep step={steps[at - 1]} />
+          <ShareStep title={info.title} step={steps[at - 1]} />
         </Suspense>
       )}
     </main>

@@ -1,12 +1,17 @@
 /** A story's current panel and its presentation mode. Both are stored in the URL, and both have keyboard shortcuts. */
 import { useEffectEvent, useLayoutEffect, useState } from 'react'
 import { inPageLink, isShortcut, type LinkTo, stepsOfKey } from '../../features/story/stepper.tsx'
-import { currentEntry, currentUrl, pushUrl } from '../../routing/browser-history.ts'
+import { currentEntry, currentUrl, pushUrl, replaceUrl } from '../../routing/browser-history.ts'
 import { readPresent, writePresent } from '../../routing/router.ts'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 
 /** `anchors` are those of the introduction, the steps and the ending. */
-export function useStepping(href: string, anchors: readonly string[], onStep: (index: number) => void) {
+export function useStepping(
+  href: string,
+  anchors: readonly string[],
+  isEmbedded: boolean,
+  onStep: (index: number) => void,
+) {
   const isHydrated = useIsHydrated()
   // Back and Forward begin a new visit, which reads the URL again.
   const readIndexFromUrl = (): number => Math.max(0, anchors.indexOf(currentUrl().hash.slice(1)))
@@ -15,11 +20,14 @@ export function useStepping(href: string, anchors: readonly string[], onStep: (i
 
   const go = (index: number): void => {
     if (index === readIndexFromUrl() || anchors[index] === undefined) return
-    pushUrl(new URL(`#${anchors[index]}`, currentUrl().href).href, { ...currentEntry(), scrollY: 0 })
+    // An iframe shares its history with the page around it, whose Back button should leave that page.
+    if (isEmbedded) replaceUrl({ hash: anchors[index] })
+    else pushUrl(new URL(`#${anchors[index]}`, currentUrl().href).href, { ...currentEntry(), scrollY: 0 })
     setChosen(index)
     onStep(index)
   }
-  const linkTo: LinkTo = (index) => inPageLink(`${href}#${anchors[index]!}`, () => go(index))
+  const linkTo: LinkTo = (index) =>
+    inPageLink(`${href}${isEmbedded ? '?embed' : ''}#${anchors[index]!}`, () => go(index))
   const present = (isOn: boolean): void => {
     setIsPresenting(isOn)
     writePresent(isOn ? '' : null)
