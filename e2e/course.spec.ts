@@ -3,8 +3,8 @@ import { expect, type Page, test } from '@playwright/test'
 import { getUnit, unitBefore, UNITS, unitsOfKind } from '../app/text/course.ts'
 import { waitUntilCached } from './support/service-worker.ts'
 
-/** More steps or pages than any unit has. */
-const MAX_STEPS = 20
+/** More steps or pages than any unit has in all its variants. */
+const MAX_STEPS = 50
 
 const stepLink = (page: Page, name: string | RegExp) =>
   page.getByRole('navigation', { name: 'Steps' }).getByRole('link', { name })
@@ -21,7 +21,7 @@ async function takeCourse(page: Page): Promise<void> {
     await expect(page.locator('.unit-place')).toContainText(`unit ${number} of ${UNITS.length}`)
     await expect(page).toHaveURL(new RegExp(`/${href}$`))
     await expect(page.locator('main h1, .exercise-head b').first()).toHaveText(name)
-    for (let i = 0; i < MAX_STEPS && (await next.innerText()).trim() === 'Next'; i++) {
+    for (let i = 0; i < MAX_STEPS && /^Next( variant)?$/.test((await next.innerText()).trim()); i++) {
       const target = (await next.getAttribute('href'))!
       await next.click()
       await expect(next).not.toHaveAttribute('href', target)
@@ -31,7 +31,7 @@ async function takeCourse(page: Page): Promise<void> {
     await next.click()
   }
   // Next alone solves no exercise.
-  const readCount = unitsOfKind('lesson', 'chapter', 'story').length
+  const readCount = unitsOfKind('lesson', 'chapter', 'story', 'project').length
   await expect(progress(page)).toContainText(`${readCount} of ${UNITS.length} done`)
 }
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test, type Locator } from '@playwright/test'
 import { BATCH_PARTS } from '../app/pages/exercises/batch.ts'
 import { EXERCISES } from '../app/pages/exercises/exercises.ts'
-import { STAGES } from '../app/pages/exercises/stages.ts'
+import { sentBytes, STAGES } from '../app/pages/exercises/stages.ts'
 import { bytesToText } from '../codec/index.ts'
 import { severeFindings } from './support/axe.ts'
 import { expectValue, grid, openApi, rowMenu, unfold } from './support/editor.ts'
@@ -39,6 +39,7 @@ test('figures are edited in place and reset, and the lesson has its programs', a
   await frame.getByRole('button', { name: 'Reset' }).click()
   await expect(size).toHaveText('118 bytes')
 
+  await page.getByRole('link', { name: 'Run it yourself' }).click()
   await page.getByText('write.mjs: the producer').click()
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Download write.mjs' }).click()
@@ -123,7 +124,7 @@ test('each exercise refuses a wrong solution and accepts a right one', async ({ 
     if (i > 0) await page.getByRole('navigation', { name: 'Pages of this section' }).getByText(title).press('Enter')
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(title)
     await expect(result).toBeEmpty()
-    if (around) await expect(page.locator('.exercise-slot code')).toBeEmpty()
+    if (around) await expect(page.locator('.exercise-slot textarea')).toBeEmpty()
     await wrong()
     await check()
     await expect(result).toContainText(new RegExp(`^Not yet.*${hint}`))
@@ -143,7 +144,7 @@ test('each stage of the broker track gives hints in steps, and its answer surviv
   await page.goto('exercises/broker/')
   await page
     .getByRole('main')
-    .getByRole('link', { name: /^Stage 1/ })
+    .getByRole('link', { name: /^Stage 1:/ })
     .click()
   const result = page.getByRole('status', { name: 'Result' })
   const box = page.getByLabel(/^Your program’s response/)
@@ -154,10 +155,11 @@ test('each stage of the broker track gives hints in steps, and its answer surviv
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Download the request' }).click()
   expect([...readFileSync(await (await download).path())]).toEqual([...STAGES[0]!.request])
-  for (const [i, { title, request, solution }] of STAGES.entries()) {
+  for (const [i, stage] of STAGES.entries()) {
+    const { title, solution } = stage
     if (i > 0) await result.getByRole('link').press('Enter')
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(title)
-    await expect(page.getByText(bytesToText(request, 'printf'))).toBeVisible()
+    await expect(page.getByText(bytesToText(sentBytes(stage), 'printf'))).toBeVisible()
     await submit(solution.with(7, 0))
     await expect(result).toContainText(/^Not yet\. The correlation id[^\d]*$/)
     await result.getByRole('button', { name: 'Show where' }).press('Enter')
@@ -173,7 +175,7 @@ test('each stage of the broker track gives hints in steps, and its answer surviv
     await submit(solution)
     await expect(result).toContainText('Correct.')
   }
-  await expect(result).toContainText('last stage')
+  await expect(result).toContainText('Next: A real client')
   expect(await severeFindings(page)).toEqual([])
   await page.reload()
   await expect(box).toHaveValue(bytesToText(STAGES.at(-1)!.solution, 'base64'))

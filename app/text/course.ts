@@ -6,7 +6,7 @@
 interface UnitRow {
   /** The folder under `learn/`, except for exercises. Progress is stored under it, so it must not change. */
   readonly id: string
-  readonly kind: 'lesson' | 'chapter' | 'story' | 'exercises' | 'stages'
+  readonly kind: 'lesson' | 'chapter' | 'story' | 'exercises' | 'stages' | 'project'
   /** Its one name, on its card, on its page and in the search. For a story, its question. */
   readonly name: string
   /** One line about it. For a story, its subject in Kafka's terms. */
@@ -17,6 +17,8 @@ interface UnitRow {
   readonly apis?: readonly string[]
   /** For exercises and stages: their folders under `exercises/`, in order. */
   readonly exercises?: readonly string[]
+  /** All its folders under `exercises/`, if some have nothing to solve. */
+  readonly pages?: readonly string[]
 }
 
 interface PartRow {
@@ -47,8 +49,7 @@ const exercises = (id: string, name: string, about: string, ids: string): UnitRo
 
 const wide = (row: UnitRow): UnitRow => ({ ...row, isWide: true })
 
-/** The stages of "Write a broker", by their folders under `exercises/`. */
-export const STAGE_NAMES: Readonly<Record<string, string>> = {
+const FIRST_STAGES = {
   'broker-correlation-id': 'Correlation id',
   'broker-unsupported-version': 'Unsupported version',
   'broker-api-versions': 'ApiVersions',
@@ -57,6 +58,18 @@ export const STAGE_NAMES: Readonly<Record<string, string>> = {
   'broker-produce': 'Produce',
   'broker-fetch': 'Fetch',
 }
+
+const CLIENT_STAGES = {
+  'broker-metadata-v4': 'Metadata v4',
+  'broker-produce-v3': 'Produce v3',
+  'broker-fetch-v4': 'Fetch v4',
+  'broker-offsets': 'Offsets beyond 0',
+  'broker-list-offsets': 'ListOffsets',
+  'broker-init-producer-id': 'InitProducerId',
+}
+
+/** The stages of "Write a broker", by their folders under `exercises/`. */
+export const STAGE_NAMES: Readonly<Record<string, string>> = { ...FIRST_STAGES, ...CLIENT_STAGES }
 
 // prettier-ignore
 const TABLE: readonly PartRow[] = [
@@ -152,7 +165,22 @@ const TABLE: readonly PartRow[] = [
         kind: 'stages',
         name: 'Seven stages, from a header to Fetch',
         about: 'Your program responds, and the page checks its bytes.',
-        exercises: Object.keys(STAGE_NAMES),
+        exercises: Object.keys(FIRST_STAGES),
+        pages: ['broker', ...Object.keys(FIRST_STAGES)],
+      },
+      {
+        id: 'client-stages',
+        kind: 'stages',
+        name: 'Six stages that real clients need',
+        about: 'Older versions, real offsets and two more APIs.',
+        exercises: Object.keys(CLIENT_STAGES),
+      },
+      {
+        id: 'broker-client',
+        kind: 'project',
+        name: 'A real client',
+        about: 'kcat lists, produces and consumes with your broker.',
+        pages: ['broker-client'],
       },
     ],
   },
@@ -168,9 +196,12 @@ export interface Unit extends UnitRow {
 
 export const exerciseHref = (id: string): string => `exercises/${id}/`
 
-function firstHref({ id, kind, exercises }: UnitRow): string {
-  if (kind === 'exercises') return exerciseHref(exercises![0]!)
-  return kind === 'stages' ? exerciseHref(id) : `learn/${id}/`
+/** A unit's folders under `exercises/`, in order. */
+export const pagesOf = ({ pages, exercises }: UnitRow): readonly string[] => pages ?? exercises ?? []
+
+function firstHref(row: UnitRow): string {
+  const [page] = pagesOf(row)
+  return page === undefined ? `learn/${row.id}/` : exerciseHref(page)
 }
 
 export const UNITS: readonly Unit[] = TABLE.flatMap(({ units, ...part }) =>

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { findResponseMistake, readResponse } from '../../app/pages/exercises/check-response.ts'
 import { TOPIC } from '../../app/pages/exercises/response-rules.ts'
-import { STAGES, type Stage } from '../../app/pages/exercises/stages.ts'
+import { sentBytes, STAGES, type Stage } from '../../app/pages/exercises/stages.ts'
 import { decodeFrame, encodeFrame, getApi, type Value } from '../../codec/index.ts'
 import { sendFrame } from './send-frame.ts'
 import { startKafka } from './brokers.mjs'
@@ -10,7 +10,7 @@ import { startKafka } from './brokers.mjs'
 const TIMEOUT_MS = 300_000
 
 const SETUPS = [
-  { name: 'one partition', numPartitions: 1, configs: [] },
+  { name: 'two partitions', numPartitions: 2, configs: [] },
   {
     name: 'three partitions that the broker compresses and stamps',
     numPartitions: 3,
@@ -28,7 +28,7 @@ afterAll(() => kafka.stop())
 const findStage = (name: string): Stage => STAGES.find(({ id }) => id === `broker-${name}`)!
 
 async function findCause(stage: Stage): Promise<string | undefined> {
-  const response = await sendFrame(kafka.addresses[0]!, stage.request, stage.title)
+  const response = await sendFrame(kafka.addresses[0]!, sentBytes(stage), stage.title)
   return (await findResponseMistake(stage, readResponse(stage, response.toString('hex')).bytes))?.cause
 }
 
@@ -40,9 +40,15 @@ async function administer(api: string, version: number, body: Value, result: str
 }
 
 it('without the topic, only the stages that do not need it pass', async () => {
-  const passed: boolean[] = []
-  for (const stage of STAGES) passed.push((await findCause(stage)) === undefined)
-  expect(passed).toEqual([true, true, true, false, false, false, false])
+  // A new broker must first get its block of producer ids.
+  await expect.poll(() => findCause(findStage('init-producer-id'))).toBeUndefined()
+  const passed: number[] = []
+  for (const [i, stage] of STAGES.entries()) {
+    // Closing the connection is the only way to report an error to a request with Acks 0.
+    if (stage.unanswered) await expect(findCause(stage)).rejects.toThrow(/closed|ECONNRESET/)
+    else if ((await findCause(stage)) === undefined) passed.push(i + 1)
+  }
+  expect(passed).toEqual([1, 2, 3, 13])
 })
 
 it.each(SETUPS)(
@@ -60,6 +66,7 @@ it.each(SETUPS)(
     await expect.poll(() => findCause(findStage('metadata'))).toBeUndefined()
     // An empty log: the broker leads the partition, but has no record yet.
     await expect.poll(() => findCause(findStage('fetch'))).toMatch(/complete batch/)
+    await expect.poll(() => findCause(findStage('list-offsets'))).toMatch(/ends too early/)
     for (const stage of [...STAGES, ...STAGES]) expect(await findCause(stage), stage.title).toBeUndefined()
     await administer('DeleteTopics', 5, { topicNames: [TOPIC], timeoutMs: 60_000 }, 'Responses')
     await expect.poll(() => findCause(findStage('metadata'))).toMatch(/exists, but/)

@@ -3,12 +3,14 @@ import { readFileSync } from 'node:fs'
 import { drawFields, type FieldChoice } from '../../app/features/thumbnail/draw-fields.ts'
 import type { Drawing, DrawnCell, Thumbnails } from '../../app/features/thumbnail/drawing.ts'
 import { countBytes, int32Hex } from '../../app/pages/exercises/batch.ts'
+import { CLIENT_COMMANDS } from '../../app/pages/exercises/client-commands.ts'
 import { EXERCISES } from '../../app/pages/exercises/exercises.ts'
 import { STAGES } from '../../app/pages/exercises/stages.ts'
 import { chapterFrame, CHAPTERS } from '../../app/pages/lesson/chapters.ts'
 import { recordedExchanges, type RecordedFrame } from '../../app/pages/lesson/recording.ts'
 import { Recording } from '../../app/pages/story/resolve/recording.ts'
 import type { ResolvedVariant } from '../../app/pages/story/resolved.ts'
+import { getUnit } from '../../app/text/course.ts'
 import { decodeAs, decodeRequest, type Layout, plural } from '../../codec/index.ts'
 import { resolveStory, STORIES } from '../stories/load-stories.ts'
 import { drawArrows } from './draw-arrows.ts'
@@ -219,8 +221,18 @@ export async function drawUnits(): Promise<Thumbnails> {
       { path: `${PRODUCED}.attributes`, look: 'extra' },
       { path: `${PRODUCED}.records[0].value`, look: 'extra', maxBytes: 4 },
     ),
-    broker: { kind: 'strip', lines: [{ cells: STAGES.map((_, i) => ({ kind: 'empty', label: String(i + 1) })) }] },
+    broker: drawStages('broker'),
+    'client-stages': drawStages('client-stages'),
+    'broker-client': {
+      kind: 'text',
+      lines: CLIENT_COMMANDS.map(({ name }) => [{ text: `kcat -${name[0]!}  # ${name.toLowerCase()}` }]),
+    },
   }
   for (const { id } of STORIES) drawings[id] = (STORY_DRAWINGS[id] ?? drawDefault)(await resolveStory(id))
   return Object.fromEntries(Object.entries(drawings).map(([id, drawing]) => [id, [drawing]]))
+}
+
+function drawStages(unit: string): Drawing {
+  const numbers = getUnit(unit).exercises!.map((stage) => STAGES.findIndex(({ id }) => id === stage) + 1)
+  return { kind: 'strip', lines: [{ cells: numbers.map((number) => ({ kind: 'empty', label: String(number) })) }] }
 }

@@ -12,6 +12,8 @@ interface ArticleProps<T> {
   readonly articles: readonly T[]
   /** Pages one folder below an article, such as `apis/Fetch`. The list leaves them out. */
   readonly subpages?: readonly T[]
+  /** The list beside an article, if that is not all articles under their titles. */
+  readonly listBeside?: (id: string) => readonly Pick<ArticleInfo, 'id' | 'title'>[]
   /** Renders a mark after an article's title in the lists, such as the tick of a solved exercise. */
   readonly renderMark?: (id: string) => ReactNode
   /** Renders what comes before an article's heading. */
@@ -20,7 +22,7 @@ interface ArticleProps<T> {
 }
 
 export function Article<T extends ArticleInfo>(props: ArticleProps<T>) {
-  const { visit, section, articles, subpages = [], renderMark, renderHead, children } = props
+  const { visit, section, articles, subpages = [], listBeside, renderMark, renderHead, children } = props
   const { route } = visit
   const wanted = ('chapter' in route ? route.chapter : undefined) ?? ''
   const article = [...articles, ...subpages].find(({ id }) => id === wanted)
@@ -42,7 +44,7 @@ export function Article<T extends ArticleInfo>(props: ArticleProps<T>) {
         {article ? children(article) : <p>This section has no page “{wanted}”. Choose one from its list.</p>}
       </main>
       <nav aria-label="Pages of this section">
-        {articles.map(({ id, title }) => (
+        {(listBeside?.(wanted) ?? articles).map(({ id, title }) => (
           <a
             key={id}
             href={articleHref(section, id)}

@@ -268,7 +268,7 @@ const LESSON_ENTRIES: readonly (Pick<SearchMatch, 'name' | 'about' | 'href'> & {
   ...unitsOfKind('lesson', 'chapter').map(({ name, about, href }) => {
     return { name, about, href, terms: 'tutorial lesson learn', penalty: 0 }
   }),
-  ...unitsOfKind('exercises', 'stages').map(({ kind, name, about, href }) => {
+  ...unitsOfKind('exercises', 'stages', 'project').map(({ kind, name, about, href }) => {
     const keywords = kind === 'stages' ? ['write a broker', 'build your own Kafka'] : []
     return {
       name,

@@ -82,9 +82,11 @@ export function CoursePage({ visit }: { readonly visit: Visit }) {
   )
 }
 
-function columnsOf({ kind, isWide }: Unit): number {
-  if (kind === 'stages') return COLUMNS
-  return isWide ? 2 : 1
+const isInTrack = ({ kind }: Unit): boolean => kind === 'stages' || kind === 'project'
+
+function columnsOf(unit: Unit): number {
+  if (isInTrack(unit)) return COLUMNS
+  return unit.isWide ? 2 : 1
 }
 
 const countColumns = (units: readonly Unit[]): number =>
@@ -131,7 +133,7 @@ function Continue({ progress }: { readonly progress: Progress }) {
 
 function describeKind({ kind, exercises = [] }: Unit): string {
   if (kind === 'exercises' || kind === 'stages') return `${exercises.length} ${kind}`
-  return { lesson: 'Lesson', chapter: 'Chapter', story: 'Story' }[kind]
+  return { lesson: 'Lesson', chapter: 'Chapter', story: 'Story', project: 'Project' }[kind]
 }
 
 function describeLength({ id }: Unit): string | undefined {
@@ -151,7 +153,7 @@ function Status({ unit, isDone, status }: Pick<UnitProgress, 'unit' | 'isDone' |
 
 function Card({ unit, href, progress, ...state }: UnitProgress & { readonly progress: Progress }) {
   const isCurrent = progress.isStarted && progress.current?.unit === unit
-  const isTrack = unit.kind === 'stages'
+  const isTrack = isInTrack(unit)
   return (
     <li data-columns={columnsOf(unit)}>
       <a
@@ -165,7 +167,7 @@ function Card({ unit, href, progress, ...state }: UnitProgress & { readonly prog
           <i>{unit.number}</i> <b>{unit.name}</b>{' '}
           <span>{isTrack && !state.isDone ? unit.about : <Status unit={unit} {...state} />}</span>
         </span>
-        {isTrack && (
+        {unit.kind === 'stages' && (
           <span className="unit-stages">
             {unit.exercises!.map((id) => (
               <span key={id} data-done={progress.solved.has(id) || undefined}>

@@ -20,7 +20,7 @@ import {
 import { someOf } from '../../../codec/testdata/runs.ts'
 import { BATCH_BYTES, int32Hex } from './batch.ts'
 import { findResponseMistake, readResponse } from './check-response.ts'
-import { STAGES, type Stage } from './stages.ts'
+import { sentBytes, STAGES, type Stage } from './stages.ts'
 
 const stageOf = (name: string): Stage => STAGES.find(({ id }) => id === `broker-${name}`)!
 const check = (stage: Stage, text: string) => findResponseMistake(stage, readResponse(stage, text).bytes)
@@ -67,7 +67,7 @@ describe.each(STAGES)('$title', (stage) => {
     ['decimals', `[${solution.join(' ')}]`],
     ['xxd', xxd(solution)],
     ['xxd below its command', `$ ${bytesToText(request, 'printf')}\n${xxd(solution)}`],
-    ['the request and the response', `${hexEncode(request)}\n${hex}`],
+    ['the request and the response', `${hexEncode(sentBytes(stage))}\n${hex}`],
     ['all responses', STAGES.map((one) => hexEncode(one.solution)).join('\n')],
   ])('accepts %s', async (_, text) => {
     expect(await check(stage, text)).toBeUndefined()
@@ -123,7 +123,7 @@ it.each([
   ['unsupported-version', '0023 00000001 0012 0000 0004 00000000', /must be v0/],
   ['api-versions', '0000 03 004b 0000 0000 00 0012 0003 0004 00 00000064 00', undefined],
   ['api-versions', '00 0000 02 0012 0000 0004 00 00000000 00', /tag buffer in the header/],
-  ['api-versions', '0000 02 0012 0000 0003 00 00000000 00', /leaves out the version/],
+  ['api-versions', '0000 02 0012 0000 0003 00 00000000 00', /leaves out v4/],
   ['unsupported-version', '2300 00000001 1200 0000 0400', /little-endian/],
   ['api-versions', '0000 02 1200 0000 0400 00 00000000 00', /little-endian/],
   ['api-versions', '0000 03 0012 0000 0004 00 ffff 0000 0000 00 00000000 00', /cannot be negative/],
@@ -137,6 +137,7 @@ it.each([
 const LED = 'Topics[1].Partitions[0]'
 const PRODUCED = 'Responses[0].PartitionResponses[0]'
 const FETCHED = 'Responses[0].Partitions[0]'
+const EMPTY = 'Responses[0].Partitions[1]'
 
 type Edit = [stage: string, values: Record<string, Value>, cause?: RegExp]
 
@@ -160,14 +161,14 @@ it.each<Edit>([
   ...['', 'localhost:9092', 'PLAINTEXT://kafka', 'kafka\0'].map((host): Edit => [
     'metadata',
     { 'Brokers[0].Host': host },
-    /this host/,
+    /host is a name or an IP/,
   ]),
   ['metadata', { ControllerId: 2 }, /controller/],
   ['metadata', { 'Topics[0].TopicId': '3Rprz7eSSfWZMA2bdIxRZg' }, /no topic id/],
   ['metadata', { [`${LED}.LeaderEpoch`]: -2 }, /epoch/],
   ['metadata', { 'Brokers[0].Port': 0 }, /port/],
   ['metadata', { 'Topics[0].ErrorCode': 0 }, /unknown topic/],
-  ['metadata', { 'Topics[1].Name': 'order' }, /leaves it out/],
+  ['metadata', { 'Topics[1].Name': 'order' }, /“order” is not in the request/],
   ['metadata', { [`${LED}.IsrNodes[0]`]: 2 }, /in sync/],
   ['metadata', { [`${LED}.PartitionIndex`]: 1 }, /from 0/],
   ['describe-topic-partitions', { 'Topics[1].TopicAuthorizedOperations': 3576, [`${LED}.LeaderEpoch`]: 9 }],
@@ -175,10 +176,10 @@ it.each<Edit>([
   ['describe-topic-partitions', { 'Topics[0].ErrorCode': 100 }, /unknown topic/],
   ['describe-topic-partitions', { [`${LED}.LeaderId`]: -1 }, /no leader/],
   ['produce', { [`${PRODUCED}.BaseOffset`]: 41n, [`${PRODUCED}.LogAppendTimeMs`]: 1_767_225_600_000n }],
-  ['produce', { [`${PRODUCED}.BaseOffset`]: -1n }, /its offset/],
+  ['produce', { [`${PRODUCED}.BaseOffset`]: -1n }, /BaseOffset is -1/],
   ['produce', { [`${PRODUCED}.LogAppendTimeMs`]: 0n }, /append time/],
   ['produce', { [`${PRODUCED}.ErrorCode`]: 3 }, /has an error/],
-  ['produce', { [`${PRODUCED}.Index`]: 1 }, /not the partition/],
+  ['produce', { [`${PRODUCED}.Index`]: 1 }, /Partition 1 is not in the request/],
   ['fetch', { [`${FETCHED}.HighWatermark`]: 5n }],
   ['fetch', { [`${FETCHED}.HighWatermark`]: 0n }, /next offset/],
   ['fetch', { [`${FETCHED}.PreferredReadReplica`]: 0 }, /read replica/],
@@ -187,8 +188,42 @@ it.each<Edit>([
   ['fetch', { [`${FETCHED}.LastStableOffset`]: -1n, [`${FETCHED}.LogStartOffset`]: -1n }],
   ['fetch', { [`${FETCHED}.LastStableOffset`]: 0n }, /no transaction/],
   ['fetch', { SessionId: 1 }, /session/],
+  ['metadata-v4', { [`${LED}.LeaderId`]: 0 }, /among the brokers/],
+  ['produce-v3', { [`${PRODUCED}.BaseOffset`]: 0n }, /comes after it/],
+  ['fetch-v4', { [`${FETCHED}.HighWatermark`]: 3n, [`${FETCHED}.LastStableOffset`]: 3n }, /ends too early/],
+  ['offsets', { [`${FETCHED}.Records.batch[0].baseOffset`]: 1n }],
+  ['offsets', { [`${FETCHED}.Records.batch[0].baseOffset`]: 0n }, /offset/],
+  ['offsets', { [`${FETCHED}.HighWatermark`]: 0n, [`${FETCHED}.LastStableOffset`]: 0n }, /high watermark/],
+  ['offsets', { 'Responses[0].Topic': 'other' }, /topic/],
+  ['offsets', { [`${EMPTY}.Records`]: null }, /null/],
+  ['offsets', { [`${EMPTY}.Records`]: BATCH_BYTES, [`${EMPTY}.HighWatermark`]: 1n }, /has records/],
+  ['offsets', { [`${EMPTY}.HighWatermark`]: 5n }, /empty partition/],
+  ['offsets', { [`${EMPTY}.ErrorCode`]: 3 }, /only empty/],
+  ['list-offsets', { 'Topics[0].Partitions[1].Timestamp': 0n, 'Topics[0].Partitions[1].Offset': -1n }, /offset/],
+  ['list-offsets', { 'Topics[0].Partitions[0].Offset': 0n }, /ends too early/],
+  ['list-offsets', { 'Topics[0].Partitions[1].Offset': 5n }, /empty partition/],
+  ['init-producer-id', { ProducerId: 0n }],
+  ['init-producer-id', { ProducerId: -1n }, /ProducerId is -1/],
+  ['init-producer-id', { ProducerEpoch: -1 }, /epoch/],
 ])('%s after edit %#', async (name, values, cause) => {
   expect((await checkEdited(name, values))?.cause).toEqual(cause && expect.stringMatching(cause))
+})
+
+it.each(STAGES.slice(1))('$title fails without any one element of its arrays', async (stage) => {
+  const layout = decodeAs(stage.solution, stage.spec)
+  const paths = Array.from({ length: layout.rowCount }, (_, row) => layout.path(row))
+  for (const path of paths.filter((one) => /\.[A-Z]\w+\[\d+\]$/.test(one))) {
+    const mistake = await findResponseMistake(stage, await applyEdit(layout, { op: 'remove', path }))
+    expect(mistake?.location, path).toMatch(/^Look at body.*offset/)
+  }
+})
+
+it('refuses a response to Acks 0, also beside the right response', async () => {
+  const stage = stageOf('produce-v3')
+  const right = hexEncode(stage.solution)
+  const extra = right.replace(int32Hex(stage.correlationId), int32Hex(stage.unanswered!.correlationId))
+  for (const text of [extra, extra + right, `${right}\n${extra}`])
+    expect((await check(stage, text))?.cause).toMatch(/Acks 0/)
 })
 
 function checkBody(stage: Stage, body: Value) {
@@ -196,6 +231,10 @@ function checkBody(stage: Stage, body: Value) {
   const header = { correlationId: stage.correlationId }
   return findResponseMistake(stage, encodeFrame({ side: 'response', apiKey: apiKey!, version: version!, header, body }))
 }
+
+it('refuses a throttled Fetch response without partitions', async () => {
+  expect((await checkBody(stageOf('offsets'), { throttleTimeMs: 5 }))?.cause).toMatch(/needs them/)
+})
 
 it('refuses a cursor on the last page', async () => {
   const stage = stageOf('describe-topic-partitions')
@@ -209,10 +248,10 @@ it.each<[string, readonly (RecordBatch | Uint8Array)[], RegExp?]>([
   ['a compressed batch', [{ attributes: 1, records }]],
   ['two batches', [BATCH_BYTES, { baseOffset: 1n, records }]],
   ['a truncated last batch', [BATCH_BYTES, BATCH_BYTES.with(7, 1).subarray(0, 40)]],
-  ['a batch length that is too large', [BATCH_BYTES.with(11, 70)], /complete batch/],
+  ['a batch length that is too large', [BATCH_BYTES.with(11, 70)], /partial batch/],
   ['a stray byte at the end of the log', [BATCH_BYTES, { baseOffset: 1n, records }, Uint8Array.of(1)], /Bytes follow/],
   ['no batch', [], /complete batch/],
-  ['two batches at offset 0', [BATCH_BYTES, BATCH_BYTES], /share an offset/],
+  ['two batches at offset 0', [BATCH_BYTES, BATCH_BYTES], /next free offset is 1/],
   ['a batch at offset 1', [{ baseOffset: 1n, records }], /not at the offset/],
   ['another value', [{ records: [{ key: utf8Encode('k'), value: null }] }], /the value/],
   ['a wrong CRC', [BATCH_BYTES.with(17, 0)], /checksum|CRC/],

@@ -1,7 +1,9 @@
 /** Reads the response that a learner pastes, and checks it against a stage. */
 import {
   API,
+  checkResponse,
   decodeAs,
+  decodeFrame,
   diagnose,
   formatInputProblem,
   isInputProblem,
@@ -21,7 +23,7 @@ import {
   type SolutionMistake,
 } from './mistake.ts'
 import { ResponseFields } from './response-rules.ts'
-import type { Stage } from './stages.ts'
+import { sentBytes, type Stage } from './stages.ts'
 
 const SIZE_BYTES = 4
 /** The length of a response's size and correlation id. */
@@ -52,8 +54,18 @@ function splitFrames(bytes: Uint8Array): Uint8Array[] {
   return frames
 }
 
-/** Parses pasted text in any input form. From several frames, it picks the response with the stage's correlation id. */
-export function readResponse({ request, correlationId }: Stage, text: string): PastedResponse {
+const isSent = (stage: Stage, bytes: Uint8Array): boolean =>
+  [stage.request, stage.unanswered?.request, sentBytes(stage)].some((sent) => sent && sameBytes(sent, bytes))
+
+/** The frame to check: a response that must not exist, or else the only one with the stage's correlation id. */
+function pickResponse({ correlationId, unanswered }: Stage, frames: readonly Uint8Array[]): Uint8Array | undefined {
+  const withId = (id: number | undefined) => frames.filter((frame) => int32At(frame, SIZE_BYTES) === id)
+  const matches = frames.length === 1 ? frames : withId(correlationId)
+  return withId(unanswered?.correlationId)[0] ?? (matches.length === 1 ? matches[0] : undefined)
+}
+
+/** Parses pasted text in any input form. */
+export function readResponse(stage: Stage, text: string): PastedResponse {
   const bytes = new Uint8Array()
   if (text.trim() === '') return { bytes }
   const input = parseInput(text)
@@ -62,13 +74,12 @@ export function readResponse({ request, correlationId }: Stage, text: string): P
     return { bytes, problem: 'The text leaves out some bytes. Paste a complete dump, such as that of xxd.' }
   // A few hex digits can look like another form.
   const chunks = input.form === 'text' ? [parseTypedHex(text) ?? bytes] : input.chunks.map((chunk) => chunk.bytes)
-  const others = chunks.filter((chunk) => !sameBytes(chunk, request))
+  const others = chunks.filter((chunk) => !isSent(stage, chunk))
   const joined = Uint8Array.from((others.length > 0 ? others : chunks).flatMap((chunk) => [...chunk]))
   if (joined.length === 0)
     return { bytes, problem: 'The text has no bytes. Paste hex, base64, a dump or a byte literal.' }
-  const frames = splitFrames(joined).filter((frame) => !sameBytes(frame, request))
-  const matches = frames.length === 1 ? frames : frames.filter((frame) => int32At(frame, SIZE_BYTES) === correlationId)
-  const response = matches.length === 1 ? matches[0]! : joined
+  const frames = splitFrames(joined).filter((frame) => !isSent(stage, frame))
+  const response = pickResponse(stage, frames) ?? joined
   return {
     bytes: response,
     isExcerpt: response.length < chunks.reduce((sum, { length }) => sum + length, 0),
@@ -77,9 +88,10 @@ export function readResponse({ request, correlationId }: Stage, text: string): P
 }
 
 /** The size and the correlation id are known without decoding, so they are checked first, and with certainty. */
-function checkHead({ correlationId, request }: Stage, bytes: Uint8Array): SolutionMistake | undefined {
+function checkHead(stage: Stage, bytes: Uint8Array): SolutionMistake | undefined {
+  const { correlationId, request, unanswered } = stage
   if (bytes.length === 0) return { cause: 'Paste your program’s response first.' }
-  if (sameBytes(bytes, request)) return { cause: 'That is the request. Paste what your program responds to it.' }
+  if (isSent(stage, bytes)) return { cause: 'That is the request. Paste what your program responds to it.' }
   const atSize = (cause: string): SolutionMistake => ({ cause, location: describeLocation('size', 0) })
   const atId = (cause: string): SolutionMistake => ({
     cause,
@@ -88,6 +100,9 @@ function checkHead({ correlationId, request }: Stage, bytes: Uint8Array): Soluti
   if (bytes.length >= SIZE_BYTES && int32At(bytes, 0) === correlationId)
     return atSize('The size is missing. Every frame starts with one.')
   if (bytes.length < HEAD_BYTES) return atSize('The response is too short for a size and a correlation id.')
+  const id = int32At(bytes, SIZE_BYTES)
+  if (id === unanswered?.correlationId)
+    return atId('That is a response to the first request. With Acks 0, a broker sends none.')
   const rest = bytes.length - SIZE_BYTES
   const size = int32At(bytes, 0)
   if (size === bytes.length)
@@ -97,7 +112,6 @@ function checkHead({ correlationId, request }: Stage, bytes: Uint8Array): Soluti
   if (size === rest - 1 && bytes.at(-1) === 0x0a)
     return { cause: 'A newline follows the frame.', location: describeLocation('', bytes.length - 1) }
   if (size !== rest) return atSize('The size is not the number of bytes that follow it.')
-  const id = int32At(bytes, SIZE_BYTES)
   if (id === correlationId) return undefined
   if (int32At(bytes, SIZE_BYTES, true) === correlationId)
     return atId('The correlation id is little-endian. Kafka is big-endian.')
@@ -112,6 +126,17 @@ function checkHead({ correlationId, request }: Stage, bytes: Uint8Array): Soluti
  */
 const fitsNewerVersion = ({ spec }: Stage, bytes: Uint8Array): boolean =>
   [1, 3].some((version) => listFaults(decodeAs(bytes, { ...spec, version })).length === 0)
+
+/** The first broken rule: of any response, or else of the stage's task. `layouts` are the frame and its opened batches. */
+function findFault({ request, rules }: Stage, layouts: readonly Layout[]) {
+  // Nothing else writes to the learner's log, so a race explains nothing.
+  const [mismatch] = checkResponse(layouts[0]!, decodeFrame(request), { includesRaces: true })
+  const general = mismatch && ([mismatch.path, `${mismatch.title} ${mismatch.rule}`] as const)
+  if (mismatch?.kind === 'mirror') return general
+  const [own] = rules!(new ResponseFields(layouts))
+  // A missing error code makes the placeholders beside it look wrong, so it comes first.
+  return own?.[0].endsWith('.ErrorCode') ? own : (general ?? own)
+}
 
 /** What is wrong with a response; undefined if it is correct. */
 export async function findResponseMistake(stage: Stage, bytes: Uint8Array): Promise<SolutionMistake | undefined> {
@@ -134,7 +159,7 @@ export async function findResponseMistake(stage: Stage, bytes: Uint8Array): Prom
   const layouts = await openAllCompressed(layout)
   const [inner] = layouts.flatMap(listFaults)
   if (inner) return explainProblem(inner)
-  const [fault] = stage.rules(new ResponseFields(layouts))
+  const fault = findFault(stage, layouts)
   if (!fault) return undefined
   const location = describeField(layout, fault[0])
   if (passesByteSwapped(stage, layout))
@@ -146,18 +171,18 @@ export async function findResponseMistake(stage: Stage, bytes: Uint8Array): Prom
  * Whether the response would pass if all its integers, or those of one type, were byte-swapped. In flexible versions a
  * little-endian response still decodes, so only the stage's rules reveal it.
  */
-function passesByteSwapped({ spec, rules }: Stage, layout: Layout): boolean {
+function passesByteSwapped(stage: Stage, layout: Layout): boolean {
   return [/^int16$/, /^int32$/, /^int64$/, /^int(?:16|32|64)$/].some((type) => {
     const bytes = Uint8Array.from(layout.bytes)
     const rows = [...Array(layout.rowCount).keys()].filter(
       (row) => layout.shape(row).region === 'response' && type.test(layout.shape(row).code),
     )
     for (const row of rows) bytes.subarray(layout.start(row), layout.end(row)).reverse()
-    const swapped = decodeAs(bytes, spec)
+    const swapped = decodeAs(bytes, stage.spec)
     if (listFaults(swapped).length > 0 || rows.some((row) => swapped.row(layout.path(row)) < 0)) return false
     // Swapping makes a correct number huge, which can satisfy a rule too. So most numbers must have become smaller.
     const sizeIn = (one: Layout, row: number): number => Math.abs(Number(one.value(one.row(layout.path(row)))))
     const shrunkBalance = rows.reduce((sum, row) => sum + Math.sign(sizeIn(layout, row) - sizeIn(swapped, row)), 0)
-    return shrunkBalance > 0 && rules!(new ResponseFields([swapped])).next().done === true
+    return shrunkBalance > 0 && findFault(stage, [swapped]) === undefined
   })
 }

@@ -1,16 +1,16 @@
 /** The exercise pages: the lists, and an exercise with its task, frame pane and verdict. */
-import { Fragment, useEffect, useMemo, useState, type SyntheticEvent } from 'react'
+import { Fragment, useEffect, useId, useMemo, useState, type SyntheticEvent } from 'react'
 import { getApi, hexDigits, sameBytes } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { Article, ArticleIndex } from '../../features/article/article.tsx'
 import { Prose } from '../../features/article/prose.tsx'
-import { markOpened, markSolved, useProgress } from '../../features/course/progress.ts'
+import { markDone, markOpened, markSolved, useProgress } from '../../features/course/progress.ts'
 import { BackAndNext, linksAround, UnitEnd, UnitPlace } from '../../features/course/unit-parts.tsx'
 import { usePageCommands } from '../../routing/page-commands.ts'
 import { lessonHref, type Visit } from '../../routing/router.ts'
-import { exerciseHref, getUnit, type Unit, unitsOfKind } from '../../text/course.ts'
+import { exerciseHref, getUnit, pagesOf, STAGE_NAMES, type Unit, unitsOfKind } from '../../text/course.ts'
 import { apiReferenceHref, type ArticleInfo } from '../../text/reference/articles.ts'
 import { HEX_HINT } from '../../text/typed-hex.ts'
 import { CopiedLine } from '../../ui/copied-line.tsx'
@@ -20,14 +20,15 @@ import { FramePane } from '../../features/pane/frame-pane.tsx'
 import { FramesLegend } from '../../viewer/legend.tsx'
 import { PaneView } from '../../features/pane/pane-view.ts'
 import { buildFrame, extractHex, findGapOffset, findMistake, REQUEST_SPEC, widenGap, withoutGap } from './check.ts'
-import { EXERCISE_PAGES, findUnitOf, pagesOf, type Exercise } from './exercises.ts'
+import { EXERCISE_PAGES, EXERCISES, findUnitOf, type Exercise } from './exercises.ts'
 import { GapFigure } from './gap-figure.tsx'
 import type { SolutionMistake } from './mistake.ts'
 import { readProgress, saveAnswer } from './progress.ts'
+import { RealClient } from './real-client.tsx'
 import { ExerciseResult } from './result.tsx'
 import { ShareAttempt } from './share-attempt.tsx'
 import { StageAttempt } from './stage-attempt.tsx'
-import { TRACK, type Stage } from './stages.ts'
+import { REAL_CLIENT, STAGES, TRACK, type Stage } from './stages.ts'
 import './exercises-page.css'
 
 const MAX_ROWS = 12
@@ -39,6 +40,23 @@ function renderHead({ id }: ArticleInfo) {
   return unit && <UnitHead unit={unit} page={id} />
 }
 
+const TRACK_LIST = [
+  TRACK,
+  ...STAGES.map(({ id }, i) => ({ id, title: `${i + 1}. ${STAGE_NAMES[id]!}` })),
+  { id: REAL_CLIENT.id, title: getUnit(REAL_CLIENT.id).name },
+]
+
+/** Lists the pages of the current group, and only the heading of the other. */
+function listBeside(page: string) {
+  const isInTrack = TRACK_LIST.some(({ id }) => id === page)
+  return [EXERCISE_PAGES[0]!, ...(isInTrack ? TRACK_LIST : [...EXERCISES, TRACK])]
+}
+
+function renderPage(page: (typeof EXERCISE_PAGES)[number]) {
+  if (page === REAL_CLIENT) return <RealClient />
+  return 'task' in page ? <Task key={page.id} page={page} /> : <Index page={page} />
+}
+
 export default function ExercisesPage({ visit }: { readonly visit: Visit }) {
   return (
     <Article
@@ -46,9 +64,10 @@ export default function ExercisesPage({ visit }: { readonly visit: Visit }) {
       section="exercises"
       articles={EXERCISE_PAGES}
       renderMark={renderTick}
+      listBeside={listBeside}
       renderHead={renderHead}
     >
-      {(page) => ('task' in page ? <Task key={page.id} page={page} /> : <Index page={page} />)}
+      {renderPage}
     </Article>
   )
 }
@@ -67,14 +86,17 @@ function UnitHead({ unit, page }: { readonly unit: Unit; readonly page: string }
         {...linksAround(unit)}
         {...(before !== undefined && { back: exerciseHref(before) })}
         {...(after !== undefined && { next: exerciseHref(after), nextLabel: 'Next' })}
+        onNext={unit.kind === 'project' ? () => markDone(unit) : undefined}
       />
     </header>
   )
 }
 
 function Tick({ id }: { readonly id: string }) {
+  const { solved, units } = useProgress()
+  const isFinished = units.some(({ unit, isDone }) => unit.kind === 'project' && unit.id === id && isDone)
   return (
-    useProgress().solved.has(id) && (
+    (solved.has(id) || isFinished) && (
       <span className="exercise-tick" role="img" aria-label="solved">
         ✓
       </span>
@@ -83,28 +105,25 @@ function Tick({ id }: { readonly id: string }) {
 }
 
 function Index({ page }: { readonly page: ArticleInfo }) {
+  const units = page === TRACK ? unitsOfKind('stages', 'project') : unitsOfKind('exercises', 'stages', 'project')
   return (
     <div className="prose">
       <p>
         {page.about} New to the protocol? Start with <a href={lessonHref()}>the course</a>.
       </p>
-      {page === TRACK ? (
-        <UnitIndex unit={getUnit(TRACK.id)} />
-      ) : (
-        unitsOfKind('exercises', 'stages').map((unit) => (
-          <Fragment key={unit.id}>
-            <h2>{unit.name}</h2>
-            <UnitPlace unit={unit} />
-            <UnitIndex unit={unit} />
-          </Fragment>
-        ))
-      )}
+      {units.map((unit) => (
+        <Fragment key={unit.id}>
+          <h2>{unit.name}</h2>
+          {page !== TRACK && <UnitPlace unit={unit} />}
+          <UnitIndex unit={unit} />
+        </Fragment>
+      ))}
     </div>
   )
 }
 
 function UnitIndex({ unit }: { readonly unit: Unit }) {
-  const tasks = EXERCISE_PAGES.filter(({ id }) => unit.exercises!.includes(id))
+  const tasks = EXERCISE_PAGES.filter(({ id }) => (unit.exercises ?? pagesOf(unit)).includes(id))
   return <ArticleIndex section="exercises" articles={[EXERCISE_PAGES[0]!, ...tasks]} renderMark={renderTick} />
 }
 
@@ -174,6 +193,12 @@ function useSolution(original: Exercise) {
   return { exercise, document, bytes, text, isReadable, setText }
 }
 
+function describeInput({ given, around }: Exercise): string {
+  if (given !== undefined) return 'Your answer, in hex'
+  if (around) return `The missing bytes at offset 0x${hexDigits(findGapOffset(around[0]))}, in hex`
+  return 'The whole frame, in hex. # starts a comment; Ctrl+Enter checks.'
+}
+
 function Attempt({ original }: { readonly original: Exercise }) {
   const { exercise, document, bytes, text, isReadable, setText } = useSolution(original)
   const { action, around, start, given } = exercise
@@ -213,31 +238,34 @@ function Attempt({ original }: { readonly original: Exercise }) {
   }
   const isBlank = action === 'type' && extractHex(exercise, bytes) === ''
   const showsFrame = !isBlank && (given === undefined || isSolved)
+  const inputId = useId()
+  const input = (
+    <textarea
+      id={inputId}
+      className="code-input"
+      rows={Math.min(MAX_ROWS, text.split('\n').length + (around ? 0 : 2))}
+      cols={text.length + 1}
+      autoCapitalize="off"
+      spellCheck={false}
+      value={text}
+      onChange={({ target }) => setText(target.value)}
+      onKeyDown={(event) => {
+        if (event.key !== 'Enter' || event.shiftKey || !(around || event.ctrlKey || event.metaKey)) return
+        event.preventDefault()
+        void check()
+      }}
+    />
+  )
   return (
     <>
       {given !== undefined && <CopiedLine what="The batch" text={given} />}
-      {around && <GapFigure exercise={exercise} typed={extractHex(exercise, bytes)} />}
       {action === 'type' && (
-        <label className="exercise-hex">
-          {given !== undefined
-            ? 'Your answer, in hex'
-            : around
-              ? `The missing bytes at offset 0x${hexDigits(findGapOffset(around[0]))}, in hex`
-              : 'The whole frame, in hex. # starts a comment; Ctrl+Enter checks.'}
-          <textarea
-            className="code-input"
-            rows={around ? 1 : Math.min(MAX_ROWS, text.split('\n').length + 2)}
-            autoCapitalize="off"
-            spellCheck={false}
-            value={text}
-            onChange={({ target }) => setText(target.value)}
-            onKeyDown={(event) => {
-              if (event.key !== 'Enter' || event.shiftKey || !(around || event.ctrlKey || event.metaKey)) return
-              event.preventDefault()
-              void check()
-            }}
-          />
-        </label>
+        <>
+          <label className="exercise-hex" htmlFor={inputId}>
+            {describeInput(exercise)}
+          </label>
+          {around ? <GapFigure exercise={exercise}>{input}</GapFigure> : input}
+        </>
       )}
       {action === 'select' && (
         <p className="exercise-hex">By keyboard: Tab to the bytes, move with the arrow keys and press Enter.</p>

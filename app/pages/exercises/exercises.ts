@@ -1,9 +1,9 @@
 /** The exercises, as data: a request, a task, and what the decoded result must be. */
 import { exampleFrame, getApi, hexEncode } from '../../../codec/index.ts'
-import { exerciseHref, type Unit, unitAfter, unitsOfKind } from '../../text/course.ts'
+import { exerciseHref, pagesOf, UNITS, type Unit, unitAfter, unitsOfKind } from '../../text/course.ts'
 import type { ArticleInfo } from '../../text/reference/articles.ts'
 import { BATCH_PARTS, buildBatch, countBytes, crcHex, int32Hex, RECORD_END } from './batch.ts'
-import { STAGES, TRACK, type Stage } from './stages.ts'
+import { REAL_CLIENT, STAGES, TRACK, type Stage } from './stages.ts'
 
 export interface Exercise extends ArticleInfo {
   readonly task: string
@@ -271,20 +271,16 @@ export const EXERCISE_PAGES: readonly (ArticleInfo | Exercise | Stage)[] = [
     id: '',
     title: 'Exercises',
     about:
-      'Twelve short tasks on Kafka requests, and seven stages for writing a broker. Your bytes are decoded, so every correct solution passes. Answers stay in this browser.',
+      'Twelve short tasks on Kafka requests, and thirteen stages for writing a broker. Your bytes are decoded, so every correct solution passes. Answers stay in this browser.',
   },
   ...EXERCISES,
   TRACK,
   ...STAGES,
+  REAL_CLIENT,
 ]
 
-/** The ids of a unit's pages. The track begins with its list of stages. */
-export const pagesOf = ({ id, kind, exercises = [] }: Unit): readonly string[] =>
-  kind === 'stages' ? [id, ...exercises] : exercises
-
 /** Undefined for the list of all exercises. */
-export const findUnitOf = (page: string): Unit | undefined =>
-  unitsOfKind('exercises', 'stages').find((unit) => pagesOf(unit).includes(page))
+export const findUnitOf = (page: string): Unit | undefined => UNITS.find((unit) => pagesOf(unit).includes(page))
 
 /** What follows an exercise in the course: the next one of its unit, or the next unit. */
 export function findNextAfter(page: string): { readonly name: string; readonly href: string } | undefined {

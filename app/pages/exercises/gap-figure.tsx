@@ -1,5 +1,5 @@
 /** The place that an exercise asks to fill: a slot for the typed bytes, between the given fields around it. */
-import { useMemo } from 'react'
+import { type ReactNode, useMemo } from 'react'
 import { decodeAs, hexEncode } from '../../../codec/index.ts'
 import { parseTypedHex } from '../../text/typed-hex.ts'
 import { leafAt, nextLeaf, previousLeaf } from '../../viewer/grid/leaves.ts'
@@ -9,10 +9,9 @@ import type { Exercise } from './exercises.ts'
 const FIELDS_BEFORE = 3
 const FIELDS_AFTER = 2
 const MAX_FIELD_BYTES = 6
-const MAX_TYPED_BYTES = 12
 
-const shorten = (bytes: Uint8Array, max: number): string =>
-  hexEncode(bytes.subarray(0, max), ' ') + (bytes.length > max ? ' …' : '')
+const shorten = (bytes: Uint8Array): string =>
+  hexEncode(bytes.subarray(0, MAX_FIELD_BYTES), ' ') + (bytes.length > MAX_FIELD_BYTES ? ' …' : '')
 
 /** The given bytes are laid out as in the solution, so they keep their meaning whatever is typed. */
 function findFieldsAround(exercise: Exercise) {
@@ -43,18 +42,19 @@ type GivenField = ReturnType<typeof findFieldsAround>['before'][number]
 
 const renderField = ({ offset, name, region, bytes }: GivenField) => (
   <span key={offset} data-region={region}>
-    {name} <code>{shorten(bytes, MAX_FIELD_BYTES)}</code>{' '}
+    {name} <code>{shorten(bytes)}</code>{' '}
   </span>
 )
 
-export function GapFigure({ exercise, typed }: { readonly exercise: Exercise; readonly typed: string }) {
+/** `children` is the text box that fills the slot. */
+export function GapFigure({ exercise, children }: { readonly exercise: Exercise; readonly children: ReactNode }) {
   const { before, after, region } = useMemo(() => findFieldsAround(exercise), [exercise])
   return (
     <figure className="exercise-gap" aria-label="The place of the missing bytes">
       <i>…</i>
       {before.slice(-FIELDS_BEFORE).map(renderField)}
       <span className="exercise-slot" data-region={region}>
-        your bytes <code>{shorten(parseTypedHex(typed)!, MAX_TYPED_BYTES)}</code>{' '}
+        your bytes {children}{' '}
       </span>
       {after.slice(0, FIELDS_AFTER).map(renderField)}
       {after.length > FIELDS_AFTER && <i>…</i>}

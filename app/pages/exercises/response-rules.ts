@@ -1,14 +1,14 @@
 /**
- * The rules that a response must meet in each stage, once it decodes. A rule rejects what the task or a client would
- * reject, and what contradicts the rest of the response. All other values are the learner's choice.
+ * What each stage's task adds to the codec's `checkResponse`. These rules see only responses that have the topics and
+ * partitions of their request. All other values are the learner's choice.
  */
 import { API, ERROR, utf8Decode, ZERO_UUID, type Layout, type Value } from '../../../codec/index.ts'
 import { RECORD } from './batch.ts'
 
 export const TOPIC = 'orders'
 export const UNKNOWN_TOPIC = 'missing'
-/** A host name or an IP address, without a scheme or a port. Only IPv6 has colons, and then at least two. */
-const HOST = /^(?:[\p{L}\p{N}._-]+|\[?[\da-f]*:[\da-f]*:[\da-f:.]*(?:%\w+)?\]?)$/iu
+/** Stage 9 appends four records, so the log has this offset. Its second batch starts before it, also after stage 6. */
+export const INNER_OFFSET = 3
 /** Timestamps in this range are probably in seconds (2001 to 2286): as milliseconds, they would be early in 1970. */
 const UNIX_SECONDS = { min: 1e9, max: 1e10 }
 /** The bytes of baseOffset and batchLength, which batchLength does not count. */
@@ -24,8 +24,9 @@ export class ResponseFields {
     const value = layout?.value(layout.row(path))
     return value instanceof Uint8Array ? utf8Decode(value) : value
   }
-  number(path: string): number {
-    return Number(this.value(path))
+  /** `absent` stands for a field that the version lacks. */
+  number(path: string, absent = NaN): number {
+    return Number(this.value(path) ?? absent)
   }
   /** The byte range of a field. The field must not be inside a compressed batch. */
   range(path: string): readonly [start: number, end: number] {
@@ -47,10 +48,8 @@ export class ResponseFields {
 type Faults = Generator<readonly [path: string, cause: string], void>
 export type ResponseRules = (fields: ResponseFields) => Faults
 
-const hasDuplicates = (values: readonly unknown[]): boolean => new Set(values).size < values.length
-
 function* checkSuccess(fields: ResponseFields, path: string, subject: string): Faults {
-  if (fields.number(`${path}.ErrorCode`) !== 0)
+  if (fields.number(`${path}.ErrorCode`, 0) !== 0)
     yield [`${path}.ErrorCode`, `${subject}, but the response has an error.`]
 }
 
@@ -62,19 +61,13 @@ function* checkKnownOrUnknown(fields: ResponseFields, path: string, subject: str
   if (fields.number(path) < -1) yield [path, `${subject} cannot be negative, except for the value that means unknown.`]
 }
 
-function* checkApiKeys(fields: ResponseFields, checkOwn: (path: string) => Faults): Faults {
-  const apis = fields.elements('body.ApiKeys')
-  const keys = fields.numbers('body.ApiKeys', '.ApiKey')
-  for (const api of apis) {
+const findOwnRange = (fields: ResponseFields): string | undefined =>
+  fields.elements('body.ApiKeys').find((api) => fields.number(`${api}.ApiKey`) === API.ApiVersions)
+
+function* checkApiKeys(fields: ResponseFields): Faults {
+  for (const api of fields.elements('body.ApiKeys'))
     if (fields.number(`${api}.ApiKey`) < 0) yield [`${api}.ApiKey`, 'An API key cannot be negative.']
-    const min = fields.number(`${api}.MinVersion`)
-    if (min < 0 || min > fields.number(`${api}.MaxVersion`))
-      yield [`${api}.MinVersion`, 'A version range starts at 0 or above, and its lowest version comes first.']
-  }
-  if (hasDuplicates(keys)) yield ['body.ApiKeys', 'An API is listed twice.']
-  const own = apis[keys.indexOf(API.ApiVersions)]
-  if (own === undefined) yield ['body.ApiKeys', 'The list lacks ApiVersions itself.']
-  else yield* checkOwn(own)
+  if (findOwnRange(fields) === undefined) yield ['body.ApiKeys', 'The list lacks ApiVersions itself.']
 }
 
 export function* checkUnsupportedVersion(fields: ResponseFields): Faults {
@@ -83,115 +76,79 @@ export function* checkUnsupportedVersion(fields: ResponseFields): Faults {
       'body.ErrorCode',
       'The error is not UNSUPPORTED_VERSION, so the client would not retry with an older version.',
     ]
-  yield* checkApiKeys(fields, function* (own) {
-    if (fields.number(`${own}.MaxVersion`) >= 99)
-      yield [`${own}.MaxVersion`, 'The client retries with your highest version, so it must be below the refused one.']
-  })
+  yield* checkApiKeys(fields)
+  // `checkResponse` skips a body with an error code, but the client needs this range.
+  const own = findOwnRange(fields)!
+  const [min, max] = [fields.number(`${own}.MinVersion`), fields.number(`${own}.MaxVersion`)]
+  if (min < 0 || min > max) yield [`${own}.MinVersion`, 'The client cannot retry: this is not a range of versions.']
+  if (max >= 99)
+    yield [`${own}.MaxVersion`, 'The client retries with your highest version, so it must be below the refused one.']
 }
 
 export function* checkApiVersions(fields: ResponseFields): Faults {
   yield* checkSuccess(fields, 'body', 'Your broker should support this version')
-  yield* checkApiKeys(fields, function* (own) {
-    if (fields.number(`${own}.MinVersion`) > 4 || fields.number(`${own}.MaxVersion`) < 4)
-      yield [own, 'The range of ApiVersions leaves out the version of this very response.']
-  })
+  yield* checkApiKeys(fields)
   yield* checkThrottle(fields)
 }
 
-function* checkPartition(fields: ResponseFields, path: string, brokers?: readonly number[]): Faults {
+function* checkPartition(fields: ResponseFields, path: string): Faults {
   yield* checkSuccess(fields, path, 'The partition has a leader')
-  const leader = fields.number(`${path}.LeaderId`)
-  const replicas = fields.numbers(`${path}.ReplicaNodes`)
-  const inSync = fields.numbers(`${path}.IsrNodes`)
-  if (leader < 0) yield [`${path}.LeaderId`, 'The partition has no leader, so no client can use it.']
-  if (brokers && !brokers.includes(leader))
-    yield [`${path}.LeaderId`, 'The leader is not among the brokers, so a client cannot find its host and port.']
-  if (!replicas.includes(leader)) yield [`${path}.ReplicaNodes`, 'The leader must be one of the replicas.']
-  if (hasDuplicates(replicas)) yield [`${path}.ReplicaNodes`, 'A replica is listed twice.']
-  if (!inSync.includes(leader)) yield [`${path}.IsrNodes`, 'The leader is always in sync.']
-  if (inSync.some((id) => !replicas.includes(id))) yield [`${path}.IsrNodes`, 'Only a replica can be in sync.']
-  if (hasDuplicates(inSync)) yield [`${path}.IsrNodes`, 'An in-sync replica is listed twice.']
-  if (replicas.some((id) => id < 0)) yield [`${path}.ReplicaNodes`, 'A node id cannot be negative.']
-  if (fields.numbers(`${path}.OfflineReplicas`).some((id) => id === leader || !replicas.includes(id)))
+  if (fields.number(`${path}.LeaderId`) < 0)
+    yield [`${path}.LeaderId`, 'The partition has no leader, so no client can use it.']
+  if (fields.numbers(`${path}.ReplicaNodes`).some((id) => id < 0))
+    yield [`${path}.ReplicaNodes`, 'A node id cannot be negative.']
+  if (fields.numbers(`${path}.OfflineReplicas`).includes(fields.number(`${path}.LeaderId`)))
     yield [`${path}.OfflineReplicas`, 'Only a replica other than the leader can be offline.']
   yield* checkKnownOrUnknown(fields, `${path}.LeaderEpoch`, 'A leader epoch')
 }
 
-function* checkTopics(fields: ResponseFields, brokers?: readonly number[]): Faults {
+export function* checkTopics(fields: ResponseFields): Faults {
   const topics = fields.elements('body.Topics')
   const names = topics.map((path) => fields.value(`${path}.Name`))
-  for (const name of [TOPIC, UNKNOWN_TOPIC])
-    if (!names.includes(name)) yield ['body.Topics', `The request asks for “${name}”, but the response leaves it out.`]
-  if (topics.length > 2) yield ['body.Topics', 'The response has more topics than the request asks for.']
   const unknown = topics[names.indexOf(UNKNOWN_TOPIC)]!
   if (fields.number(`${unknown}.ErrorCode`) !== ERROR.UNKNOWN_TOPIC_OR_PARTITION)
     yield [`${unknown}.ErrorCode`, `“${UNKNOWN_TOPIC}” needs the error for an unknown topic name.`]
   if (fields.elements(`${unknown}.Partitions`).length > 0)
     yield [`${unknown}.Partitions`, 'A topic that does not exist has no partitions.']
-  if (fields.value(`${unknown}.TopicId`) !== ZERO_UUID)
+  if ((fields.value(`${unknown}.TopicId`) ?? ZERO_UUID) !== ZERO_UUID)
     yield [`${unknown}.TopicId`, 'A topic that does not exist has no topic id.']
   const topic = topics[names.indexOf(TOPIC)]!
   yield* checkSuccess(fields, topic, `“${TOPIC}” exists`)
   for (const path of topics)
     if (fields.value(`${path}.IsInternal`) === true)
       yield [`${path}.IsInternal`, 'Only Kafka’s own topics are internal.']
-  const indexes = fields.numbers(`${topic}.Partitions`, '.PartitionIndex')
-  if (indexes.length === 0) yield [`${topic}.Partitions`, `“${TOPIC}” needs at least one partition.`]
-  if (indexes.some((_, i) => !indexes.includes(i)))
-    yield [`${topic}.Partitions`, 'Partitions are numbered from 0, without gaps or repeats.']
-  for (const partition of fields.elements(`${topic}.Partitions`)) yield* checkPartition(fields, partition, brokers)
+  for (const partition of fields.elements(`${topic}.Partitions`)) yield* checkPartition(fields, partition)
   yield* checkThrottle(fields)
 }
 
-export function* checkMetadata(fields: ResponseFields): Faults {
-  const ids = fields.numbers('body.Brokers', '.NodeId')
-  if (ids.length === 0) yield ['body.Brokers', 'No broker is listed, so a client has nowhere to connect.']
-  if (hasDuplicates(ids)) yield ['body.Brokers', 'Two brokers have the same node id.']
-  for (const broker of fields.elements('body.Brokers')) {
-    const port = fields.number(`${broker}.Port`)
-    if (fields.number(`${broker}.NodeId`) < 0) yield [`${broker}.NodeId`, 'A node id cannot be negative.']
-    if (!HOST.test(fields.value(`${broker}.Host`) as string))
-      yield [`${broker}.Host`, 'A client cannot connect to this host. It is a name or an IP address, and nothing else.']
-    if (port < 1 || port > 0xffff) yield [`${broker}.Port`, 'A client cannot connect to this port.']
-  }
-  yield* checkTopics(fields, ids)
-  if (![-1, ...ids].includes(fields.number('body.ControllerId')))
-    yield [
-      'body.ControllerId',
-      'Admin clients send requests to the controller, so it is one of the brokers, or unknown.',
-    ]
-}
-
 export function* checkDescribeTopicPartitions(fields: ResponseFields): Faults {
+  if (fields.value('body.NextCursor.TopicName') !== undefined)
+    yield ['body.NextCursor', 'A cursor makes the client ask for another page, but everything fits on one.']
   yield* checkTopics(fields)
   const topic = fields.elements('body.Topics').find((path) => fields.value(`${path}.Name`) === TOPIC)!
   if (fields.value(`${topic}.TopicId`) === ZERO_UUID)
     yield [`${topic}.TopicId`, `“${TOPIC}” needs a topic id, and all zeros means none.`]
-  if (fields.value('body.NextCursor.TopicName') !== undefined)
-    yield ['body.NextCursor', 'A cursor makes the client ask for another page, but this is the last one.']
 }
 
-/** Produce and Fetch both respond for the one partition of the request, under different field names. */
-function* checkOnlyPartition(fields: ResponseFields, name: string, partitions: string, index: string): Faults {
-  const topic = 'body.Responses[0]'
-  if (fields.elements('body.Responses').length !== 1)
-    yield ['body.Responses', 'The request has one topic, so the response needs exactly one.']
-  if (fields.value(`${topic}.${name}`) !== TOPIC) yield [`${topic}.${name}`, 'This is not the topic of the request.']
-  if (fields.elements(`${topic}.${partitions}`).length !== 1)
-    yield [`${topic}.${partitions}`, 'The request has one partition, so the response needs exactly one.']
-  const partition = `${topic}.${partitions}[0]`
-  if (fields.number(`${partition}.${index}`) !== 0)
-    yield [`${partition}.${index}`, 'This is not the partition of the request.']
+const PRODUCED = 'body.Responses[0].PartitionResponses[0]'
+
+const listPartitions = (fields: ResponseFields, topics: string): string[] =>
+  fields.elements(topics).flatMap((topic) => fields.elements(`${topic}.Partitions`))
+
+/** The path of a partition's result. A response may list them in any order. */
+const findPartition = (fields: ResponseFields, topics: string, index: number): string =>
+  listPartitions(fields, topics).find((path) => fields.number(`${path}.PartitionIndex`) === index)!
+
+function* checkServed(fields: ResponseFields, partition: string): Faults {
   yield* checkSuccess(fields, partition, 'The request is valid and the partition exists')
   yield* checkThrottle(fields)
 }
 
 export function* checkProduce(fields: ResponseFields): Faults {
-  yield* checkOnlyPartition(fields, 'Name', 'PartitionResponses', 'Index')
-  const at = (name: string): string => `body.Responses[0].PartitionResponses[0].${name}`
-  const offset = fields.number(at('BaseOffset'))
+  if (fields.elements('body.Responses').length > 1) yield ['body.Responses', 'The topic is listed twice.']
+  yield* checkServed(fields, PRODUCED)
+  const at = (name: string): string => `${PRODUCED}.${name}`
   const time = fields.number(at('LogAppendTimeMs'))
-  if (offset < 0) yield [at('BaseOffset'), 'The batch was appended, so the producer expects its offset.']
   if (time !== -1 && time <= 0)
     yield [
       at('LogAppendTimeMs'),
@@ -200,62 +157,96 @@ export function* checkProduce(fields: ResponseFields): Faults {
   if (time >= UNIX_SECONDS.min && time < UNIX_SECONDS.max)
     yield [at('LogAppendTimeMs'), 'The append time looks like seconds. Kafka’s timestamps are in milliseconds.']
   yield* checkKnownOrUnknown(fields, at('LogStartOffset'), 'An offset')
-  if (fields.number(at('LogStartOffset')) > offset)
-    yield [at('LogStartOffset'), 'The log cannot start after the batch that was just appended.']
   if (fields.elements(at('RecordErrors')).length > 0)
     yield [at('RecordErrors'), 'The batch was accepted, so none of its records has an error.']
 }
 
-export function* checkFetch(fields: ResponseFields): Faults {
+export function* checkSecondProduce(fields: ResponseFields): Faults {
+  yield* checkProduce(fields)
+  if (fields.number(`${PRODUCED}.BaseOffset`) === 0)
+    yield [`${PRODUCED}.BaseOffset`, 'The first request’s record is already in the log, so this batch comes after it.']
+}
+
+const offsetAfter = (fields: ResponseFields, batch: string): number =>
+  fields.number(`${batch}.baseOffset`) + fields.number(`${batch}.lastOffsetDelta`) + 1
+
+/** Partition 0 must return records from `offset` on. Its log has no gaps and no transactions. */
+function* checkRecordsFrom(fields: ResponseFields, offset: number, partitionCount = 1): Faults {
   yield* checkSuccess(fields, 'body', 'The request is valid')
-  if (fields.number('body.SessionId') !== 0)
-    yield ['body.SessionId', 'The request’s session epoch of -1 asks for no fetch session, but the response opens one.']
-  yield* checkOnlyPartition(fields, 'Topic', 'Partitions', 'PartitionIndex')
-  const at = (name: string): string => `body.Responses[0].Partitions[0].${name}`
-  const first = at('Records.batch[0].records[0]')
+  const returned = listPartitions(fields, 'body.Responses')
+  if (returned.length < partitionCount)
+    yield ['body.Responses', 'A throttled response may leave out partitions, but this stage needs them.']
+  const partition = findPartition(fields, 'body.Responses', 0)
+  const at = (name: string): string => `${partition}.${name}`
+  if (fields.number(at('ErrorCode')) === ERROR.OFFSET_OUT_OF_RANGE)
+    yield [at('ErrorCode'), 'The offset is out of range, but the log has it once the earlier stages are appended.']
+  yield* checkServed(fields, partition)
   // A consumer drops a batch that is shorter than its length says, even if its records are there.
   const batches = fields.elements(at('Records.batch')).filter((batch) => {
     const [start, end] = fields.range(batch)
     return end - start === LOG_OVERHEAD + fields.number(`${batch}.batchLength`)
   })
-  if (batches.length === 0 || fields.value(`${first}.offsetDelta`) === undefined)
+  const first = at('Records.batch[0]')
+  if (batches.length === 0 || fields.value(`${first}.records[0].offsetDelta`) === undefined)
     yield [at('Records'), 'The response does not start with a complete batch that has the record.']
-  if (fields.number(at('Records.batch[0].baseOffset')) + fields.number(`${first}.offsetDelta`) !== 0)
-    yield [at('Records.batch[0].baseOffset'), 'The first record is not at the offset that the request asks for.']
+  const start = fields.number(`${first}.baseOffset`) + fields.number(`${first}.records[0].offsetDelta`)
+  if (start < 0 || start > offset || offsetAfter(fields, first) <= offset)
+    yield [`${first}.baseOffset`, 'The first batch is not at the offset that the request asks for.']
+  if (fields.number(`${first}.attributes`) & CONTROL_BIT)
+    yield [`${first}.attributes`, 'The batch is marked as a control batch, so a consumer skips it.']
+  const last = batches.at(-1)!
+  const endsLog = fields.number(at('HighWatermark')) === offsetAfter(fields, last)
+  if (endsLog && fields.range(last)[1] < fields.range(at('Records'))[1])
+    yield [at('Records'), 'Bytes follow the last batch, but the high watermark says that the log ends there.']
+  for (const name of ['LastStableOffset', 'LogStartOffset']) yield* checkKnownOrUnknown(fields, at(name), 'An offset')
+  const stable = fields.number(at('LastStableOffset'))
+  if (stable >= 0 && stable < offsetAfter(fields, first))
+    yield [at('LastStableOffset'), 'The batch is in no transaction, so the last stable offset is past it.']
+  if (fields.numbers(at('AbortedTransactions'), '.FirstOffset').some((aborted) => aborted <= offset))
+    yield [at('AbortedTransactions'), 'The first batch is in no transaction, so no aborted one can include it.']
+}
+
+export function* checkFetch(fields: ResponseFields): Faults {
+  yield* checkRecordsFrom(fields, 0)
+  const first = `${findPartition(fields, 'body.Responses', 0)}.Records.batch[0].records[0]`
   for (const part of ['key', 'value'] as const)
     if (fields.value(`${first}.${part}`) !== RECORD[part])
       yield [`${first}.${part}`, `The first record does not have the ${part} that was produced.`]
-  if (fields.number(at('Records.batch[0].attributes')) & CONTROL_BIT)
-    yield [at('Records.batch[0].attributes'), 'The batch is marked as a control batch, so a consumer skips it.']
-  let next = 0
-  for (const batch of batches) {
-    const base = fields.number(`${batch}.baseOffset`)
-    if (base < next) yield [`${batch}.baseOffset`, 'Two batches share an offset. Set the base offset when you append.']
-    next = base + fields.number(`${batch}.lastOffsetDelta`) + 1
-  }
-  const watermark = fields.number(at('HighWatermark'))
-  if (watermark < next)
+}
+
+function* checkLogEnd(fields: ResponseFields, path: string): Faults {
+  if (fields.number(path) <= INNER_OFFSET)
+    yield [path, 'The log ends too early. Stage 9 appended four records, and each takes an offset.']
+}
+
+export function* checkLongerFetch(fields: ResponseFields): Faults {
+  yield* checkFetch(fields)
+  yield* checkLogEnd(fields, `${findPartition(fields, 'body.Responses', 0)}.HighWatermark`)
+}
+
+export function* checkInnerFetch(fields: ResponseFields): Faults {
+  yield* checkRecordsFrom(fields, INNER_OFFSET, 2)
+  const empty = findPartition(fields, 'body.Responses', 1)
+  yield* checkSuccess(fields, empty, 'The second partition exists and is only empty')
+  if (fields.number(`${empty}.Records.length`) > 0)
+    yield [`${empty}.Records`, 'The second partition is empty, but the response has records for it.']
+  if (fields.number(`${empty}.HighWatermark`) !== 0)
     yield [
-      at('HighWatermark'),
-      'Consumers get only records below the high watermark: it is the next offset, not the last.',
+      `${empty}.HighWatermark`,
+      'The high watermark of an empty partition is the offset that its first record will get.',
     ]
-  // A partial batch may follow the complete ones only if it is below the high watermark.
-  if (watermark === next && fields.range(batches.at(-1)!)[1] < fields.range(at('Records'))[1])
-    yield [at('Records'), 'Bytes follow the last batch, but the high watermark says that the log ends there.']
-  for (const name of ['LastStableOffset', 'LogStartOffset']) yield* checkKnownOrUnknown(fields, at(name), 'An offset')
-  if (fields.number(at('LastStableOffset')) === 0)
-    yield [at('LastStableOffset'), 'The record is in no transaction, so the last stable offset is past it.']
-  if (fields.numbers(at('AbortedTransactions'), '.FirstOffset').some((offset) => offset <= 0))
-    yield [at('AbortedTransactions'), 'The first record is in no transaction, so no aborted one can start with it.']
-  if (fields.number(at('DivergingEpoch.Epoch')) >= 0)
-    yield [
-      at('DivergingEpoch'),
-      'A diverging epoch tells a replica to truncate its log, but this request names no epoch.',
-    ]
-  if (fields.number(at('LastStableOffset')) > watermark)
-    yield [at('LastStableOffset'), 'The last stable offset cannot be above the high watermark.']
-  if (fields.number(at('LogStartOffset')) > 0)
-    yield [at('LogStartOffset'), 'The log cannot start after its first record.']
-  if (fields.number(at('PreferredReadReplica')) !== -1)
-    yield [at('PreferredReadReplica'), 'A preferred read replica sends the consumer to that node. Even 0 is a node id.']
+  yield* checkKnownOrUnknown(fields, `${empty}.LastStableOffset`, 'An offset')
+}
+
+export function* checkListOffsets(fields: ResponseFields): Faults {
+  const [filled, empty] = [findPartition(fields, 'body.Topics', 0), findPartition(fields, 'body.Topics', 1)]
+  for (const partition of [filled, empty]) yield* checkServed(fields, partition)
+  yield* checkLogEnd(fields, `${filled}.Offset`)
+  if (fields.number(`${empty}.Offset`) !== 0)
+    yield [`${empty}.Offset`, 'An empty partition starts at the offset that its first record will get.']
+}
+
+export function* checkInitProducerId(fields: ResponseFields): Faults {
+  yield* checkSuccess(fields, 'body', 'The request is valid')
+  yield* checkThrottle(fields)
 }

@@ -2,7 +2,6 @@
  * The Check and Reset buttons, and the verdict. A wrong solution shows its cause; location and bytes come on request.
  */
 import { useEffect, useState, type ReactNode } from 'react'
-import { articleHref } from '../../text/reference/articles.ts'
 import { Button } from '../../ui/button.tsx'
 import { CopiedLine } from '../../ui/copied-line.tsx'
 import { findNextAfter } from './exercises.ts'
@@ -52,15 +51,7 @@ export function ExerciseResult({
         )}
         {verdict && !verdict.mistake && (
           <p className="exercise-solved" data-region="response">
-            <b>Correct.</b>{' '}
-            {next ? (
-              <a href={next.href}>Next: {next.name}</a>
-            ) : (
-              <>
-                That was the last stage. Next, connect a real client, and watch it through{' '}
-                <a href={articleHref('manual', 'tap')}>the tap</a>.
-              </>
-            )}
+            <b>Correct.</b> {next && <a href={next.href}>Next: {next.name}</a>}
           </p>
         )}
       </div>

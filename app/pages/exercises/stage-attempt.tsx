@@ -13,6 +13,7 @@ import { CopiedLine } from '../../ui/copied-line.tsx'
 import { FileButton } from '../../ui/file-button.tsx'
 import { say, warn } from '../../ui/messages.ts'
 import { save } from '../../ui/save-bytes.ts'
+import { bytesHref } from '../../viewer/copy/copy-forms.ts'
 import { hasCauses, useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { FramesLegend } from '../../viewer/legend.tsx'
 import { REQUEST_SPEC } from './check.ts'
@@ -21,7 +22,7 @@ import type { SolutionMistake } from './mistake.ts'
 import { MAX_ANSWER_LENGTH, readProgress, saveAnswer } from './progress.ts'
 import { ExerciseResult } from './result.tsx'
 import { ShareAttempt } from './share-attempt.tsx'
-import type { Stage } from './stages.ts'
+import { sentBytes, type Stage } from './stages.ts'
 
 /** Keeps the pasted text and the response in the pane in sync, and stores the answer. */
 function useResponse(stage: Stage) {
@@ -70,6 +71,7 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
         shown: { document: shown, title: name },
         name,
         keepsSpec: true,
+        partner: isDiagnosed && shown === document ? request : undefined,
         diagnoses: isDiagnosed && shown === document ? undefined : 'never',
       })
       return [toFrame('Request'), ...(hasBody ? [toFrame('Response', document)] : [])]
@@ -93,17 +95,18 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
     const content = new Uint8Array(await file.arrayBuffer())
     setText(textInBytes(content) ?? hexEncode(content, ' '))
   }
+  const requests = stage.unanswered ? 'both requests' : 'the request'
   const fileName = `${stage.id.replace('broker-', '')}-request.bin`
   return (
     <>
       <div className="exercise-request">
         <p className="exercise-hex">
-          Send the request to your program with this command, or from a file.
-          <Button variant="line" onClick={() => save(stage.request, fileName)}>
-            Download the request
+          Send {requests} to your program with this command, or from a file.
+          <Button variant="line" onClick={() => save(sentBytes(stage), fileName)}>
+            Download {requests}
           </Button>
         </p>
-        <CopiedLine what="The command" text={bytesToText(stage.request, 'printf')} />
+        <CopiedLine what="The command" text={bytesToText(sentBytes(stage), 'printf')} />
       </div>
       <label className="exercise-hex">
         Your program’s response, in hex, as a dump or as a byte literal. Ctrl+Enter checks.
@@ -138,6 +141,11 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
         </FileButton>
       </ExerciseResult>
       <ShareAttempt frames={frames} hasAnswer={hasBody} />
+      {stage.unanswered && (
+        <p className="exercise-hex">
+          The second request is shown below. <a href={bytesHref(stage.unanswered.request)}>Decode the first</a>
+        </p>
+      )}
       <div className="exercise-frame">
         <FramePane frames={frames} view={view} current={hasBody ? current : 0} onCurrent={setCurrent} isTabLocal />
         <FramesLegend frames={frames.map(({ shown }) => shown)} />

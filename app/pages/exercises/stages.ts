@@ -1,9 +1,9 @@
 /** The track "Write a broker", as data: for each stage a request, the rules for its response, and one correct response. */
 import { API, encodeFrame, type FrameSpec, type Value } from '../../../codec/index.ts'
-import { STAGE_NAMES } from '../../text/course.ts'
+import { getUnit, STAGE_NAMES } from '../../text/course.ts'
 import type { ArticleInfo } from '../../text/reference/articles.ts'
 import { parseTypedHex } from '../../text/typed-hex.ts'
-import { BATCH_BYTES, RECORD } from './batch.ts'
+import { BATCH_BYTES, LONG_BATCH_BYTES, RECORD } from './batch.ts'
 import * as rules from './response-rules.ts'
 
 export interface Stage extends ArticleInfo {
@@ -12,12 +12,18 @@ export interface Stage extends ArticleInfo {
   readonly hint: string
   readonly request: Uint8Array
   readonly correlationId: number
+  /** A request with Acks 0 that is sent just before, and must get no response. */
+  readonly unanswered?: Pick<Stage, 'request' | 'correlationId'>
   /** How the response is decoded. */
   readonly spec: FrameSpec
   /** Without rules, only the size and the correlation id are checked. */
   readonly rules?: rules.ResponseRules
   readonly solution: Uint8Array
 }
+
+/** All that the learner sends in a stage, on one connection. */
+export const sentBytes = ({ unanswered, request }: Stage): Uint8Array =>
+  Uint8Array.of(...(unanswered?.request ?? []), ...request)
 
 const VERSION_OFFSET = 6
 const UNSUPPORTED_VERSION = 99
@@ -43,16 +49,69 @@ function unsupportedExchange(correlationId: number) {
   return { ...buildExchange(API.ApiVersions, 0, correlationId, {}, { errorCode: 35, apiKeys: API_KEYS }), request }
 }
 
-const { TOPIC, UNKNOWN_TOPIC } = rules
+const { INNER_OFFSET, TOPIC, UNKNOWN_TOPIC } = rules
 const REQUESTED_TOPICS = [{ name: UNKNOWN_TOPIC }, { name: TOPIC }]
+const PARTITION = { partitionIndex: 0, leaderId: 1, replicaNodes: [1], isrNodes: [1] }
+const MISSING = { errorCode: 3, name: UNKNOWN_TOPIC }
+const CLASSIC_TOPICS: Value = [MISSING, { name: TOPIC, partitions: [PARTITION] }]
 const TOPICS: Value = [
-  { errorCode: 3, name: UNKNOWN_TOPIC },
-  {
-    name: TOPIC,
-    topicId: '3Rprz7eSSfWZMA2bdIxRZg',
-    partitions: [{ partitionIndex: 0, leaderId: 1, leaderEpoch: 0, replicaNodes: [1], isrNodes: [1] }],
-  },
+  MISSING,
+  { name: TOPIC, topicId: '3Rprz7eSSfWZMA2bdIxRZg', partitions: [{ ...PARTITION, leaderEpoch: 0 }] },
 ]
+
+const metadataExchange = (version: number, correlationId: number, topics: Value) =>
+  buildExchange(
+    API.Metadata,
+    version,
+    correlationId,
+    { topics: REQUESTED_TOPICS, allowAutoTopicCreation: false },
+    { brokers: [{ nodeId: 1, host: 'localhost', port: 9092 }], controllerId: 1, topics },
+  )
+
+const produceRequest = (acks: number, records: Uint8Array): Value => ({
+  acks,
+  timeoutMs: 30_000,
+  topicData: [{ name: TOPIC, partitionData: [{ index: 0, records }] }],
+})
+
+const produceResponse = (partition: Value): Value => ({
+  responses: [{ name: TOPIC, partitionResponses: [partition] }],
+})
+
+interface FetchedPartition {
+  readonly fetchOffset: bigint
+  readonly highWatermark: bigint
+  readonly records: Uint8Array
+}
+
+function fetchExchange(version: number, correlationId: number, ...partitions: FetchedPartition[]) {
+  const requested = partitions.map(({ fetchOffset }, partition) => ({
+    partition,
+    fetchOffset,
+    partitionMaxBytes: 1_048_576,
+  }))
+  const returned = partitions.map(({ highWatermark, records }, partitionIndex) => ({
+    partitionIndex,
+    highWatermark,
+    lastStableOffset: highWatermark,
+    ...(version > 4 && { logStartOffset: 0n }),
+    records,
+  }))
+  return buildExchange(
+    API.Fetch,
+    version,
+    correlationId,
+    { maxWaitMs: 500, minBytes: 1, maxBytes: 52_428_800, topics: [{ topic: TOPIC, partitions: requested }] },
+    { responses: [{ topic: TOPIC, partitions: returned }] },
+  )
+}
+
+/** Where the solutions' log has its batch of three records, and where it ends: each stage was sent once. */
+const [LONG_BATCH_OFFSET, LOG_END] = [2n, 5n]
+const STORED_LONG_BATCH = Uint8Array.from(LONG_BATCH_BYTES)
+new DataView(STORED_LONG_BATCH.buffer).setBigInt64(0, LONG_BATCH_OFFSET)
+
+const AFTER_RESTART = 'If a restart has emptied your log, send [stage 9](/exercises/broker-produce-v3/) again first.'
 
 const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
   {
@@ -82,7 +141,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     about: 'List your APIs in a flexible version.',
     task: [
       'For each API, a client picks the highest version that both sides support. It assumes that you lack any API that you do not list.',
-      'Respond to this ApiVersions v4 request without an error. List ApiVersions itself, and any other APIs that you like. The later stages use Metadata v12, DescribeTopicPartitions v0, Produce v11 and Fetch v12.',
+      'Respond to this ApiVersions v4 request without an error. List ApiVersions itself, and any other APIs that you like. Stages 4 to 7 use Metadata v12, DescribeTopicPartitions v0, Produce v11 and Fetch v12.',
     ],
     hint: 'The array is a [compact array](types/#COMPACT_ARRAY). Each element ends with a [tag buffer](types/#TAG_BUFFER), and so does the body, after the throttle time. Only in this API, the [response header](headers/#response) never has one.',
     ...buildExchange(API.ApiVersions, 4, 0x3c4d5e6f, SOFTWARE, { apiKeys: API_KEYS }),
@@ -96,14 +155,8 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
       `Give your broker a topic “${TOPIC}” with at least one partition, and make it the leader. Respond to this Metadata v12 request, which also asks for “${UNKNOWN_TOPIC}”, a topic that does not exist. The ids, the host and the port are up to you.`,
     ],
     hint: 'From here on, the [response header](headers/#response) ends with a tag buffer. An unknown topic is listed too, with an [error](errors/) and no partitions. A leader is one of its partition’s replicas, and is in sync.',
-    ...buildExchange(
-      API.Metadata,
-      12,
-      0x4d5e6f70,
-      { topics: REQUESTED_TOPICS, allowAutoTopicCreation: false },
-      { brokers: [{ nodeId: 1, host: 'localhost', port: 9092 }], controllerId: 1, topics: TOPICS },
-    ),
-    rules: rules.checkMetadata,
+    ...metadataExchange(12, 0x4d5e6f70, TOPICS),
+    rules: rules.checkTopics,
   },
   {
     id: 'broker-describe-topic-partitions',
@@ -128,12 +181,8 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
       API.Produce,
       11,
       0x6f708192,
-      {
-        acks: -1,
-        timeoutMs: 30_000,
-        topicData: [{ name: TOPIC, partitionData: [{ index: 0, records: BATCH_BYTES }] }],
-      },
-      { responses: [{ name: TOPIC, partitionResponses: [{ index: 0, baseOffset: 0n, logStartOffset: 0n }] }] },
+      produceRequest(-1, BATCH_BYTES),
+      produceResponse({ baseOffset: 0n, logStartOffset: 0n }),
     ),
     rules: rules.checkProduce,
   },
@@ -145,26 +194,108 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
       `This Fetch v12 request reads partition 0 of “${TOPIC}” from offset 0, without a fetch session. Return the record of the last stage, with the key “${RECORD.key}” and the value “${RECORD.value}”, at offset 0. More records may follow it.`,
     ],
     hint: 'Records has a compact length that counts bytes, and then the [batches](record-batch/#batch). The CRC does not cover the base offset, so you can set that without computing it again.',
+    ...fetchExchange(12, 0x708192a3, { fetchOffset: 0n, highWatermark: 1n, records: BATCH_BYTES }),
+    rules: rules.checkFetch,
+  },
+  {
+    id: 'broker-metadata-v4',
+    about: 'Respond in a version that older clients know.',
+    task: [
+      'Many clients are older than the versions that you have used so far. kcat with librdkafka 2.0 knows Metadata only up to v4. The next six stages use versions that both it and the Java client know.',
+      'From now on, list each stage’s version in ApiVersions as both the lowest and the highest of its API: a client may pick any version in your range. Also accept ApiVersions v3, which kcat sends. It has the same fields as v4.',
+      'Respond to this Metadata v4 request, which asks for the same topics as stage 4. A real client connects to the host and port that you name. It can also send a null array, which asks for all topics.',
+    ],
+    hint: 'This version is [classic](/learn/classic/): a string has an int16 length, an array has an int32 count, and -1 means null. There are no tag buffers, not even in the headers.',
+    ...metadataExchange(4, 0x18293a4b, CLASSIC_TOPICS),
+    rules: rules.checkTopics,
+  },
+  {
+    id: 'broker-produce-v3',
+    about: 'Append two batches, and acknowledge only one.',
+    task: [
+      'Produce v3 is the first version with record batches. librdkafka 2.0 sends batches only if you list Produce v3 and Fetch v4. Otherwise it falls back to an older format.',
+      'This stage sends two requests on one connection. The first has one record and Acks 0: append its batch, and send no response. The second has three records and Acks -1: append its batch too, and return the offset of its first record.',
+    ],
+    hint: 'One read from the socket can return both frames, so split them by their sizes. Write the end of your log into each [batch](record-batch/#batch) as its base offset. Then advance the end by lastOffsetDelta + 1.',
+    unanswered: buildExchange(API.Produce, 3, 0x293a4b5b, produceRequest(0, BATCH_BYTES), {}),
     ...buildExchange(
-      API.Fetch,
-      12,
-      0x708192a3,
+      API.Produce,
+      3,
+      0x293a4b5c,
+      produceRequest(-1, LONG_BATCH_BYTES),
+      produceResponse({ baseOffset: LONG_BATCH_OFFSET }),
+    ),
+    rules: rules.checkSecondProduce,
+  },
+  {
+    id: 'broker-fetch-v4',
+    about: 'Return batches in a classic version.',
+    task: [
+      'Fetch v4 is the first version that returns record batches. It has no fetch sessions, and no error code for the whole response.',
+      `This request reads partition 0 of “${TOPIC}” from offset 0. Return at least the first batch, with the key “${RECORD.key}” and the value “${RECORD.value}”. The high watermark is the offset that the next record will get. ${AFTER_RESTART}`,
+    ],
+    hint: 'Records now has an int32 length. Without transactions, the [last stable offset](glossary/#last-stable-offset) equals the high watermark, and AbortedTransactions is empty or null.',
+    ...fetchExchange(4, 0x3a4b5c6d, { fetchOffset: 0n, highWatermark: LOG_END, records: BATCH_BYTES }),
+    rules: rules.checkLongerFetch,
+  },
+  {
+    id: 'broker-offsets',
+    about: 'Fetch from inside a batch, and from an empty partition.',
+    task: [
+      'A consumer can ask for an offset in the middle of a batch. The broker returns that batch whole, and the consumer skips the records before the offset.',
+      `Give “${TOPIC}” a second partition, list it in Metadata, and leave it empty. This Fetch v4 request reads partition 0 from offset ${INNER_OFFSET}, and partition 1 from offset 0. Respond for both, starting with the batch that holds offset ${INNER_OFFSET}. ${AFTER_RESTART}`,
+    ],
+    hint: 'A batch holds the offsets from baseOffset to baseOffset + lastOffsetDelta. Each partition has its own high watermark. An empty partition has no error, and its Records has the length 0: it is not null.',
+    ...fetchExchange(
+      4,
+      0x4b5c6d7e,
+      { fetchOffset: BigInt(INNER_OFFSET), highWatermark: LOG_END, records: STORED_LONG_BATCH },
+      { fetchOffset: 0n, highWatermark: 0n, records: new Uint8Array() },
+    ),
+    rules: rules.checkInnerFetch,
+  },
+  {
+    id: 'broker-list-offsets',
+    about: 'Say where a log starts and ends.',
+    task: [
+      'Fetch needs an offset, so a consumer that starts at the beginning or at the end [first asks where that is](/learn/lag/). The timestamp -2 asks for the start of the log, and -1 for the offset that the next record will get.',
+      `This ListOffsets v1 request asks for the end of partition 0, and for the start of the empty partition 1. Return both offsets. ${AFTER_RESTART}`,
+    ],
+    hint: 'Each partition has two int64 fields: first Timestamp, which is -1 for a start or an end, and then Offset. A log that never had a record starts and ends at 0.',
+    ...buildExchange(
+      API.ListOffsets,
+      1,
+      0x5c6d7e8f,
       {
-        maxWaitMs: 500,
-        minBytes: 1,
-        maxBytes: 52_428_800,
-        topics: [{ topic: TOPIC, partitions: [{ partition: 0, fetchOffset: 0n, partitionMaxBytes: 1_048_576 }] }],
+        replicaId: -1,
+        topics: [
+          { name: TOPIC, partitions: [-1n, -2n].map((timestamp, partitionIndex) => ({ partitionIndex, timestamp })) },
+        ],
       },
       {
-        responses: [
-          {
-            topic: TOPIC,
-            partitions: [{ highWatermark: 1n, lastStableOffset: 1n, logStartOffset: 0n, records: BATCH_BYTES }],
-          },
+        topics: [
+          { name: TOPIC, partitions: [LOG_END, 0n].map((offset, partitionIndex) => ({ partitionIndex, offset })) },
         ],
       },
     ),
-    rules: rules.checkFetch,
+    rules: rules.checkListOffsets,
+  },
+  {
+    id: 'broker-init-producer-id',
+    about: 'Give a producer its id.',
+    task: [
+      'The Java producer is [idempotent](glossary/#idempotent-producer) by default, and sends no record until it has a producer id. Kafka uses the id to [recognise a retry](/learn/retry/). Your broker can skip that, but then stores a retried batch twice.',
+      'This InitProducerId v0 request has no transactional id. Respond with a producer id of your choice, and its first epoch.',
+    ],
+    hint: 'The throttle time comes before the error code. The id is an int64, for which a counter will do. The epoch is an int16, and starts at 0.',
+    ...buildExchange(
+      API.InitProducerId,
+      0,
+      0x6d7e8f90,
+      { transactionalId: null, transactionTimeoutMs: 60_000 },
+      { producerId: 1000n },
+    ),
+    rules: rules.checkInitProducerId,
   },
 ]
 
@@ -177,5 +308,11 @@ export const TRACK: ArticleInfo = {
   id: 'broker',
   title: 'Write a broker',
   about:
-    'Seven stages, in any language. Each gives you a request to send to your program. Paste its response, and any correct one passes.',
+    'Thirteen stages in any language, and then a real client. Each stage gives you a request to send to your program. Paste its response, and any correct one passes.',
+}
+
+export const REAL_CLIENT: ArticleInfo = {
+  id: 'broker-client',
+  title: 'Run kcat against your broker',
+  about: getUnit('broker-client').about,
 }

@@ -1,0 +1,79 @@
+/** The course's last unit: kcat against the learner's broker. The page cannot see the result, so it has no Check. */
+import source from '../../../examples/broker.mjs?raw'
+import { ExampleProgram } from '../../features/course/example-program.tsx'
+import { UnitEnd } from '../../features/course/unit-parts.tsx'
+import { exerciseHref, getUnit } from '../../text/course.ts'
+import { articleHref } from '../../text/reference/articles.ts'
+import { CopiedLine } from '../../ui/copied-line.tsx'
+import { BROKER_COMMAND, CLIENT_COMMANDS, TAP_COMMAND } from './client-commands.ts'
+import { ShareAttempt } from './share-attempt.tsx'
+import { REAL_CLIENT, STAGES } from './stages.ts'
+
+const DUTIES = [
+  ['Keep connections open', ', and serve several at once.'],
+  ['Respond in order', ' on each connection.'],
+  ['Send no response', ' to a Produce request with Acks 0.'],
+  ['Hold an empty fetch', ' for up to MaxWaitMs.'],
+  [
+    'List the older versions',
+    ' in ApiVersions: Metadata 4, Produce 3 and Fetch 4. Without them, kcat can fail silently.',
+  ],
+] as const
+
+const SYMPTOMS = [
+  ['No response', 'check the size and the correlation id.', 'broker-correlation-id'],
+  ['Only Metadata', 'check the leader and its address.', 'broker-metadata-v4'],
+  ['No Fetch', 'check the listed versions, and ListOffsets.', 'broker-list-offsets'],
+  ['The same Fetch, again and again', 'check the base offsets and the high watermark.', 'broker-offsets'],
+] as const
+
+export const RealClient = () => (
+  <div className="real-client">
+    <p className="prose">
+      Start your broker on port 9092, with “orders” empty. Leave <a href={articleHref('manual', 'tap')}>the tap</a>{' '}
+      running in a second terminal: it shows every exchange.
+    </p>
+    <div className="real-client-step">
+      <h2>The tap</h2>
+      <CopiedLine what="The tap command" text={TAP_COMMAND} />
+    </div>
+    {CLIENT_COMMANDS.map(({ name, command, verb, lines }, i) => (
+      <div key={name} className="real-client-step">
+        <h2>{`${i + 1}. ${name}`}</h2>
+        <CopiedLine what={`The ${name.toLowerCase()} command`} text={command} />
+        <span>{verb}</span>
+        <p>{lines.length > 0 ? <samp>{lines.join('\n')}</samp> : 'nothing, and exits at once'}</p>
+      </div>
+    ))}
+    <div className="real-client-advice">
+      <section>
+        <h2>What your broker must do</h2>
+        {DUTIES.map(([duty, rest]) => (
+          <p key={duty}>
+            <b>{duty}</b>
+            {rest}
+          </p>
+        ))}
+      </section>
+      <section>
+        <h2>If a command hangs</h2>
+        <p>Read the findings on the tap’s page, then its last exchanges.</p>
+        {SYMPTOMS.map(([symptom, advice, stage]) => (
+          <p key={symptom}>
+            <b>{symptom}:</b> {advice}{' '}
+            <a href={exerciseHref(stage)}>Stage {STAGES.findIndex(({ id }) => id === stage) + 1}</a>
+          </p>
+        ))}
+      </section>
+    </div>
+    <ExampleProgram name="broker.mjs" about="one solution, which passes every stage" source={source}>
+      <p>
+        It needs Node.js and the <a href="manual/#install">Wirescope library</a>. In a checkout, after{' '}
+        <code>npm ci</code>:
+      </p>
+      <CopiedLine what="The broker command" text={BROKER_COMMAND} />
+    </ExampleProgram>
+    <ShareAttempt frames={[]} hasAnswer={false} />
+    <UnitEnd unit={getUnit(REAL_CLIENT.id)} />
+  </div>
+)
