@@ -108,3 +108,7 @@ export function describeChecked(read: Readonly<ReadCounts>): string {
   const parts = NOUNS.flatMap(([key, one, many]) => (read[key] === 0 ? [] : formatCount(read[key], one, many)))
   return `Checked ${parts.join(', ').replace(/, (?=[\d,]+ \w+$)/, ' and ')}.`
 }
+
+/** Follows "No findings". */
+export const FINDINGS_CAVEAT =
+  "Findings cover only known patterns. If something is wrong, look at the tables, then at the affected client's requests and its log."

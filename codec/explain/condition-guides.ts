@@ -12,6 +12,7 @@ type Cause = ErrorGuide['causes'][number]
 
 const SECURITY_MISMATCH: Cause = {
   title: 'The client and the listener disagree on TLS or SASL',
+  senses: ['tls', 'sasl'],
   detail: 'Then it happens right after each connect, and the broker’s log says what it got.',
   settings: ['security.protocol', 'sasl.mechanism'],
 }
@@ -103,6 +104,7 @@ const GUIDES: Readonly<Record<PlainCondition, ConditionGuide>> = {
     causes: [
       {
         title: 'The client is not configured for SASL',
+        senses: ['sasl'],
         detail: 'It can also be a tool or a health check that runs without the client’s settings.',
         settings: ['security.protocol', 'sasl.mechanism'],
       },
@@ -215,7 +217,11 @@ const GUIDES: Readonly<Record<PlainCondition, ConditionGuide>> = {
     meaning:
       'The consumer has no committed offset for a partition, and is configured to fail rather than choose where to start.',
     causes: [
-      { title: 'The group or the partition is new', settings: ['auto.offset.reset', 'group.id'] },
+      {
+        title: 'The group or the partition is new',
+        senses: ['offsetStart'],
+        settings: ['auto.offset.reset', 'group.id'],
+      },
       { title: 'The group’s offsets have expired or were deleted', settings: ['offsets.retention.minutes'] },
     ],
   },
@@ -235,6 +241,7 @@ const GUIDES: Readonly<Record<PlainCondition, ConditionGuide>> = {
       },
       {
         title: 'The client skipped SASL',
+        senses: ['sasl'],
         detail:
           'Until it has authenticated, a SASL listener accepts only 512 KiB by default. The message then names 524288.',
         settings: ['security.protocol'],
@@ -334,7 +341,8 @@ const NEWER_CLIENT: Cause = {
     'A client should first ask with ApiVersions. Some assume a release instead, such as sarama with its Version setting.',
 }
 const NO_HEADER: Cause = {
-  title: 'The two bytes are no API key',
+  title: 'The two bytes are not an API key',
+  senses: ['sasl'],
   detail: 'The client sent something without a request header, or the size before it was wrong.',
   settings: ['security.protocol'],
 }

@@ -1,5 +1,5 @@
 /** Where an error code occurs: the APIs that return it, and the response field that carries it. */
-import { type ApiInfo, listApis } from '../catalog/apis.ts'
+import { type ApiInfo, listApis, stableVersion } from '../catalog/apis.ts'
 import { apiHelp } from '../catalog/help.ts'
 import { getMessage } from '../catalog/message-schemas.ts'
 import type { FieldSchema } from '../schema/types.ts'
@@ -91,6 +91,9 @@ export const listOtherErrors = ({ name, apiKey }: ApiInfo): string[] =>
   (OTHER_ERRORS[name]?.split(' ') ?? [])
     .filter((error) => apiHelp(apiKey).errors.every((explained) => explained.name !== error))
     .sort()
+
+/** The latest version that clients send. From v4, only brokers send AddPartitionsToTxn (KIP-890). */
+export const clientVersion = (api: ApiInfo): number => (api.name === 'AddPartitionsToTxn' ? 3 : stableVersion(api))
 
 /** The path of the field that carries an error in a response. Undefined if that version has no error code. */
 export function findErrorField(api: ApiInfo, version: number, error: string): string | undefined {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { MEANINGS } from '../catalog/meaning-tables.ts'
 import { getDefinition } from '../catalog/settings/setting-table.ts'
-import { explainText } from './explain-text.ts'
+import { explainText, forClient } from './explain-text.ts'
 
 const found = (text: string) => explainText(text)?.answers.map(({ code, condition }) => code ?? condition) ?? []
 const JAVA = '[2026-01-02 10:00:00,123] WARN [Producer clientId=a] '
@@ -216,3 +216,21 @@ it('finds a name in plain words at every place in a long text', () => {
   const line = 'kafka: unknown topic or partition\n'
   expect(explainText(line.repeat(10_000))!.answers).toMatchObject([{ code: 3, count: 10_000 }])
 })
+
+it.each([
+  ['java', 'security.protocol'],
+  ['sarama', 'Net.SASL.Enable'],
+  ['franz-go', 'kgo.SASL'],
+  ['kafkajs', 'sasl'],
+] as const)('names the switch for SASL in %s', (client, name) => {
+  const { answers } = forClient(explainText('ILLEGAL_SASL_STATE')!, client)
+  expect(answers[0]!.causes[0]!.settings).toMatchObject([{ name }])
+})
+
+it.each(['CONCURRENT_TRANSACTIONS', 'INVALID_PRODUCER_ID_MAPPING', 'OPERATION_NOT_ATTEMPTED'])(
+  'places %s in a version that clients get',
+  (name) => {
+    const { version, path } = explainText(name)!.answers[0]!.place!
+    expect(`${version} ${path}`).toMatch(/^3 body\.ResultsByTopicV3AndBelow/)
+  },
+)

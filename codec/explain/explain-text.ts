@@ -1,9 +1,9 @@
 /** The answer to a text with error messages. The entry to this folder; load it on demand with `loadExplainer`. */
-import { type ApiInfo, getApi, listApis, stableVersion } from '../catalog/apis.ts'
+import { type ApiInfo, getApi, listApis } from '../catalog/apis.ts'
 import { type ErrorCause, type ErrorGuide, getErrorGuide } from '../catalog/errors/error-guide.ts'
 import { type KafkaClient, settingIn, type SettingInClient } from '../catalog/settings/client-setting.ts'
 import { type ConditionGuide, getConditionGuide } from './condition-guides.ts'
-import { findErrorField, listApisReturning } from './error-places.ts'
+import { clientVersion, findErrorField, listApisReturning } from './error-places.ts'
 import type { Condition } from './find-conditions.ts'
 import { findErrors, type FoundError } from './find-errors.ts'
 import type { Prose } from './load-explainer.ts'
@@ -103,14 +103,20 @@ function toAnswer({ lineText, ...found }: FoundError, client: KafkaClient): Erro
 }
 
 const inClient = (causes: readonly ErrorCause[], client: KafkaClient): AnswerCause[] =>
-  causes.map(({ settings = [], clues, ...cause }) => ({
-    ...cause,
-    ...(clues?.[client] !== undefined && { clue: clues[client] }),
-    settings: settings.flatMap((reference) => {
-      const setting = settingIn(client, reference)
-      return setting ? { ...setting, reference } : []
-    }),
-  }))
+  causes.map(({ title, detail, settings = [], senses = [undefined], clues }) => {
+    const own = settings.flatMap((reference) =>
+      senses.flatMap((sense) => {
+        const setting = settingIn(client, reference, sense)
+        return setting ? { ...setting, reference } : []
+      }),
+    )
+    return {
+      title,
+      ...(detail !== undefined && { detail }),
+      ...(clues?.[client] !== undefined && { clue: clues[client] }),
+      settings: [...new Map(own.map((one) => [`${one.owner} ${one.name}`, one])).values()],
+    }
+  })
 
 /** Words that contain the name of an API, but name the client or the error. */
 const NO_API_WORDS = /producer|heartbeat[ -]?thread|[a-z]+(?:_[a-z]+){2,}|\b\w+exception/g
@@ -126,7 +132,7 @@ function findPlace(name: string, usual: string | undefined, lineText: string): E
     .sort((a, b) => b.name.length - a.name.length)[0]
   const api: ApiInfo | undefined = named ?? (usual === undefined ? undefined : getApi(usual))
   if (!api) return undefined
-  const version = stableVersion(api)
+  const version = clientVersion(api)
   const path = findErrorField(api, version, name)
   return path === undefined ? undefined : { api: api.name, version, path, isFromText: named !== undefined }
 }

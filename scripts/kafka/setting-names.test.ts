@@ -26,7 +26,7 @@ const clientOf = (name: string, groupProtocol = 'classic') =>
 const OF_PRODUCERS =
   /^(?:retryBackoff|acks|idempotence|linger|requestSize|produceTimeout|compression|partitioner|transaction.+|batchSize|inFlight|deliveryTimeout|blockTimeout)$/
 const OF_CONSUMERS =
-  /^(?:fetch.+|offsetReset|autoCommit|poll.+|sessionTimeout|instanceId|assignor|groupId|autoCreate|remoteAssignor)$/
+  /^(?:fetch.+|offsetStart|offsetReset|autoCommit|poll.+|sessionTimeout|instanceId|assignor|groupId|autoCreate|remoteAssignor)$/
 // librdkafka has this one since 2.4, and the installed release may be older.
 const isTooNew = (software: string, setting: Setting): boolean =>
   software === 'librdkafka' && setting === 'remoteAssignor'

@@ -68,7 +68,7 @@ it('an error selects the code of what it is about: the request, a group, a topic
     'Members[0].ErrorCode': 'UNKNOWN_MEMBER_ID FENCED_INSTANCE_ID',
   })
   expect(Object.keys(fields('AddPartitionsToTxn'))).toEqual([
-    'ResultsByTransaction[0].TopicResults[0].ResultsByPartition[0].PartitionErrorCode',
+    'ResultsByTopicV3AndBelow[0].ResultsByPartition[0].PartitionErrorCode',
   ])
   expect(Object.keys(fields('CreateTopics'))).toEqual(['Topics[0].ErrorCode'])
   expect(fields('ElectLeaders')).toEqual({

@@ -1,5 +1,12 @@
 /** Links to the fields that carry an error code. */
-import { apiHelp, type ApiInfo, findErrorField, listApisReturning, stableVersion } from '../../../codec/index.ts'
+import {
+  apiHelp,
+  type ApiInfo,
+  clientVersion,
+  findErrorField,
+  listApisReturning,
+  stableVersion,
+} from '../../../codec/index.ts'
 import { exampleHref } from './concepts.ts'
 
 export interface ErrorOccurrence {
@@ -14,7 +21,9 @@ export interface ErrorOccurrence {
 export const findOccurrences = (error: string): ErrorOccurrence[] =>
   listApisReturning(error).map((api) => {
     const why = apiHelp(api.apiKey).errors.find(({ name }) => name === error)?.why
-    // The field is of the default version, so the URL needs none.
-    const path = findErrorField(api, stableVersion(api), error) ?? 'body'
-    return { api, why, href: exampleHref({ api: api.name, side: 'response', path }) }
+    const version = clientVersion(api)
+    const path = findErrorField(api, version, error) ?? 'body'
+    // The URL of the default version has no number.
+    const example = { api: api.name, path, ...(version !== stableVersion(api) && { version }) }
+    return { api, why, href: exampleHref({ ...example, side: 'response' }) }
   })

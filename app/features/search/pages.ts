@@ -52,7 +52,7 @@ export const SEARCHED_PAGES: readonly (readonly [name: string, href: string, abo
   ['Avro and Protobuf', 'manual/records/', 'Decode values with schemas from files or a registry.'],
   ['Send to a broker', 'manual/send/', 'Send a request from the site or the CLI.'],
   ['Would a broker accept this?', 'manual/verdict/', 'The verdict on a frame, and the rules of brokers.'],
-  ['Findings', 'manual/findings/', 'What went wrong in a capture, and its traffic figures.'],
+  ['Findings', 'manual/findings/', 'Known patterns of faults in a capture, and its traffic figures.'],
   ['Sequence diagrams', 'manual/sequence/', 'Who waits for whom, the state after each step, and offsets.'],
   ['A Produce request', 'manual/produce-request/', 'One request, explained byte by byte.'],
   ['The site', 'manual/site/', 'How to use these pages.'],

@@ -13,15 +13,15 @@ const PRODUCER = {
     'The codec with which the producer compresses each batch. A topic has a setting of this name too: with producer, the broker keeps the batch’s codec, and otherwise it recompresses.',
   'delivery.timeout.ms': 'How long a record may wait and be retried before send() reports a failure.',
   'enable.idempotence':
-    'Lets the leader recognize a retried batch, so that it is written once and in order. It needs acks=all, retries, and at most 5 requests in flight. Unless it is set explicitly, a conflicting setting turns it off.',
+    'Lets the leader recognize a retried batch, so that it is written once and in order. It needs acks=all, retries, and at most 5 requests in flight. Unless it is set explicitly, the Java client turns it off if acks or retries conflict. With more requests in flight, it does not start from Kafka 4.0 on.',
   'linger.ms': 'How long the producer waits for more records before it sends a batch that is not full.',
   'max.block.ms': 'How long send() and the transaction calls may block, such as for metadata or buffer space.',
   'max.in.flight.requests.per.connection':
     'How many requests may await their response on each connection. Above 1 and without idempotence, a retry can reorder records.',
   'max.request.size':
-    'The producer refuses a record that is larger than this before compression, and keeps each Produce request to about this size.',
+    'The Java producer refuses a record that is larger than this before compression, and keeps each Produce request to about this size.',
   'partitioner.class':
-    'Replaces the choice of a record’s partition: by default a hash of its key, or without a key one partition for a batch at a time.',
+    'Replaces the choice of a record’s partition. In the Java client, that is by default a hash of its key, or without a key one partition for a batch at a time.',
   retries: 'How many times a batch is sent again after a retriable error, within delivery.timeout.ms.',
   'transaction.timeout.ms':
     'How long a transaction may stay open before the coordinator aborts it. The time starts when its first partition is added.',
@@ -34,11 +34,11 @@ const CONSUMER = {
     'Whether the consumer’s Metadata requests may create the topics that it asks for, if the broker has auto.create.topics.enable. The Java producer always allows it.',
   'auto.commit.interval.ms': 'With enable.auto.commit, the time between two automatic commits.',
   'auto.offset.reset':
-    'Where the consumer starts in a partition if its group has no committed offset, or if its offset is out of range. With none, it throws an exception instead.',
+    'Where the consumer starts in a partition if its group has no committed offset, or if its offset is out of range. With none, the Java client throws an exception instead.',
   'client.rack':
     'The client’s rack, to be compared with broker.rack. With a replica selector on the brokers, a consumer can then fetch from a follower in its rack (KIP-392).',
   'enable.auto.commit':
-    'The consumer commits the offsets of what poll() has returned, every auto.commit.interval.ms. The classic consumer does so only within poll(), and also before it rejoins its group and when it closes.',
+    'The consumer commits the offsets of what poll() has returned, every auto.commit.interval.ms. The classic Java consumer does so only within poll(), and also before it rejoins its group and when it closes.',
   'fetch.max.bytes':
     'The most record data in one Fetch response. The first batch of the first partition with records is returned even if it is larger. Brokers have a limit of this name too, and the lower one applies.',
   'fetch.max.wait.ms': 'How long the broker may hold a Fetch while it has less than fetch.min.bytes to return.',
@@ -79,7 +79,7 @@ const CLIENT = {
   'enable.metrics.push': 'Whether the client sends GetTelemetrySubscriptions, and then PushTelemetry (KIP-714).',
   'metadata.max.age.ms': 'The client sends Metadata after this time, even if no error suggests a change.',
   'request.timeout.ms':
-    'How long the client waits for a response before it closes the connection, and retries or fails. The producer also sends it as the time that the leader may wait for replicas.',
+    'How long the client waits for a response before it closes the connection, and retries or fails. The Java producer also sends it as the time that the leader may wait for replicas.',
   'retry.backoff.ms': 'The pause before the first retry of a failed request.',
   'sasl.jaas.config': 'The login module and credentials that go into SaslAuthenticate.',
   'sasl.mechanism':

@@ -38,10 +38,12 @@ export const ADMIN_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The request does not raise the number of partitions',
+        apis: ['CreatePartitions'],
         detail: 'It gives the new total, and a topic cannot shrink.',
       },
       {
         title: 'A new topic is to have no partitions',
+        apis: ['CreateTopics'],
         detail: 'In CreateTopics, the number must be positive, or -1 for the broker’s default.',
       },
     ],
@@ -60,6 +62,7 @@ export const ADMIN_ERRORS: ErrorTable = {
       },
       {
         title: 'A client writes to an internal topic',
+        apis: ['Produce'],
         detail: 'Only coordinators write to topics such as __consumer_offsets.',
       },
     ],
@@ -85,8 +88,16 @@ export const ADMIN_ERRORS: ErrorTable = {
         detail: 'Managed services enforce their limits this way. ErrorMessage has the reason.',
         settings: ['create.topic.policy.class.name', 'alter.config.policy.class.name'],
       },
-      { title: 'One request creates too many partitions', detail: 'A KRaft controller accepts up to 10,000 at once.' },
-      { title: 'DeleteRecords names a topic that is only compacted', settings: ['cleanup.policy'] },
+      {
+        title: 'One request creates too many partitions',
+        apis: ['CreateTopics', 'CreatePartitions'],
+        detail: 'A KRaft controller accepts up to 10,000 at once.',
+      },
+      {
+        title: 'DeleteRecords names a topic that is only compacted',
+        apis: ['DeleteRecords'],
+        settings: ['cleanup.policy'],
+      },
     ],
   },
   INVALID_REPLICA_ASSIGNMENT: {
@@ -113,7 +124,10 @@ export const ADMIN_ERRORS: ErrorTable = {
         title: 'The client created or deleted many partitions in a short time',
         detail: 'It can retry after ThrottleTimeMs (KIP-599).',
       },
-      { title: 'A client asks for or pushes telemetry before its interval has passed' },
+      {
+        title: 'A client asks for or pushes telemetry before its interval has passed',
+        apis: ['GetTelemetrySubscriptions', 'PushTelemetry'],
+      },
     ],
   },
   TOPIC_DELETION_DISABLED: {
@@ -180,6 +194,7 @@ export const ADMIN_ERRORS: ErrorTable = {
       },
       {
         title: 'A leader changed the ISR from an outdated state',
+        apis: ['AlterPartition'],
         detail: 'In AlterPartition: its partition epoch is too old, and it waits for new metadata.',
       },
     ],
@@ -224,6 +239,7 @@ export const ADMIN_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The client uses PLAINTEXT, TLS without a client certificate, or a token',
+        senses: ['tls', 'sasl'],
         settings: ['security.protocol'],
       },
     ],

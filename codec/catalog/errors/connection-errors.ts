@@ -20,11 +20,13 @@ export const CONNECTION_ERRORS: ErrorTable = {
       },
       {
         title: 'A batch cannot be decompressed',
+        apis: ['Produce'],
         detail: 'In Produce: its codec is unknown, or the compressed data is damaged.',
         settings: ['compression.type'],
       },
       {
         title: 'A group’s state is too large to store',
+        apis: ['JoinGroup', 'SyncGroup', 'OffsetCommit', 'ConsumerGroupHeartbeat'],
         detail: 'In group requests: its records exceed the limit of __consumer_offsets.',
         settings: ['max.message.bytes'],
       },
@@ -36,15 +38,18 @@ export const CONNECTION_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The broker restarted or closed the connection',
+        apis: [],
         detail: 'The Java producer reports this for each Produce request in flight, and retries.',
       },
       {
         title: 'A load balancer or firewall dropped an idle connection',
+        apis: [],
         detail: 'Let the client close idle connections sooner than that device does.',
         settings: ['connections.max.idle.ms'],
       },
       {
         title: 'The request was larger than the broker reads',
+        apis: [],
         detail: 'The broker then closes the connection without a response.',
         settings: ['socket.request.max.bytes'],
       },
@@ -60,6 +65,7 @@ export const CONNECTION_ERRORS: ErrorTable = {
       },
       {
         title: 'The client found no version that suits both sides',
+        apis: [],
         detail:
           'It then reports the error itself, and sends nothing. The broker is too old for a feature, or is Kafka 4.0 or later and has dropped the client’s versions (KIP-896).',
       },
@@ -80,10 +86,12 @@ export const CONNECTION_ERRORS: ErrorTable = {
       },
       {
         title: 'The request is meant for another broker',
+        apis: ['DescribeConfigs', 'AlterConfigs', 'IncrementalAlterConfigs'],
         detail: 'A broker’s own configs and loggers, for example, can be described only by that broker.',
       },
       {
         title: 'The client’s software name or version has a forbidden character',
+        apis: ['ApiVersions'],
         detail: 'In ApiVersions: only letters, digits, dots and hyphens are allowed.',
       },
     ],
@@ -143,6 +151,7 @@ export const CONNECTION_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The client uses SASL on a listener without it',
+        senses: ['sasl'],
         detail: 'The port belongs to a PLAINTEXT or SSL listener.',
         settings: ['security.protocol'],
       },
@@ -168,6 +177,7 @@ export const CONNECTION_ERRORS: ErrorTable = {
       },
       {
         title: 'The client is not the principal that the ACL names',
+        senses: ['tls', 'sasl'],
         detail:
           'Without authentication it is ANONYMOUS. With mutual TLS it is by default the certificate’s whole distinguished name.',
         settings: ['security.protocol'],
@@ -179,6 +189,7 @@ export const CONNECTION_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'An idempotent producer may not get a producer ID',
+        apis: ['InitProducerId', 'Produce'],
         detail:
           'It needs WRITE on some topic, or IDEMPOTENT_WRITE on the cluster. Before Kafka 2.8, only the latter counts.',
         settings: ['enable.idempotence'],

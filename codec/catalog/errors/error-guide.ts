@@ -1,4 +1,4 @@
-/** What each error code means, whether it is routine, and why people meet it. Load it on demand: it is large. */
+/** What each error code means, whether it is routine, and why people meet it. It is large: keep it out of first loads. */
 import { MEANINGS } from '../meaning-tables.ts'
 import { ADMIN_ERRORS } from './admin-errors.ts'
 import { CONNECTION_ERRORS } from './connection-errors.ts'

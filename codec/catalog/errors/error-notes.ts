@@ -1,4 +1,5 @@
 /** The form of the tables of errors. An error's name and first sentence are in meanings.json. */
+import type { Setting } from '../settings/client-names.ts'
 import type { KafkaClient } from '../settings/client-setting.ts'
 
 export type Routine = 'routine' | 'often-routine' | 'not-routine'
@@ -9,6 +10,10 @@ export interface ErrorCause {
   readonly detail?: string
   /** By the names of the Java client or the broker. `settingIn` translates them. */
   readonly settings?: readonly string[]
+  /** Which are meant, where one setting of the Java client is several in others. */
+  readonly senses?: readonly Setting[]
+  /** The APIs whose responses can have this cause; by default all. None if the client reports the error by itself. */
+  readonly apis?: readonly string[]
   /** Words to look for in each client's log. */
   readonly clues?: Readonly<Partial<Record<KafkaClient, string>>>
 }

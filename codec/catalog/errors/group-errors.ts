@@ -9,7 +9,7 @@ export const GROUP_ERRORS: ErrorTable = {
       {
         title: 'Processing took too long between two polls',
         detail:
-          'The Java client and librdkafka then leave the group by themselves. Other clients are removed when they miss a rebalance.',
+          'The Java client and librdkafka then leave the group by themselves, unless the member is static. Clients without a poll interval are removed when they miss a rebalance.',
         settings: ['max.poll.interval.ms'],
         clues: { java: 'poll timeout has expired', librdkafka: 'MAXPOLL' },
       },
@@ -22,6 +22,7 @@ export const GROUP_ERRORS: ErrorTable = {
       },
       {
         title: 'The commit came from outside the group',
+        apis: ['OffsetCommit', 'TxnOffsetCommit'],
         detail: 'A tool, or a consumer that assigns its partitions itself, commits while the group has members.',
         settings: ['group.id'],
       },
@@ -56,6 +57,7 @@ export const GROUP_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'A commit crossed a rebalance',
+        apis: ['OffsetCommit', 'TxnOffsetCommit'],
         detail:
           'It was prepared in one generation and arrived in the next. This is common with asynchronous commits and cooperative assignors.',
       },
@@ -104,7 +106,7 @@ export const GROUP_ERRORS: ErrorTable = {
     more: 'Clients look for the coordinator again and retry. Until they find it, they cannot join, commit or run transactions.',
     causes: [
       {
-        title: 'The internal topic is being created',
+        title: 'The internal topic is still being created',
         detail:
           'The first group creates __consumer_offsets, and the first transactional producer __transaction_state. This passes within seconds.',
       },
@@ -150,6 +152,7 @@ export const GROUP_ERRORS: ErrorTable = {
       },
       {
         title: 'The broker is waiting for producer IDs',
+        apis: ['InitProducerId'],
         detail:
           'In InitProducerId: it has asked the controller for a block of IDs. The first idempotent producer after a broker’s start often sees this.',
       },
@@ -190,7 +193,7 @@ export const GROUP_ERRORS: ErrorTable = {
       },
       {
         title: 'A replacement started before the old consumer stopped',
-        detail: 'The newer one takes over the membership, so only the old one gets the error.',
+        detail: 'In a classic group, the newer one takes over the membership, so only the old one gets the error.',
       },
     ],
   },
@@ -228,7 +231,8 @@ export const GROUP_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'A commit crossed a change of the assignment',
-        detail: 'The coordinator raised the member’s epoch while the request was on its way.',
+        detail:
+          'Current brokers refuse an older epoch only for a partition that the member has lost, or got after that epoch. Earlier ones refuse any older epoch.',
       },
     ],
   },

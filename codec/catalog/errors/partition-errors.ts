@@ -5,7 +5,7 @@ export const PARTITION_ERRORS: ErrorTable = {
   UNKNOWN_TOPIC_OR_PARTITION: {
     api: 'Metadata',
     routine: 'often-routine',
-    more: 'Clients refresh their metadata and retry, so a missing topic often ends as a timeout.',
+    more: 'The Java client refreshes its metadata and retries, so a missing topic often ends as a timeout.',
     causes: [
       {
         title: 'The topic does not exist',
@@ -48,8 +48,7 @@ export const PARTITION_ERRORS: ErrorTable = {
       {
         title: 'No in-sync replica is running',
         detail:
-          'With one replica, any restart of its broker does this. The partition stays offline until a replica that may lead returns.',
-        settings: ['unclean.leader.election.enable'],
+          'With one replica, any restart of its broker does this. The partition stays offline until a replica that may lead returns. An unclean election ends that sooner, but can lose records.',
       },
       {
         title: 'The leader lacks the listener that the client uses',
@@ -61,7 +60,7 @@ export const PARTITION_ERRORS: ErrorTable = {
   NOT_LEADER_OR_FOLLOWER: {
     api: 'Produce',
     routine: 'often-routine',
-    more: 'Clients find the new leader and retry by themselves.',
+    more: 'Clients find the new leader and retry by themselves, unless retries are turned off or used up.',
     causes: [
       {
         title: 'The leader has moved',
@@ -83,19 +82,22 @@ export const PARTITION_ERRORS: ErrorTable = {
   },
   OFFSET_OUT_OF_RANGE: {
     api: 'Fetch',
-    more: 'A reset skips records or reads them again.',
+    more: 'A reset can skip records or read them again.',
     causes: [
       {
         title: 'Retention deleted the records before they were read',
+        apis: ['Fetch'],
         detail: 'The consumer was stopped for long, or is slower than the producers.',
         settings: ['retention.ms', 'auto.offset.reset'],
       },
       {
         title: 'The offset is from another log',
+        apis: ['Fetch'],
         detail: 'The topic was deleted and created again, or the application keeps offsets from another cluster.',
       },
       {
         title: 'The log was truncated',
+        apis: ['Fetch'],
         detail: 'A replica that lacked the last records became the leader.',
         settings: ['unclean.leader.election.enable'],
       },
@@ -209,7 +211,8 @@ export const PARTITION_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'A disk is full or has failed',
-        detail: 'The broker takes that log directory offline until it restarts. Its log has the I/O error.',
+        detail:
+          'With one log directory, the default, the broker stops. With several, it takes that one offline until it restarts, unless it has the metadata log. Its log has the I/O error.',
         settings: ['log.dirs'],
       },
       {

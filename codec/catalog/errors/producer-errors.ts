@@ -13,12 +13,14 @@ export const PRODUCER_ERRORS: ErrorTable = {
       },
       {
         title: 'The client refused the record itself',
-        detail: 'Clients have a limit of their own, and often report it with the same error. Then nothing was sent.',
+        apis: [],
+        detail:
+          'Most clients have a limit of their own, and often report it with the same error. Then nothing was sent.',
         settings: ['max.request.size'],
       },
       {
         title: 'The producer’s batches are larger than the topic allows',
-        detail: 'The Java producer splits such a batch and sends the parts.',
+        detail: 'The Java producer splits such a batch if it has several records. Other clients can fail all of them.',
         settings: ['batch.size'],
       },
     ],
@@ -48,7 +50,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
         settings: ['min.insync.replicas'],
       },
       {
-        title: 'The leader cannot reach the transaction coordinator',
+        title: 'In a transaction, the leader cannot reach the coordinator',
         detail: 'A transactional Produce gets this code then, even with a full ISR, because every client retries it.',
       },
     ],
@@ -69,18 +71,21 @@ export const PRODUCER_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'A follower is slow or has just failed',
+        apis: ['Produce', 'DeleteRecords', 'OffsetCommit', 'TxnOffsetCommit', 'WriteTxnMarkers'],
         detail:
           'With acks=all, the leader waits for every in-sync replica. A failed one stays in the ISR until it is fenced or has lagged for too long.',
         settings: ['replica.lag.time.max.ms', 'broker.session.timeout.ms'],
       },
       {
         title: 'The client gave up by itself',
+        apis: [],
         detail: 'Clients use the same or a similar error when no response arrives. Then the broker sent no code.',
         settings: ['request.timeout.ms'],
         clues: { librdkafka: 'REQTMOUT' },
       },
       {
         title: 'The controller did not finish an admin request in time',
+        apis: ['CreateTopics', 'DeleteTopics', 'CreatePartitions', 'ElectLeaders', 'AlterPartitionReassignments'],
         detail: 'It is overloaded, or its quorum has no leader.',
       },
     ],
@@ -97,7 +102,11 @@ export const PRODUCER_ERRORS: ErrorTable = {
         detail: 'Brokers before Kafka 2.4 report that with this code, later ones with INVALID_RECORD.',
         settings: ['cleanup.policy'],
       },
-      { title: 'A log segment is damaged', detail: 'Then consumers meet it, at the same offset each time.' },
+      {
+        title: 'A log segment is damaged',
+        apis: ['Fetch', 'ShareFetch'],
+        detail: 'Then consumers meet it, at the same offset each time.',
+      },
     ],
   },
   INVALID_RECORD: {
@@ -116,9 +125,8 @@ export const PRODUCER_ERRORS: ErrorTable = {
     api: 'Produce',
     causes: [
       {
-        title: 'The timestamp is too far in the future',
-        detail:
-          'It is in microseconds or nanoseconds, or the producer’s clock is wrong. Kafka 4.0 introduced the default limit.',
+        title: 'The timestamp is not in milliseconds, or the producer’s clock is ahead',
+        detail: 'One in microseconds or nanoseconds lies far in the future. Kafka 4.0 introduced the default limit.',
         settings: ['message.timestamp.after.max.ms'],
       },
       {
@@ -167,7 +175,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'An earlier batch failed while this one was in flight',
-        detail: 'The producer sends both again in order, and nothing is lost.',
+        detail: 'If the first error is retriable and retries remain, the producer sends both again in order.',
         settings: ['max.in.flight.requests.per.connection'],
       },
       {
@@ -189,7 +197,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The producer retried after a lost response',
-        detail: 'The records are in the log once, so clients treat it as success.',
+        detail: 'The records are in the log once, so the Java client and librdkafka treat it as success.',
       },
     ],
   },
@@ -211,7 +219,8 @@ export const PRODUCER_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The transaction was open for too long',
-        detail: 'The coordinator aborted it and raised the epoch. The producer can try to abort and begin a new one.',
+        detail:
+          'The coordinator aborted it and raised the epoch. The Java producer can try to abort and begin a new one. Other clients can treat the error as fatal.',
         settings: ['transaction.timeout.ms'],
       },
       {
@@ -264,7 +273,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
   },
   INVALID_PRODUCER_ID_MAPPING: {
     api: 'AddPartitionsToTxn',
-    more: 'The application needs a new producer.',
+    more: 'From Kafka 4.0, a Java application needs a new producer. With earlier Java clients and librdkafka, it can abort the transaction and go on.',
     causes: [
       {
         title: 'The producer ran no transaction for a long time',
@@ -299,6 +308,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
       },
       {
         title: 'A new producer takes over an open transaction',
+        apis: ['InitProducerId'],
         detail: 'In InitProducerId: the coordinator first aborts what the previous producer left open.',
         settings: ['transactional.id'],
       },

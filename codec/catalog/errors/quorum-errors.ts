@@ -11,6 +11,7 @@ export const QUORUM_ERRORS: ErrorTable = {
       },
       {
         title: 'A broker’s log directory belongs to an earlier cluster',
+        apis: [],
         detail:
           'With ZooKeeper, the broker then stops at startup with an exception of this name: ZooKeeper lost its data, while meta.properties kept the old ID.',
       },
@@ -87,6 +88,7 @@ export const QUORUM_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'A KRaft node cannot reach a controller',
+        apis: [],
         detail: 'It records a failed connection with this code, which it did not get in a response.',
         settings: ['controller.quorum.bootstrap.servers', 'controller.quorum.voters'],
       },

@@ -24,6 +24,7 @@ export const SETTINGS = {
   transactionTimeout: ['the transaction timeout', 'transaction.timeout.ms', 'transaction.timeout.ms', 'Producer.Transaction.Timeout', 'TransactionTimeout', 'transactionTimeout', 'transaction_timeout_ms'],
   fetchWait: ['MaxWaitMs', 'fetch.max.wait.ms', 'fetch.wait.max.ms', 'Consumer.MaxWaitTime', 'FetchMaxWait', 'maxWaitTimeInMs', 'fetch_max_wait_ms'],
   fetchMinBytes: ['MinBytes', 'fetch.min.bytes', 'fetch.min.bytes', 'Consumer.Fetch.Min', 'FetchMinBytes', 'minBytes', 'fetch_min_bytes'],
+  offsetStart: ['where the consumer starts without a committed offset', 'auto.offset.reset', 'auto.offset.reset', 'Consumer.Offsets.Initial', 'ConsumeStartOffset', 'fromBeginning', 'auto_offset_reset'],
   offsetReset: ['where the consumer starts without a valid offset', 'auto.offset.reset', 'auto.offset.reset', 'Consumer.Offsets.Initial', 'ConsumeResetOffset', 'fromBeginning', 'auto_offset_reset'],
   autoCommit: ['automatic commits', 'enable.auto.commit', 'enable.auto.commit', 'Consumer.Offsets.AutoCommit.Enable', null, 'autoCommit', 'enable_auto_commit'],
   pollRecords: ['the number of records handled at once', 'max.poll.records', null, null, 'the limit given to PollRecords', null, 'max_poll_records'],
@@ -35,11 +36,12 @@ export const SETTINGS = {
   saslMechanism: ['the SASL mechanism', 'sasl.mechanism', 'sasl.mechanism', 'Net.SASL.Mechanism', 'the mechanism in kgo.SASL', 'sasl.mechanism', 'sasl_mechanism'],
   password: ["the client's settings", 'sasl.jaas.config', 'sasl.password', 'Net.SASL.Password', 'kgo.SASL', 'sasl.password', 'sasl_plain_password'],
   apiVersion: ['the Kafka version that the client assumes', null, null, 'Version', 'MaxVersions', null, 'api_version'],
+  sasl: ['SASL', 'security.protocol', 'security.protocol', 'Net.SASL.Enable', 'kgo.SASL', 'sasl', 'security_protocol'],
   tls: ['TLS', 'security.protocol', 'security.protocol', 'Net.TLS.Enable', 'DialTLSConfig', 'ssl', 'security_protocol'],
   bootstrap: ['the bootstrap servers', 'bootstrap.servers', 'bootstrap.servers', 'the addresses given to NewClient', 'SeedBrokers', 'brokers', 'bootstrap_servers'],
   groupId: ['the group id', 'group.id', 'group.id', 'the group given to NewConsumerGroup', 'ConsumerGroup', 'groupId', 'group_id'],
   autoCreate: ['automatic topic creation', 'allow.auto.create.topics', 'allow.auto.create.topics', 'Metadata.AllowAutoTopicCreation', 'AllowAutoTopicCreation', 'allowAutoTopicCreation', 'allow_auto_create_topics'],
-  batchSize: ['the size of a batch', 'batch.size', 'batch.size', 'Producer.Flush.Bytes', 'ProducerBatchMaxBytes', null, 'batch_size'],
+  batchSize: ['the size of a batch', 'batch.size', 'batch.size', 'Producer.MaxMessageBytes', 'ProducerBatchMaxBytes', null, 'batch_size'],
   inFlight: ['the number of requests in flight', 'max.in.flight.requests.per.connection', 'max.in.flight.requests.per.connection', 'Net.MaxOpenRequests', 'MaxProduceRequestsInflightPerBroker', 'maxInFlightRequests', 'max_in_flight_requests_per_connection'],
   deliveryTimeout: ['the time in which a record must be delivered', 'delivery.timeout.ms', 'delivery.timeout.ms', null, 'RecordDeliveryTimeout', null, 'delivery_timeout_ms'],
   blockTimeout: ['the time that sending may block', 'max.block.ms', null, null, null, null, 'max_block_ms'],
@@ -49,3 +51,9 @@ export const SETTINGS = {
 } as const satisfies Record<string, Names>
 
 export type Setting = keyof typeof SETTINGS
+
+/** The row for a setting of the Java client. Of several, the last has its main sense, unless `sense` is one of them. */
+export function findSetting(javaName: string, sense?: Setting): Setting | undefined {
+  if (sense && SETTINGS[sense][1] === javaName) return sense
+  return (Object.keys(SETTINGS) as Setting[]).findLast((key) => SETTINGS[key][1] === javaName)
+}

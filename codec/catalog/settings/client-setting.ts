@@ -1,5 +1,5 @@
 /** A setting as one client library has it: its name and default there. Load it on demand. */
-import { CLIENT_FAMILIES, type ClientFamily, type Setting, SETTINGS } from './client-names.ts'
+import { CLIENT_FAMILIES, type ClientFamily, findSetting, type Setting, SETTINGS } from './client-names.ts'
 import { getDefinition } from './setting-table.ts'
 
 export type KafkaClient = ClientFamily
@@ -28,12 +28,15 @@ const DEFAULTS: Readonly<Partial<Record<KafkaClient, Partial<Record<Setting, str
     transactionTimeout: '1 minute',
     fetchWait: '500 ms',
     fetchMinBytes: '1 byte',
+    offsetStart: 'OffsetNewest',
     offsetReset: 'OffsetNewest',
     autoCommit: 'true',
     pollInterval: '1 minute',
     sessionTimeout: '10 seconds',
     assignor: 'range',
+    sasl: 'false',
     tls: 'false',
+    batchSize: '1 MiB',
     autoCreate: 'true',
     inFlight: '5',
     fetchMaxBytes: '50 MiB',
@@ -69,6 +72,7 @@ const DEFAULTS: Readonly<Partial<Record<KafkaClient, Partial<Record<Setting, str
     transactionTimeout: '1 minute',
     fetchWait: '5 seconds',
     fetchMinBytes: '1 byte',
+    offsetStart: 'false',
     offsetReset: 'false',
     autoCommit: 'true',
     pollInterval: '1 minute',
@@ -89,7 +93,7 @@ const LIBRDKAFKA_DEFAULTS: Readonly<Record<string, string>> = {
 }
 
 /** Undefined if the client has no such setting, or if `name` is not one that Wirescope describes. */
-export function settingIn(client: KafkaClient, name: string): SettingInClient | undefined {
+export function settingIn(client: KafkaClient, name: string, sense?: Setting): SettingInClient | undefined {
   const definition = getDefinition(name)
   const known = definition?.value === undefined ? undefined : definition.default
   if (definition?.owner === 'topic') return describe(name, 'topic', known)
@@ -97,7 +101,7 @@ export function settingIn(client: KafkaClient, name: string): SettingInClient | 
     return describe(name, 'broker', known)
   if (client === 'java')
     return definition?.owner === 'librdkafka' ? undefined : definition && describe(name, 'client', known)
-  const [setting, ownName] = findOwnName(client, name) ?? []
+  const [setting, ownName] = findOwnName(client, findSetting(name, sense)) ?? []
   if (client === 'librdkafka') return findInLibrdkafka(ownName ?? name)
   return setting && describe(ownName!, 'client', DEFAULTS[client]?.[setting])
 }
@@ -108,10 +112,8 @@ const isOfCluster = (name: string): boolean => name.endsWith('.version') || name
 const describe = (name: string, owner: SettingInClient['owner'], value: string | undefined): SettingInClient =>
   value === undefined ? { name, owner } : { name, owner, default: value }
 
-/** Of two rows for one setting of Java, the later one has its main sense. */
-function findOwnName(client: KafkaClient, javaName: string): readonly [Setting, string] | undefined {
+function findOwnName(client: KafkaClient, setting: Setting | undefined): readonly [Setting, string] | undefined {
   const column = CLIENT_FAMILIES.indexOf(client) + 1
-  const setting = (Object.keys(SETTINGS) as Setting[]).findLast((key) => SETTINGS[key][1] === javaName)
   // Some are phrases that end with the name: "the limit given to PollRecords".
   const name = setting && SETTINGS[setting][column]?.split(' ').at(-1)
   return setting && name ? [setting, name] : undefined

@@ -186,7 +186,7 @@ function Causes({ causes, client }: { readonly causes: readonly AnswerCause[]; r
             {owners.length > 0 && (
               <td>
                 {settings.map((setting) => (
-                  <Setting key={setting.reference} {...setting} />
+                  <Setting key={`${setting.owner} ${setting.name}`} {...setting} />
                 ))}
               </td>
             )}
