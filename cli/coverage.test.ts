@@ -72,7 +72,9 @@ describe('a summary', () => {
   it.each(['text', 'markdown'])('as %s says how much it has checked', async (format) => {
     const { out, status } = await run(`summary -f ${format} --fail-on warning`, SNAPPED)
     expect(status).toBe(0)
-    expect(out).toMatch(/1 frame is truncated[^]*No findings\. Checked 1 request and 1 response\./)
+    expect(out).toMatch(
+      /1 frame is truncated[^]*No findings\. Checked 1 request and 1 response\.\s+Findings cover only known patterns/,
+    )
   })
 
   it('has the counts in JSON', async () => {

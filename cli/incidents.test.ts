@@ -1,4 +1,4 @@
-/** Incidents and healthy workloads on three real brokers. The README of the recordings says what happened in each. */
+/** Incidents and healthy workloads on real brokers. The README of the recordings says what happened in each. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { FINDING_CODES } from '../codec/analysis/findings/codes.ts'
@@ -19,6 +19,10 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   'assign-in-live-group': [
     'error error-response',
     /^returns-export got UNKNOWN_MEMBER_ID [^;]* without having joined group refunds/,
+  ],
+  'bad-record': [
+    'warning consumer-stalled',
+    /^loyalty stopped fetching customers-0 at 23\.4 s.* committed offset .* is 27\./,
   ],
   'blocked-loop': ['error session-timed-out', /^thumbnailer-b was removed .* 3 times.* session timeout of 6\.0 s/],
   'broker-frozen': ['warning slow-broker', /^Broker 2 stalled for 4\.8 s/],
@@ -45,6 +49,7 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
     'warning read-again',
     /^After restarts, receipt-job read the last record .* 8 times.* plus 1\.$/,
   ],
+  'connection-leak': ['error closed-by-broker', /of web-shop .* max\.connections\.per\.ip/],
   'connection-lifetime': ['warning no-response', /^Connections of fulfilment, checkout end at an age of about 7\.0 s/],
   'consumer-lag': ['warning consumer-lag', /^click-sink falls behind on clicks: its lag grew from 350 to 2,180/],
   'consumer-lag-go': ['warning consumer-lag', /^kgo falls behind .* It reads 10 records a second/],
@@ -68,6 +73,7 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   'member-crash-loop-kip848': ['warning rebalance-loop', /^resize-2 vanished and rejoined 3 times/],
   'min-bytes': ['info fetch-held', /^Records wait up to 9\.0 s for chat-push: it asks for MinBytes 10,000/],
   'never-commits': ['warning read-again', /^printer read the same records again 3 times.* never commits/],
+  'new-partitions': ['error offsets-skipped', /^dispatcher .* partition is new.* skipped 72 of shipments/],
   'offsets-skipped': ['error offsets-skipped', /^archiver skipped 130 offsets of metrics-0, from 20 to 150/],
   'offsets-skipped-sarama': ['error offsets-skipped', /^sarama skipped 55 offsets .* from 20 to 75/],
   'one-address': ['error shared-address', /^Brokers 1, 2, 3 all advertise 127\.0\.0\.20:23350/],
@@ -89,6 +95,7 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
     'warning slow-rebalance',
     /^A rebalance of group reporters took 29\.5 s\. It waited for reporter-2/,
   ],
+  recreated: ['warning topic-deleted', /^prices was likely deleted .* At 6\.2 s it exists again/],
   'sasl-session-expired': ['warning sasl-session-expired', /^alert-tail cannot re-authenticate.* about 5\.0 s/],
   'scram-nonce': ['error sasl-failed', /^ops-kcat .* another nonce .* Upgrade librdkafka/],
   'shared-group': [
@@ -100,6 +107,7 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   'storm-commits': ['warning request-storm', /^indexer sent \d+ OffsetCommit requests/],
   'storm-coordinator': ['warning request-storm', /^lag-monitor sent \d+ FindCoordinator requests/],
   'storm-metadata': ['warning request-storm', /^tracker sent \d+ Metadata requests.* Metadata\.RefreshFrequency/],
+  'timestamp-unit': ['error error-response', /^gateway .* causes: the timestamp is not in milliseconds/],
   'topic-recreated': ['warning topic-deleted', /^terraform deleted stock at 14\.6 s.* exists again/],
   'zombie-producer': [
     'error producer-fenced',
@@ -113,6 +121,7 @@ const FURTHER_ALARMS: Readonly<Record<string, RegExp>> = {
   'assign-in-live-group': /^Produce, .* took up to 3\.6 s/,
   'partitions-added': /^Produce, .* took up to 4\.0 s/,
   'broker-lost-on-broker-2': /^search-stats falls behind/,
+  'connection-leak': /^web-shop likely creates a producer for each send: 72 connections for 29 records/,
   'rebalance-held': /^The subscription of reporter-3 is malformed\. reporter-2, the leader/,
 }
 
@@ -164,15 +173,48 @@ it.each([
   expect(alarmsOf(summary)).toEqual([])
 })
 
+/** Each has a recording of its name, and a look-alike that must not raise it. */
+const LOOK_ALIKES = [
+  ['early-commit', /^loader committed offset 60 of imports-0/, 'healthy-skip-backlog'],
+  ['instance-fenced', /^blue is shut out .* green has the same instance id, pod-0/, 'healthy-static-restart'],
+  ['log-truncated', /^votes-0 lost \d+ records.* to ballot with acks=1/, 'recreated'],
+  ['no-partitions', /^worker-2 .* more members than partitions\.$/, 'healthy-scale-out'],
+  ['slow-request', /^Produce of sequencer took/, 'healthy-long-poll'],
+  ['topic-created', /^The topic parcles .* packer gets no records from parcels/, 'healthy-auto-create'],
+] as const
+
+const messagesOf = async (name: string, code: string): Promise<string[]> =>
+  (await summaryOf(name)).findings.filter((one) => one.code === code).map(({ message }) => message)
+
+it.each(LOOK_ALIKES)('tells %s from its look-alike', async (code, pattern, lookAlike) => {
+  expect(await messagesOf(code, code)).toEqual([expect.stringMatching(pattern)])
+  expect(await messagesOf(lookAlike, code)).toEqual([])
+})
+
+it.each([
+  ['new-partitions', 'key-in-two-partitions', /has got more partitions, which moves keys\.$/],
+  ['partitions-added', 'wrong-assignment', /will skip their records so far, so .* before the next rebalance\.$/],
+  ['range-idle', 'consumer-lag', /arrive\. Process records faster\.$/],
+  ['range-idle', 'no-partitions', /^sorter-3, sorter-2 .* read\. The range assignor divides each topic separately/],
+  ['shared-group', 'wrong-assignment', /Set a new group's offsets first/],
+  ['member-crash-loop-kip848', 'rebalance-loop', /Find out why it restarts\.$/],
+])('in %s, %s has only advice that is safe there', async (name, code, pattern) => {
+  expect((await messagesOf(name, code))[0]).toMatch(pattern)
+})
+
+it('takes an assignment in an unknown format for no empty one', async () => {
+  expect((await summaryOf('healthy-faust')).findings).toEqual([])
+})
+
 it('has a recording and a row in the docs for every finding', () => {
   const recorded = [
     ...Object.values(INCIDENTS).map(([kind]) => kind.split(' ')[1]),
     ...readdirSync('codec/testdata/captures/findings').map((file) => file.split('.')[0]),
     // cli/responses.test.ts has its recordings.
     'response-mismatch',
-    // cli/summary.test.ts has a recording of the first. The tests in codec/analysis/findings/ have made-up traffic for the others.
+    // cli/summary.test.ts has a recording of it.
     'advertised-listener-unreachable',
-    ...['log-truncated', 'slow-request', 'instance-fenced', 'early-commit', 'topic-created', 'no-partitions'],
+    ...LOOK_ALIKES.map(([code]) => code),
   ]
   expect(recorded).toEqual(expect.arrayContaining([...FINDING_CODES]))
   for (const code of FINDING_CODES) expect(readFileSync('docs/findings.md', 'utf8')).toContain(`\`${code}\``)

@@ -6,7 +6,7 @@ import { nestFindings } from '../analysis/findings/finding-log.ts'
 import type { Summary, SummaryFinding } from '../analysis/summary/summary.ts'
 import type { TrafficFigures, TrafficTables } from '../analysis/summary/traffic.ts'
 import { formatRounded, formatCount, formatDuration, formatSize } from '../bytes/quantities.ts'
-import { describeChecked, describeCoverage, isNothingRead } from '../conversation/coverage.ts'
+import { describeChecked, describeCoverage, FINDINGS_CAVEAT, isNothingRead } from '../conversation/coverage.ts'
 import { inTable } from './field-lines.ts'
 
 interface FigureColumn {
@@ -200,7 +200,18 @@ function partitionGrid({ partitions, coverage }: Summary): Grid {
   return {
     title: 'Partitions',
     rows: [
-      ['Partition', 'Leader', 'Consumer', 'Produced', 'Fetched', 'Share', 'Log end', 'Position', 'Committed', 'Lag'],
+      [
+        'Partition',
+        'Leader',
+        'Consumer',
+        'Produced',
+        'Fetched',
+        'Share',
+        'Log end',
+        'Position',
+        'Committed',
+        'Unfetched',
+      ],
       ...rows,
     ],
     firstNumber: 3,
@@ -287,6 +298,7 @@ export function formatSummary(summary: Summary, format: 'text' | 'markdown', pai
     ...describeCoverage(coverage),
     !isText && '## Findings',
     findings.length === 0 && `${isNothingRead(coverage) ? '' : 'No findings. '}${describeChecked(coverage)}`,
+    findings.length === 0 && !isNothingRead(coverage) && FINDINGS_CAVEAT,
     ...nestFindings(findings).map(({ finding, effects }) =>
       isText ? textFinding(finding, effects, paint) : markdownFinding(finding, effects),
     ),

@@ -11,6 +11,7 @@ export function listEvidenceFaults(
     const faults = evidence.flatMap(({ text, frames, events }) => [
       ...(/^[^ ].*\.$/.test(text) && !/undefined|NaN/.test(text) ? [] : [`"${text}" is no sentence`]),
       ...(frames.length + events.length > 0 ? [] : [`"${text}" has no proof`]),
+      ...(frames.some(({ paths }) => paths.join() === 'header.correlationId') ? [`"${text}" has only an id`] : []),
       // A truncated frame has no number.
       ...frames.flatMap(({ stream, n, paths }) =>
         n === null

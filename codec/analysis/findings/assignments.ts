@@ -9,7 +9,7 @@ import { hasCode } from './codes.ts'
 import { inFrame, sentences, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
 import { type FindingRule, LONG_RECOVERY_MICROS, unique } from './rule.ts'
-import { adviseFor } from './settings.ts'
+import { adviseFor, adviseToReadFromStart, NEW_GROUP_CAVEAT } from './settings.ts'
 
 /** What is wrong with the assignment of one generation. */
 interface Misassignment {
@@ -109,7 +109,7 @@ function describeMisassignment(
     isNewer && leader
       ? adviseFor(
           leader,
-          "If they are new, the group's leader notices them only after {metadataAge}. Lower that, or restart a member.",
+          `If they are new, the group's leader notices them only after {metadataAge}. Members that start at the latest offset will skip their records so far, so ${adviseToReadFromStart(leader)} before the next rebalance.`,
         )
       : ''
   const own = assignments.get(foreign?.memberId ?? '')
@@ -121,7 +121,7 @@ function describeMisassignment(
     end: round.stableUntil,
     what: sentences(claims),
     advice: differ
-      ? `The members subscribe to different topics, which the assignor of ${nameOf(round.leaderId)} ignores. Give each application its own group id.`
+      ? `The members subscribe to different topics, which the assignor of ${nameOf(round.leaderId)} ignores. Give each application its own group id. ${NEW_GROUP_CAVEAT}`
       : stale,
     evidence: [
       ...claims,

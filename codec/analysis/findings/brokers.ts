@@ -10,7 +10,7 @@ import { type LeaderChange, NO_LEADER, type Partition } from '../model/partition
 import type { Wait } from '../model/waits.ts'
 import { isReplicaShortage } from '../usual-errors.ts'
 import { hasCode } from './codes.ts'
-import { type Claim, type Claims, closeOf, endsOf, inFrame, MAX_STEPS, openingOf, sentences, step } from './evidence.ts'
+import { type Claim, type Claims, closeOf, inFrame, MAX_STEPS, openingOf, sentences, step } from './evidence.ts'
 import { type Finding, positionOf, type RuleResult } from './finding-log.ts'
 import {
   EFFECT_MARGIN_MICROS,
@@ -180,13 +180,14 @@ function describeMoves(moved: readonly LeaderChange[], start: number | undefined
 const isShortageEffect = ({ short }: Harm, { error, start }: Finding, from: number): boolean =>
   short.length > 0 && start >= from && (isReplicaShortage(error) || error === ERROR.REQUEST_TIMED_OUT)
 
-function describeStop(model: ClusterModel, { outage, isLong }: JudgedOutage): Claim {
+function describeStop(model: ClusterModel, { outage, isLong, stall }: JudgedOutage): Claim {
   const { listener, start, refused, closed, node, hasWorked, hasHandedOver } = outage
   const name = model.brokers.describe(listener)
   const title = node === null ? `The broker at ${name}` : `${capitalise(name)} (${listener.address})`
   const failure = refused.some(({ connection }) => connection.failure === 'refused') ? 'refused' : 'ignored'
   const how = refused.length === 0 ? 'closed its connections' : `${failure} connections`
-  const proofs = [...endsOf(closed).map(closeOf), ...endsOf(refused).map(openingOf)]
+  const shown = closed.find(({ party }) => party === stall?.session.party) ?? closed[0]
+  const proofs = [shown && closeOf(shown), refused[0] && openingOf(refused[0])]
   if (!hasWorked)
     return step('The broker is down', `${title} is down: it ${how} from ${formatTime(start)} on.`, ...proofs)
   if (!hasHandedOver || isLong)

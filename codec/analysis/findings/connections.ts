@@ -166,6 +166,8 @@ const MIN_IDLE_TIMEOUT_MICROS = 10e6
 
 /** Nobody limits requests to less. */
 const MIN_REFUSED_BYTES = 4096
+const SEND_LESS =
+  "Raise the broker's socket.request.max.bytes or a proxy's limit. Or lower {requestSize}, if every record still fits."
 
 export const closedByBroker: FindingRule = (context) => ({
   close(session, time) {
@@ -227,7 +229,7 @@ function draftOversized(model: ClusterModel, session: Session, request: number) 
   const size = formatSize(model.list.size(request))
   return failureDraft({
     what: () => `${formatDrop(model, session, request)}, likely because it has ${size}.`,
-    advice: adviseFor(session.party, "Lower {requestSize}, or raise the broker's socket.request.max.bytes."),
+    advice: adviseFor(session.party, SEND_LESS),
     evidence: [
       step('A large request is sent', `The request has ${size}.`, inFrame(request, 'size')),
       step('No response comes', 'The connection is closed.', closeOf(session)),
@@ -277,12 +279,11 @@ function describeDrops(
   const session = parties.sessionOf(list.connection(request))
   const what = `${formatDrop(model, session, request)}, after ${formatDuration(Math.max(0, start - list.time(request)))}.`
   const size = isTooLarge ? ` It has ${formatSize(list.size(request))}, more than any request that got a response.` : ''
+  const isNewConnection = request === session.first && list.apiKey(request) === API.ApiVersions
+  const limit = isNewConnection ? ' For a new connection, it can be max.connections.per.ip.' : ''
   const advice = isTooLarge
-    ? adviseFor(
-        session.party,
-        "Lower {requestSize}, or raise the broker's socket.request.max.bytes or a proxy's limit.",
-      )
-    : 'The log of the broker, or of a proxy before it, has the reason.'
+    ? adviseFor(session.party, SEND_LESS)
+    : `The log of the broker, or of a proxy before it, has the reason.${limit}`
   return {
     severity,
     outcome: isRepaired ? 'recovered' : 'failed',

@@ -34,6 +34,8 @@ function isGrowing(samples: readonly LagSample[]): boolean {
   const rises = (from: LagSample, to: LagSample): boolean =>
     to.time - from.time >= MIN_LAG_STEP_MICROS &&
     to.lag - from.lag > MIN_LAG_SHARE * Math.max(0, to.arrived - from.arrived)
+  // A lag that grows by more than has arrived is that of a consumer which has gone back.
+  if (last.lag - first.lag > last.arrived - first.arrived) return false
   const rate = (last.arrived - first.arrived) / (last.time - first.time)
   return rises(a, b) && rises(b, c) && last.lag - first.lag >= Math.max(MIN_LAG_RECORDS, rate * MIN_LAG_MICROS)
 }
@@ -88,10 +90,8 @@ function describeGrowth({ list }: ClusterModel, growth: Growth): RuleResult {
   const arrived = last.arrived - first.arrived
   const done = arrived - last.lag + first.lag
   const rateOf = (records: number): number => Math.max(0, Math.round((1e6 * records) / length))
-  const more =
-    trend.partitions > 1 ? 'add consumers to share the partitions' : 'spread them over more partitions and consumers'
   const advice = {
-    processing: `Process records faster, or ${more}.`,
+    processing: 'Process records faster.',
     fetching:
       'It spends most of its time waiting for responses that leave records behind. Raise {fetchPartitionBytes} and {fetchMaxBytes}, and check the network.',
     unknown: '',
@@ -178,7 +178,7 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
     what: `${client.name} waited ${formatDuration(end - start)} behind an open transaction on ${where}; ${held}.${whose ? ` ${whose}` : ''}`,
     advice: adviseFor(
       producer?.party ?? UNKNOWN_CLIENT,
-      'Under read_committed it gets nothing until the producer commits or aborts. To limit the wait, lower {transactionTimeout} of the producer.',
+      'Under read_committed it gets nothing until the producer commits or aborts. Lowering {transactionTimeout} of the producer limits the wait, but aborts every transaction that takes longer.',
     ),
     evidence: [
       step(

@@ -23,6 +23,7 @@ import {
 import type { ClusterModel } from '../model/model.ts'
 import type { Sight } from '../model/sight.ts'
 import { inFrame, step } from './evidence.ts'
+import { NEW_GROUP_CAVEAT } from './settings.ts'
 
 /** Healthy clients get these while a topic is created or a leader moves. */
 const STALE_METADATA_ERRORS: readonly number[] = [
@@ -40,9 +41,10 @@ const MIN_PERSISTENT_ATTEMPTS = 3
 /** A new coordinator or topic can take this long to be ready. */
 const LONG_START_MICROS = 15e6
 
-/** To an admin client, "there is none" is an ordinary result: it tries another API, or creates the topic. */
+/** To an admin client, "there is none" is an ordinary result: it tries another API, creates the topic, or does without ACLs. */
 const isAbsence = (apiKey: number, name: string): boolean =>
-  /NOT_FOUND$|^UNKNOWN_TOPIC/.test(name) && /Describe|Delete|OffsetFetch/.test(apiName(apiKey))
+  (/NOT_FOUND$|^UNKNOWN_TOPIC/.test(name) && /Describe|Delete|OffsetFetch/.test(apiName(apiKey))) ||
+  (name === 'SECURITY_DISABLED' && apiName(apiKey) === 'DescribeAcls')
 
 /** For a failure that no later success repairs. */
 function severityOf(apiKey: number, { code, name }: FrameError, attempts: number): FindingSeverity | undefined {
@@ -262,8 +264,10 @@ function describeSeries(
       inFrame(outsiderCommit, 'body.GenerationIdOrMemberEpoch'),
     )
   const advice = outsider
-    ? 'A consumer that assigns its partitions itself needs a group id that no subscribing consumer uses.'
-    : adviseOnError(error, client)
+    ? `A consumer that assigns its partitions itself needs a group id that no subscribing consumer uses. ${NEW_GROUP_CAVEAT}`
+    : adviseOnError(error, apiKey, client)
+  // A nested error code can be elsewhere in other responses.
+  const topLevelPath = path === 'body.ErrorCode' && path
   const [repaired, lasting] = [isLong ? 'delayed' : 'recovered', hasLostRecords ? 'lost' : 'failed'] as const
   return {
     severity,
@@ -275,8 +279,9 @@ function describeSeries(
       step('The request fails', `${got}.`, inFrame(model.list.partner(frames[0]!)), inFrame(frames[0]!, path)),
       outsider,
       frames.length > 1 &&
-        step('The error repeats', `It happens ${formatTimes(frames.length)}.`, inFrame(frames.at(-1)!)),
-      isRepaired && step('The client recovers', `Then ${later}.`, inFrame(failures.at(-1)!.repairedBy ?? -1)),
+        step('The error repeats', `It happens ${formatTimes(frames.length)}.`, inFrame(frames.at(-1)!, topLevelPath)),
+      isRepaired &&
+        step('The client recovers', `Then ${later}.`, inFrame(failures.at(-1)!.repairedBy ?? -1, topLevelPath)),
     ],
     explains: (other) =>
       other.client === client.name &&

@@ -18,7 +18,11 @@ interface EventProof {
   readonly event: 'open' | 'close'
 }
 
-type Proof = FrameProof | FieldRef | EventProof
+interface TimeProof {
+  readonly frame: number
+}
+
+type Proof = FrameProof | TimeProof | FieldRef | EventProof
 
 /** What does not apply is false or undefined, and is left out. */
 type Optional<Item> = Item | false | undefined
@@ -39,11 +43,14 @@ export const step = (title: string, text: string, ...proofs: readonly Optional<P
   proofs,
 })
 
-/** Without a path, it is the frame itself that proves something, such as by its time. A frame of -1 is left out. */
+/** Without a path, it is the frame itself that proves something. A frame of -1 is left out. */
 export const inFrame = (frame: number, ...paths: readonly Optional<string>[]): Proof => ({
   frame,
   paths: paths.filter((path) => typeof path === 'string'),
 })
+
+/** A frame that proves something by its time alone, and so by none of its fields. */
+export const byTime = (frame: number): Proof => ({ frame })
 
 /** The attempt to open a connection, whether it succeeded or not. */
 export const openingOf = (session: Session): Proof => ({ session, event: 'open' })
@@ -102,13 +109,15 @@ function resolveStep(list: FrameList, { title, text, proofs }: Claim): EvidenceS
     if (!proof) continue
     if ('session' in proof) events.push(...toEvents(proof))
     else if (proof.frame >= list.first) {
-      const paths = 'paths' in proof ? proof.paths : [fieldPath(list, proof)]
+      const paths = 'paths' in proof ? [...proof.paths] : []
+      if ('field' in proof) paths.push(fieldPath(list, proof))
       byFrame.set(proof.frame, new Set([...(byFrame.get(proof.frame) ?? []), ...paths]))
     }
   }
+  const isWhole = (frame: number): boolean => proofs.some((one) => one && 'paths' in one && one.frame === frame)
   const frames = [...byFrame].map(([frame, paths]) => ({
     frame,
-    paths: paths.size > 0 ? [...paths] : identifyingFields(list, frame),
+    paths: paths.size > 0 || !isWhole(frame) ? [...paths] : identifyingFields(list, frame),
   }))
   return { title, text, frames, events }
 }
@@ -124,17 +133,17 @@ const namesSubject = ({ entityType, fields }: FieldSchema): boolean =>
 /** Such as the transactional id of a Produce request, which is usually null. */
 const isOptional = ({ nullable, type, tag }: ResolvedField): boolean => tag >= 0 || (nullable && type.kind === 'string')
 
-/** For a frame that proves something by being there: the field that identifies it, and what it is about. */
+/** For a frame that proves something by being there: a request's API, and what it is about. There may be none. */
 function identifyingFields(list: FrameList, frame: number): string[] {
   if (list.kind(frame) !== 'message') return ['size']
   const side = list.isResponse(frame) ? 'response' : 'request'
-  const id = side === 'response' ? 'header.correlationId' : 'header.apiKey'
+  const id = side === 'response' ? [] : ['header.apiKey']
   const [api, version] = [getApi(list.apiKey(frame)), list.version(frame)]
-  if (!api || !inRange(api.versions, version)) return [id]
+  if (!api || !inRange(api.versions, version)) return id
   const { fields } = resolveMessage(messageOf(api, side), version)
   const subject = fields.find((field) => namesSubject(field.schema) && !isOptional(field))
   const shown = subject ?? fields.find(({ name }) => GROUP_EPOCHS.includes(name))
-  return shown ? [id, `body.${shown.name}`] : [id]
+  return shown ? [...id, `body.${shown.name}`] : id
 }
 
 function toEvents({ session: { connection }, event }: EventProof): ConnectionEvent[] {

@@ -99,9 +99,10 @@ function describePolling(list: FrameList, client: Client, { rate, frames }: Floo
 const MIN_STORM_RATE = 20
 const MIN_STORM_MICROS = 2e6
 const STORM_ADVICE: Readonly<Record<number, string>> = {
-  [API.Metadata]: 'Reuse the client and its metadata, and check {metadataAge} and {retryBackoff}.',
-  [API.OffsetCommit]: 'Commit once for each batch of records or each few seconds, not for each record.',
-  [API.FindCoordinator]: 'Reuse the client, which remembers its coordinator, and check {retryBackoff}.',
+  [API.Metadata]: 'Reuse the client and its metadata, and check {metadataAge}.',
+  [API.OffsetCommit]:
+    'Commit once for each batch of records or each few seconds, not for each record, if more may be read again after a crash.',
+  [API.FindCoordinator]: 'Reuse the client, which remembers its coordinator.',
 }
 
 export const requestStorm: FindingRule = () => {

@@ -122,13 +122,17 @@ function describeTimeouts(list: FrameList, group: Group, members: readonly Group
   const timeout = sessionTimeoutMs === undefined ? '' : formatDuration(sessionTimeoutMs * 1000)
   const limit = timeout ? `beyond its session timeout of ${timeout}` : 'likely beyond its session timeout'
   const silence = formatDuration(silenceOf(longest))
+  const remedy =
+    longest.instanceId === undefined
+      ? ', or raise {sessionTimeout}.'
+      : '. A static member can also stop its heartbeats because it has exceeded {pollInterval}.'
   return {
     severity: 'warning',
     outcome: 'delayed',
     subject: { kind: 'group', name: group.name },
     start: members[0]!.lastAccepted!,
     what: `${client} was removed from group ${group.name}${members.length > 1 ? ` ${formatTimes(members.length)}` : ''}: no heartbeat of it got through for ${silence}, ${limit}.`,
-    advice: adviseFor(session!.party, 'Check it for long pauses and its network, or raise {sessionTimeout}.'),
+    advice: adviseFor(session!.party, `Check it for long pauses and its network${remedy}`),
     evidence: [
       timeout !== '' &&
         step(
@@ -230,7 +234,8 @@ export const rebalanceLoop: FindingRule = ({ list, model, notes }) => ({
     return [...model.groups.all.values()].flatMap((group) => {
       const restarts = judgeRestarts(sight, group)
       if (restarts) return describeRestarts(group, restarts)
-      const rejoins = judgeRejoins(model, group, byGroup.get(group.name) ?? [])
+      // Connect's workers rebalance for each connector and task.
+      const rejoins = group.isOfConsumers && judgeRejoins(model, group, byGroup.get(group.name) ?? [])
       return rejoins ? describeRejoins(model, group, rejoins) : []
     })
   },
@@ -262,9 +267,11 @@ function describeRestarts(
   const { session, client } = chain.at(-1)!.member
   const names = formatNames(unique(chain.map(({ member }) => member.client)))
   const party = session?.party
-  const canBeStatic = party && hasSetting(party, 'instanceId') && group.protocol !== 'share'
+  // Under KIP-848, a static member that has crashed shuts its successor out until its session expires.
+  const canReturn = group.protocol === 'classic' || (group.protocol === 'consumer' && !hasVanished)
+  const canBeStatic = party && hasSetting(party, 'instanceId') && group.isOfConsumers && canReturn
   const beStatic = canBeStatic
-    ? adviseFor(party, ' With its own {instanceId}, a quick restart causes no rebalance.')
+    ? adviseFor(party, ' With its own {instanceId}, a restart within the session timeout causes no rebalance.')
     : ''
   const claims = endsOf(chain).flatMap(({ member, time, hasVanished: isGone }) => {
     const next = group.members.find(({ joined }) => joined && joined.time >= time)

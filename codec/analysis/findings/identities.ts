@@ -117,7 +117,10 @@ function describeFencing({ list }: ClusterModel, id: string, fencing: Fencing, r
       ...common,
       start: Math.max(began, list.time(list.first)),
       what: `The transaction ${id} of ${client} was aborted: it was open for ${formatDuration(time - began)}, beyond its timeout of ${formatDuration(timeoutMs * 1000)} (${name}).`,
-      advice: adviseFor(party, 'Commit sooner, or raise {transactionTimeout}.'),
+      advice: adviseFor(
+        party,
+        "Commit sooner, or raise {transactionTimeout} within the broker's transaction.max.timeout.ms.",
+      ),
       evidence: [
         step(
           'The transaction timeout is set',
@@ -312,10 +315,7 @@ function describeMisrouting(
     what: `${sent}, but ${wasKnown ? 'its metadata had already named' : 'newer metadata names'} broker ${leader.value} as the leader.`,
     advice:
       isLong || wasKnown
-        ? adviseFor(
-            client,
-            'If this persists, lower {metadataAge} or upgrade the client, and check that each broker advertises its own address.',
-          )
+        ? 'If this persists, check that each broker advertises its own address, or upgrade the client.'
         : '',
     evidence: leader.frame < request ? steps.toReversed() : steps,
     explains: (other) =>

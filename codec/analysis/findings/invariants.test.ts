@@ -210,3 +210,25 @@ it.each(['review', 'response'])('loses only the findings of a rule whose %s thro
     coverage: { skipped: { 'failed-rule': 1 } },
   })
 })
+
+it('takes the offsets of a topic that starts over for no truncation, though no frame shows its deletion', () => {
+  const scene = new Scene()
+  const [first, second] = [scene.connect(), scene.connect('shop', 2)]
+  first.call(0, 'Metadata v8', {}, metadata(1))
+  for (const i of times(3)) first.call(10 + 10 * i, 'Produce v8', produce(ten), produced(10 + 10 * i))
+  second.call(100, 'Metadata v8', {}, metadata(2))
+  for (const i of times(3)) second.call(110 + 10 * i, 'Produce v8', produce(ten), produced(10 * i))
+  expect(scene.findings()).toEqual([])
+})
+
+it.each([
+  [null, /or raise the session timeout\.$/],
+  ['pod-0', /network\. A static member .* exceeded the poll interval\.$/],
+])('advises a silent member with the instance id %s', (groupInstanceId, advice) => {
+  const scene = new Scene()
+  const link = scene.connect()
+  const member = { groupId: 'g', memberId: 'm', groupInstanceId }
+  link.call(0, 'Heartbeat v3', member)
+  link.call(9000, 'Heartbeat v3', member, { errorCode: 25 })
+  expect(firstOf(scene).advice).toMatch(advice)
+})

@@ -9,14 +9,16 @@ import { isSecretTopic } from '../../nested/secrets/secret-records.ts'
 import { partitionKey } from '../../nested/values/partitioners.ts'
 import { forEachKey } from '../../records/walk-records.ts'
 import type { Session } from '../model/parties.ts'
+import type { Partition } from '../model/partitions.ts'
 import type { OpenedBatch } from '../facts/frame-details.ts'
 import type { FindingDraft } from './finding-log.ts'
 import type { FindingRule, SeenFrame } from './rule.ts'
 import { inFrame, step } from './evidence.ts'
+import { familyOf } from './settings.ts'
 
 interface SeenKey {
   readonly key: Uint8Array
-  readonly topic: number
+  readonly log: Partition
   readonly partition: number
   readonly session: Session
   readonly frame: number
@@ -35,14 +37,23 @@ function formatKey(key: Uint8Array): string {
     : quotedText(text, 60)
 }
 
-export const keyInTwoPartitions: FindingRule = ({ notes, report }) => {
+function adviseOnPartitioners(sessions: readonly Session[]): string {
+  const isMixed = sessions.filter(({ party }) => familyOf(party) === 'librdkafka').length === 1
+  const how = isMixed ? ": partitioner=murmur2_random in librdkafka matches the Java client's default" : ''
+  return `Unless partitions were added, use one partitioner everywhere${how}. The change moves keys once more.`
+}
+
+export const keyInTwoPartitions: FindingRule = ({ model, notes, report }) => {
   const keys = new Map<number, SeenKey>()
   const draft = (frame: SeenFrame, { offset, set }: OpenedBatch, record: number, first: SeenKey): FindingDraft => {
     const layout = decodeListedFrame(frame)
     const topic = notes.topicOf(set.topic)
     const isOneClient =
       first.session.client === frame.session.client && first.session.software === frame.session.software
-    const count = notes.partitionCount(set.topic)
+    const hasGrown = [...first.log.topic.partitions.values()].some(({ addition }) => addition)
+    // Which number of partitions each producer knew is then unknown.
+    const count = hasGrown ? 0 : notes.partitionCount(set.topic)
+    const hasTwoPartitioners = !isOneClient && !hasGrown
     const destinations = [first, { partition: set.partition, session: frame.session }].map(
       ({ partition, session: { client } }) => {
         const fitting =
@@ -59,12 +70,11 @@ export const keyInTwoPartitions: FindingRule = ({ notes, report }) => {
     const path = `${layout.path(layout.parent(layout.at(offset)))}.records[${record}].key`
     const verdict = {
       // One client can choose partitions itself, on purpose.
-      severity: !isOneClient || destinations.every(({ fits }) => fits) ? 'warning' : 'info',
+      severity: hasTwoPartitioners || destinations.every(({ fits }) => fits) ? 'warning' : 'info',
       outcome: 'failed',
       subject: { kind: 'topic', name: topic },
-      what: `${isSecretTopic(topic) ? 'One key' : `Key ${formatKey(first.key)}`} of ${topic} went to ${destinations.map(({ text }) => text).join(' and to ')}, so its records have no order.`,
-      advice:
-        "Use one partitioner everywhere: partitioner=murmur2_random in librdkafka matches the Java client's default. Adding partitions also moves keys.",
+      what: `${isSecretTopic(topic) ? 'One key' : `Key ${formatKey(first.key)}`} of ${topic} went to ${destinations.map(({ text }) => text).join(' and to ')}, so its records have no order.${hasGrown ? ' The topic has got more partitions, which moves keys.' : ''}`,
+      advice: hasTwoPartitioners ? adviseOnPartitioners([first.session, frame.session]) : '',
       evidence: [
         step(
           'A key goes to one partition',
@@ -82,6 +92,10 @@ export const keyInTwoPartitions: FindingRule = ({ notes, report }) => {
         records,
         set: { topic, partition },
       } = batch
+      const log = model.partitions.of(batch.set)
+      // A topic that is created again has new logs.
+      const isCurrent = (other: Partition): boolean =>
+        log.topic.partitions.get(other.index) === (other.mergedInto ?? other)
       let isReported = false
       forEachKey(records, (start, end, record) => {
         if (isReported || end - start > MAX_KEY_BYTES) return
@@ -90,14 +104,15 @@ export const keyInTwoPartitions: FindingRule = ({ notes, report }) => {
         if (!first && keys.size < MAX_KEYS)
           keys.set(hash, {
             key: records.slice(start, end),
-            topic,
+            log,
             partition,
             session: frame.session,
             frame: frame.index,
           })
         if (
-          first?.topic === topic &&
+          first &&
           first.partition !== partition &&
+          isCurrent(first.log) &&
           sameBytes(first.key, records.subarray(start, end))
         )
           isReported = report(frame, String(topic), () => draft(frame, batch, record, first))

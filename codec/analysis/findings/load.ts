@@ -7,10 +7,11 @@ import { fieldPath, type FieldRef } from '../model/observed.ts'
 import type { Client, Session } from '../model/parties.ts'
 import { Samples } from '../model/samples.ts'
 import type { FindingVerdict, RuleResult } from './finding-log.ts'
-import { groupBy, maxBy, type FindingRule, sumOf } from './rule.ts'
+import { groupBy, LONG_DELAY_MICROS, maxBy, type FindingRule, sumOf, unique } from './rule.ts'
 import { hasSetting, settingOf } from './settings.ts'
 import { type Claim, inFrame, openingOf, step } from './evidence.ts'
 import { hasCode } from './codes.ts'
+import type { FrameList } from '../../conversation/frame-list.ts'
 import { hashOf } from '../../conversation/names.ts'
 import { forEachKey } from '../../records/walk-records.ts'
 import type { ClusterModel } from '../model/model.ts'
@@ -91,7 +92,7 @@ function describeSmallBatches(
     outcome: 'inefficient',
     what,
     advice: hasSetting(party, 'linger')
-      ? `To send fewer requests, raise ${settingOf(party, 'linger')}. A flush after each send would defeat that.`
+      ? `To send fewer requests, raise ${settingOf(party, 'linger')}. That does not help if it flushes or waits after each send.`
       : 'To send fewer requests, pass several records to each send.',
     evidence: [
       step(
@@ -147,6 +148,16 @@ export const producerChurn: FindingRule = ({ list, model }) => {
   }
 }
 
+/** Connections that one client opens to a broker one after another, although the earlier ones are still open. */
+function findLeaked(list: FrameList, sessions: readonly Session[]): Session[] {
+  const opened = sessions.filter(({ connection, first }) => !connection.closed && connection.time !== list.time(first))
+  // A pool opens its connections together.
+  const isGradual = (all: Session[]): boolean => all.at(-1)!.firstResponse - all[0]!.firstResponse >= LONG_DELAY_MICROS
+  return groupBy(opened, ({ client, broker }) => `${client} ${broker}`)
+    .filter((all) => all.length >= MANY_PRODUCERS && isGradual(all))
+    .flat()
+}
+
 function judgeChurn(
   { list, parties }: ClusterModel,
   clients: readonly Client[],
@@ -156,8 +167,9 @@ function judgeChurn(
   const frames = starts.flatMap((one) => one[ids > 0 ? 'ids' : 'connections'].list())
   const sessions = frames.flatMap((frame) => (frame < list.first ? [] : parties.sessionOf(list.connection(frame))))
   // One producer has a connection to each leader, and keeps it.
-  const closedShare = sessions.filter(({ connection }) => connection.closed?.by === 'client').length / sessions.length
-  const reconnects = closedShare * sumOf(starts, (one) => one.connections.count)
+  const closed = sessions.filter(({ connection }) => connection.closed?.by === 'client')
+  const abandoned = unique([...closed, ...findLeaked(list, sessions)])
+  const reconnects = (abandoned.length / sessions.length) * sumOf(starts, (one) => one.connections.count)
   const isOneEach = reconnects <= new Set(sessions.map(({ listener }) => listener)).size
   const producers = ids || (isOneEach ? 0 : reconnects)
   const records = sumOf(clients, ({ produced }) => produced)
@@ -293,7 +305,7 @@ function describeSkew({ list }: ClusterModel, skew: Skew, keys: KeySample | unde
     end: Math.max(hot.lastUsed, list.time(source.frame)),
     what: share + noKeys,
     advice: hasOneKey
-      ? 'Most of them have the same key, so one consumer does most of the work. Choose a key with more values.'
+      ? 'Most of them have the same key, so one consumer does most of the work. If they need no common order, choose a key with more values.'
       : '',
     evidence: [
       step('One partition gets most records', share, logEndOf(hot) ?? source),

@@ -43,3 +43,7 @@ it('draws a logged Produce without a number of records, and does not call it tru
   expect(writes.length).toBeGreaterThan(5)
   expect(writes.join()).not.toContain('truncated')
 })
+
+it('takes the records that a log omits for no seek', async () => {
+  expect((await read('omitted-records')).findings).toEqual([])
+})

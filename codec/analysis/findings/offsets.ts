@@ -3,6 +3,7 @@ import { ERROR } from '../../catalog/api-keys.ts'
 import { formatCount, formatDuration, formatNumber } from '../../bytes/quantities.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { fieldPath } from '../model/observed.ts'
+import type { Partition, Topic } from '../model/partitions.ts'
 import type { EarlyCommit, OffsetSkip, Reader, Rewind } from '../model/readers.ts'
 import type { Sight } from '../model/sight.ts'
 import { type Claim, endsOf, inFrame, step } from './evidence.ts'
@@ -18,7 +19,7 @@ import {
   maxBy,
   sumOf,
 } from './rule.ts'
-import { adviseFor, hasSetting } from './settings.ts'
+import { adviseFor, adviseToReadFromStart } from './settings.ts'
 
 const isOutOfRange = ({ error }: Finding): boolean => error === ERROR.OFFSET_OUT_OF_RANGE
 
@@ -49,6 +50,13 @@ function judgeRewind(
   return hasPassed ? 'passed' : 'stuck'
 }
 
+/** A group that commits other topics reads this one from the start on purpose, as each new member does with a changelog. */
+function isRestoring({ partitions }: ClusterModel, { partition, progress, rewind }: Reader): boolean {
+  const hasCommits = (topic: Topic): boolean =>
+    [...topic.partitions.values()].some(({ groups }) => (groups?.get(progress.group ?? '')?.committed.value ?? -1) >= 0)
+  return rewind!.restarts > 0 && !hasCommits(partition.topic) && partitions.topics.some(hasCommits)
+}
+
 export const readAgain: FindingRule = ({ model }) => ({
   review() {
     const renewed = new Set(model.partitions.topicEnds.map(({ topic }) => topic))
@@ -56,6 +64,7 @@ export const readAgain: FindingRule = ({ model }) => ({
       const kind = reader.rewind && judgeRewind(reader, reader.rewind)
       // The offsets of a topic that was created again are those of other records.
       if (kind === 'reset' && renewed.has(reader.partition.topic)) return []
+      if (kind && kind !== 'reset' && isRestoring(model, reader)) return []
       return kind ? { reader, rewind: reader.rewind!, kind } : []
     })
     // Members that replace each other share a rewind.
@@ -136,15 +145,14 @@ function wordRepetition(model: ClusterModel, repetition: Repetition): [what: str
   if (kind === 'reset')
     return [
       `${client.name} reads ${partition.name} again from offset ${offset}: offset ${delivered} was out of range.`,
-      'The log was likely truncated, or the topic created again. Check {offsetReset}.',
+      'The log was likely truncated, or the topic created again.',
     ]
   if (kind === 'uncommitted') {
-    const commit = `Commit after processing${hasSetting(client, 'autoCommit') ? ', or turn on {autoCommit}' : ''}.`
     return [
       `${client.name} read the same records again ${restarts > 1 ? `${formatTimes(restarts)} ` : ''}after a restart, from ${location}: group ${progress.group ?? ''} has no committed offset, and it never commits one.`,
       hasCrashed(model, reader)
         ? 'It ends without leaving the group, so it likely crashes on one of them before its first commit.'
-        : commit,
+        : 'Commit after processing, unless it has to read everything at each start, as a cache does.',
     ]
   }
   const stuck = `${client.name} is stuck at ${location}, which it fetched ${repeats}${restarts > 0 ? ', also after restarts' : ''}.`
@@ -190,7 +198,7 @@ function describeRepetition(model: ClusterModel, all: readonly Repetition[]): Ru
     start,
     end,
     what: what + andMore(all.length),
-    advice: adviseFor(client, advice),
+    advice,
     evidence: [
       step("The consumer's progress", `${partition.name} has been read up to offset ${delivered}.`, before),
       kind !== 'reset' && claimCommitted(reader),
@@ -215,38 +223,84 @@ function describeRepetition(model: ClusterModel, all: readonly Repetition[]): Ru
   }
 }
 
-interface Skip extends OffsetSkip {
+interface Skip extends Omit<OffsetSkip, 'reason'> {
+  readonly reason: OffsetSkip['reason'] | 'new-partition' | 'new-group'
   readonly reader: Reader
 }
 
 export const offsetsSkipped: FindingRule = ({ model }) => ({
   review: (sight) =>
-    byClientAndTopic([...model.reads].flatMap((reader) => judgeSkips(sight, reader)))
+    byClientAndTopic(
+      [...model.reads].flatMap((reader) => [
+        ...judgeSkips(model, sight, reader),
+        ...judgeNewPartition(model, sight, reader),
+      ]),
+    )
       .flatMap((all) => groupBy(all, ({ reason }) => reason))
       .map((all) => describeSkips(model, all)),
 })
 
-function judgeSkips(sight: Sight, reader: Reader): Skip[] {
+/** The members of a new group join within this time. */
+const GROUP_START_MICROS = 10e6
+
+/** A group that starts at the end does so again in each rebalance before its first commit. It merely starts later. */
+function isGroupStarting({ list, groups }: ClusterModel, { partition, progress }: Reader, skip: OffsetSkip): boolean {
+  const first = firstFetchOf(partition, progress.group)
+  const isEarly = first >= list.first && first < skip.lookup && skip.end - list.time(first) < GROUP_START_MICROS
+  const hasNoRestart = groups.all
+    .get(progress.group ?? '')
+    ?.members.every(
+      ({ departure, session }) => ((departure ?? session?.connection.closed)?.time ?? Infinity) > skip.end,
+    )
+  return skip.reason === 'no-commit' && isEarly && hasNoRestart === true && progress.lastCommit > skip.end
+}
+
+function judgeSkips(model: ClusterModel, sight: Sight, reader: Reader): Skip[] {
   const { skips = [], partition, client } = reader
   // Without a commit, what any member of the group has received counts.
   const isSeen = ({ reason, since, end }: OffsetSkip): boolean =>
     reason === 'no-commit' ? sight.sawAll(since, end) : sight.sawAllOf(client, since, end)
-  return skips.filter(isSeen).map((skip) => {
+  return skips.filter(isSeen).flatMap((skip): Skip | [] => {
+    if (isGroupStarting(model, reader, skip)) return { ...skip, reader, reason: 'new-group' }
     // sarama compares its offset with ListOffsets, and so never gets OFFSET_OUT_OF_RANGE.
     const isSeek = skip.reason === 'start' && skip.from >= (partition.logStartOffset.value ?? 0)
-    return { ...skip, reader, reason: isSeek ? 'seek' : skip.reason }
+    const reason = isSeek ? 'seek' : skip.reason
+    // A log that omits the records does not show how far a consumer has come.
+    return reason === 'seek' && model.list.withoutRecords.size > 0 ? [] : { ...skip, reader, reason }
   })
 }
 
-const DELETED = "Records were deleted before it read them. Raise the topic's retention.ms, and check {offsetReset}."
-const SKIP_REASONS: Readonly<Record<OffsetSkip['reason'], readonly [why: string, advice: string]>> = {
-  'out-of-range': ['after OFFSET_OUT_OF_RANGE', "Check {offsetReset} and the topic's retention.ms."],
-  start: ['because its committed offset is before the start of the log', DELETED],
-  'no-commit': [
-    'because it started again without a committed offset',
-    'Commit after processing, and check {offsetReset}.',
-  ],
-  seek: ['likely by a seek', ''],
+/** A group's first Fetch request for a partition; Infinity without one. */
+const firstFetchOf = ({ readers }: Partition, group: string | undefined): number =>
+  [...(readers?.values() ?? [])]
+    .flat()
+    .filter(({ progress }) => progress.group === group)
+    .reduce((first, { fetching }) => Math.min(first, fetching.start?.source.frame ?? Infinity), Infinity)
+
+/** A new group starts at the end on purpose. One that was already reading the topic is owed all of a new partition. */
+function judgeNewPartition({ list }: ClusterModel, sight: Sight, reader: Reader): Skip[] {
+  const { partition, progress, fetching } = reader
+  const { addition: before, topic } = partition
+  if (!before || before.frame < list.first || !fetching.start) return []
+  const { offset: to, committed, listed, source } = fetching.start
+  if (committed?.value !== -1 || listed?.of !== 'end' || listed.offset !== to || to === 0) return []
+  const wasReading = [...topic.partitions.values()].some((one) => firstFetchOf(one, progress.group) < before.frame)
+  const [since, end] = [list.time(before.frame), list.time(source.frame)]
+  if (!wasReading || firstFetchOf(partition, progress.group) < source.frame || !sight.sawAll(since, end)) return []
+  return [
+    { reader, reason: 'new-partition', from: 0, to, start: end, end, source, before, since, lookup: committed.frame },
+  ]
+}
+
+const DELETED =
+  "Records were deleted before it read them. Unless a tool deleted them, raise the topic's retention.ms or retention.bytes."
+const SKIP_REASONS: Readonly<Record<Skip['reason'], string>> = {
+  'out-of-range': 'after OFFSET_OUT_OF_RANGE',
+  start: 'because its committed offset is before the start of the log',
+  'no-commit': 'because it started again without a committed offset',
+  'new-partition': 'because the partition is new, and it started at its end',
+  'new-group': 'because its group rebalanced before its first commit',
+  seek: 'likely by a seek',
 }
 
 function describeSkips({ list }: ClusterModel, all: readonly Skip[]): RuleResult {
@@ -255,19 +309,26 @@ function describeSkips({ list }: ClusterModel, all: readonly Skip[]): RuleResult
   const logStart = partition.logStartOffset.at()
   const wasDeleted =
     (reason === 'out-of-range' || reason === 'start') && logStart !== undefined && from < logStart.value
-  const [why, advice] = SKIP_REASONS[reason]
+  const why = SKIP_REASONS[reason]
+  const lacksCommit = reason === 'no-commit' || reason === 'new-partition'
+  const prevention = reason === 'no-commit' ? 'commit after processing' : adviseToReadFromStart(client)
+  // A reset to the latest offset also skips the records that are still there.
+  const rest =
+    wasDeleted && to > logStart.value ? ` Those from ${logStart.value} on are still there: check {offsetReset}.` : ''
+  const recovery = lacksCommit ? `To read them, stop the group and reset its offsets. In future, ${prevention}.` : ''
   const total = formatNumber(sumOf(all, (one) => one.to - one.from))
   return {
-    severity: reason === 'seek' ? 'info' : 'error',
+    severity: reason === 'seek' || reason === 'new-group' ? 'info' : 'error',
     outcome: 'lost',
     subject: { kind: 'partition', name: partition.name },
     what: `${client.name} skipped ${formatCount(to - from, 'offset')} of ${partition.name}, from ${from} to ${to}, ${why}.${all.length > 1 ? ` In all it skipped ${total} of ${partition.topic.name}.` : ''}`,
-    advice: adviseFor(client, wasDeleted ? DELETED : advice),
+    advice: wasDeleted ? adviseFor(client, DELETED + rest) : recovery,
     evidence: [
-      step("The consumer's position", `The next offset to read from ${partition.name} is ${from}.`, before),
+      reason === 'new-partition'
+        ? step('The partition is new', `${partition.name} appears while the group reads its topic.`, before)
+        : step("The consumer's position", `The next offset to read from ${partition.name} is ${from}.`, before),
       wasDeleted && step('The start of the log', `The log starts at offset ${logStart.value}.`, logStart),
-      reason === 'no-commit' &&
-        step('No offset is committed', 'Its group has no committed offset.', inFrame(all[0]!.lookup)),
+      lacksCommit && step('No offset is committed', 'Its group has no committed offset.', inFrame(all[0]!.lookup)),
       step('The consumer skips ahead', `${client.name} fetches offset ${to}.`, source),
     ],
     frames: all.map((one) => one.source.frame),

@@ -59,10 +59,16 @@ function describeUnconfirmed(
 export const logTruncated: FindingRule = ({ model }) => ({
   review: (sight) =>
     groupBy(
-      model.writes.truncations.all.filter((one) => isSeen(model, sight, one)),
+      model.writes.truncations.all.filter((one) => isSeen(model, sight, one) && !spansTwoLogs(model, one)),
       ({ partition }) => partition,
     ).map((all) => describeTruncation(model, all)),
 })
+
+/** Clients bring their offsets to a topic that was created again, and the capture can show its new id only later. */
+const spansTwoLogs = ({ partitions }: ClusterModel, { partition, before, write }: Truncation): boolean =>
+  partitions.topicEnds.some(
+    ({ topic, renewal }) => topic === partition.topic && renewal !== undefined && (!write || renewal > before.frame),
+  )
 
 /** After a gap, a lower offset can belong to the retry of a batch that was not seen. */
 function isSeen({ list, parties }: ClusterModel, sight: Sight, { before, after, time }: Truncation): boolean {
@@ -93,7 +99,7 @@ function describeTruncation({ list, parties }: ClusterModel, all: readonly Trunc
     advice:
       write && write.acks !== ACKS_ALL
         ? `With acks=1, only the leader has a record at first. ${adviseToAwaitAll(party)}, and check that ${unclean}.`
-        : `Check that ${unclean}, and that min.insync.replicas is at least 2.`,
+        : `Check that ${unclean}, and that the topic has three replicas with min.insync.replicas=2.`,
     evidence: [
       step(
         'The log before',

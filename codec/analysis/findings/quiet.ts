@@ -21,6 +21,7 @@ import {
   LONG_RECOVERY_MICROS,
   maxBy,
   sumOf,
+  unique,
 } from './rule.ts'
 import { adviseFor, adviseToReadFromStart } from './settings.ts'
 
@@ -94,13 +95,16 @@ function describeEmptyStart({ list }: ClusterModel, start: Start): RuleResult {
   const starts = readers.map(({ fetching }) => fetching.start!)
   const last = maxBy(readers, ({ fetching }) => fetching.run.last).fetching.run.last
   const before = formatCount(skippedBy(start), 'offset')
+  const remedy = readers.some(({ progress }) => progress.lastCommit > -Infinity)
+    ? 'stop the group and reset its offsets to the earliest: it has committed since'
+    : `${adviseToReadFromStart(client)} before the group has committed`
   return {
     severity: 'info',
     outcome: 'open',
     subject: { kind: 'topic', name: partition.topic.name },
     end: list.time(last),
     what: `${client.name} gets no records: it ${formatStart(start)}. The ${before} before that stay unread, and no new record has arrived.`,
-    advice: lacksCommit ? adviseToReadFromStart(client) : '',
+    advice: lacksCommit ? `To read them, ${remedy}.` : '',
     evidence: [
       lacksCommit &&
         step(
@@ -258,11 +262,20 @@ export const noPartitions: FindingRule = ({ model }) => ({
     }),
 })
 
-function describeIdle({ list }: ClusterModel, group: Group, idle: readonly GroupMember[]): RuleResult {
+/** Members outside the capture can own more partitions, so those of Metadata are counted. */
+function explainIdle({ topics }: ClusterModel, { current, assignor, protocol }: Group): string {
+  const names = [...current.values()].flatMap(({ assignment }) => assignment.value?.map(({ topic }) => topic) ?? [])
+  const counts = unique(names).map((name) => topics.partitionCounts.get(topics.nameOf(name)) ?? Infinity)
+  if (protocol === 'share' || counts.length === 0 || counts.some((count) => count >= current.size)) return ''
+  if (sumOf(counts, Number) < current.size)
+    return 'Each partition has one consumer in a group, and there are more members than partitions.'
+  return assignor.value === 'range'
+    ? 'The range assignor divides each topic separately. A round-robin or sticky assignor spreads the partitions of all topics.'
+    : ''
+}
+
+function describeIdle(model: ClusterModel, group: Group, idle: readonly GroupMember[]): RuleResult {
   const { assignment, frames, lastAccepted: end = 0 } = idle[0]!
-  const others = [...group.current.values()].filter((one) => one.assignment.value?.length)
-  const hasOneEach =
-    others.length > 0 && others.every((one) => one.assignment.value!.every(({ partitions }) => partitions.length === 1))
   const none = `${formatNames(idle.map(({ client }) => client))} of group ${group.name} ${idle.length > 1 ? 'have' : 'has'} no partitions assigned`
   return {
     severity: 'info',
@@ -270,9 +283,7 @@ function describeIdle({ list }: ClusterModel, group: Group, idle: readonly Group
     subject: { kind: 'group', name: group.name },
     end,
     what: `${none}, and so nothing to read.`,
-    advice: hasOneEach
-      ? 'Each partition has one reader in a group, and there are more members than partitions. Add partitions, or use fewer members.'
-      : '',
+    advice: explainIdle(model, group),
     evidence: [
       step('The assignment is empty', `${none}.`, ...idle.map((one) => one.assignment.at())),
       step(
@@ -282,7 +293,7 @@ function describeIdle({ list }: ClusterModel, group: Group, idle: readonly Group
       ),
     ],
     frames: idle.map((one) => one.assignment.frame),
-    path: fieldPath(list, assignment.at()!),
+    path: fieldPath(model.list, assignment.at()!),
   }
 }
 

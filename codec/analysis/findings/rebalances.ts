@@ -117,6 +117,10 @@ function describeStraggler({ member, how, reminders }: Straggler): [Claim, advic
   const { client, session, frames } = member
   const accepted = inFrame(frames.accepted, 'body.ErrorCode')
   const party = session!.party
+  const leaving =
+    member.instanceId === undefined
+      ? 'If it has exited, close the consumer before that.'
+      : 'A static member does not leave when it closes.'
   if (how === 'silent')
     return [
       step(
@@ -125,14 +129,12 @@ function describeStraggler({ member, how, reminders }: Straggler): [Claim, advic
         accepted,
         closeOf(session!),
       ),
-      adviseFor(
-        party,
-        'Close the consumer before it exits. Until {sessionTimeout} has passed, the coordinator waits for it.',
-      ),
+      adviseFor(party, `${leaving} Until {sessionTimeout} has passed, the coordinator waits for it.`),
     ]
   const heartbeats = reminders
     ? [reminders.first, reminders.last].map((frame) => inFrame(frame, 'body.ErrorCode'))
     : [accepted]
+  const busy = `A consumer does that once it has finished its records, so ${client} was likely busy.`
   const duty = how === 'busy' ? 'join again' : 'release its partitions'
   return [
     step(
@@ -140,7 +142,7 @@ function describeStraggler({ member, how, reminders }: Straggler): [Claim, advic
       `It waited for ${client}, which kept sending heartbeats but did not ${duty}.`,
       ...heartbeats,
     ),
-    `A member does that once it has finished its records, so ${client} was likely busy. ${adviseOnPolling(party)}.`,
+    `${busy} ${adviseOnPolling(party)}.`,
   ]
 }
 
@@ -164,7 +166,7 @@ function describeHeld(group: Group, all: readonly HeldRebalance[]): RuleResult {
     start,
     end,
     what: sentences([wait, cause]),
-    advice,
+    advice: group.isOfConsumers ? advice : '',
     evidence:
       cause && last >= 0
         ? [

@@ -53,7 +53,7 @@ it('proves each claim about a dead broker in a step of its own', async () => {
     'orders-2 moved to broker 1 after 11.2 s.',
     'Writes with acks=all stalled for 12.0 s.',
   ])
-  expect(evidence[3]!.frames[0]!.paths).toEqual(['header.correlationId', 'body.Responses'])
+  expect(evidence[3]!.frames[0]!.paths).toEqual([])
   expect(evidence[1]!.events).toContainEqual(expect.objectContaining({ kind: 'refused', by: 'broker' }))
   expect(evidence[2]!.frames[0]!.paths).toEqual([
     expect.stringMatching(/^body\.Topics\[\d]\.Partitions\[\d]\.LeaderId$/),

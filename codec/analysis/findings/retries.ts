@@ -7,6 +7,7 @@ import type { Client } from '../model/parties.ts'
 import { isRetriable } from '../model/retries.ts'
 import type { Resend } from '../model/writes.ts'
 import { isTransientError } from '../usual-errors.ts'
+import { adviseOnError } from './error-text.ts'
 import type { FindingVerdict } from './finding-log.ts'
 import { formatTimes, LONG_RECOVERY_MICROS, type FindingRule } from './rule.ts'
 import { adviseFor } from './settings.ts'
@@ -100,7 +101,7 @@ function describeRetries(
   const retried = `${client.name} retried ${apiName(apiKey)} ${formatTimes(frames.length)} after ${after}${isLong ? `, for ${formatDuration(delay)}` : ''}.`
   const success = isIdempotent && !error ? ' It is idempotent, so the broker stored the batch once.' : ' It succeeded.'
   const advice = error
-    ? 'Remove the cause, or raise {retryBackoff}.'
+    ? adviseOnError(error, apiKey, client)
     : 'Check the broker and the network, and {responseTimeout}.'
   const repaired = isLong ? 'delayed' : 'recovered'
   return {

@@ -59,6 +59,7 @@ export function adviseIdempotence(client: Named, hasAcksAll: boolean): string {
   const needs = [
     ...(hasAcksAll ? [] : [acksAllOf(client)]),
     ...(familyOf(client) === 'sarama' ? [`${settingOf(client, 'inFlight')} to 1`] : []),
+    ...(familyOf(client) === 'java' ? [`${settingOf(client, 'inFlight')} to at most 5`] : []),
   ]
   const first = needs.length > 0 ? ` For that, also set ${needs.join(' and ')}.` : ''
   return `Turn on ${settingOf(client, 'idempotence')}, so that the broker stores a resent batch once.${first}`
@@ -70,14 +71,18 @@ const EARLIEST: Partial<Record<ClientFamily, string>> = {
   kafkajs: 'true',
 }
 
+/** A clause in lower case. It has no effect on a partition with a committed offset. */
 export function adviseToReadFromStart(client: Named): string {
   const family = familyOf(client)
-  const how = family
-    ? `set ${settingOf(client, 'offsetReset')} to ${EARLIEST[family] ?? 'earliest'}`
+  return family
+    ? `set ${settingOf(client, 'offsetStart')} to ${EARLIEST[family] ?? 'earliest'}`
     : 'start at the earliest offset'
-  return `To read them, ${how} before the group has committed.`
 }
 
+export const NEW_GROUP_CAVEAT = "Set a new group's offsets first, or it can skip or repeat records."
+
 /** Without a full stop. */
-export const adviseOnPolling = (client: Named): string =>
-  hasSetting(client, 'pollRecords') ? adviseFor(client, 'Lower {pollRecords}') : 'Poll more often'
+export function adviseOnPolling(client: Named): string {
+  if (hasSetting(client, 'pollRecords')) return adviseFor(client, 'Lower {pollRecords} if it is above 1')
+  return familyOf(client) === 'librdkafka' ? 'Poll more often' : 'Finish each batch of records sooner'
+}

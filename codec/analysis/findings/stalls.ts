@@ -142,7 +142,11 @@ function describeStall(model: ClusterModel, all: readonly Stall[], readers: read
   const names = formatNames(all.map((one) => one.partition.name))
   const them = all.length > 1 ? 'them' : 'it'
   const position = reader?.position.at()
-  const where = position && all.length === 1 ? ` at offset ${position.value}` : ''
+  // A client fetches ahead of its application, so the commit is nearer to a record on which that fails.
+  const committed = reader?.progress.committed.at()
+  const isBehind = position && committed && committed.value >= 0 && committed.value < position.value
+  const progress = isBehind ? ` Its committed offset in ${partition.name} is ${committed.value}.` : ''
+  const where = position && !isBehind && all.length === 1 ? ` at offset ${position.value}` : ''
   const stop = reader
     ? `stopped fetching ${names}${where} at ${formatTime(start)}`
     : `has not fetched ${names} since it got ${them} at ${formatTime(start)}`
@@ -166,8 +170,14 @@ function describeStall(model: ClusterModel, all: readonly Stall[], readers: read
         active.position.at(),
       ),
   ]
+  // A member can own partitions for others that fetch them, as the driver of micro-batches does.
+  const isFetcher = readers.some((one) => one.lastFetch >= 0)
   // Kafka Streams pauses partitions while it restores their state.
-  const isAlarm = (waiting > 0 || all.every(({ isCertain }) => isCertain)) && group.assignor.value !== 'stream'
+  const isAlarm =
+    (waiting > 0 || (isFetcher && all.every(({ isCertain }) => isCertain))) && group.assignor.value !== 'stream'
+  const advice = active
+    ? `Check whether the application has paused ${them}, or has a thread for ${them} that is blocked.`
+    : "Check the client's log and threads. Its heartbeats keep the group from giving the partitions to another member."
   return {
     severity: isAlarm ? 'warning' : 'info',
     outcome: 'open',
@@ -175,10 +185,8 @@ function describeStall(model: ClusterModel, all: readonly Stall[], readers: read
     subject: { kind: 'partition', name: partition.name },
     start,
     end,
-    what: `${client} ${stop}. ${owns}.${behind}${active ? ` It goes on fetching ${active.partition.name}.` : ''}`,
-    advice: active
-      ? `Check whether the application has paused ${them}, or has a thread for ${them} that is blocked.`
-      : "Check the client's log and threads. Its heartbeats keep the group from giving the partitions to another member.",
+    what: `${client} ${stop}. ${owns}.${progress}${behind}${active ? ` It goes on fetching ${active.partition.name}.` : ''}`,
+    advice: isFetcher || isAlarm ? advice : '',
     evidence: [
       step('The consumer does not fetch', `${client} ${stop}.`, member.assignment.at(), position, inFrame(lastFetch)),
       ...later,

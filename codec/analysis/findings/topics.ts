@@ -28,20 +28,25 @@ export const topicDeleted: FindingRule = ({ list, model }) => ({
   },
 })
 
-function claimDeletion({ list, parties }: ClusterModel, { topic, deletion }: TopicEnd): Claim | undefined {
-  if (!deletion) return undefined
+function claimDeletion({ list, parties }: ClusterModel, { topic, deletion, denial }: TopicEnd): Claim | undefined {
+  if (!deletion)
+    return (
+      denial &&
+      step('The topic is gone', `${topic.name} was likely deleted while in use: a broker no longer knew it.`, denial)
+    )
   const { request, response } = deletion
   const { client } = parties.sessionOf(list.connection(request))
   const text = `${client} deleted ${topic.name} at ${formatTime(list.time(request))}, while it was in use.`
   return step('The topic is deleted', text, inFrame(request), inFrame(response))
 }
 
-function claimRenewal({ list }: ClusterModel, { topic, deletion, renewal }: TopicEnd): Claim | undefined {
+function claimRenewal({ list }: ClusterModel, { topic, deletion, denial, renewal }: TopicEnd): Claim | undefined {
   if (renewal === undefined) return undefined
   const when = formatTime(list.time(renewal))
-  const text = deletion
-    ? `At ${when} it exists again, as a new topic without the old records.`
-    : `${topic.name} was deleted and created again: at ${when} it has another topic id.`
+  const text =
+    (deletion ?? denial)
+      ? `At ${when} it exists again, as a new topic without the old records.`
+      : `${topic.name} was deleted and created again: at ${when} it has another topic id.`
   return step('The topic is created again', text, inFrame(renewal))
 }
 
@@ -75,8 +80,7 @@ function describeEnd(model: ClusterModel, topicEnd: TopicEnd): RuleResult {
     frames: [first],
     path: 'header',
     explains: (other) =>
-      EFFECT_ERRORS.includes(other.error) &&
       isWithinMargin(other, start, end + EFFECT_MARGIN_MICROS) &&
-      isAboutIt(other),
+      (hasCode(other, 'request-storm') || (EFFECT_ERRORS.includes(other.error) && isAboutIt(other))),
   }
 }

@@ -2,14 +2,14 @@
 import { API, apiName } from '../../catalog/api-keys.ts'
 import { formatDuration } from '../../bytes/quantities.ts'
 import type { Wait } from '../model/waits.ts'
-import { type Claim, closeOf, inFrame, step } from './evidence.ts'
+import { byTime, type Claim, closeOf, inFrame, step } from './evidence.ts'
 import { formatTime, lengthOf, maxBy } from './rule.ts'
 
 /** Its request, and the response or close that ended it. */
 export function proveWait({ session, request, apiKey, isAnswered, response }: Wait): Claim['proofs'] {
   return [
     inFrame(request, apiKey === API.Produce && 'body.Acks'),
-    isAnswered ? inFrame(response ?? -1) : closeOf(session),
+    isAnswered ? byTime(response ?? -1) : closeOf(session),
   ]
 }
 
@@ -24,7 +24,7 @@ export function claimWait(wait: Wait): Claim {
 
 const RESPONDS_MEANWHILE = 'Meanwhile, the broker responds in time on another connection.'
 export const claimMeanwhile = (wait: Wait | undefined): Claim | undefined =>
-  wait && step('The broker still responds', RESPONDS_MEANWHILE, inFrame(wait.meanwhile))
+  wait && step('The broker still responds', RESPONDS_MEANWHILE, byTime(wait.meanwhile))
 
 /** Proves that a stall repeats: the longest of the waits that do not overlap the one shown. */
 export function claimRepeat(waits: readonly Wait[], shown: Wait): Claim | undefined {

@@ -12,7 +12,7 @@ import type { ClusterModel } from '../model/model.ts'
 import type { Partition } from '../model/partitions.ts'
 import { type Wait } from '../model/waits.ts'
 import { hasCode } from './codes.ts'
-import { type Claim, closeOf, endsOf, inFrame, openingOf, sentences, step } from './evidence.ts'
+import { byTime, type Claim, closeOf, endsOf, inFrame, openingOf, sentences, step } from './evidence.ts'
 import type { Finding, RuleResult } from './finding-log.ts'
 import { EFFECT_MARGIN_MICROS, type FindingRule, groupBy, lengthOf, maxBy, type RuleContext, unique } from './rule.ts'
 import { claimMeanwhile, claimRepeat, claimWait, proveWait } from './wait-evidence.ts'
@@ -54,7 +54,7 @@ function describeSlowPath(model: ClusterModel, delay: Delay): RuleResult {
   const { frame, latency, count } = listener.fastest!
   const others = [...model.parties.listeners.values()].filter((one) => one !== listener && one.fastest)
   const quickest = others.length > 0 ? maxBy(others, (one) => -one.fastest!.latency) : undefined
-  const exchange = (response: number) => [inFrame(model.list.partner(response)), inFrame(response)]
+  const exchange = (response: number) => [model.list.partner(response), response].map(byTime)
   const evidence = [
     step(
       'This broker is always slow',
@@ -273,7 +273,7 @@ function describeLosses(model: ClusterModel, { waits, cause }: Losses, delay: De
         step(
           'The connection is idle',
           `A connection is idle for ${idle!} before a request.`,
-          inFrame(lastResponseFrame),
+          byTime(lastResponseFrame),
           inFrame(shortest.request),
         ),
         step('Requests get no response', lost.text, ...endsOf(since).flatMap(proveWait)),

@@ -10,6 +10,7 @@ import {
   Group,
   type GroupProtocol,
   isSameAssignment,
+  isUnknownAssignment,
   GroupMember,
   owesRevocation,
   parseAssignment,
@@ -104,12 +105,7 @@ export class Groups {
     if (apiKey === API.JoinGroup) handleJoinResponse(frame, group, member, body)
     else if (apiKey === API.SyncGroup) this.#handleSyncResponse(frame, group, member, sent, body)
     else if (apiKey !== API.Heartbeat) this.#handleHeartbeatResponse(frame, group, member, body)
-    else if (member.status.value === undefined) {
-      member.status.infer('member', frame, 'ErrorCode')
-      member.epoch.infer(sent.generationId ?? -1, frame, 'ErrorCode')
-      if (group.generation.value === undefined) group.generation.infer(sent.generationId ?? -1, frame, 'ErrorCode')
-      if (group.state.value === undefined) group.state.infer('Stable', frame, 'ErrorCode')
-    }
+    else if (member.status.value === undefined) adoptMember(frame, group, member, sent)
   }
 
   /**
@@ -149,7 +145,7 @@ export class Groups {
     if (generationId >= (group.generation.value ?? -1) && group.state.value !== 'PreparingRebalance')
       group.state.infer('Stable', frame, 'ErrorCode')
     if (assignments.length === 0) {
-      if (assignment instanceof Uint8Array)
+      if (assignment instanceof Uint8Array && !isUnknownAssignment(assignment))
         this.#assign(frame, group, member, parseAssignment(assignment), 'Assignment')
       return
     }
@@ -157,6 +153,7 @@ export class Groups {
     const plan = new Map(assignments.map((one) => [one.memberId, parseAssignment(one.assignment)]))
     for (const other of group.current.values())
       if (!plan.has(other.id) && other.status.value !== 'joining') drop(frame, group, other, 'ErrorCode')
+    if (assignments.some((one) => isUnknownAssignment(one.assignment))) return
     for (const [id, topics] of plan) {
       const isOwn = id === member.id
       if (group.current.has(id) || !group.members.findLast((one) => one.id === id)?.departure)
@@ -187,7 +184,11 @@ export class Groups {
     field: string | undefined,
     source = frame.index,
   ): void {
-    if (!group.isOfConsumers || isSameAssignment(member.period?.topics, topics)) return
+    if (!group.isOfConsumers) return
+    if (isSameAssignment(member.period?.topics, topics)) {
+      if (field !== undefined) member.assignment.confirm(frame, field)
+      return
+    }
     // A member that crashes sends nothing, but its partitions go to others. Only share groups share them.
     if (group.protocol !== 'share') this.#transferOwnership(frame, group, member, topics, field ?? 'ErrorCode')
     endPeriod(member, frame.time)
@@ -224,6 +225,15 @@ export class Groups {
         if (group.protocol === 'consumer') drop(frame, group, other, field)
       }
   }
+}
+
+/** The first heartbeat of a member that joined before the capture began. */
+function adoptMember(frame: SeenFrame, group: Group, member: GroupMember, sent: Fields): void {
+  member.instanceId = sent.groupInstanceId ?? undefined
+  member.status.infer('member', frame, 'ErrorCode')
+  member.epoch.infer(sent.generationId ?? -1, frame, 'ErrorCode')
+  if (group.generation.value === undefined) group.generation.infer(sent.generationId ?? -1, frame, 'ErrorCode')
+  if (group.state.value === undefined) group.state.infer('Stable', frame, 'ErrorCode')
 }
 
 function accept({ index, time }: SeenFrame, member: GroupMember): void {

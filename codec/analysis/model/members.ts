@@ -133,6 +133,10 @@ export const parseAssignment = (bytes: Uint8Array): AssignedTopic[] =>
     })),
   )
 
+/** Whether it has topics in a format that is not known, such as that of Faust. */
+export const isUnknownAssignment = (bytes: Uint8Array): boolean =>
+  bytes.length >= 6 && int32At(bytes, 2) > 0 && memberTopics(bytes, 0, bytes.length, true).length === 0
+
 export const isSameAssignment = (a: readonly AssignedTopic[] | undefined, b: readonly AssignedTopic[]): boolean =>
   JSON.stringify(a) === JSON.stringify(b)
 

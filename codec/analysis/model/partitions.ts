@@ -82,6 +82,11 @@ export class Partition {
   batches: BatchIndex | undefined
   leaderEpochs: Observed<number> | undefined
   followerWatermarks: Map<number, Observed<number>> | undefined
+  /**
+   * Where it is first listed, if Metadata had listed its topic without it.
+   * @internal
+   */
+  addition: FieldRef | undefined
   /** Set if it has turned out to be the same as another. */
   mergedInto: Partition | undefined
   /** The one that was merged into it. */
@@ -113,14 +118,19 @@ export interface LeaderChange {
 export interface TopicEnd {
   readonly topic: Topic
   readonly deletion: { readonly request: number; readonly response: number } | undefined
-  /** The first response with the id of its successor. */
+  /** The first response with its successor. */
   renewal: number | undefined
+  /** The first Produce or Fetch response that no longer knew it. */
+  denial?: FieldRef | undefined
   /** When a Produce, a Fetch or a commit last succeeded on it, and whether that was shortly before. */
   readonly lastUsed: number
   readonly wasInUse: boolean
 }
 
 const MAX_IDLE_MICROS = 10e6
+/** Brokers learn of a deletion one by one. */
+const MAX_STALE_MICROS = 0.5e6
+const METADATA_WITH_IDS = 10
 
 function lastUseOf({ partitions }: Topic): number {
   let latest = -Infinity
@@ -147,10 +157,14 @@ export class Partitions {
   /** The deleted topics that have no successor yet, and the ends whose successor the current frame names. */
   readonly #deleted = new Map<Topic, TopicEnd>()
   readonly #renewed: TopicEnd[] = []
+  /** Topics that a broker no longer knows, although it has served them: the first such response. */
+  readonly #denied = new Map<Topic, FieldRef>()
   history: ValueHistory | undefined
   readonly #topics = new Map<number, Topic>()
   /** By topic: the number of its topic id. */
   readonly #ids = new Map<number, number>()
+  /** By topic: the first whole Metadata response with its partitions. */
+  readonly #firstListings = new Map<Topic, number>()
 
   constructor(
     private readonly reader: FactReader,
@@ -186,6 +200,7 @@ export class Partitions {
 
   takeResponse(frame: SeenFrame): void {
     const { apiKey, details, asked } = frame
+    if (apiKey === API.Metadata && this.#denied.size + this.#deleted.size > 0) this.#handleReturns(frame)
     if (this.#renewed.length > 0) for (const end of this.#renewed.splice(0)) end.renewal = frame.index
     if (apiKey === API.DeleteTopics && asked) this.#handleDeletion(frame, asked.facts.topics)
     for (let i = 0; i < details.rows.length; i++) {
@@ -209,6 +224,16 @@ export class Partitions {
     }
   }
 
+  /** Where Metadata has no topic ids, a topic is new if it is listed after it was gone. */
+  #handleReturns({ list, index, details, time }: SeenFrame): void {
+    for (const topic of new Set(details.rows.map((row) => this.#topicOf(row.topic)))) {
+      const gone = this.#denied.get(topic)?.frame ?? this.#deleted.get(topic)?.deletion?.response
+      if (gone === undefined || time - list.time(Math.max(gone, list.first)) < MAX_STALE_MICROS) continue
+      if (list.version(index) >= METADATA_WITH_IDS) this.#denied.delete(topic)
+      else this.#renew(topic)
+    }
+  }
+
   /** A topic that was deleted and created again has a new id, and starts over. */
   #renew(topic: Topic): void {
     let end = this.#deleted.get(topic)
@@ -217,9 +242,14 @@ export class Partitions {
       end = { topic, deletion: undefined, renewal: undefined, lastUsed, wasInUse: lastUsed > -Infinity }
       pushBounded(this.topicEnds, end)
     }
+    end.denial = this.#denied.get(topic)
+    this.#denied.delete(topic)
     this.#deleted.delete(topic)
+    this.#ids.delete(topic.id)
     this.#renewed.push(end)
     topic.partitions.clear()
+    this.#firstListings.delete(topic)
+    this.reader.topics.partitionCounts.delete(topic.name)
   }
 
   #handleMetadata(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
@@ -231,11 +261,18 @@ export class Partitions {
       partitionCounts.set(name, row.partition + 1)
     this.#setLeader(frame, partition, row, row.leader!, 'LeaderId')
     partition.leaderConfirmed = frame.time
+    if (!partition.replicas && row.replicas) this.#handleFirstListing(frame, partition, row)
     partition.replicas = row.replicas ?? partition.replicas
     const { isr = [] } = row
     const known = partition.isr.value
     if (known?.length !== isr.length || isr.some((node) => !known.includes(node)))
       partition.isr.set(isr, frame, isAltered ? 'Isr' : 'IsrNodes', row)
+  }
+
+  #handleFirstListing({ list, index, apiKey }: SeenFrame, partition: Partition, { place }: PartitionRow): void {
+    const first = this.#firstListings.get(partition.topic) ?? index
+    if (first < index) partition.addition = { frame: index, field: 'PartitionIndex', place }
+    else if (apiKey === API.Metadata && list.isComplete(index)) this.#firstListings.set(partition.topic, index)
   }
 
   #handleProduceOrFetch(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
@@ -246,6 +283,10 @@ export class Partitions {
       partition.shortOfReplicas ??= { frame: frame.index, field: 'ErrorCode', place: row.place, time: frame.time }
     if (leader !== NO_LEADER && leaderEpoch >= partition.leaderEpoch)
       this.#setLeader(frame, partition, row, leader, 'CurrentLeader.LeaderId')
+    // On a newer connection, it can be a broker that has restarted and lacks its metadata.
+    const isGone = error === ERROR.UNKNOWN_TOPIC_OR_PARTITION && frame.session.firstResponse <= partition.lastUsed
+    if (isGone && !this.#denied.has(partition.topic))
+      this.#denied.set(partition.topic, { frame: frame.index, field: 'ErrorCode', place: row.place })
     if (error !== 0) return
     partition.lastUsed = frame.time
     partition.resigned = undefined
@@ -287,7 +328,7 @@ export class Partitions {
   #handleTopicName(name: number, previous: number | undefined, id: number): void {
     const topic = this.#topicOf(name)
     const known = this.#ids.get(name)
-    if (known === undefined ? this.#deleted.has(topic) : known !== id) this.#renew(topic)
+    if (known === undefined ? this.#deleted.has(topic) || this.#denied.has(topic) : known !== id) this.#renew(topic)
     this.#ids.set(name, id)
     const unnamed = previous === undefined ? undefined : this.#topics.get(previous)
     if (!unnamed || unnamed === topic || this.#ids.has(unnamed.id)) return

@@ -47,7 +47,7 @@ export function checkJump(frame: SeenFrame, row: PartitionRow, cursor: Cursor, i
   }
   const hasLookedUp = reader.lastLookup > reader.lastFetch
   // A new connection that has not looked up the group's offset can be another program with the same client id.
-  const isShared = progress.group !== undefined && (isKnown || hasLookedUp)
+  const isShared = progress.group !== undefined && (isKnown || (hasLookedUp && !reader.fetching.isGroupGuessed))
   // Members hand a partition on, and what one has received counts for all.
   const delivered = isShared ? progress.delivered : cursor.delivered
   const committed = progress.committed.value ?? -1
@@ -56,7 +56,8 @@ export function checkJump(frame: SeenFrame, row: PartitionRow, cursor: Cursor, i
   } else if (row.offset < delivered && row.offset !== cursor.delivered)
     addRewind(frame, row, reader, delivered, !isKnown)
   else if (row.offset > Math.max(delivered, cursor.delivered, committed)) {
-    const lacksCommit = progress.committed.value === -1 && progress.committed.frame > cursor.awaited
+    const lacksCommit =
+      progress.committed.value === -1 && Math.max(progress.committed.frame, reader.lastLookup) > cursor.awaited
     // The partition has come back from another broker.
     const wasElsewhere = !isShared && reader.lastFetch > cursor.awaited
     if (lacksCommit || (isKnown && !wasElsewhere))

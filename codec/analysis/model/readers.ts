@@ -176,6 +176,8 @@ class Fetching {
   hasFailed = false
   /** Whether another replica has served an offset that was out of range. */
   wasServedElsewhere = false
+  /** Whether only its latest OffsetFetch names its group. That can be from another program with its client id. */
+  isGroupGuessed = false
   /** The connections on which it has fetched. */
   connections = 0
   earlyCommit: EarlyCommit | undefined

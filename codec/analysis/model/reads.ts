@@ -81,6 +81,7 @@ export class Reads {
     this.fetchLags.flush(frame.time)
     // What a truncated response has delivered is unknown.
     if (isWhole) fetcher.lastResponse = frame.request
+    else for (const cursor of fetcher.cursors.values()) cursor.delivered = cursor.reader.progress.delivered = -1
     if (frame.details.sessionId === 0) return
     for (const { heldBack } of fetcher.heldBack) heldBack!.end = frame.time
     for (const cursor of fetcher.heldBack) keepLongest(cursor)
@@ -160,9 +161,11 @@ export class Reads {
       const group = (facts.groups.length > 0 ? facts : asked?.facts)?.groups[groupIndexOf(row)]
       if (group === undefined || row.error !== 0) continue
       const partition = this.partitions.of(row)
+      const groupless = readersOf(partition, party).find(({ progress }) => progress.group === undefined)
       // Admin tools send OffsetFetch too, but never fetch.
       const reader = this.readerIn(group, party, partition)
       reader.lastLookup = frame.index
+      reader.fetching.isGroupGuessed = reader === groupless
       reader.progress.committed.set(row.offset, frame, 'CommittedOffset', row)
     }
   }

@@ -60,6 +60,8 @@ export class Truncations {
 
   takeStored(frame: SeenFrame, write: Write, row: PartitionRow): void {
     const { partition, records } = write
+    // A topic that is created again starts over, also if no frame shows that.
+    if (row.offset === 0) partition.acknowledged = undefined
     const acknowledged = (partition.acknowledged ??= new Acknowledged(row.offset))
     if (row.offset < acknowledged.end) {
       if (!isReassigned(write, row.offset, acknowledged)) return
@@ -113,8 +115,8 @@ export class Truncations {
 }
 
 /**
- * A lower offset alone proves nothing: responses on different connections overtake each other, an idempotent retry gets
- * the offset of its first attempt, and a topic that is created again starts at 0.
+ * A lower offset alone proves nothing: responses on different connections overtake each other, and an idempotent retry
+ * gets the offset of its first attempt.
  */
 function isReassigned(write: Write, offset: number, acknowledged: Acknowledged): boolean {
   const { partition, session, resend, request, producerId } = write
@@ -129,6 +131,6 @@ function isReassigned(write: Write, offset: number, acknowledged: Acknowledged):
   const hasNewLeader =
     earlier.listener !== session.listener && leader?.isInferred === false && leader.frame > acknowledged.response
   const hasRestarted = earlier.listener === session.listener && earlier.connection.closed?.by === 'broker'
-  const wasAcknowledged = offset > 0 && offset >= acknowledged.firstOffset
+  const wasAcknowledged = offset >= acknowledged.firstOffset
   return isLater && !isRetry && isSameCluster && wasAcknowledged && (hasNewLeader || hasRestarted)
 }

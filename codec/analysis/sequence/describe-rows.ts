@@ -31,7 +31,7 @@ import {
   type SequenceRow,
 } from './diagram.ts'
 import { PROXIES } from './lanes.ts'
-import { join, partitionsIn, type PickContext, text } from './picks.ts'
+import { fieldsAt, join, partitionsIn, type PickContext, text } from './picks.ts'
 import { MIN_HELD_MICROS, type Sequence } from './sequence.ts'
 import { traitsOf } from '../api-traits.ts'
 
@@ -295,7 +295,8 @@ function labelOf(
   const isPreferred = (name: string): boolean => scope?.prefers?.(name) ?? name === options.partitionOf?.(frame)
   const rank = (name: string): number => 2 * Number(isPreferred(name)) + Number(changed.has(name))
   const context: PickContext = { layout, row, topicName: analysis.notes.topicName, rank, known, lacksRecords }
-  const picked = picksOf(apiName(apiKey), isResponse).map((pick) => pick(context))
+  const proving = fieldsAt(options.pathsOf?.(frame) ?? [])(context)
+  const picked = proving.length > 0 ? [proving] : picksOf(apiName(apiKey), isResponse).map((pick) => pick(context))
   const named = isResponse ? [] : partitionsIn(context)
   const best = named.reduce((max, { name }) => Math.max(max, rank(name)), 0)
   const shown = named.filter(({ name }) => rank(name) === best)

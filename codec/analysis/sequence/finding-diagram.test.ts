@@ -32,10 +32,7 @@ it.each(INCIDENTS)('draws every step of the findings of %s, in the order of time
 })
 
 it.each([
-  [
-    'broker-killed',
-    ['producer', 'group order-reader', 'client not known', 'leads orders-0', 'leads orders-1', 'led orders-2'],
-  ],
+  ['broker-killed', ['producer', 'client not known', 'leads orders-0', 'leads orders-1', 'led orders-2']],
   ['blocked-loop', ['group thumbnailers', 'coordinator']],
 ])('gives the lanes of %s their roles', async (name, roles) => {
   const { read, analysis } = await analyseCapture(incidentBytes(name))
@@ -67,19 +64,16 @@ it('keeps the evidence in the whole sequence, and does not call a queued request
   expect(text).toMatch(/order-api to Broker 2: Metadata .*queued for 11\.2 s/)
 })
 
-it('draws a refused connection, and accounts for every exchange when a fold is opened', async () => {
-  const { read, analysis, draw } = await analyseCapture(incidentBytes('broker-killed'))
+it('draws a refused connection, labels a proof by its field, and opens a fold into its exchanges', async () => {
+  const { read, analysis } = await analyseCapture(incidentBytes('broker-killed'))
   const { evidence } = analysis.inspection.findings.report()[0]!
   const folded = await drawFinding(read, analysis, evidence, [])
   expect(folded.rows.map(({ row }) => rowText(row, folded.lanes)).join('\n')).toContain('Broker 3: Connection refused')
   const opened = await drawFinding(read, analysis, evidence, [folded.rows[0]!.row.range!])
   expect([folded, opened].map(({ rows }) => rows[0]!.row.kind)).toEqual(['fold', 'request'])
-  for (const { rows } of [folded, opened]) {
-    const counts = rows.map(({ row }) =>
-      row.kind === 'fold'
-        ? Number.parseInt(row.title)
-        : row.folded + Number(row.kind === 'request' && row.exchange >= 0),
-    )
-    expect(counts.reduce((sum, count) => sum + count)).toBe(draw().sequence.exchanges)
-  }
+  const [before, after] = [folded, opened].map(({ rows }) => rows.filter(({ row }) => row.kind === 'request').length)
+  expect(after! - before!).toBe(Number.parseInt(folded.rows[0]!.row.title))
+  expect(folded.rows.filter(({ row }) => row.kind === 'fold' || row.folded > 0)).toHaveLength(3)
+  const { row } = folded.rows.find(({ steps }) => steps.includes(3))!
+  expect(rowText(row, folded.lanes)).toBe('Broker 2 to order-api: Metadata response orders-2, LeaderId 1')
 })

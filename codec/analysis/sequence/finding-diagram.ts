@@ -34,9 +34,6 @@ export interface FindingDiagram {
 /** How far to look back for the last good exchange. */
 const MAX_LOOKBACK_FRAMES = 10_000
 
-/** A shorter fold between two arrows has no row: the next arrow counts it. */
-const MIN_FOLD_MICROS = 500_000
-
 const EVENT_TITLES: Readonly<Record<ConnectionEvent['kind'], string>> = {
   opened: 'Connection opened',
   refused: 'Connection refused',
@@ -69,9 +66,11 @@ export async function drawFinding(
   ])
   const bytes = await read([...frames].sort((a, b) => a - b))
   const exchanges = new Set([...frames].map((frame) => (isFirst(list, frame) ? frame : list.partner(frame))))
+  const pathsOf = (frame: number): string[] =>
+    evidence.flatMap((step) => step.frames.find((one) => one.frame === frame)?.paths ?? [])
   const sequence = buildSequence(
     analysis,
-    { only: { frames, ends }, folds: [] },
+    { only: { frames, ends }, folds: [], pathsOf },
     [...exchanges].sort((a, b) => a - b),
   )
   const stepsWith = (test: (step: EvidenceStep) => boolean): number[] =>
@@ -175,7 +174,7 @@ function insert(rows: EvidenceRow[], { row, steps }: EvidenceRow): void {
   rows.splice(at, 0, { row: { ...row, bars: barsAbove(rows[at]?.row) }, steps })
 }
 
-/** Puts a fold wherever exchanges begin that are not drawn. */
+/** Puts a fold wherever exchanges begin that are not drawn, except between arrows that are close in time. */
 function withFolds(list: FrameList, rows: readonly EvidenceRow[], drawn: ReadonlySet<number>, end: number) {
   const all: EvidenceRow[] = []
   let from = list.first
@@ -196,12 +195,11 @@ function withFolds(list: FrameList, rows: readonly EvidenceRow[], drawn: Readonl
   for (const [i, { row, steps }] of rows.entries()) {
     const fold = foldUpTo(row.stateFrame)
     const span = (row.time ?? 0) - (rows[i - 1]?.row.time ?? 0)
-    const isShort = i > 0 && list.hasTimes && span < MIN_FOLD_MICROS
+    const isShort = i > 0 && list.hasTimes && !isLongPause(span)
     const during = span > 0 ? ` in ${formatDuration(span)}` : ''
     if (fold && i === 0) addFold(formatCount(fold.count, 'earlier exchange'), fold.range, row)
     else if (fold && !isShort) addFold(formatCount(fold.count, 'exchange') + during, fold.range, row)
-    if (fold && isShort) all.push({ row: { ...row, folded: fold.count, range: fold.range }, steps })
-    else if (!fold && i > 0 && isLongPause(span)) all.push({ row: { ...row, pause: span }, steps })
+    if (!fold && i > 0 && isLongPause(span)) all.push({ row: { ...row, pause: span }, steps })
     else all.push({ row, steps })
   }
   const rest = rows.length > 0 ? foldUpTo(end - 1) : undefined

@@ -254,6 +254,25 @@ export const partitions =
     return list(items, chosen.length)
   }
 
+/** `orders-2, LeaderId 1`: the plain values among these fields. Error codes have a part of their own. */
+export const fieldsAt =
+  (paths: readonly string[]): Picker =>
+  (context) => {
+    const { layout } = context
+    const rows = [...new Set(paths)]
+      .filter((path) => /^body\.(?!.*ErrorCode$)/.test(path))
+      .map((path) => layout.row(path))
+      .filter((row) => row >= 0 && !isArray(context, row) && formatRow(context, row) !== null)
+    const all = rows.length > 0 ? partitionsIn(context) : []
+    const items = rows.slice(0, MAX_ITEMS).map((row, i) => {
+      const only = i === 0 && all.length === 1 ? all[0] : undefined
+      const partition = all.find((one) => one.row < row && row < layout.subtreeEnd(one.row)) ?? only
+      const before = partition ? `${shorten(partition.name)}, ` : ''
+      return [text(`${before}${layout.shape(row).name} `), valueAt(context, row, formatRow(context, row)!)]
+    })
+    return join(items, '; ')
+  }
+
 const textOf = (parts: LabelPart[]): string => labelText({ frame: -1, parts })
 
 /** `orders [0, 1]`, from an array of topics that each have an array of partitions. An empty one is `[]`. */

@@ -39,6 +39,8 @@ export interface SequenceOptions extends LaneOptions {
   readonly held?: ReadonlySet<number>
   /** For a frame with several partitions: the one that its label is about. */
   readonly partitionOf?: (frame: number) => string | undefined
+  /** The fields that a frame's label is about. */
+  readonly pathsOf?: (frame: number) => readonly string[]
   /** If the exchanges are those of a filter: whether it has more than a time range, and that range. */
   readonly isFiltered?: boolean
   readonly timeRange?: TimeRange | undefined

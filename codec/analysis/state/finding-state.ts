@@ -9,6 +9,10 @@ import { type ModelState, stateAfter, type StateOptions } from './state.ts'
 /** Frames this close in time are one event. */
 const MOMENT_MICROS = 1e6
 
+const LOG_FIELDS = /Offset$|Watermark$|\.Records|^batch/
+
+const topicOf = (partition: string): string => partition.replace(/-\d+$/, '')
+
 /** `index` counts from 0. The strip is that of the partition which the step's text names first. */
 export function stateOfStep(
   model: ClusterModel,
@@ -20,17 +24,23 @@ export function stateOfStep(
   const frames = listStepFrames(list, evidence, index)
   const after = findStateFrame(list, evidence, index, options.after)
   const changedBy = frames.filter((frame) => frame <= after && isSameMoment(list, frame, after))
+  const words = evidence[index]?.text.split(/[,.:;]?(?: |$)/) ?? []
+  const isNamed = ({ name }: { readonly name: string }): boolean =>
+    words.includes(name) || words.includes(topicOf(name))
+  const isAboutLog =
+    options.followed?.kind === 'partition' ||
+    evidence[index]?.frames.some(({ paths }) => paths.some((path) => LOG_FIELDS.test(path))) === true
   const stateWith = (partition: StateOptions['partition']): ModelState => {
     const found = stateAfter(model, frames, { ...options, after, changedBy, partition })
     const sections = found.sections
       // A group that was merely active at the time has nothing to do with the finding.
       .filter((one) => one.kind !== 'group' || one.isSubject)
+      .filter((one) => one.kind !== 'strip' || isAboutLog || found.partitions.some(isNamed))
       .map((one) => (one.kind === 'strip' ? { ...one, ...forgetOutdated(model, one, after) } : one))
-    return { ...found, sections }
+    return { ...found, sections, partitions: found.partitions.filter(isNamed) }
   }
   const state = stateWith(options.partition)
   if (options.partition || !state.sections.some(({ kind }) => kind === 'strip')) return state
-  const words = evidence[index]?.text.split(/[,.:;]?(?: |$)/) ?? []
   const [partition] = words.flatMap((word) => state.partitions.filter(({ name }) => name === word))
   return partition ? stateWith(partition) : state
 }

@@ -78,7 +78,7 @@ public class Client {
 
   /**
    * `workMs`: for each record. `pollMs`, `pauseMs`: in and after each poll. `poison`: an offset that always fails.
-   * `commit`: after each `batch`, or after every `poll`.
+   * `commit`: after each `batch`, or after every `poll`; the `end` of the log after each batch; or `skip` to it too.
    */
   static void consume() throws Exception {
     config.put("group.id", options.get("group"));
@@ -100,6 +100,11 @@ public class Client {
           Thread.sleep(number("workMs", 0));
           System.out.println("offset " + record.offset());
         }
+        if (!records.isEmpty() && (commit.equals("end") || commit.equals("skip")))
+          consumer.endOffsets(consumer.assignment()).forEach((partition, end) -> {
+            consumer.commitSync(Map.of(partition, new OffsetAndMetadata(end)));
+            if (commit.equals("skip")) consumer.seek(partition, end);
+          });
         try {
           if (commit.equals("poll") || commit.equals("batch") && !records.isEmpty()) consumer.commitSync();
         } catch (CommitFailedException | org.apache.kafka.common.errors.RebalanceInProgressException e) {

@@ -1,6 +1,7 @@
 """confluent-kafka (librdkafka) and kafka-python in the roles of the incidents. clients.mjs describes the arguments."""
 import itertools
 import logging
+import random
 import sys
 import threading
 import time
@@ -19,6 +20,10 @@ def ready(*_):
 
 
 def records():
+    if "bases" in options:
+        # One record. zstd finds its repeats, but they are too far apart for gzip, which is slow on four letters.
+        yield None, bytes(random.choices(b"ACGT", k=40_000)) * (int(options["bases"]) // 40_000)
+        return
     for i in itertools.count():
         yield f"{options['client']}-{i}".encode(), f"item-{i}".encode()
         if stopped.wait(1 / int(options.get("rate", 3))):

@@ -16,6 +16,7 @@ const FOLDER = join(CACHE, 'incident-clients')
 const STREAMS = join(FOLDER, 'kafka-streams-4.4.0.jar')
 const PYTHON = join(FOLDER, 'python', 'bin', 'python')
 const CLASS_PATH = [join(LIBRARIES, '*'), STREAMS, FOLDER].join(delimiter)
+const FRAMEWORKS = ['faust-streaming==0.15.3', 'faststream[kafka]==0.7.8', 'bytewax[kafka]==0.21.1']
 const TIMEOUT_MS = 60_000
 
 const LOG = `-Dlog4j2.configurationFile=${join(HERE, '../log4j2.properties')}`
@@ -26,6 +27,7 @@ const COMMANDS = {
   'kafka-python': [PYTHON, join(HERE, 'client.py'), 'kafka-python'],
   'franz-go': [join(FOLDER, 'client'), 'franz-go'],
   sarama: [join(FOLDER, 'client'), 'sarama'],
+  python: [PYTHON, join(HERE, 'frameworks.py')],
   kafkajs: [process.execPath, join(HERE, 'client.mjs')],
 }
 
@@ -40,6 +42,7 @@ export function installPythonClients() {
 
 export function installClients() {
   installPythonClients()
+  run(PYTHON, '-m', 'pip', 'install', '-q', ...FRAMEWORKS)
   if (!existsSync(STREAMS))
     run(
       'mvn',
@@ -57,7 +60,8 @@ function commandOf(family, role, options) {
   if (family === 'kcat') return ['kcat', '-b', options.brokers, ...role.split(' ')]
   if (family !== 'tool') return [...COMMANDS[family], role, ...Object.entries(options).map((pair) => pair.join('='))]
   const [name, ...rest] = role.split(' ')
-  return [...JAVA, `org.apache.kafka.tools.${name}`, '--bootstrap-server', options.brokers, ...rest]
+  const flag = name === 'TransactionalMessageCopier' ? '--broker-list' : '--bootstrap-server'
+  return [...JAVA, `org.apache.kafka.tools.${name}`, flag, options.brokers, ...rest]
 }
 
 export function startClient(family, role, options, env = {}) {

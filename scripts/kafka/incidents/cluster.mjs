@@ -1,4 +1,4 @@
-/** Three brokers whose clients have listeners of their own, so that a capture can leave replication out. */
+/** Brokers whose clients have listeners of their own, so that a capture can leave replication out. */
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -10,7 +10,6 @@ import { CACHE } from '../installed.mjs'
 
 export const PASSWORD = 'throwaway'
 const LISTENERS = ['CLIENT', 'SASL', 'TLS']
-const BROKERS = [1, 2, 3]
 
 /** Partition 0 is led by broker 1, partition 1 by broker 2, partition 2 by broker 3. */
 export const SPREAD = [
@@ -28,7 +27,6 @@ const SETTINGS = {
   'ssl.keystore.password': PASSWORD,
   'auto.create.topics.enable': 'false',
   'auto.leader.rebalance.enable': 'false',
-  'default.replication.factor': 3,
   'log.cleaner.enable': 'false',
   // Shorter than the defaults, to keep the recordings short.
   'group.consumer.min.heartbeat.interval.ms': 1500,
@@ -43,20 +41,21 @@ const SETTINGS = {
   'controller.quorum.request.timeout.ms': 8000,
 }
 
-/** Brokers are numbered from 1, as in the recordings. @param {number} controllers */
-export async function startCluster(controllers) {
+/** Brokers are numbered from 1, as in the recordings. */
+export async function startCluster({ size = 3, controllers = 1, settings = {} }) {
+  const brokers = Array.from({ length: size }, (_, i) => i + 1)
   const folder = mkdtempSync(join(CACHE, 'keys-'))
   const keystore = join(folder, 'keystore.p12')
   const certificate = '-genkeypair -keyalg EC -dname CN=localhost -ext san=ip:127.0.0.1 -validity 3650'.split(' ')
   execFileSync('keytool', [...certificate, '-keystore', keystore, '-storepass', PASSWORD], { stdio: 'ignore' })
-  const free = await freePorts(LISTENERS.length * BROKERS.length)
-  const ports = { INTERNAL: [], ...Object.fromEntries(LISTENERS.map((name) => [name, free.splice(0, BROKERS.length)])) }
+  const free = await freePorts(LISTENERS.length * size)
+  const ports = { INTERNAL: [], ...Object.fromEntries(LISTENERS.map((name) => [name, free.splice(0, size)])) }
   const kafka = await startKafka({
-    brokers: BROKERS.length,
+    brokers: size,
     controllers,
     advertise: (port) => (ports.INTERNAL.push(port), port),
     moreListeners: (index) => LISTENERS.map((name) => `${name}://127.0.0.1:${ports[name][index]}`),
-    settings: { ...SETTINGS, 'ssl.keystore.location': keystore },
+    settings: { ...SETTINGS, ...settings, 'default.replication.factor': size, 'ssl.keystore.location': keystore },
     javaOptions: ['-Xmx320m'],
   })
   const down = new Set()
@@ -70,7 +69,7 @@ export async function startCluster(controllers) {
   const untilInSync = async () => {
     const isInSync = ({ errorCode, isrNodes, replicaNodes }) =>
       errorCode === 0 && isrNodes.length === replicaNodes.length
-    for (const broker of BROKERS)
+    for (const broker of brokers)
       while (
         !(await request('Metadata', 9, { topics: null }, broker)).topics.every((t) => t.partitions.every(isInSync))
       )
@@ -94,9 +93,10 @@ export async function startCluster(controllers) {
       return kafka.signal(broker - 1, name)
     },
     /** @param {string} name @param {number[][]} replicas of each partition, the leader first */
-    createTopic: async (name, replicas = SPREAD) => {
+    createTopic: async (name, replicas = SPREAD, own = {}) => {
+      const configs = Object.entries(own).map(([key, value]) => ({ name: key, value }))
       const assignments = replicas.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds }))
-      const topic = { name, numPartitions: -1, replicationFactor: -1, assignments }
+      const topic = { name, numPartitions: -1, replicationFactor: -1, assignments, configs }
       await request('CreateTopics', 7, { topics: [topic], timeoutMs: 30_000 })
       topics.push(name)
       await sleep(1500)

@@ -187,6 +187,19 @@ export const BROKER_FAULTS = {
   }),
   'broker-killed-java': during(['java', 'java'], 'rides', kill(2)),
   'broker-killed-go': during(['franz-go', 'sarama'], 'trips', kill(3)),
+  // The follower is frozen too briefly to leave the ISR, so it is elected without the last records.
+  'log-truncated': async ({ cluster, start, record }) => {
+    await cluster.createTopic('votes', [[2, 3]])
+    await record(async () => {
+      await start('librdkafka', 'produce', { client: 'ballot', topic: 'votes', 'request.required.acks': 1 }).ready()
+      await sleep(3000)
+      await cluster.signal(3, 'SIGSTOP')
+      await sleep(3000)
+      await cluster.signal(2, 'SIGKILL')
+      await cluster.signal(3, 'SIGCONT')
+      await sleep(15_000)
+    })
+  },
   // The clients start when the broker is gone, so they see only the partition.
   'partition-offline': async ({ cluster, start, record }) => {
     await cluster.createTopic('coupons', [[1], [2], [3]])

@@ -1,5 +1,5 @@
 /**
- * `npm run kafka:incidents [NAME...]` records incidents and healthy workloads on three real brokers, in codec/testdata/incidents/.
+ * `npm run kafka:incidents [NAME...]` records incidents and healthy workloads on real brokers, in codec/testdata/incidents/.
  * A name selects the recordings that begin with it. It needs Linux, Maven, Go, Python, kcat, tcpdump and the right to capture packets.
  */
 import { captureToFile } from '../capture.mjs'
@@ -7,10 +7,20 @@ import { installClients, startClient } from './clients.mjs'
 import { startCluster } from './cluster.mjs'
 import { BROKER_FAULTS, CLIENT_FAULTS } from './faults.mjs'
 import { HEALTHY } from './healthy.mjs'
+import { ON_ONE_BROKER } from './one-broker.mjs'
 
 /** A scene is a function that prepares the cluster, and calls `record` once. Its clients are killed afterwards. */
-const SCENES = { ...HEALTHY, ...CLIENT_FAULTS, ...BROKER_FAULTS }
-const WITH_QUORUM = 'healthy-replication'
+const SCENES = { ...HEALTHY, ...CLIENT_FAULTS, ...BROKER_FAULTS, ...ON_ONE_BROKER }
+const CLUSTERS = {
+  single: { size: 1, settings: { 'auto.create.topics.enable': 'true' } },
+  three: {},
+  quorum: { controllers: 3 },
+}
+
+function clusterOf(name) {
+  if (name in ON_ONE_BROKER) return CLUSTERS.single
+  return name === 'healthy-replication' ? CLUSTERS.quorum : CLUSTERS.three
+}
 
 async function play(name, cluster) {
   const clients = []
@@ -38,10 +48,10 @@ const prefixes = process.argv.length > 2 ? process.argv.slice(2) : ['']
 const selected = Object.keys(SCENES).filter((name) => prefixes.some((prefix) => name.startsWith(prefix)))
 if (selected.length === 0) throw new Error(`No such recording. There are: ${Object.keys(SCENES).join(', ')}.`)
 installClients()
-for (const controllers of [1, 3]) {
-  const names = selected.filter((name) => (name === WITH_QUORUM ? 3 : 1) === controllers)
+for (const options of Object.values(CLUSTERS)) {
+  const names = selected.filter((name) => clusterOf(name) === options)
   if (names.length === 0) continue
-  const cluster = await startCluster(controllers)
+  const cluster = await startCluster(options)
   try {
     for (const name of names) await play(name, cluster)
   } finally {

@@ -1,9 +1,11 @@
 /** The findings by severity, each with a way to step through its evidence. */
 import {
   describeChecked,
+  FINDINGS_CAVEAT,
   formatNumber,
   type Finding,
   formatCount,
+  isNothingRead,
   nestFindings,
   visibleText,
 } from '../../../../../codec/index.ts'
@@ -36,6 +38,7 @@ export function Findings({ overview: { findings: all, omittedFindings, isFinal, 
         {!isFinal && ' so far'}
       </h2>
       {findings.length === 0 && <p className="findings-checked">{describeScope(state)}</p>}
+      {findings.length === 0 && !isNothingRead(state.coverage) && <p className="findings-checked">{FINDINGS_CAVEAT}</p>}
       <ul>
         {shown.map(({ finding, effects }, i) => (
           <li key={finding.id} className={`is-${finding.severity}`}>

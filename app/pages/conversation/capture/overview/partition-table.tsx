@@ -81,7 +81,7 @@ export function PartitionTable({ partitions, isCounted, onShow }: PartitionTable
             </th>
             <th scope="col">Position</th>
             <th scope="col">Committed</th>
-            {sortable('lag', 'Lag', 'Log end minus position')}
+            {sortable('lag', 'Unfetched', 'Log end minus position')}
           </tr>
         </thead>
         {shown.map(({ topic, partition, leader, produced, fetched, share, logEndOffset, consumers }) => {
