@@ -21,6 +21,9 @@ test('a finding is stepped through by keyboard, and Back and reload return to it
   await expect(page).toHaveURL(/\?capture=broker-killed&finding=broker-down-1&step=3$/)
   await expect(step(page).getByRole('heading', { level: 2 })).toHaveText('orders-2 gets a new leader')
   await expect(step(page).getByRole('grid').first()).toBeVisible()
+  await expect(page.locator('.story-rows a')).toHaveText(['1', '2', '3', '4'])
+  await expect(step(page)).toContainText('ISR')
+  await expect(step(page)).not.toContainText(/as last seen|high watermark/)
   expect(await violations(page)).toEqual([])
 
   await step(page)

@@ -26,14 +26,19 @@ import './state.css'
 
 const MIN_LISTED_PARTITIONS = 3
 
-interface StateViewProps extends Pick<OffsetStripViewProps, 'onRange'> {
+interface StateViewProps extends Pick<OffsetStripViewProps, 'onRange' | 'hidesLog'> {
   readonly state: ModelState
   readonly onShow: ShowSource
   /** Requests the strip of another partition. */
   readonly onPartition: (partition: PartitionRef) => void
 }
 
-export function StateView({ state: { time, sections, partitions }, onShow, onPartition, onRange }: StateViewProps) {
+export function StateView({
+  state: { time, sections, partitions },
+  onShow,
+  onPartition,
+  ...stripProps
+}: StateViewProps) {
   const [showsAll, setShowsAll] = useState(false)
   const when = time === undefined ? 'after this step' : `at ${(time / 1e6).toFixed(3)} s`
   const drawn = sections.find((section) => section.kind === 'strip')?.name
@@ -50,7 +55,7 @@ export function StateView({ state: { time, sections, partitions }, onShow, onPar
   return (
     <ShowSourceContext value={onShow}>
       {sections.map((section, i) => (
-        <StateSectionView key={`${section.kind} ${i}`} section={section} note={i === 0 ? when : ''} onRange={onRange} />
+        <StateSectionView key={`${section.kind} ${i}`} section={section} note={i === 0 ? when : ''} {...stripProps} />
       ))}
       {others.length > 0 && (
         <StatePart title="Partitions" note={<>as last seen {more}</>}>

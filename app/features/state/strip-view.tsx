@@ -67,6 +67,8 @@ export interface OffsetStripViewProps {
    * Omits details: unknown offsets, the leader of a single replica, and the last stable offset without transactions.
    */
   readonly isBrief?: boolean | undefined
+  /** Shows only the leader, its epoch and the ISR. */
+  readonly hidesLog?: boolean | undefined
   /** Called with a fold's range to open it, and without a range to close the innermost open fold. */
   readonly onRange?: ((range?: OffsetRange) => void) | undefined
   /** Offsets whose cells are marked as selected. */
@@ -84,6 +86,7 @@ export function OffsetStripView({
   firstOpen,
   hasWideCells = false,
   isBrief = false,
+  hidesLog = false,
 }: OffsetStripViewProps) {
   const { cells, leader, followers, consumers, isInFiles, range } = strip
   const root = useRef<HTMLDivElement>(null)
@@ -107,6 +110,12 @@ export function OffsetStripView({
   // The metadata log is replicated among controllers too.
   const formatNode = (node: number): string =>
     strip.topic === '__cluster_metadata' && node >= 0 ? `Node ${node}` : formatLeader(node)
+  const leadership = {
+    Leader: (!isInFiles || leader) && <StateValueView of={leader} format={formatNode} />,
+    Epoch: strip.leaderEpoch && <StateValueView of={strip.leaderEpoch} />,
+    ISR: strip.isr && <StateValueView of={strip.isr} format={formatList} />,
+  }
+  if (hidesLog) return <Figures figures={leadership} />
   const bounds = [
     [isInFiles ? 'end of these files' : 'log end offset', strip.logEndOffset],
     [isInFiles ? 'checkpointed high watermark' : 'high watermark', strip.highWatermark],
@@ -142,9 +151,7 @@ export function OffsetStripView({
       {((isBrief ? !isAlone : !isInFiles || leader) || drawn.length < pins.length) && (
         <Figures
           figures={{
-            Leader: (!isInFiles || leader) && <StateValueView of={leader} format={formatNode} />,
-            Epoch: strip.leaderEpoch && <StateValueView of={strip.leaderEpoch} />,
-            ISR: strip.isr && <StateValueView of={strip.isr} format={formatList} />,
+            ...leadership,
             'Log start': (strip.logStartOffset?.value ?? 0) > 0 && <StateValueView of={strip.logStartOffset} />,
             ...Object.fromEntries(
               pins.map(({ name, known, at }) => [name, at === undefined && <StateValueView of={known} />]),

@@ -82,6 +82,9 @@ export function StoryDiagram({ lanes, bands, titles, at, go, linkTo, isEven, onU
         <ol>
           {bands.map((band, i) => {
             const step = band.steps.includes(at) ? at : band.steps[0]
+            // A step with several bands has its number at the first.
+            const begun = band.steps.filter((one) => bands.findIndex(({ steps }) => steps.includes(one)) === i)
+            const number = begun.includes(at) ? at : begun[0]
             return (
               <li
                 key={i}
@@ -90,13 +93,13 @@ export function StoryDiagram({ lanes, bands, titles, at, go, linkTo, isEven, onU
               >
                 {band.rows.map((row, n) => (
                   <div key={n}>
-                    {n === 0 && step !== undefined && (
+                    {n === 0 && number !== undefined && (
                       <a
-                        {...linkTo(step)}
-                        aria-label={`Step ${step}: ${titles[step - 1] ?? ''}`}
-                        aria-current={step === at && 'step'}
+                        {...linkTo(number)}
+                        aria-label={`Step ${number}: ${titles[number - 1] ?? ''}`}
+                        aria-current={number === at && 'step'}
                       >
-                        {step}
+                        {number}
                       </a>
                     )}
                     {onUnfold && row.kind === 'fold' && (

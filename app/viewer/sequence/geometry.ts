@@ -217,9 +217,16 @@ export function placeLabel(row: ArrowRow, geometry: Geometry) {
     ...placeLine(row, width, geometry),
     end: geometry.labelEnd + (geometry.isNarrow ? 0 : END_MARGIN),
   }
-  const canWrap = geometry.isNarrow && labelText(row.response) === '' && labelLinesOf(row, geometry) === 1
+  const canWrap =
+    geometry.isNarrow &&
+    (row.kind === 'response' || labelText(row.response) === '') &&
+    labelLinesOf(row, geometry) === 1
   if (!canWrap || inOneLine.hiddenBars === 0) return inOneLine
-  const wrappedWidth = Math.ceil(width * WRAPPED_SHARE)
+  // A response breaks only after its title.
+  const title = labelWidthOf({ ...row, response: undefined })
+  const wrappedWidth = Math.ceil(
+    row.kind === 'response' ? Math.max(title, width - title) + TITLE_MARGIN : width * WRAPPED_SHARE,
+  )
   const wrapped = placeLine(row, wrappedWidth, geometry)
   return wrapped.hiddenBars === 0 && wrapped.cost < inOneLine.cost
     ? { ...wrapped, end: wrapped.start + wrappedWidth }

@@ -28,6 +28,7 @@ interface FindingStepProps {
 export function FindingStep({ finding, number, diagram, onOpenFrame }: FindingStepProps) {
   const { title = '', text = '', frames = [] } = finding.evidence[number - 1] ?? {}
   const rows = diagram?.rows.flatMap(({ row, steps }) => (steps.includes(number) ? row : [])) ?? []
+  const proofs = frames.filter(({ paths }) => paths.length > 0)
   const indexes = frames.map(({ frame }) => frame)
   const after = Math.max(-1, ...indexes, ...rows.map(({ stateFrame }) => stateFrame))
   const partyOf = (frame: number): string => {
@@ -46,12 +47,13 @@ export function FindingStep({ finding, number, diagram, onOpenFrame }: FindingSt
       </div>
       {diagram && (
         <>
-          {frames.map(({ frame, paths }) => (
+          {proofs.map(({ frame, paths }) => (
             <ProofBytes key={frame} frame={frame} paths={paths} party={partyOf(frame)} onOpenFrame={onOpenFrame} />
           ))}
-          {frames.length === 0 && (
+          {proofs.length === 0 && (
             <p className="story-part finding-note">
-              This step has no bytes: it is about the connection itself, not about a frame.
+              This step has no bytes: it is about{' '}
+              {frames.length === 0 ? 'the connection itself, not about a frame' : 'when a frame was sent'}.
             </p>
           )}
           <StepState finding={finding} index={number - 1} after={after} onOpenFrame={onOpenFrame} />
@@ -78,6 +80,8 @@ function StepState({ finding: { subject, evidence }, index, after, onOpenFrame }
   const state = useStateQuery(JSON.stringify([evidence[index]?.frames, index, options]), () =>
     conversation.callSequence((run) => run.stateAfter(evidence, index, options)),
   )
+  const paths = evidence[index]?.frames.flatMap((proof) => proof.paths) ?? []
+  const isAboutReplicas = paths.length > 0 && paths.every((path) => /\.(?:LeaderId|Isr|IsrNodes)$/.test(path))
   const onPartition = (next: PartitionRef): void => {
     setPartition(next)
     // The clicked partition's row leaves the table, so the panel takes the focus.
@@ -86,7 +90,13 @@ function StepState({ finding: { subject, evidence }, index, after, onOpenFrame }
   return (
     <div ref={root} className="story-state">
       {state && state.sections.length + state.partitions.length > 0 && (
-        <StateView state={state} onShow={onOpenFrame} onPartition={onPartition} onRange={onRange} />
+        <StateView
+          state={state}
+          onShow={onOpenFrame}
+          onPartition={onPartition}
+          onRange={onRange}
+          hidesLog={isAboutReplicas && !partition}
+        />
       )}
     </div>
   )

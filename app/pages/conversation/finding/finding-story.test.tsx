@@ -8,24 +8,18 @@ import { openCapture } from '../../../testing/open-capture.ts'
 import { find } from '../../../testing/render-app.tsx'
 import { FindingStory } from './lazy-finding.ts'
 
-const NOTICE = /^Still analysing/
-
-it('says that a finding can change until the analysis has ended', async () => {
+it('shows no finding until the analysis has ended', async () => {
   await FindingStory.preload()
   const bytes = gunzipSync(readFileSync('codec/testdata/captures/findings/closed-by-broker.pcap.gz'))
   await openCapture(new NodeFile([bytes], 'test.pcap') as File, 'finding=closed-by-broker-1', () => {
     find('.finding-story[aria-busy=false]')
     expect(captureConversation.store.getState().overview?.isFinal).toBe(true)
   })
-  expect(screen.queryByText(NOTICE)).toBeNull()
   const { store } = captureConversation
   const final = store.getState().overview!
 
   act(() => store.setState({ overview: { ...final, isFinal: false } }))
-  expect(screen.getByText(NOTICE).role).toBe('status')
-  act(() => store.setState({ overview: { ...final, isFinal: false, findings: [] } }))
   expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Looking for the finding…')
   act(() => store.setState({ overview: final }))
   expect(screen.getByRole('heading', { level: 1 }).textContent).toContain('closed a connection')
-  expect(screen.queryByText(NOTICE)).toBeNull()
 })

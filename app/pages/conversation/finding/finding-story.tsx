@@ -40,8 +40,10 @@ export function FindingStory(props: FindingStoryProps) {
   const conversation = useConversation()
   const id = useConversationState((open) => open.finding)
   const overview = useConversationState((open) => open.overview)
+  // Until the analysis has ended, the id can be that of another finding. Live traffic has no end.
+  const isProvisional = useConversationState((open) => open.overview?.isFinal === false && !open.isLive)
   const files = useConversationState((open) => open.files)
-  const finding = overview?.findings.find((one) => one.id === id)
+  const finding = isProvisional ? undefined : overview?.findings.find((one) => one.id === id)
   const needsOverview = props.isPart !== true && !(overview?.isFinal === true && finding)
   useEffect(() => {
     if (!needsOverview) return undefined
@@ -90,7 +92,6 @@ function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = fa
   const conversation = useConversation()
   const { id, evidence } = finding
   const at = useConversationState(({ findingStep }) => Math.max(1, Math.min(findingStep, evidence.length)))
-  const isProvisional = useConversationState(({ overview, isLive }) => overview?.isFinal === false && !isLive)
   const [unfolded, setUnfolded] = useState<readonly FrameRange[]>([])
   const diagram = useStateQuery(JSON.stringify([evidence, unfolded]), () =>
     conversation.callSequence((run) => run.drawFinding(evidence, unfolded)),
@@ -162,7 +163,6 @@ function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = fa
             {finding.cause === null ? 'Finding' : 'Effect'} {siblings.indexOf(finding) + 1} of {siblings.length}
           </span>
           {finding.cause === null ? <Severity {...finding} /> : <a {...linkToFinding(finding.cause)}>Its cause</a>}
-          {isProvisional && <span role="status">Still analysing, so this can change</span>}
           {state.brokers > 0 && (
             <button type="button" className="finding-link" onClick={showSequence}>
               Show in the whole sequence
@@ -191,8 +191,7 @@ function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = fa
           onUnfold={unfold}
         >
           {bands.some(({ rows }) => rows[0]!.time !== undefined) && 'Times are in seconds. '}
-          {bands.some(({ rows }) => rows.some((row) => row.kind !== 'fold' && row.folded > 0)) &&
-            '+N counts hidden exchanges. '}
+          Other requests are hidden.{' '}
           {unfolded.length > 0 && (
             <button type="button" className="finding-link" onClick={() => setUnfolded([])}>
               Fold again.
