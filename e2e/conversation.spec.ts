@@ -47,7 +47,7 @@ test('the filter applies as one types, and the URL has it and the selection', as
   await expect(selected(page)).toContainText('Fetch')
   await page.getByRole('searchbox', { name: filter }).fill('colour:red')
   await expect(page.getByText(/There is no filter "colour:"/)).toBeVisible()
-  await expect(page.getByRole('button', { name: 'Errors 0' })).toBeVisible()
+  await expect(page.getByRole('button', { name: /^Errors/ })).toHaveCount(0)
   await page.getByRole('searchbox', { name: filter }).fill('error')
   await expect(exchanges(page)).toHaveCount(5)
   await expect(exchanges(page).first()).toContainText('UNSUPPORTED_VERSION (routine)')

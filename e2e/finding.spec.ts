@@ -106,6 +106,10 @@ test('a finding of live traffic opens, and Back returns to it', async ({ page })
     tap.send(tap.length)
     await page.goto(tap.page)
     await page
+      .locator('.findings')
+      .getByRole('button', { name: /^Show more/ })
+      .click()
+    await page
       .getByRole('listitem')
       .filter({ hasText: 'without key' })
       .getByRole('button', { name: 'Step through' })

@@ -67,6 +67,11 @@ test('an operator finds out which clients fail, and sees the proof', async ({ pa
   await startDrop(page, 'failing.pcap', captureBytes('clients/failing-clients.pcap'))
   const findings = page.locator('.findings').getByRole('listitem')
   const filter = page.getByRole('searchbox', { name: 'Filter exchanges' })
+  await expect(findings).toHaveCount(3)
+  await page
+    .locator('.findings')
+    .getByRole('button', { name: /^Show more/ })
+    .click()
   await expect(findings).toHaveCount(7)
   await expect(page.getByText('7 clients · 1 broker')).toBeVisible()
   expect(await violations(page)).toEqual([])

@@ -3,6 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect, test } from '@playwright/test'
 import { captureBytes, exchanges, frame, showExchanges, showFrame } from './support/conversation.ts'
+import { more } from './support/editor.ts'
 import { expectBytes, REPAIRED, pastedGrid } from './support/paste.ts'
 import { startCli, type RunningCli } from './support/start-cli.ts'
 
@@ -69,9 +70,9 @@ test('the finding of a served text is in the URL, and survives a reload', async 
   // A Heartbeat v0 request, and GROUP_AUTHORIZATION_FAILED.
   const text = '0000001b 000c 0000 00000001 0004 64656d6f 0004 73686f70 00000001 0001 6d\n00000006 00000001 001e'
   await page.goto(await serve({ 'denied.txt': text }))
-  await page.getByRole('tab', { name: 'Findings' }).click()
+  await more(page, 'Open as a conversation')
   await page.getByRole('button', { name: 'Step through' }).click()
-  await expect(page).toHaveURL(/\?serve&tab=findings&finding=[\w-]+$/)
+  await expect(page).toHaveURL(/\?serve&tab=overview&finding=[\w-]+$/)
   await page.reload()
   await expect(page.getByRole('region', { name: 'Step', exact: true })).toContainText('00 1e')
 })

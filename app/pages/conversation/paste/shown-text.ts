@@ -103,27 +103,28 @@ function rewriteHex(text: string, spans: readonly number[], before: Uint8Array, 
   const gaps = Array.from(before, (_, i) => (i === 0 ? '' : text.slice(spans[2 * i - 1], spans[2 * i])))
   const isUpperCase = before.some((_, i) => /[A-F]/.test(text.slice(spans[2 * i], spans[2 * i + 1])))
   const hex = isUpperCase ? hexEncode(after).toUpperCase() : hexEncode(after)
-  const grown = after.length - before.length
-  const at = findSplice(before, after)
+  const [added, removed] = [Math.max(0, after.length - before.length), Math.max(0, before.length - after.length)]
+  const places = listSplices(before, after)
+  // A group of digits is often a field, so it rather stays or goes as a whole.
+  const at = places.findLast((place) => gaps[place] !== '' && gaps[place + removed] !== '') ?? places.at(-1)!
   const separator = /^[ ,:-]*/.exec(gaps[1] ?? '')![0]
-  const kept = [
-    ...gaps.slice(0, at),
-    ...Array<string>(Math.max(0, grown)).fill(separator),
-    ...gaps.slice(at - Math.min(0, grown)),
-  ]
+  const kept = [...gaps.slice(0, at), ...Array<string>(added).fill(separator), ...gaps.slice(at + removed)]
   const cells = kept.map((gap, i) => ({ gap, digits: hex.slice(2 * i, 2 * i + 2) }))
-  const comments = gaps.slice(at, at - Math.min(0, grown)).filter((gap) => /[^\s,:|-]/.test(gap))
-  return cells.toSpliced(at, 0, { gap: comments.join(''), digits: '' })
+  const lost = gaps.slice(at, at + removed)
+  const comments = lost.filter((gap) => /[^\s,:|-]/.test(gap)).join('')
+  const groupStart = kept[at] === '' ? (lost.findLast(Boolean) ?? '') : ''
+  return cells.toSpliced(at, 0, { gap: comments || groupStart, digits: '' })
 }
 
-/** The offset at which inserting or removing the difference in length leaves the most bytes as they are. */
-function findSplice(before: Uint8Array, after: Uint8Array): number {
+/** The offsets at which inserting or removing the difference in length leaves the most bytes as they are. */
+function listSplices(before: Uint8Array, after: Uint8Array): number[] {
   const shorter = Math.min(before.length, after.length)
   // Not before the first byte, which has no separator.
-  let [best, bestGain, gain] = [Math.min(1, shorter), 0, 0]
-  for (let i = best; i < shorter; i++) {
+  let [best, bestGain, gain] = [[Math.min(1, shorter)], 0, 0]
+  for (let i = 1; i < shorter; i++) {
     gain += Number(before[i] === after[i]) - Number(before.at(i - shorter) === after.at(i - shorter))
-    if (gain >= bestGain) [best, bestGain] = [i + 1, gain]
+    if (gain > bestGain) [best, bestGain] = [[], gain]
+    if (gain === bestGain) best.push(i + 1)
   }
   return best
 }
