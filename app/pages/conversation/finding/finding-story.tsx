@@ -23,13 +23,9 @@ import { FindingStep } from './finding-step.tsx'
 import { ShareFinding } from './share-finding.tsx'
 import './finding-story.css'
 
-export interface FindingStoryProps {
+interface FindingStoryProps {
   readonly state: ConversationState
   readonly onOpenFrame: ShowSource
-  /** Called when the Sequence tab is to be shown. */
-  readonly onSequence?: () => void
-  /** Whether it is a part of a page that has its own heading, and whose URL does not name its bytes. */
-  readonly isPart?: boolean
 }
 
 /** A click on a fold shows this many of its frames. */
@@ -44,20 +40,17 @@ export function FindingStory(props: FindingStoryProps) {
   const isProvisional = useConversationState((open) => open.overview?.isFinal === false && !open.isLive)
   const files = useConversationState((open) => open.files)
   const finding = isProvisional ? undefined : overview?.findings.find((one) => one.id === id)
-  const needsOverview = props.isPart !== true && !(overview?.isFinal === true && finding)
+  const needsOverview = !(overview?.isFinal === true && finding)
   useEffect(() => {
     if (!needsOverview) return undefined
     conversation.watchOverview(true)
     return () => conversation.watchOverview(false)
   }, [conversation, files, needsOverview])
   if (overview && finding) return <OpenFinding key={id} {...props} finding={finding} all={overview.findings} />
-  const Heading = props.isPart ? 'h2' : 'h1'
   const isMissing = overview !== null && (overview.isFinal || props.state.tap !== undefined)
   return (
     <div className="finding-missing">
-      <Heading tabIndex={-1}>
-        {isMissing ? `There is no finding ${visibleText(id)}` : 'Looking for the finding…'}
-      </Heading>
+      <h1 tabIndex={-1}>{isMissing ? `There is no finding ${visibleText(id)}` : 'Looking for the finding…'}</h1>
       <a {...inPageLink(hrefOf(''), () => conversation.showFinding(''))}>All findings</a>
     </div>
   )
@@ -88,7 +81,7 @@ interface OpenFindingProps extends FindingStoryProps {
   readonly all: readonly Finding[]
 }
 
-function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = false }: OpenFindingProps) {
+function OpenFinding({ finding, all, state, onOpenFrame }: OpenFindingProps) {
   const conversation = useConversation()
   const { id, evidence } = finding
   const at = useConversationState(({ findingStep }) => Math.max(1, Math.min(findingStep, evidence.length)))
@@ -147,17 +140,15 @@ function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = fa
     conversation.follow(formatFollowed({ kind: 'finding', name: id }))
     const [proof] = evidence[at - 1]?.frames ?? []
     if (proof) conversation.selectFrame(proof.frame)
-    onSequence?.()
   }
 
-  const Heading = isPart ? 'h2' : 'h1'
   const onward = next ? `Next ${noun}` : finding.cause === null ? 'All findings' : 'The cause'
   return (
     <div ref={root} className="story-page is-live finding-story" aria-busy={!diagram}>
       <header className={`story-head is-${finding.severity}`}>
         <div className="finding-place">
           <a {...linkToFinding('')}>
-            <Icon name="left" /> {isPart || state.tap ? 'All findings' : visibleText(state.name)}
+            <Icon name="left" /> {state.tap ? 'All findings' : visibleText(state.name)}
           </a>
           <span>
             {finding.cause === null ? 'Finding' : 'Effect'} {siblings.indexOf(finding) + 1} of {siblings.length}
@@ -169,9 +160,9 @@ function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = fa
             </button>
           )}
         </div>
-        <Heading className="finding-sentence" tabIndex={-1}>
+        <h1 className="finding-sentence" tabIndex={-1}>
           <Claims what={visibleText(finding.what)} texts={texts} at={at} linkTo={linkTo} />
-        </Heading>
+        </h1>
         <Advice {...finding} />
         {effects.length > 0 && <Effects effects={effects} />}
       </header>
@@ -201,7 +192,7 @@ function OpenFinding({ finding, all, state, onOpenFrame, onSequence, isPart = fa
       )}
       {diagram && bands.length === 0 && <StepList texts={texts} at={at} linkTo={linkTo} />}
       {isSharing && diagram && (
-        <ShareFinding finding={finding} diagram={diagram} hasLink={!isPart && !state.tap} onClose={closeShare} />
+        <ShareFinding finding={finding} diagram={diagram} hasLink={!state.tap} onClose={closeShare} />
       )}
     </div>
   )
