@@ -93,10 +93,10 @@ export function FramePane(props: FramePaneProps) {
     if (hasTree && findSelected() !== Number(tab)) selectionStore.getState().clear()
     onCurrent?.(Number(tab))
   }
-  const tabs = frames.map(({ name, verdict: { level } }, index) => ({
+  const tabs = frames.map(({ name, mismatches, verdict: { level } }, index) => ({
     id: String(index),
     title: name,
-    mark: level !== 'ok' && (isBoth || index !== current) ? level : undefined,
+    mark: level !== 'ok' && ((isBoth && !mismatches) || (!isBoth && index !== current)) ? level : undefined,
   }))
   // In Both, show the other side's verdict if that has a problem and this side has none.
   const other = frames.find(({ verdict }) => verdict.level !== 'ok') ?? frames.find(({ verdict }) => verdict.isCalm)

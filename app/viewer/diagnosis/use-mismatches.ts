@@ -49,17 +49,20 @@ function watchMismatches(frame: PaneFrame | undefined, check: typeof checkRespon
   }
 }
 
-/** A malformed frame, or one with a fix, says that first. */
-const ranksHigher = ({ level, fix }: FrameVerdict): boolean => level === 'error' || fix !== undefined
+/** A malformed frame, or one with a fix for another mistake, says that first. */
+const ranksHigher = ({ level, fix, explanation }: FrameVerdict): boolean =>
+  level === 'error' || (fix !== undefined && explanation?.code !== 'correlation-id')
 
 function withMismatches(frame: JudgedFrame, isResponse: boolean, mismatches: readonly ResponseMismatch[]): JudgedFrame {
-  const ruleMarks = mismatches.flatMap((one, i): RuleMark | [] => {
+  // The same mistake in many partitions is told once, and marked in each.
+  const told = mismatches.filter((one) => one === mismatches.find(({ title }) => title === one.title))
+  const ruleMarks = mismatches.flatMap((one): RuleMark | [] => {
     const field = isResponse ? one : one.request
-    const number = mismatches.length > 1 ? i + 1 : undefined
+    const number = told.length > 1 ? told.findIndex(({ title }) => title === one.title) + 1 : undefined
     return field ? { path: field.path, label: field.label, number, isWrong: isResponse, wrongPath: one.path } : []
   })
   if (!isResponse) return { ...frame, shown: { ...frame.shown, ruleMarks } }
-  return { ...frame, mismatches, verdict: MISMATCHED, shown: { ...frame.shown, fault: undefined, ruleMarks } }
+  return { ...frame, mismatches: told, verdict: MISMATCHED, shown: { ...frame.shown, fault: undefined, ruleMarks } }
 }
 
 /** Returns the frames with the verdict and the marks of the rules that the response breaks. */

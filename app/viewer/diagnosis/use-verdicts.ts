@@ -208,6 +208,13 @@ function judgeForeign(sentence: string): FrameVerdict {
   return { level: 'error', title: 'This is not Kafka.', fault: { path: '', cause: sentence }, mistakes: [mistake] }
 }
 
+/** The correlation id that a response lacks. It follows the edits of the request. */
+const useExpectedId = ({ shown, partner, expectedCorrelationId }: PaneFrame): number | undefined =>
+  useDocument(partner ?? shown.document, ({ layout }) => {
+    const row = partner && expectedCorrelationId !== undefined ? layout.row('header.correlationId') : -1
+    return row < 0 ? expectedCorrelationId : Number(layout.value(row))
+  })
+
 function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
   const { shown, diagnoses, isGuess, foreign, caveat, isStale, findMeant, startsNoFrame, lacksEnd } = frame
   const { document } = shown
@@ -222,7 +229,8 @@ function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
   )
   const ofRules = useDocument(document, useRuleVerdict(isUsed))
   const bytes = foreign === undefined && diagnoses !== 'never' ? (state?.bytes ?? null) : null
-  const { diagnosis, failure } = useDiagnosis(bytes, state?.spec ?? document.original.spec, frame.expectedCorrelationId)
+  const expectedId = useExpectedId(frame)
+  const { diagnosis, failure } = useDiagnosis(bytes, state?.spec ?? document.original.spec, expectedId)
   const isPending = bytes !== null && diagnosis === null && failure === null
   const verdict = useMemo((): FrameVerdict => {
     if (isStale) return STALE

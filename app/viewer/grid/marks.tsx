@@ -258,7 +258,9 @@ function CauseMark(area: MarkArea) {
 function MismatchMark({ path, ...area }: MarkArea & { readonly path: string }) {
   const { layout, columns } = area
   const node = useNode(layout, path)
-  if (node === null) return null
+  const { id } = useShownBytes().document
+  const isSelected = useSelection(({ selected }) => selected?.document === id && selected.path === path)
+  if (node === null || isSelected) return null
   const { start, end } = node.range
   const row = layout.row(path)
   const isLarge = end - start > MAX_BOXED_ROWS * columns && !layout.isLeaf(row)

@@ -34,11 +34,14 @@ export const RowRule = ({ rule }: { readonly rule: string }) => (
 
 /** What a row has to do with the rules that a response breaks. `name` is for a cell, whose note is below its line. */
 export function RowMismatch({ marks, name }: { readonly marks: readonly RuleMark[]; readonly name?: string }) {
-  const [{ number, isWrong, label }] = marks as [RuleMark]
+  const [{ isWrong, label }] = marks as [RuleMark]
+  const numbers = new Set(marks.flatMap(({ number }) => number ?? []))
   return (
-    <span className="row-description row-rule">
-      {number === undefined && isWrong && <Icon name="warning" />}
-      {marks.map((one) => one.number !== undefined && <MistakeNumber key={one.number} number={one.number} />)}{' '}
+    <span className="row-description row-rule is-mismatch">
+      {numbers.size === 0 && isWrong && <Icon name="warning" />}
+      {[...numbers].map((number) => (
+        <MistakeNumber key={number} number={number} />
+      ))}{' '}
       {name !== undefined && `${name}: `}
       <b>{label}</b>
     </span>

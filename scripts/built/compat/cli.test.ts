@@ -25,6 +25,14 @@ const PROSE = new Set(['message', 'what', 'why', 'detail', 'about'])
 const keepBestReading = (key: string, value: unknown): unknown =>
   key === 'readings' ? (value as unknown[]).slice(0, 1) : value
 
+/** A release may add codes of findings. The made-up Metadata responses of `failover.hex` list no brokers, and get this one. */
+const ADDED_FINDINGS = ['response-mismatch']
+
+const keepReleased = (key: string, value: unknown): unknown =>
+  key === 'findings'
+    ? (value as { code: string }[]).filter(({ code }) => !ADDED_FINDINGS.includes(code))
+    : keepBestReading(key, value)
+
 const withAnyWording = (json: unknown): object =>
   JSON.parse(JSON.stringify(json, keepBestReading), (key, value: unknown): unknown =>
     PROSE.has(key) && typeof value === 'string' ? expect.any(String) : value,
@@ -71,7 +79,7 @@ describe.each(CLI_RELEASES)('the CLI of %s', (release) => {
   it.each(parseJsonLines(readFixture(release, 'commands.jsonl')) as RecordedRun[])('$command', async (recorded) => {
     const { status, out } = await runWith(recorded.command.split(' '), '', withFiles(recorded.input))
     expect(status).toBe(recorded.status)
-    if ('json' in recorded) expect(JSON.parse(out, keepBestReading)).toMatchObject(withAnyWording(recorded.json))
+    if ('json' in recorded) expect(JSON.parse(out, keepReleased)).toMatchObject(withAnyWording(recorded.json))
     else if ('stdout' in recorded) expect(out).toBe(recorded.stdout)
     else expect(out).toContain(recorded.contains)
   })
