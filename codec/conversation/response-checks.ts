@@ -21,6 +21,8 @@ export interface ListedMismatch extends Pick<ResponseMismatch, 'title' | 'rule' 
 const EXACT_BYTES = 2 << 20
 const ALLOWANCE_BYTES = 8 << 10
 const SAMPLED_SHARE = 1 / 512
+/** Room for the largest batch that Kafka allows by default. A larger frame could use up the budget many times over. */
+const MAX_CHECKED_BYTES = 1.5 * 2 ** 20
 /** The overhead of decoding a frame, counted as this many bytes. */
 const FRAME_COST_BYTES = 256
 
@@ -51,15 +53,17 @@ export class ExchangeChecker {
     if (list.apiKey(index) < 0 || !list.isComplete(index)) return undefined
     const counts = (this.#counts[list.apiKey(index)] ??= { allowance: ALLOWANCE_BYTES, withRecords: 0, races: 0 })
     const cost = FRAME_COST_BYTES + bytes.length
+    const isTooLarge = bytes.length > MAX_CHECKED_BYTES
     counts.allowance += cost * SAMPLED_SHARE
     if (!list.isResponse(index)) {
-      if (counts.allowance <= 0) return undefined
+      if (counts.allowance <= 0 || isTooLarge) return undefined
       this.#spend(counts, cost)
       this.#requests.set(index, new Uint8Array(bytes))
       return undefined
     }
     const request = list.partner(index)
     if (request < list.first || !list.isComplete(request)) return undefined
+    if (isTooLarge) this.#requests.delete(request)
     if (this.#requests.get(request)) {
       this.#spend(counts, cost)
       return this.#compare(request, index, bytes, counts)

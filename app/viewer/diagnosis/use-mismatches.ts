@@ -20,7 +20,7 @@ const NONE: readonly ResponseMismatch[] = []
 const rulesStore = createStore<{ readonly check?: typeof checkResponse }>()(() => ({}))
 
 async function loadRules(): Promise<void> {
-  rulesStore.setState({ check: (await import('./response-rules.ts')).checkResponse })
+  rulesStore.setState({ check: (await loadCode(() => import('./response-rules.ts'))).checkResponse })
 }
 
 /** A store whose value is undefined until the rules have loaded. Equal results are one object, so typing causes no render. */
@@ -73,7 +73,7 @@ export function useMismatches(frames: readonly JudgedFrame[]): readonly JudgedFr
   const found = useSyncExternalStore(subscribe, read, () => NONE)
   const isLoading = found === undefined
   useEffect(() => {
-    if (isLoading) void loadCode(loadRules)
+    if (isLoading) void loadRules()
   }, [isLoading])
 
   const mismatches = found && response && !ranksHigher(response.verdict) ? found : NONE

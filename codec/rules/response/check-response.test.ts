@@ -20,11 +20,11 @@ import { checkResponse } from './check-response.ts'
 
 type Body = Record<string, Value>
 
-function layOut(message: string, side: Side, body: Value | SampleKind): Layout {
+function layOut(message: string, side: Side, body: Body | SampleKind): Layout {
   const [name, number] = message.split(' v')
   const api = getApi(name!)!
   const spec = { side, apiKey: api.apiKey, version: Number(number ?? api.versions.hi) }
-  const value = typeof body === 'string' ? sampleValue(getMessage(api[side]), spec.version, body as SampleKind) : body
+  const value = typeof body === 'string' ? sampleValue(getMessage(api[side]), spec.version, body) : body
   return decodeFrame(encodeFrame({ ...spec, body: value }), spec)
 }
 

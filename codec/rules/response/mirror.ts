@@ -184,7 +184,7 @@ export const MIRROR_RULES: RulesByField = {
   EndpointType: echoes('EndpointType'),
   Results: hasResultForEach('Results', 'Creations'),
   FilterResults: hasResultForEach('FilterResults', 'Filters'),
-  ProtocolName(pair, report) {
+  ProtocolName(pair, report): void {
     const [asked, field] = [pair.request.get('Protocols'), pair.response.get('ProtocolName')]
     if (!exists(asked)) return echoes('ProtocolName')(pair, report)
     if (asked.elements.some((protocol) => protocol.get('Name').value === field.value)) return
