@@ -71,7 +71,9 @@ function isPlausible(frame: Uint8Array, meter: Meter): boolean {
 }
 
 const hasNearlyRightSize = (frame: Uint8Array): boolean =>
-  frame.length > MIN_FRAME_BYTES && Math.abs(int32At(frame, 0) + 4 - frame.length) <= MAX_SIZE_ERROR
+  frame.length > MIN_FRAME_BYTES &&
+  int32At(frame, 0) > 0 &&
+  Math.abs(int32At(frame, 0) + 4 - frame.length) <= MAX_SIZE_ERROR
 
 /** Whether a line whose own size may be wrong too repeats the header of the frame before it, or is a request of its own. */
 function isAnotherAttempt(line: Uint8Array, before: Uint8Array): boolean {

@@ -124,10 +124,12 @@ export function useListing(isCompact: boolean, element: RefObject<HTMLElement | 
 
 /** The height of a row whose description takes two lines. */
 const TALL_ROW_HEIGHT = 34
+/** For a warning above the frames, which comes a moment later. */
+const RESERVED_HEIGHT = 56
 
 function countSpareRows(tree: HTMLElement): number {
   const [box, last] = [tree, tree.lastElementChild ?? tree].map((element) => element.getBoundingClientRect().bottom)
-  return Math.floor((Math.min(box!, innerHeight) - last!) / TALL_ROW_HEIGHT)
+  return Math.floor((Math.min(box!, innerHeight) - last! - RESERVED_HEIGHT) / TALL_ROW_HEIGHT)
 }
 
 function isOmittedPath(layout: Layout, contents: DecompressedLayouts, path: string | undefined): boolean {

@@ -155,8 +155,8 @@ function selectAt(shown: ShownText, at: number): void {
   if (item && item !== findSelectedItem(items, paste)) paste.selectItem(item)
 }
 
-/** The share of the window that a text can take above a list or an explanation. */
-const LISTED_TEXT_SHARE = 0.2
+/** A text above a list or an explanation gets a third of the window's height beyond this. */
+const MIN_HEIGHT_FOR_ITEMS = 360
 
 /** As in text-editor.css. */
 const MIN_LINES = 3
@@ -208,7 +208,7 @@ function useFittedHeight(scroller: RefObject<HTMLElement | null>, shown: Pasted 
 /** With several items, none of them decides the height. */
 function measureRoom(found: InputResult, box: HTMLElement): number {
   const { kind, count, index } = found.items[0]!
-  if (hasList(found) || kind === 'error') return innerHeight * LISTED_TEXT_SHARE
+  if (hasList(found) || kind === 'error') return (innerHeight - MIN_HEIGHT_FOR_ITEMS) / 3
   const hasTable = count > 1 || found.frames[index]!.printed !== undefined
   return hasTable ? 0 : box.clientHeight + measureSpareHeight()
 }
