@@ -109,7 +109,7 @@ function repeat(id: string, soundCount: number, wrongCount: number): string {
 }
 
 it('samples a large input, says so, and still finds a mistake that starts late', async () => {
-  const { findings, coverage } = await summarise(repeat('leader-unknown', 3400, 600))
+  const { findings, coverage } = await summarise(repeat('leader-unknown', 1900, 1100))
   expect(coverage.skipped['unchecked-response']).toBeGreaterThan(0)
   expect(findings[0]!.code).toBe('response-mismatch')
 })

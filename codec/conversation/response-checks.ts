@@ -20,11 +20,11 @@ export interface ListedMismatch extends Pick<ResponseMismatch, 'title' | 'rule' 
  */
 const EXACT_BYTES = 2 << 20
 const ALLOWANCE_BYTES = 8 << 10
-const SAMPLED_SHARE = 1 / 512
+const SAMPLED_SHARE = 1 / 1024
 /** Room for the largest batch that Kafka allows by default. A larger frame could use up the budget many times over. */
 const MAX_CHECKED_BYTES = 1.5 * 2 ** 20
 /** The overhead of decoding a frame, counted as this many bytes. */
-const FRAME_COST_BYTES = 256
+const FRAME_COST_BYTES = 512
 
 /** What a race in Kafka can explain is reported only if at least this share of the responses with records has it, and this many. */
 const MIN_RACE_SHARE = 0.25
