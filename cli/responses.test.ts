@@ -114,6 +114,15 @@ it('samples a large input, says so, and still finds a mistake that starts late',
   expect(findings[0]!.code).toBe('response-mismatch')
 })
 
+it('does not blame a client that keeps asking for a missing topic', async () => {
+  const lines = repeat('metadata-topic-missing', 0, 600).trim().split('\n')
+  const timed = lines.map((line, i) => JSON.stringify({ ...(JSON.parse(line) as object), t: i / 100 }))
+  const [cause, ...effects] = (await summarise(timed.join('\n'))).findings
+  expect(cause!.code).toBe('response-mismatch')
+  expect(effects.length).toBeGreaterThan(0)
+  for (const effect of effects) expect(effect).toMatchObject({ cause: cause!.id, advice: '' })
+})
+
 it('takes a rare high watermark from before the records for a race', async () => {
   const { findings } = await summarise(repeat('watermark-zero', 20, 1))
   expect(findings.map(({ code }) => code)).not.toContain('response-mismatch')

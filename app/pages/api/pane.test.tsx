@@ -104,10 +104,10 @@ describe('tab and tree', () => {
     expect([openTab(), hasEveryField()]).toEqual(['Request', false])
   })
 
-  it('are one frame with the compact tree for a small paste', async () => {
+  it('are Both with the compact tree for a pasted pair', async () => {
     await renderApp(MISTAKE)
     await expectVerdict('Malformed: 1 mistake.')
-    expect(tab('Response').getAttribute('aria-selected')).toBe('true')
+    expect(tab('Both').getAttribute('aria-selected')).toBe('true')
     expect(document.querySelector('.is-every-field')).toBeNull()
   })
 
