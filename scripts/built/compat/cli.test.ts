@@ -79,7 +79,8 @@ describe.each(CLI_RELEASES)('the CLI of %s', (release) => {
   it.each(parseJsonLines(readFixture(release, 'commands.jsonl')) as RecordedRun[])('$command', async (recorded) => {
     const { status, out } = await runWith(recorded.command.split(' '), '', withFiles(recorded.input))
     expect(status).toBe(recorded.status)
-    if ('json' in recorded) expect(JSON.parse(out, keepReleased)).toMatchObject(withAnyWording(recorded.json))
+    const reviver = recorded.command.includes('failover.hex') ? keepReleased : keepBestReading
+    if ('json' in recorded) expect(JSON.parse(out, reviver)).toMatchObject(withAnyWording(recorded.json))
     else if ('stdout' in recorded) expect(out).toBe(recorded.stdout)
     else expect(out).toContain(recorded.contains)
   })
