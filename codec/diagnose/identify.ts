@@ -23,6 +23,7 @@ import { recognise } from './recognise.ts'
 import { startsValidRecords } from '../records/valid-records.ts'
 import { isHandshakeResponse, SASL_HANDSHAKE_V0 } from './split-frames.ts'
 import { type Chunk, type ChunkPart, splitChunks } from './split-chunks.ts'
+import { isRequestWithoutSize } from './split-lines.ts'
 import { isValueSpec } from './value-reading.ts'
 import { FOLLOWS_BONUS, LABELLED_RESPONSE_BONUS, PROVEN_VALUE, WEAK_SCORE } from './weights.ts'
 
@@ -167,7 +168,8 @@ class Identifier {
     this.#requests.delete(part)
     const paired = side === 'request' ? undefined : readAsResponse(part, this.#findRequest(part))
     for (const one of [request, paired]) if (one) meter.count(one.layout)
-    const read = choose(request, paired)
+    // A request without its size has its correlation id where a response does.
+    const read = choose(request, paired?.clean === false && isRequestWithoutSize(part.bytes) ? undefined : paired)
     if (!read) return undefined
     const { layout, ...candidate } = read
     return {
@@ -190,6 +192,7 @@ class Identifier {
     const alone = this.#recogniser.recognise(part, side === undefined ? chosen : { ...chosen, side }, meter)
     const follows = this.#previous
     if (!follows || follows.connection !== part.connection || side === 'request') return alone
+    if (isRequestWithoutSize(part.bytes)) return alone
     // Only if no later frame has the request's correlation id can this one be its response.
     if ((this.#lastWithId.get(follows.id) ?? 0) > position) return alone
     const response = asResponseTo(follows, part.bytes, { ...chosen, side }, alone, meter)

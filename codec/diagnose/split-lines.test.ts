@@ -51,6 +51,19 @@ it('keeps attempts apart that are wrapped, truncated or all wrong', async () => 
   expect(await split(first, second, REQUEST)).toEqual([first, second, REQUEST])
 })
 
+it('reads a request without a size by itself', async () => {
+  const bare = REQUEST.slice(8)
+  for (const lines of [
+    [bare, bare],
+    [REQUEST, bare],
+    [bare, resized(REQUEST, 4), REQUEST],
+  ]) {
+    expect(await split(...lines)).toEqual(lines)
+    expect((await find(...lines)).map(({ spec }) => spec.side)).toEqual(lines.map(() => 'request'))
+  }
+  expect(await split(resized(REQUEST, 4).slice(0, 8), bare)).toEqual([resized(REQUEST, 4)])
+})
+
 it.each([
   ['base64', (hex: string) => Buffer.from(hex, 'hex').toString('base64')],
   ['a list', (hex: string) => `[${Buffer.from(hex, 'hex').join(', ')}]`],

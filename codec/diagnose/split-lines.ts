@@ -7,7 +7,7 @@
  */
 import { int32At } from '../bytes/numbers.ts'
 import { decodePlain } from '../frame/decode.ts'
-import { MIN_FRAME_BYTES } from '../input/proof.ts'
+import { decodesAsRequest, MIN_FRAME_BYTES } from '../input/proof.ts'
 import { areFrames, hasRequestHeader } from '../input/whole-frames.ts'
 import { candidatesFor } from './candidates.ts'
 import { Meter } from './meter.ts'
@@ -24,7 +24,7 @@ export function findOwnLines(bytes: Uint8Array, lineStarts: readonly number[]): 
   const cuts: number[] = []
   let broken = skipWholeFrames(bytes, 0, boundaries)
   for (const [line, start] of lineStarts.entries()) {
-    if (start - broken < MIN_FRAME_BYTES) continue
+    if (start === 0 || (start !== broken && start - broken < MIN_FRAME_BYTES)) continue
     const end = start + 4 + int32At(bytes, start)
     const isWhole = end - start >= MIN_FRAME_BYTES && boundaries.has(end)
     const before = bytes.subarray(broken, start)
@@ -32,7 +32,7 @@ export function findOwnLines(bytes: Uint8Array, lineStarts: readonly number[]): 
     const areSingleLines = lineStarts[line - 1] === broken && end === (lineStarts[line + 1] ?? bytes.length)
     const isSound = isWhole && (isRequest(own) || isResponseTo(before, own) || isBeyondSize(before, own))
     const isFrame = isSound || isAnotherAttempt(own, before) || (isWhole && areSingleLines && isPlausible(own, meter))
-    if (!isFrame) continue
+    if (!isFrame && !isRequestWithoutSize(own)) continue
     cuts.push(start)
     broken = skipWholeFrames(bytes, start, boundaries)
   }
@@ -53,6 +53,9 @@ function skipWholeFrames(bytes: Uint8Array, from: number, boundaries: ReadonlySe
 const isRequest = (frame: Uint8Array): boolean =>
   requestAt(frame, 4)?.hasClientId === true ||
   (Boolean(requestAt(frame, 4)?.apiKey) && decodesCleanly(decodePlain(frame, { format: FORMAT, side: 'request' })))
+
+export const isRequestWithoutSize = (line: Uint8Array): boolean =>
+  hasRequestHeader(line, 0) && decodesAsRequest(line, 'header+body')
 
 function isResponseTo(before: Uint8Array, frame: Uint8Array): boolean {
   const request = requestAt(before, 4)
@@ -80,5 +83,5 @@ function isAnotherAttempt(line: Uint8Array, before: Uint8Array): boolean {
   const repeatsHeader = int32At(line, 4) === int32At(before, 4)
   const areNearlyRight = hasNearlyRightSize(line) && hasNearlyRightSize(before)
   if (!hasRequestHeader(line, 4)) return repeatsHeader && areNearlyRight
-  return areNearlyRight || (repeatsHeader && hasRequestHeader(before, 4))
+  return hasNearlyRightSize(line) || (repeatsHeader && hasRequestHeader(before, 4))
 }
