@@ -122,6 +122,45 @@ test('a log opens on its findings and errors, and both of its pages outlive a re
   await expect(title(page)).toHaveText(/frames and 3 error messages$/)
 })
 
+test('a dump that is pasted again is broken again, and Update text keeps the other lines', async ({ page }) => {
+  const error = 'org.apache.kafka.common.errors.RecordTooLargeException: too big'
+  const dump =
+    '00000000: 0000 0013 0012 0000 0000 0001 0005 6865  ..............he\n00000010: 6c6c 6f                                  llo'
+  const text = `my note\n${dump}\n${error}`
+  await paste(page, text)
+  await fixButton(page).click()
+  await box(page).press('Control+a')
+  await pressPaste(page, text)
+  await fixButton(page).click()
+  await page.getByRole('button', { name: 'Update text' }).click()
+  await expect(box(page)).toHaveValue(`# my note\n${FIXED.replace(/..\B/g, '$& ')}\n${error}`)
+  await expect(items(page)).toHaveText([/19 bytes of/, /MESSAGE_TOO_LARGE/])
+  await page.keyboard.press('Control+z')
+  await expect(box(page)).toHaveValue(text)
+})
+
+test('undo and redo in the box go through pastes and fixes', async ({ page }) => {
+  await paste(page, BROKEN)
+  await fixButton(page).click()
+  await pressPaste(page, NEXT)
+  await expect(title(page)).toHaveText('2 frames')
+  for (const [key, text] of [
+    ['z', FIXED],
+    ['z', BROKEN],
+    ['y', FIXED],
+  ] as const) {
+    await page.keyboard.press(`Control+${key}`)
+    await expect(box(page)).toHaveValue(text)
+    await expect(title(page)).toHaveText('ApiVersions request v0')
+  }
+})
+
+test('a record that is pasted below others is selected', async ({ page }) => {
+  await paste(page, 'Offset:1\tpier\thigh\nOffset:2\tlock\tlow')
+  await pressPaste(page, 'Offset:3\tweir\trising')
+  await expect(page.locator('.pane-record')).toContainText('offset 3')
+})
+
 test('an error line that replaces a frame outlives a reload', async ({ page }) => {
   const line = 'org.apache.kafka.common.errors.NotLeaderOrFollowerException'
   await paste(page, FIXED)

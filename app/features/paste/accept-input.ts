@@ -1,5 +1,5 @@
 /** Routes pasted, dropped or chosen input to the paste box, the schemas or the conversation page. */
-import { hexText, looksLikeSchema } from '../../../codec/index.ts'
+import { looksLikeSchema } from '../../../codec/index.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
 import { openFiles } from '../conversation/open-files.ts'
@@ -7,24 +7,9 @@ import { addPastedSchema } from '../schemas/accept-schemas.ts'
 import { pasteStore } from './paste-store.ts'
 
 /** Binary data up to this size is put into the box as hex, where it can be edited. */
-const MAX_HEX_TEXT_BYTES = 1 << 20
+export const MAX_HEX_TEXT_BYTES = 1 << 20
 
 type PasteTarget = Pick<ReturnType<typeof pasteStore.getState>, 'setText' | 'setFile'>
-
-/** Replaces the pasted text with the bytes of these frames, one line of hex for each. */
-export function replaceTextWithFrames(frames: readonly Uint8Array[]): void {
-  const { setText, setFile } = pasteStore.getState()
-  const size = frames.reduce((sum, bytes) => sum + bytes.length, 0)
-  pasteStore.setState({ form: null, part: null })
-  if (size <= MAX_HEX_TEXT_BYTES) setText(frames.map((bytes) => hexText(bytes)).join('\n'))
-  else
-    setFile(
-      new File(
-        frames.map((bytes) => new Uint8Array(bytes)),
-        'Edited bytes',
-      ),
-    )
-}
 
 /**
  * Starts reading a text or files. Schemas and key logs are added to this tab. Captures, log segments and several files

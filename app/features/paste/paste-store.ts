@@ -1,7 +1,7 @@
 /** The pasted text and the frames in it. Edits of a frame are in its document. */
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
-import { type InputForm, isBroken, type Range } from '../../../codec/index.ts'
+import { type InputForm, isBroken, isInputProblem, type Range } from '../../../codec/index.ts'
 import { schemaStore } from '../../document/schema-store.ts'
 import type { FoundFrame, InputResult, PasteItem } from '../../workers/paste-types.ts'
 import { readInWorker } from '../../workers/run-job.ts'
@@ -40,6 +40,8 @@ export interface PasteState extends Pasted {
   readonly isEdited: boolean
   /** Whether the user was typing in another page's box, and so continues in the paste page's box. */
   readonly isTyping: boolean
+  /** Whether the text was pasted in place of another, whose edits then do not apply to it. */
+  readonly isNew: boolean
   /** How many requests and responses the last change has pasted; 0 if it was typed. */
   readonly pastedFrames: number
   /** Sets the text and reads it. With `isNew`, the chosen input format and frame are reset. */
@@ -104,6 +106,19 @@ const findMostImportant = (items: readonly PasteItem[]): PasteItem | undefined =
 export const listItemsIn = (items: readonly PasteItem[], { start, end }: Range): PasteItem[] =>
   items.filter(({ ranges }) => ranges.some((range) => range.start < end && range.end > start))
 
+/** The items in a range. A run of records that began before it counts from there on. */
+function listAdded({ items, frames, parsed }: InputResult, range: Range): PasteItem[] {
+  const chunks = isInputProblem(parsed) ? [] : parsed.chunks
+  return listItemsIn(items, range).map((item) => {
+    const run = item.kind === 'records' ? frames.slice(item.index, item.index + item.count) : []
+    const earlier = Math.max(
+      0,
+      run.findIndex(({ chunk }) => (chunks[chunk]?.extent?.end ?? 0) > range.start),
+    )
+    return { ...item, index: item.index + earlier, count: item.count - earlier }
+  })
+}
+
 /** The number of requests and responses among some items. */
 export const countMessages = ({ frames, items }: Pick<InputResult, 'frames' | 'items'>): number =>
   items.filter(({ kind, index }) => kind === 'frame' && frames[index]!.spec.side !== undefined).length
@@ -139,7 +154,7 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
 
   const showResult = (found: InputResult): void => {
     const { frames, items, hasSecrets } = found
-    const added = pasted === 'all' ? items : listItemsIn(items, pasted ?? { start: 0, end: 0 })
+    const added = pasted === 'all' ? items : listAdded(found, pasted ?? { start: 0, end: 0 })
     const next = findMostImportant(added.length > 0 || counts === countFound(found) ? added : items)
     if (items.length > 0) counts = countFound(found)
     pasted = undefined
@@ -206,6 +221,7 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
     hasSecrets: false,
     isEdited: false,
     isTyping: false,
+    isNew: false,
     pastedFrames: 0,
     setText: (text, isNew = false) => {
       const isEmpty = text.trim() === ''
@@ -215,14 +231,14 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
       if (isNew || isEmpty) counts = ''
       pasted = isNew ? 'all' : undefined
       if (isEmpty) return set({ ...EMPTY_PASTE, text })
-      set({ text, part, file: null, status: 'reading', step: 'Reading', ...(isNew && { form: null }) })
+      set({ text, part, isNew, file: null, status: 'reading', step: 'Reading', ...(isNew && { form: null }) })
       if (isNew || text.length <= MAX_SHORT_TEXT_LENGTH) void read()
       else timer = setTimeout(() => void read(), DEBOUNCE_MS)
     },
     addText: (text, range) => {
       pasted = range
       const isReading = isBriefRead && get().form === null && get().part === null
-      set({ text, file: null, form: null, part: null, status: 'reading' })
+      set({ text, isNew: false, file: null, form: null, part: null, status: 'reading' })
       if (!isReading) void read()
     },
     setFile: (file) => {
@@ -231,12 +247,12 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
       void read()
     },
     chooseForm: (form) => {
-      set({ form })
+      set({ form, isNew: false })
       if (get().file !== null || get().text.trim() !== '') void read()
     },
     choosePart: (part) => {
       counts = ''
-      set({ part, form: null })
+      set({ part, form: null, isNew: false })
       void read()
     },
     cancel: () => {
@@ -255,7 +271,7 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
       halt()
       counts = countFound(earlier.found)
       pasted = undefined
-      set({ ...earlier, pastedFrames: 0 })
+      set({ ...earlier, isNew: false, pastedFrames: 0 })
       if (earlier.status === 'reading') void read()
     },
     settled: async () => {

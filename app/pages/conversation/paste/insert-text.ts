@@ -1,8 +1,10 @@
-/** What a change of the box's text is: a keystroke, a new text, or a paste that adds to the text on a line of its own. */
-import { looksLikeSchema, type Range } from '../../../../codec/index.ts'
-import { withLineFeeds } from '../../../features/paste/accept-input.ts'
+/** The changes of the box's text: a keystroke, a new text, a paste that gets a line of its own, and Update text. */
+import { hexText, looksLikeSchema, type Range } from '../../../../codec/index.ts'
+import { MAX_HEX_TEXT_BYTES, withLineFeeds } from '../../../features/paste/accept-input.ts'
 import { MAX_SHORT_TEXT_LENGTH, pasteStore } from '../../../features/paste/paste-store.ts'
 import { PASTE_FIELD } from '../../../features/paste/show-paste-box.ts'
+import type { PasteItem } from '../../../workers/paste-types.ts'
+import { bytesNow } from '../frame-documents.ts'
 import { commitText } from './live-paste.ts'
 import { showText } from './shown-text.ts'
 
@@ -31,7 +33,8 @@ export function changeText(text: string, replaced?: Range): void {
   else setText(text)
 }
 
-export function insertText(added: string, at: Range): void {
+/** Returns the new text. */
+function writeIntoBox(added: string, at: Range): string {
   const { text } = showText(pasteStore.getState())
   const box = findBox()
   box?.focus()
@@ -39,8 +42,11 @@ export function insertText(added: string, at: Range): void {
   // Only this command keeps the box's undo history. It takes seconds for a long text.
   const commands: { execCommand?: (name: string, showsUi: boolean, value: string) => boolean } = document
   if (box && added.length <= MAX_SHORT_TEXT_LENGTH) commands.execCommand?.('insertText', false, added)
-  const next = text.slice(0, at.start) + added + text.slice(at.end)
-  pasteStore.getState().addText(next, { start: at.start, end: at.start + added.length })
+  return text.slice(0, at.start) + added + text.slice(at.end)
+}
+
+export function insertText(added: string, at: Range): void {
+  pasteStore.getState().addText(writeIntoBox(added, at), { start: at.start, end: at.start + added.length })
 }
 
 /** Adds what was pasted outside the box to its end. Returns false for what is a paste of its own, such as a long log. */
@@ -50,4 +56,37 @@ export function appendText(pasted: string): boolean {
   if (text.trim() === '' || found?.items.length === 0 || isLong || looksLikeSchema(pasted)) return false
   insertText((text.endsWith('\n') ? '' : '\n') + withLineFeeds(pasted), { start: text.length, end: text.length })
   return true
+}
+
+const isError = ({ kind }: PasteItem): boolean => kind === 'error'
+
+/** Writes each frame with its edits as a line of hex. The lines of error messages stay, and other lines become comments. */
+export function writeFramesAsHex(): void {
+  const paste = pasteStore.getState()
+  const { text, found, linesOf } = showText(paste)
+  if (!found) return
+  const frames = found.frames.map(bytesNow)
+  if (frames.reduce((sum, { length }) => sum + length, 0) > MAX_HEX_TEXT_BYTES)
+    return paste.setFile(
+      new File(
+        frames.map((bytes) => new Uint8Array(bytes)),
+        'Edited bytes',
+      ),
+    )
+  const lines = text.split('\n')
+  const written = lines.map((line) => (/\w/.test(line) ? [line.replace(/^(?!\s*#)/, '# ')] : []))
+  const [errors, withBytes] = [found.items.filter(isError), found.items.filter((item) => !isError(item))]
+  for (const item of [...withBytes, ...errors])
+    for (const [first, last] of item.ranges.map(linesOf))
+      for (let line = first - 1; line < last; line++) written[line] = isError(item) ? [lines[line]!] : []
+  for (const {
+    index,
+    count,
+    ranges: [range],
+  } of withBytes) {
+    const hex = frames.slice(index, index + count).map((bytes) => hexText(bytes))
+    written[range ? linesOf(range)[0] - 1 : 0]!.push(hex.join('\n'))
+  }
+  pasteStore.setState({ form: null, part: null })
+  paste.setText(writeIntoBox(written.flat().join('\n'), { start: 0, end: text.length }))
 }

@@ -110,3 +110,11 @@ it.each([
   documentOf(shownFrame()).undo()
   expect(showText(pasteStore.getState()).text).toBe(text)
 })
+
+it('counts an error on both sides of a frame', async () => {
+  const error = 'org.apache.kafka.common.errors.RecordTooLargeException: too big'
+  const record =
+    'ProducerRecord(topic=t, partition=null, headers=RecordHeaders(headers = [], isReadOnly = false), key=1, value=v1, timestamp=null)'
+  const { explanation, lines } = await read([record, error, HEX.replaceAll(' ', ''), error].join('\n'))
+  expect([explanation?.answers[0]?.count, lines?.unread]).toEqual([2, 0])
+})

@@ -38,12 +38,12 @@ export function followText(): () => void {
     const { shown, discarded } = liveStore.getState()
     // Undo in the text box gives an earlier text again.
     const earlier =
-      now.text === before.text || now.text === ''
+      now.text === before.text || now.isNew || now.text === ''
         ? undefined
         : discarded.findLast((one) => showText(one).text === now.text)
     if (earlier) queueMicrotask(() => restoreEdits(earlier))
     else if (now.found !== shown?.found && (now.status === 'empty' || hasItems(now))) {
-      const isLost = shown !== null && !carryOver(shown, framesOf(now))
+      const isLost = shown !== null && !carryOver(shown, framesOf(now), now.isNew)
       liveStore.setState({ shown: now.found && now, discarded: isLost ? [...discarded, shown] : discarded })
     }
   })
@@ -68,7 +68,7 @@ export function restoreEdits(earlier = liveStore.getState().discarded.at(-1)): b
  * Gives unchanged frames their documents, and retyped ones the format that was chosen for them. Returns false if edits
  * are lost.
  */
-function carryOver(before: Pasted, after: readonly FoundFrame[]): boolean {
+function carryOver(before: Pasted, after: readonly FoundFrame[], isNew: boolean): boolean {
   const arePreserved = framesOf(before).map((frame, index) => {
     const document = knownDocument(frame)
     if (!document || after.some((other) => knownDocument(other) === document)) return true
@@ -78,7 +78,7 @@ function carryOver(before: Pasted, after: readonly FoundFrame[]): boolean {
     const isInText = bytes === frame.bytes || isPlainHex(before, frame)
     const same = candidates.find(
       (other) =>
-        (sameBytes(other.bytes, bytes) || (!isInText && sameBytes(other.bytes, frame.bytes))) &&
+        (sameBytes(other.bytes, bytes) || (!isInText && !isNew && sameBytes(other.bytes, frame.bytes))) &&
         (sameSpec(other.spec, frame.spec) || sameSpec(other.spec, spec)) &&
         other.printed?.record.topic === frame.printed?.record.topic,
     )

@@ -1,7 +1,7 @@
 /** The heading of a paste: what it is and how its text was read, the control that changes both, and the page's actions. */
 import { useEffect, useRef, useState } from 'react'
 import { describeReading, type InputForm, isInputProblem, sameSpec } from '../../../../codec/index.ts'
-import { acceptInput, replaceTextWithFrames } from '../../../features/paste/accept-input.ts'
+import { acceptInput } from '../../../features/paste/accept-input.ts'
 import { type Pasted, pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
 import { FormChoice, Skipped } from '../../../features/paste/recognised.tsx'
 import { showPasteBox } from '../../../features/paste/show-paste-box.ts'
@@ -15,6 +15,7 @@ import { bytesNow, documentOf } from '../frame-documents.ts'
 import { OtherCandidates } from '../other-candidates.tsx'
 import { describeErrorSource, describeSource, hasList, nameFound, nameUnread } from './describe-paste.ts'
 import { ClientChoice, useChosenClient } from './errors/client-choice.tsx'
+import { writeFramesAsHex } from './insert-text.ts'
 import { commitText } from './live-paste.ts'
 import { goToConversation, isConversation } from './pasted-conversation.tsx'
 import { showText, useFrameEdits } from './shown-text.ts'
@@ -52,7 +53,7 @@ export function PasteHead({ shown, frame }: PasteHeadProps) {
     showPasteBox()
   }
   const writeBack = (): void => {
-    replaceTextWithFrames(frames.map(bytesNow))
+    writeFramesAsHex()
     showPasteBox()
   }
   return (
@@ -70,7 +71,7 @@ export function PasteHead({ shown, frame }: PasteHeadProps) {
       <div className="paste-actions">
         {/* Not for a tool's records: hex would lose everything but their keys and values. */}
         {isOutdated && !frames.some(({ printed }) => printed) && (
-          <Button variant="line" title="Replaces the text with the edited bytes, as hex" onClick={writeBack}>
+          <Button variant="line" title="Writes the frames into the text as hex, with your edits" onClick={writeBack}>
             Update text
           </Button>
         )}

@@ -214,12 +214,15 @@ async function restorePaste(document: string, onReady: () => void): Promise<numb
   else if (input instanceof File) restore({ ...EMPTY_PASTE, status: 'reading', form, file: input })
   else restore({ ...EMPTY_PASTE, status: 'reading', form, part, text: await input.text() })
   onReady()
+  const { text } = pasteStore.getState()
   await settled()
   const { frames = [], items = [] } = pasteStore.getState().found ?? {}
   for (const { index, found, ...source } of edited) {
     const frame = frames[index]
     if (frame && crc32c(frame.bytes) === found) documentOf(frame).replace(source)
   }
+  // What was pasted meanwhile stays selected.
+  if (pasteStore.getState().text !== text) return stored.info.changedAt
   if (findSelectedItem(items, { selected, selectedError })) pasteStore.setState({ selected, selectedError })
   selectField(field)
   return stored.info.changedAt

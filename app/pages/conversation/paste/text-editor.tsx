@@ -102,7 +102,7 @@ export function TextEditor({ shown, item, children }: TextEditorProps) {
       </div>
       {isOriginal && (
         <p className="paste-original" role="status">
-          Original text, without your edits
+          Original text<span className="visually-hidden">, without your edits</span>
         </p>
       )}
       {selection && <SelectionOffer text={text} {...selection} />}
@@ -284,11 +284,16 @@ function SelectionOffer({ text, start, end }: Range & { readonly text: string })
   )
 }
 
-/** The box's own undo knows nothing of the edits that were written into its text. */
-function undoEdit(event: KeyboardEvent): void {
-  const paste = pasteStore.getState()
-  const isUndo = (event.ctrlKey || event.metaKey) && event.key === 'z' && !event.shiftKey
-  if (isUndo && showText(paste).text !== paste.text && pageCommands().undo?.(false)) event.preventDefault()
+/** The box's own undo knows nothing of the frames' edits. They come first if they are the last change of its text. */
+function undoEdit(event: KeyboardEvent<HTMLTextAreaElement>): void {
+  const key = event.key.toLowerCase()
+  if (!(event.ctrlKey || event.metaKey) || (key !== 'z' && key !== 'y')) return
+  const isRedo = key === 'y' || event.shiftKey
+  const box = event.currentTarget
+  const before = box.value
+  const isEditLast = before !== pasteStore.getState().text
+  if (isEditLast && pageCommands().undo?.(isRedo)) event.preventDefault()
+  else setTimeout(() => box.value === before && pageCommands().undo?.(isRedo))
 }
 
 function PasteField(props: ComponentProps<'textarea'>) {
@@ -304,6 +309,8 @@ function PasteField(props: ComponentProps<'textarea'>) {
       const added = isInsertion ? withLineFeeds(event.data ?? '') : ''
       const line = onOwnLine(box.value, at, added)
       replaced.current = isInsertion && line === added ? at : undefined
+      // The same text again fires no change, but is a new attempt.
+      if (added === box.value && at.end - at.start === added.length && isInsertion) changeText(added, at)
       if (line === added) return
       event.preventDefault()
       insertText(line, at)
