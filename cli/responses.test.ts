@@ -1,7 +1,7 @@
 /** The rules for a response in `decode`, `summary`, `send` and the tap. codec/testdata/README.md describes the cases. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { encodeFrame, type Summary } from '../codec/index.ts'
+import { encodeFrame, FrameList, PcapngWriter, type Summary } from '../codec/index.ts'
 import { bytesOf } from '../codec/testdata/fixtures.ts'
 import { TappedConversation } from './tap/tapped-conversation.ts'
 import { runWith } from './testing/fake-io.ts'
@@ -84,19 +84,69 @@ it('names the field on both sides, and a remark of the same kind only once', asy
   ])
 })
 
+const frameOf = (side: 'request' | 'response', correlationId: number) => {
+  const header = { correlationId, ...(side === 'request' && { clientId: 'shop' }) }
+  return [side === 'response', encodeFrame({ side, apiKey: 12, version: 0, header, body: {} })] as const
+}
+
+const framesOf = (ids: number[]) => [
+  ...[1, 2, 3].map((id) => frameOf('request', id)),
+  ...ids.map((id) => frameOf('response', id)),
+]
+
 it.each([
   [[1, 2], []],
   [[2, 1], ['a later request comes in its place']],
-  [[1, 3, 2], ['after the response to a later request']],
+  [[1, 3], ['id 2 is skipped']],
+  [[1, 3, 2], ['id 2 is skipped']],
   [[1, 1, 2], ['id 1 has already had its response']],
   [[1, 9], ['is 9, but the request has 2']],
 ])('judges the responses %j to the requests 1 to 3', (ids, expected) => {
-  const frameOf = (side: 'request' | 'response', correlationId: number) => {
-    const header = { correlationId, ...(side === 'request' && { clientId: 'shop' }) }
-    return [side === 'response', encodeFrame({ side, apiKey: 12, version: 0, header, body: {} })] as const
-  }
-  const notes = tap(...[1, 2, 3].map((id) => frameOf('request', id)), ...ids.map((id) => frameOf('response', id)))
+  const notes = tap(...framesOf(ids))
   expect(notes).toEqual(expected.map((text): unknown => expect.stringContaining(text)))
+})
+
+/** Unless it is `saved`, the broker has its own sequence numbers, as on a network. `lossy` lacks the second response. */
+function captureOf(ids: number[], kind: string): Buffer {
+  const writer = new PcapngWriter()
+  const connection = new FrameList().connect(['10.0.0.2:40000', '10.0.0.1:9092'])
+  const packets = framesOf(ids).map(([isResponse, bytes], i) => writer.frame(connection, isResponse, 1e6 + i, bytes))
+  if (kind === 'lossy') packets.splice(4, 1)
+  const file = Buffer.concat([writer.head, ...packets])
+  if (kind === 'saved') return file
+  for (let at = writer.head.length; at < file.length; at += file.readUInt32LE(at + 4)) {
+    const tcp = at + 48
+    file[tcp + (file.readUInt16BE(tcp) === 9092 ? 4 : 8)] = 0x90
+  }
+  return file
+}
+
+it.each([
+  [[1, 3], 'original', ['id 2 is skipped']],
+  [[1, 3], 'saved', []],
+  [[1, 2], 'original', []],
+  [[1, 2, 3], 'lossy', []],
+  [[1, 3, 2], 'original', ['after the response to a later request']],
+  [[1, 3, 2], 'saved', ['after the response to a later request']],
+  [[1, 2, 2, 3], 'saved', ['id 2 has already had its response']],
+])('judges the responses %j in a capture (%s) alike in summary and decode', async (ids, kind, texts) => {
+  const expected = texts.map((text): unknown => expect.stringContaining(text))
+  const { findings } = await summarise(captureOf(ids, kind))
+  expect(findings.filter(({ code }) => code === 'response-mismatch').map((one) => JSON.stringify(one))).toEqual(
+    expected,
+  )
+  const { out } = await runWith(['decode'], captureOf(ids, kind))
+  expect(out.match(/^warning: .*header.correlationId.*/gm) ?? []).toEqual(expected)
+})
+
+it('takes a repeated response in a text for another attempt', async () => {
+  const lines = framesOf([1, 2, 2, 3]).map(([, bytes]) => Buffer.from(bytes).toString('hex'))
+  expect((await runWith(['decode'], lines.join('\n'))).out).not.toMatch(/^warning: .*correlation/m)
+})
+
+it('misses no response to a Produce request with Acks 0', () => {
+  const produce = encodeFrame({ side: 'request', apiKey: 0, version: 7, body: { acks: 0 } })
+  expect(tap([false, produce], ...framesOf([1, 2, 3]))).toEqual([])
 })
 
 /** JSON Lines of a case's sound exchange, and then of its wrong one. */

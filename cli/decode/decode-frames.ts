@@ -24,6 +24,8 @@ import type { SchemaSupply } from '../schemas/schema-supply.ts'
 export interface InputFrame extends FoundFrame {
   /** The request of a response, if it is not among the frames. */
   readonly request?: Layout
+  /** How a response breaks the pairing rule, if its whole connection shows that. */
+  readonly outOfTurn?: Pick<ResponseMismatch, 'title' | 'rule' | 'path'>
 }
 
 export interface DiagnosedFrame {
@@ -86,6 +88,14 @@ class RecentRequests {
   }
 }
 
+function withPairing(mismatches: ResponseMismatch[], { outOfTurn }: InputFrame): ResponseMismatch[] {
+  if (!outOfTurn || mismatches.some(({ kind }) => kind === 'pairing')) return mismatches
+  const { title, rule, path } = outOfTurn
+  // In a capture, the correlation id follows the size.
+  const field = { path, start: 4, end: 8, label: 'Out of turn' }
+  return [{ kind: 'pairing', code: 'response-pairing', title, rule, ...field }, ...mismatches]
+}
+
 /** `chosen` is what the options say about every frame. */
 export async function* decodeFrames(
   { count, frames }: Pick<FoundInput, 'count'> & { readonly frames: AsyncIterable<InputFrame> },
@@ -114,7 +124,7 @@ export async function* decodeFrames(
     const verdict = judgeDiagnosis(diagnosis, spaces.slice(1))
     if (diagnosis.spec.side === 'request') requests.add(index, found.bytes, diagnosis.spec)
     const request = found.request ?? requests.remove(found.partner)
-    const mismatches = request ? checkResponse(layout, request) : []
+    const mismatches = withPairing(request ? checkResponse(layout, request) : [], found)
     yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, verdict, mismatches, severity }
     // A closed pipe is noticed only if other events can be handled in between.
     await progress.yieldToEvents()

@@ -17,6 +17,7 @@ import { type Inputs, readInputs } from '../frames/open-input.ts'
 import { type Input, openInput, SECTION_LENGTH } from '../input.ts'
 import type { Io } from '../io.ts'
 import type { ProgressLine } from '../progress.ts'
+import type { InputFrame } from './decode-frames.ts'
 
 /** A capture with up to this many bytes of frames is read at once, so its frames are counted before the first is printed. */
 const SECTION_BYTES = SECTION_LENGTH / 2
@@ -79,16 +80,21 @@ async function* findInCapture(
     (error: unknown) => sections.destroy(error as Error),
   )
   const find = async (
-    { chunks, leftOut }: ReturnType<ListedChunks['drain']>,
+    { chunks, leftOut, misordered }: ReturnType<ListedChunks['drain']>,
     isLast: boolean,
-  ): Promise<FoundSection> => ({
-    ...(await finder.find({ form: 'frame-lines', chunks, skipped: [], alternatives: [] })),
-    isLast,
-    skippedLines: leftOut,
-    damagedLines: [],
-  })
+  ): Promise<FoundSection> => {
+    const firstChunk = finder.chunkCount
+    const found = await finder.find({ form: 'frame-lines', chunks, skipped: [], alternatives: [] })
+    async function* frames(): AsyncGenerator<InputFrame> {
+      for await (const frame of found.frames) {
+        const outOfTurn = misordered.get(frame.chunk - firstChunk)
+        yield outOfTurn ? { ...frame, outOfTurn } : frame
+      }
+    }
+    return { ...found, frames: frames(), isLast, skippedLines: leftOut, damagedLines: [] }
+  }
   for await (const section of sections) yield await find(section as ReturnType<ListedChunks['drain']>, false)
   noteCoverage(io, list)
   if (list.length === 0) throw new InputError('The input has no Kafka frame.')
-  yield await find(listed.drain(), true)
+  yield await find(listed.drain(true), true)
 }

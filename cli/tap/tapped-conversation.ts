@@ -45,6 +45,7 @@ export class TappedConversation implements TapWatcher {
     const connection = this.list.connect([client, broker])
     const stream = new KafkaStream(this.list, connection, this.#addFrame)
     stream.begin(0)
+    connection.showsLoss = true
     const origin = { time: 0, place: 0, mark: 0 }
     let isKafka = true
     let close: PeerClose | undefined

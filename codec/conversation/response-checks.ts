@@ -1,9 +1,9 @@
-/** Applies the rules for a response (rules/response/) to the frames of a list, for the findings and the tap. */
+/** Applies the rules for a response (rules/response/) to the frames of a list, for the findings, the tap and `decode`. */
 import { API } from '../catalog/api-keys.ts'
 import { decodePlainFrame } from '../frame/decode-frame.ts'
 import type { Layout } from '../layout/layout.ts'
 import { checkResponse, PAIRING_RULE, type ResponseMismatch } from '../rules/response/check-response.ts'
-import { setBounded, ShortLivedMap } from './bounded-collections.ts'
+import { pushBounded, setBounded, ShortLivedMap } from './bounded-collections.ts'
 import type { FrameList } from './frame-list.ts'
 import { lacksSize, specOf } from './listed-spec.ts'
 
@@ -115,15 +115,14 @@ function describe(request: number, response: number, title: string): ListedMisma
 
 /**
  * The part of the pairing rule that needs a whole connection: responses with an unknown id, repeated, out of order or
- * left out. A capture that lost frames looks whole once it is saved again, so what such a loss explains is not reported.
+ * left out. A capture that lost frames looks whole once it is saved again, so there, what such a loss explains is not reported.
  */
 export class OrderChecker {
   /** By connection: the latest request that has had its turn. */
   readonly #latest: number[] = []
-  /** By connection: a pending request of an API that has had no response yet. */
-  readonly #waiting = new Map<number, number>()
-  /** Produce needs none with acks=0. */
-  readonly #apisWithResponse = new Set<number>([API.Produce])
+  /** By connection: the pending requests whose response would be missed, oldest first. */
+  readonly #waiting = new Map<number, number[]>()
+  readonly #apisWithResponse = new Set<number>()
 
   constructor(private readonly list: FrameList) {}
 
@@ -134,8 +133,9 @@ export class OrderChecker {
     const connection = list.connection(frame)
     if (list.isResponse(frame))
       return list.partner(frame) < 0 ? this.#checkUnpaired(frame, connection) : this.#checkTurn(frame, connection)
-    if (!this.#apisWithResponse.has(list.apiKey(frame)) && !this.#waiting.has(connection))
-      setBounded(this.#waiting, connection, frame)
+    if (!this.#needsResponse(frame)) return undefined
+    if (!this.#waiting.has(connection)) setBounded(this.#waiting, connection, [])
+    pushBounded(this.#waiting.get(connection)!, frame)
     return undefined
   }
 
@@ -144,11 +144,16 @@ export class OrderChecker {
     const { list } = this
     if (request < list.first || !this.#sawAll(response)) return false
     if (list.partner(request) >= 0) return list.partner(request) <= response
-    if (list.partner(response) >= 0) return !this.#apisWithResponse.has(list.apiKey(request))
+    if (list.partner(response) >= 0) return this.#needsResponse(request)
     const next = this.#findRequest(response, response, Math.min(list.length, response + MAX_SEARCHED_FRAMES))
     const id = list.correlationId(response)
     const fitsLostRequest = next >= 0 && list.correlationId(request) < id && id < list.correlationId(next)
     return !fitsLostRequest
+  }
+
+  /** Whether no later frame can show that the input, and not the broker, is at fault. */
+  isFinal({ request }: ListedMismatch): boolean {
+    return this.list.partner(request) >= 0 || this.#showsLoss(request)
   }
 
   #checkTurn(response: number, connection: number): ListedMismatch | undefined {
@@ -157,11 +162,16 @@ export class OrderChecker {
     if (request < (this.#latest[connection] ?? -1))
       return describe(request, response, 'It comes after the response to a later request.')
     this.#latest[connection] = request
-    const waiting = this.#waiting.get(connection)
-    if (waiting === undefined || waiting > request) return undefined
-    this.#waiting.delete(connection)
-    if (waiting === request || waiting < this.list.first) return undefined
-    return describe(waiting, response, 'The response to a later request comes in its place.')
+    const waiting = this.#waiting.get(connection) ?? []
+    const oldest = waiting[0] ?? request
+    while (waiting.length > 0 && waiting[0]! <= request) waiting.shift()
+    if (oldest >= request || oldest < this.list.first) return undefined
+    const id = this.list.correlationId(oldest)
+    return describe(
+      oldest,
+      response,
+      `The correlation id ${id} is skipped: the response to a later request comes in its place.`,
+    )
   }
 
   #checkUnpaired(response: number, connection: number): ListedMismatch | undefined {
@@ -183,6 +193,17 @@ export class OrderChecker {
       response,
       `The correlation id is ${id}, but the request has ${list.correlationId(request)}.`,
     )
+  }
+
+  /** Whether the input must have a response to this request. Produce needs none with acks=0. */
+  #needsResponse(request: number): boolean {
+    const apiKey = this.list.apiKey(request)
+    if (apiKey === API.Produce) return false
+    return this.#showsLoss(request) || !this.#apisWithResponse.has(apiKey)
+  }
+
+  #showsLoss(frame: number): boolean {
+    return this.list.connections[this.list.connection(frame)]!.showsLoss === true
   }
 
   #sawAll(frame: number): boolean {

@@ -40,6 +40,11 @@ export interface Connection {
    * @internal
    */
   isWhole?: boolean
+  /**
+   * Whether a lost frame would leave a gap. In a capture that was written from a list of frames, it leaves none.
+   * @internal
+   */
+  showsLoss?: boolean
 }
 
 /** Times are in microseconds since the start of the list. */

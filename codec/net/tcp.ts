@@ -59,6 +59,7 @@ export class TcpConnection implements Connection, Peers {
   client?: Peer
   protocol?: 'tls' | 'other'
   clientId?: string
+  showsLoss?: boolean
   failure?: 'refused' | 'unanswered' | undefined
   open: OpenState | undefined
   /** The sequence number of the client's first byte, if the capture has the handshake. */
@@ -166,6 +167,8 @@ export class TcpReassembler {
       flow.next ??= segment.sequence
       flow.synStart = segment.sequence
       if (acknowledged !== undefined && (!open.isEstablished || other.next === undefined)) other.startAt(acknowledged)
+      // In the handshakes that `PcapngWriter` makes up, both sides start at the same number.
+      if (acknowledged !== undefined) connection.showsLoss = distance(acknowledged, segment.sequence) !== 0
       connection.first ??= acknowledged ?? segment.sequence
     } else if (!open.isEstablished) {
       open.isEstablished = true

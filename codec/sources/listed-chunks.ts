@@ -3,11 +3,19 @@ import { visibleText } from '../bytes/visible-text.ts'
 import type { Connection, FrameList } from '../conversation/frame-list.ts'
 import { specOf } from '../conversation/listed-spec.ts'
 import type { FrameSink } from '../conversation/kafka-stream.ts'
+import { type ListedMismatch, OrderChecker } from '../conversation/response-checks.ts'
 import type { InputChunk } from '../input/parsed-input.ts'
 import { endpointsOf } from '../net/byte-stream.ts'
 
 /** The memory overhead of a chunk, in bytes. */
 const CHUNK_OVERHEAD = 150
+
+interface Drained {
+  readonly chunks: InputChunk[]
+  readonly leftOut: number
+  /** The responses that break the pairing rule, by the position of their chunk. */
+  readonly misordered: ReadonlyMap<number, ListedMismatch>
+}
 
 export class ListedChunks {
   /** About the memory of the chunks since the last `drain`, in bytes. */
@@ -17,8 +25,12 @@ export class ListedChunks {
   #chunks: InputChunk[] = []
   /** By connection: the position of its last chunk. */
   readonly #last = new Map<number, number>()
+  readonly #order: OrderChecker
+  readonly #misordered: [position: number, ListedMismatch][] = []
 
-  constructor(readonly list: FrameList) {}
+  constructor(readonly list: FrameList) {
+    this.#order = new OrderChecker(list)
+  }
 
   readonly add: FrameSink = (index, bytes, gaps) => {
     const { list } = this
@@ -37,6 +49,8 @@ export class ListedChunks {
     const hasEndpoints = isTraffic && connection.names[1] !== ''
     const holes = gaps.map(({ at, length }) => ({ at, length }))
     const isAccounted = gaps.length > 0 && gaps.reduce((sum, { length }) => sum + length, bytes.length) >= size
+    const mismatch = this.#order.check(index)
+    if (mismatch) this.#misordered.push([this.#chunks.length, mismatch])
     this.#last.set(connection.index, this.#chunks.length)
     this.size += bytes.length + CHUNK_OVERHEAD
     this.#chunks.push({
@@ -65,8 +79,10 @@ export class ListedChunks {
     this.#chunks[at] = { ...this.#chunks[at]!, closed: { ...closed, time: Math.round(closed.time) } }
   }
 
-  drain(): { readonly chunks: InputChunk[]; readonly leftOut: number } {
-    const drained = { chunks: this.#chunks, leftOut: this.#leftOut }
+  drain(isLast = false): Drained {
+    const order = this.#order
+    const proven = this.#misordered.splice(0).filter(([, one]) => order.isProven(one) && (isLast || order.isFinal(one)))
+    const drained = { chunks: this.#chunks, leftOut: this.#leftOut, misordered: new Map(proven) }
     this.#chunks = []
     this.#last.clear()
     this.size = this.#leftOut = 0

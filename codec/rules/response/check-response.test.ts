@@ -42,6 +42,20 @@ it('accepts the example of every API and version, so that an edit is blamed only
   expect(MESSAGES.flatMap((one) => check(one, 'example', 'example').map((found) => `${one} ${found}`))).toEqual([])
 })
 
+it.each([
+  ['DeleteTopics v6', 'responses'],
+  ['Metadata v12', 'topics'],
+])('marks the name or the id of a topic in %s, whichever the request uses', (message, array) => {
+  const [asked, other] = ['3Rprz7eSSfWZMA2bdIxRZg', '4Rprz7eSSfWZMA2bdIxRZg'] as const
+  const wrong = { name: 'a', topicId: other, errorCode: 3 }
+  const byId = { topics: [{ name: null, topicId: asked }] }
+  expect(check(message, byId, { [array]: [wrong] })).toEqual(['mirror TopicId'])
+  expect(check(message, byId, { [array]: [{ ...wrong, name: 'b', topicId: asked }, wrong] })).toEqual([
+    'mirror TopicId',
+  ])
+  expect(check(message, { topics: [{ name: 'b' }] }, { [array]: [wrong] })).toEqual(['mirror Name'])
+})
+
 it('throws for no pair of samples', () => {
   const kinds = ['smallest', 'defaults', 'nulls', 'populated'] as const
   for (const message of someOf(MESSAGES))

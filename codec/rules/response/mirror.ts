@@ -91,12 +91,12 @@ export class SubjectMatcher {
       match.asked.push(element)
       for (const key of keys) byKey.set(key, match)
     }
-    const extra: Field[] = []
+    const extra: Field[][] = []
     for (const element of structs.listed.flatMap((struct) => struct.get(listedArray.name).elements)) {
       const keys = identify(element, listedArray)
       const matches = keys.map((key) => byKey.get(keyOf(key)))
       for (const match of matches) if (match && match.listed.at(-1) !== element) match.listed.push(element)
-      if (!matches.some(Boolean)) extra.push(keys[0]!)
+      if (!matches.some(Boolean)) extra.push(keys)
     }
     const missing: Field[] = []
     for (const match of new Set(byKey.values())) {
@@ -109,9 +109,14 @@ export class SubjectMatcher {
         this.#reportRepeated(listedArray, identify(listed.at(-1)!, listedArray)[0]!)
     }
     if (this.#listing === 'any') return
+    const [first] = byKey.values()
     // One subject in place of another is one mistake.
-    for (const [i, key] of extra.entries())
+    for (const [i, keys] of extra.entries()) {
+      // Of a name and an id, the wrong one is the one that the request uses.
+      const used = missing[i] ?? (first && identify(first.asked[0]!, askedArray)[0])
+      const key = keys.find(({ name }) => name === used?.name) ?? keys[0]!
       this.#reportExtra(listedArray, key, missing[i] ?? structs.asked[0]!.get(askedArray.name))
+    }
     for (const key of missing.slice(extra.length))
       this.#reportMissing(listedArray, structs.listed[0]!.get(listedArray.name), key)
   }
