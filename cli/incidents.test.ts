@@ -193,7 +193,9 @@ it.each(LOOK_ALIKES)('tells %s from its look-alike', async (code, pattern, lookA
 
 it.each([
   ['new-partitions', 'key-in-two-partitions', /has got more partitions, which moves keys\.$/],
-  ['partitions-added', 'wrong-assignment', /will skip their records so far, so .* before the next rebalance\.$/],
+  ['partitions-added', 'wrong-assignment', /rolling restart\. .* stop all members, set .*auto\.offset\.reset to/],
+  ['new-partitions', 'offsets-skipped', /only shipments-2 to offset 0, shipments-3 to offset 0\. Later .* read again/],
+  ['latest-nothing', 'starts-at-end', /reset only catalog-\d, catalog-\d, catalog-\d to the earliest offset/],
   ['range-idle', 'consumer-lag', /arrive\. Process records faster\.$/],
   ['range-idle', 'no-partitions', /^sorter-3, sorter-2 .* read\. The range assignor divides each topic separately/],
   ['shared-group', 'wrong-assignment', /Set a new group's offsets first/],

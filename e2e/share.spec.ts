@@ -23,6 +23,17 @@ async function saved(page: Page, button: string): Promise<{ readonly name: strin
   return { name: download.suggestedFilename(), bytes: await readFile(await download.path()) }
 }
 
+test('a long choice is shown whole', async ({ page }) => {
+  await page.goto('learn/crash/#elected')
+  await expect(page.getByRole('grid').first()).toBeVisible()
+  await share(page, 'Embed')
+  const choice = dialog(page).getByRole('button', { name: /^Metadata response to/ })
+  for (const width of [1440, 390]) {
+    await page.setViewportSize({ width, height: 900 })
+    expect(await choice.evaluate((button) => button.scrollWidth - button.clientWidth)).toBe(0)
+  }
+})
+
 test('a long link offers a file, and the page opens it again', async ({ page }) => {
   await openApi(page, 'SaslHandshake')
   await share(page)

@@ -1,6 +1,6 @@
 /** A consumer reads each offset once, and commits what it has read. These read records again, skip them, or commit too far. */
 import { ERROR } from '../../catalog/api-keys.ts'
-import { formatCount, formatDuration, formatNumber } from '../../bytes/quantities.ts'
+import { formatCount, formatDuration, formatNames, formatNumber } from '../../bytes/quantities.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { fieldPath } from '../model/observed.ts'
 import type { Partition, Topic } from '../model/partitions.ts'
@@ -315,13 +315,16 @@ function describeSkips({ list }: ClusterModel, all: readonly Skip[]): RuleResult
   // A reset to the latest offset also skips the records that are still there.
   const rest =
     wasDeleted && to > logStart.value ? ` Those from ${logStart.value} on are still there: check {offsetReset}.` : ''
-  const recovery = lacksCommit ? `To read them, stop the group and reset its offsets. In future, ${prevention}.` : ''
+  const firsts = groupBy(all, (one) => one.reader.partition.name).map((own) => maxBy(own, (one) => -one.from))
+  const targets = firsts.map((one) => `${one.reader.partition.name} to offset ${one.from}`).join(', ')
+  const reset = `To read them, stop the group and reset only ${targets}. Later records there are then read again.`
+  const recovery = lacksCommit ? `${reset} In future, ${prevention}.` : ''
   const total = formatNumber(sumOf(all, (one) => one.to - one.from))
   return {
     severity: reason === 'seek' || reason === 'new-group' ? 'info' : 'error',
     outcome: 'lost',
     subject: { kind: 'partition', name: partition.name },
-    what: `${client.name} skipped ${formatCount(to - from, 'offset')} of ${partition.name}, from ${from} to ${to}, ${why}.${all.length > 1 ? ` In all it skipped ${total} of ${partition.topic.name}.` : ''}`,
+    what: `${client.name} skipped ${formatCount(to - from, 'offset')} of ${partition.name}, from ${from} to ${to}, ${why}.${all.length > 1 ? ` In all it skipped ${total} of ${formatNames(firsts.map((one) => one.reader.partition.name))}.` : ''}`,
     advice: wasDeleted ? adviseFor(client, DELETED + rest) : recovery,
     evidence: [
       reason === 'new-partition'

@@ -96,7 +96,7 @@ function describeEmptyStart({ list }: ClusterModel, start: Start): RuleResult {
   const last = maxBy(readers, ({ fetching }) => fetching.run.last).fetching.run.last
   const before = formatCount(skippedBy(start), 'offset')
   const remedy = readers.some(({ progress }) => progress.lastCommit > -Infinity)
-    ? 'stop the group and reset its offsets to the earliest: it has committed since'
+    ? `stop the group and reset only ${readers.map((one) => one.partition.name).join(', ')} to the earliest offset: it has committed since`
     : `${adviseToReadFromStart(client)} before the group has committed`
   return {
     severity: 'info',

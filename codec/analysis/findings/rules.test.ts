@@ -108,7 +108,7 @@ describe('skipping', () => {
       {
         severity: 'error',
         outcome: 'lost',
-        message: expect.stringContaining('skipped 30 offsets of a-0, from 10 to 40') as string,
+        message: expect.stringMatching(/skipped 30 offsets of a-0, from 10 to 40.* only a-0 to offset 10\./) as string,
       },
     ])
   })

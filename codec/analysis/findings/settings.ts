@@ -76,7 +76,7 @@ export function adviseToReadFromStart(client: Named): string {
   const family = familyOf(client)
   return family
     ? `set ${settingOf(client, 'offsetStart')} to ${EARLIEST[family] ?? 'earliest'}`
-    : 'start at the earliest offset'
+    : "set the client's equivalent of auto.offset.reset to earliest"
 }
 
 export const NEW_GROUP_CAVEAT = "Set a new group's offsets first, or it can skip or repeat records."

@@ -140,14 +140,17 @@ function isRoutine(analysis: ConversationAnalysis, response: number, code: numbe
   )
 }
 
+/** The request that the end of a connection leaves without a response, or -1. */
+export const pendingRequestOf = ({ notes: { model } }: Sequence['analysis'], connection: number): number =>
+  model.parties.oldestPending(model.parties.sessionOf(connection))
+
 function describeClose({ rows, list, lanes, analysis }: Sequence, row: number): Own<ArrowRow> {
   const connection = list.connections[rows.lasts.at(row)]!
   const { index, closed, tls } = connection
   const failure = failureOf(connection)
   const [client, broker] = [lanes.clientOf(index), lanes.brokerOf(index)]
   const isByBroker = (failure === undefined ? closed : tls?.failure)?.by === 'broker'
-  const { parties } = analysis.notes.model
-  const pending = parties.oldestPending(parties.sessionOf(index))
+  const pending = pendingRequestOf(analysis, index)
   const isOwed = pending >= 0 && (isByBroker || isClosedWhileWaiting(analysis, connection))
   return {
     kind: 'close',

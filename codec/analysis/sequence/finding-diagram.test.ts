@@ -6,6 +6,7 @@ import { drawFinding, withStepTexts } from './finding-diagram.ts'
 /** Closes, refusals, TLS alerts, held requests, and frames that were listed late. */
 const INCIDENTS = [
   'broker-frozen',
+  'broker-killed',
   'broker-killed-go',
   'certificate-untrusted-java',
   'duplicates',
@@ -28,6 +29,19 @@ it.each(INCIDENTS)('draws every step of the findings of %s, in the order of time
     for (const { title } of evidence) expect(title, id).toMatch(/^\S.{2,40}[^.]$/)
     const used = new Set(rows.flatMap(({ row }) => (row.kind === 'fold' ? [] : [row.from, row.to])))
     expect(used, id).toEqual(new Set(lanes.keys()))
+    const arrows = rows.flatMap(({ row }) => (row.kind === 'fold' ? [] : row))
+    for (const end of arrows) {
+      const api = /(\w+) gets no response/.exec(rowText(end, lanes))?.[1]
+      // A client can also send it after the broker has closed its side.
+      const between = arrows
+
+        .filter(({ from, to }) => [from, to].every((lane) => [end.from, end.to].includes(lane)))
+      const unanswered = between.filter(({ exchange }) => exchange >= 0 && analysis.list.partner(exchange) < 0)
+      expect(
+        unanswered.map(({ title }) => title),
+        id,
+      ).toEqual(expect.arrayContaining(api ? [api] : []))
+    }
   }
 })
 

@@ -9,7 +9,7 @@ import type { ConversationAnalysis } from '../analysis.ts'
 import { framesOf, isFirst } from '../exchanges.ts'
 import type { ConnectionEvent, EvidenceStep } from '../findings/evidence.ts'
 import { hasFailed, lacksResponse, OUTCOME_LABELS, outcomeOf } from '../outcome.ts'
-import { describeRows, lastFrameBy } from './describe-rows.ts'
+import { describeRows, lastFrameBy, pendingRequestOf } from './describe-rows.ts'
 import { type ArrowRow, type Diagram, type FrameRange, isLongPause, type Lane, type SequenceRow } from './diagram.ts'
 import { withRoles } from './lane-roles.ts'
 import { buildSequence, type Sequence } from './sequence.ts'
@@ -53,17 +53,18 @@ export async function drawFinding(
   const isTraffic = (frame: number): boolean =>
     frame >= list.first && frame < analysis.searched && list.kind(frame) !== 'record-batch'
   const proofs = evidence.flatMap(({ frames }) => frames.map(({ frame }) => frame)).filter(isTraffic)
-  const frames = new Set(
-    [
-      ...[...proofs, ...lastGoodExchange(analysis, Math.min(...proofs))].flatMap((one) => [one, list.partner(one)]),
-      ...unfolded.flatMap(([first, last]) => Array.from({ length: last + 1 - first }, (_, i) => first + i)),
-    ].filter(isTraffic),
-  )
   const foreign = [...new Set(proofs)].filter((frame) => list.kind(frame) === 'other-bytes')
   const ends = new Set([
     ...evidence.flatMap(({ events }) => events.map(({ connection }) => connection)),
     ...foreign.map((frame) => list.connection(frame)),
   ])
+  const frames = new Set(
+    [
+      ...[...proofs, ...lastGoodExchange(analysis, Math.min(...proofs))].flatMap((one) => [one, list.partner(one)]),
+      ...[...ends].filter((one) => list.connections[one]?.closed).map((one) => pendingRequestOf(analysis, one)),
+      ...unfolded.flatMap(([first, last]) => Array.from({ length: last + 1 - first }, (_, i) => first + i)),
+    ].filter(isTraffic),
+  )
   const bytes = await read([...frames].sort((a, b) => a - b))
   const exchanges = new Set([...frames].map((frame) => (isFirst(list, frame) ? frame : list.partner(frame))))
   const pathsOf = (frame: number): string[] =>
