@@ -137,6 +137,10 @@ test('a dump that is pasted again is broken again, and Update text keeps the oth
   await expect(items(page)).toHaveText([/19 bytes of/, /MESSAGE_TOO_LARGE/])
   await page.keyboard.press('Control+z')
   await expect(box(page)).toHaveValue(text)
+  await expect(verdict(page).getByRole('status')).toHaveText('Well-formed')
+  await page.keyboard.press('Control+z')
+  await expect(causes(page)).toHaveText(['Size counts itself'])
+  await expect(box(page)).toHaveValue(text)
 })
 
 test('undo and redo in the box go through pastes and fixes', async ({ page }) => {
@@ -153,6 +157,8 @@ test('undo and redo in the box go through pastes and fixes', async ({ page }) =>
     await expect(box(page)).toHaveValue(text)
     await expect(title(page)).toHaveText('ApiVersions request v0')
   }
+  await page.keyboard.press('Control+y')
+  await expect(box(page)).toHaveValue(`${FIXED}\n${NEXT}`)
 })
 
 test('a record that is pasted below others is selected', async ({ page }) => {

@@ -237,9 +237,8 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
     },
     addText: (text, range) => {
       pasted = range
-      const isReading = isBriefRead && get().form === null && get().part === null
       set({ text, isNew: false, file: null, form: null, part: null, status: 'reading' })
-      if (!isReading) void read()
+      void read()
     },
     setFile: (file) => {
       pasted = 'all'

@@ -1,12 +1,14 @@
 /** The changes of the box's text: a keystroke, a new text, a paste that gets a line of its own, and Update text. */
+import { flushSync } from 'react-dom'
 import { hexText, looksLikeSchema, type Range } from '../../../../codec/index.ts'
 import { MAX_HEX_TEXT_BYTES, withLineFeeds } from '../../../features/paste/accept-input.ts'
 import { MAX_SHORT_TEXT_LENGTH, pasteStore } from '../../../features/paste/paste-store.ts'
 import { PASTE_FIELD } from '../../../features/paste/show-paste-box.ts'
 import type { PasteItem } from '../../../workers/paste-types.ts'
 import { bytesNow } from '../frame-documents.ts'
-import { commitText } from './live-paste.ts'
+import { commitText, isRetyped } from './live-paste.ts'
 import { showText } from './shown-text.ts'
+import { recordText, undoInText } from './text-history.ts'
 
 /** The hex of the shortest frame. Less is a part of what is there. */
 const MIN_ADDED_LENGTH = 16
@@ -24,8 +26,10 @@ export function onOwnLine(text: string, { start, end }: Range, added: string): s
 
 /** Reads the box's new text. `replaced` is what an insertion has replaced of the old one. */
 export function changeText(text: string, replaced?: Range): void {
+  const before = showText(pasteStore.getState()).text
+  recordText(isRetyped(before, text))
   commitText()
-  const { text: before, setText, addText } = pasteStore.getState()
+  const { setText, addText } = pasteStore.getState()
   if (!replaced) return setText(text, before.trim() === '')
   const added = { start: replaced.start, end: replaced.end + text.length - before.length }
   if (before.slice(replaced.start, replaced.end).trim() === before.trim()) setText(text, true)
@@ -33,20 +37,28 @@ export function changeText(text: string, replaced?: Range): void {
   else setText(text)
 }
 
-/** Returns the new text. */
-function writeIntoBox(added: string, at: Range): string {
-  const { text } = showText(pasteStore.getState())
+/** Makes a change, and leaves the caret in the box after what it has changed. */
+function changeBox(change: () => void, caret?: number): void {
+  const before = findBox()?.value ?? ''
+  flushSync(change)
   const box = findBox()
-  box?.focus()
-  box?.setSelectionRange(at.start, at.end)
-  // Only this command keeps the box's undo history. It takes seconds for a long text.
-  const commands: { execCommand?: (name: string, showsUi: boolean, value: string) => boolean } = document
-  if (box && added.length <= MAX_SHORT_TEXT_LENGTH) commands.execCommand?.('insertText', false, added)
-  return text.slice(0, at.start) + added + text.slice(at.end)
+  if (!box) return
+  const after = box.value
+  let tail = 0
+  while (tail < Math.min(before.length, after.length) && before.at(-1 - tail) === after.at(-1 - tail)) tail++
+  const at = caret ?? (before.startsWith(after) || after.startsWith(before) ? after.length : after.length - tail)
+  if (after !== before) box.setSelectionRange(at, at)
+  box.focus()
 }
 
-export function insertText(added: string, at: Range): void {
-  pasteStore.getState().addText(writeIntoBox(added, at), { start: at.start, end: at.start + added.length })
+export const undoInBox = (isRedo: boolean): void => changeBox(() => undoInText(isRedo))
+
+export function insertText(added: string, { start, end }: Range): void {
+  const paste = pasteStore.getState()
+  const { text } = showText(paste)
+  const range = { start, end: start + added.length }
+  recordText()
+  changeBox(() => paste.addText(text.slice(0, start) + added + text.slice(end), range), range.end)
 }
 
 /** Adds what was pasted outside the box to its end. Returns false for what is a paste of its own, such as a long log. */
@@ -65,6 +77,7 @@ export function writeFramesAsHex(): void {
   const paste = pasteStore.getState()
   const { text, found, linesOf } = showText(paste)
   if (!found) return
+  recordText()
   const frames = found.frames.map(bytesNow)
   if (frames.reduce((sum, { length }) => sum + length, 0) > MAX_HEX_TEXT_BYTES)
     return paste.setFile(
@@ -88,5 +101,5 @@ export function writeFramesAsHex(): void {
     written[range ? linesOf(range)[0] - 1 : 0]!.push(hex.join('\n'))
   }
   pasteStore.setState({ form: null, part: null })
-  paste.setText(writeIntoBox(written.flat().join('\n'), { start: 0, end: text.length }))
+  paste.setText(written.flat().join('\n'))
 }

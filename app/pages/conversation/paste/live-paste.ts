@@ -34,18 +34,13 @@ const hasItems = ({ found }: Pasted): boolean => found !== null && found.items.l
 export function followText(): () => void {
   const first = pasteStore.getState()
   liveStore.setState({ shown: hasItems(first) ? first : null, discarded: [] })
-  return pasteStore.subscribe((now, before) => {
+  return pasteStore.subscribe((now) => {
     const { shown, discarded } = liveStore.getState()
-    // Undo in the text box gives an earlier text again.
-    const earlier =
-      now.text === before.text || now.isNew || now.text === ''
-        ? undefined
-        : discarded.findLast((one) => showText(one).text === now.text)
-    if (earlier) queueMicrotask(() => restoreEdits(earlier))
-    else if (now.found !== shown?.found && (now.status === 'empty' || hasItems(now))) {
-      const isLost = shown !== null && !carryOver(shown, framesOf(now), now.isNew)
-      liveStore.setState({ shown: now.found && now, discarded: isLost ? [...discarded, shown] : discarded })
-    }
+    if (now.found === shown?.found || (now.status !== 'empty' && (now.status !== 'read' || !hasItems(now)))) return
+    const isLost = shown !== null && !carryOver(shown, framesOf(now), now.isNew)
+    // Undo in the box can have restored one.
+    const others = discarded.filter(({ found }) => found !== now.found)
+    liveStore.setState({ shown: now.found && now, discarded: isLost ? [...others, shown] : others })
   })
 }
 
@@ -57,9 +52,9 @@ export function commitText(): void {
 }
 
 /** Goes back to an earlier text, with the edits of its frames. Returns false if no edits were discarded. */
-export function restoreEdits(earlier = liveStore.getState().discarded.at(-1)): boolean {
+export function restoreEdits(): boolean {
+  const earlier = liveStore.getState().discarded.at(-1)
   if (!earlier) return false
-  liveStore.setState(({ discarded }) => ({ discarded: discarded.filter((one) => one !== earlier) }))
   pasteStore.getState().restore(earlier)
   return true
 }

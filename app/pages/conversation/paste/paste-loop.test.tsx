@@ -14,6 +14,7 @@ import { appendText, changeText } from './insert-text.ts'
 import { followText, liveStore } from './live-paste.ts'
 import { showText } from './shown-text.ts'
 import { syncPaste } from './stored-paste.ts'
+import { clearTextHistory, undoInText } from './text-history.ts'
 
 const example = (name: string, side: 'request' | 'response', version: number) =>
   hexEncode(exampleFrame(getApi(name)!, side, version), ' ')
@@ -43,7 +44,7 @@ function visit(document: string, isReturn: boolean): Promise<void> {
   documentId = document
   return new Promise((resolve) => {
     const arrival = { id: 1, document, isReturn, route: { page: 'paste' }, handover: {} } as const
-    const stops = [syncPaste(arrival, () => undefined, resolve), followText()]
+    const stops = [syncPaste(arrival, () => undefined, resolve), followText(), clearTextHistory]
     leave = () => stops.forEach((stop) => stop())
   })
 }
@@ -73,6 +74,10 @@ const ACTIONS = {
     await document.flush()
   },
   undo: () => current()?.undo(),
+  undoInBox(n: number) {
+    undoInText(n % 3 === 0)
+    if (inBox() === '') undoInText(true)
+  },
   redo: () => current()?.redo(),
   async back() {
     const before = snapshot()

@@ -28,6 +28,7 @@ import { SelectedFrame } from './selected-frame.tsx'
 import { showText } from './shown-text.ts'
 import { startsEmpty, syncPaste } from './stored-paste.ts'
 import { TextEditor } from './text-editor.tsx'
+import { clearTextHistory } from './text-history.ts'
 import { TextWithoutBytes } from './text-without-bytes.tsx'
 import './paste-page.css'
 
@@ -62,6 +63,7 @@ export function PastePage({ visit }: { readonly visit: Visit }) {
     return stop
   }, [visit])
   useLayoutEffect(followText, [visit])
+  useLayoutEffect(() => clearTextHistory, [visit])
   const isLong = usePaste(({ pastedFrames }) => pastedFrames > (lacksText ? 1 : MAX_LISTED_FRAMES))
   useLayoutEffect(() => {
     if (isLong && view === 'text') goToConversation()

@@ -25,7 +25,6 @@ import {
 } from '../../../features/paste/paste-store.ts'
 import { selectText } from '../../../features/paste/recognised.tsx'
 import { PASTE_FIELD, showPasteBox } from '../../../features/paste/show-paste-box.ts'
-import { pageCommands } from '../../../routing/page-commands.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { Splitter } from '../../../ui/splitter.tsx'
@@ -34,7 +33,7 @@ import { type InputResult, MAX_MARKED_TEXT, type PasteItem } from '../../../work
 import { readInWorker } from '../../../workers/run-job.ts'
 import { documentOf } from '../frame-documents.ts'
 import { hasList } from './describe-paste.ts'
-import { changeText, findBox, insertText, onOwnLine } from './insert-text.ts'
+import { changeText, findBox, insertText, onOwnLine, undoInBox } from './insert-text.ts'
 import { commitText, faultStore } from './live-paste.ts'
 import { layoutInText, MarkedText } from './marked-text.tsx'
 import { type ShownText, showText, useFrameEdits } from './shown-text.ts'
@@ -284,16 +283,11 @@ function SelectionOffer({ text, start, end }: Range & { readonly text: string })
   )
 }
 
-/** The box's own undo knows nothing of the frames' edits. They come first if they are the last change of its text. */
-function undoEdit(event: KeyboardEvent<HTMLTextAreaElement>): void {
+function undoOnKey(event: KeyboardEvent): void {
   const key = event.key.toLowerCase()
-  if (!(event.ctrlKey || event.metaKey) || (key !== 'z' && key !== 'y')) return
-  const isRedo = key === 'y' || event.shiftKey
-  const box = event.currentTarget
-  const before = box.value
-  const isEditLast = before !== pasteStore.getState().text
-  if (isEditLast && pageCommands().undo?.(isRedo)) event.preventDefault()
-  else setTimeout(() => box.value === before && pageCommands().undo?.(isRedo))
+  if (!(event.ctrlKey || event.metaKey) || event.altKey || (key !== 'z' && key !== 'y')) return
+  event.preventDefault()
+  undoInBox(key === 'y' || event.shiftKey)
 }
 
 function PasteField(props: ComponentProps<'textarea'>) {
@@ -304,6 +298,11 @@ function PasteField(props: ComponentProps<'textarea'>) {
   useLayoutEffect(() => {
     const box = element.current!
     const onBeforeInput = (event: InputEvent): void => {
+      // From the browser's menu.
+      if (event.inputType.startsWith('history')) {
+        event.preventDefault()
+        return undoInBox(event.inputType === 'historyRedo')
+      }
       const at = { start: box.selectionStart, end: box.selectionEnd }
       const isInsertion = event.inputType === 'insertText' || event.inputType === 'insertFromPaste'
       const added = isInsertion ? withLineFeeds(event.data ?? '') : ''
@@ -328,7 +327,7 @@ function PasteField(props: ComponentProps<'textarea'>) {
           : 'Paste text, or drop files here'
       }
       aria-describedby="paste-found"
-      onKeyDown={undoEdit}
+      onKeyDown={undoOnKey}
       onChange={({ target }) => {
         changeText(target.value, replaced.current)
         replaced.current = undefined
