@@ -15,6 +15,7 @@ import {
   useState,
 } from 'react'
 import { positionRows, type TallRow } from './row-positions.ts'
+import { useResized } from './use-resized.ts'
 import { useRowScroller } from './use-row-scroller.ts'
 
 interface VirtualListProps extends Omit<ComponentProps<'div'>, 'children' | 'ref' | 'onKeyDown'> {
@@ -65,6 +66,10 @@ export function VirtualList(props: VirtualListProps) {
     if (isFollowing()) show(count - 1)
   })
   useLayoutEffect(() => showEnd(), [count, newRows])
+  // The bar above a live list can wrap when its first error or record adds a filter.
+  useResized(scroller, () => {
+    if (isFollowing()) show(count - 1)
+  })
   const showTop = useEffectEvent(() => {
     if (!isFollowing()) show(0)
   })
