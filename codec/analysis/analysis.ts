@@ -3,8 +3,7 @@
  *
  *     ConversationNotes      feeds the ClusterModel, and writes a short note on an exchange ("Retry after ...")
  *     Inspection             adds findings, each frame's facts and the figures of a summary; enough for the CLI
- *     ConversationAnalysis   adds the model's history, what each frame changes (for diagrams), filter counts and live
- * traffic
+ *     ConversationAnalysis   adds the model's history, each frame's changes, filter counts and live traffic
  */
 import { ExchangeTracker, isFirst } from './exchanges.ts'
 import { countDeclared, type FrameFacts } from './facts/frame-facts.ts'

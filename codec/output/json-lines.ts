@@ -219,6 +219,7 @@ function listProblems(list: FrameList, index: number, bytes: Uint8Array, clientI
   return sentences
 }
 
+/** Keep this wording: input/json/frame-lines.ts parses it to find the gaps of saved frames. */
 const listGaps = (gaps: readonly Gap[], missing: number): string[] =>
   gaps.length === 0
     ? [`The input lacks the last ${plural(missing, 'byte')} of the frame.`]

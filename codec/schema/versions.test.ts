@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { formatVersions, inRange, intersect, OPEN, parseVersions, versionsOf } from './versions.ts'
+import { formatVersions, inRange, OPEN, parseVersions, versionsOf } from './versions.ts'
 
 describe('version ranges', () => {
   it('reads the four forms', () => {
@@ -18,13 +18,10 @@ describe('version ranges', () => {
       expect(() => parseVersions(text), text).toThrow(RangeError)
   })
 
-  it('says whether a version is inside a range, and which versions two ranges share', () => {
+  it('says whether a version is inside a range', () => {
     expect(inRange(parseVersions('3+'), 3)).toBe(true)
     expect(inRange(parseVersions('3-4'), 5)).toBe(false)
     expect(inRange(null, 0)).toBe(false)
-    expect(intersect(parseVersions('3+'), parseVersions('0-4'))).toEqual({ lo: 3, hi: 4 })
-    expect(intersect(parseVersions('3+'), parseVersions('0-2'))).toBeNull()
-    expect(intersect(null, parseVersions('0+'))).toBeNull()
     expect(versionsOf(parseVersions('3-5'))).toEqual([3, 4, 5])
   })
 })

@@ -33,14 +33,6 @@ export function inRange(range: VersionRange, version: number): boolean {
   return range !== null && version >= range.lo && version <= range.hi
 }
 
-/** The versions that are in both ranges. */
-export function intersect(a: VersionRange, b: VersionRange): VersionRange {
-  if (a === null || b === null) return null
-  const lo = Math.max(a.lo, b.lo)
-  const hi = Math.min(a.hi, b.hi)
-  return lo > hi ? null : { lo, hi }
-}
-
 /** Every version of a range, ascending. For closed ranges such as `validVersions`. */
 export function versionsOf(range: VersionRange): number[] {
   return range === null ? [] : Array.from({ length: range.hi - range.lo + 1 }, (_, i) => range.lo + i)
