@@ -27,7 +27,8 @@ it('cites only KIPs that the list of KIPs has', async () => {
   const words = await loadDescriptions()
   const listed = new Set([...KIPS.map(({ kip }) => kip), ...listApis().map(({ name }) => words.api(name).kip)])
   const cited = VERSIONS.flatMap(({ api, version }) => versionNote(api, version).match(/(?<=KIP-)\d+/g) ?? [])
-  expect([...new Set(cited)].filter((kip) => !listed.has(Number(kip)))).toEqual([])
+  const unlisted = [...new Set(cited)].filter((kip) => !listed.has(Number(kip)))
+  expect(unlisted, 'KIPs without a row in app/features/search/kips.ts').toEqual([])
 })
 
 it('cites each KIP of the list at the version of its example', () => {

@@ -57,11 +57,12 @@ test('the history of a field names the versions that send it, and how', () => {
   expect(schema?.name).toBe('ProduceRequest')
   expect(names).toEqual(['TopicData', 'Name'])
   const field = layout.shape(layout.row('body.TopicData[0].Name')).field!
-  expect(
-    fieldHistory(field.schema, getMessage('ProduceRequest')).map(
-      (span) => `${spanVersions(span)}, ${span.description}`,
-    ),
-  ).toEqual(['0 to 8, int16 length', '9 to 12, compact length', '13, replaced by TopicId'])
+  const untilV13 = { ...getMessage('ProduceRequest'), validVersions: { lo: 0, hi: 13 } }
+  expect(fieldHistory(field.schema, untilV13).map((span) => `${spanVersions(span)}, ${span.description}`)).toEqual([
+    '0 to 8, int16 length',
+    '9 to 12, compact length',
+    '13, replaced by TopicId',
+  ])
 })
 
 test('bytes are read as at most four other types', () => {

@@ -77,7 +77,7 @@ describe('every field', () => {
 
 describe('the compact tree', () => {
   it('shows the Produce example in 21 rows', () => {
-    expect(outline(flattenLayout(example('Produce', 'request'), COMPACT))).toEqual([
+    expect(outline(flattenLayout(example('Produce', 'request', 13), COMPACT))).toEqual([
       'Size and header',
       'TransactionalId',
       'Acks',
@@ -110,7 +110,7 @@ describe('the compact tree', () => {
     ['body.TopicData[0]._tags', 'body.TopicData[0]'],
     ['header', 'header'],
   ])('lets %s belong to %s', (path, owner) => {
-    expect(standsFor(flattenLayout(example('Produce', 'request'), COMPACT), path)).toBe(owner)
+    expect(standsFor(flattenLayout(example('Produce', 'request', 13), COMPACT), path)).toBe(owner)
   })
 
   it('lists absent tagged fields by their tags, among those that are sent', async () => {
@@ -135,7 +135,7 @@ describe('the compact tree', () => {
   it('lists a pinned row although it is left out, or below a folded one', () => {
     const pinned = [`${BATCH}.crc`, `${BATCH}.records[2].valueLength`, 'body.TopicData.length']
     for (const expansion of [UNTOUCHED, ALL_CLOSED]) {
-      const flat = flattenLayout(example('Produce', 'request'), { ...COMPACT, expansion, pinned })
+      const flat = flattenLayout(example('Produce', 'request', 13), { ...COMPACT, expansion, pinned })
       expect(pinned.map((path) => flat.path(flat.find(path)))).toEqual(pinned)
       expect(flat.find(`${BATCH}.magic`)).toBe(-1)
     }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { decodeFrame, encodeFrame, listApis } from '../../index.ts'
+import { decodeFrame, encodeFrame, getApi, stableVersion } from '../../index.ts'
 import { guessRelease } from './checks.ts'
 import { describeLifetime, findRelease, formatRange, listReleases } from './releases.ts'
 
@@ -20,13 +20,16 @@ test.each([
   ).toBe(expected)
 })
 
-test('the newest release agrees with the catalog, with unstable versions apart', () => {
-  const expected = listApis().flatMap(({ apiKey, brokerVersions, latestVersionUnstable }) =>
-    brokerVersions
-      ? [{ apiKey, minVersion: brokerVersions.lo, maxVersion: brokerVersions.hi - (latestVersionUnstable ? 1 : 0) }]
-      : [],
-  )
-  expect(listReleases().at(-1)!.apis).toMatchObject(expected.filter(({ maxVersion }) => maxVersion >= 0))
+// The catalog may be ahead: schemas are imported before their release is published.
+test('the catalog has every version of the newest release as a stable one', () => {
+  const { apis } = listReleases().at(-1)!
+  expect(apis.length).toBeGreaterThan(80)
+  for (const { apiKey, minVersion, maxVersion } of apis) {
+    const api = getApi(apiKey)!
+    expect(api.versions.lo, api.name).toBeLessThanOrEqual(minVersion)
+    expect(api.brokerVersions?.lo, api.name).toBeGreaterThanOrEqual(minVersion)
+    expect(stableVersion(api), api.name).toBeGreaterThanOrEqual(maxVersion)
+  }
 })
 
 test.each([
