@@ -14,7 +14,7 @@ import { openExchanges } from './stored-exchange.ts'
 import { FramePane } from '../../features/pane/frame-pane.tsx'
 import { PaneView } from '../../features/pane/pane-view.ts'
 
-const PRODUCE = 'api/Produce/?values=example'
+const PRODUCE = 'api/Produce/?v=13&values=example'
 /** An ApiVersions request, and a response with a tag buffer in its header. */
 const MISTAKE =
   '?paste#hex=0000001b0012000300000007000673686f702d31000573686f7004312e3000%20000000140000000700000002001200000004000000000000'

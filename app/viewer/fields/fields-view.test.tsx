@@ -17,7 +17,7 @@ async function openFields(url: string) {
 }
 
 it('edits a value, marks what followed, and goes on with Tab', async () => {
-  const user = await openFields('api/Produce/?values=example')
+  const user = await openFields('api/Produce/?v=13&values=example')
   await user.click(box('header.clientId'))
   await user.keyboard('ab')
   await waitFor(() => expect(field('header.clientId').textContent).toContain('00 02 61 62'))
@@ -32,7 +32,7 @@ it('edits a value, marks what followed, and goes on with Tab', async () => {
 })
 
 it('starts a line with each record, and adds and removes one', async () => {
-  const user = await openFields('api/Produce/?values=example')
+  const user = await openFields('api/Produce/?v=13&values=example')
   await user.click(screen.getByRole('button', { name: 'Add to recordCount' }))
   await waitFor(() => expect(document.activeElement).toBe(within(field(`${RECORD}[3].key`)).getByRole('textbox')))
   expect(within(view()).getAllByRole('row').at(-1)!.textContent).toMatch(/^Record\[3\]/)
@@ -41,7 +41,7 @@ it('starts a line with each record, and adds and removes one', async () => {
 })
 
 it('truncates a long value unless it is selected, and makes it null and back', async () => {
-  const user = await openFields('api/Produce/?values=example')
+  const user = await openFields('api/Produce/?v=13&values=example')
   const path = `${RECORD}[0].value`
   expect(field(path).querySelector('code')!.textContent).toContain('…')
   await user.click(field(path))

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { selectionStore } from '../../document/selection.ts'
 import { hex, paths, pick, renderApp, row, tree, type } from '../../testing/render-app.tsx'
 
-const PRODUCE = 'api/Produce/?values=example'
+const PRODUCE = 'api/Produce/?v=13&values=example'
 const METADATA = 'api/Metadata/?values=example&side=response'
 const RECORDS = 'body.TopicData[0].PartitionData[0].Records'
 const BATCH = `${RECORDS}.batch[0]`
@@ -81,7 +81,7 @@ describe('the compact tree', () => {
   })
 
   test('offers an absent tagged field, which keeps its position when it is added', async () => {
-    const user = await renderApp('api/Produce/?values=example&side=response')
+    const user = await renderApp('api/Produce/?v=13&values=example&side=response')
     const before = paths('response')
     expect(row('response', 'body.NodeEndpoints').className).toContain('is-absent')
     await waitFor(() => expect(row('response', 'body.NodeEndpoints').textContent).toContain('Addresses of the leaders'))
