@@ -67,12 +67,11 @@ export class ItemLister {
     return request && isSame ? index : undefined
   }
 
-  #rank({ worst, spec, layout, leftOut }: FoundFrame, index: number, partner = -1): number {
+  #rank({ worst, spec, layout }: FoundFrame, index: number, partner = -1): number {
     if (isBroken(worst)) return RANK.malformed
     if (index >= MAX_JUDGED_FRAMES || !hasHeader(spec)) return RANK.frame
-    // The empty batch that stands for omitted records is not the client's.
     if (spec.side === 'request')
-      return leftOut.length === 0 && judgeLayout(layout).violations.length > 0 ? RANK.brokenRule : RANK.frame
+      return judgeLayout(layout, [], spec).violations.length > 0 ? RANK.brokenRule : RANK.frame
     const request = this.#judged[partner]
     if (request && checkResponse(layout, request.layout).length > 0) return RANK.brokenRule
     return outlineFrame(layout).errorCodes.length > 0 ? RANK.errorCode : RANK.frame

@@ -121,7 +121,7 @@ export async function* decodeFrames(
     const diagnosis = { ...diagnosed, layout, ...(layout.tape !== whole.tape && { problems: layout.problems }) }
     const spaces = await openAllCompressed(diagnosis.layout, { limit, onLimit })
     const severity = worstOf([diagnosis, ...spaces.slice(1).flatMap(({ problems }) => problems)])
-    const verdict = judgeDiagnosis(diagnosis, spaces.slice(1))
+    const verdict = judgeDiagnosis(diagnosis, spaces.slice(1), found.spec)
     if (diagnosis.spec.side === 'request') requests.add(index, found.bytes, diagnosis.spec)
     const request = found.request ?? requests.remove(found.partner)
     const mismatches = withPairing(request ? checkResponse(layout, request) : [], found)

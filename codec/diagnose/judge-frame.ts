@@ -28,8 +28,9 @@ export interface Verdict extends Pick<LayoutVerdict, 'status' | 'violations'> {
 export function judgeDiagnosis(
   { layout, spec, sure, foreign, severity, remarks }: Diagnosis,
   decompressed: readonly Layout[],
+  foundAs?: FrameSpec,
 ): LayoutVerdict {
-  const verdict = judgeLayout(layout, decompressed)
+  const verdict = judgeLayout(layout, decompressed, foundAs)
   const isMalformed =
     verdict.status === 'malformed' || isBroken(severity) || remarks.some(({ code }) => code === 'size-missing')
   if (!foreign && (sure || hasHeader(spec))) return isMalformed ? { ...verdict, status: 'malformed' } : verdict

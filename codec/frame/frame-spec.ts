@@ -29,6 +29,11 @@ export interface FrameSpec {
   /** Whether `header+body` was recognised, not chosen, so that the missing size is likely a mistake. */
   readonly lacksSize?: true
   /**
+   * Whether the frame's empty batches stand in for records that a log omits.
+   * @internal
+   */
+  readonly hasStandIns?: true
+  /**
    * Gaps in the frame's bytes. With `length`, a field's content is missing after its length prefix; without it, the
    * whole field.
    */

@@ -1,8 +1,10 @@
 /** The verdict on a frame: malformed, well-formed but rejected by brokers, or valid. Every screen and command shows this. */
+import type { FrameSpec } from '../frame/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isBroken } from '../layout/problem.ts'
 import { getApi } from '../catalog/apis.ts'
 import { isValueProblem } from '../nested/values/resolve.ts'
+import { RequestField } from './field.ts'
 import { VERSION_CODES } from './frame-rules.ts'
 import { findMalformedReaction, isInRecords, type MalformedReaction } from './malformed.ts'
 import { findViolations, type Violation } from './violations.ts'
@@ -17,7 +19,7 @@ export interface LayoutVerdict {
 }
 
 /** `decompressed` are the layouts of the frame's compressed batches, as far as they are open. */
-export function judgeLayout(layout: Layout, decompressed: readonly Layout[] = []): LayoutVerdict {
+export function judgeLayout(layout: Layout, decompressed: readonly Layout[] = [], spec?: FrameSpec): LayoutVerdict {
   const problems = [layout, ...decompressed].flatMap((one) => one.problems.filter((own) => !isValueProblem(own)))
   const broken = problems.filter(({ severity }) => isBroken(severity))
   // Fields that a log omits could have any value, so no rule is checked.
@@ -25,13 +27,18 @@ export function judgeLayout(layout: Layout, decompressed: readonly Layout[] = []
     return { status: broken.length > 0 ? 'malformed' : 'valid', violations: [] }
 
   const isReadable = broken.every((problem) => problem.code === 'trailing-bytes' || isInRecords(problem))
-  const violations = findViolations(layout, isReadable, decompressed)
+  const violations = findViolations(layout, isReadable, decompressed).filter(
+    ({ path }) => !(spec?.hasStandIns && isInEmptyBatch(layout, path)),
+  )
   const isRejected = violations.some(({ reaction }) => reaction !== undefined)
   const found = VERSION_CODES.includes(violations[0]?.code ?? '') ? undefined : findMalformedReaction(layout, problems)
   const malformed = found?.reaction.kind === 'tolerated' && isRejected ? undefined : found
   const status = broken.length > 0 || malformed ? 'malformed' : isRejected ? 'rejected' : 'valid'
   return { status, violations, ...(malformed && { malformed }) }
 }
+
+const isInEmptyBatch = (layout: Layout, path: string): boolean =>
+  layout.lineage(layout.row(path)).some((row) => new RequestField(layout, row).get('recordCount').number === 0)
 
 /** A request with the header version that its API and version call for. */
 function isReadAsByBroker({ subject }: Layout): boolean {

@@ -109,7 +109,7 @@ const withoutNewElement = (verdict: LayoutVerdict, { newElement }: JudgedState):
 export function judgeState(state: JudgedState, isGuess = false): LayoutVerdict {
   const { layout, opened, spec } = state
   const known = judged.get(layout)
-  const verdict = known?.opened === opened ? known.verdict : judgeLayout(layout, listLayouts(state).slice(1))
+  const verdict = known?.opened === opened ? known.verdict : judgeLayout(layout, listLayouts(state).slice(1), spec)
   judged.set(layout, { opened, verdict })
   if (!isGuess || hasHeader(spec)) return withoutNewElement(verdict, state)
   return { status: verdict.status === 'malformed' ? 'malformed' : 'valid', violations: [] }

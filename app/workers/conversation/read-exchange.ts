@@ -12,6 +12,7 @@ import {
   worstOf,
   type FrameList,
   type Gap,
+  type Layout,
   type StoredConversation,
 } from '../../../codec/index.ts'
 import type { FoundFrame } from '../paste-types.ts'
@@ -59,20 +60,29 @@ function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: rea
   const echoes = known.findEchoes(layout).map(({ path }) => path)
   // The response may repeat a secret of its request, and the analysis may not have reached this exchange yet.
   if (!list.isResponse(index)) known.learn(layout)
+  const leftOut = list.withoutRecords.has(index) && gaps.length === 0 ? listRecordSets(layout) : []
   return {
     bytes,
-    spec,
+    spec: leftOut.length > 0 ? { ...spec, hasStandIns: true } : spec,
     start: 0,
     chunk: 0,
     printed: list.printed.get(index),
     direction: list.isResponse(index) ? 'server' : 'client',
     sure: !isMessage || spec.apiKey !== undefined,
     candidates: [],
-    leftOut: [],
+    leftOut,
     holes: gaps.map(({ at }) => at),
     ...(isMessage && { correlationId: list.correlationId(index) }),
     worst: worstOf(layout.problems),
     hasSecrets: hasSecrets(layout) || echoes.length > 0,
     echoes,
   }
+}
+
+/** The paths of the fields that hold a batch. */
+function listRecordSets(layout: Layout): string[] {
+  const paths: string[] = []
+  for (let row = 0; row < layout.rowCount; row++)
+    if (layout.shape(row).role === 'batch') paths.push(layout.path(layout.parent(row)))
+  return paths
 }

@@ -127,12 +127,16 @@ export class LoggedFrames {
   }
 }
 
-function specOf({ format, side, bytes, holes = [] }: EntryFrame, { apiKey = -1, version }: ApiVersion): FrameSpec {
+function specOf(
+  { format, side, bytes, holes = [], leftOut }: EntryFrame,
+  { apiKey = -1, version }: ApiVersion,
+): FrameSpec {
   return {
     // A hole before the first byte can only be a missing size. One at the end is the rest of a truncated line.
     format: format ?? (holes[0]?.at === 0 ? 'header+body' : 'size+header+body'),
     ...((format === undefined || format === 'body') && { side }),
     ...(apiKey >= 0 && { apiKey, version }),
+    ...(leftOut.length > 0 && { hasStandIns: true }),
     ...(holes.length > 0 && { holes: holes.filter(({ at }) => at > 0 && at < bytes.length) }),
   }
 }

@@ -89,7 +89,7 @@ function describeFrame({ index, partner = index }: PasteItem, { found, linesOf }
     return { name, error: lacksOnlyEnd ? 'truncated' : 'malformed', notes, origin }
   }
   const { names, errorCodes } = outlineFrame(layout)
-  const [violation] = hasHeader(spec) && frame.leftOut.length === 0 ? judgeLayout(layout).violations : []
+  const [violation] = hasHeader(spec) ? judgeLayout(layout, [], spec).violations : []
   const [mismatch] = request ? checkResponse(layout, layoutNow(frames[partner]!)) : []
   return {
     name,
