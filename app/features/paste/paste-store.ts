@@ -5,6 +5,7 @@ import { type InputForm, isBroken, isInputProblem, type Range } from '../../../c
 import { schemaStore } from '../../document/schema-store.ts'
 import type { FoundFrame, InputResult, PasteItem } from '../../workers/paste-types.ts'
 import { readInWorker } from '../../workers/run-job.ts'
+import { moveRanges } from './text-change.ts'
 
 /** How long a long text must stay unchanged before it is read. A short one is read after each keystroke. */
 const DEBOUNCE_MS = 250
@@ -130,15 +131,6 @@ const countFound = (found: InputResult | null): string => `${found?.frames.lengt
 function movePart({ part, text: before }: Pasted, text: string): Range | null {
   const [moved] = moveRanges(part ? [part] : [], before, text)
   return moved && moved.end > moved.start ? moved : null
-}
-
-/** Ranges in `before`, moved to where they are after one edit made it `text`. */
-export function moveRanges(ranges: readonly Range[], before: string, text: string): readonly Range[] {
-  if (before === text || ranges.length === 0) return ranges
-  let same = 0
-  while (same < text.length && text[same] === before[same]) same++
-  const move = (at: number): number => (at <= same ? at : Math.max(same, at + text.length - before.length))
-  return ranges.map(({ start, end }) => ({ start: move(start), end: move(end) }))
 }
 
 /** The page's one paste store. */

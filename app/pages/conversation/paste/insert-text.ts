@@ -4,9 +4,10 @@ import { hexText, looksLikeSchema, type Range } from '../../../../codec/index.ts
 import { MAX_HEX_TEXT_BYTES, withLineFeeds } from '../../../features/paste/accept-input.ts'
 import { MAX_SHORT_TEXT_LENGTH, pasteStore } from '../../../features/paste/paste-store.ts'
 import { PASTE_FIELD } from '../../../features/paste/show-paste-box.ts'
+import { findChange, isRetyped } from '../../../features/paste/text-change.ts'
 import type { PasteItem } from '../../../workers/paste-types.ts'
 import { bytesNow } from '../frame-documents.ts'
-import { commitText, isRetyped } from './live-paste.ts'
+import { commitText } from './live-paste.ts'
 import { showText } from './shown-text.ts'
 import { recordText, undoInText } from './text-history.ts'
 
@@ -44,9 +45,7 @@ function changeBox(change: () => void, caret?: number): void {
   const box = findBox()
   if (!box) return
   const after = box.value
-  let tail = 0
-  while (tail < Math.min(before.length, after.length) && before.at(-1 - tail) === after.at(-1 - tail)) tail++
-  const at = caret ?? (before.startsWith(after) || after.startsWith(before) ? after.length : after.length - tail)
+  const at = caret ?? findChange(before, after).end
   if (after !== before) box.setSelectionRange(at, at)
   box.focus()
 }

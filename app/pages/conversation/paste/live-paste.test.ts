@@ -5,8 +5,9 @@ import { EMPTY_PASTE, pasteStore } from '../../../features/paste/paste-store.ts'
 import { PASTE_SAMPLES } from '../../../features/paste/sample-texts.ts'
 import { readInput } from '../../../workers/engine.ts'
 import { bytesNow, documentOf } from '../frame-documents.ts'
-import { followText, liveStore, restoreEdits } from './live-paste.ts'
+import { followText, liveStore } from './live-paste.ts'
 import { showText } from './shown-text.ts'
+import { clearTextHistory, hasDiscardedEdits, restoreEdits, textHistory, undoInText } from './text-history.ts'
 import { ignoredRanges, rangesOfField } from './text-ranges.ts'
 
 const read = (text: string) => readInput(text, undefined, () => undefined)
@@ -65,6 +66,7 @@ it('has samples of a sound exchange, a mistake, error messages, a batch and reco
   ])
 })
 
+afterEach(clearTextHistory)
 afterEach(() => pasteStore.getState().restore(EMPTY_PASTE))
 
 const type = async (text: string) =>
@@ -79,12 +81,15 @@ it('keeps edits while their frame is unchanged, and restores those that are disc
   documentOf(shownFrame()).replace({ bytes })
   for (const text of [list.replace('99', '999'), `${list} # a note`]) {
     await type(text)
-    expect([bytesNow(shownFrame()), liveStore.getState().discarded]).toEqual([bytes, []])
+    expect([bytesNow(shownFrame()), hasDiscardedEdits(textHistory.getState())]).toEqual([bytes, false])
   }
   await type(list.replace('7', '8'))
   expect(bytesNow(shownFrame())[11]).toBe(8)
   expect(restoreEdits()).toBe(true)
   expect([bytesNow(shownFrame()), pasteStore.getState().text]).toEqual([bytes, `${list} # a note`])
+  expect(restoreEdits()).toBe(false)
+  undoInText(true)
+  expect([bytesNow(shownFrame())[11], hasDiscardedEdits(textHistory.getState())]).toEqual([8, true])
 })
 
 it('keeps a chosen API while a frame is retyped', async () => {

@@ -3,18 +3,18 @@ import { createStore } from 'zustand/vanilla'
 import { sameBytes, sameSpec } from '../../../../codec/index.ts'
 import type { ShownBytes } from '../../../document/shown-bytes.ts'
 import { type Pasted, pasteStore } from '../../../features/paste/paste-store.ts'
+import { isRetyped } from '../../../features/paste/text-change.ts'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { bytesNow, documentOf, knownDocument, shareDocument } from '../frame-documents.ts'
 import { isPlainHex, showText } from './shown-text.ts'
+import { recordDiscarded } from './text-history.ts'
 
 interface LiveState {
   /** The last text in which something was found. It stays on screen while a byte is half typed. */
   readonly shown: Pasted | null
-  /** Earlier texts whose frames had edits, the newest last. */
-  readonly discarded: readonly Pasted[]
 }
 
-export const liveStore = createStore<LiveState>()(() => ({ shown: null, discarded: [] }))
+export const liveStore = createStore<LiveState>()(() => ({ shown: null }))
 
 /** The frames on screen that have a fault. */
 export const faultStore = createStore<{ readonly faulty: readonly ShownBytes[] }>()(() => ({ faulty: [] }))
@@ -24,23 +24,18 @@ export function showFaults(shown: readonly ShownBytes[]): void {
   if (faulty.length + faultStore.getState().faulty.length > 0) faultStore.setState({ faulty })
 }
 
-/** A frame or text that differs by at most this many bytes or characters from the one before was typed in, not replaced. */
-const MAX_TYPED_BYTES = 8
-
 const framesOf = (pasted: Pasted | null): readonly FoundFrame[] => pasted?.found?.frames ?? []
 const hasItems = ({ found }: Pasted): boolean => found !== null && found.items.length > 0
 
 /** Keeps `liveStore` up to date with the paste store. Returns a cleanup function. */
 export function followText(): () => void {
   const first = pasteStore.getState()
-  liveStore.setState({ shown: hasItems(first) ? first : null, discarded: [] })
+  liveStore.setState({ shown: hasItems(first) ? first : null })
   return pasteStore.subscribe((now) => {
-    const { shown, discarded } = liveStore.getState()
+    const { shown } = liveStore.getState()
     if (now.found === shown?.found || (now.status !== 'empty' && (now.status !== 'read' || !hasItems(now)))) return
-    const isLost = shown !== null && !carryOver(shown, framesOf(now), now.isNew)
-    // Undo in the box can have restored one.
-    const others = discarded.filter(({ found }) => found !== now.found)
-    liveStore.setState({ shown: now.found && now, discarded: isLost ? [...others, shown] : others })
+    if (shown && !carryOver(shown, framesOf(now), now.isNew)) recordDiscarded(shown)
+    liveStore.setState({ shown: now.found && now })
   })
 }
 
@@ -49,14 +44,6 @@ export function commitText(): void {
   const paste = pasteStore.getState()
   const { text, move } = showText(paste)
   if (text !== paste.text) pasteStore.setState({ text, part: paste.part && move(paste.part), status: 'reading' })
-}
-
-/** Goes back to an earlier text, with the edits of its frames. Returns false if no edits were discarded. */
-export function restoreEdits(): boolean {
-  const earlier = liveStore.getState().discarded.at(-1)
-  if (!earlier) return false
-  pasteStore.getState().restore(earlier)
-  return true
 }
 
 /**
@@ -83,13 +70,4 @@ function carryOver(before: Pasted, after: readonly FoundFrame[], isNew: boolean)
     return same !== undefined || isInText || (retyped !== undefined && sameBytes(bytes, bytesNow(retyped)))
   })
   return arePreserved.every(Boolean)
-}
-
-/** Whether two texts or two frames differ as they do after a few keystrokes. */
-export function isRetyped<T extends Uint8Array | string>(before: T, after: T): boolean {
-  const shorter = Math.min(before.length, after.length)
-  let [head, tail] = [0, 0]
-  while (head < shorter && before[head] === after[head]) head++
-  while (head + tail < shorter && before.at(-1 - tail) === after.at(-1 - tail)) tail++
-  return Math.max(before.length, after.length) - head - tail <= MAX_TYPED_BYTES
 }

@@ -11,10 +11,10 @@ import { diagnoseFrame, readInput } from '../../../workers/engine.ts'
 import { bytesNow, documentOf, withEdits } from '../frame-documents.ts'
 import { nameFound } from './describe-paste.ts'
 import { appendText, changeText } from './insert-text.ts'
-import { followText, liveStore } from './live-paste.ts'
+import { followText } from './live-paste.ts'
 import { showText } from './shown-text.ts'
 import { syncPaste } from './stored-paste.ts'
-import { clearTextHistory, undoInText } from './text-history.ts'
+import { clearTextHistory, hasDiscardedEdits, textHistory, undoInText } from './text-history.ts'
 
 const example = (name: string, side: 'request' | 'response', version: number) =>
   hexEncode(exampleFrame(getApi(name)!, side, version), ' ')
@@ -103,7 +103,7 @@ async function expectAgreement(): Promise<void> {
     frames.map(withEdits).map(({ bytes, worst }) => `${hexEncode(bytes)} ${isBroken(worst)}`)
   expect(summarise(found), shown.text).toEqual(summarise(fresh))
   expect(nameFound(found)).toBe(nameFound(fresh))
-  expect([shown.outdated, liveStore.getState().discarded]).toEqual([[], []])
+  expect([shown.outdated, hasDiscardedEdits(textHistory.getState())]).toEqual([[], false])
   for (const frame of found.frames) {
     const digits = shown.spansOf(frame).flatMap((at, i) => (i % 2 === 0 ? shown.text.slice(at, at + 2) : []))
     expect(digits.join('').toLowerCase()).toBe(hexEncode(bytesNow(frame)))

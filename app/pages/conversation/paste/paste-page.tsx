@@ -4,6 +4,7 @@ import { useStore } from 'zustand'
 import { countMessages, findSelectedItem, pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
 import { InputNotes, lacksBytes } from '../../../features/paste/recognised.tsx'
 import { PASTE_FIELD, showPasteBox } from '../../../features/paste/show-paste-box.ts'
+import { isRetyped } from '../../../features/paste/text-change.ts'
 import { usePageCommands } from '../../../routing/page-commands.ts'
 import type { Visit } from '../../../routing/router.ts'
 import { pageTitle } from '../../../text/page-title.ts'
@@ -14,7 +15,7 @@ import { hasList } from './describe-paste.ts'
 import { useClientChoiceWhile } from './errors/client-choice.tsx'
 import { appendText, findBox } from './insert-text.ts'
 import { ItemList } from './item-list.tsx'
-import { followText, isRetyped, liveStore, restoreEdits } from './live-paste.ts'
+import { followText, liveStore } from './live-paste.ts'
 import { PasteHead } from './paste-head.tsx'
 import { BoxFoot, Introduction, StartingPoints } from './paste-start.tsx'
 import {
@@ -28,7 +29,7 @@ import { SelectedFrame } from './selected-frame.tsx'
 import { showText } from './shown-text.ts'
 import { startsEmpty, syncPaste } from './stored-paste.ts'
 import { TextEditor } from './text-editor.tsx'
-import { clearTextHistory } from './text-history.ts'
+import { clearTextHistory, hasDiscardedEdits, restoreEdits, textHistory } from './text-history.ts'
 import { TextWithoutBytes } from './text-without-bytes.tsx'
 import './paste-page.css'
 
@@ -175,7 +176,7 @@ function LivePaste({ lacksText }: { readonly lacksText: boolean }) {
 function Notes({ showsBytes }: { readonly showsBytes: boolean }) {
   const isEmpty = usePaste((state) => state.status === 'empty')
   const hasSecrets = usePaste((state) => state.hasSecrets)
-  const hasDiscarded = useStore(liveStore, ({ discarded }) => discarded.length > 0)
+  const hasDiscarded = useStore(textHistory, hasDiscardedEdits)
   const undo = (): void => {
     restoreEdits()
     showPasteBox()

@@ -9,12 +9,12 @@ import { formatsOf, type DocumentSource } from '../../../document/source.ts'
 import { claimDocument, storedDocuments } from '../../../features/recent/site-storage.ts'
 import { renameDocument } from '../../../features/recent/open-documents.ts'
 import { EMPTY_PASTE, findSelectedItem, pasteStore, type Pasted } from '../../../features/paste/paste-store.ts'
+import { isRetyped } from '../../../features/paste/text-change.ts'
 import { PASTE_HREF, type Visit } from '../../../routing/router.ts'
 import { foreignProtocolName } from '../../../text/foreign-protocol.ts'
 import { flushWrites } from '../../../ui/flush-writes.ts'
 import { countRecords, type FoundFrame, type InputResult } from '../../../workers/paste-types.ts'
 import { documentOf, knownDocument, onFrameEdit } from '../frame-documents.ts'
-import { isRetyped } from './live-paste.ts'
 
 /** A frame that was edited. */
 interface EditedFrame extends DocumentSource {
