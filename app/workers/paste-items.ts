@@ -36,7 +36,7 @@ export class ItemLister {
     const ranges = locateFrame(frame, input)
     const last = this.#items.at(-1)
     const isRecord = frame.printed !== undefined || frame.spec.format === 'reading:record-value'
-    const partner = frame.partner ?? this.#findAnsweredRequest(frame)
+    const partner = frame.partner ?? frame.answersAgain
     if (index < MAX_JUDGED_FRAMES) this.#judged.push(frame)
     if (partner !== undefined) this.#byFrame[partner]!.partner = index
     if (isRecord && last?.kind === 'records') {
@@ -56,15 +56,6 @@ export class ItemLister {
       return { kind: 'error', index, count: 1, ranges, rank }
     })
     return [...this.#items, ...errors].sort((a, b) => (a.ranges[0]?.start ?? 0) - (b.ranges[0]?.start ?? 0))
-  }
-
-  /** A further attempt at a response belongs to the same request. */
-  #findAnsweredRequest({ spec, correlationId, connection }: FoundFrame): number | undefined {
-    if (spec.side !== 'response' || connection || this.#judged.length === MAX_JUDGED_FRAMES) return undefined
-    const index = this.#judged.findLastIndex((other) => other.spec.side === 'request')
-    const request = this.#judged[index]
-    const isSame = request?.correlationId === correlationId && request?.spec.apiKey === spec.apiKey
-    return request && isSame ? index : undefined
   }
 
   #rank({ worst, spec, layout }: FoundFrame, index: number, partner = -1): number {

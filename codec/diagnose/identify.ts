@@ -35,6 +35,11 @@ export interface IdentifiedFrame extends FrameSpec {
   readonly correlationId?: number
   /** For a response, the index of its request among all frames. */
   readonly partner?: number
+  /**
+   * For a further attempt at a response, the index of the request. That already has its partner.
+   * @internal
+   */
+  readonly answersAgain?: number
   /** For a response that does not repeat the correlation id of its request: that id. */
   readonly expectedCorrelationId?: number
   /** Whether the bytes or their request show it; otherwise it is the best of `candidates`. */
@@ -76,6 +81,8 @@ export class IdentifyState {
   readonly logins = new Set<string>()
   /** Frames so far. */
   count = 0
+  /** The last request in any form, also after its response. Bare bytes that follow can be further attempts at that response. */
+  lastRequest: (PendingRequest & { readonly id: number | undefined }) | undefined
 }
 
 /** Identifies the parts one after another, when the next one is requested. A frame that names its API is decoded only once. */
@@ -107,8 +114,6 @@ class Identifier {
   /** The position of the last part with each correlation id. */
   readonly #lastWithId: ReadonlyMap<number, number>
   #previous: PreviousRequest | undefined
-  /** The last request, also after its response. Bare bytes that follow can be further attempts at that response. */
-  #lastRequest: PreviousRequest | undefined
 
   constructor(
     readonly parts: readonly ChunkPart[],
@@ -141,8 +146,12 @@ class Identifier {
     this.#trackLogin(part, reading)
     const correlationId = reading.foreign ? undefined : correlationOf(part, reading.spec)
     const partner = this.#pair(part, reading, correlationId)
-    const frame = toFrame(part, reading, correlationId, partner)
-    const { layout } = reading
+    const { layout, spec } = reading
+    const answered = spec.side === 'response' && partner === undefined && this.#findAnswered(part, correlationId)
+    const frame = {
+      ...toFrame(part, reading, correlationId, partner),
+      ...(answered && answered.spec.apiKey === spec.apiKey && { answersAgain: answered.index }),
+    }
     return { steps: meter.steps, tried: meter.tried, found: { frame, ...(layout && { layout }) } }
   }
 
@@ -158,8 +167,13 @@ class Identifier {
 
   #findRequest(part: ChunkPart): FrameSpec | undefined {
     const id = int32At(part.bytes, 4)
-    const answered = isBare(part) && this.#lastRequest?.id === id ? this.#lastRequest : undefined
+    const answered = isBare(part) ? this.#findAnswered(part, id) : undefined
     return (this.state.connections.of(part.connection).peek(id) ?? answered)?.spec
+  }
+
+  #findAnswered({ connection }: ChunkPart, id: number | undefined): PendingRequest | undefined {
+    const { lastRequest } = this.state
+    return connection === undefined && lastRequest?.id === id ? lastRequest : undefined
   }
 
   /** As a request, or as the response to the request with its correlation id. */
@@ -210,7 +224,7 @@ class Identifier {
     const index = this.state.count++
     const pending = this.state.connections.of(connection)
     this.#previous = spec.side === 'request' && sure && id !== undefined ? { index, spec, id, connection } : undefined
-    if (spec.side === 'request') this.#lastRequest = this.#previous
+    if (spec.side === 'request') this.state.lastRequest = this.#previous
     if (follows) return pending.take(follows.id)?.index
     if (id === undefined) return undefined
     if (spec.side === 'request') pending.add(id, { index, spec })

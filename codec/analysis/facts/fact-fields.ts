@@ -71,8 +71,17 @@ const FIELDS: Readonly<Record<string, Fields>> = {
   EnvelopeRequest: { RequestData: 'forwarded' },
 }
 
-export const selectFactField: FieldSelector<FactKind> = ({ name, type, schema }, message, parent) => {
-  const { kind } = type
+/** What a field holds in any message: an error code, topic names, or the ids of groups or transactions. */
+export function classifyField({ name, type, schema }: ResolvedField): 'error' | 'topic' | 'group' | undefined {
+  if (type.kind === 'int16') return /errorcode$/i.test(name) ? 'error' : undefined
+  if ((type.kind === 'array' ? type.element : type).kind !== 'string') return undefined
+  if (schema.entityType === 'topicName') return 'topic'
+  return schema.entityType === 'groupId' || schema.entityType === 'transactionalId' ? 'group' : undefined
+}
+
+export const selectFactField: FieldSelector<FactKind> = (field, message, parent) => {
+  const { name } = field
+  const { kind } = field.type
   if (message.schema.type === 'header') return name === 'ClientId' ? 'client' : undefined
   if (parent?.name === 'ForgottenTopicsData')
     return kind === 'uuid' ? 'forgottenId' : kind === 'string' ? 'forgotten' : 'forgottenPartition'
@@ -82,15 +91,8 @@ export const selectFactField: FieldSelector<FactKind> = ({ name, type, schema },
   if (name === 'ThrottleTimeMs') return 'throttle'
   if (kind === 'records') return 'records'
   if (kind === 'uuid') return /^topicid$/i.test(name) ? topicIdIn(parent, name) : undefined
-  if (kind === 'int16') return /errorcode$/i.test(name) ? errorIn(parent, name) : undefined
-  const of = kind === 'array' ? type.element.kind : kind
-  if (of !== 'string') return undefined
-  const { entityType } = schema
-  return entityType === 'topicName'
-    ? 'topic'
-    : entityType === 'groupId' || entityType === 'transactionalId'
-      ? 'group'
-      : undefined
+  const general = classifyField(field)
+  return general === 'error' ? errorIn(parent, name) : general
 }
 
 /** A name belongs to an id only if it is a single string beside it. */

@@ -116,6 +116,8 @@ export class FrameFinder {
           for (let frame; !frame;) {
             const step = (kind === 'logged' ? fromLog : fromBytes).next().value!
             ;({ frame } = step)
+            if (kind === 'logged' && frame?.spec.side === 'request')
+              state.lastRequest = { index: state.count - 1, spec: frame.spec, id: frame.correlationId }
             if (frame) yield { ...frame, chunk: firstChunk + frame.chunk }
             await slicer.after(step.steps)
           }
@@ -254,6 +256,7 @@ function frameOf(
     ...(correlationId !== undefined && { correlationId }),
     ...(expectedCorrelationId !== undefined && { expectedCorrelationId }),
     ...(partner !== undefined && { partner }),
+    ...(frame.answersAgain !== undefined && { answersAgain: frame.answersAgain }),
     ...(frame.newline !== undefined && { newline: frame.newline }),
     ...contextOf(
       { ...input, time: input.times?.find((packet) => packet.end >= end)?.time ?? input.time },

@@ -45,6 +45,11 @@ export interface FoundFrame extends InputContext {
   readonly correlationId?: number
   /** For a response, the index of its request among the found frames. */
   readonly partner?: number
+  /**
+   * For a further attempt at a response, the index of the request. That already has its partner.
+   * @internal
+   */
+  readonly answersAgain?: number
   /** For a response that does not repeat the correlation id of its request: that id. */
   readonly expectedCorrelationId?: number
   /** The protocol of the bytes, if it is not Kafka's. */
