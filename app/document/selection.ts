@@ -3,8 +3,8 @@ import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import type { Range } from '../../codec/index.ts'
 
-/** Which part of the page made the selection; a part does not scroll for a selection of its own. */
-export type SelectionSource = 'grid' | 'tree' | 'fields' | 'schema' | 'link' | 'inspector'
+/** Which part of the page made the selection; a part does not scroll for a selection of its own. With `page`, the user did not ask for it. */
+export type SelectionSource = 'grid' | 'tree' | 'fields' | 'schema' | 'link' | 'inspector' | 'page'
 
 /** Identifies a node of a document. Paths survive edits; row numbers do not. */
 export interface NodeRef {

@@ -8,12 +8,12 @@ const PAGE_MARGIN = 80
  * Scrolls `scroller` so that its content from `top` to `bottom` is in view; what is higher than the view is shown from its
  * start. It moves as little as possible, or brings the rows to the middle with `centre`.
  */
-export function showRows(scroller: HTMLElement, top: number, bottom: number, centre = false): void {
+export function showRows(scroller: HTMLElement, top: number, bottom: number, centre = false, movesPage = centre): void {
   scroller.scrollTop = findScrollTop(scroller.scrollTop, scroller.clientHeight, top, bottom, centre)
   // The page follows only the keyboard and links. A click must not move it.
   if (!matchMedia(`${LOW}, ${NARROW}`).matches) return
   // The tree also centres a byte that was selected in the grid, which has to stay in view.
-  const isLinked = centre && !document.activeElement?.closest('.byte-grid')
+  const isLinked = movesPage && !document.activeElement?.closest('.byte-grid')
   if (!isLinked && !scroller.matches(':focus-visible, :has(:focus-visible)')) return
   const offset = scrollY + scroller.getBoundingClientRect().top - scroller.scrollTop
   scrollTo(

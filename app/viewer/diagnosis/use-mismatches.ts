@@ -85,7 +85,7 @@ export function useMismatches(frames: readonly JudgedFrame[]): readonly JudgedFr
     const isUntouched = [document, partner].every(
       ({ id, store, original }) => id !== selected?.document && store.getState().bytes === original.bytes,
     )
-    if (isUntouched) select(document.id, path, 'inspector')
+    if (isUntouched) select(document.id, path, 'page')
   }, [document, partner, path])
 
   return useMemo(() => {

@@ -191,11 +191,11 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
   useImperativeHandle(ref, () => ({ expandAll: (open) => setExpansion(open ? ALL_OPEN : ALL_CLOSED) }), [setExpansion])
 
   const scrollTo = useCallback(
-    (entry: number, centre = false): void => {
+    (entry: number, centre = false, movesPage = centre): void => {
       const tree = element.current
       const row = document.getElementById(`tree-${id}-${entry}`)?.closest<HTMLElement>('.tree-row')
       // A long tree has only the rows in view and the active one, wherever that is.
-      if (tree && row) showRows(tree, topIn(tree, row), topIn(tree, row) + row.scrollHeight, centre)
+      if (tree && row) showRows(tree, topIn(tree, row), topIn(tree, row) + row.scrollHeight, centre, movesPage)
       else if (entry >= 0)
         scroller.current?.scrollToIndex(lines.indexOf(flat.lineOf(entry)), { align: centre ? 'center' : 'nearest' })
     },
@@ -213,7 +213,7 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
       const isHere = to.from === 'tree'
       if (selected < 0 || (isHere && !element.current?.querySelector('.is-editing'))) return
       if (to.focusTree) element.current?.focus({ preventScroll: true })
-      scrollTo(selected, !isHere)
+      scrollTo(selected, !isHere, !isHere && to.from !== 'page')
     }),
   )
   useEffect(() => {

@@ -27,6 +27,8 @@ interface ItemWords {
   /** The names of its errors, or what is wrong with its bytes. */
   readonly error?: string
   readonly isRoutine?: boolean
+  /** The first rule that it breaks. */
+  readonly warning?: string | undefined
   readonly notes?: readonly (string | false | undefined)[]
   readonly origin: string
 }
@@ -96,7 +98,8 @@ function describeFrame({ index, partner = index }: PasteItem, { found, linesOf }
     about: formatNames(names),
     error: errorCodes.map(errorName).join(', '),
     isRoutine: errorCodes.every((code) => isRoutineError(spec.apiKey ?? -1, code)),
-    notes: [...notes, violation?.rule, mismatch?.title],
+    warning: violation?.rule ?? mismatch?.title,
+    notes,
     origin,
   }
 }

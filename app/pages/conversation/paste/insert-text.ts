@@ -5,7 +5,7 @@ import { MAX_HEX_TEXT_BYTES, withLineFeeds } from '../../../features/paste/accep
 import { MAX_SHORT_TEXT_LENGTH, pasteStore } from '../../../features/paste/paste-store.ts'
 import { PASTE_FIELD } from '../../../features/paste/show-paste-box.ts'
 import { findChange, isRetyped } from '../../../features/paste/text-change.ts'
-import type { PasteItem } from '../../../workers/paste-types.ts'
+import { MAX_MARKED_TEXT, type PasteItem } from '../../../workers/paste-types.ts'
 import { bytesNow } from '../frame-documents.ts'
 import { commitText } from './live-paste.ts'
 import { showText } from './shown-text.ts'
@@ -63,7 +63,7 @@ export function insertText(added: string, { start, end }: Range): void {
 /** Adds what was pasted outside the box to its end. Returns false for what is a paste of its own, such as a long log. */
 export function appendText(pasted: string): boolean {
   const { text, found } = showText(pasteStore.getState())
-  const isLong = Math.max(text.length, pasted.length) > MAX_SHORT_TEXT_LENGTH
+  const isLong = pasted.length > MAX_SHORT_TEXT_LENGTH || text.length > MAX_MARKED_TEXT
   if (text.trim() === '' || found?.items.length === 0 || isLong || looksLikeSchema(pasted)) return false
   insertText((text.endsWith('\n') ? '' : '\n') + withLineFeeds(pasted), { start: text.length, end: text.length })
   return true

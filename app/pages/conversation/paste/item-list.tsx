@@ -2,6 +2,7 @@
 import { useMemo, useState } from 'react'
 import { formatNumber, visibleText } from '../../../../codec/index.ts'
 import { type Pasted, pasteStore } from '../../../features/paste/paste-store.ts'
+import { Icon } from '../../../ui/icons.tsx'
 import { NARROW, useMedia } from '../../../ui/use-media.ts'
 import { VirtualList } from '../../../ui/virtual-list.tsx'
 import type { PasteItem } from '../../../workers/paste-types.ts'
@@ -73,16 +74,24 @@ interface CellsProps {
 }
 
 function Cells({ item, text, position }: CellsProps) {
-  const { name, about, error, isRoutine, notes = [], origin } = describeItem(item, text)
+  const { name, about, error, isRoutine, warning, notes = [], origin } = describeItem(item, text)
   const [range] = item.ranges
   const remarks = notes.filter(Boolean).join(' · ')
   return (
     <>
       <small>{range ? `Line ${formatNumber(text.linesOf(range)[0])}` : formatNumber(position)}</small> <b>{name}</b>{' '}
       <span>
+        {warning && (
+          <strong>
+            <Icon name="warning" size={14} />
+            <span className="visually-hidden">Warning: </span>
+            {warning}
+          </strong>
+        )}
+        {warning && (about || error) && ' · '}
         {about && visibleText(about) + (error ? ': ' : '')}
         {error && <code data-routine={isRoutine || undefined}>{error}</code>}
-        {remarks && <small>{about || error ? ` · ${remarks}` : remarks}</small>}
+        {remarks && <small>{warning || about || error ? ` · ${remarks}` : remarks}</small>}
       </span>{' '}
       <small>{origin}</small>
     </>

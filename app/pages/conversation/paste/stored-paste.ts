@@ -130,7 +130,7 @@ function findSelectedField(): string | undefined {
 
 function selectField(path: string | undefined): void {
   const frame = findSelectedFrame()
-  if (frame && path !== undefined) selectionStore.getState().select(documentOf(frame).id, path, 'inspector')
+  if (frame && path !== undefined) selectionStore.getState().select(documentOf(frame).id, path, 'page')
 }
 
 function createOpenPaste(first: string, readAt: number | undefined): OpenPaste {
