@@ -11,6 +11,8 @@ export interface HistoryEntry {
   readonly scrollY?: number
   /** The id of the document that is open in this entry. */
   readonly document?: string
+  /** The filter of the table of pasted records. */
+  readonly recordFilter?: string
 }
 
 export type PageUrl = Readonly<Pick<URL, 'href' | 'pathname' | 'search' | 'hash'>>

@@ -75,8 +75,8 @@ export class Conversation {
   }
 
   /** Opens the frames of a paste. They replace those of an earlier paste in the same worker, and the filter stays. */
-  openPaste(frames: readonly FoundFrame[]): void {
-    if (!this.#isOpen || this.#client?.isClosed === true) this.#begin({}, null)
+  openPaste(frames: readonly FoundFrame[], firstFilter = ''): void {
+    if (!this.#isOpen || this.#client?.isClosed === true) this.#begin({ filter: firstFilter }, null)
     this.#seen.clear()
     this.#client!.call((host) => host.openPaste(frames, this.store.getState().filter)).catch(this.#fail)
   }

@@ -19,6 +19,7 @@ interface RecordTableProps {
    * The exchange of the one record that the page shows below the table. Without it, the table keeps its own selection.
    */
   readonly shown?: number | undefined
+  readonly findRow: (exchange: number) => Promise<number | undefined>
   readonly onView: (from: number, to: number) => void
   /** Called when the arrow keys reach a row. */
   readonly onPreview?: ((row: RecordRow) => void) | undefined
@@ -26,13 +27,13 @@ interface RecordTableProps {
 }
 
 export function RecordTable(props: RecordTableProps) {
-  const { state, rows, filter, isLive, shown, onView, onPreview, onOpen } = props
+  const { state, rows, filter, isLive, shown, findRow, onView, onPreview, onOpen } = props
   const { first, count } = state
   const id = useId()
   const rowHeight = useMedia(NARROW) ? ROW_HEIGHT.narrow : ROW_HEIGHT.wide
   /** The row that the user chose by key or click. It stays active until the page shows another record. */
   const [choice, setChoice] = useState<{ readonly row: number; readonly shown: number | undefined }>()
-  const [wanted, setWanted] = useState<{ readonly row: number } | null>(null)
+  const [wanted, setWanted] = useState<{ readonly row: number; readonly isShown?: true } | null>(null)
   const shownRow = rows.find(({ exchange }) => exchange === shown)?.row
   const active = (choice && choice.shown === shown ? choice.row : (shownRow ?? choice?.row)) ?? null
   // The chosen row may not have arrived from the worker yet.
@@ -40,10 +41,16 @@ export function RecordTable(props: RecordTableProps) {
   const preview = useEffectEvent(() => activeRow && onPreview?.(activeRow))
   const previewed = useRef(wanted)
   useEffect(() => {
-    if (!activeRow || previewed.current === wanted) return
+    if (!activeRow || wanted?.isShown || previewed.current === wanted) return
     previewed.current = wanted
     preview()
   }, [activeRow, wanted])
+  const revealShown = useEffectEvent(async () => {
+    const row = shown === undefined ? undefined : await findRow(shown)
+    // A key that was pressed meanwhile has priority.
+    if (row !== undefined) setWanted((now) => (now === wanted || now?.isShown ? { row, isShown: true } : now))
+  })
+  useEffect(() => void revealShown(), [shown, count])
   // The page now shows another record. Store that, so that a return to the previous one counts as a change too.
   if (choice && choice.shown !== shown && shownRow !== undefined) setChoice({ row: shownRow, shown })
 

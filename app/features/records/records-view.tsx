@@ -40,7 +40,7 @@ interface RecordsViewProps {
   readonly onOpen: (row: RecordRow) => void
 }
 
-function report(error: unknown): void {
+function report(error: unknown): undefined {
   if (!(error instanceof Stopped)) warn(`The records cannot be read: ${(error as Error).message}`)
 }
 
@@ -105,7 +105,16 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
             {note}
           </p>
         ))}
-      <RecordTable key={filter} {...props} state={state} rows={rows} filter={filter} isLive={isLive} onView={onView} />
+      <RecordTable
+        key={filter}
+        {...props}
+        state={state}
+        rows={rows}
+        filter={filter}
+        isLive={isLive}
+        onView={onView}
+        findRow={(exchange) => conversation.callRecords((records) => records.find(exchange)).catch(report)}
+      />
       {count === 0 && status === 'done' && (
         <p className="records-empty">
           {filter === ''

@@ -157,6 +157,10 @@ export class RecordList {
       })
   }
 
+  find(exchange: number): number | undefined {
+    return this.#run?.find(exchange)
+  }
+
   async rows(from: number, to: number): Promise<RecordRow[]> {
     const rows: RecordRow[] = []
     await this.#run?.forEach(from, to, (...found) => rows.push(this.#toRow(...found)))

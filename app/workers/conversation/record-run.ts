@@ -101,6 +101,12 @@ export class RecordRun {
       }
   }
 
+  /** The position of an exchange's first row among the rows that are still there. */
+  find(exchange: number): number | undefined {
+    for (let row = 0; row < this.count; row++) if (this.#exchanges.at(row) === exchange) return row
+    return undefined
+  }
+
   /** Drops the rows up to the last one whose frames are gone. */
   dropOld(): void {
     const { first } = this.stored.list

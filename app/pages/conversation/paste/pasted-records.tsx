@@ -4,6 +4,7 @@ import { useStore } from 'zustand'
 import { Conversation, ConversationProvider } from '../../../features/conversation/conversation-store.ts'
 import { pasteStore } from '../../../features/paste/paste-store.ts'
 import { RecordFilter, RecordsView } from '../../../features/records/records-view.tsx'
+import { currentEntry, replaceUrl } from '../../../routing/browser-history.ts'
 import type { RecordRow } from '../../../workers/conversation/record-list.ts'
 import { countRecords, type FoundFrame, type PasteItem } from '../../../workers/paste-types.ts'
 
@@ -20,8 +21,16 @@ export function PastedRecords({ frames, run, shown }: PastedRecordsProps) {
   const records = useMemo(() => frames.slice(run.index, run.index + run.count), [frames, run])
   const count = countRecords(records)
   const hasFilter = count > 1
+  // Must end before the conversation closes, which clears its filter.
+  useEffect(
+    () =>
+      conversation.store.subscribe(({ filter }, before) => {
+        if (filter !== before.filter) replaceUrl({}, { recordFilter: filter })
+      }),
+    [conversation],
+  )
   useEffect(() => () => conversation.close(), [conversation])
-  useEffect(() => conversation.openPaste(records), [conversation, records])
+  useEffect(() => conversation.openPaste(records, currentEntry()?.recordFilter), [conversation, records])
   // A filter without its input could no longer be cleared.
   useEffect(() => {
     if (!hasFilter && conversation.store.getState().filter !== '') conversation.filter('')
