@@ -29,6 +29,8 @@ export async function readExchange(
   if (frame < list.first || frame >= list.length) return null
   const first = isFirst(list, frame) ? frame : list.partner(frame)
   if (first < list.first) return null
+  // After a reload, the page asks before the analysis has found the exchange's errors.
+  if (!visible.analysis.log.isLog && !visible.analysis.hasFacts(first)) await visible.analysis.readAhead([first])
   const found = new Map<number, FoundFrame>()
   await stored.readFrames(framesOf(list, first), (index, bytes, gaps) => {
     if (visible.analysis.log.isLog) visible.batches.learn(index, bytes)
@@ -51,7 +53,7 @@ export async function readExchange(
   }
 }
 
-/** A frame as the page shows it. */
+/** A frame as the page shows it. Its `chunk` is its index in the list. */
 function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: readonly Gap[]): FoundFrame {
   const spec = specOf(list, index, bytes)
   const isMessage = list.kind(index) === 'message'
@@ -65,7 +67,7 @@ function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: rea
     bytes,
     spec: leftOut.length > 0 ? { ...spec, hasStandIns: true } : spec,
     start: 0,
-    chunk: 0,
+    chunk: index,
     printed: list.printed.get(index),
     direction: list.isResponse(index) ? 'server' : 'client',
     sure: !isMessage || spec.apiKey !== undefined,

@@ -250,7 +250,7 @@ export function CapturePage({ visit, paste }: CapturePageProps) {
                 <>
                   <Splitter name="list" label="Width of the list" orientation="vertical" />
                   <section className="conversation-exchange" aria-label="Selected exchange">
-                    <ExchangeView exchange={exchange} onBack={close} />
+                    <ExchangeView exchange={exchange} storesEdits={isPaste} onBack={close} />
                   </section>
                 </>
               )}

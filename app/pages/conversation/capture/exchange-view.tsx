@@ -27,8 +27,15 @@ import { FramesPane } from '../frames-pane.tsx'
 
 const SPLIT = { name: 'exchange-sides', label: 'Width of the request' }
 
+const EDIT_NOTES = {
+  stored: 'Edited. The list and Save follow after a reload.',
+  unstored: 'Edited. Save and a reload use the original.',
+}
+
 interface ExchangeViewProps {
   readonly exchange: ReadExchange
+  /** Whether an edit survives a reload, as in a paste. */
+  readonly storesEdits?: boolean | undefined
   /** Closes the exchange, or goes back to the list that it covers. */
   readonly onBack: () => void
   /** The heading of something else than an exchange, what its buttons call it, and the field that it opens at. */
@@ -51,7 +58,7 @@ function findStart({ request, response, row }: ReadExchange, field: OpenConversa
   return { side: frame === request ? 'request' : 'response', document, path, record: field?.record } as const
 }
 
-export function ExchangeView({ exchange, onBack, heading }: ExchangeViewProps) {
+export function ExchangeView({ exchange, storesEdits, onBack, heading }: ExchangeViewProps) {
   const conversation = useConversation()
   const { request, response, topicNames } = exchange
   const frames = useMemo(() => [request, response].filter((frame) => frame !== undefined), [request, response])
@@ -93,7 +100,14 @@ export function ExchangeView({ exchange, onBack, heading }: ExchangeViewProps) {
   if (!first) return null
   return (
     <ShownBytesProvider value={first}>
-      <ExchangeHead exchange={exchange} shown={shown} current={current} onBack={onBack} heading={heading} />
+      <ExchangeHead
+        storesEdits={storesEdits}
+        exchange={exchange}
+        shown={shown}
+        current={current}
+        onBack={onBack}
+        heading={heading}
+      />
       <FramesPane
         frames={frames}
         shown={shown}
@@ -113,13 +127,14 @@ interface ExchangeHeadProps extends ExchangeViewProps {
   readonly current: number
 }
 
-function ExchangeHead({ exchange, shown, current, onBack, heading }: ExchangeHeadProps) {
+function ExchangeHead({ exchange, storesEdits, shown, current, onBack, heading }: ExchangeHeadProps) {
   const conversation = useConversation()
   const { row, client, server, sentAt, request, response } = exchange
   const id = (request ?? response)?.correlationId
   const { document } = shown[current]!
   const open = (): void => openDocument(document, shown[1 - current]?.document)
   const canOpen = useDocument(document, isWholeFrame)
+  const isEdited = useDocument(document, ({ bytes }) => bytes !== document.original.bytes)
   const noun = heading?.noun ?? 'exchange'
   return (
     <header className="exchange-head">
@@ -150,14 +165,14 @@ function ExchangeHead({ exchange, shown, current, onBack, heading }: ExchangeHea
         )}
         <IconButton className="exchange-close" icon="close" label={`Close the ${noun}`} onClick={onBack} />
       </span>
-      <ExchangeNotes row={row} />
+      <ExchangeNotes row={row} edit={isEdited && (storesEdits ? EDIT_NOTES.stored : EDIT_NOTES.unstored)} />
     </header>
   )
 }
 
 /** The errors of an exchange, and what the frames around it show. */
-function ExchangeNotes({ row }: Pick<ReadExchange, 'row'>) {
-  if (row.errors.length + row.notes.length + row.details.length === 0) return null
+function ExchangeNotes({ row, edit }: Pick<ReadExchange, 'row'> & { readonly edit: string | false }) {
+  if (row.errors.length + row.notes.length + row.details.length === 0 && !edit) return null
   return (
     <ul className="exchange-notes">
       {row.errors.map(({ code, name }) => (
@@ -169,6 +184,7 @@ function ExchangeNotes({ row }: Pick<ReadExchange, 'row'>) {
         <li key={text}>{visibleText(text)}</li>
       ))}
       {row.details.length > 0 && <li className="is-details">{visibleText(row.details.join(' · '))}</li>}
+      {edit && <li>{edit}</li>}
     </ul>
   )
 }

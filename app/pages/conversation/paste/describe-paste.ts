@@ -107,11 +107,11 @@ function nameSource(pasted: Pasted, found: InputResult): string {
 }
 
 /** `From 436 lines of a Java client log. 183 lines have no frame.` */
-export function describeConversationSource(found: InputResult, withoutRecords: number): string {
-  const { parsed, client, lines, skippedLines = 0, frames } = found
+export function describeConversationSource(found: InputResult, withoutRecords: number, hasEdits: boolean): string {
+  const { parsed, client, lines, skippedLines = 0 } = found
   const form = parsed.form === 'message-log' && client ? `a ${CLIENT_LABELS[client]} client log` : nameForms(found)
   const source = lines?.count ? `${formatCount(lines.count, 'line')} of ${form}` : form
-  const edits = frames.some((frame) => bytesNow(frame) !== frame.bytes) ? ', with your edits' : ''
+  const edits = hasEdits ? ', with your edits' : ''
   const gaps = [
     skippedLines > 0 && `${formatCount(skippedLines, 'line has', 'lines have')} no frame`,
     withoutRecords > 0 && `${formatCount(withoutRecords, 'frame is', 'frames are')} logged without records`,
