@@ -10,6 +10,7 @@ const CAVEATS = {
   'truncated-batch': ['truncated', 'batch is truncated', 'batches are truncated'],
   'omitted-records': ['truncated', 'frame is logged without its records', 'frames are logged without their records'],
   interrupted: ['truncated', 'packet or line was incomplete at Ctrl+C', 'packets or lines were incomplete at Ctrl+C'],
+  'wrong-size': ['corrupt', 'frame has a size that is too large', 'frames have a size that is too large'],
   'wrong-crc': ['corrupt', 'batch has a wrong CRC', 'batches have a wrong CRC'],
   'corrupt-batch': ['corrupt', 'batch has malformed records', 'batches have malformed records'],
   'malformed-frame': ['corrupt', 'frame with records is malformed', 'frames with records are malformed'],

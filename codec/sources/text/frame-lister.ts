@@ -4,6 +4,7 @@ import type { Connection, FrameKind, FrameList } from '../../conversation/frame-
 import { kindOfFormat } from '../../conversation/listed-spec.ts'
 import { clientIdAt } from '../../conversation/frame-start.ts'
 import type { FoundFrame } from '../../diagnose/find/found-frame.ts'
+import { decodePlain } from '../../frame/decode.ts'
 import { hasHeader } from '../../frame/frame-spec.ts'
 import { isGuessedRecord } from '../../input/format-input.ts'
 import type { ConnectionEnd, InputConnection, PrintedPart } from '../../input/parsed-input.ts'
@@ -28,6 +29,11 @@ const toLoneValue = (value: Uint8Array): PrintedPart => ({
     caveats: { key: 'not-printed' },
   },
 })
+
+const hasAllFields = ({ bytes, spec, sure }: Omit<FoundFrame, 'layout'>): boolean =>
+  (sure || spec.side === 'request') &&
+  spec.apiKey !== undefined &&
+  decodePlain(bytes, spec).problems.every(({ code, severity }) => code === 'size-mismatch' || severity === 'info')
 
 export class FrameLister {
   readonly #list: FrameList
@@ -96,7 +102,8 @@ export class FrameLister {
     if (kind === 'message' && apiKey >= 0 && !frame.sure) list.addCaveat('guessed-api')
     // A dump that just ends has no hole.
     const isShort = spec.format === 'size+header+body' && int32At(bytes, 0) + 4 > bytes.length
-    if (isListed && isShort && frame.holes.length === 0) list.addCaveat('truncated-frame')
+    if (isListed && isShort && frame.holes.length === 0)
+      list.addCaveat(hasAllFields(frame) ? 'wrong-size' : 'truncated-frame')
     if (frame.isResponseOmitted) list.loggedAlone.add(index)
     if (frame.omitsRecords || frame.leftOut.length > 0) {
       list.withoutRecords.add(index)
