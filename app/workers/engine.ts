@@ -22,6 +22,7 @@ import {
   textHasSecrets,
   SourceText,
   type FoundFrame as FrameWithRows,
+  readPrefix,
   type FrameSpec,
   type InputForm,
   type SchemaSources,
@@ -77,7 +78,7 @@ export async function readInput(
   return {
     // The chunks are sent without their bytes, which the frames have.
     parsed: { ...parsed, chunks: parsed.chunks.map(({ bytes, ...chunk }) => ({ ...chunk, length: bytes.length })) },
-    frames,
+    frames: withPrecedents(frames),
     ...ofText,
     items: lister.list(),
     client: recogniseClient(source.text.slice(0, CLIENT_SAMPLE_LENGTH)),
@@ -90,6 +91,20 @@ export async function readInput(
       ),
     hasSecrets,
   }
+}
+
+/** A record that is shown alone must know, as its table does, that the others of its topic have a registry's prefix. */
+function withPrecedents(frames: readonly FoundFrame[]): FoundFrame[] {
+  const precedents = new Map<string, Uint8Array>()
+  return frames.map((frame) => {
+    const { printed, bytes } = frame
+    if (!printed) return frame
+    const key = `${printed.part} ${printed.record.topic ?? ''}`
+    const precedent = precedents.get(key)
+    if (readPrefix(bytes)) precedents.set(key, bytes)
+    else if (precedent) return { ...frame, printed: { ...printed, precedent } }
+    return frame
+  })
 }
 
 /** All bytes of a text, in any form. Rejects with an error message if it has none. */

@@ -171,6 +171,11 @@ export interface PrintedRecord {
 export interface PrintedPart {
   readonly record: PrintedRecord
   readonly part: 'key' | 'value'
+  /**
+   * The same part of an earlier record of the topic, if that starts like a registry's prefix.
+   * @internal
+   */
+  readonly precedent?: Uint8Array | undefined
 }
 
 /**
