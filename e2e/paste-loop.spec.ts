@@ -209,3 +209,47 @@ test('the URL of a conversation asks for a text that this browser lacks', async 
   await box(page).fill(`${NEXT}\n${RESPONSE}`)
   await expect(page.getByRole('tab', { name: 'Sequence' })).toHaveAttribute('aria-selected', 'true')
 })
+
+test('a table of records follows the selection, explains a missing prefix, and keeps its filter', async ({ page }) => {
+  await page.goto('decode/')
+  const schema = '{"type":"record","name":"Pay","fields":[{"name":"who","type":"string"}]}'
+  await box(page).fill(
+    Array.from({ length: 90 }, (_, i) => `Offset:${i}\tk\t\\x00\\x00\\x00\\x00\\x07\\x02a`).join('\n'),
+  )
+  const selected = page.locator('.record-row[aria-selected=true]')
+  await expect(selected).toContainText('schema missing')
+  await page
+    .locator('.paste-open input')
+    .setInputFiles({ name: '7.avsc', mimeType: 'text/plain', buffer: Buffer.from(schema) })
+  await expect(selected).toContainText('"who":"a"')
+  await box(page).press('Control+End')
+  await page.keyboard.insertText('Offset:90\tk\t{"who":"plain"}')
+  await expect(selected).toContainText('plain')
+  await expect(selected).toBeInViewport({ ratio: 0.9 })
+  await expect(verdict(page)).toContainText('The registry prefix is missing.')
+  await page.getByLabel('Filter records').fill('plain')
+  await page.getByRole('link', { name: 'Reference', exact: true }).click()
+  await expect(selected).toBeHidden()
+  await page.goBack()
+  await expect(page.locator('.records-bar')).toContainText('1 record')
+})
+
+test('an edit in the conversation is an edit of the paste', async ({ page }) => {
+  const text = '0000000b 0012 0000 00000007 0001 63\n'.repeat(2)
+  await paste(page, text)
+  await page.getByRole('button', { name: 'Open as a conversation' }).click()
+  await page.getByRole('tab', { name: /Exchanges/ }).click()
+  await page.locator('#capture-panel').getByText('ApiVersions').last().click()
+  await page
+    .getByRole('treeitem', { name: /Size and header/ })
+    .locator('.row-twist')
+    .click()
+  await page.locator('.tree [data-path="header.clientId"] .row-value').click()
+  await page.keyboard.type('de')
+  await expect(page.locator('.exchange-notes')).toContainText('Edited.')
+  await page.keyboard.press('Enter')
+  await page.getByRole('button', { name: 'Show the text' }).click()
+  await expect(box(page)).toHaveValue(/ 63\n0000000c .* 6465\n$/)
+  await box(page).press('Control+z')
+  await expect(box(page)).toHaveValue(text)
+})

@@ -1,6 +1,7 @@
 /** Pasted bytes on a phone, where the causes are a card above the bytes. */
 import { expect, test } from '@playwright/test'
 import { BROKEN, causes, COMPACT, diagnosis, expectBytes, paste, pastedGrid, verdict } from './support/paste.ts'
+import { expectStored } from './support/stored-documents.ts'
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
 
@@ -39,4 +40,16 @@ test('the other explanations scroll by themselves, and leave the bytes their roo
   await expect(last).toBeInViewport({ ratio: 1 })
   expect(await diagnosis(page).evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0)
   expect((await page.locator('.is-current .parts').boundingBox())!.height).toBeGreaterThan(200)
+})
+
+test('a mismatch leaves the text in view, also after a reload', async ({ page }) => {
+  const request = '00000012 0003 0000 00000007 0001 63 00000001 0001 61'
+  await paste(page, `${request}\n${request}\n00000015 00000007 00000000 00000001 0000 0001 62 00000000`)
+  const selected = page.locator('.is-current .tree [aria-selected=true]')
+  await expect(selected).toBeVisible()
+  expect(await page.evaluate(() => scrollY)).toBe(0)
+  await expectStored(page, [/^Pasted bytes/])
+  await page.reload()
+  await expect(selected).toBeVisible()
+  await expect(page.locator('.paste-source')).toBeInViewport({ ratio: 1 })
 })

@@ -130,6 +130,17 @@ describe('decode --format json', () => {
     expect(json.frames[0]!.body).toEqual({ group: 'g', topic: 't', partition: 3 })
   })
 
+  it.each([
+    [1, []],
+    [5, ['Acks must']],
+  ])('judges a logged Produce with acks %i without its omitted records', async (acks, rules) => {
+    const requestHeader = { requestApiKey: 0, requestApiVersion: 9, correlationId: 1 }
+    const topicData = [{ name: 't', partitionData: [{ index: 0, recordsSizeInBytes: 80 }] }]
+    const request = { transactionalId: null, acks, timeoutMs: 1, topicData }
+    const { json } = await decode(JSON.stringify({ requestHeader, request }))
+    expect([...new Set(JSON.stringify(json).match(/Acks must|A batch needs|lastOffsetDelta must/g))]).toEqual(rules)
+  })
+
   it('adds an empty batch where a request log leaves out records, and says so', async () => {
     const log = JSON.stringify({
       requestHeader: { requestApiKey: 0, requestApiVersion: 9, correlationId: 1, clientId: 'c' },

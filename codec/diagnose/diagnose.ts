@@ -168,7 +168,9 @@ export function diagnose(
   const { opened: layout } = probe
   // With a known cause, an odd name is only one of its consequences.
   const isExplained = rootCause !== undefined && rootCause.code === causes[0]?.code
-  const remarks = foreign ? [] : [...(lacksSize ? [SIZE_MISSING] : []), ...remarksOn(layout, expectedId, !isExplained)]
+  const remarks = foreign
+    ? []
+    : [...(lacksSize ? [SIZE_MISSING] : []), ...remarksOn(layout, expectedId, !isExplained, chosen.hasStandIns)]
   return {
     layout,
     spec: { ...spec, ...namedBy(plain, spec) },

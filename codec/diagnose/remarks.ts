@@ -4,6 +4,7 @@ import { hexDigits } from '../bytes/hex.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { Severity } from '../layout/problem.ts'
 import { findExceededLimits } from '../rules/frame-rules.ts'
+import { isInEmptyBatch } from '../rules/verdict.ts'
 import { checkFields } from '../rules/violations.ts'
 import type { FieldLocation } from './diagnosis.ts'
 import { severeProblems } from './severe-problems.ts'
@@ -47,7 +48,7 @@ export const withoutViolations = (remarks: readonly Remark[], violations: readon
   remarks.filter(({ code }) => !violations.some((violation) => violation.code === code))
 
 /** In order of offset, the first of each kind. `expectedId` is the correlation id of a response's request. */
-export function remarksOn(layout: Layout, expectedId?: number, checksNames = true): Remark[] {
+export function remarksOn(layout: Layout, expectedId?: number, checksNames = true, hasStandIns = false): Remark[] {
   const found = new Map<RemarkCode, Remark>()
   const add = (code: RemarkCode, severity: Severity, row: number, expected?: number): void => {
     if (found.has(code)) return
@@ -70,7 +71,8 @@ export function remarksOn(layout: Layout, expectedId?: number, checksNames = tru
     ...findExceededLimits(layout),
     ...broken.map(([rule, { row }]) => [rule, row] as const),
   ])
-    if (RULE_REMARKS.includes(code)) add(code as RemarkCode, 'warning', row)
+    if (RULE_REMARKS.includes(code) && !(hasStandIns && isInEmptyBatch(layout, layout.path(row))))
+      add(code as RemarkCode, 'warning', row)
   for (let row = 0; row < layout.rowCount; row = after(row)) {
     const { secret, name, role, words, region } = layout.shape(row)
     // These are masked as a precaution, and are no password in clear text.

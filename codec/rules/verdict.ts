@@ -37,7 +37,7 @@ export function judgeLayout(layout: Layout, decompressed: readonly Layout[] = []
   return { status, violations, ...(malformed && { malformed }) }
 }
 
-const isInEmptyBatch = (layout: Layout, path: string): boolean =>
+export const isInEmptyBatch = (layout: Layout, path: string): boolean =>
   layout.lineage(layout.row(path)).some((row) => new RequestField(layout, row).get('recordCount').number === 0)
 
 /** A request with the header version that its API and version call for. */

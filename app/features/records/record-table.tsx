@@ -45,12 +45,14 @@ export function RecordTable(props: RecordTableProps) {
     previewed.current = wanted
     preview()
   }, [activeRow, wanted])
-  const revealShown = useEffectEvent(async () => {
-    const row = shown === undefined ? undefined : await findRow(shown)
-    // A key that was pressed meanwhile has priority.
-    if (row !== undefined) setWanted((now) => (now === wanted || now?.isShown ? { row, isShown: true } : now))
+  const revealShown = useEffectEvent(() => {
+    if (shown === undefined) return
+    void findRow(shown).then((row) => {
+      // A key that was pressed meanwhile has priority.
+      if (row !== undefined) setWanted((now) => (now === wanted || now?.isShown ? { row, isShown: true } : now))
+    })
   })
-  useEffect(() => void revealShown(), [shown, count])
+  useEffect(() => revealShown(), [shown, count])
   // The page now shows another record. Store that, so that a return to the previous one counts as a change too.
   if (choice && choice.shown !== shown && shownRow !== undefined) setChoice({ row: shownRow, shown })
 

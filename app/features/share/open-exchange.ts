@@ -25,7 +25,9 @@ export function isWholeFrame(frame: DocumentSource): frame is WholeFrame {
  * same API and version goes on the other side.
  */
 export function openExchange(frame: WholeFrame, partner?: DocumentSource, path?: string, batch?: string): void {
-  const { side, apiKey, version } = frame.spec
+  // In the editor, an empty batch is what would be sent.
+  const { hasStandIns: _, ...spec } = frame.spec
+  const { side, apiKey, version } = spec
   const fits = partner && isWholeFrame(partner) && fitsBeside(frame, partner)
   const query = [
     `v=${String(version)}`,
@@ -36,7 +38,7 @@ export function openExchange(frame: WholeFrame, partner?: DocumentSource, path?:
   ]
   navigate(apiHref(getApi(apiKey)?.name ?? String(apiKey), `?${query.filter(Boolean).join('&')}`), {
     ...(fits && { [partner.spec.side]: partner }),
-    [side]: frame,
+    [side]: { ...frame, spec },
   })
 }
 

@@ -81,6 +81,7 @@ export class ConversationReader {
 
   constructor(emit: (reply: ConversationReply) => void) {
     this.#emit = emit
+    this.#stored.list.omissions = new Map()
     const progress = (atOnce?: boolean): void => this.#progress(atOnce)
     const common = { stored: this.#stored, analysis: this.#analysis, onFailure: this.#failed }
     this.#shown = new ShownList({

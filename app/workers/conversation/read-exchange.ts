@@ -12,7 +12,6 @@ import {
   worstOf,
   type FrameList,
   type Gap,
-  type Layout,
   type StoredConversation,
 } from '../../../codec/index.ts'
 import type { FoundFrame } from '../paste-types.ts'
@@ -55,17 +54,16 @@ export async function readExchange(
 
 /** A frame as the page shows it. Its `chunk` is its index in the list. */
 function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: readonly Gap[]): FoundFrame {
-  const spec = specOf(list, index, bytes)
+  const { spec = specOf(list, index, bytes), leftOut = [] } = list.omissions?.get(index) ?? {}
   const isMessage = list.kind(index) === 'message'
   const layout = decodeAs(bytes, spec)
   const known = knownSecretsOf(list)
   const echoes = known.findEchoes(layout).map(({ path }) => path)
   // The response may repeat a secret of its request, and the analysis may not have reached this exchange yet.
   if (!list.isResponse(index)) known.learn(layout)
-  const leftOut = list.withoutRecords.has(index) && gaps.length === 0 ? listRecordSets(layout) : []
   return {
     bytes,
-    spec: leftOut.length > 0 ? { ...spec, hasStandIns: true } : spec,
+    spec,
     start: 0,
     chunk: index,
     printed: list.printed.get(index),
@@ -79,12 +77,4 @@ function foundFrame(list: FrameList, index: number, bytes: Uint8Array, gaps: rea
     hasSecrets: hasSecrets(layout) || echoes.length > 0,
     echoes,
   }
-}
-
-/** The paths of the fields that hold a batch. */
-function listRecordSets(layout: Layout): string[] {
-  const paths: string[] = []
-  for (let row = 0; row < layout.rowCount; row++)
-    if (layout.shape(row).role === 'batch') paths.push(layout.path(layout.parent(row)))
-  return paths
 }

@@ -105,6 +105,7 @@ export class FrameLister {
     if (isListed && isShort && frame.holes.length === 0)
       list.addCaveat(hasAllFields(frame) ? 'wrong-size' : 'truncated-frame')
     if (frame.isResponseOmitted) list.loggedAlone.add(index)
+    if (spec.holes || spec.hasStandIns) list.omissions?.set(index, { spec, leftOut: frame.leftOut })
     if (frame.omitsRecords || frame.leftOut.length > 0) {
       list.withoutRecords.add(index)
       list.addCaveat('omitted-records')

@@ -28,7 +28,7 @@ import { FramesPane } from '../frames-pane.tsx'
 const SPLIT = { name: 'exchange-sides', label: 'Width of the request' }
 
 const EDIT_NOTES = {
-  stored: 'Edited. The list and Save follow after a reload.',
+  stored: 'Edited. The list and Save still use the original.',
   unstored: 'Edited. Save and a reload use the original.',
 }
 
@@ -144,8 +144,9 @@ function ExchangeHead({ exchange, storesEdits, shown, current, onBack, heading }
         <p>{heading.about}</p>
       ) : (
         <p>
-          {server === '' ? client : `${client} to ${server}`}
-          {id !== undefined && `, correlation id ${String(id)}`}
+          {[server === '' ? client : `${client} to ${server}`, id !== undefined && `correlation id ${String(id)}`]
+            .filter(Boolean)
+            .join(', ')}
           {row.latency !== undefined && (
             <>
               , latency <b>{formatDuration(row.latency)}</b>
