@@ -86,7 +86,7 @@ const RECORDS = fc
   .array(RECORD, { minLength: 1, maxLength: 4 })
   .map(([first, ...others]) => [{ ...first!, timestampDelta: 0n }, ...others])
 
-const produce = (records: Uint8Array): Uint8Array =>
+const produce = (records: Uint8Array, partitions = 2): Uint8Array =>
   encodeFrame({
     side: 'request',
     apiKey: 0,
@@ -96,7 +96,9 @@ const produce = (records: Uint8Array): Uint8Array =>
       transactionalId: null,
       acks: -1,
       timeoutMs: 500,
-      topicData: [{ name: 'orders', partitionData: [0, 1].map((index) => ({ index, records })) }],
+      topicData: [
+        { name: 'orders', partitionData: Array.from({ length: partitions }, (_, index) => ({ index, records })) },
+      ],
     },
   })
 
@@ -146,6 +148,15 @@ describe('records in which a writer put numbers into another form', () => {
 
   it('are repaired if their length counts itself', () => {
     expectRepaired(['length'], (value) => varint(value + varint(value).length))
+  })
+
+  it.each([2, 12])('are repaired in %i batches that have many problems each', (partitions) => {
+    const records = Array.from({ length: 3 }, () => ({ key: null, value: utf8Encode('  ') }))
+    const right = encodeBatch({ baseTimestamp: 1_767_225_600_000n, records })
+    const wrong = records.map((record, i) => written(record, i, ['length', ...LENGTHS, 'headerCount'], int32Bytes))
+    const frame = produce(batchWith(right, wrong), partitions)
+    const diagnosis = diagnose(frame, { format: 'size+header+body', side: 'request' })
+    expect(fixedBy(diagnosis, frame)).toBe(hexEncode(produce(right, partitions)))
   })
 
   it('are named with their position and the right bytes', () => {

@@ -59,10 +59,14 @@ export function* littleEndianBatches(probe: Probe): Iterable<FixAttempt> {
 /** A batch's length is wrong: the batch really ends with its record set, or its length includes the 12-byte prefix. */
 export function* wrongBatchLength(probe: Probe): Iterable<FixAttempt> {
   const { layout, bytes } = probe
+  // Each attempt can start a search for a second mistake, so a batch is tried once, however many problems it has.
+  const tried = new Set<number>()
   for (const problem of severeProblems(layout)) {
     const start = batchOfProblem(probe, problem)
-    if (start < 0) continue
+    if (start < 0 || tried.has(start)) continue
+    tried.add(start)
     const stated = int32At(bytes, start + 8)
+    if (crcConfirmsLength(bytes, start, stated)) continue
     const set = layout.row(problem.path.replace(/\.?(batch|message)\[\d+\].*$/, ''))
     const end = set > 0 ? layout.end(set) : bytes.length
     for (const right of new Set([end - start - LOG_OVERHEAD, stated - LOG_OVERHEAD])) {
@@ -81,12 +85,15 @@ export function* batchCountsItself(probe: Probe): Iterable<FixAttempt> {
   for (const { code, start } of layout.problems) {
     const stated = int32At(bytes, start + 8)
     const right = stated - LOG_OVERHEAD
-    const end = start + stated
-    if (code !== 'partial-batch' || right < BATCH_HEADER - LOG_OVERHEAD || end > bytes.length) continue
-    if (bytes[start + MAGIC_OFFSET] !== 2) continue
-    if (crc32c(bytes, start + CRC_START, end) !== int32At(bytes, start + MAGIC_OFFSET + 1) >>> 0) continue
-    yield lengthOf(probe, start, stated, right)
+    if (code === 'partial-batch' && crcConfirmsLength(bytes, start, right)) yield lengthOf(probe, start, stated, right)
   }
+}
+
+/** Whether the batch at `start` has a valid checksum if it has this length. */
+function crcConfirmsLength(bytes: Uint8Array, start: number, length: number): boolean {
+  const end = start + LOG_OVERHEAD + length
+  if (end < start + BATCH_HEADER || end > bytes.length || bytes[start + MAGIC_OFFSET] !== 2) return false
+  return crc32c(bytes, start + CRC_START, end) === int32At(bytes, start + MAGIC_OFFSET + 1) >>> 0
 }
 
 /** The attempt that corrects the length of the batch at `start`. */
