@@ -43,3 +43,9 @@ it('checks a response in the editor only once it is edited, and then after every
     await expectNoWarning()
   }
 })
+
+it('does not blame the request for a response that contradicts itself', async () => {
+  const user = await renderApp('api/Metadata/?values=example&side=response')
+  await type(user, 'response', 'body.Topics[1].Partitions[0].LeaderId', '9')
+  await waitFor(() => expect(verdict().textContent.trim()).toBe('Well-formed, but the response contradicts itself.'))
+})

@@ -1,2 +1,37 @@
 /** The rules for a response. They load on demand, because the editor needs them only once a response is edited. */
+import type { ResponseMismatch } from '../../../codec/index.ts'
+import type { RuleMark } from '../../document/shown-bytes.ts'
+import type { JudgedFrame } from './use-verdicts.ts'
+import type { FrameVerdict } from './verdict.ts'
+
 export { checkResponse } from '../../../codec/index.ts'
+
+const MISMATCHED: FrameVerdict = {
+  level: 'warning',
+  title: 'Well-formed, but the response does not match its request.',
+  shortTitle: 'Mismatch',
+}
+
+const INCONSISTENT: FrameVerdict = { ...MISMATCHED, title: 'Well-formed, but the response contradicts itself.' }
+
+/** The frame with the marks of the broken rules. A response also gets their verdict. */
+export function withMismatches(
+  frame: JudgedFrame,
+  isResponse: boolean,
+  mismatches: readonly ResponseMismatch[],
+): JudgedFrame {
+  // The same mistake in many partitions is told once, and marked in each.
+  const told = mismatches.filter((one) => one === mismatches.find(({ title }) => title === one.title))
+  const ruleMarks = mismatches.flatMap((one): RuleMark | [] => {
+    const field = isResponse ? one : one.request
+    const number = told.length > 1 ? told.findIndex(({ title }) => title === one.title) + 1 : undefined
+    return field ? { path: field.path, label: field.label, number, isWrong: isResponse, wrongPath: one.path } : []
+  })
+  if (!isResponse) return { ...frame, shown: { ...frame.shown, ruleMarks } }
+  const verdict = mismatches.every(({ kind }) => kind === 'reference') ? INCONSISTENT : MISMATCHED
+  return { ...frame, mismatches: told, verdict, shown: { ...frame.shown, fault: undefined, ruleMarks } }
+}
+
+/** A malformed frame, or one with a fix for another mistake, says that first. */
+export const ranksHigher = ({ level, fix, explanation }: FrameVerdict): boolean =>
+  level === 'error' || (fix !== undefined && explanation?.code !== 'correlation-id')

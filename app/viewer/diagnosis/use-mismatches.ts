@@ -4,23 +4,16 @@ import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import type { checkResponse, Layout, ResponseMismatch } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
-import type { RuleMark } from '../../document/shown-bytes.ts'
 import { loadCode } from '../../ui/load-code.ts'
+import type * as Rules from './response-rules.ts'
 import type { JudgedFrame, PaneFrame } from './use-verdicts.ts'
-import type { FrameVerdict } from './verdict.ts'
-
-const MISMATCHED: FrameVerdict = {
-  level: 'warning',
-  title: 'Well-formed, but the response does not match its request.',
-  shortTitle: 'Mismatch',
-}
 
 const NONE: readonly ResponseMismatch[] = []
 
-const rulesStore = createStore<{ readonly check?: typeof checkResponse }>()(() => ({}))
+const rulesStore = createStore<Partial<typeof Rules>>()(() => ({}))
 
 async function loadRules(): Promise<void> {
-  rulesStore.setState({ check: (await loadCode(() => import('./response-rules.ts'))).checkResponse })
+  rulesStore.setState(await loadCode(() => import('./response-rules.ts')))
 }
 
 /** A store whose value is undefined until the rules have loaded. Equal results are one object, so typing causes no render. */
@@ -49,26 +42,10 @@ function watchMismatches(frame: PaneFrame | undefined, check: typeof checkRespon
   }
 }
 
-/** A malformed frame, or one with a fix for another mistake, says that first. */
-const ranksHigher = ({ level, fix, explanation }: FrameVerdict): boolean =>
-  level === 'error' || (fix !== undefined && explanation?.code !== 'correlation-id')
-
-function withMismatches(frame: JudgedFrame, isResponse: boolean, mismatches: readonly ResponseMismatch[]): JudgedFrame {
-  // The same mistake in many partitions is told once, and marked in each.
-  const told = mismatches.filter((one) => one === mismatches.find(({ title }) => title === one.title))
-  const ruleMarks = mismatches.flatMap((one): RuleMark | [] => {
-    const field = isResponse ? one : one.request
-    const number = told.length > 1 ? told.findIndex(({ title }) => title === one.title) + 1 : undefined
-    return field ? { path: field.path, label: field.label, number, isWrong: isResponse, wrongPath: one.path } : []
-  })
-  if (!isResponse) return { ...frame, shown: { ...frame.shown, ruleMarks } }
-  return { ...frame, mismatches: told, verdict: MISMATCHED, shown: { ...frame.shown, fault: undefined, ruleMarks } }
-}
-
 /** Returns the frames with the verdict and the marks of the rules that the response breaks. */
 export function useMismatches(frames: readonly JudgedFrame[]): readonly JudgedFrame[] {
   const response = frames.find(({ shown }) => shown.document.store.getState().spec.side === 'response')
-  const { check } = useStore(rulesStore)
+  const { checkResponse: check, ranksHigher, withMismatches } = useStore(rulesStore)
   const { subscribe, read } = useMemo(() => watchMismatches(response, check), [response, check])
   const found = useSyncExternalStore(subscribe, read, () => NONE)
   const isLoading = found === undefined
@@ -76,7 +53,7 @@ export function useMismatches(frames: readonly JudgedFrame[]): readonly JudgedFr
     if (isLoading) void loadRules()
   }, [isLoading])
 
-  const mismatches = found && response && !ranksHigher(response.verdict) ? found : NONE
+  const mismatches = found && response && !ranksHigher?.(response.verdict) ? found : NONE
   const [document, partner, path] = [response?.shown.document, response?.partner, mismatches[0]?.path]
   // A pair opens on its first mismatch. An edit never moves the selection.
   useEffect(() => {
@@ -90,6 +67,7 @@ export function useMismatches(frames: readonly JudgedFrame[]): readonly JudgedFr
 
   return useMemo(() => {
     if (isLoading) return frames.map((frame) => ({ ...frame, isPending: true }))
-    return mismatches.length === 0 ? frames : frames.map((one) => withMismatches(one, one === response, mismatches))
-  }, [frames, response, mismatches, isLoading])
+    if (!withMismatches || mismatches.length === 0) return frames
+    return frames.map((one) => withMismatches(one, one === response, mismatches))
+  }, [frames, response, mismatches, isLoading, withMismatches])
 }
