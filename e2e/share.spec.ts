@@ -155,6 +155,18 @@ test('the code of an embed has the height of what it shows', async ({ page }) =>
   }
 })
 
+test('a small embed keeps the explanation and Reset in view after an edit', async ({ page }) => {
+  await page.setViewportSize({ width: 680, height: 330 })
+  await page.goto('api/Heartbeat/?v=4&side=response&embed')
+  const value = page.locator('[data-path="body.ErrorCode"] .field-box')
+  await value.click()
+  await page.keyboard.type('27\n')
+  await expect(page.getByRole('region', { name: 'About this field' })).toBeInViewport({ ratio: 1 })
+  await expect(page.getByRole('button', { name: 'Reset' })).toBeInViewport({ ratio: 1 })
+  await page.getByRole('button', { name: 'Reset' }).click()
+  await expect(value).toHaveText('0')
+})
+
 test('a picture has the chosen look, theme and caption, as SVG and as PNG', { tag: '@main' }, async ({ page }) => {
   await openApi(page, 'ApiVersions', '?v=3&values=example')
   await share(page, 'Picture', 'Response', '32 bits per row', 'Dark')

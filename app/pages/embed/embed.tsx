@@ -3,7 +3,7 @@ import { type ComponentType, type ReactNode, useLayoutEffect } from 'react'
 import { captionFor, getApi, type Layout, type Range, visibleText } from '../../../codec/index.ts'
 import { siteHrefOfEmbed } from '../../features/share/shared-frame.ts'
 import { LoadFailure, tryToLoad } from '../../ui/load-code.ts'
-import { EmbedFigure, EmbedFooter } from '../../viewer/fields/embed-figure.tsx'
+import { EmbedFigure, EmbedFooter, EmbedReset } from '../../viewer/fields/embed-figure.tsx'
 import { type ByteDocument, createByteDocument } from '../../document/byte-document.ts'
 import { frameOf } from '../../document/examples.ts'
 import type { DocumentSource } from '../../document/source.ts'
@@ -84,6 +84,7 @@ function Embed({ document, layout, row, bytes, onInteractive }: EmbeddedFrame & 
   const name = bytes ? '' : layout.name(row)
   return (
     <Frame
+      status={<EmbedReset document={document} />}
       title={captionFor(document.original.spec, layout, isPart ? { ...range, name } : undefined)}
       onInteractive={onInteractive}
     >
@@ -95,10 +96,11 @@ function Embed({ document, layout, row, bytes, onInteractive }: EmbeddedFrame & 
 interface FrameProps extends EmbedProps {
   /** The caption, or the error message if nothing can be shown. */
   readonly title: string
+  readonly status?: ReactNode
   readonly children?: ReactNode
 }
 
-function Frame({ title, children, onInteractive }: FrameProps) {
+function Frame({ title, status, children, onInteractive }: FrameProps) {
   useLayoutEffect(() => {
     document.title = pageTitle({ page: 'embed', caption: title })
     document.documentElement.removeAttribute('data-other')
@@ -109,6 +111,7 @@ function Frame({ title, children, onInteractive }: FrameProps) {
       {children}
       <EmbedFooter href={siteHrefOfEmbed(window.location.href)}>
         <h1>{title}</h1>
+        {status}
       </EmbedFooter>
     </main>
   )

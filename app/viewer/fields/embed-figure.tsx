@@ -22,7 +22,6 @@ interface EmbedFigureProps {
 
 export function EmbedFigure({ document, path, bytes, isReadOnly = false }: EmbedFigureProps) {
   const layout = useDocument(document, (state) => layoutWith(state, path))
-  const isEdited = useDocument(document, (state) => !isReadOnly && !sameBytes(state.bytes, document.original.bytes))
   const row = Math.max(0, layout.row(path))
   const [selected, onSelect] = useState(!bytes && row > 0 && layout.isLeaf(row) ? path : undefined)
   const { start, end } = bytes ?? { start: layout.start(row), end: layout.end(row) }
@@ -48,15 +47,21 @@ export function EmbedFigure({ document, path, bytes, isReadOnly = false }: Embed
       />
       <FramesLegend frames={[{ document }]} />
       {problem && <p className="embed-problem error-note">{withRowLabels(formatProblem(problem))}</p>}
-      {isEdited && (
-        <p>
-          Edited.{' '}
-          <button type="button" className="figure-reset" onClick={() => document.replace(document.original)}>
-            Reset
-          </button>
-        </p>
-      )}
     </>
+  )
+}
+
+/** Says that the bytes are no longer the author's. It belongs in the footer, which stays in view. */
+export function EmbedReset({ document }: Pick<EmbedFigureProps, 'document'>) {
+  const isEdited = useDocument(document, (state) => !sameBytes(state.bytes, document.original.bytes))
+  if (!isEdited) return null
+  return (
+    <p>
+      Edited.{' '}
+      <button type="button" className="figure-reset" onClick={() => document.replace(document.original)}>
+        Reset
+      </button>
+    </p>
   )
 }
 
