@@ -271,3 +271,26 @@ test('JSON is edited formatted in a wide editor, and only what is typed changes'
     .poll(() => hex(page, 'request'))
     .toContain(Buffer.from('{"item":"kettle","quantity":25}').toString('hex'))
 })
+
+test('the longest name fits its column', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 })
+  await openApi(page, 'JoinGroup', '?v=9&values=example')
+  const name = row(page, 'request', 'body.Protocols[0].Metadata.OwnedPartitions').locator('.row-name')
+  const measureText = (element: Element): number => {
+    const range = document.createRange()
+    range.selectNodeContents(element)
+    return range.getBoundingClientRect().height
+  }
+  await expect.poll(() => name.evaluate(measureText)).toBeLessThan(25)
+})
+
+test('offset and menu button of a table line stay beside its cells, above a note', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 })
+  await openApi(page, 'Metadata', '?values=example&side=response')
+  await row(page, 'response', 'body.Topics[0].Partitions[0].LeaderId').click()
+  await page.keyboard.type('9')
+  const line = page.locator('.is-table', { hasText: 'Not among the brokers' })
+  const top = async (selector: string) => (await line.locator(selector).last().boundingBox())!.y
+  for (const part of ['.row-offset', '.row-actions'])
+    await expect.poll(async () => Math.abs((await top(part)) - (await top('.is-index')))).toBeLessThan(2)
+})

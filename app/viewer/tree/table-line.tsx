@@ -36,12 +36,13 @@ export const TableLine = memo(function TableLine(props: LineProps) {
   })
   return (
     <div role="group" className={className} data-region={flat.shape(entry).region} data-entry={entry}>
-      <span className="row-offset" aria-hidden="true">
-        {hexDigits(layout.start(flat.row(entry)))}
-      </span>
+      <span className="row-offset" />
       <RowGuides level={flat.level(entry)} />
       <div className="table-body">
         {isFirst && <TableHead flat={flat} entry={entry} marks={marks} />}
+        <span className="row-offset" aria-hidden="true">
+          {hexDigits(layout.start(flat.row(entry)))}
+        </span>
         <div
           className={selected === entry ? 'table-cells is-selected' : 'table-cells'}
           style={{ gridTemplateColumns: table.template }}
