@@ -75,7 +75,7 @@ export const WIRE_TYPES: readonly WireType[] = [
   {
     name: 'compact-length',
     type: 'length',
-    example: '200',
+    example: '300',
     isNullable: true,
     about:
       'Not a type of its own, but the start of every COMPACT type: the length plus one as an UNSIGNED_VARINT, so that 0 can mean null (KIP-482).',

@@ -153,7 +153,7 @@ export function LineEditor({ shape, path, label, value, isNull = false, isMasked
             label={label}
             value={value}
             choices={choices}
-            unnamed={ownTopics ? 'Choose a topic' : 'no name'}
+            unnamed={ownTopics ? 'Choose a topic' : 'other'}
             isVersion={isVersion}
             onChoose={(chosen) => draft.change(asText(chosen))}
           />
