@@ -155,12 +155,16 @@ test('the code of an embed has the height of what it shows', async ({ page }) =>
   }
 })
 
-test('a small embed keeps the explanation and Reset in view after an edit', async ({ page }) => {
+test('a small embed has undo, and keeps the explanation and Reset in view', async ({ page }) => {
   await page.setViewportSize({ width: 680, height: 330 })
   await page.goto('api/Heartbeat/?v=4&side=response&embed')
   const value = page.locator('[data-path="body.ErrorCode"] .field-box')
   await value.click()
   await page.keyboard.type('27\n')
+  await expect(value).toHaveText('27')
+  await page.keyboard.press('Control+z')
+  await expect(value).toHaveText('0')
+  await page.keyboard.press('Control+Shift+z')
   await expect(page.getByRole('region', { name: 'About this field' })).toBeInViewport({ ratio: 1 })
   await expect(page.getByRole('button', { name: 'Reset' })).toBeInViewport({ ratio: 1 })
   await page.getByRole('button', { name: 'Reset' }).click()

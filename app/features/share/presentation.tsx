@@ -74,14 +74,10 @@ function Stage({ document, title }: ShownBytes) {
     start()
   }, [])
   const onKey = (event: KeyboardEvent): void => {
-    const { key, target, ctrlKey, metaKey, altKey, shiftKey } = event
+    const { key, target, ctrlKey, metaKey, altKey } = event
     if (!(target instanceof Element) || target.closest('.field-editor') || altKey) return
-    if (ctrlKey || metaKey) {
-      // The page's shortcuts are off while a dialog is open, so undo and redo are handled here.
-      if (key.toLowerCase() === 'z' && !shiftKey) document.undo()
-      else if (/^[yz]$/i.test(key)) document.redo()
-      return
-    }
+    // The page's shortcuts are off while a dialog is open.
+    if (ctrlKey || metaKey) return view.current?.onUndoKey(event)
     const by = STEPS[key]
     if (by === undefined || (key === ' ' && target instanceof HTMLButtonElement)) return
     event.preventDefault()

@@ -16,15 +16,18 @@ test.each([
   ['Produce', 'body.TransactionalId'],
   ['JoinGroup', 'body.Reason'],
   ['Produce', 'body.TopicData[0].PartitionData[0].Records.batch[0].records[0].key'],
-])('Enter on a null focuses its input: %s %s', async (api, path) => {
+])('Enter on a null focuses its input, and Escape restores the null: %s %s', async (api, path) => {
   const user = await renderApp(`api/${api}/?values=example`)
   await user.click(find('.row-name', row('request', path)))
   await user.keyboard('{Delete}')
   await waitFor(() => expect(within(row('request', path)).getByPlaceholderText('null')).toBeDefined())
+  const withNull = hex('request')
   await user.keyboard('{Enter}')
   await expectInput(path)
   await user.keyboard('tx,1')
   await waitFor(() => expect(hex('request')).toContain(hexEncode(utf8Encode('tx,1'))))
+  await user.keyboard('{Escape}')
+  await waitFor(() => expect(hex('request')).toBe(withNull))
 })
 
 test('the name and value of a SASL extension take every key', async () => {

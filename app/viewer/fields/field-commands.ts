@@ -4,12 +4,12 @@ import { overlaps, type Edit, type Layout, type Range, type Value } from '../../
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
 import { bufferKeys } from '../../ui/input-buffer.ts'
-import { say } from '../../ui/messages.ts'
+import { announce, say } from '../../ui/messages.ts'
 import { isTyped } from '../editors/edit-kind.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
 import { addElement, splitElementPath, removeElement, siblingPath } from '../editors/element-edits.ts'
 import { beginElement, findFirstValue, finishElement } from '../editors/new-element.ts'
-import { nullEdit } from '../editors/new-value.ts'
+import { needsStartValue, nullEdit } from '../editors/new-value.ts'
 import { bracketsAround, describeCell, type Cell } from './describe-cell.ts'
 import { locateCell, neighbour, type Line, type Position } from './field-lines.ts'
 
@@ -136,7 +136,7 @@ export class FieldCommands implements EditorHost {
     const value = this.#isEditable(cell) ? cell.layout.value(cell.row) : undefined
     if (typeof value === 'boolean') return bufferKeys(this.set(cell.path, !value))
     this.activate(cell)
-    if (value === null) bufferKeys(this.setNull(cell, false))
+    if (value === null && needsStartValue(cell.kind, cell.layout, cell.row)) bufferKeys(this.setNull(cell, false))
   }
 
   async setNull({ layout, row, path }: Cell, isNull: boolean): Promise<void> {
@@ -158,6 +158,17 @@ export class FieldCommands implements EditorHost {
       )
     else if (field && field.tag >= 0) bufferKeys(this.edit(removeElement(path)))
     else if (nullable === true) bufferKeys(this.edit({ op: 'null', path }))
+  }
+
+  /** Undo and redo where no page provides them: in a figure, an embed or a dialog. An editor has its own. */
+  onUndoKey = (event: KeyboardEvent): void => {
+    const { key, target, ctrlKey, metaKey, altKey, shiftKey, defaultPrevented } = event
+    const isUndoKey = (ctrlKey || metaKey) && !altKey && /^[yz]$/i.test(key)
+    const isInEditor = target instanceof Element && target.closest('.field-editor') !== null
+    if (!isUndoKey || isInEditor || defaultPrevented || this.#state.isReadOnly) return
+    event.preventDefault()
+    const isRedo = shiftKey || key.toLowerCase() === 'y'
+    if (isRedo ? this.document.redo() : this.document.undo()) announce(isRedo ? 'Redone' : 'Undone')
   }
 
   onKeyDown = (event: KeyboardEvent): void => {

@@ -82,3 +82,24 @@ it('presents from a URL, and keeps `present` in it until the dialog closes', asy
   await user.keyboard('{Escape}')
   expect([dialog.isConnected, location.search.includes('present')]).toEqual([false, false])
 })
+
+it.each(['', 'learn/connection/', 'api/Heartbeat/?view=fields'])(
+  'undoes and redoes one edit at a time at "%s"',
+  async (url) => {
+    const user = await renderApp(url)
+    const id = () => document.querySelector('.field[data-path="header.correlationId"] .field-box')!
+    const expectId = (text: string) => waitFor(() => expect(id().textContent).toBe(text))
+    const original = await waitFor(() => id().textContent)
+    for (const text of ['8', '9']) {
+      await user.click(id())
+      await user.keyboard(`${text}{Enter}`)
+      await expectId(text)
+    }
+    await user.keyboard('{Control>}z{/Control}')
+    await expectId('8')
+    await user.keyboard('{Control>}y{/Control}')
+    await expectId('9')
+    await user.keyboard('{Control>}zz{/Control}')
+    await expectId(original)
+  },
+)

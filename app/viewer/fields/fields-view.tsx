@@ -40,7 +40,9 @@ interface FieldsViewProps extends FieldSelection {
   readonly scrolls?: boolean
   readonly isReadOnly?: boolean
   readonly showsSecrets?: boolean
-  readonly ref?: Ref<Pick<FieldCommands, 'step' | 'focus'>> | undefined
+  /** Whether the page handles undo, because its history covers more than this document. */
+  readonly hasPageUndo?: boolean
+  readonly ref?: Ref<Pick<FieldCommands, 'step' | 'focus' | 'onUndoKey'>> | undefined
 }
 
 /** Returns a function that finds a layout's secrets and caches them. */
@@ -63,6 +65,7 @@ export function FieldsView({
   scrolls = false,
   isReadOnly = false,
   showsSecrets = false,
+  hasPageUndo = false,
 }: FieldsViewProps) {
   const element = useRef<HTMLDivElement>(null)
   const activeId = useId()
@@ -129,6 +132,7 @@ export function FieldsView({
           aria-rowcount={lines.length}
           aria-readonly={isReadOnly || undefined}
           aria-activedescendant={position && activeId}
+          onKeyDownCapture={hasPageUndo ? undefined : commands.onUndoKey}
           onKeyDown={commands.onKeyDown}
           onBlur={({ relatedTarget }) => {
             if (relatedTarget && !relatedTarget.closest('.field-editor')) setEditing(undefined)

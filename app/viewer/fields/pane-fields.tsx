@@ -37,6 +37,7 @@ export function PaneFields() {
       {...useFrameFields(document, meant)}
       label={`${title} fields`}
       scrolls
+      hasPageUndo
       isReadOnly={meant !== undefined}
       showsSecrets={showsSecrets}
     />

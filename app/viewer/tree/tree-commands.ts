@@ -10,6 +10,7 @@ import { viewStore } from '../../ui/view-store.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
 import { isTyped, rowEditKind, showsSecret, type EditKind } from '../editors/edit-kind.ts'
 import { beginElement, findFirstValue, finishElement } from '../editors/new-element.ts'
+import { needsStartValue } from '../editors/new-value.ts'
 import { holdsScalars } from './compact-rules.ts'
 import { withOpen, type Expansion } from './expansion.ts'
 import type { FlatTree } from './flat-tree.ts'
@@ -122,9 +123,10 @@ export class TreeCommands implements EditorHost {
     const shape = flat.shape(entry)
     const path = flat.path(entry)
     const kind = editKindOf(flat, entry, wrong.includes(path))
-    const value = flat.layoutOf(entry).value(flat.row(entry))
+    const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
+    const value = layout.value(row)
     if (shape.role === 'tagCount' && kind === null) this.open('tags', entry)
-    else if (kind !== null && value === null) void this.setNull(entry, false)
+    else if (kind !== null && value === null && needsStartValue(kind, layout, row)) void this.setNull(entry, false)
     else if (kind === 'bool') bufferKeys(this.set(path, value !== true))
     else if (kind !== null && kind !== 'null') this.focusEditor(entry)
     else if (shape.role === 'opaque' && flat.expanded(entry) === undefined && !flat.layout.subject.fixed)
