@@ -10,16 +10,15 @@ import type { Chosen } from './possible-specs.ts'
 import { allowed, requestAt } from './possible-specs.ts'
 import type { Foreign } from './diagnosis.ts'
 import { decodesCleanly } from './severe-problems.ts'
-import { Meter } from './meter.ts'
+import type { Meter } from './meter.ts'
 import { plausibility } from './plausibility.ts'
-import { isPlainText } from '../nested/row-helpers.ts'
 import { SASL_FRAME } from '../nested/sasl/frame.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
 import { decodePlain } from '../frame/decode.ts'
 import { hasHeader, hasSize, headerStart, sameSpec, UNRECOGNISED_FORMAT } from '../frame/frame-spec.ts'
 import type { Recognised } from './recognise.ts'
-import { recognise } from './recognise.ts'
+import { CachingRecogniser } from './caching-recogniser.ts'
 import { startsValidRecords } from '../records/valid-records.ts'
 import { isHandshakeResponse, SASL_HANDSHAKE_V0 } from './split-frames.ts'
 import { type Chunk, type ChunkPart, splitChunks } from './split-chunks.ts'
@@ -313,43 +312,6 @@ function tokenIn({ bytes, sized }: ChunkPart): Recognised | undefined {
   if (requestAt(bytes, 4)?.hasClientId === true || isHandshakeResponse(bytes)) return undefined
   const hasSize = sized || (bytes.length >= 4 && int32At(bytes, 0) === bytes.length - 4)
   return { spec: { format: hasSize ? 'reading:sasl-frame' : 'reading:sasl' }, sure: true, candidates: [] }
-}
-
-/** The decode budget for all parts together. Each part always gets a few reads. */
-const TOTAL_BUDGET = { reads: 12_000, bytes: 40_000_000 }
-/** Longer parts are rarely repeated, so they are not cached. */
-const MAX_CACHED_BYTES = 256
-const MAX_RECENT_SPECS = 8
-
-/** Recognises parts without their requests. Earlier results are cached and tried first, so similar parts are cheap. */
-class CachingRecogniser {
-  readonly #known = new Map<string, Recognised>()
-  #seen: readonly FrameSpec[] = []
-  readonly meter = new Meter(TOTAL_BUDGET)
-
-  /** `hasValues`: whether another part is a key or value, so that plain text is one too. */
-  constructor(readonly hasValues: boolean) {}
-
-  recognise(part: ChunkPart, chosen: Chosen, meter: Meter): Recognised {
-    const { bytes, alone, sized, responseStarts } = part
-    if (responseStarts) return { spec: responseStarts[0]!.spec, sure: false, candidates: responseStarts }
-    // The cache key leaves out the correlation id of a response.
-    const key =
-      alone || bytes.length > MAX_CACHED_BYTES
-        ? undefined
-        : [chosen.side, ...bytes.subarray(0, 4), ...bytes.subarray(requestAt(bytes, 4) ? 4 : 8)].join()
-    const same = key === undefined ? undefined : this.#known.get(key)
-    if (same) return same
-    const isKey = this.hasValues && part.value && isPlainText(bytes)
-    const value = isKey ? { ...part.value, score: PROVEN_VALUE } : part.value
-    const framed = sized && (!alone || part.newline !== undefined)
-    const found = recognise(bytes, chosen, meter, { framed, seen: this.#seen, value })
-    this.meter.use(meter)
-    if (key !== undefined) this.#known.set(key, found)
-    if (found.candidates[0]?.clean === true)
-      this.#seen = [found.spec, ...this.#seen.filter((spec) => !sameSpec(spec, found.spec))].slice(0, MAX_RECENT_SPECS)
-    return found
-  }
 }
 
 /** Requests go in one direction and responses in the other. */
