@@ -1,5 +1,5 @@
 /**
- * Splits both directions of a connection into frames, and pairs each response with its request.
+ * Splits both directions of a connection into frames, which frame-pairer.ts then lists.
  *
  * With a complete capture this only follows size prefixes. But a capture can start in the middle of a frame, lose
  * packets, or hold another protocol. So each direction (a `PartialFrame`) is in one of three states:
@@ -16,10 +16,10 @@
 import { API } from '../catalog/api-keys.ts'
 import { int32At } from '../bytes/numbers.ts'
 import { concat } from '../bytes/byte-arrays.ts'
-import { PendingRequests } from '../frame/pairing.ts'
 import { addGap, type ByteStream, type Origin, otherPeer, type PeerClose, portOf } from '../net/byte-stream.ts'
 import { isBrokerPort } from '../net/segment.ts'
 import type { Connection, FrameList, Peer } from './frame-list.ts'
+import { FramePairer, type PlacedFrame } from './frame-pairer.ts'
 import {
   clientIdAt,
   isRequest,
@@ -34,7 +34,7 @@ import {
   SIZE_LENGTH,
 } from './frame-start.ts'
 import { type Gap, PartialFrame } from './partial-frame.ts'
-import { type FrameHead, Probation } from './probation.ts'
+import { Probation } from './probation.ts'
 
 /** Receives the bytes and gaps of a frame that was added to the list. The bytes may be overwritten after the call. */
 export type FrameSink = (index: number, bytes: Uint8Array, gaps: readonly Gap[]) => void
@@ -48,9 +48,7 @@ const MAX_RETRIES = 16
 /** A larger first frame of an unknown API is taken for another protocol. */
 const MAX_UNKNOWN_REQUEST_BYTES = 1 << 20
 
-interface Frame extends FrameHead {
-  readonly place: number
-  readonly mark: number
+interface Frame extends PlacedFrame {
   readonly gaps: readonly Gap[] | undefined
 }
 
@@ -76,15 +74,13 @@ export class KafkaStream implements ByteStream {
   /** Bytes outside any listed frame: those that were captured, and those that were not. */
   #unframedBytes = 0
   #missingBytes = 0
-  readonly #pending = new PendingRequests<number>()
-  /** Whether raw SASL tokens may follow, as after SaslHandshake v0 (KIP-43), and how many still await a response. */
-  #hasTokens = false
-  #pendingTokens = 0
+  readonly #pairer: FramePairer
 
   /** `likelyClient` breaks the tie if bytes could be a request as well as a response. */
   constructor(list: FrameList, connection: Connection, sink?: FrameSink, likelyClient?: Peer) {
     this.#list = list
     this.#connection = connection
+    this.#pairer = new FramePairer(list, connection.index)
     this.#sink = sink
     this.#client = connection.client
     this.#likelyClient = likelyClient
@@ -256,10 +252,10 @@ export class KafkaStream implements ByteStream {
     for (const frame of frames) {
       if (frame.peer === client) this.#connection.clientId ??= clientIdAt(frame.bytes, 0, frame.bytes.length)
       // Without a header it is part of a login whose SaslHandshake was not captured.
-      if (frame.peer === client && frame.clientId === 'invalid') this.#hasTokens = true
+      if (frame.peer === client && frame.clientId === 'invalid') this.#pairer.expectTokens()
       this.#add(frame, frame.time, frame.bytes)
     }
-    this.#pendingTokens = 0
+    this.#pairer.dropPendingTokens()
   }
 
   #reject(protocol: 'tls' | 'other'): void {
@@ -288,7 +284,7 @@ export class KafkaStream implements ByteStream {
       return half.isInSync
     }
     // Only a token can be empty. A ClientHello can look like a very large request.
-    const minSize = this.#hasTokens || this.#pendingTokens > 0 ? 0 : RESPONSE_HEAD - SIZE_LENGTH
+    const minSize = this.#pairer.mayGetToken ? 0 : RESPONSE_HEAD - SIZE_LENGTH
     if (size < minSize || size > MAX_SIZE_PREFIX || (isFirstRequest && isTls(size))) {
       if (isFirstRequest) this.#reject(isTls(size) ? 'tls' : 'other')
       return false
@@ -315,38 +311,8 @@ export class KafkaStream implements ByteStream {
   }
 
   #add(frame: Frame, time: number, bytes: Uint8Array): void {
-    const { size, headLength, second } = frame
-    const isResponse = frame.peer !== this.#client
-    const isToken = isResponse
-      ? this.#pendingTokens > 0 && this.#pending.peek(second) === undefined
-      : this.#hasTokens && (headLength < REQUEST_HEAD || !isRequest(size - SIZE_LENGTH, second))
-    const hasHead = headLength >= (isResponse ? RESPONSE_HEAD : REQUEST_HEAD) && !isToken
-    const apiKey = hasHead && !isResponse ? second >> 16 : -1
-    const version = hasHead && !isResponse ? (second << 16) >> 16 : -1
-    const correlationId = hasHead ? (isResponse ? second : frame.third) : 0
-    const index = this.#list.add({
-      connection: this.#connection.index,
-      isResponse,
-      kind: isToken ? 'sasl-token' : 'message',
-      isComplete: frame.length === size,
-      time,
-      size,
-      apiKey,
-      version,
-      correlationId,
-      place: frame.place,
-      mark: frame.mark,
-    })
+    const index = this.#pairer.add(frame, frame.peer !== this.#client, time)
     this.#unframedBytes -= frame.length
-    if (isToken) this.#pendingTokens += isResponse ? -1 : 1
-    else if (isResponse) {
-      const request = this.#pending.take(correlationId)
-      if (request !== undefined) this.#list.pair(request, index)
-    } else {
-      // Some clients send the first token before they have the response. After v1, a token without a header is a common mistake.
-      this.#hasTokens = apiKey === API.SaslHandshake
-      this.#pending.add(correlationId, index)
-    }
     this.#sink?.(index, bytes, frame.gaps ?? NO_GAPS)
   }
 
@@ -384,7 +350,7 @@ export class KafkaStream implements ByteStream {
     if (this.#client === undefined) return false
     if (this.#client === peer) return isRequestStart(data, start, end, true)
     const list = this.#list
-    const request = this.#pending.peek(int32At(data, start + SIZE_LENGTH))
+    const request = this.#pairer.findRequest(int32At(data, start + SIZE_LENGTH))
     return request !== undefined && isResponseStart(data, start, end, list.apiKey(request), list.version(request))
   }
 

@@ -1,0 +1,78 @@
+/** Adds the frames of one connection to the list: tells raw SASL tokens from messages, and pairs each response with its request. */
+import { API } from '../catalog/api-keys.ts'
+import { PendingRequests } from '../frame/pairing.ts'
+import type { FrameList } from './frame-list.ts'
+import { isRequest, REQUEST_HEAD, RESPONSE_HEAD, SIZE_LENGTH } from './frame-start.ts'
+import type { FrameHead } from './probation.ts'
+
+export interface PlacedFrame extends FrameHead {
+  readonly place: number
+  readonly mark: number
+}
+
+export class FramePairer {
+  readonly #list: FrameList
+  readonly #connection: number
+  readonly #pending = new PendingRequests<number>()
+  /** Whether raw SASL tokens may follow, as after SaslHandshake v0 (KIP-43), and how many still await a response. */
+  #hasTokens = false
+  #pendingTokens = 0
+
+  constructor(list: FrameList, connection: number) {
+    this.#list = list
+    this.#connection = connection
+  }
+
+  /** Whether the next frame of either side can be a token. */
+  get mayGetToken(): boolean {
+    return this.#hasTokens || this.#pendingTokens > 0
+  }
+
+  expectTokens(): void {
+    this.#hasTokens = true
+  }
+
+  dropPendingTokens(): void {
+    this.#pendingTokens = 0
+  }
+
+  /** The index of the request with this id that awaits a response. */
+  findRequest(correlationId: number): number | undefined {
+    return this.#pending.peek(correlationId)
+  }
+
+  /** Returns the frame's index in the list. */
+  add(frame: PlacedFrame, isResponse: boolean, time: number): number {
+    const { size, headLength, second } = frame
+    const isToken = isResponse
+      ? this.#pendingTokens > 0 && this.#pending.peek(second) === undefined
+      : this.#hasTokens && (headLength < REQUEST_HEAD || !isRequest(size - SIZE_LENGTH, second))
+    const hasHead = headLength >= (isResponse ? RESPONSE_HEAD : REQUEST_HEAD) && !isToken
+    const apiKey = hasHead && !isResponse ? second >> 16 : -1
+    const version = hasHead && !isResponse ? (second << 16) >> 16 : -1
+    const correlationId = hasHead ? (isResponse ? second : frame.third) : 0
+    const index = this.#list.add({
+      connection: this.#connection,
+      isResponse,
+      kind: isToken ? 'sasl-token' : 'message',
+      isComplete: frame.length === size,
+      time,
+      size,
+      apiKey,
+      version,
+      correlationId,
+      place: frame.place,
+      mark: frame.mark,
+    })
+    if (isToken) this.#pendingTokens += isResponse ? -1 : 1
+    else if (isResponse) {
+      const request = this.#pending.take(correlationId)
+      if (request !== undefined) this.#list.pair(request, index)
+    } else {
+      // Some clients send the first token before they have the response. After v1, a token without a header is a common mistake.
+      this.#hasTokens = apiKey === API.SaslHandshake
+      this.#pending.add(correlationId, index)
+    }
+    return index
+  }
+}
