@@ -33,9 +33,12 @@ export function isInstalled(program) {
 
 /**
  * Runs `wirescope frames` and tshark alternately, and takes the best times of each. `check` first gets tshark's command
- * line, and throws unless it does the same work. `target` is the `goal` or `maxRatio` of the ratio.
+ * line, and throws unless it does the same work. `goal` is how many times as fast as tshark it should be.
  */
-export function compareWithTshark(file, { input, target, options = [], tsharkFilter = 'kafka', tsharkOptions, check }) {
+export function compareWithTshark(
+  file,
+  { input, goal, maxRatio, options = [], tsharkFilter = 'kafka', tsharkOptions, check },
+) {
   if (!isInstalled('tshark')) return []
   const commands = [
     [process.execPath, CLI, 'frames', file, ...options],
@@ -49,15 +52,15 @@ export function compareWithTshark(file, { input, target, options = [], tsharkFil
   }))
   const what = `wirescope frames, ${input}`
   return [
-    { what, ...ours, unit: 's' },
-    { what: `tshark, ${input}`, ...theirs, unit: 's' },
+    { what, ...ours, unit: 's', maxRatio },
+    { what: `tshark, ${input}`, ...theirs, unit: 's', isControl: true },
     {
       what,
       against: 'tshark',
       value: theirs.value / ours.value,
       clock: theirs.clock / ours.clock,
       unit: 'times as fast',
-      ...target,
+      goal,
       isLeast: true,
     },
   ]

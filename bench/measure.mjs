@@ -10,15 +10,19 @@ const WARM_UP_MS = 400
  * A short function is called repeatedly for about this long in each round, so that it pays for most of its own garbage.
  */
 const SAMPLE_MS = 12
+/** The `maxRatio` of every time and amount of memory that has none of its own. */
+const MAX_RATIO = 1.1
+const COST_UNIT = /^([µm]?s|Mi?B|MB of memory)$/
 
 /** @typedef {{ name: string, run: () => unknown, digest?: (result: any) => string }} Contender */
 /** Milliseconds for one call. @typedef {{ cpu: number, wall: number }} Times */
 /**
  * A line of the table. `goal` is the highest good value, or with `isLeast` the lowest; without it the line is only for
  * information. `maxRatio` is a goal against commit a19d1d6d: how many times its time or memory this build may take. `clock` is
- * the same figure in wall time.
+ * the same figure in wall time. `cost` is Wirescope's own time, where `value` is a ratio or a speed. A row that `isControl` measures
+ * another program, so its ratio between the builds shows the noise.
  *
- * @typedef {{ what: string, against?: string, value: number, clock?: number, unit: string, goal?: number, maxRatio?: number, isLeast?: boolean }} Row
+ * @typedef {{ what: string, against?: string, value: number, clock?: number, unit: string, goal?: number, maxRatio?: number, isLeast?: boolean, cost?: number, isControl?: boolean }} Row
  */
 
 /** Milliseconds of CPU time since `before`. @param {NodeJS.CpuUsage} [before] */
@@ -84,9 +88,10 @@ export async function compare(what, own, others) {
     if (maxSlowdown === undefined && maxRatio === undefined)
       return {
         ...{ what, against: name, unit: 'times as fast', value: theirs.cpu / ours.cpu, clock: theirs.wall / ours.wall },
+        cost: ours.cpu,
         ...(minSpeedup !== undefined && { goal: minSpeedup, isLeast: true }),
       }
-    const ratios = { value: ours.cpu / theirs.cpu, clock: ours.wall / theirs.wall }
+    const ratios = { value: ours.cpu / theirs.cpu, clock: ours.wall / theirs.wall, cost: ours.cpu }
     return {
       what,
       against: name,
@@ -97,17 +102,22 @@ export async function compare(what, own, others) {
   })
 }
 
-/** How a result compares with the same row of the other build. @param {Row} row @param {number} otherValue @returns {Row} */
-export function compareBuilds({ what, value, isLeast, maxRatio = 1 }, otherValue) {
-  const ratio = isLeast === true ? otherValue / value : value / otherValue
-  return { what, against: 'the other build', value: ratio, unit: 'times the cost', goal: maxRatio }
+/** How a result compares with the same row of the other build. @param {Row} row @param {number} otherCost @returns {Row} */
+export function compareBuilds({ what, value, cost = value, maxRatio = MAX_RATIO, isControl }, otherCost) {
+  const ratio = { what, value: cost / otherCost, unit: 'times the cost' }
+  return isControl === true
+    ? { ...ratio, against: 'itself: the noise' }
+    : { ...ratio, against: 'the other build', goal: maxRatio }
 }
 
-/** The rows, with the ratio to the other build after each that has a `maxRatio`. @param {readonly Row[]} rows @param {readonly Row[]} others */
+/** @param {Row} row */
+const hasCost = ({ unit, cost, maxRatio }) => COST_UNIT.test(unit) || cost !== undefined || maxRatio !== undefined
+
+/** The rows, with the ratio to the other build after each time and amount of memory. @param {readonly Row[]} rows @param {readonly Row[]} others */
 export const withBuildRatios = (rows, others) =>
   rows.flatMap((row) => {
     const other = others.find(
       ({ what, against, unit }) => what === row.what && against === row.against && unit === row.unit,
     )
-    return other && row.maxRatio !== undefined ? [row, compareBuilds(row, other.value)] : [row]
+    return other && hasCost(row) ? [row, compareBuilds(row, other.cost ?? other.value)] : [row]
   })

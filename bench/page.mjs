@@ -3,7 +3,7 @@
  * for a large one; how a capture of 500 MB is read; and how pages load on a slow connection. Prints tables, or with `-- --json` the
  * figures as JSON. `--only` measures one of `keys`, `capture`, `log`, `loads`, `front-paint`, `first-edit` and `first-paste`;
  * `--loads 9` loads each page nine times in place of five; `--site FOLDER` measures another build; `--against FOLDER`
- * measures all but the log and the loads in a second built checkout too.
+ * measures all but the loads in a second built checkout too.
  */
 // @ts-check
 import { existsSync } from 'node:fs'
@@ -20,7 +20,10 @@ import { loadTable, measureFirstEdit, measureFirstPaste, measureFrontPaint, meas
 import { withBuildRatios } from './measure.mjs'
 import { table } from './table.mjs'
 
+/** @typedef {import('./measure.mjs').Row} Row */
+
 const KEYS = 30
+const TURNS = 3
 const CLIENT_ID = '[data-side=request] [role=tree] [data-path="header.clientId"]'
 
 /** A Produce request with 1,000 records, as the end of a URL, which holds up to 1 MiB. @param {number} size */
@@ -98,6 +101,25 @@ async function measureKeys(browser, sites) {
   return results
 }
 
+/**
+ * Wall times need the whole machine, so the builds take turns, and the best value of each row counts.
+ *
+ * @param {(url: string) => Promise<Row[]>} measure @param {{ this: string, other?: string }} sites
+ */
+async function measureInTurns(measure, sites) {
+  if (sites.other === undefined) return measure(sites.this)
+  const [own, other] = [new Map(), new Map()]
+  /** @param {Map<string, Row>} best @param {readonly Row[]} rows */
+  const keepBest = (best, rows) => {
+    for (const row of rows) if (row.value < (best.get(row.what)?.value ?? Infinity)) best.set(row.what, row)
+  }
+  for (let turn = 0; turn < TURNS; turn++) {
+    keepBest(own, await measure(sites.this))
+    keepBest(other, await measure(sites.other))
+  }
+  return withBuildRatios([...own.values()], [...other.values()])
+}
+
 const {
   against,
   json,
@@ -135,10 +157,8 @@ const browser = await chromium.launch(found)
 /** @param {string} part */
 const isWanted = (part) => only === undefined || only === part
 const keys = isWanted('keys') ? await measureKeys(browser, sites) : undefined
-const capture = isWanted('capture')
-  ? withBuildRatios(await measureCapture(browser, site), sites.other ? await measureCapture(browser, sites.other) : [])
-  : undefined
-const log = isWanted('log') ? await measureLog(browser, site) : undefined
+const capture = isWanted('capture') ? await measureInTurns((url) => measureCapture(browser, url), sites) : undefined
+const log = isWanted('log') ? await measureInTurns((url) => measureLog(browser, url), sites) : undefined
 const loads = isWanted('loads') ? await measureLoads(browser, site, Number(count)) : undefined
 const frontPaint = isWanted('front-paint') ? await measureFrontPaint(browser, sites, Number(count)) : undefined
 const firstEdit = isWanted('first-edit') ? await measureFirstEdit(browser, sites, Number(count)) : undefined

@@ -1,7 +1,7 @@
 /**
  * `npm run bench`: one table with the speed of Wirescope beside other programs and beside its goals. `-- --json` prints the
  * rows as JSON, `-- --only records,metadata` measures only these groups, and `-- --against FOLDER` also measures a built
- * checkout of commit a19d1d6d, for the goals that are relative to it. docs/performance.md explains the table.
+ * checkout of commit a19d1d6d, and compares every time and amount of memory with it. docs/performance.md explains the table.
  *
  * The two builds run at the same time, and on one core where `taskset` can pin them. So a change in the machine's speed
  * affects both alike. One after the other, it can look like a difference of 20%.
@@ -9,7 +9,6 @@
 // @ts-check
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
 import { cpus } from 'node:os'
 import { resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
@@ -39,6 +38,8 @@ const GROUPS = [
   'segment',
   'tool-output',
 ]
+/** `keys` compares the builds itself, and the others measure this checkout's sources. */
+const RUN_ONCE = ['keys', 'values', 'verdict']
 
 /** @typedef {import('./measure.mjs').Row} Row */
 
@@ -69,10 +70,9 @@ async function printAll(wanted) {
   else console.log([`${about.processor}, Node ${about.node}, ${date}`, '', ...table(rows)].join('\n'))
 }
 
-/** The other build is measured only if a goal is relative to it. @param {string} name @returns {Promise<Row[]>} */
+/** @param {string} name @returns {Promise<Row[]>} */
 async function measureGroup(name) {
-  const source = readFileSync(new URL(`./groups/${name}.mjs`, import.meta.url), 'utf8')
-  if (against === undefined || !source.includes('maxRatio')) return rowsOf(name)
+  if (against === undefined || RUN_ONCE.includes(name)) return rowsOf(name)
   const pin = spawnSync('taskset', ['-c', '0', 'true']).status === 0 ? ['taskset', '-c', '0'] : []
   const [own, other] = await Promise.all([rowsOf(name, undefined, pin), rowsOf(name, resolve(against), pin)])
   // Wall times on a shared core say nothing.

@@ -3,15 +3,15 @@
 
 /** @typedef {import('./measure.mjs').Row} Row */
 
-/** Compares what the table shows: 1.04 is 1.0. @param {Row} row */
+/** A whole number as the goal is compared at one decimal, so 1.04 meets 1. Others are compared at two. @param {Row} row */
 export function isMissed({ value, goal = NaN, isLeast }) {
-  const shown = Number(digits(value))
-  return isLeast === true ? shown < goal : shown > goal
+  const rounded = Number(value.toFixed(Number.isInteger(goal) ? 1 : 2))
+  return isLeast === true ? rounded < goal : rounded > goal
 }
 
 /** @param {number} value */
 function digits(value) {
-  return value.toFixed(value < 1 ? 2 : value < 100 ? 1 : 0)
+  return value.toFixed(value < 10 ? 2 : value < 100 ? 1 : 0)
 }
 
 /** In Markdown. @param {readonly Row[]} rows */

@@ -31,7 +31,7 @@ export async function rows() {
       ...summarise(whole),
       ...compareWithTshark(compared, {
         input: `${COMPARED_MEGABYTES} MB`,
-        target: { maxRatio: 1 },
+        maxRatio: 1,
         tsharkOptions: ['-d', 'tcp.port==9092,kafka'],
       }),
     ]

@@ -48,5 +48,8 @@ export async function rows() {
   const part = content.subarray(0, MIB)
   const { cpu, wall } = (await measure([{ name: 'crc', run: () => crc32c(part, 0, MIB) }])).get('crc')
   const speed = (ms) => MIB / 1e6 / (ms / 1000)
-  return [...found, { what: 'CRC-32C', value: speed(cpu), clock: speed(wall), unit: 'MB/s', goal: 1500, isLeast: true }]
+  return [
+    ...found,
+    { what: 'CRC-32C', value: speed(cpu), clock: speed(wall), cost: cpu, unit: 'MB/s', goal: 1500, isLeast: true },
+  ]
 }

@@ -34,6 +34,8 @@ const SMALL = {
   'a Go literal': `data := []byte{${FRAME.join(', ')}}`,
   'a log line': `2026-03-02 10:15:10,120 DEBUG sent ${FRAME.toString('hex')} to kafka-1:9092`,
 }
+/** Times of microseconds settle only after the compiler has finished. */
+const SMALL_ROUNDS = 160
 
 const LONG = {
   'hex in log lines': (i) => `2026-03-02 10:15:10,120 DEBUG sent ${frameOf(i).toString('hex')} to kafka-1:9092`,
@@ -60,7 +62,10 @@ function measureLog() {
 }
 
 export async function rows() {
-  const small = await measure(Object.entries(SMALL).map(([name, text]) => ({ name, run: () => parseInput(text) })))
+  const small = await measure(
+    Object.entries(SMALL).map(([name, text]) => ({ name, run: () => parseInput(text) })),
+    SMALL_ROUNDS,
+  )
   const growth = []
   for (const [name, entry] of Object.entries(LONG)) {
     const texts = [ENTRIES, 10 * ENTRIES].map((length) => Array.from({ length }, (_, i) => entry(i)).join('\n'))

@@ -41,8 +41,8 @@ async function measure(file, name, frames) {
     if (countDissected(tshark) !== 2 * requests) throw new Error(`${input}: tshark misses frames`)
   }
   return [
-    ...compareWithTshark(file, { input, target: { maxRatio: 1 }, options, tsharkOptions, check }),
-    { what: `node:crypto alone, ${input}`, value: timeCipher(frames, requests), unit: 's' },
+    ...compareWithTshark(file, { input, goal: 0.8, maxRatio: 1, options, tsharkOptions, check }),
+    { what: `node:crypto alone, ${input}`, value: timeCipher(frames, requests), unit: 's', isControl: true },
     { what: `wirescope frames, ${input}: peak memory`, value: (maxRSS * 1024) / 1e6, unit: 'MB' },
   ]
 }
