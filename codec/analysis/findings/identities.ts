@@ -74,7 +74,7 @@ function judgeFencing(transaction: Transaction, { session, time }: SeenFrame): F
 export const producerFenced: FindingRule = ({ list, model, report }) => ({
   error(frame, { code, name }) {
     const { session, asked } = frame
-    const transaction = model.transactions.all.get(asked?.facts.groups[0] ?? '')
+    const transaction = asked && model.transactions.all.get(asked.facts.groups[0] ?? '')
     if (!FENCING_ERRORS.includes(code) || !transaction || session.party.node !== undefined) return false
     const fencing = judgeFencing(transaction, frame)
     if (!fencing) return false
@@ -165,7 +165,7 @@ interface InstanceFields {
 /** An instance id passes to a restarted member without an error. Only two that run at once get one. */
 export const instanceFenced: FindingRule = ({ model, report }) => ({
   error(frame, { code, name }) {
-    const group = model.groups.all.get(frame.asked?.facts.groups[0] ?? '')
+    const group = model.groups.ofResponse(frame)
     const sent: Partial<InstanceFields> = frame.asked?.body ?? {}
     const id = sent.groupInstanceId ?? sent.instanceId
     if (!INSTANCE_ERRORS.includes(code) || !group || !id) return false

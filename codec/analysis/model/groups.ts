@@ -86,9 +86,14 @@ export class Groups {
     }
   }
 
+  /** @internal The group that a response's request named. Without the request it is unknown, and not the group with the empty name. */
+  ofResponse({ asked }: SeenFrame): Group | undefined {
+    return asked && this.all.get(asked.facts.groups[0] ?? '')
+  }
+
   takeResponse(frame: SeenFrame): void {
     const { apiKey, asked, facts, session } = frame
-    const group = this.all.get(asked?.facts.groups[0] ?? '')
+    const group = this.ofResponse(frame)
     const sent: Fields | undefined = asked?.body
     if (!group || !sent || apiKey === API.LeaveGroup || (sent.memberEpoch ?? 0) < 0) return
     const code = facts.errors[0]?.code
@@ -113,9 +118,9 @@ export class Groups {
    * @internal
    */
   takeCommit(frame: SeenFrame): void {
-    const { asked, facts, session } = frame
+    const { facts, session } = frame
     if (facts.errors[0]?.code !== ERROR.UNKNOWN_MEMBER_ID) return
-    const member = this.all.get(asked?.facts.groups[0] ?? '')?.members.findLast((one) => one.session === session)
+    const member = this.ofResponse(frame)?.members.findLast((one) => one.session === session)
     markExpelled(frame, member)
   }
 

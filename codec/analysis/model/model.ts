@@ -191,7 +191,7 @@ export class ClusterModel {
 
   #handleGroupResponse(frame: SeenFrame): void {
     this.groups.takeResponse(frame)
-    const group = this.groups.all.get(frame.asked?.facts.groups[0] ?? '')
+    const group = this.groups.ofResponse(frame)
     if (group?.protocol === 'classic') this.rounds.takeResponse(frame, group)
   }
 }
