@@ -279,6 +279,16 @@ const GUIDES: Readonly<Record<PlainCondition, ConditionGuide>> = {
     ],
   },
   ...DECODING_GUIDES,
+  'no-telemetry': {
+    name: 'The broker collects no client metrics',
+    routine: 'routine',
+    meaning:
+      'The client wanted to ask which metrics to send (KIP-714), but the broker does not offer that API. Producing and consuming are not affected.',
+    causes: [
+      { title: 'The broker has no plugin that receives client metrics, which is the default' },
+      { title: 'The broker is older than Kafka 3.7' },
+    ],
+  },
   'no-common-version': {
     name: 'No common version',
     routine: 'not-routine',

@@ -1,6 +1,8 @@
 /** Whole logs, made as docs/get-the-bytes.md says, against a capture of the same run. */
 import { readFileSync } from 'node:fs'
+import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
+import { explainText } from '../../explain/explain-text.ts'
 import { decodeFrame, hexDecode, valueOf } from '../../index.ts'
 import type { FrameLine } from '../../output/line-types.ts'
 import { readExchanges } from '../../public/read-capture.ts'
@@ -27,6 +29,16 @@ it.each(['java-producer', 'java-consumer', 'kafka-python-producer', 'kafka-pytho
   async (client) => {
     expect(capturedOf(client).length).toBeGreaterThan(5)
     expect(listExchanges(await readAll(`${client}.log`))).toEqual(listExchanges(capturedOf(client)))
+  },
+)
+
+it.each(['java', 'kafka-python', 'kafkajs'].flatMap((client) => [`${client}-producer`, `${client}-consumer`]))(
+  'the errors in the healthy log of %s can all be routine',
+  (client) => {
+    const { answers } = explainText(
+      gunzipSync(readFileSync(`codec/testdata/logs/recipes/${client}.log.gz`)).toString(),
+    )!
+    expect(answers.filter(({ routine }) => routine === 'not-routine')).toEqual([])
   },
 )
 
