@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs'
 
 export const RELEASES = ['a2f8dc3', 'fea7e06'] as const
 /** The releases with a `names.json` and a `commands.jsonl`. */
-export const CLI_RELEASES = [...RELEASES, '34350ba6', 'bd29b11f', '1.0.0'] as const
+export const CLI_RELEASES = [...RELEASES, '34350ba6', 'bd29b11f', '1.0.0', '1.1.0'] as const
 export type Release = (typeof RELEASES)[number]
 
 /** Later releases have only the formats that they added. */
-type Folder = Release | '267ac80' | '34350ba6' | 'bd29b11f' | '1.0.0' | 'a19d1d6d'
+type Folder = Release | '267ac80' | '34350ba6' | 'bd29b11f' | '1.0.0' | 'a19d1d6d' | '1.1.0'
 
 /** The content of `names.json`. */
 export interface Names {
