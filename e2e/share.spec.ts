@@ -259,6 +259,15 @@ for (const query of ['api/Produce/?v=9&values=example&embed', '?embed#hex=000000
     })
   })
 
+for (const [url, text] of [
+  ['?embed#hex=00000010001200000000000100066d792d617070', '"my-app"'],
+  ['api/Produce/?v=99&embed', 'Produce has no version 99'],
+] as const)
+  test(`the embed ${url} shows ${text}`, async ({ page }) => {
+    await page.goto(url)
+    await expect(page.locator('main.embed')).toContainText(text)
+  })
+
 test('bytes that are too large for a link are offered as a file, and an embed says so', async ({ page }) => {
   const header = { clientId: 'c'.repeat(30_000) }
   const topics = Array.from({ length: 40 }, () => ({ name: 't'.repeat(30_000) }))

@@ -54,14 +54,6 @@ test.each([
 })
 
 test.each([
-  [`?embed#hex=${HEX}`, '"my-app"'],
-  ['api/Produce/?v=99&embed', 'Produce has no version 99'],
-])('the embed %s shows %s', async (url, text) => {
-  await renderApp(url)
-  await waitFor(() => expect(document.querySelector('main')?.textContent).toContain(text))
-})
-
-test.each([
   ['api/Heartbeat/?side=response&tab=response', /^Heartbeat v\d+ response/, 'present=response'],
   [`?paste#hex=${HEX}`, /^ApiVersions v0 request/, 'present'],
 ])('the menu of %s presents the frame that is shown', async (url, title, parameter) => {
