@@ -10,7 +10,7 @@ import { flushWrites } from './ui/flush-writes.ts'
 import { LoadFailure } from './ui/load-code.ts'
 import { App } from './app.tsx'
 import { Embed, PAGES } from './page-table.tsx'
-import { rootUrl } from './routing/root-url.ts'
+import { hasManifest, rootUrl } from './routing/root-url.ts'
 import { beginVisits, FRONT_HREF } from './routing/router.ts'
 import './theme/fonts.css'
 import './theme/tokens.css'
@@ -53,7 +53,7 @@ function start(): void {
 
   // The service worker caches the site for offline use. The CLI serves its pages without a manifest, because what it shows
   // must never come from an older release.
-  if (import.meta.env.PROD && document.querySelector('link[rel="manifest"]'))
+  if (import.meta.env.PROD && hasManifest())
     addEventListener('load', () => setTimeout(() => void registerServiceWorker(), SERVICE_WORKER_DELAY_MS))
 
   const site = (

@@ -155,6 +155,27 @@ test('the code of an embed has the height of what it shows', async ({ page }) =>
   }
 })
 
+for (const url of ['api/ApiVersions/?v=0&embed', '?embed#hex=00000010001200000000000100066d792d617070'])
+  test(`the caption and the link of ${url} follow an edit`, async ({ page }) => {
+    await page.goto(url)
+    await page.locator('[data-path="header.clientId"] .field-box').click()
+    await page.keyboard.type('payments\n')
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('ApiVersions v0 request, 22 bytes')
+    await page.goto((await page.getByRole('link', { name: 'Open in Wirescope' }).getAttribute('href'))!)
+    await expect(page.getByRole('tree').first()).toContainText('"payments"')
+  })
+
+test('the dialog says that a page of the CLI cannot be embedded', async ({ page }) => {
+  await page.goto('api/Heartbeat/')
+  await share(page, 'Embed')
+  await expect(dialog(page).getByRole('textbox', { name: 'Code' })).toBeVisible()
+  await expect(dialog(page)).not.toContainText('cannot embed')
+  await page.reload()
+  await page.locator('link[rel=manifest]').evaluate((link) => link.remove())
+  await share(page, 'Embed')
+  await expect(dialog(page)).toContainText('cannot embed')
+})
+
 test('a small embed has undo, and keeps the explanation and Reset in view', async ({ page }) => {
   await page.setViewportSize({ width: 680, height: 330 })
   await page.goto('api/Heartbeat/?v=4&side=response&embed')

@@ -1,6 +1,7 @@
 /** The code that shows a story, a frame or a field inside another page. */
 import { framePicture } from '../../../codec/index.ts'
 import { linkSchemas, withSchemas } from '../../document/schema-link.ts'
+import { hasManifest } from '../../routing/root-url.ts'
 import { EmbedFigure, EmbedFooter } from '../../viewer/fields/embed-figure.tsx'
 import { CopyField, MAX_SAFE_URL_LENGTH } from './copy-field.tsx'
 import { describeSchemas } from './link-panel.tsx'
@@ -23,6 +24,17 @@ const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceA
 const iframeCode = (href: string, title: string, height: number): string =>
   `<iframe src="${escaped(href)}" title="${escaped(title)}" width="100%" height="${String(height)}" frameborder="0" loading="lazy"></iframe>`
 
+/** The CLI's pages can reach files and brokers, so its server forbids iframes. */
+function ServerNote() {
+  if (import.meta.env.DEV || hasManifest()) return null
+  return (
+    <p className="share-note">
+      Other pages cannot embed what the <code>wirescope</code> command serves. Replace {window.location.origin} in the
+      code with the URL of a hosted copy.
+    </p>
+  )
+}
+
 export interface EmbeddedStory {
   readonly href: string
   readonly title: string
@@ -39,6 +51,7 @@ export const StoryEmbedPanel = ({ href, title, what }: EmbeddedStory) => (
       </a>
     </p>
     <CopyField label="Code" frames={[]} showSecrets={false} text={iframeCode(href, title, STORY_HEIGHT_PX)} />
+    <ServerNote />
   </>
 )
 
@@ -65,6 +78,7 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: SharedF
         </a>
       </p>
       <CopyField label="Code" frames={[subject]} showSecrets={showSecrets} text={iframeCode(href, caption, size)} />
+      <ServerNote />
       {href.length > MAX_SAFE_URL_LENGTH && (
         <p className="share-note">Some programs truncate URLs of more than 8,000 characters. Use a picture there.</p>
       )}

@@ -57,7 +57,10 @@ export function listSharedFrames(shown: readonly ShownBytes[]): SharedFrame[] {
  * The URL that shows the frame or its part alone, without the site around it; undefined if the frame is too large for
  * one. Selected bytes are named by a field that has some of them, and by their offsets.
  */
-export function embedHref({ state, layout, part }: SharedFrame, showSecrets: boolean): string | undefined {
+export function embedHref(
+  { state, layout, part }: Pick<SharedFrame, 'state' | 'layout' | 'part'>,
+  showSecrets: boolean,
+): string | undefined {
   const { formats } = state
   const bytes = sharedBytes(state, showSecrets)
   const isField = part !== undefined && part.row >= 0

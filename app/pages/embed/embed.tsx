@@ -1,11 +1,13 @@
 /** The `?embed` page: one frame or one field inside another site's page, with a link back. */
 import { type ComponentType, type ReactNode, useLayoutEffect } from 'react'
-import { captionFor, getApi, type Layout, type Range, visibleText } from '../../../codec/index.ts'
-import { siteHrefOfEmbed } from '../../features/share/shared-frame.ts'
+import { captionFor, getApi, type Layout, type Range, sameBytes, visibleText } from '../../../codec/index.ts'
+import { embedHref, siteHrefOfEmbed } from '../../features/share/shared-frame.ts'
 import { LoadFailure, tryToLoad } from '../../ui/load-code.ts'
 import { EmbedFigure, EmbedFooter, EmbedReset } from '../../viewer/fields/embed-figure.tsx'
 import { type ByteDocument, createByteDocument } from '../../document/byte-document.ts'
 import { frameOf } from '../../document/examples.ts'
+import { linkSchemas, withSchemas } from '../../document/schema-link.ts'
+import { layoutWith, useDocument } from '../../document/shown-bytes.ts'
 import type { DocumentSource } from '../../document/source.ts'
 import { findBytesInUrl } from '../../routing/bytes-in-url.ts'
 import { decodeLink } from '../../features/share/link.ts'
@@ -13,9 +15,8 @@ import { pageTitle } from '../../text/page-title.ts'
 
 interface EmbeddedFrame {
   readonly document: ByteDocument
-  readonly layout: Layout
-  /** The row that is shown; 0 is the whole frame. */
-  readonly row: number
+  /** The path of what is shown; empty for the whole frame. */
+  readonly path: string
   /** Limits the embed to this byte range, which need not be that of a row. */
   readonly bytes?: Range
 }
@@ -35,7 +36,7 @@ async function loadEmbeddedFrame(url: UrlParts): Promise<EmbeddedFrame> {
   const at = query.get('at') ?? ''
   for (const one of [layout, ...opened.flatMap((inside) => inside.layout ?? [])]) {
     const row = at === '' ? 0 : one.row(at)
-    if (row >= 0) return { document, layout: one, row, ...bytesIn(query, one) }
+    if (row >= 0) return { document, path: one.path(row), ...bytesIn(query, one) }
   }
   throw new Error(`This frame has no ${visibleText(at.replace(/^body\./, ''))}.`)
 }
@@ -78,17 +79,22 @@ export async function loadEmbed(): Promise<ComponentType<EmbedProps>> {
   }
 }
 
-function Embed({ document, layout, row, bytes, onInteractive }: EmbeddedFrame & EmbedProps) {
-  const range = bytes ?? { start: layout.start(row), end: layout.end(row) }
-  const isPart = row > 0 || bytes !== undefined
-  const name = bytes ? '' : layout.name(row)
+function Embed({ document, path, bytes, onInteractive }: EmbeddedFrame & EmbedProps) {
+  const state = useDocument(document, (whole) => whole)
+  const layout = layoutWith(state, path)
+  const row = layout.row(path)
+  const field = row > 0 ? { row, start: layout.start(row), end: layout.end(row), name: layout.name(row) } : undefined
+  const part = bytes ? { ...bytes, row: -1, name: '' } : field
+  const isEdited = !sameBytes(state.bytes, document.original.bytes)
+  const editedHref = isEdited ? embedHref({ state, layout, ...(part && { part }) }, false) : undefined
   return (
     <Frame
-      status={<EmbedReset document={document} />}
-      title={captionFor(document.original.spec, layout, isPart ? { ...range, name } : undefined)}
+      status={isEdited && <EmbedReset document={document} />}
+      title={captionFor(state.spec, layout, part)}
+      href={editedHref && withSchemas(editedHref, linkSchemas([state]))}
       onInteractive={onInteractive}
     >
-      <EmbedFigure document={document} path={layout.path(row)} bytes={bytes} />
+      <EmbedFigure document={document} path={path} bytes={bytes} />
     </Frame>
   )
 }
@@ -96,20 +102,24 @@ function Embed({ document, layout, row, bytes, onInteractive }: EmbeddedFrame & 
 interface FrameProps extends EmbedProps {
   /** The caption, or the error message if nothing can be shown. */
   readonly title: string
+  /** The URL of an embed with the reader's edits. */
+  readonly href?: string | undefined
   readonly status?: ReactNode
   readonly children?: ReactNode
 }
 
-function Frame({ title, status, children, onInteractive }: FrameProps) {
+function Frame({ title, href = window.location.href, status, children, onInteractive }: FrameProps) {
   useLayoutEffect(() => {
     document.title = pageTitle({ page: 'embed', caption: title })
+  }, [title])
+  useLayoutEffect(() => {
     document.documentElement.removeAttribute('data-other')
     onInteractive()
-  }, [title, onInteractive])
+  }, [onInteractive])
   return (
     <main className="embed">
       {children}
-      <EmbedFooter href={siteHrefOfEmbed(window.location.href)}>
+      <EmbedFooter href={siteHrefOfEmbed(href)}>
         <h1>{title}</h1>
         {status}
       </EmbedFooter>

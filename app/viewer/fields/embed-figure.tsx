@@ -1,7 +1,7 @@
 /** What an embed shows. The share dialog previews it with the same parts, because the CLI's server forbids iframes. */
 import { useMemo, useState, type ReactNode } from 'react'
 import { withRowLabels } from '../../text/row-labels.ts'
-import { bySeverity, formatProblem, frameParts, isBroken, sameBytes, type Range } from '../../../codec/index.ts'
+import { bySeverity, formatProblem, frameParts, isBroken, type Range } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { layoutWith, useDocument } from '../../document/shown-bytes.ts'
 import { FramesLegend } from '../legend.tsx'
@@ -53,8 +53,6 @@ export function EmbedFigure({ document, path, bytes, isReadOnly = false }: Embed
 
 /** Says that the bytes are no longer the author's. It belongs in the footer, which stays in view. */
 export function EmbedReset({ document }: Pick<EmbedFigureProps, 'document'>) {
-  const isEdited = useDocument(document, (state) => !sameBytes(state.bytes, document.original.bytes))
-  if (!isEdited) return null
   return (
     <p>
       Edited.{' '}
