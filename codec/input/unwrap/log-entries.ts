@@ -13,7 +13,9 @@ import { lastNotAfter, type LineOrigin, type SourceText } from '../source-text.t
 import { createLeaf, type Literal, type LiteralMember, matchAt, parseLiteral } from '../tools/literal.ts'
 import { matchShapes, MAY_HAVE_OBJECTS, SHAPES } from '../tools/shapes.ts'
 
-const MESSAGE_NAME = /^(?:@?(?:formatted|rendered|short_?)?message|msg|@m|log|line|text(?:Payload)?|body|event|_raw)$/i
+const MESSAGE_NAMES = '@?(?:formatted|rendered|short_?)?message|msg|@m|log|line|text(?:Payload)?|body|event|_raw'
+const MESSAGE_NAME = new RegExp(`^(?:${MESSAGE_NAMES})$`, 'i')
+const MESSAGE_MEMBER = new RegExp(`(?:${MESSAGE_NAMES})["']?\\s*[:=]`, 'i')
 const TIME_NAME = /^(?:[@_]*(?:realtime_)?time(?:_?stamp)?(?:Millis|UnixNano)?|@?ts?|date(?:time)?|asctime)$/i
 const CONTAINER_NAME = /^_?(?:container(?:[._]?(?:name|id))?|docker_id|pod(?:_?name)?|host(?:_?name)?)$/i
 /** Besides a time, these tell an entry from a record's value that has a message. */
@@ -43,6 +45,9 @@ interface Entry extends Range {
 
 /** `starts` are those of the lines that may be entries. Undefined if there is nothing to unwrap. */
 export function withoutEntries({ text }: SourceText, starts: readonly number[]): ChangedText | undefined {
+  // Spares other JSON Lines, such as printed records, from being parsed twice.
+  const mayHaveContent = starts.length > 0 && (MESSAGE_MEMBER.test(text) || ESCAPED_ENTRY.test(text))
+  if (!mayHaveContent) return undefined
   const entries: Entry[] = []
   for (const start of starts)
     for (let at = start, entry; at >= (entries.at(-1)?.end ?? 0) && (entry = parseEntry(text, at)); at = entry.end)
