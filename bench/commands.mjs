@@ -1,11 +1,13 @@
 /** Measures the CLI as a whole process, alone and against tshark. */
 import { spawnSync } from 'node:child_process'
 import { CLI } from './build.mjs'
+import { mean, meetOtherBuild } from './measure.mjs'
 
 export const ROUNDS = 3
 
 /** The resource usage of one run of the CLI. */
 export function measureUsage(args) {
+  meetOtherBuild()
   const report = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`
   const { status, stderr } = spawnSync(process.execPath, ['--import', report, CLI, ...args], {
     encoding: 'utf8',
@@ -15,12 +17,12 @@ export function measureUsage(args) {
   return JSON.parse(stderr.trim().split('\n').at(-1))
 }
 
-/** The lowest CPU time and peak memory of several runs. */
-export function bestUsage(args) {
+/** The mean CPU time and peak memory of several runs. */
+export function meanUsage(args) {
   const rounds = Array.from({ length: ROUNDS }, () => measureUsage(args))
   return {
-    seconds: Math.min(...rounds.map((one) => one.userCPUTime + one.systemCPUTime)) / 1e6,
-    megabytes: (Math.min(...rounds.map((one) => one.maxRSS)) * 1024) / 1e6,
+    seconds: mean(rounds.map((one) => one.userCPUTime + one.systemCPUTime)) / 1e6,
+    megabytes: (mean(rounds.map((one) => one.maxRSS)) * 1024) / 1e6,
   }
 }
 
@@ -32,7 +34,7 @@ export function isInstalled(program) {
 }
 
 /**
- * Runs `wirescope frames` and tshark alternately, and takes the best times of each. `check` first gets tshark's command
+ * Runs `wirescope frames` and tshark alternately, and takes the mean times of each. `check` first gets tshark's command
  * line, and throws unless it does the same work. `goal` is how many times as fast as tshark it should be.
  */
 export function compareWithTshark(
@@ -47,8 +49,8 @@ export function compareWithTshark(
   check?.(commands[1])
   const rounds = Array.from({ length: ROUNDS }, () => commands.map(timeCommand))
   const [ours, theirs] = commands.map((_, i) => ({
-    value: Math.min(...rounds.map((round) => round[i].cpu)),
-    clock: Math.min(...rounds.map((round) => round[i].wall)),
+    value: mean(rounds.map((round) => round[i].cpu)),
+    clock: mean(rounds.map((round) => round[i].wall)),
   }))
   const what = `wirescope frames, ${input}`
   return [
@@ -68,6 +70,7 @@ export function compareWithTshark(
 
 /** CPU time and wall time of a command, in seconds. Node does not report the CPU time of a child process, so bash does. */
 function timeCommand(command) {
+  meetOtherBuild()
   const script = `LC_NUMERIC=C; TIMEFORMAT='%U %S %R'; time "$@" > /dev/null`
   // With this variable, Node parses a file of certificates at every start.
   const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined }

@@ -3,6 +3,7 @@
  * On a busy machine this is steadier than wall time, whose minimum is reported beside it.
  */
 // @ts-check
+import { readSync, writeSync } from 'node:fs'
 
 const ROUNDS = 16
 const WARM_UP_MS = 400
@@ -12,6 +13,7 @@ const WARM_UP_MS = 400
 const SAMPLE_MS = 12
 /** The `maxRatio` of every time and amount of memory that has none of its own. */
 const MAX_RATIO = 1.1
+const PEER_FD = process.env['BENCH_PEER_FD']
 const COST_UNIT = /^([µm]?s|Mi?B|MB of memory)$/
 
 /** @typedef {{ name: string, run: () => unknown, digest?: (result: any) => string }} Contender */
@@ -24,6 +26,19 @@ const COST_UNIT = /^([µm]?s|Mi?B|MB of memory)$/
  *
  * @typedef {{ what: string, against?: string, value: number, clock?: number, unit: string, goal?: number, maxRatio?: number, isLeast?: boolean, cost?: number, isControl?: boolean }} Row
  */
+
+/**
+ * Waits until the process of the other build gets here too, or has ended. Otherwise the faster one runs ahead, and the two are
+ * measured at different times. `run.mjs` connects them.
+ */
+export function meetOtherBuild() {
+  if (PEER_FD === undefined) return
+  writeSync(Number(PEER_FD), '.')
+  readSync(Number(PEER_FD), Buffer.alloc(1))
+}
+
+/** @param {readonly number[]} values */
+export const mean = (values) => values.reduce((sum, value) => sum + value) / values.length
 
 /** Milliseconds of CPU time since `before`. @param {NodeJS.CpuUsage} [before] */
 export function cpuTime(before) {
@@ -39,7 +54,8 @@ async function measureCalls(run, count) {
 }
 
 /**
- * The first quartile of the CPU times of each contender, and its best wall time.
+ * The first quartile of the CPU times of each contender, and its best wall time. Beside another build the mean counts:
+ * slow rounds hit both alike, whereas their quartiles can come from different rounds.
  *
  * @param {readonly Contender[]} contenders
  * @returns {Promise<Map<string, Times>>} by name
@@ -54,11 +70,15 @@ export async function measure(contenders, rounds = ROUNDS) {
     all.push({ name, run, count: Math.max(1, Math.round(SAMPLE_MS / fastest)), times: /** @type {Times[]} */ ([]) })
   }
   for (let round = 0; round < rounds; round++)
-    for (const { run, count, times } of all) times.push(await measureCalls(run, count))
+    for (const { run, count, times } of all) {
+      meetOtherBuild()
+      times.push(await measureCalls(run, count))
+    }
   return new Map(
     all.map(({ name, times }) => {
       const cpu = times.map((time) => time.cpu).sort((a, b) => a - b)
-      return [name, { cpu: cpu[Math.floor(rounds / 4)] ?? NaN, wall: Math.min(...times.map(({ wall }) => wall)) }]
+      const typical = PEER_FD === undefined ? cpu[Math.floor(rounds / 4)] : mean(cpu)
+      return [name, { cpu: typical ?? NaN, wall: Math.min(...times.map(({ wall }) => wall)) }]
     }),
   )
 }

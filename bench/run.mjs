@@ -40,7 +40,10 @@ const GROUPS = [
 ]
 /** `keys` compares the builds itself, and the others measure this checkout's sources. */
 const RUN_ONCE = ['keys', 'values', 'verdict']
+/** The pipe on which the two builds wait for each other. */
+const PEER_FD = 3
 
+/** @typedef {import('node:net').Socket} Socket */
 /** @typedef {import('./measure.mjs').Row} Row */
 
 const { json, only, group, against } = parseArgs({
@@ -72,25 +75,38 @@ async function printAll(wanted) {
 
 /** @param {string} name @returns {Promise<Row[]>} */
 async function measureGroup(name) {
-  if (against === undefined || RUN_ONCE.includes(name)) return rowsOf(name)
+  if (against === undefined || RUN_ONCE.includes(name)) return rowsOf(name, startGroup(name))
   const pin = spawnSync('taskset', ['-c', '0', 'true']).status === 0 ? ['taskset', '-c', '0'] : []
-  const [own, other] = await Promise.all([rowsOf(name, undefined, pin), rowsOf(name, resolve(against), pin)])
+  const children = [undefined, resolve(against)].map((build) =>
+    startGroup(name, { BENCH_BUILD: build, BENCH_PEER_FD: String(PEER_FD) }, pin),
+  )
+  const [left, right] = /** @type {[Socket, Socket]} */ (children.map(({ stdio }) => stdio[PEER_FD]))
+  forward(left, right)
+  forward(right, left)
+  const [own = [], other = []] = await Promise.all(children.map((child) => rowsOf(name, child)))
   // Wall times on a shared core say nothing.
   return withBuildRatios(own, other).map(({ clock: _, ...row }) => row)
+}
+
+/** If one build fails, the other goes on alone, and `rowsOf` reports it. @param {Socket} from @param {Socket} to */
+function forward(from, to) {
+  from.on('data', (data) => to.writable && to.write(data))
+  for (const event of ['end', 'error']) from.on(event, () => to.end())
 }
 
 /**
  * In a process of its own, so that no group pays for the garbage and the compiled code of another.
  *
- * @param {string} name @param {string} [build] @param {readonly string[]} [pin] @returns {Promise<Row[]>}
+ * @param {string} name @param {NodeJS.ProcessEnv} [env] @param {readonly string[]} [pin]
  */
-async function rowsOf(name, build, pin = []) {
+function startGroup(name, env = {}, pin = []) {
   const [program, ...args] = [...pin, process.execPath, fileURLToPath(import.meta.url), '--group', name]
-  const child = spawn(program, args, {
-    stdio: ['ignore', 'pipe', 'inherit'],
-    env: { ...process.env, BENCH_BUILD: build },
-  })
-  const [stdout, [status]] = await Promise.all([text(child.stdout), once(child, 'exit')])
+  return spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit', 'pipe'], env: { ...process.env, ...env } })
+}
+
+/** @param {string} name @param {import('node:child_process').ChildProcess} child @returns {Promise<Row[]>} */
+async function rowsOf(name, child) {
+  const [stdout, [status]] = await Promise.all([text(/** @type {Socket} */ (child.stdout)), once(child, 'exit')])
   if (status === 0) return JSON.parse(stdout)
   console.error(`The group ${name} failed, so its rows are not in the table.`)
   process.exitCode = 1

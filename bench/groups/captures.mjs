@@ -6,8 +6,8 @@ import { mkdtempSync, openSync, readSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { FrameList, readConversation } from '../build.mjs'
-import { bestUsage, compareWithTshark } from '../commands.mjs'
-import { cpuTime } from '../measure.mjs'
+import { meanUsage, compareWithTshark } from '../commands.mjs'
+import { cpuTime, meetOtherBuild } from '../measure.mjs'
 import { writeCapture } from '../write-capture.mjs'
 
 const MEGABYTES = 500
@@ -42,7 +42,7 @@ export async function rows() {
 
 /** Measures `wirescope summary` as a whole process. */
 function summarise(file) {
-  const { seconds, megabytes } = bestUsage(['summary', file])
+  const { seconds, megabytes } = meanUsage(['summary', file])
   const what = `wirescope summary, ${MEGABYTES} MB`
   return [
     { what, value: seconds, unit: 's', maxRatio: 1 },
@@ -61,6 +61,7 @@ async function index(name) {
       if (list.length > 0) first ??= performance.now() - started
     }
   }
+  meetOtherBuild()
   const before = process.cpuUsage()
   const started = performance.now()
   await readConversation({ name, chunks: chunks() }, list)

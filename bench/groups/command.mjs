@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { CLI, encodeFrame, encodeRecords } from '../build.mjs'
+import { meetOtherBuild } from '../measure.mjs'
 
 /** Makes the process print its CPU time when it exits. */
 const REPORT = 'data:text/javascript,process.on("exit",()=>process.stderr.write(JSON.stringify(process.cpuUsage())))'
@@ -23,6 +24,7 @@ async function produceRequest(count) {
 
 /** CPU time and wall time of one run of the CLI, in seconds. */
 function run(args) {
+  meetOtherBuild()
   const start = performance.now()
   const { status, stderr } = spawnSync(process.execPath, ['--import', REPORT, CLI, ...args], {
     stdio: ['ignore', 'ignore', 'pipe'],

@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url'
 import { runnerImport } from 'vite'
 import { diagnose } from '../build.mjs'
-import { cpuTime } from '../measure.mjs'
+import { cpuTime, meetOtherBuild } from '../measure.mjs'
 
 /** For each source of frames and each number of mistakes. */
 const TRIALS = 1000
@@ -77,6 +77,7 @@ function times(frames) {
   return [true, false].flatMap((isKnown) => {
     const sorted = trials
       .map(({ broken, known }) => {
+        meetOtherBuild()
         const before = process.cpuUsage()
         diagnose(broken, isKnown ? known : {})
         return cpuTime(before)

@@ -7,12 +7,14 @@ import { fileURLToPath } from 'node:url'
 import { encodeRecords } from '../build.mjs'
 import { bombs } from '../hostile-streams.mjs'
 import { sampleRecords } from '../input.mjs'
+import { meetOtherBuild } from '../measure.mjs'
 import { batchOf } from '../wirescope.mjs'
 
 const CHILD = fileURLToPath(new URL('../hostile-child.mjs', import.meta.url))
 const CODECS = ['gzip', 'snappy', 'lz4', 'zstd']
 
 function run(mode, bytes) {
+  meetOtherBuild()
   const { status, stdout, stderr } = spawnSync(process.execPath, [CHILD, mode], { input: bytes, encoding: 'utf8' })
   if (status !== 0) throw new Error(stderr.trim() || `the process ended with ${status}`)
   return JSON.parse(stdout)

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { CLI } from '../build.mjs'
-import { bestUsage, compareWithTshark, isInstalled } from '../commands.mjs'
+import { meanUsage, compareWithTshark, isInstalled } from '../commands.mjs'
 import { RARE_TEXT, writeMix } from '../write-mix.mjs'
 
 const SIZE = 52e6
@@ -30,7 +30,7 @@ export async function rows() {
       }),
       ...['records', 'summary', 'frames'].map((command) => ({
         what: `wirescope ${command}, ${INPUT}`,
-        value: bestUsage([command, file]).seconds,
+        value: meanUsage([command, file]).seconds,
         unit: 's',
         maxRatio: 1,
       })),

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { encodeFrame, encodeRecords, getApi } from '../build.mjs'
-import { bestUsage } from '../commands.mjs'
+import { meanUsage } from '../commands.mjs'
 
 /** @typedef {(client: number, api: string, version: number, request: object, response: object) => void} Call */
 
@@ -107,7 +107,7 @@ export function rows() {
           file,
           record((call) => play(call, size)),
         )
-        return bestUsage(['summary', file])
+        return meanUsage(['summary', file])
       })
       const what = `wirescope summary, ${count.toLocaleString('en')} ${subject}`
       return [

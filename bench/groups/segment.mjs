@@ -4,6 +4,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { CLI, encodeRecords } from '../build.mjs'
+import { meetOtherBuild } from '../measure.mjs'
 import { kafkaProblem, LIBRARIES } from '../../scripts/kafka/installed.mjs'
 
 const REPORT_MEMORY = 'data:text/javascript,process.on("exit",()=>console.error(process.resourceUsage().maxRSS))'
@@ -38,6 +39,7 @@ async function writeSegment(file) {
 
 /** Seconds, as bash measures them. The output goes to a file, and must have every record. */
 function run(command, output, count) {
+  meetOtherBuild()
   const script = 'TIMEFORMAT="%R %U %S"; time "$@" > "$0" && grep -c @shop.example "$0"'
   const { stdout, stderr } = spawnSync('bash', ['-c', script, output, ...command], {
     encoding: 'utf8',

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { encodeFrame, parseInput } from '../build.mjs'
-import { bestUsage } from '../commands.mjs'
+import { meanUsage } from '../commands.mjs'
 import { measure } from '../measure.mjs'
 
 const frameOf = (correlationId) =>
@@ -54,7 +54,7 @@ function measureLog() {
   try {
     const file = join(folder, 'client.log')
     writeFileSync(file, `${log}\n`.repeat(Math.ceil(LOG_BYTES / log.length)))
-    const { seconds } = bestUsage(['frames', file])
+    const { seconds } = meanUsage(['frames', file])
     return { what: 'wirescope frames, a Java client’s log of 10 MB', value: seconds, unit: 's', maxRatio: 1.15 }
   } finally {
     rmSync(folder, { recursive: true })

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { encodeRecords } from '../build.mjs'
 import { measureUsage, ROUNDS } from '../commands.mjs'
+import { mean } from '../measure.mjs'
 
 const COUNT = 20_000
 const BATCH_RECORDS = 100
@@ -55,7 +56,7 @@ export async function rows() {
     })
     const rounds = Array.from({ length: ROUNDS }, () => files.map((file) => measureUsage(['records', file])))
     const [segment, ...tools] = files.map(
-      (_, i) => Math.min(...rounds.map((round) => round[i].userCPUTime + round[i].systemCPUTime)) / 1e6,
+      (_, i) => mean(rounds.map((round) => round[i].userCPUTime + round[i].systemCPUTime)) / 1e6,
     )
     return Object.keys(TOOLS).flatMap((name, i) => {
       const what = `wirescope records, 20,000 records from ${name}`
