@@ -280,7 +280,7 @@ const GUIDES: Readonly<Record<PlainCondition, ConditionGuide>> = {
   },
   ...DECODING_GUIDES,
   'no-telemetry': {
-    name: 'The broker collects no client metrics',
+    name: 'No client metrics',
     routine: 'routine',
     meaning:
       'The client wanted to ask which metrics to send (KIP-714), but the broker does not offer that API. Producing and consuming are not affected.',

@@ -121,6 +121,7 @@ const WITHOUT_CODE = [
     'org.apache.kafka.common.errors.UnsupportedVersionException: The node does not support SHARE_FETCH',
     'no-common-version',
   ],
+  ['UnsupportedVersionException: The node does not support GET_TELEMETRY_SUBSCRIPTIONS', 'no-telemetry'],
   [`${RDKAFKA}Protocol read buffer underflow for ApiVersion v3 at 3/6`, 'version-fallback'],
   [`${RDKAFKA}Protocol parse failure for Fetch v11 at 60/64`, 'unreadable-response'],
   [`${JAVA}SchemaException: Error reading field 'brokers': Error reading array of size 1`, 'unreadable-response'],
