@@ -165,6 +165,17 @@ for (const url of ['api/ApiVersions/?v=0&embed', '?embed#hex=0000001000120000000
     await expect(page.getByRole('tree').first()).toContainText('"payments"')
   })
 
+test('an edited embed of the example opens beside the response of the example', async ({ page }) => {
+  await page.goto('api/Metadata/?v=1&values=example&embed')
+  await page.locator('[data-path="header.clientId"] .field-box').click()
+  await page.keyboard.type('edited-client\n')
+  await expect(page.getByRole('button', { name: 'Reset' })).toBeVisible()
+  await page.goto((await page.getByRole('link', { name: 'Open in Wirescope' }).getAttribute('href'))!)
+  await expect(page.getByRole('tree').first()).toContainText('"edited-client"')
+  await page.getByRole('tab', { name: 'Response' }).click()
+  await expect(page.getByRole('tree').last()).toContainText('9092')
+})
+
 test('the dialog says that a page of the CLI cannot be embedded', async ({ page }) => {
   await page.goto('api/Heartbeat/')
   await share(page, 'Embed')

@@ -21,6 +21,8 @@ import { findBytesInUrl } from '../../routing/bytes-in-url.ts'
 import { encodeLink } from './link.ts'
 import { MAX_LINK_BYTES } from '../../document/link-fragment.ts'
 import { isWholeFrame } from './open-exchange.ts'
+import { currentUrl } from '../../routing/browser-history.ts'
+import { requestsExample } from '../../routing/route-of.ts'
 import { apiHref, absoluteUrl } from '../../routing/router.ts'
 
 /** A frame, or a part of one. */
@@ -80,11 +82,12 @@ export function embedHref(
   const filling = (['smallest', 'example'] as const).find((one) =>
     sameBytes(frameOf(one, api, side, version), state.bytes),
   )
+  const startsFromExample = filling === undefined ? requestsExample(currentUrl().search) : filling === 'example'
   const { search, hash, omitted } = encodeLink({
     api: api.name,
     version,
     side,
-    ...(filling === 'example' && { filling }),
+    ...(startsFromExample && { filling: 'example' }),
     ...(filling === undefined && { [side]: bytes }),
     ...(at !== undefined && { at }),
     open: opened.map(({ path }) => ({ side, path })),
