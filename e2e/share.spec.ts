@@ -169,11 +169,13 @@ test('an edited embed of the example opens beside the response of the example', 
   await page.goto('api/Metadata/?v=1&values=example&embed')
   await page.locator('[data-path="header.clientId"] .field-box').click()
   await page.keyboard.type('edited-client\n')
+  await page.locator('[data-path="header.correlationId"] .field-box').click()
+  await page.keyboard.type('4711\n')
   await expect(page.getByRole('button', { name: 'Reset' })).toBeVisible()
   await page.goto((await page.getByRole('link', { name: 'Open in Wirescope' }).getAttribute('href'))!)
   await expect(page.getByRole('tree').first()).toContainText('"edited-client"')
   await page.getByRole('tab', { name: 'Response' }).click()
-  await expect(page.getByRole('tree').last()).toContainText('9092')
+  await expect(page.getByRole('tree').last()).toContainText(/4711.*9092/)
 })
 
 test('the dialog says that a page of the CLI cannot be embedded', async ({ page }) => {

@@ -83,17 +83,26 @@ export function embedHref(
     sameBytes(frameOf(one, api, side, version), state.bytes),
   )
   const startsFromExample = filling === undefined ? requestsExample(currentUrl().search) : filling === 'example'
+  const response =
+    side === 'request' && withIdOf(bytes, frameOf(startsFromExample ? 'example' : 'smallest', api, 'response', version))
   const { search, hash, omitted } = encodeLink({
     api: api.name,
     version,
     side,
     ...(startsFromExample && { filling: 'example' }),
-    ...(filling === undefined && { [side]: bytes }),
+    ...(filling === undefined && { [side]: bytes, ...(response && { response }) }),
     ...(at !== undefined && { at }),
     open: opened.map(({ path }) => ({ side, path })),
     formats: [...formats].map(([path, format]) => ({ side, path, format })),
   })
   return omitted === undefined ? absoluteUrl(apiHref(api.name, `${search}${range}&embed`)) + hash : undefined
+}
+
+/** A copy of the response with the request's correlation id; undefined if it has that already. */
+function withIdOf(request: Uint8Array, response: Uint8Array): Uint8Array | undefined {
+  const copy = response.slice()
+  copy.set(request.subarray(8, 12), 4)
+  return sameBytes(copy, response) ? undefined : copy
 }
 
 /** The page of the site that shows the same as an embed. */
