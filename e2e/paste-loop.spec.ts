@@ -185,6 +185,17 @@ test('a secret that is pasted into the box is hidden', async ({ page }) => {
   await expect(page.getByRole('main')).not.toContainText('hunter2')
 })
 
+test('a paste that hides the text can be undone and redone', async ({ page }) => {
+  await paste(page, FIXED)
+  await box(page).press('Control+a')
+  await pressPaste(page, `sasl.password=hunter2\n${FIXED}`)
+  await expect(page.getByRole('button', { name: 'Show text' })).toBeFocused()
+  await page.keyboard.press('Control+z')
+  await expect(box(page)).toHaveValue(FIXED)
+  await page.keyboard.press('Control+Shift+z')
+  await expect(page.getByRole('button', { name: 'Show text' })).toBeFocused()
+})
+
 test('a truncated frame has one fault, until its rest is pasted', async ({ page }) => {
   const frame = hexEncode(exampleFrame(getApi('Produce')!, 'request', 9))
   await paste(page, frame.slice(0, 300))

@@ -68,7 +68,13 @@ export function TextEditor({ shown, item, children }: TextEditorProps) {
     return (
       <div className="paste-source is-masked">
         The text is hidden because it holds a password or a token.
-        <Button id={PASTE_FIELD} variant="line" ref={takeLostFocus} onClick={() => setRevealed(true)}>
+        <Button
+          id={PASTE_FIELD}
+          variant="line"
+          ref={takeLostFocus}
+          onKeyDown={undoOnKey}
+          onClick={() => setRevealed(true)}
+        >
           Show text
         </Button>
       </div>
