@@ -65,7 +65,7 @@ function readRecords(source: SourceText, find: RecordFinder, forced: InputForm |
     const parts = shape && toRecordChunks(source, literal, shape, note)
     if (parts) {
       form ??= shape.form
-      chunks.push(...parts)
+      chunks.push(...(shape.form === form ? parts : parts.map((part) => ({ ...part, form: shape.form }))))
     } else skips.addTrimmed(literal.start, literal.end, 'damaged-record')
   }
   skipTo(source.text.length)

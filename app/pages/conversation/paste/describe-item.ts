@@ -58,7 +58,8 @@ function describeRecords({ index, count }: PasteItem, { found }: ShownText): Ite
   const frames = found!.frames.slice(index, index + count)
   const [first] = frames as [FoundFrame]
   const records = countRecords(frames)
-  const origin = describeOrigin(found!, first)
+  const hasOneForm = frames.every((frame) => formOf(found!, frame) === formOf(found!, first))
+  const origin = hasOneForm ? describeOrigin(found!, first) : 'in several forms'
   const notes = [!first.sure && 'best guess', frames.some((frame) => withEdits(frame) !== frame) && 'edited since']
   if (records === 1 && !first.printed) return { name: 'Key or value', notes, origin }
   if (records === 1 && !found!.hasSecrets)

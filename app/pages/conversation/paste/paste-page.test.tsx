@@ -44,6 +44,14 @@ const expectTitle = (title: string) => waitFor(() => expect(texts('h1')).toEqual
 
 const ROW = '.paste-items [role=option]'
 
+it('names no single origin for records of different tools', async () => {
+  const lines = readMixed('frames-record-and-error').split('\n')
+  const fromKcat = { topic: 'orders', partition: 0, offset: 5, tstype: 'create', ts: 1, key: 'a', payload: 'open' }
+  await paste([lines[4], JSON.stringify(fromKcat), lines[5]].join('\n'))
+  await expectTitle('2 records and 1 error message')
+  expect(texts(ROW)[0]).toBe('Line 1 2 records orders in several forms')
+})
+
 it('lists the frames, the record and the error of one text, and shows the error', async () => {
   await paste(readMixed('frames-record-and-error'))
   await expectTitle('2 frames, 1 record and 1 error message')
