@@ -128,7 +128,7 @@ const quotesSingleBytes = (found: NonNullable<ReaderResult>): boolean =>
   !('problem' in found) &&
   found.chunks.length > 1 &&
   found.chunks.every(({ bytes }) => bytes.length === 1) &&
-  found.skipped.length > 0
+  found.skipped.some(({ why }) => why !== 'stream-header')
 
 /** Other forms in which the text gives other bytes, and not only from a small part of it. */
 export function alternativesTo(source: SourceText, found: NonNullable<ReaderResult>): InputForm[] {

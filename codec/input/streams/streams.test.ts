@@ -81,6 +81,17 @@ describe('a followed stream', () => {
     )
   })
 
+  it('can have a single byte from each side', () => {
+    const text = yaml([
+      [0, Uint8Array.of(7)],
+      [1, Uint8Array.of(8)],
+    ])
+    expect(turnsIn(text)).toEqual([
+      ['client', '07'],
+      ['server', '08'],
+    ])
+  })
+
   const exchange: Packet[] = [
     [0, Uint8Array.of(0, 0, 0, 2, 0xab, 0xcd)],
     [1, Uint8Array.of(0, 0, 0, 1, 0xef)],
