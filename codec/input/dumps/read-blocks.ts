@@ -211,6 +211,8 @@ class BlockReader {
     if (distance <= byteCount || (mayBeTrimmed && distance <= Math.max(16, this.#rowSize))) this.#emitRow(distance)
     else {
       if (row.words !== this.#row.words || row.colon !== this.#row.colon) return false
+      const isStrayNumber = last && row.line > this.#row.line + 1 && !this.#starred && !this.#omission
+      if (isStrayNumber) return false
       const size = this.#rowSize > 0 && this.#rowSize <= byteCount ? this.#rowSize : this.#size()
       const beside = row.line === this.#row.line + 1 && distance <= (this.#rowSize || 64)
       if (beside && size < distance) this.#recordBadCell()

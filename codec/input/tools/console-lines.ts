@@ -108,7 +108,8 @@ function findEscapedValues(source: SourceText): ConsoleRecord[] {
   const startAlike = values.every((value) =>
     first === '\\x00' ? REGISTRY_PREFIX.test(value) : value.startsWith(first),
   )
-  const areValues = isFromConsumer(source) || (ESCAPE.test(first) && startAlike)
+  const areLiteralsInLog = lines.length > findTotal(source) && !printed.some(hasBareEscape)
+  const areValues = (isFromConsumer(source) && !areLiteralsInLog) || (ESCAPE.test(first) && startAlike)
   return areValues && !isFrame(values.join('')) ? lines.map((line) => toValueRecord(source, line)) : []
 }
 
