@@ -19,12 +19,17 @@ const END = '(?:[ \\t]|$)'
 /** What follows the level: Spring's process id, threads, the logger. */
 const AFTER_LEVEL = `(?: {1,3}\\d{1,7} ---)?(?:${GAP}${THREAD}(?=[ \\t])){0,3}(?:${GAP}${LOGGER_NAME}(?=${END})|:| [-|](?= ))?`
 const BEFORE_LEVEL = `(?:${THREAD}${GAP}|[\\w.]{1,80} - ){0,2}`
+const LOG_FILE = '[\\w./\\\\-]{1,200}\\.(?:log|txt|out|jsonl?)(?:\\.\\d{4}(?:-\\d\\d){2,3}(?=:|-\\d+-)|\\.\\d{1,12})?'
+/** Not the start of a time or a date. */
+const LINE_NUMBER = '[1-9]\\d{0,8}(?::(?!\\d\\d:\\d\\d[., ])|-(?!\\d\\d-\\d\\d[T ]))'
 
 export interface KnownPrefix {
   /** Sticky. */
   readonly pattern: RegExp
   /** Whether a key can look the same, so that it counts only if it is the same on several lines. */
   readonly mustRepeat?: true
+  /** Whether it ends with a line number, so that it counts only if the numbers rise. */
+  readonly isNumbered?: true
   /** Who adds it. A container's prefix tells replicas apart. A logger's prefix can also be the start of a record's value. */
   readonly of?: 'container' | 'logger'
 }
@@ -51,10 +56,9 @@ export const KNOWN_PREFIXES: readonly KnownPrefix[] = [
   ),
   // A short name can consist of hex digits, as "db" does. Bytes have no bar behind them.
   prefix('(?![\\da-fA-F]{4,} )[A-Za-z][\\w.-]{0,80}(?: {2,60}|[-_]\\d{1,3} )\\|(?: |$)', REPEATED_CONTAINER),
-  // grep with several files, perhaps with line numbers
-  prefix('[\\w./\\\\-]{1,200}\\.(?:log|txt|out|jsonl?)(?:\\.[\\d-]{1,12})?:(?:[1-9]\\d{0,6}:(?!\\d\\d:\\d\\d[.,]))?', {
-    mustRepeat: true,
-  }),
+  // grep, with line numbers or file names. Lines of context have hyphens for the colons.
+  prefix(`(?:${LOG_FILE}[:-])?${LINE_NUMBER}`, { isNumbered: true }),
+  prefix(`${LOG_FILE}[:-]`, { mustRepeat: true }),
   // kubectl logs --prefix, stern, and the test runner of CodeCrafters
   prefix(
     '\\[pod/[\\w.-]{1,253}/[\\w.-]{1,63}\\](?: |$)|(?:remote: )?\\[(?:your_program|tester::#\\w{1,9}|stage-\\d{1,3})\\](?: |$)',

@@ -18,6 +18,25 @@ function records(text: string): (string | null)[][] {
   return printed.map(({ key, value }) => [key && utf8Decode(key), value!.join()])
 }
 
+it.each([
+  ['4:00000000: 0000 0030\n5-00000010: 6c6c', '00000000: 0000 0030\n00000010: 6c6c'],
+  ['12:0000000400000007\n40:0000000400000008', '0000000400000007\n0000000400000008'],
+  ['a.log:9:one\n--\nb.log-2-two\nb.log:3:three', 'one\n--\ntwo\nthree'],
+  ['a.log:10:15:10 one\na.log:11:15:10 two', 'one\ntwo'],
+  ['a.log:2026-03-02 10:15:10 one\na.log-2026-03-02 10:15:11 two', 'one\ntwo'],
+  ['a.log.2026-03-02-10:7:one\na.log.2026-03-02-10-8-two', 'one\ntwo'],
+  ['a.log:12:34:ab\na.log:11:00:cd', '12:34:ab\n11:00:cd'],
+])('removes what grep has added to %j', (text, content) => {
+  expect(unwrapText(text).text).toBe(content)
+})
+
+it.each([
+  ['keys', '1:{"total":3}\n2:{"total":4}'],
+  ['addresses', '0:00000030 000c0001\n8:00000000 00096269'],
+])('keeps %s that look like line numbers', (_, text) => {
+  expect(unwrapText(text).text).toBe(text)
+})
+
 describe.each(Object.entries(WRAPPERS))('in %s', (_, wrap) => {
   const event = { topic: 'orders', partition: 0, offset: 4, timestampType: 'CREATE_TIME', timestamp: 1, key: 'azA=' }
   it.each([

@@ -236,14 +236,20 @@ const isCommentedOut = (text: string): boolean => /^\s*(?:#|\/\/)/.test(text) &&
 
 /** Returns whether any line had the prefix. */
 function removePrefix(text: string, lines: readonly Line[], prefix: KnownPrefix, areValues: boolean): boolean {
-  const { pattern, mustRepeat, of } = prefix
+  const { pattern, mustRepeat, isNumbered, of } = prefix
   const prefixed = lines.filter((line) => matchLength(pattern, text, line) > 0)
   if (prefixed.length === 0 || hasBareRecord(text, lines, pattern)) return false
   const isBeforeOutput = (line: Line): boolean => precedesOutput(text, line, pattern)
-  const mayBeValues = of === 'logger' && (areValues || prefixed.length <= findBareTotal(text, lines))
+  const mayBeValues = (of === 'logger' || isNumbered) && (areValues || prefixed.length <= findBareTotal(text, lines))
   if (mayBeValues && !prefixed.some(isBeforeOutput)) return false
+  if (isNumbered && !hasLineNumbers(text, lines, pattern)) return false
   if (mustRepeat) {
-    const names = prefixed.map((line) => text.slice(line.start, line.start + matchLength(pattern, text, line)).trim())
+    const names = prefixed.map((line) =>
+      text
+        .slice(line.start, line.start + matchLength(pattern, text, line))
+        .trim()
+        .replace(/-$/, ':'),
+    )
     if (new Set(names).size * 2 > names.length && !prefixed.every(isBeforeOutput)) return false
   }
   for (const line of prefixed) {
@@ -253,6 +259,34 @@ function removePrefix(text: string, lines: readonly Line[], prefix: KnownPrefix,
     line.why = 'line-prefix'
   }
   return true
+}
+
+/** A log's prefix or entry, a record that has its own key, the first row of a dump, or a frame's size. */
+const AFTER_LINE_NUMBER = [
+  ...KNOWN_PREFIXES.flatMap(({ pattern, of }) => (of ? pattern : [])),
+  RECORD_LABEL,
+  /.{0,80}?(?:\blevel(?:=|": ?")|erRecord\(|"partition":|"log":)|(?:\s{0,9}0x|\|)?(?:0000(?::| {2})|0{6,8}[:|\s])/y,
+  /0000[\da-fA-F]{12}|00 00 |AAA[A-P][\w+/]{7}/y,
+]
+/** Lines are numbered from 1. */
+const ADDRESS_ZERO = /[ \t]{0,16}0+[:-]/y
+
+/** Line numbers rise within each file. So can keys and addresses: without a file's name, what follows them decides. */
+function hasLineNumbers(text: string, lines: readonly Line[], prefix: RegExp): boolean {
+  const lastNumbers = new Map<string, number>()
+  let isCertain = false
+  for (const line of lines) {
+    const start = line.start + matchLength(prefix, text, line)
+    const [, file, number] = /^\s*(.*?)[:-]?(\d+).$/.exec(text.slice(line.start, start)) ?? []
+    if (file === undefined) {
+      if (matchLength(ADDRESS_ZERO, text, line) > 0) return false
+      continue
+    }
+    if (Number(number) <= (lastNumbers.get(file) ?? 0)) return false
+    lastNumbers.set(file, Number(number))
+    isCertain ||= file !== '' || AFTER_LINE_NUMBER.some((one) => matchLength(one, text, { ...line, start }) > 0)
+  }
+  return isCertain
 }
 
 /** The number of records that the console consumer reports in a line without a prefix; 0 if there is none. */
@@ -334,5 +368,7 @@ export function skipMarks(text: string, at: number, end: number): number {
 /** Whether a line that stands among a program's output is a log entry or a sentence. */
 export function isAside(text: string): boolean {
   const line = { start: 0, end: text.length }
-  return [SENTENCE, ...KNOWN_PREFIXES.map(({ pattern }) => pattern)].some((one) => matchLength(one, text, line) > 0)
+  return [SENTENCE, ...KNOWN_PREFIXES.flatMap(({ pattern, isNumbered }) => (isNumbered ? [] : pattern))].some(
+    (one) => matchLength(one, text, line) > 0,
+  )
 }

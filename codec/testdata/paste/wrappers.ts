@@ -1,11 +1,14 @@
 /** Wraps a program's output as logs, terminals and chats do. For tests only. */
 
+/** Never goes back, because logged messages are sorted by their time. */
+const secondOf = (line: number): string => String(Math.min(line, 59)).padStart(2, '0')
+
 const before =
-  (prefix: (second: string) => string) =>
+  (prefix: (second: string, index: number) => string) =>
   (text: string): string =>
     text
       .split('\n')
-      .map((line, i) => prefix(String(i % 60).padStart(2, '0')) + line)
+      .map((line, i) => prefix(secondOf(i), i) + line)
       .join('\n')
 
 export const WRAPPERS: Record<string, (text: string) => string> = {
@@ -37,7 +40,7 @@ const eachLine =
   (text: string): string =>
     text
       .split('\n')
-      .map((line, i) => write(line, String(i % 60).padStart(2, '0')))
+      .map((line, i) => write(line, secondOf(i)))
       .join('\n')
 
 /** Wrappers that only logs have. */
@@ -48,6 +51,10 @@ export const LOG_WRAPPERS: Record<string, (text: string) => string> = {
   'a JSON layout': eachLine((message, s) => JSON.stringify({ ts: 1772446510.5 + Number(s), level: 'DEBUG', message })),
   logfmt: eachLine((line, s) => `time=2026-03-02T10:15:${s}.100Z level=DEBUG msg=${JSON.stringify(line)}`),
   grep: before(() => 'logs/till.log:'),
+  'grep -Hn': before((_, i) => `logs/till.log:${95 + i}:`),
+  'grep -H with context': before((_, i) => (i === 0 ? 'till.log.1:' : 'till.log.1-')),
+  'grep -Hn with context': before((_, i) => (i === 0 ? 'till.log:8:' : `till.log-${8 + i}-`)),
+  'grep -n with context': (text) => `7:10:15:00.120 INFO Started\n${before((_, i) => `${8 + i}-`)(text)}`,
   'a service with a name of hex digits': before(() => 'db  | '),
   Jira: (text) => `{noformat}\n${text}\n{noformat}`,
 }
