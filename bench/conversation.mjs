@@ -4,11 +4,15 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { encodeRecords } from '../lib/index.js'
+import { mean } from './measure.mjs'
 import { writeCapture } from './write-capture.mjs'
 
 const SIZE = 500e6
 const FILTER = 'Fetch error'
 const STEPS = 30
+/** The time to the first rows varies by a factor of two between drops. */
+const DROPS = 10
+const FIRST_ROW = '.traffic-table td'
 const BATCHES = 1_000_000
 
 /** @typedef {import('./measure.mjs').Row} Row */
@@ -20,7 +24,8 @@ export async function measureCapture(browser, site) {
   try {
     const file = join(folder, 'large.pcap')
     writeCapture(file, SIZE)
-    const first = await dropFile(page, site, file, '.traffic-table td')
+    const meanFirst = await measureFirstRows(browser, site, file)
+    const first = await dropFile(page, site, file, FIRST_ROW)
     const list = page.getByRole('listbox', { name: 'Exchanges' })
     const started = Date.now()
     await page.getByRole('progressbar').waitFor({ state: 'detached', timeout: 300_000 })
@@ -37,7 +42,7 @@ export async function measureCapture(browser, site) {
     await list.hover()
     const scrolling = await longestFrame(page)
     return [
-      { what: 'first rows after the drop', value: first, unit: 'ms', maxRatio: 1 },
+      { what: 'first rows after the drop', value: meanFirst, unit: 'ms', maxRatio: 1 },
       { what: 'all frames listed', value: listed / 1000, unit: 's' },
       { what: 'errors and topics of all known', value: searched / 1000, unit: 's', maxRatio: 1 },
       { what: 'overview complete', value: summarised / 1000, unit: 's', maxRatio: 1.05 },
@@ -79,6 +84,17 @@ export async function measureLog(browser, site) {
     await page.close()
     rmSync(folder, { recursive: true })
   }
+}
+
+/** @param {import('@playwright/test').Browser} browser @param {string} site @param {string} file */
+async function measureFirstRows(browser, site, file) {
+  const times = []
+  for (let i = 0; i < DROPS; i++) {
+    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
+    times.push(await dropFile(page, site, file, FIRST_ROW))
+    await page.close()
+  }
+  return mean(times)
 }
 
 /**

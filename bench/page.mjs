@@ -17,7 +17,7 @@ import { encodeFrame, encodeRecords } from '../lib/index.js'
 import { createStaticServer } from '../cli/server/static-server.mjs'
 import { measureCapture, measureLog } from './conversation.mjs'
 import { loadTable, measureFirstEdit, measureFirstPaste, measureFrontPaint, measureLoads } from './loads.mjs'
-import { withBuildRatios } from './measure.mjs'
+import { mean, withBuildRatios } from './measure.mjs'
 import { table } from './table.mjs'
 
 /** @typedef {import('./measure.mjs').Row} Row */
@@ -102,22 +102,26 @@ async function measureKeys(browser, sites) {
 }
 
 /**
- * Wall times need the whole machine, so the builds take turns, and the best value of each row counts.
+ * Wall times need the whole machine, so the builds take turns, and the mean of each row counts.
  *
  * @param {(url: string) => Promise<Row[]>} measure @param {{ this: string, other?: string }} sites
  */
 async function measureInTurns(measure, sites) {
   if (sites.other === undefined) return measure(sites.this)
-  const [own, other] = [new Map(), new Map()]
-  /** @param {Map<string, Row>} best @param {readonly Row[]} rows */
-  const keepBest = (best, rows) => {
-    for (const row of rows) if (row.value < (best.get(row.what)?.value ?? Infinity)) best.set(row.what, row)
-  }
+  const [own, other] = /** @type {[Row[], Row[]]} */ ([[], []])
   for (let turn = 0; turn < TURNS; turn++) {
-    keepBest(own, await measure(sites.this))
-    keepBest(other, await measure(sites.other))
+    own.push(...(await measure(sites.this)))
+    other.push(...(await measure(sites.other)))
   }
-  return withBuildRatios([...own.values()], [...other.values()])
+  return withBuildRatios(averageTurns(own), averageTurns(other))
+}
+
+/** @param {readonly Row[]} rows those of all turns */
+function averageTurns(rows) {
+  return rows.slice(0, rows.length / TURNS).map((row) => ({
+    ...row,
+    value: mean(rows.filter(({ what }) => what === row.what).map(({ value }) => value)),
+  }))
 }
 
 const {
