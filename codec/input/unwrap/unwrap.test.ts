@@ -21,6 +21,7 @@ function records(text: string): (string | null)[][] {
 it.each([
   ['4:00000000: 0000 0030\n5-00000010: 6c6c', '00000000: 0000 0030\n00000010: 6c6c'],
   ['12:0000000400000007\n40:0000000400000008', '0000000400000007\n0000000400000008'],
+  ['a.log:8:one\na.log-9-two\na.log:2:three\na.log-3-four', 'one\ntwo\nthree\nfour'],
   ['a.log:9:one\n--\nb.log-2-two\nb.log:3:three', 'one\n--\ntwo\nthree'],
   ['a.log:10:15:10 one\na.log:11:15:10 two', 'one\ntwo'],
   ['a.log:2026-03-02 10:15:10 one\na.log-2026-03-02 10:15:11 two', 'one\ntwo'],

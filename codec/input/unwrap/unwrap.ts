@@ -271,10 +271,14 @@ const AFTER_LINE_NUMBER = [
 /** Lines are numbered from 1. */
 const ADDRESS_ZERO = /[ \t]{0,16}0+[:-]/y
 
-/** Line numbers rise within each file. So can keys and addresses: without a file's name, what follows them decides. */
+/**
+ * Line numbers rise within each file, until another search begins. So can keys and addresses: without a file's name, what
+ * follows them decides.
+ */
 function hasLineNumbers(text: string, lines: readonly Line[], prefix: RegExp): boolean {
   const lastNumbers = new Map<string, number>()
   let isCertain = false
+  let [rises, restarts] = [0, 0]
   for (const line of lines) {
     const start = line.start + matchLength(prefix, text, line)
     const [, file, number] = /^\s*(.*?)[:-]?(\d+).$/.exec(text.slice(line.start, start)) ?? []
@@ -282,11 +286,12 @@ function hasLineNumbers(text: string, lines: readonly Line[], prefix: RegExp): b
       if (matchLength(ADDRESS_ZERO, text, line) > 0) return false
       continue
     }
-    if (Number(number) <= (lastNumbers.get(file) ?? 0)) return false
+    if (Number(number) <= (lastNumbers.get(file) ?? 0)) restarts++
+    else if (lastNumbers.has(file)) rises++
     lastNumbers.set(file, Number(number))
     isCertain ||= file !== '' || AFTER_LINE_NUMBER.some((one) => matchLength(one, text, { ...line, start }) > 0)
   }
-  return isCertain
+  return isCertain && rises >= 2 * restarts
 }
 
 /** The number of records that the console consumer reports in a line without a prefix; 0 if there is none. */
