@@ -7,7 +7,7 @@ export const CLI_RELEASES = [...RELEASES, '34350ba6', 'bd29b11f', '1.0.0', '1.1.
 export type Release = (typeof RELEASES)[number]
 
 /** Later releases have only the formats that they added. */
-type Folder = Release | '267ac80' | '34350ba6' | 'bd29b11f' | '1.0.0' | 'a19d1d6d' | '1.1.0'
+type Folder = Release | '267ac80' | '34350ba6' | 'bd29b11f' | '1.0.0' | 'a19d1d6d' | '1.1.0' | '2d83edda'
 
 /** The content of `names.json`. */
 export interface Names {

@@ -36,7 +36,7 @@ describe.each([
   ['format', 'format'],
 ])('the %s entry', (fixture, entry) => {
   const surface = entry === 'index' ? today : readSurface(`lib/${entry}.d.ts`)
-  it.each(['34350ba6', 'bd29b11f', 'a19d1d6d'] as const)(
+  it.each(['34350ba6', 'bd29b11f', 'a19d1d6d', '2d83edda'] as const)(
     'of %s has lost no export, parameter, option, property or literal',
     (release) => {
       for (const line of readFixture(release, `${fixture}-surface.txt`).toString().trimEnd().split('\n')) {
