@@ -11,6 +11,7 @@ import { ApiGroups } from '../features/apis/api-groups.tsx'
 import { KeepOpen } from '../features/apis/sidebar.tsx'
 import { SchemaDialog } from '../features/schemas/schema-dialog.tsx'
 import { SendDialog } from '../features/send/send-dialog.tsx'
+import { keyLabel } from '../ui/keys.ts'
 import './site-dialog.css'
 import '../features/apis/sidebar.css'
 
@@ -34,20 +35,17 @@ const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: str
     { keys: ['←', '→', '↑', '↓'], does: 'Move in the bytes, the tree or the version stepper' },
     { keys: ['Enter'], does: 'Edit the selected field' },
     { keys: ['Shift F10'], does: 'In the tree: open the menu of a row' },
-    { keys: ['Ins', 'Ctrl D', 'Del'], does: 'In the tree: add, duplicate or remove an element' },
+    { keys: ['+', 'Ctrl D', 'Del'], does: 'In the tree: add, duplicate or remove an element' },
     { keys: ['Alt ↑', 'Alt ↓'], does: 'In the tree: move an element' },
     { keys: ['Alt ↓'], does: 'In a field: go to the list of its named values or topics' },
     { keys: ['0 – f'], does: 'In the grid: overwrite bytes' },
     { keys: ['I', 'T'], does: 'In the grid: insert, or write text' },
-    { keys: ['Shift →', 'Ctrl A'], does: 'In the grid: extend the selection' },
+    { keys: ['Shift →', 'Ctrl A'], does: 'In the grid: extend the selection, or select all bytes' },
     { keys: ['Ctrl F', 'G'], does: 'In the grid: find, or go to an offset' },
     { keys: ['Shift Enter'], does: 'On “+ Add”: add several elements' },
     { keys: ['Esc'], does: 'Leave the editor, the search or the dialog' },
     { keys: ['?'], does: 'Show this list' },
   ]
-
-/** Apple keyboards use Command instead of Ctrl. */
-const APPLE = /Mac|iPhone|iPad/.test(navigator.userAgent)
 
 /** The list of keyboard shortcuts. */
 function ShortcutsDialog({ onClose }: { onClose: () => void }) {
@@ -60,7 +58,7 @@ function ShortcutsDialog({ onClose }: { onClose: () => void }) {
           <div key={does}>
             <dt>
               {keys.map((key) => (
-                <kbd key={key}>{APPLE ? key.replace('Ctrl', '⌘') : key}</kbd>
+                <kbd key={key}>{keyLabel(key)}</kbd>
               ))}
             </dt>
             <dd>{does}</dd>

@@ -1,11 +1,14 @@
 /** Buffers input while the part of the page that it is meant for is loading, and then replays it in order. */
 import type { OldDocument } from './copy-text.ts'
+import { commandLetter, isCharacter } from './keys.ts'
 
 const KEYS = /^(.|Enter|Escape|Tab|Backspace|Delete|Insert|Home|End|Page.*|Arrow.*)$/
 
 /** Other keys belong to the browser or to an input method. */
-const isForPage = ({ key, ctrlKey, metaKey }: KeyboardEvent): boolean =>
-  ctrlKey || metaKey ? /^[adfz]$/i.test(key) : KEYS.test(key)
+function isForPage(event: KeyboardEvent): boolean {
+  if (isCharacter(event)) return true
+  return event.ctrlKey || event.metaKey ? /^[adfz]$/.test(commandLetter(event) ?? '') : KEYS.test(event.key)
+}
 
 interface Click {
   readonly event: MouseEvent
@@ -162,8 +165,7 @@ const COMMANDS: Readonly<Record<string, string>> = {
 function pressKey(key: KeyboardEvent): void {
   const focused = document.activeElement ?? document.body
   if (!focused.dispatchEvent(new KeyboardEvent('keydown', key))) return
-  const isLetter = key.key.length === 1 && !key.ctrlKey && !key.metaKey
-  const command = isLetter ? 'insertText' : COMMANDS[key.key]
+  const command = isCharacter(key) ? 'insertText' : COMMANDS[key.key]
   if (focused instanceof HTMLInputElement && key.key === 'Enter') focused.form?.requestSubmit()
   else if (focused instanceof HTMLButtonElement && /^(Enter| )$/.test(key.key)) focused.click()
   else if (command !== undefined) (document as OldDocument).execCommand(command, false, key.key)

@@ -2,6 +2,7 @@
 import * as Dropdown from '@radix-ui/react-dropdown-menu'
 import { useEffectEvent, useLayoutEffect, useRef, useState, type PointerEvent, type ReactNode } from 'react'
 import { Icon } from './icons.tsx'
+import { keyLabel } from './keys.ts'
 import { menuButtonProps, type MenuLabels } from './menu-button.tsx'
 import { useOverlay } from './overlay.ts'
 import { NARROW, useMedia } from './use-media.ts'
@@ -191,7 +192,7 @@ function Item({ item, select }: ItemProps) {
         aria-checked={checked ?? isCurrent}
       >
         {code !== undefined && <code>{code}</code>} <span>{label}</span> {hint !== undefined && <small>{hint}</small>}
-        {keys !== undefined && <kbd aria-hidden="true">{keys}</kbd>}
+        {keys !== undefined && <kbd aria-hidden="true">{keyLabel(keys)}</kbd>}
         {checked === true && <Icon name="check" />}
       </Tag>
     </Dropdown.Item>

@@ -5,6 +5,7 @@ import { useBroker } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { Button } from '../../ui/button.tsx'
+import { keyLabel } from '../../ui/keys.ts'
 import { chooseNode } from './broker-client.ts'
 import './send.css'
 
@@ -113,6 +114,6 @@ function describeSupport(cluster: Cluster | undefined, { apiKey }: FrameSpec): s
   if (apiKey === undefined) return ''
   const range = cluster?.apis.find((api) => api.apiKey === apiKey)
   return range
-    ? `This broker supports ${apiName(apiKey)} v${formatRange(range)}. Ctrl+Enter sends the request.`
+    ? `This broker supports ${apiName(apiKey)} v${formatRange(range)}. ${keyLabel('Ctrl+Enter')} sends the request.`
     : `This broker does not support ${apiName(apiKey)}.`
 }

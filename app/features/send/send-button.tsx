@@ -4,6 +4,7 @@ import { brokerStore, useBroker } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { Button } from '../../ui/button.tsx'
 import { Icon } from '../../ui/icons.tsx'
+import { keyLabel } from '../../ui/keys.ts'
 import { say } from '../../ui/messages.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { viewStore } from '../../ui/view-store.ts'
@@ -59,7 +60,7 @@ export function SendButton({ request, onSend, verdict }: SendButtonProps) {
         aria-describedby={verdictId}
         className="send-button"
         variant="solid"
-        title="Send to a broker (Ctrl+Enter)"
+        title={`Send to a broker (${keyLabel('Ctrl+Enter')})`}
         aria-keyshortcuts="Control+Enter"
         aria-disabled={isPending}
         // Ignore the second click of a double click, which would produce a record twice.

@@ -4,6 +4,7 @@ import { formatNumber } from '../../../codec/index.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
 import { Button } from '../../ui/button.tsx'
 import { copyText } from '../../ui/copy-text.ts'
+import { keyLabel } from '../../ui/keys.ts'
 import type { SharedFrame } from './shared-frame.ts'
 
 /** Chat programs, mail and some servers truncate or reject longer links. */
@@ -24,7 +25,9 @@ export function CopyField({ label, text, frames, showSecrets, rows = 4 }: CopyFi
   const field = useRef<HTMLTextAreaElement>(null)
   const copy = async (): Promise<void> => {
     const copied = await copyText(text)
-    setOutcome(copied ? 'Copied' : 'The browser denied clipboard access. The text is selected: press Ctrl+C.')
+    setOutcome(
+      copied ? 'Copied' : `The browser denied clipboard access. The text is selected: press ${keyLabel('Ctrl+C')}.`,
+    )
     if (!copied) field.current?.select()
   }
   return (

@@ -19,6 +19,7 @@ import { hasCauses, useVerdicts } from '../../viewer/diagnosis/use-verdicts.ts'
 import { FramePane } from '../../features/pane/frame-pane.tsx'
 import { FramesLegend } from '../../viewer/legend.tsx'
 import { PaneView } from '../../features/pane/pane-view.ts'
+import { useKeyLabel } from '../../ui/keys.ts'
 import { buildFrame, extractHex, findGapOffset, findMistake, REQUEST_SPEC, widenGap, withoutGap } from './check.ts'
 import { EXERCISE_PAGES, EXERCISES, findUnitOf, type Exercise } from './exercises.ts'
 import { GapFigure } from './gap-figure.tsx'
@@ -193,10 +194,10 @@ function useSolution(original: Exercise) {
   return { exercise, document, bytes, text, isReadable, setText }
 }
 
-function describeInput({ given, around }: Exercise): string {
+function describeInput({ given, around }: Exercise, checkKeys: string): string {
   if (given !== undefined) return 'Your answer, in hex'
   if (around) return `The missing bytes at offset 0x${hexDigits(findGapOffset(around[0]))}, in hex`
-  return 'The whole frame, in hex. # starts a comment; Ctrl+Enter checks.'
+  return `The whole frame, in hex. # starts a comment; ${checkKeys} checks.`
 }
 
 function Attempt({ original }: { readonly original: Exercise }) {
@@ -239,6 +240,7 @@ function Attempt({ original }: { readonly original: Exercise }) {
   const isBlank = action === 'type' && extractHex(exercise, bytes) === ''
   const showsFrame = !isBlank && (given === undefined || isSolved)
   const inputId = useId()
+  const checkKeys = useKeyLabel('Ctrl+Enter')
   const input = (
     <textarea
       id={inputId}
@@ -262,7 +264,7 @@ function Attempt({ original }: { readonly original: Exercise }) {
       {action === 'type' && (
         <>
           <label className="exercise-hex" htmlFor={inputId}>
-            {describeInput(exercise)}
+            {describeInput(exercise, checkKeys)}
           </label>
           {around ? <GapFigure exercise={exercise}>{input}</GapFigure> : input}
         </>

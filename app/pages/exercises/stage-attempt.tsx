@@ -11,6 +11,7 @@ import { PaneView } from '../../features/pane/pane-view.ts'
 import { Button } from '../../ui/button.tsx'
 import { CopiedLine } from '../../ui/copied-line.tsx'
 import { FileButton } from '../../ui/file-button.tsx'
+import { useKeyLabel } from '../../ui/keys.ts'
 import { say, warn } from '../../ui/messages.ts'
 import { save } from '../../ui/save-bytes.ts'
 import { bytesHref } from '../../viewer/copy/copy-forms.ts'
@@ -95,6 +96,7 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
     const content = new Uint8Array(await file.arrayBuffer())
     setText(textInBytes(content) ?? hexEncode(content, ' '))
   }
+  const checkKeys = useKeyLabel('Ctrl+Enter')
   const requests = stage.unanswered ? 'both requests' : 'the request'
   const fileName = `${stage.id.replace('broker-', '')}-request.bin`
   return (
@@ -109,7 +111,7 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
         <CopiedLine what="The command" text={bytesToText(sentBytes(stage), 'printf')} />
       </div>
       <label className="exercise-hex">
-        Your program’s response, in hex, as a dump or as a byte literal. Ctrl+Enter checks.
+        Your program’s response, in hex, as a dump or as a byte literal. {checkKeys} checks.
         <textarea
           className="code-input"
           rows={4}

@@ -1,6 +1,7 @@
 /** What an editor needs from the tree or Fields view that contains it. */
 import { createContext, useContext, type KeyboardEvent, type MouseEvent } from 'react'
 import type { Edit, Value } from '../../../codec/index.ts'
+import { isCharacter } from '../../ui/keys.ts'
 
 export interface EditorHost {
   /** Sets the value at a path; resolves when it is shown or refused. */
@@ -32,9 +33,9 @@ export function useEditorHost(): EditorHost {
  * shortcut of the page.
  */
 export function handleSwitchKey(event: KeyboardEvent, host: EditorHost, path: string): void {
-  const { key, shiftKey, ctrlKey, metaKey, currentTarget } = event
+  const { key, shiftKey, currentTarget } = event
   if (key === 'Escape') host.leaveEditor()
-  const isLetter = /^\S$/u.test(key) && !ctrlKey && !metaKey && currentTarget instanceof HTMLButtonElement
+  const isLetter = isCharacter(event) && key !== ' ' && currentTarget instanceof HTMLButtonElement
   const hasMoved = key === 'Tab' && host.editNext(path, shiftKey ? -1 : 1) !== undefined
   if (isLetter || hasMoved) event.preventDefault()
 }

@@ -4,6 +4,7 @@ import { overlaps, type Edit, type Layout, type Range, type Value } from '../../
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
 import { bufferKeys } from '../../ui/input-buffer.ts'
+import { undoDirection } from '../../ui/keys.ts'
 import { announce, say } from '../../ui/messages.ts'
 import { isTyped } from '../editors/edit-kind.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
@@ -162,12 +163,12 @@ export class FieldCommands implements EditorHost {
 
   /** Undo and redo where no page provides them: in a figure, an embed or a dialog. An editor has its own. */
   onUndoKey = (event: KeyboardEvent): void => {
-    const { key, target, ctrlKey, metaKey, altKey, shiftKey, defaultPrevented } = event
-    const isUndoKey = (ctrlKey || metaKey) && !altKey && /^[yz]$/i.test(key)
+    const { target, defaultPrevented } = event
+    const direction = undoDirection(event)
     const isInEditor = target instanceof Element && target.closest('.field-editor') !== null
-    if (!isUndoKey || isInEditor || defaultPrevented || this.#state.isReadOnly) return
+    if (!direction || isInEditor || defaultPrevented || this.#state.isReadOnly) return
     event.preventDefault()
-    const isRedo = shiftKey || key.toLowerCase() === 'y'
+    const isRedo = direction === 'redo'
     if (isRedo ? this.document.redo() : this.document.undo()) announce(isRedo ? 'Redone' : 'Undone')
   }
 

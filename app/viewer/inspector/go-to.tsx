@@ -4,6 +4,7 @@ import type { Layout } from '../../../codec/index.ts'
 import { nextLeaf, previousLeaf } from '../grid/leaves.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { Icon } from '../../ui/icons.tsx'
+import { isCharacter, isTextField } from '../../ui/keys.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import type { InspectedNode } from './crumbs.tsx'
 
@@ -59,9 +60,5 @@ export function GoTo(node: InspectedNode) {
 }
 
 /** Whether the key is part of a text, of a shortcut of the browser, or meant for a dialog or menu over the page. */
-function belongsElsewhere({ target, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
-  if (ctrlKey || metaKey || altKey || isOverlayOpen()) return true
-  return (
-    target instanceof HTMLElement && (target.isContentEditable || /^(input|textarea|select)$/i.test(target.tagName))
-  )
-}
+const belongsElsewhere = (event: KeyboardEvent): boolean =>
+  !isCharacter(event) || isOverlayOpen() || isTextField(event.target)

@@ -1,5 +1,6 @@
 /** The keyboard of a tree, as desktop trees have it, and the keys that edit. */
 import type { ClipboardEvent, KeyboardEvent } from 'react'
+import { commandLetter } from '../../ui/keys.ts'
 import { warn } from '../../ui/messages.ts'
 import { withOpen } from './expansion.ts'
 import type { FlatTree } from './flat-tree.ts'
@@ -45,7 +46,7 @@ function actionOf(
   const to = (entry: number) => () => commands.go(entry)
   const down = (lines: number) => () => commands.go(lineBeside(flat, active, lines))
   const meta = event.ctrlKey || event.metaKey
-  if (meta) return event.key.toLowerCase() === 'd' ? () => commands.duplicate(active) : undefined
+  if (meta) return commandLetter(event) === 'd' ? () => commands.duplicate(active) : undefined
   if (event.altKey && event.key === 'ArrowUp') return () => commands.move(active, -1)
   if (event.altKey && event.key === 'ArrowDown') return () => commands.move(active, 1)
   if (event.altKey) return undefined
