@@ -143,6 +143,14 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
   }
   const hasStrip = measured !== null && rowCount * rowHeight > MIN_STRIP_SCREENS * innerHeight
   useShowSelection(id, layout, scroller, measured)
+  useLayoutEffect(
+    () =>
+      selectionStore.subscribe(({ selected }, before) => {
+        const isMadeHere = selected?.document === id && selected.from === 'grid' && !selected.focusTree
+        if (selected !== before.selected && !isMadeHere) tools?.editor.dropRange()
+      }),
+    [id, tools],
+  )
 
   const offsetAt = (event: Pick<MouseEvent, 'clientX' | 'clientY'>): number => {
     const offset = scroller.current ? findByte(scroller.current, event.clientX, event.clientY) : -1

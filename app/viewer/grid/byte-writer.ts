@@ -16,6 +16,8 @@ export interface Writing extends WriteResult {
   readonly base: Layout
   /** All writes so far, as one splice of `base`. */
   readonly change: Splice
+  /** What `change` was before each further byte or character. */
+  readonly earlier: readonly Splice[]
   /** Whether the enclosing lengths and checksums are updated. */
   readonly around: LengthPolicy
   /** The key of its undo step. */
@@ -65,6 +67,25 @@ export class ByteWriter {
 
   /** Replaces `[start, end)` of the displayed bytes. Returns the offset after the new ones. */
   put(start: number, end: number, bytes: Uint8Array): number {
+    const { writing } = this.store.getState()
+    return this.#splice({ start, end, bytes }, writing ? [...writing.earlier, writing.change] : [])
+  }
+
+  /** Like `put`, for the second digit of a byte: `takeBack` reverts both digits. */
+  complete(offset: number, byte: number): number {
+    const { writing } = this.store.getState()
+    return this.#splice({ start: offset, end: offset + 1, bytes: Uint8Array.of(byte) }, writing?.earlier ?? [])
+  }
+
+  /** Reverts the last byte or character of the current write, and returns its offset; undefined if there is none. */
+  takeBack(): number | undefined {
+    const { writing } = this.store.getState()
+    const change = writing?.earlier.at(-1)
+    if (!writing || !change) return this.revert()
+    return this.#write({ ...writing, change, earlier: writing.earlier.slice(0, -1) }).at + change.bytes.length
+  }
+
+  #splice({ start, end, bytes }: Splice, earlier: readonly Splice[]): number {
     const { writing, repaired } = this.store.getState()
     const { layout } = this.document.store.getState()
     const change = writing && joined(writing, { start, end, bytes })
@@ -73,8 +94,14 @@ export class ByteWriter {
         repaired && repaired.length === layout.bytes.length ? layout.subject.read(repaired) : layout
     const next: Omit<Writing, keyof WriteResult> =
       writing && change
-        ? { ...writing, change }
-        : { base: layout, change: { start, end, bytes }, around: 'follow', run: `written ${String(++runs)}` }
+        ? { ...writing, change, earlier }
+        : {
+            base: layout,
+            change: { start, end, bytes },
+            earlier: [],
+            around: 'follow',
+            run: `written ${String(++runs)}`,
+          }
     const written = this.#write(next)
     // If this continues a write, earlier bytes of it can precede the new ones.
     const precedingBytes = writing && change ? Math.max(0, start - writing.at) : 0

@@ -16,6 +16,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import { utf8Encode, type ByteMatch, type Layout, type Range } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
+import { commandLetter, isCharacter, type Keystroke } from '../../ui/keys.ts'
 import { say } from '../../ui/messages.ts'
 import type { ByteWriter } from './byte-writer.ts'
 import type { GridCursor } from './grid-cursor.ts'
@@ -59,8 +60,6 @@ export class GridEditor {
     found: null,
   }))
   #view: GridView | null = null
-  /** The old value of the half-typed byte; empty for an inserted one. */
-  #before = NOTHING
 
   /** `writer` is undefined for bytes that can only be changed in the tree. */
   constructor(
@@ -177,13 +176,11 @@ export class GridEditor {
   }
 
   /** Returns false for a key that the grid does not handle. */
-  handleKey(event: Pick<KeyboardEvent, 'key' | 'altKey' | 'ctrlKey' | 'metaKey' | 'shiftKey'>): boolean {
-    const { key, shiftKey } = event
-    // With Option or AltGr, other characters are typed.
-    if (event.altKey && this.mode.getState().isText && /^[^a-z\d\s]$/iu.test(key))
-      return this.writeBytes(utf8Encode(key))
-    if (event.altKey) return false
-    const far = event.ctrlKey || event.metaKey
+  handleKey(event: Keystroke): boolean {
+    const { key, shiftKey, altKey } = event
+    const isTyped = isCharacter(event)
+    if (altKey && !isTyped) return false
+    const far = !isTyped && (event.ctrlKey || event.metaKey)
     const from = this.caret()
     const view = this.getView()
     const { isText, inserts } = this.mode.getState()
@@ -196,22 +193,24 @@ export class GridEditor {
         return true
       }
     }
-    if (far) return this.#command(key.toLowerCase())
-    if (isText && /^.$/u.test(key)) return this.writeBytes(utf8Encode(key))
-    switch (/^.$/u.test(key) ? key.toLowerCase() : key) {
+    if (far) return this.#command(commandLetter(event))
+    if (isText && isTyped) return this.writeBytes(utf8Encode(key))
+    switch (isTyped ? key.toLowerCase() : key) {
       case '[':
       case ']':
       case '{':
       case '}':
-        this.#goField(from, key === ']' || key === '}', shiftKey)
+        // A French Mac needs Shift with Option for the square brackets.
+        this.#goField(from, key === ']' || key === '}', altKey ? '{}'.includes(key) : shiftKey)
         return true
       case 'Enter':
         return this.#toTree(from)
       case 'Escape':
         return this.#escape()
       case 'Backspace':
+        return this.#backspace(from)
       case 'Delete':
-        return this.#delete(from, key === 'Delete')
+        return this.#delete(from, true)
       case 'Insert':
       case 'i':
         if (this.writer) this.mode.setState({ inserts: !inserts, low: false, over: null })
@@ -226,9 +225,9 @@ export class GridEditor {
     return /^[0-9a-f]$/i.test(key) && this.#writeDigit(parseInt(key, 16))
   }
 
-  #command(key: string): boolean {
+  #command(key: string | undefined): boolean {
     if (key === 'f') this.open('find')
-    else if (key === 'a') this.selectMore()
+    else if (key === 'a') this.#selectBytes(0, { start: 0, end: this.getView().length })
     else return false
     return true
   }
@@ -282,27 +281,27 @@ export class GridEditor {
     return true
   }
 
-  /** Extends the selection: to the field's content, the field, each enclosing structure, and finally all bytes. */
-  selectMore(): void {
+  /** Selects the content of the field at the caret. */
+  selectField(): void {
     const { layout, length } = this.getView()
-    const now = this.range()
-    const size = now ? now.end - now.start : 0
-    const at = Math.min(now?.start ?? this.caret(), length - 1)
-    const { selected } = selectionStore.getState()
-    const chosen = selected?.document === this.shown.document.id ? layout.row(selected.path) : -1
-    const row = chosen >= 0 && layout.start(chosen) <= at && layout.end(chosen) > at ? chosen : leafAt(layout, at)
-    const around = row < 0 ? [] : layout.lineage(row).toReversed()
-    const ranges = around.map((one) => ({ row: one, start: layout.start(one), end: layout.end(one) }))
-    const content = row < 0 ? [] : [{ row, start: layout.start(row) + this.#prefix(layout, row), end: layout.end(row) }]
-    const next = [...content, ...ranges].find(({ start, end }) => end - start > size) ?? {
-      row: 0,
-      start: 0,
-      end: length,
-    }
+    const row = leafAt(layout, Math.min(this.caret(), length - 1))
+    if (row < 0) return
+    const [content, end] = [layout.start(row) + this.#prefix(layout, row), Math.min(layout.end(row), length)]
+    this.#selectBytes(row, { start: content < end ? content : layout.start(row), end })
+  }
+
+  #selectBytes(row: number, { start, end }: Range): void {
+    if (start >= end) return
     this.endWrite()
-    this.#selectRow(next.row)
-    this.cursor.setState({ anchor: next.start, caret: Math.min(next.end, length) - 1 })
+    this.#selectRow(row)
+    this.cursor.setState({ anchor: start, caret: end - 1 })
     this.#publishRange()
+  }
+
+  /** Ends the range and the current write, because something else was selected. */
+  dropRange(): void {
+    this.endWrite()
+    if (this.cursor.getState().anchor !== null) this.cursor.setState({ anchor: null })
   }
 
   /** Whether the bytes can be written. If they are read-only, it shows a message. */
@@ -324,8 +323,7 @@ export class GridEditor {
     }
     if (range && !inserts) this.mode.setState({ over: range })
     const old = layout.bytes[at] ?? 0
-    if (!low) this.#before = inserts ? NOTHING : Uint8Array.of(old)
-    if (low) this.#put(at, at + 1, Uint8Array.of((old & 0xf0) | digit))
+    if (low) this.#goInNewBytes(this.writer!.complete(at, (old & 0xf0) | digit))
     else if (inserts) this.#put(at, range?.end ?? at, Uint8Array.of(digit << 4), 1)
     else this.#put(at, at + 1, Uint8Array.of((digit << 4) | (old & 0x0f)), 1)
     this.mode.setState({ low: !low })
@@ -349,12 +347,18 @@ export class GridEditor {
     this.#goInNewBytes(this.writer!.put(start, end, bytes) - back)
   }
 
+  /** Backspace is the reverse of typing: it removes an inserted byte, and restores an overwritten one. */
+  #backspace(from: number): boolean {
+    const { inserts, low } = this.mode.getState()
+    if (this.range() || (inserts && !low)) return this.#delete(from, false)
+    const caret = this.writer?.takeBack()
+    if (caret === undefined) this.#move(from - 1, false)
+    else this.#goInNewBytes(caret)
+    return true
+  }
+
   #delete(from: number, forward: boolean): boolean {
     if (!this.canWrite()) return true
-    if (this.mode.getState().low && !forward) {
-      this.#put(from, from + 1, this.#before, this.#before.length)
-      return true
-    }
     const size = this.mode.getState().isText ? characterSize(this.getView().layout.bytes, from, forward) : 1
     const range = this.range() ?? (forward ? { start: from, end: from + size } : { start: from - size, end: from })
     if (range.start < 0 || range.end > this.getView().length) return true

@@ -58,5 +58,5 @@ export function selectByPointer(
     },
     { capture: true, signal },
   )
-  element.addEventListener('dblclick', () => editor.selectMore(), { signal })
+  element.addEventListener('dblclick', () => editor.selectField(), { signal })
 }

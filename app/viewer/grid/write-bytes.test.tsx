@@ -1,6 +1,8 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import type { UserEvent } from '@testing-library/user-event'
 import { beforeEach, expect, test, vi } from 'vitest'
+import { selectionStore } from '../../document/selection.ts'
+import { openExchanges } from '../../pages/api/stored-exchange.ts'
 import {
   expectHex,
   expectValue,
@@ -34,10 +36,17 @@ async function enterAt(user: UserEvent, path: string) {
   act(() => grid('request').focus())
 }
 
+/** Selects the bytes of a row with Shift and the arrow key. */
+async function selectBytesOf(user: UserEvent, path: string) {
+  await enterAt(user, path)
+  const { layout } = [...openExchanges.values()].at(-1)!.request.store.getState()
+  const size = layout.end(layout.row(path)) - layout.start(layout.row(path))
+  await user.keyboard(`{Shift>}${'{ArrowRight}'.repeat(size - 1)}{/Shift}`)
+}
+
 test('inserted and deleted bytes change lengths, and Escape takes back what was written', async () => {
-  const user = await renderApp('api/OffsetDelete/?values=example')
+  const user = await renderApp('api/OffsetDelete/?values=example&tree=every')
   const before = hex('request')
-  await unfoldHeader(user)
   await enterAt(user, 'body.GroupId')
   await user.keyboard('i')
   await user.keyboard('6d79')
@@ -60,9 +69,7 @@ test('text is written with T, and an element that is deleted is no longer counte
   await expectValue('request', CLIENT, '"cafe-1"')
   await user.keyboard('{Escape}')
   await user.keyboard('{Escape}')
-  await user.click(find('.row-name', row('request', 'body.Topics[1]')))
-  act(() => grid('request').focus())
-  await user.keyboard('{Control>}a{/Control}')
+  await selectBytesOf(user, 'body.Topics[1]')
   await user.keyboard('{Delete}')
   await waitFor(() => expect(textOf(row('request', 'body.Topics'))).toContain('1 element'))
 })
@@ -148,6 +155,36 @@ test('Backspace takes back a digit', async () => {
   }
 })
 
+test.each([
+  ['76{Backspace}77', 'whop'],
+  ['414243{Backspace}{Backspace}', 'Ahop'],
+  ['41424{Backspace}{Backspace}43', 'ACop'],
+  ['tAé{Backspace}B', 'ABop'],
+  ['{ArrowRight}{Backspace}41', 'Ahop'],
+  ['i41i42{Backspace}', 'Ashop'],
+])('while overwriting, Backspace restores and steps back: %s', async (keys, value) => {
+  const user = await renderApp('api/OffsetDelete/?values=example')
+  await enterAt(user, 'body.GroupId')
+  await user.keyboard(keys)
+  await expectValue('request', 'body.GroupId', `"${value}"`)
+})
+
+test('a selection in the tree ends the range in the grid', async () => {
+  const user = await renderApp('api/OffsetDelete/?values=example')
+  await enterAt(user, CLIENT)
+  await user.keyboard('{Shift>}{ArrowRight}{ArrowRight}{/Shift}')
+  await enterAt(user, 'body.GroupId')
+  await user.keyboard('{Delete}')
+  await expectValue('request', 'body.GroupId', '"hop"')
+})
+
+test('a bracket that needs Option and Shift goes to the next field, and selects no range', async () => {
+  const user = await renderApp('api/OffsetDelete/?values=example')
+  await enterAt(user, CLIENT)
+  await user.keyboard('{Alt>}{Shift>}]{/Shift}{/Alt}')
+  expect(selectionStore.getState()).toMatchObject({ selected: { path: 'body.GroupId' }, range: null })
+})
+
 test('where keys are text, what is pasted is text, and Backspace takes away whole characters', async () => {
   const user = await renderApp('api/OffsetDelete/?values=example')
   await enterAt(user, CLIENT)
@@ -198,17 +235,16 @@ test('a click on the selected field takes the caret back to its start', async ()
   await expectValue('request', CLIENT, '"dhop-1"')
 })
 
-test('Ctrl+A selects more each time, up to all bytes; a list without an element has nothing to fix', async () => {
+test('Ctrl+A selects all bytes; a list without an element has nothing to fix', async () => {
   const user = await renderApp('api/CreateTopics/?v=5&values=example')
-  await enterAt(user, 'body.Topics[1]')
-  await user.keyboard('{Control>}a{/Control}')
+  await selectBytesOf(user, 'body.Topics[1]')
   await user.keyboard('{Delete}')
   await waitFor(() => expect(textOf(row('request', 'body.Topics'))).toContain('1 element'))
   await waitFor(() => expect(textOf(bar())).toContain('Lengths follow'))
   await waitFor(() => expect(screen.queryAllByRole('button', { name: 'Apply fix' })).toHaveLength(0))
   const before = hex('request')
   await enterAt(user, 'body.Topics[0]')
-  for (let step = 0; step < 6; step++) await user.keyboard('{Control>}a{/Control}')
+  await user.keyboard('{Control>}a{/Control}')
   await user.keyboard('{Delete}')
   await expectHex('request', '')
   await user.keyboard('{Control>}z{/Control}')
