@@ -8,6 +8,7 @@ import {
   formatCauses,
   formatRemark,
   formatRootCause,
+  hasHeader,
   isBroken,
   findDamagedLines,
   findFrames,
@@ -118,6 +119,31 @@ export async function readBytes(text: string): Promise<Uint8Array> {
     new Uint8Array(0),
     parts.map((bytes) => ({ start: 0, end: 0, bytes })),
   )
+}
+
+const UUID = /^\W*[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\W*$/i
+
+/** Whether a text in any form holds a request or response, even a broken one, rather than a value or a few bytes. */
+export async function holdsFrame(text: string): Promise<boolean> {
+  if (UUID.test(text)) return false
+  for await (const frame of (await findFrames(text)).frames) {
+    const isMessage = hasHeader(frame.spec) && !frame.foreign && !frame.printed
+    if (isMessage && (frame.sure || hasPlausibleSize(frame))) return true
+  }
+  return false
+}
+
+/** Fewer bytes are a frame only if their size is right. */
+const MIN_BROKEN_FRAME_BYTES = 14
+const MAX_WRONG_SIZE = 0xffff
+
+/** A response does not name its API, so only its size sets it apart from other bytes. That may be wrong, or little-endian. */
+function hasPlausibleSize({ bytes, layout }: FrameWithRows): boolean {
+  if (!layout.subject.hasSize || bytes.length <= 8) return false
+  const view = new DataView(bytes.buffer, bytes.byteOffset)
+  const sizes = [view.getUint32(0), view.getUint32(0, true)]
+  if (sizes.includes(bytes.length - 4) || sizes.includes(bytes.length)) return true
+  return bytes.length >= MIN_BROKEN_FRAME_BYTES && Math.min(...sizes) <= MAX_WRONG_SIZE
 }
 
 /**

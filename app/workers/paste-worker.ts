@@ -1,7 +1,7 @@
 /** Reads pasted text and diagnoses frames in a worker, so that neither blocks the page. */
 import { expose, wrap, type Endpoint } from 'comlink'
 import type { InputForm, Range, SchemaSources } from '../../codec/index.ts'
-import { diagnoseFrame, readBytes, readInput } from './engine.ts'
+import { diagnoseFrame, holdsFrame, readBytes, readInput } from './engine.ts'
 import type { InputResult } from './paste-types.ts'
 import { readPart } from './read-part.ts'
 import { serveInWorker } from './worker-scope.ts'
@@ -19,7 +19,7 @@ function createApi(page: Endpoint) {
       readInput(all, form, (step) => void emitStep(step), schemas)
     return part && typeof content === 'string' ? readPart(content, part, readAll) : readAll(content)
   }
-  return { read, readBytes, diagnoseFrame }
+  return { read, readBytes, holdsFrame, diagnoseFrame }
 }
 
 export type PasteApi = ReturnType<typeof createApi>

@@ -49,6 +49,18 @@ export const readInWorker = (
 export const bytesInWorker = (input: string, options: JobOptions): Promise<Uint8Array> =>
   loadCode(() => run((api) => api.readBytes(input), options), 'The text parser')
 
+/** No text form writes a size and a correlation id in fewer characters. */
+const MIN_FRAME_TEXT_LENGTH = 12
+
+/**
+ * Whether a pasted text holds a whole request or response, even a broken one. Rejects with a LoadFailure, which has been
+ * reported to the user, if the worker cannot be loaded.
+ */
+export async function holdsFrame(text: string): Promise<boolean> {
+  if (text.length < MIN_FRAME_TEXT_LENGTH) return false
+  return loadCode(() => run((api) => api.holdsFrame(text), new AbortController()), 'The text parser')
+}
+
 export const diagnoseInWorker = (
   bytes: Uint8Array,
   spec: Partial<FrameSpec>,

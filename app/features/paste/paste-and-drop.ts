@@ -2,6 +2,7 @@
 import { pageCommands } from '../../routing/page-commands.ts'
 import { tryToLoad } from '../../ui/load-code.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
+import { onPagePaste } from '../../ui/page-paste.ts'
 import { captureConversation } from '../conversation/conversation-store.ts'
 import { warn } from '../../ui/messages.ts'
 import { viewStore } from '../../ui/view-store.ts'
@@ -46,6 +47,10 @@ async function openFile(entry: FileSystemFileEntry): Promise<File> {
   return new File([file], entry.fullPath.slice(1))
 }
 
+function pasteText(text: string): void {
+  if (!pageCommands().paste?.(text)) void acceptAndShow(text)
+}
+
 /** Listens until `signal` aborts. `isTyping` says whether a paste belongs to a text field. */
 export function listenForPasteAndDrop(isTyping: (target: EventTarget | null) => boolean, signal: AbortSignal): void {
   const onPaste = (event: ClipboardEvent): void => {
@@ -55,7 +60,7 @@ export function listenForPasteAndDrop(isTyping: (target: EventTarget | null) => 
     if (text.trim() === '' && files.length === 0) return
     event.preventDefault()
     if (text.trim() === '') void acceptAndShow(files)
-    else if (!pageCommands().paste?.(text)) void acceptAndShow(text)
+    else pasteText(text)
   }
   let isPrepared = false
   const onDragOver = (event: DragEvent): void => {
@@ -86,6 +91,7 @@ export function listenForPasteAndDrop(isTyping: (target: EventTarget | null) => 
         () => warn(`${files[0]!.name} cannot be read. Check its permissions, and drop it again.`),
       )
   }
+  onPagePaste(pasteText, signal)
   document.addEventListener('paste', onPaste, { signal })
   document.addEventListener('dragover', onDragOver, { signal })
   document.addEventListener('drop', onDrop, { signal })

@@ -10,8 +10,9 @@ import { formatNumber, hexText, printable, secretsIn, utf8Encode } from '../../.
 import { bufferKeys } from '../../ui/input-buffer.ts'
 import { LoadFailure } from '../../ui/load-code.ts'
 import { say, warn } from '../../ui/messages.ts'
+import { pasteOnPage } from '../../ui/page-paste.ts'
 import { viewStore } from '../../ui/view-store.ts'
-import { bytesInWorker } from '../../workers/run-job.ts'
+import { bytesInWorker, holdsFrame } from '../../workers/run-job.ts'
 import { GridEditor } from './grid-editor.ts'
 import { GridFoot } from './grid-foot.tsx'
 import { activeGrid } from './grid-status.tsx'
@@ -37,24 +38,23 @@ function copyFromGrid(editor: GridEditor, data: DataTransfer): boolean {
   return true
 }
 
-/** Parses a text in any form that the paste box accepts, and writes its bytes. In text mode, it writes the text itself. */
-function pasteIntoGrid(editor: GridEditor, text: string): void {
+/**
+ * Writes the bytes of a text in any form, or in text mode the text itself. A whole frame goes to the page as a new one,
+ * unless bytes are selected for it to replace.
+ */
+async function pasteIntoGrid(editor: GridEditor, text: string): Promise<void> {
+  const replacesRange = editor.writer !== undefined && editor.range() !== null
+  if (!replacesRange && (await holdsFrame(text)) && pasteOnPage(text)) return
   if (!editor.canWrite()) return
   editor.endWrite()
-  const { signal } = new AbortController()
-  const { isText } = editor.mode.getState()
-  const written = (isText ? Promise.resolve(utf8Encode(text)) : bytesInWorker(text, { signal })).then(
-    (bytes) => {
-      editor.writeBytes(bytes)
-      editor.endWrite()
-      say(`${formatNumber(bytes.length)} ${bytes.length === 1 ? 'byte is' : 'bytes are'} written`)
-    },
-    (error: unknown) => {
-      if (!(error instanceof LoadFailure)) warn(error instanceof Error ? error.message : String(error))
-    },
-  )
-  // Keys that are typed while the paste is parsed belong after its bytes, so they wait.
-  bufferKeys(written)
+  const bytes = editor.mode.getState().isText ? utf8Encode(text) : await bytesInWorker(text, new AbortController())
+  editor.writeBytes(bytes)
+  editor.endWrite()
+  say(`${formatNumber(bytes.length)} ${bytes.length === 1 ? 'byte is' : 'bytes are'} written`)
+}
+
+function reportFailure(error: unknown): void {
+  if (!(error instanceof LoadFailure)) warn(error instanceof Error ? error.message : String(error))
 }
 
 /** What a grid gets once this code has loaded. */
@@ -109,7 +109,8 @@ export function MarksAndKeys({ cursor, scroller, length, offsetAt, show, onReady
       const isChosen = selectionStore.getState().selected?.document === editor.shown.document.id
       if (text.trim() === '' || (cursor.getState().caret === null && !isChosen)) return
       event.preventDefault()
-      pasteIntoGrid(editor, text)
+      // Keys that are typed while the paste is parsed belong after its bytes, so they wait.
+      bufferKeys(pasteIntoGrid(editor, text).catch(reportFailure))
     }
     element?.addEventListener('copy', onCopy)
     element?.addEventListener('paste', onPaste)
