@@ -11,6 +11,7 @@ import { loadCodecsIn } from '../records/opened-batches.ts'
 import type { Edit } from './edit.ts'
 import { nearestRow, spliceEdit } from './edit.ts'
 import { editInside } from './edit-inside.ts'
+import { followAborts } from './follow/aborts.ts'
 import { followEdit, followRecords, hasConsequences, withListPath } from './follow/follow-edit.ts'
 import { changeRecordFormat } from './record-format.ts'
 
@@ -39,7 +40,8 @@ export async function editAndReport(original: Layout, edit: Edit): Promise<EditR
   const listed = withListPath(layout, edit)
   const bytes = await editAnywhere(layout, listed, (plain, own) => followEdit(plain, own, dropped))
   const isInsideCompressed = findCompressedRecords(layout, findCompressedAncestor(layout, listed)) !== undefined
-  return { bytes: isInsideCompressed ? followRecords(layout, listed, bytes) : bytes, dropped: [...dropped] }
+  const ordered = isInsideCompressed ? followRecords(layout, listed, bytes) : bytes
+  return { bytes: followAborts(layout, listed, ordered), dropped: [...dropped] }
 }
 
 /** Makes an edit in bytes that are not compressed. */

@@ -180,10 +180,34 @@ describe('batches', () => {
     expect([await offsetsOf(layout), watermarksOf(layout)]).toEqual([[3n], [4n, 4n]])
   })
 
-  it('give a marker a producer also if no batch has one', async () => {
+  const abort = (layout: Layout) => follow(layout, abortMarkerAt(layout, layout.row(FETCHED))!.edit)
+  const abortsOf = (layout: Layout) => at(layout, `${PARTITION}.AbortedTransactions`)
+
+  it.each([4, 12, 17])('become an aborted transaction with a marker in Fetch v%i', async (version) => {
+    const layout = await abort(example('Fetch', version, 'response'))
+    expect(await batchesAt(layout, FETCHED)).toMatchObject([
+      { attributes: 0x10, producerId: 0n, producerEpoch: 0, baseSequence: 0 },
+      { attributes: 0x30, producerId: 0n, producerEpoch: 0 },
+    ])
+    expect([abortsOf(layout), layout.problems]).toEqual([[{ producerId: 0n, firstOffset: 0n }], []])
+  })
+
+  it('get a batch to abort if there is none', async () => {
     const start = example('Fetch', 12, 'response')
-    const layout = await follow(start, abortMarkerAt(start, start.row(FETCHED))!.edit)
-    expect(await batchesAt(layout, FETCHED)).toMatchObject([{ producerId: -1n }, { producerId: 0n, producerEpoch: 0 }])
+    expect(abortsOf(await abort(await abort(start)))).toMatchObject([{ firstOffset: 0n }, { firstOffset: 4n }])
+    expect(abortsOf(await abort(await follow(start, { op: 'null', path: FETCHED })))).toMatchObject([
+      { firstOffset: 3n },
+    ])
+  })
+
+  it('are listed as aborted only while their marker says so, and at their offset', async () => {
+    const layout = await abort(await follow(example('Fetch', 12, 'response'), add(FETCHED)))
+    const type = `${FETCHED}.batch[2].records[0].key.Type`
+    expect(abortsOf(await follow(layout, set(type, 1)))).toEqual([])
+    expect(abortsOf(await follow(layout, set(type, 1), set(type, 0)))).toMatchObject([{ firstOffset: 3n }])
+    expect(abortsOf(await follow(layout, { op: 'remove', path: `${FETCHED}.batch[2]` }))).toEqual([])
+    const shorter = await follow(layout, { op: 'remove', path: `${FETCHED}.batch[0].records[2]` })
+    expect(abortsOf(shorter)).toMatchObject([{ firstOffset: 2n }])
   })
 
   it('end with an abort marker of the last producer', async () => {

@@ -1,17 +1,17 @@
-/** New records, batches and transaction markers that continue their neighbours. `record-offsets.ts` numbers them. */
+/** New records and batches that continue their neighbours. `record-offsets.ts` numbers them. */
 import { concat, sameBytes } from '../../bytes/byte-arrays.ts'
 import { EncodeError } from '../../bytes/encode-error.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { messageOfShape } from '../../layout/shape.ts'
 import { recordFormatsAt } from '../../nested/batch-topic.ts'
-import { keyTypeOf, recordFormats, type RecordFormats } from '../../nested/field-formats.ts'
+import { keyTypeOf, type RecordFormats } from '../../nested/field-formats.ts'
 import type { NestedFormat } from '../../nested/nested-format.ts'
-import { BATCH_OFFSETS, CONTROL, TRANSACTIONAL } from '../../records/batch-header.ts'
+import { BATCH_OFFSETS, TRANSACTIONAL } from '../../records/batch-header.ts'
 import { encodeLoadedBatch } from '../../records/encode.ts'
 import { LOG_APPEND_TIME, type RecordBatch, type RecordValue } from '../../records/value.ts'
 import type { ResolvedMessage } from '../../schema/types.ts'
 import { fieldRow, recordRows } from '../derived-fields.ts'
-import { type Edit, elementRows, isRecordSet } from '../edit.ts'
+import { elementRows } from '../edit.ts'
 import { sealBatch } from '../edit-inside.ts'
 import { EXAMPLE_TIMESTAMP, magicOf } from '../samples.ts'
 import { type Entry, listEntries, viewOf } from './record-offsets.ts'
@@ -75,7 +75,7 @@ export function magicAt(layout: Layout, row: number): 0 | 1 | 2 {
 }
 
 /** The innermost message that a row is a part of. */
-const messageAround = (layout: Layout, row: number): ResolvedMessage | undefined =>
+export const messageAround = (layout: Layout, row: number): ResolvedMessage | undefined =>
   layout
     .lineage(row)
     .slice(0, -1)
@@ -83,7 +83,7 @@ const messageAround = (layout: Layout, row: number): ResolvedMessage | undefined
     .findLast((message) => message !== undefined)
 
 /** The header of a batch that continues `entry`. Zero is the time of a frame that nobody has filled in. */
-function headerAfter(layout: Layout, set: number, entry: Entry | undefined): Omit<RecordBatch, 'records'> {
+export function headerAfter(layout: Layout, set: number, entry: Entry | undefined): Omit<RecordBatch, 'records'> {
   const isResponse = messageAround(layout, set)?.schema.type === 'response'
   if (!entry)
     return { magic: magicAt(layout, set), baseTimestamp: EXAMPLE_TIMESTAMP, partitionLeaderEpoch: isResponse ? 0 : -1 }
@@ -151,36 +151,4 @@ export function continueCopy(bytes: Uint8Array, entries: readonly Entry[], index
   for (const at of [BATCH_OFFSETS.baseTimestamp, BATCH_OFFSETS.maxTimestamp])
     view.setBigInt64(at, view.getBigInt64(at) + shift)
   return sealBatch(copy)
-}
-
-export interface MarkerEdit {
-  readonly edit: Edit
-  /** The path that the marker's type has after the edit. */
-  readonly typePath: string
-}
-
-/** The edit that ends the transaction of the last batch; undefined unless the row is the records of a Fetch response with batches. */
-export function abortMarkerAt(layout: Layout, row: number): MarkerEdit | undefined {
-  const isFetched = isRecordSet(layout.shape(row)) && messageAround(layout, row)?.schema.name === 'FetchResponse'
-  if (!isFetched || magicAt(layout, row) < 2) return undefined
-  const entries = listEntries(layout, row).filter(({ isPartial }) => !isPartial)
-  const previous = entries.at(-1)
-  // Every marker has a producer. Without one in the batches, it gets the first id that a broker gives.
-  const { producerId = 0n, producerEpoch = 0 } = entries.findLast((entry) => entry.producerId >= 0n) ?? {}
-  const formats = recordFormats('control')!
-  const key = smallestLike(formats.key)!
-  const header = headerAfter(layout, row, previous)
-  const value = encodeLoadedBatch({
-    ...header,
-    magic: 2,
-    attributes: TRANSACTIONAL | CONTROL,
-    producerId,
-    producerEpoch,
-    records: [{ key, value: valueForKey(formats, key) }],
-  })
-  const path = layout.path(row)
-  return {
-    edit: { op: 'insert', path, index: entries.length, value, follow: true },
-    typePath: `${path}.batch[${String(entries.length)}].records[0].key.Type`,
-  }
 }
