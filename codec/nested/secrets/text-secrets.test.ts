@@ -28,6 +28,13 @@ describe.each([
   'plain.Auth{User: "till", Pass: "X"}',
   'export KAFKA_SASL_PASS=X',
   'KAFKA_PWD=X',
+  '  user_alice="X";',
+  'KAFKA_CLIENT_PASSWORDS=X',
+  'password: ${KAFKA_PASSWORD:X}',
+  'password: "${kafka.login:${FALLBACK:X}}"',
+  'rd_kafka_conf_set(conf, "sasl.password", "X", err, 512);',
+  'curl -u 7QXK2MZP:X https://registry.example.org',
+  'curl -su 4711:X https://registry.example.org',
   'rpk topic list -X pass=X',
   'keytool -list -storepass X',
   'curl -u till:X https://registry.example.org',
@@ -55,6 +62,11 @@ describe.each([
   })
 })
 
+it.each([
+  ['SASL_PASSWORD=${LOGIN:-made-up}', 'made-up'],
+  ['KAFKA_CLIENT_PASSWORDS=first,second', 'first,second'],
+])('%s has the secret %s', (text, secret) => expect(secretsOf(text)).toContain(secret))
+
 it.each(SECRET_ENDINGS)('a setting that ends in %s is a secret in a text, as it is in a frame', (ending) => {
   expect(secretsOf(`plugin.${ending.replace(/^\./, '')}=${SECRET}`)).toEqual([SECRET])
 })
@@ -65,6 +77,12 @@ it.each([
   'record.key=k1 messageKey=k1',
   '--- PASS: TestProduce (0.01s) bypass=cache',
   'PWD=/home/till',
+  'password: ${KAFKA_PASSWORD}',
+  'password: ${LOGIN:-}',
+  'password=${file:/etc/kafka/login.properties:till}',
+  'password=${env:LOGIN}',
+  'user_id="17" user_agent="kcat" user_count=3',
+  'select("user", "password", "email")',
   'docker run -u 1000:1000 kafka',
   'send(key, "paid") new ProducerRecord<>("orders", key, "paid")',
   'RequestHeader(apiKey=API_VERSIONS, apiVersion=3) api_key=18',
