@@ -185,7 +185,7 @@ const SENTENCES: Record<ExplanationCode, (context: SentenceContext) => string> =
   'record-count': ({ facts, where }) =>
     `${where} declares ${plural(Number(facts.stated), 'record')} and lastOffsetDelta is ${facts.lastDelta}, but the batch has ${plural(Number(facts.present), 'record')}. Write ${facts.present}, then update the CRC`,
   crc: ({ facts, where }) =>
-    `${where} stores ${facts.stored}, but the computed checksum is ${facts.computed}. The records can still be decoded. If they are correct, write ${facts.computed}`,
+    `${where} stores ${facts.stored}, but the computed checksum is ${facts.computed}. If the records are correct, write ${facts.computed}`,
   'value-version': ({ facts, at }) =>
     `This ${facts.schema} declares version ${facts.found}, but its content fits version ${facts.right}${facts.since === '' ? '' : `: version ${facts.found} also has ${facts.since}`}. Change the version at ${at} to ${facts.right}${facts.known === 0 ? '' : `, or encode the content as version ${facts.found}`}`,
   'frame-version': ({ facts, at }) =>

@@ -54,5 +54,5 @@ export function RowMismatch({ marks, name }: { readonly marks: readonly RuleMark
 function withoutLocation(sentence: string, path: string): string {
   const rest = sentence.replace(/^At 0x[0-9a-f]+(?:, |: )/, '')
   if (path === '') return rest.replace(/^the /, 'The ')
-  return rest.startsWith(path) ? rest.slice(path.length).replace(/^[. ]/, '') : rest
+  return rest.startsWith(path) ? rest.slice(path.length).replace(/^(?:: |[. ])/, '') : rest
 }

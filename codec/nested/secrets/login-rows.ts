@@ -2,8 +2,12 @@
  * Finds the rows that may hold a password or a token because a SASL login is malformed, or is decoded as something
  * else.
  */
-import type { NodeShape } from '../../layout/shape.ts'
+import { uint16At } from '../../bytes/numbers.ts'
+import { utf8Decode } from '../../bytes/utf8.ts'
+import { messageOfShape, type NodeShape } from '../../layout/shape.ts'
 import type { Tape } from '../../layout/tape.ts'
+import { startsValidRecords } from '../../records/valid-records.ts'
+import { isPlainText } from '../row-helpers.ts'
 
 /** SaslAuthenticate has a token in its body. After SaslHandshake v0, tokens come without a header (KIP-43). */
 const AUTHENTICATE = 36
@@ -31,12 +35,14 @@ type MayBeSecret = (shape: NodeShape, start: number) => boolean
  * of its token; in other broken bytes with a handshake or login among their frames, all that is undecoded. Undefined if
  * there is no login, or if it decodes cleanly. `isDecodedAsLogin`: the bytes are decoded as SaslAuthenticate.
  */
-export function loginRows({ problems, bytes }: Tape, isDecodedAsLogin: boolean): MayBeSecret | undefined {
+export function loginRows(tape: Tape, isDecodedAsLogin: boolean): MayBeSecret | undefined {
+  const { problems, bytes } = tape
   const broken = problems.some(({ severity }) => severity !== 'info')
   // The header follows no size, a size, or a size that was written twice or as an int64.
   const login = [0, 4, 8].find((at) => startsRequest(bytes, at, AUTHENTICATE))
   if (login === undefined) return broken && containsLogin(bytes) ? isUndecoded : undefined
-  if (isDecodedAsLogin && !broken) return undefined
+  if (startsValidRecords(bytes)) return undefined
+  if (!broken && (isDecodedAsLogin || !isMisreadLogin(tape, login))) return undefined
   const clientId = isDecodedAsLogin ? login + CLIENT_ID_OFFSET : -1
   return ({ region, code }, start) =>
     CONTENT_CODES.has(code) ? start !== clientId : region !== 'header' && region !== 'frame' && code !== 'none'
@@ -44,6 +50,29 @@ export function loginRows({ problems, bytes }: Tape, isDecodedAsLogin: boolean):
 
 /** Where a header has its client id. Everything before it is a number. */
 const CLIENT_ID_OFFSET = 8
+
+/** The end of a message of PLAIN, a part of one of OAUTHBEARER or SCRAM, or the object identifier of Kerberos. */
+const TOKEN = /\0[^\p{Cc}\ufffd]+\0[^\p{Cc}\ufffd]{3,}\p{Cc}{0,2}$|\p{Cc}auth=|,r=[^,]{8}|\*\ufffdH\ufffd{2}\p{Cc}{4}/u
+export const MAX_TOKEN_BYTES = 65536
+const NULL_LENGTH = 0xffff
+
+/**
+ * Whether bytes that decode cleanly as something else are a login. Its API key is too little: an offset, an error code, a
+ * schema id or a correlation id can have the same bytes.
+ */
+function isMisreadLogin({ bytes, shapes }: Tape, header: number): boolean {
+  const messages = shapes.flatMap((shape) => messageOfShape(shape)?.schema.name ?? [])
+  if (messages.includes('RequestHeader')) return false
+  const rest = bytes.subarray(header + CLIENT_ID_OFFSET, MAX_TOKEN_BYTES)
+  // Any bytes decode as a text or a value, so that says nothing against a login with an unknown mechanism.
+  return TOKEN.test(utf8Decode(rest)) || (messages.length === 0 && startsWithClientId(rest))
+}
+
+function startsWithClientId(bytes: Uint8Array): boolean {
+  const length = uint16At(bytes, 0)
+  if (length === NULL_LENGTH) return true
+  return length > 0 && 2 + length < bytes.length && isPlainText(bytes.subarray(2, 2 + length))
+}
 
 const isUndecoded: MayBeSecret = ({ role }) => role === 'undecoded' || role === 'tagData'
 

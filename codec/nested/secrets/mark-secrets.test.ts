@@ -1,5 +1,22 @@
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { decodeAs, encodeFrame, layoutToText, secretsIn, utf8Encode } from '../../index.ts'
+import { openAllCompressed } from '../../frame/open-compressed.ts'
+import {
+  decodeAs,
+  decodeFrame,
+  decodeRecords,
+  encodeFrame,
+  encodeRecords,
+  exampleFrame,
+  hexDecode,
+  layoutToText,
+  listApis,
+  secretsIn,
+  SIDES,
+  utf8Encode,
+} from '../../index.ts'
+import { runs, someOf } from '../../testdata/runs.ts'
+import { RECORD_VALUE } from '../values/value-rows.ts'
 
 const PASSWORD = 'hunter2-s3cr3t'
 const VERSIONS = [0, 1, 2] as const
@@ -55,4 +72,55 @@ describe.each(VERSIONS)('a SaslAuthenticate request v%i', (version) => {
 it('masks a token of OAUTHBEARER in a request whose API key is wrong', () => {
   const frame = login(1, utf8Encode(`n,,\u0001auth=Bearer ${PASSWORD}\u0001\u0001`))
   expect(seen(changed(frame, 4, 1, 9))).not.toContain(PASSWORD)
+})
+
+it.each([`\0alice\0${PASSWORD}`, `c=biws,r=0123456789,p=${PASSWORD}`, `{"signature":"${PASSWORD}"}`])(
+  'masks the login %j that is read as a value',
+  (token) => {
+    const bytes = login(1, utf8Encode(token))
+    expect(secretsIn(decodeAs(bytes, { format: `reading:${RECORD_VALUE}` })).at(-1)?.end).toBe(bytes.length)
+  },
+)
+
+describe('sound bytes that have the API key of a login', () => {
+  /** 36 in each byte of an int32. */
+  const NUMBERS = [0x24, 0x2400, 0x240000, 0x240001, 0x24000000]
+
+  it('are not masked in a frame', () => {
+    for (const api of someOf(listApis()))
+      for (const side of SIDES)
+        for (const version of [api.versions.lo, api.versions.hi]) {
+          const bytes = exampleFrame(api, side, version).slice()
+          const findSecrets = () => secretsIn(decodeFrame(bytes, { side, apiKey: api.apiKey, version }))
+          const own = findSecrets()
+          for (const correlationId of NUMBERS) {
+            new DataView(bytes.buffer).setInt32(side === 'request' ? 8 : 4, correlationId)
+            expect(findSecrets(), `${api.name} ${side} v${version}`).toEqual(own)
+          }
+        }
+  })
+
+  it('are not masked in a batch or its records', async () => {
+    const batches = fc.record({
+      baseOffset: fc.constantFrom(0, ...NUMBERS).map(BigInt),
+      attributes: fc.nat(4),
+      // The length of a record with 12 bytes is written as 0x24.
+      values: fc.array(fc.oneof(fc.uint8Array({ minLength: 12, maxLength: 12 }), fc.uint8Array()), { minLength: 1 }),
+    })
+    const property = fc.asyncProperty(batches, async ({ values, ...batch }) => {
+      const bytes = await encodeRecords([
+        { ...batch, magic: 2, records: values.map((value) => ({ key: null, value })) },
+      ])
+      const layouts = await openAllCompressed(decodeRecords(bytes))
+      expect(layouts.flatMap((layout) => secretsIn(layout))).toEqual([])
+    })
+    await fc.assert(property, { numRuns: runs(400) })
+  })
+
+  it.each([
+    ['a committed offset', 'value:OffsetCommitValue', '00030000000000000024000000000000000001a2c517b915'],
+    ['a schema id', `reading:${RECORD_VALUE}`, '00000000240008011205746964657318ac02'],
+  ] as const)('are not masked in %s', (_, format, hex) => {
+    expect(secretsIn(decodeAs(hexDecode(hex)!, { format }))).toEqual([])
+  })
 })

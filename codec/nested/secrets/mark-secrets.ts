@@ -5,7 +5,7 @@ import { messageOfShape, type NodeShape } from '../../layout/shape.ts'
 import { readContent, readValue } from '../../layout/read-value.ts'
 import type { Tape } from '../../layout/tape.ts'
 import { findNamedSecrets, isErrorMessage } from './echoed-secrets.ts'
-import { loginRows } from './login-rows.ts'
+import { loginRows, MAX_TOKEN_BYTES } from './login-rows.ts'
 import { isPlainText } from '../row-helpers.ts'
 import { CONFIG_MESSAGES, SECRET_CONFIG, SECRET_FIELDS, SECRET_WORD } from './secret-fields.ts'
 import { findSecretRecords, RECORD_MESSAGES } from './secret-records.ts'
@@ -13,23 +13,22 @@ import { findSecretRecords, RECORD_MESSAGES } from './secret-records.ts'
 /** Context that the tape alone does not give. */
 interface RecordContext {
   readonly isRecords: boolean
+  readonly isDecompressed: boolean
   readonly inSecretTopic: boolean
   /** Rows that repeat a secret of another frame. */
   readonly echoes: readonly number[]
 }
 
 /** The same tape if it has no secrets, otherwise a copy in which their rows are marked. Nothing else decides what is secret. */
-export function markSecrets(tape: Tape, { isRecords, inSecretTopic, echoes }: RecordContext): Tape {
+export function markSecrets(tape: Tape, { isRecords, isDecompressed, inSecretTopic, echoes }: RecordContext): Tape {
   const messages = new Set(tape.shapes.map(nameOf))
   const hasConfigs = CONFIG_MESSAGES.some((name) => messages.has(name))
   const isBroken = tape.problems.length > 0
   const mayHold =
     Object.keys(SECRET_FIELDS).some((name) => messages.has(name)) ||
     (hasConfigs && isBroken && SECRET_WORD.test(utf8Decode(tape.bytes)))
-  const login = loginRows(
-    tape,
-    LOGINS.some((name) => messages.has(name)),
-  )
+  const isDecodedAsLogin = LOGINS.some((name) => messages.has(name))
+  const login = isDecompressed ? undefined : loginRows(tape, isDecodedAsLogin)
   const hasRecords = isRecords || RECORD_MESSAGES.some((name) => messages.has(name))
   const records = hasRecords ? findSecretRecords(tape, inSecretTopic) : undefined
   const hasMessages = tape.shapes.some(isErrorMessage)
@@ -94,8 +93,6 @@ const hasControls: SecretTest = (content) => !isPlainText(content)
  * (RFC 4616), which tells it from other binary data between two zeros.
  */
 const TOKEN = /\0[^\p{Cc}\ufffd]+\0\P{Cc}+\0?$|\p{Cc}auth=/u
-
-const MAX_TOKEN_BYTES = 65536
 
 const endsWithToken: SecretTest = (content) => TOKEN.test(utf8Decode(content.subarray(-MAX_TOKEN_BYTES)))
 
