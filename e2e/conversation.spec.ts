@@ -152,6 +152,7 @@ test('everything can be done by keyboard', async ({ page }) => {
   await page.keyboard.press('End')
   await expect(selected(page)).toHaveAttribute('aria-posinset', '4')
   await expect(frame(page, 'Request')).toContainText('Produce v7')
+  await page.keyboard.press('f')
   await page.keyboard.press('Escape')
   await expect(page.getByRole('button', { name: 'All 38' })).toHaveAttribute('aria-pressed', 'true')
   // The exchange stays selected and in view.

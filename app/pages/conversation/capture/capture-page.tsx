@@ -1,5 +1,5 @@
 /** The page of a capture, of another file with many frames, or of live traffic: its tabs, and the selected exchange. */
-import { type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react'
+import { type ReactNode, Suspense, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import { visibleText } from '../../../../codec/index.ts'
 import { currentEntry, currentUrl, goBack, pushUrl } from '../../../routing/browser-history.ts'
 import {
@@ -158,7 +158,12 @@ export function CapturePage({ visit, paste }: CapturePageProps) {
     })
   }, [visit, isPaste])
   useEffect(() => syncUrl(visit, isPaste), [visit, isPaste])
-  useEffect(() => listenForKeys(), [])
+  const closeIfShown = useEffectEvent((): boolean => {
+    const isShown = exchange !== null && (isOpen || !matchMedia(ONE_PART).matches)
+    if (isShown) close()
+    return isShown
+  })
+  useEffect(() => listenForKeys(() => closeIfShown()), [])
   const isLog = state?.log !== undefined
   usePageCommands(useMemo(() => ({ isLog }), [isLog]))
   const isDone = state?.phase === 'done'
@@ -280,12 +285,13 @@ function CaptureSequence({ state, onOpen }: TabProps) {
   )
 }
 
-/** J and K step, F focuses the filter, P pauses live traffic, and Escape clears the filter. */
-function listenForKeys(): () => void {
+/** J and K step, F focuses the filter, and P pauses live traffic. Escape closes the exchange, or else clears the filter. */
+function listenForKeys(closeExchange: () => boolean): () => void {
   const onKey = (event: KeyboardEvent): void => {
     const { key } = event
     // A finding has keys of its own.
     if (!isPageKey(event) || captureConversation.store.getState().finding !== '') return
+    if (key === 'Escape' && (event.repeat || closeExchange())) return event.preventDefault()
     const tap = captureConversation.store.getState().state?.tap
     if (key === 'j' || key === 'k') captureConversation.showList()
     if (key === 'j') captureConversation.step(1)
