@@ -1,10 +1,18 @@
 /** The inspector's three columns for a field: its bytes, its encoding, and its meaning or what its edit changed. */
-import { elementName, hexText, labelType, type Layout, printable, secretsIn } from '../../../codec/index.ts'
+import {
+  elementName,
+  formatQuantity,
+  hexText,
+  labelType,
+  type Layout,
+  printable,
+  secretsIn,
+} from '../../../codec/index.ts'
 import type { Fault } from '../../document/shown-bytes.ts'
 import { useView } from '../../ui/view-store.ts'
 import { Column, FaultChange, FaultColumns, SideEffectsColumn } from './column.tsx'
 import { type InspectedNode, NodeExtent, ShortCrumbs } from './crumbs.tsx'
-import { derivation } from './derivation.ts'
+import { derivation, type DerivationStep } from './derivation.ts'
 import { fieldStart, prefixLength, prefixRow } from '../grid/leaves.ts'
 import { unsignedVarint } from './derive/varints.ts'
 import { NodeBytes } from './node-bytes.tsx'
@@ -59,6 +67,26 @@ function describeLength(layout: Layout, row: number, isMasked: boolean): string 
     content.length === 0 ? 'No bytes follow.' : `That many bytes follow${isText ? ', here UTF-8 text' : ''}.`
   return `${lead} is ${value}. ${follows}`
 }
+
+/** Explains the count of an array in the same way. Undefined for other rows, and for a count that is not valid. */
+function describeCount(layout: Layout, row: number): string | undefined {
+  const isArray = ['array', 'compactArray'].includes(layout.shape(row).code)
+  if (!isArray || layout.isLeaf(row)) return undefined
+  const { role, code } = layout.shape(row + 1)
+  const isCompact = role === 'compactCount'
+  if (!isCompact && (role !== 'count' || code !== 'int32')) return undefined
+  const hex = hexText(layout.bytes.subarray(layout.start(row + 1), layout.end(row + 1)))
+  const count = derivation(layout, row + 1).result
+  if (typeof count !== 'number' || count < -1) return undefined
+  const lead = `The count ${isCompact ? 'is a varint, stored as N+1' : 'comes first'}: \`${hex}\``
+  if (count === -1) return `${lead} means null, so no element follows.`
+  const elements = count === 0 ? 'no element' : formatQuantity(count, 'element')
+  return `${lead} is ${isCompact ? count + 1 : count}, so ${elements} ${count > 1 ? 'follow' : 'follows'}.`
+}
+
+/** Here the steps run on in one paragraph, where these labels would read as the first word of their sentences. */
+const withColon = (step: DerivationStep): DerivationStep =>
+  ['Count', 'Length', 'Marker'].includes(step.about) ? { ...step, about: `${step.about}:` } : step
 
 export interface InspectorContent extends InspectedNode {
   /** Whether the node is under the pointer, and not the selected one. */
@@ -119,7 +147,7 @@ interface MaskedNode extends Omit<InspectedNode, 'bytes'> {
 
 function Encoding({ layout, row, masked }: MaskedNode) {
   const shape = layout.shape(row)
-  const sentences = describeLength(layout, row, masked)
+  const sentences = describeLength(layout, row, masked) ?? describeCount(layout, row)
   const { steps } = sentences === undefined ? derivation(layout, row, masked) : { steps: [] }
   const type = labelType(shape)
   const title = (
@@ -132,7 +160,7 @@ function Encoding({ layout, row, masked }: MaskedNode) {
   return (
     <Column title={title} length={length - 10} className="node-steps">
       {sentences === undefined ? (
-        <StepList steps={steps} />
+        <StepList steps={steps.map(withColon)} />
       ) : (
         <p>{sentences.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>))}</p>
       )}
