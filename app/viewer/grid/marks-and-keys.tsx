@@ -43,12 +43,19 @@ function copyFromGrid(editor: GridEditor, data: DataTransfer): boolean {
  * unless bytes are selected for it to replace.
  */
 async function pasteIntoGrid(editor: GridEditor, text: string): Promise<void> {
-  const replacesRange = editor.writer !== undefined && editor.range() !== null
-  if (!replacesRange && (await holdsFrame(text)) && pasteOnPage(text)) return
+  const range = editor.writer && editor.range()
+  const isAllSelected = range?.start === 0 && range.end === editor.getView().length
+  const isFrame = (!range || isAllSelected) && (await holdsFrame(text))
+  if (isFrame && !range && pasteOnPage(text)) return
   if (!editor.canWrite()) return
   editor.endWrite()
-  const bytes = editor.mode.getState().isText ? utf8Encode(text) : await bytesInWorker(text, new AbortController())
-  editor.writeBytes(bytes)
+  const isText = editor.mode.getState().isText && !isFrame
+  const bytes = isText ? utf8Encode(text) : await bytesInWorker(text, new AbortController())
+  if (isFrame && isAllSelected) {
+    // Overwriting would keep the end of a longer frame, and correct the size.
+    editor.go(0)
+    editor.shown.document.replace({ bytes })
+  } else editor.writeBytes(bytes)
   editor.endWrite()
   say(`${formatNumber(bytes.length)} ${bytes.length === 1 ? 'byte is' : 'bytes are'} written`)
 }
