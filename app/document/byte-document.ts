@@ -31,7 +31,7 @@ import type { KnownTopics } from '../workers/paste-types.ts'
 import { changedRanges } from './changed-ranges.ts'
 import { createEditQueue } from './edit-queue.ts'
 import { hold, releaseAll } from './held-reading.ts'
-import { createHistory, type UndoHistory } from './history.ts'
+import { createHistory, type Undoable, type UndoHistory } from './history.ts'
 import { createRowOpener, type OpenedRow } from './opened-rows.ts'
 import { listLayouts, schemaStore, type WithLayouts } from './schema-store.ts'
 import { layoutOf, NO_FORMATS, type DocumentSource, type Formats } from './source.ts'
@@ -66,7 +66,7 @@ export interface DocumentState extends DocumentSource {
   readonly opened: readonly OpenedRow[]
 }
 
-export interface ByteDocument {
+export interface ByteDocument extends Undoable {
   /** Names the document in selection, focus and ids of elements; unique in the page. */
   readonly id: string
   readonly store: StoreApi<DocumentState>
@@ -301,7 +301,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     return leaveField()
   }
 
-  const document: ByteDocument & { readonly source: typeof source; readonly restore: typeof restore } = {
+  const document: ByteDocument = {
     id: first.id,
     original,
     topics: first.topics,

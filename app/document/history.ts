@@ -5,12 +5,15 @@ import type { DocumentSource } from './source.ts'
 /** Keystrokes with shorter pauses between them are one undo step. */
 export const KEYSTROKE_PAUSE_MS = 1000
 
+/** A state to go back to: that of a frame, or of a pasted text. */
+type UndoState = { readonly bytes: Uint8Array } | { readonly text: string }
+
 /** What a history needs of a document. */
-export interface Undoable {
+export interface Undoable<State extends UndoState = DocumentSource> {
   /** What the document shows now. */
-  source(): DocumentSource
+  source(): State
   /** Shows an earlier or later state, without a new step. */
-  restore(source: DocumentSource): void
+  restore(source: State): void
 }
 
 /** The undo and redo stacks. The present state is not in them: the documents hold it. */
@@ -20,7 +23,7 @@ export interface UndoHistory {
    * Records the state of a document before a change, and clears the redo steps. Consecutive changes with the same
    * `key`, less than `pause` milliseconds apart, are one step. Returns the state before that step.
    */
-  record(document: Undoable, before: DocumentSource, key?: string, pause?: number): DocumentSource
+  record<State extends UndoState>(document: Undoable<State>, before: State, key?: string, pause?: number): State
   /** Adds a document to the step of the current run of keystrokes, which has changed it too. */
   join(document: Undoable, before: DocumentSource): void
   /** Forgets the newest step: the document is as it was before it. */
@@ -38,14 +41,14 @@ export interface UndoHistory {
 }
 
 /** The state of each document before the step. */
-type UndoStep = Map<Undoable, DocumentSource>
+type UndoStep = Map<Undoable<UndoState>, UndoState>
 
 /** A history of at most `steps` steps, and of fewer where their distinct bytes add up to more than `byteLimit`. */
 export function createHistory(steps = 200, byteLimit = 64 << 20): UndoHistory {
   const store = createStore(() => ({ canUndo: false, canRedo: false }))
   let past: UndoStep[] = []
   let future: UndoStep[] = []
-  let run: { readonly document: Undoable; readonly key: string; time: number } | undefined
+  let run: { readonly document: Undoable<UndoState>; readonly key: string; time: number } | undefined
   let grouped: UndoStep | undefined
 
   const updateStore = (): void => store.setState({ canUndo: past.length > 0, canRedo: future.length > 0 })
@@ -71,7 +74,7 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): UndoHistory {
     store,
     record(document, before, key, pause = KEYSTROKE_PAUSE_MS) {
       const time = Date.now()
-      const first = past.at(-1)?.get(document)
+      const first = past.at(-1)?.get(document) as typeof before | undefined
       if (run?.document === document && run.key === key && time - run.time < pause && first !== undefined) {
         run.time = time
         return first
@@ -119,14 +122,18 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): UndoHistory {
   }
 }
 
+/** Roughly what a text holds in memory with all that was found in it. */
+const BYTES_PER_CHARACTER = 8
+
 /** The index of the oldest step that both limits allow; the newest is always kept. */
 function firstRetained(past: readonly UndoStep[], steps: number, byteLimit: number): number {
-  const seen = new Set<Uint8Array>()
+  const seen = new Set<Uint8Array | string>()
   let held = 0
   for (let i = past.length - 1; i >= 0; i--) {
-    for (const { bytes } of past[i]!.values()) {
-      if (!seen.has(bytes)) held += bytes.length
-      seen.add(bytes)
+    for (const state of past[i]!.values()) {
+      const [content, unit] = 'bytes' in state ? [state.bytes, 1] : [state.text, BYTES_PER_CHARACTER]
+      if (!seen.has(content)) held += content.length * unit
+      seen.add(content)
     }
     if (i < past.length - 1 && (held > byteLimit || past.length - i > steps)) return i + 1
   }

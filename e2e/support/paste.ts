@@ -15,7 +15,7 @@ export async function paste(page: Page, text: string): Promise<void> {
 export async function pressPaste(page: Page, text: string): Promise<void> {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
   await page.evaluate((copied) => navigator.clipboard.writeText(copied), text)
-  await page.keyboard.press('Control+v')
+  await page.keyboard.press('ControlOrMeta+v')
 }
 
 /** The rows of the list of what was found. */

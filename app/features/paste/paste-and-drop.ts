@@ -99,9 +99,13 @@ export function listenForPasteAndDrop(isTyping: (target: EventTarget | null) => 
 
 /** Opens text or files as a new paste. On the paste page, a file replaces the text. */
 export async function acceptAndShow(from: string | readonly File[]): Promise<void> {
+  const { openFiles } = pageCommands()
+  if (typeof from !== 'string' && openFiles) {
+    openFiles(from)
+    return
+  }
   if (!(await acceptInput(from))) return
   viewStore.getState().openDialog(null)
-  if (typeof from !== 'string' && document.querySelector('[data-page=paste]')) return
   pasteStore.setState({ found: null })
   openPaste()
 }

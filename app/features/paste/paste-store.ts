@@ -19,6 +19,8 @@ export interface Pasted {
   readonly file: File | null
   /** The input format that the user chose; null to detect it. */
   readonly form: InputForm | null
+  /** The input format that a link states. It holds until the text changes. */
+  readonly linkedForm: InputForm | null
   /** The characters that the user chose to decode; null for the whole text. */
   readonly part: Range | null
   readonly status: 'empty' | 'reading' | 'read' | 'stopped' | 'failed'
@@ -72,6 +74,7 @@ export const EMPTY_PASTE: Pasted = {
   text: '',
   file: null,
   form: null,
+  linkedForm: null,
   part: null,
   status: 'empty',
   failure: '',
@@ -160,11 +163,11 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
     running?.stop.abort()
     const stop = new AbortController()
     const work = async (): Promise<void> => {
-      const { text, file, form, part } = get()
+      const { text, file, form, linkedForm, part } = get()
       set({ status: 'reading', step: 'Reading', failure: '' })
       try {
         isBriefRead = !file && text.length <= MAX_SHORT_TEXT_LENGTH
-        const found = await readInWorker(file ?? text, form ?? undefined, {
+        const found = await readInWorker(file ?? text, form ?? linkedForm ?? undefined, {
           signal: stop.signal,
           part: part ?? undefined,
           schemas: schemaStore.getState().sources,
@@ -218,23 +221,32 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
     setText: (text, isNew = false) => {
       const isEmpty = text.trim() === ''
       const part = isNew ? null : movePart(get(), text)
-      if (isBriefRead && !isNew && !isEmpty) return set({ text, part })
+      if (isBriefRead && !isNew && !isEmpty) return set({ text, part, linkedForm: null })
       halt()
       if (isNew || isEmpty) counts = ''
       pasted = isNew ? 'all' : undefined
       if (isEmpty) return set({ ...EMPTY_PASTE, text })
-      set({ text, part, isNew, file: null, status: 'reading', step: 'Reading', ...(isNew && { form: null }) })
+      set({
+        text,
+        part,
+        isNew,
+        file: null,
+        linkedForm: null,
+        status: 'reading',
+        step: 'Reading',
+        ...(isNew && { form: null }),
+      })
       if (isNew || text.length <= MAX_SHORT_TEXT_LENGTH) void read()
       else timer = setTimeout(() => void read(), DEBOUNCE_MS)
     },
     addText: (text, range) => {
       pasted = range
-      set({ text, isNew: false, file: null, form: null, part: null, status: 'reading' })
+      set({ text, isNew: false, file: null, form: null, linkedForm: null, part: null, status: 'reading' })
       void read()
     },
     setFile: (file) => {
       pasted = 'all'
-      set({ text: '', file, form: null, part: null, status: 'reading' })
+      set({ text: '', file, form: null, linkedForm: null, part: null, status: 'reading' })
       void read()
     },
     chooseForm: (form) => {

@@ -1,7 +1,7 @@
 /** Opens a sample text, with its schema. */
 import { loadSchemaLibrary } from '../schemas/start-schemas.ts'
 import { pasteStore } from './paste-store.ts'
-import type { PasteSample } from './sample-texts.ts'
+import { PASTE_SAMPLES, type PasteSample } from './sample-texts.ts'
 
 /** A text that still starts with this much of a sample is that sample. */
 const SAMPLE_PREFIX_LENGTH = 18
@@ -20,4 +20,10 @@ export async function loadSample({ text, schema }: PasteSample): Promise<string>
     if (library.originOf(schema.name) === 'sample') void library.returnBorrowed()
   })
   return text
+}
+
+/** Borrows the schema again if a text that the user returns to is a sample. */
+export function reloadSample(text: string): void {
+  const sample = PASTE_SAMPLES.find((one) => one.text === text)
+  if (sample) void loadSample(sample)
 }

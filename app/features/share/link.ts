@@ -53,7 +53,7 @@ export interface LinkParts {
 }
 
 /** The limit for both the `open` and the `as` parameters of a link. It is more than anybody chooses by hand. */
-const MAX_LINKED_NODES = 100
+export const MAX_LINKED_NODES = 100
 
 /** Percent-encodes a query value, but leaves brackets and colons readable. */
 const queryText = (text: string): string =>

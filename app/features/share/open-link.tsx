@@ -24,7 +24,7 @@ export function OpenLink({ request, response, side, path, children = 'Open in ed
   return (
     <a
       className="open-link"
-      href={`./?paste#hex=${frames.map(({ bytes }) => hexEncode(bytes)).join('%20')}`}
+      href={`./?paste#hex=${frames.map(({ bytes }) => hexEncode(bytes)).join('%0A')}`}
       onClick={(event) => {
         const sources = frames.map(({ bytes, spec, formats = NO_FORMATS }) => ({ bytes, spec, formats }))
         const [frame, partner] = side === 'response' ? sources.toReversed() : sources

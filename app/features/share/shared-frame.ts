@@ -1,6 +1,5 @@
 /** What can be shared of a page: its frames, and what is selected of one of them. */
 import {
-  bareSpec,
   captionFor,
   frameLine,
   frameParts,
@@ -21,6 +20,7 @@ import { findBytesInUrl } from '../../routing/bytes-in-url.ts'
 import { encodeLink } from './link.ts'
 import { MAX_LINK_BYTES } from '../../document/link-fragment.ts'
 import { isWholeFrame } from './open-exchange.ts'
+import { nestedParameters, specParameters } from './paste-link.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { requestsExample } from '../../routing/route-of.ts'
 import { apiHref, absoluteUrl } from '../../routing/router.ts'
@@ -72,9 +72,7 @@ export function embedHref(
   if (!isWholeFrame(state)) {
     if (bytes.length > MAX_LINK_BYTES) return undefined
     const query = new URLSearchParams({ ...(at !== undefined && { at }) })
-    for (const [key, value] of Object.entries(bareSpec(state.spec))) query.append(key, String(value))
-    for (const { path } of opened) query.append('open', path)
-    for (const [path, format] of formats) query.append('as', `${path}~${format}`)
+    for (const [name, value] of [...specParameters(state), ...nestedParameters(state, at)]) query.append(name, value)
     return bytesHref(bytes).replace('?paste', `?embed&${query.toString()}${range}`)
   }
   const { side, version, apiKey } = state.spec
@@ -110,7 +108,7 @@ export function siteHrefOfEmbed(href: string): string {
   const url = new URL(href)
   url.searchParams.delete('embed')
   url.searchParams.delete('bytes')
-  if (findBytesInUrl(url.hash)) url.search = '?paste'
+  if (findBytesInUrl(url.hash)) url.search = `?paste${url.search.replace('?', '&')}`
   return url.href
 }
 

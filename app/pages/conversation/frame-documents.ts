@@ -1,10 +1,12 @@
 /** The editable documents of a conversation's frames. Each is created when its frame is first shown. */
 import { type ProblemCode, sameBytes, sameSpec, worstOf } from '../../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
+import type { UndoHistory } from '../../document/history.ts'
 import { formatsOf } from '../../document/source.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 
 const documents = new WeakMap<FoundFrame, ByteDocument>()
+const histories = new WeakMap<FoundFrame, UndoHistory>()
 const listeners = new Set<(document: ByteDocument) => void>()
 let opened = 0
 let edits = 0
@@ -19,6 +21,11 @@ export function onFrameEdit(listener: (document: ByteDocument) => void): () => v
 
 /** The document of a frame; undefined if the frame has not been shown yet. */
 export const knownDocument = (frame: FoundFrame): ByteDocument | undefined => documents.get(frame)
+
+/** Makes the documents that these frames will get record their edits in one history. A frame keeps its first one. */
+export function shareHistory(frames: readonly FoundFrame[], history: UndoHistory): void {
+  for (const frame of frames) if (!histories.has(frame)) histories.set(frame, history)
+}
 
 /** Lets a frame that was found again, as it was or with its edits, continue its document from an earlier text. */
 export function shareDocument(earlier: FoundFrame, frame: FoundFrame): void {
@@ -47,14 +54,17 @@ export function documentOf(frame: FoundFrame): ByteDocument {
   const known = documents.get(frame)
   if (known) return known
   const { bytes, spec } = frame
-  const made = createByteDocument({
-    id: `frame-${String(++opened)}`,
-    bytes,
-    spec,
-    formats: formatsOf(frame),
-    topics: frame.topics,
-    printed: frame.printed,
-  })
+  const made = createByteDocument(
+    {
+      id: `frame-${String(++opened)}`,
+      bytes,
+      spec,
+      formats: formatsOf(frame),
+      topics: frame.topics,
+      printed: frame.printed,
+    },
+    { history: histories.get(frame) },
+  )
   documents.set(frame, made)
   made.store.subscribe((now, before) => {
     if (now.bytes === before.bytes && now.spec === before.spec && now.formats === before.formats) return

@@ -15,6 +15,8 @@ import type { ByteDocument } from '../../document/byte-document.ts'
 import { type ShownBytes, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { isWholeFrame, openDocument, openSentExchange } from '../../features/share/open-exchange.ts'
 import { sendRequest } from '../../features/send/broker-client.ts'
+import { decodeView } from '../../features/share/link.ts'
+import { currentUrl } from '../../routing/browser-history.ts'
 import { Button } from '../../ui/button.tsx'
 import type { MenuItem } from '../../ui/menu-content.tsx'
 import { closeShare, useShare } from '../../features/share/use-share.ts'
@@ -59,7 +61,7 @@ export function FramesPane({
   onJudged,
   ...pane
 }: FramesPaneProps) {
-  const [view] = useState(() => new PaneView())
+  const [view] = useState(() => new PaneView(decodeView(new URLSearchParams(currentUrl().search))))
   useLayoutEffect(() => view.preferBoth(prefersBoth), [view, prefersBoth])
   const first = usePaneFrame(frames[0]!, shown[0]!, shown[1], { isListed, isStale })
   const second = usePaneFrame(frames.at(-1)!, shown.at(-1)!, shown[0], { isListed, isStale })
@@ -94,7 +96,14 @@ export function FramesPane({
         tools={canOpen && <Button onClick={open}>Open in editor</Button>}
       />
       {wrapInspector ? wrapInspector(inspector) : inspector}
-      {isSharing && <ShareFrames shown={shown} onClose={closeShare} />}
+      {isSharing && (
+        <ShareFrames
+          shown={shown}
+          current={pane.current}
+          showsFields={view.store.getState().showsFields}
+          onClose={closeShare}
+        />
+      )}
     </>
   )
 }

@@ -10,6 +10,7 @@ import {
   specLabel,
   visibleText,
 } from '../../../../codec/index.ts'
+import { createHistory } from '../../../document/history.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import { ShownBytesProvider, useDocument, type ShownBytes } from '../../../document/shown-bytes.ts'
 import {
@@ -22,7 +23,7 @@ import { usePageCommands } from '../../../routing/page-commands.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { revealRecord } from '../../../viewer/values/reveal-record.ts'
 import type { ReadExchange } from '../../../workers/conversation/types.ts'
-import { documentOf } from '../frame-documents.ts'
+import { documentOf, shareHistory } from '../frame-documents.ts'
 import { FramesPane } from '../frames-pane.tsx'
 
 const SPLIT = { name: 'exchange-sides', label: 'Width of the request' }
@@ -69,6 +70,7 @@ export function ExchangeView({ exchange, storesEdits, onBack, heading }: Exchang
         ? undefined
         : () => conversation.filter(narrowFilter(conversation.store.getState().filter, term))
     }
+    shareHistory(frames, createHistory())
     return frames.map((frame): ShownBytes => ({
       document: documentOf(frame),
       title: specLabel(frame.spec),

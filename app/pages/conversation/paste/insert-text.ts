@@ -1,35 +1,69 @@
 /** The changes of the box's text: a keystroke, a new text, a paste that gets a line of its own, and Update text. */
 import { flushSync } from 'react-dom'
 import { hexText, looksLikeSchema, type Range } from '../../../../codec/index.ts'
-import { MAX_HEX_TEXT_BYTES, withLineFeeds } from '../../../features/paste/accept-input.ts'
+import { acceptInput, MAX_HEX_TEXT_BYTES, withLineFeeds } from '../../../features/paste/accept-input.ts'
 import { MAX_SHORT_TEXT_LENGTH, pasteStore } from '../../../features/paste/paste-store.ts'
 import { PASTE_FIELD } from '../../../features/paste/show-paste-box.ts'
 import { findChange, isRetyped } from '../../../features/paste/text-change.ts'
+import { bufferKeys } from '../../../ui/input-buffer.ts'
+import { viewStore } from '../../../ui/view-store.ts'
 import { MAX_MARKED_TEXT, type PasteItem } from '../../../workers/paste-types.ts'
+import { holdsFrame } from '../../../workers/run-job.ts'
 import { bytesNow } from '../frame-documents.ts'
 import { commitText } from './live-paste.ts'
+import { recordText, undoPaste } from './paste-history.ts'
 import { showText } from './shown-text.ts'
-import { recordText, undoInText } from './text-history.ts'
 
 /** The hex of the shortest frame. Less is a part of what is there. */
 const MIN_ADDED_LENGTH = 16
 
 export const findBox = (): HTMLTextAreaElement | null => document.querySelector(`textarea#${PASTE_FIELD}`)
 
-/** Adds a line break to what is pasted at either end of a line. Inside a line, the user has chosen the place. */
-export function onOwnLine(text: string, { start, end }: Range, added: string): string {
-  if (start < end || added.trim().length < MIN_ADDED_LENGTH) return added
-  const startsLine = text.slice(0, start).split('\n').at(-1)!.trim() === ''
-  const endsLine = text.slice(end).split('\n', 1)[0]!.trim() === ''
+const findLineEnds = (text: string, at: number) => ({
+  startsLine: text.slice(0, at).split('\n').at(-1)!.trim() === '',
+  endsLine: text.slice(at).split('\n', 1)[0]!.trim() === '',
+})
+
+/** Adds a line break to what is pasted at either end of a line. */
+function onOwnLine(text: string, at: number, added: string): string {
+  const { startsLine, endsLine } = findLineEnds(text, at)
   if (endsLine && !startsLine && !added.startsWith('\n')) return `\n${added}`
   return startsLine && !endsLine && !added.endsWith('\n') ? `${added}\n` : added
+}
+
+/** Whether an insertion would split a line, or a dump or literal of several lines. */
+function isInsideItem(at: number): boolean {
+  const { text, found, move } = showText(pasteStore.getState())
+  const { startsLine, endsLine } = findLineEnds(text, at)
+  if (!startsLine && !endsLine) return true
+  const isSplit = ({ start, end }: Range): boolean => start < at && at < end
+  const [before, after] = [text.slice(0, at).trimEnd().slice(-1), text.slice(at).trimStart().charAt(0)]
+  const isInBrackets = /[[{(]/.test(before) || /[\]})]/.test(after)
+  return found?.items.some(({ ranges }) => isInBrackets || ranges.map(move).some(isSplit)) ?? false
+}
+
+/**
+ * Places what is pasted at the box's caret. A click into a frame is a look at it, so a whole frame that is pasted there goes
+ * to the end of the text. Returns false to leave the insertion to the browser.
+ */
+export function placePaste(box: HTMLTextAreaElement, added: string): boolean {
+  if (box.selectionStart < box.selectionEnd || added.trim().length < MIN_ADDED_LENGTH) return false
+  const atCaret = (): string => onOwnLine(box.value, box.selectionStart, added)
+  const place = (isNewFrame: boolean): void => {
+    if (!box.isConnected) return
+    if (isNewFrame) appendLines(added)
+    else insertText(atCaret(), box.selectionStart)
+  }
+  if (isInsideItem(box.selectionStart)) bufferKeys(holdsFrame(added).then(place, () => place(false)))
+  else if (atCaret() === added) return false
+  else place(false)
+  return true
 }
 
 /** Reads the box's new text. `replaced` is what an insertion has replaced of the old one. */
 export function changeText(text: string, replaced?: Range): void {
   const before = showText(pasteStore.getState()).text
-  recordText(isRetyped(before, text))
-  commitText()
+  commitText(isRetyped(before, text))
   const { setText, addText } = pasteStore.getState()
   if (!replaced) return setText(text, before.trim() === '')
   const added = { start: replaced.start, end: replaced.end + text.length - before.length }
@@ -50,14 +84,31 @@ function changeBox(change: () => void, caret?: number): void {
   box.focus()
 }
 
-export const undoInBox = (isRedo: boolean): void => changeBox(() => undoInText(isRedo))
+export const undoInBox = (isRedo: boolean): void => changeBox(() => undoPaste(isRedo))
 
-export function insertText(added: string, { start, end }: Range): void {
+function insertText(added: string, start: number): void {
   const paste = pasteStore.getState()
   const { text } = showText(paste)
   const range = { start, end: start + added.length }
   recordText()
-  changeBox(() => paste.addText(text.slice(0, start) + added + text.slice(end), range), range.end)
+  changeBox(() => paste.addText(text.slice(0, start) + added + text.slice(start), range), range.end)
+}
+
+export function appendLines(lines: string): void {
+  const { text } = showText(pasteStore.getState())
+  insertText((text.endsWith('\n') ? '' : '\n') + lines, text.length)
+}
+
+/** Opens files. One that holds bytes or a text replaces the box's text, as a step that can be undone. */
+export function replaceByFiles(files: readonly File[]): void {
+  const { setText, setFile } = pasteStore.getState()
+  const replace = (input: string | File): void => {
+    viewStore.getState().openDialog(null)
+    recordText()
+    if (typeof input === 'string') setText(input, true)
+    else setFile(input)
+  }
+  void acceptInput(files, undefined, { setText: replace, setFile: replace })
 }
 
 /** Adds what was pasted outside the box to its end. Returns false for what is a paste of its own, such as a long log. */
@@ -65,7 +116,7 @@ export function appendText(pasted: string): boolean {
   const { text, found } = showText(pasteStore.getState())
   const isLong = pasted.length > MAX_SHORT_TEXT_LENGTH || text.length > MAX_MARKED_TEXT
   if (text.trim() === '' || found?.items.length === 0 || isLong || looksLikeSchema(pasted)) return false
-  insertText((text.endsWith('\n') ? '' : '\n') + withLineFeeds(pasted), { start: text.length, end: text.length })
+  appendLines(withLineFeeds(pasted))
   return true
 }
 

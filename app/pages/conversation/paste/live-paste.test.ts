@@ -1,13 +1,13 @@
 /** The characters of a field in every text format, and the edits of frames while the text changes. */
-import { afterEach, expect, it, onTestFinished } from 'vitest'
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { decodeAs } from '../../../../codec/index.ts'
 import { EMPTY_PASTE, pasteStore } from '../../../features/paste/paste-store.ts'
 import { PASTE_SAMPLES } from '../../../features/paste/sample-texts.ts'
 import { readInput } from '../../../workers/engine.ts'
 import { bytesNow, documentOf } from '../frame-documents.ts'
-import { followText, liveStore } from './live-paste.ts'
+import { followText, liveStore, undoDiscarding } from './live-paste.ts'
+import { createPasteHistory, recordIn, recordText, undoPaste } from './paste-history.ts'
 import { showText } from './shown-text.ts'
-import { clearTextHistory, hasDiscardedEdits, restoreEdits, textHistory, undoInText } from './text-history.ts'
 import { ignoredRanges, rangesOfField } from './text-ranges.ts'
 
 const read = (text: string) => readInput(text, undefined, () => undefined)
@@ -66,11 +66,14 @@ it('has samples of a sound exchange, a mistake, error messages, a batch and reco
   ])
 })
 
-afterEach(clearTextHistory)
+beforeEach(() => recordIn(createPasteHistory()))
 afterEach(() => pasteStore.getState().restore(EMPTY_PASTE))
 
-const type = async (text: string) =>
+async function type(text: string): Promise<void> {
+  recordText()
   pasteStore.getState().restore({ ...EMPTY_PASTE, text, status: 'read', found: await read(text) })
+}
+const hasDiscarded = () => liveStore.getState().discarded !== undefined
 const shownFrame = () => liveStore.getState().shown!.found!.frames[0]!
 
 it('keeps edits while their frame is unchanged, and restores those that are discarded', async () => {
@@ -81,15 +84,15 @@ it('keeps edits while their frame is unchanged, and restores those that are disc
   documentOf(shownFrame()).replace({ bytes })
   for (const text of [list.replace('99', '999'), `${list} # a note`]) {
     await type(text)
-    expect([bytesNow(shownFrame()), hasDiscardedEdits(textHistory.getState())]).toEqual([bytes, false])
+    expect([bytesNow(shownFrame()), hasDiscarded()]).toEqual([bytes, false])
   }
   await type(list.replace('7', '8'))
   expect(bytesNow(shownFrame())[11]).toBe(8)
-  expect(restoreEdits()).toBe(true)
+  undoDiscarding()
   expect([bytesNow(shownFrame()), pasteStore.getState().text]).toEqual([bytes, `${list} # a note`])
-  expect(restoreEdits()).toBe(false)
-  undoInText(true)
-  expect([bytesNow(shownFrame())[11], hasDiscardedEdits(textHistory.getState())]).toEqual([8, true])
+  expect(hasDiscarded()).toBe(false)
+  undoPaste(true)
+  expect([bytesNow(shownFrame())[11], hasDiscarded()]).toEqual([8, true])
 })
 
 it('keeps a chosen API while a frame is retyped', async () => {

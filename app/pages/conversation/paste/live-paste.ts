@@ -1,20 +1,23 @@
 /** What the page shows while its text changes. Frames keep their edits where they can, and edits that are lost can be restored. */
 import { createStore } from 'zustand/vanilla'
 import { sameBytes, sameSpec } from '../../../../codec/index.ts'
+import type { ByteDocument } from '../../../document/byte-document.ts'
 import type { ShownBytes } from '../../../document/shown-bytes.ts'
 import { type Pasted, pasteStore } from '../../../features/paste/paste-store.ts'
 import { isRetyped } from '../../../features/paste/text-change.ts'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { bytesNow, documentOf, knownDocument, shareDocument } from '../frame-documents.ts'
+import { pasteHistory, recordText, undoPaste } from './paste-history.ts'
 import { isPlainHex, showText } from './shown-text.ts'
-import { recordDiscarded } from './text-history.ts'
 
 interface LiveState {
   /** The last text in which something was found. It stays on screen while a byte is half typed. */
   readonly shown: Pasted | null
+  /** The last edited frame that a change of the text has removed, until that is undone. */
+  readonly discarded: ByteDocument | undefined
 }
 
-export const liveStore = createStore<LiveState>()(() => ({ shown: null }))
+export const liveStore = createStore<LiveState>()(() => ({ shown: null, discarded: undefined }))
 
 /** The frames on screen that have a fault. */
 export const faultStore = createStore<{ readonly faulty: readonly ShownBytes[] }>()(() => ({ faulty: [] }))
@@ -30,30 +33,40 @@ const hasItems = ({ found }: Pasted): boolean => found !== null && found.items.l
 /** Keeps `liveStore` up to date with the paste store. Returns a cleanup function. */
 export function followText(): () => void {
   const first = pasteStore.getState()
-  liveStore.setState({ shown: hasItems(first) ? first : null })
+  liveStore.setState({ shown: hasItems(first) ? first : null, discarded: undefined })
   return pasteStore.subscribe((now) => {
-    const { shown } = liveStore.getState()
+    const { shown, discarded } = liveStore.getState()
     if (now.found === shown?.found || (now.status !== 'empty' && (now.status !== 'read' || !hasItems(now)))) return
-    if (shown && !carryOver(shown, framesOf(now), now.isNew)) recordDiscarded(shown)
-    liveStore.setState({ shown: now.found && now })
+    const lost = carryOver(shown, framesOf(now), now.isNew) ?? discarded
+    const isBack = framesOf(now).some((frame) => knownDocument(frame) === lost)
+    liveStore.setState({ shown: now.found && now, discarded: isBack ? undefined : lost })
   })
 }
 
-/** Makes the text as it is shown, with the frames' edits, the one that is read. Call it before reading it in another way. */
-export function commitText(): void {
+/** Undoes steps until the discarded edits are back. */
+export function undoDiscarding(): void {
+  while (liveStore.getState().discarded) if (!undoPaste(false)) liveStore.setState({ discarded: undefined })
+}
+
+/**
+ * Begins an undo step, and makes the text as it is shown, with the frames' edits, the one that is read. Call it before
+ * changing the text, or reading it in another way.
+ */
+export function commitText(isTyped = false): void {
+  recordText(isTyped)
   const paste = pasteStore.getState()
   const { text, move } = showText(paste)
   if (text !== paste.text) pasteStore.setState({ text, part: paste.part && move(paste.part), status: 'reading' })
 }
 
 /**
- * Gives unchanged frames their documents, and retyped ones the format that was chosen for them. Returns false if edits
- * are lost.
+ * Gives unchanged frames their documents, and retyped ones the format that was chosen for them. Returns a document
+ * whose edits are lost, if there is one.
  */
-function carryOver(before: Pasted, after: readonly FoundFrame[], isNew: boolean): boolean {
-  const arePreserved = framesOf(before).map((frame, index) => {
+function carryOver(before: Pasted | null, after: readonly FoundFrame[], isNew: boolean): ByteDocument | undefined {
+  const lost = before?.found?.frames.filter((frame, index) => {
     const document = knownDocument(frame)
-    if (!document || after.some((other) => knownDocument(other) === document)) return true
+    if (document?.history !== pasteHistory() || after.some((other) => knownDocument(other) === document)) return false
     const { bytes, spec } = document.store.getState()
     const retyped = after[index]
     const candidates = [...(retyped ? [retyped] : []), ...after].filter((other) => !knownDocument(other))
@@ -66,8 +79,8 @@ function carryOver(before: Pasted, after: readonly FoundFrame[], isNew: boolean)
     )
     if (same) shareDocument(frame, same)
     else if (retyped && !knownDocument(retyped) && !sameSpec(spec, frame.spec) && isRetyped(bytes, retyped.bytes))
-      documentOf(retyped).replace({ spec })
-    return same !== undefined || isInText || (retyped !== undefined && sameBytes(bytes, bytesNow(retyped)))
+      documentOf(retyped).restore({ ...documentOf(retyped).source(), spec })
+    return !same && !isInText && !(retyped && sameBytes(bytes, bytesNow(retyped)))
   })
-  return arePreserved.every(Boolean)
+  return lost?.map(knownDocument)[0]
 }

@@ -1,7 +1,6 @@
 /** The heading of a paste: what it is and how its text was read, the control that changes both, and the page's actions. */
 import { useEffect, useRef, useState } from 'react'
 import { describeReading, type InputForm, isInputProblem, sameSpec } from '../../../../codec/index.ts'
-import { acceptInput } from '../../../features/paste/accept-input.ts'
 import { type Pasted, pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
 import { FormChoice, Skipped } from '../../../features/paste/recognised.tsx'
 import { showPasteBox } from '../../../features/paste/show-paste-box.ts'
@@ -15,8 +14,10 @@ import { bytesNow, documentOf } from '../frame-documents.ts'
 import { OtherCandidates } from '../other-candidates.tsx'
 import { describeErrorSource, describeSource, hasList, nameFound, nameUnread } from './describe-paste.ts'
 import { ClientChoice, useChosenClient } from './errors/client-choice.tsx'
-import { writeFramesAsHex } from './insert-text.ts'
+import { replaceByFiles, writeFramesAsHex } from './insert-text.ts'
+import { isLinkedSpec } from './linked-paste.ts'
 import { commitText } from './live-paste.ts'
+import { pasteHistory } from './paste-history.ts'
 import { goToConversation, isConversation } from './pasted-conversation.tsx'
 import { showText, useFrameEdits } from './shown-text.ts'
 import './paste-head.css'
@@ -41,10 +42,14 @@ export function PasteHead({ shown, frame }: PasteHeadProps) {
   const isOutdated = shown !== null && showText(shown).outdated.length > 0
   const state = frame && documentOf(frame).store.getState()
   // A fix can change the format too, but that is no choice of the user's.
-  const isSpecChosen = frame !== undefined && state?.bytes === frame.bytes && !sameSpec(state.spec, frame.spec)
+  const hasOtherSpec = frame !== undefined && state?.bytes === frame.bytes && !sameSpec(state.spec, frame.spec)
+  const isSpecChosen = hasOtherSpec && !isLinkedSpec(state.spec)
+  const isChosen = isFormChosen || isSpecChosen
   const reset = (): void => {
-    if (isSpecChosen) documentOf(frame).replace({ spec: frame.spec })
-    if (isFormChosen) chooseForm(null)
+    pasteHistory().group(() => {
+      if (isSpecChosen) documentOf(frame).replace({ spec: frame.spec })
+      if (isFormChosen) chooseForm(null)
+    })
     focusChange()
   }
   const readAllText = (): void => {
@@ -60,11 +65,16 @@ export function PasteHead({ shown, frame }: PasteHeadProps) {
     <div className="paste-head">
       <h1 tabIndex={-1}>{shown?.found ? nameFound(shown.found) : unread}</h1>
       <div className="paste-reading">
-        {shown && frames.length > 0 && <p>{describeSource(shown, isFormChosen || isSpecChosen)}</p>}
+        {shown && frames.length > 0 && (
+          <p>
+            {describeSource(shown, isChosen)}
+            {hasOtherSpec && !isChosen && ', as the link says'}
+          </p>
+        )}
         {explanation && frames.length === 0 && (
           <p>{describeErrorSource(chosenClient ?? explanation.client, chosenClient !== null)}</p>
         )}
-        {(isFormChosen || isSpecChosen) && <Button onClick={reset}>Reset</Button>}
+        {isChosen && <Button onClick={reset}>Reset</Button>}
         {hasPart && <Button onClick={readAllText}>Use all text</Button>}
         {found && <Change found={found} frame={frame} />}
       </div>
@@ -81,7 +91,7 @@ export function PasteHead({ shown, frame }: PasteHeadProps) {
           </Button>
         )}
         <span className="paste-open">
-          <FileButton variant="quiet" label="A file with bytes" onFiles={(files) => void acceptInput(files)}>
+          <FileButton variant="quiet" label="A file with bytes" onFiles={replaceByFiles}>
             Open file
           </FileButton>
         </span>

@@ -1,7 +1,7 @@
 /** Random sequences of an author's actions on the page's stores. After each, text, heading, verdict and bytes agree. */
 import fc from 'fast-check'
-import { expect, it, onTestFinished, vi } from 'vitest'
-import { exampleFrame, getApi, hexEncode, isBroken, spliced } from '../../../../codec/index.ts'
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { crc32c, exampleFrame, getApi, hexDecode, hexEncode, isBroken, spliced } from '../../../../codec/index.ts'
 import { runs } from '../../../../codec/testdata/runs.ts'
 import { EMPTY_PASTE, findSelectedItem, pasteStore } from '../../../features/paste/paste-store.ts'
 import { storedDocuments } from '../../../features/recent/site-storage.ts'
@@ -10,11 +10,11 @@ import { flushWrites } from '../../../ui/flush-writes.ts'
 import { diagnoseFrame, readInput } from '../../../workers/engine.ts'
 import { bytesNow, documentOf, withEdits } from '../frame-documents.ts'
 import { nameFound } from './describe-paste.ts'
-import { appendText, changeText } from './insert-text.ts'
-import { followText } from './live-paste.ts'
+import { appendText, changeText, writeFramesAsHex } from './insert-text.ts'
+import { followText, liveStore } from './live-paste.ts'
+import { undoPaste } from './paste-history.ts'
 import { showText } from './shown-text.ts'
 import { syncPaste } from './stored-paste.ts'
-import { clearTextHistory, hasDiscardedEdits, textHistory, undoInText } from './text-history.ts'
 
 const example = (name: string, side: 'request' | 'response', version: number) =>
   hexEncode(exampleFrame(getApi(name)!, side, version), ' ')
@@ -44,7 +44,7 @@ function visit(document: string, isReturn: boolean): Promise<void> {
   documentId = document
   return new Promise((resolve) => {
     const arrival = { id: 1, document, isReturn, route: { page: 'paste' }, handover: {} } as const
-    const stops = [syncPaste(arrival, () => undefined, resolve), followText(), clearTextHistory]
+    const stops = [syncPaste(arrival, () => undefined, resolve), followText()]
     leave = () => stops.forEach((stop) => stop())
   })
 }
@@ -73,12 +73,11 @@ const ACTIONS = {
     document.settle()
     await document.flush()
   },
-  undo: () => current()?.undo(),
-  undoInBox(n: number) {
-    undoInText(n % 3 === 0)
-    if (inBox() === '') undoInText(true)
+  undo() {
+    undoPaste(false)
+    if (inBox() === '') undoPaste(true)
   },
-  redo: () => current()?.redo(),
+  redo: () => undoPaste(true),
   async back() {
     const before = snapshot()
     await visit(documentId, true)
@@ -103,14 +102,14 @@ async function expectAgreement(): Promise<void> {
     frames.map(withEdits).map(({ bytes, worst }) => `${hexEncode(bytes)} ${isBroken(worst)}`)
   expect(summarise(found), shown.text).toEqual(summarise(fresh))
   expect(nameFound(found)).toBe(nameFound(fresh))
-  expect([shown.outdated, hasDiscardedEdits(textHistory.getState())]).toEqual([[], false])
+  expect([shown.outdated, liveStore.getState().discarded]).toEqual([[], undefined])
   for (const frame of found.frames) {
     const digits = shown.spansOf(frame).flatMap((at, i) => (i % 2 === 0 ? shown.text.slice(at, at + 2) : []))
     expect(digits.join('').toLowerCase()).toBe(hexEncode(bytesNow(frame)))
   }
 }
 
-it('keeps text and frames in agreement through any sequence of actions', async () => {
+beforeEach(() => {
   const stored = new Map<string, Awaited<ReturnType<typeof storedDocuments.read>>>()
   vi.spyOn(storedDocuments, 'read').mockImplementation((id) => Promise.resolve(stored.get(id)))
   vi.spyOn(storedDocuments, 'write').mockImplementation((info, content) =>
@@ -127,6 +126,9 @@ it('keeps text and frames in agreement through any sequence of actions', async (
     vi.restoreAllMocks()
     vi.unstubAllGlobals()
   })
+})
+
+it('keeps text and frames in agreement through any sequence of actions', async () => {
   const action = fc.tuple(
     fc.constantFrom(...(Object.keys(ACTIONS) as (keyof typeof ACTIONS)[]), 'paste', 'fix'),
     fc.nat(11),
@@ -141,4 +143,64 @@ it('keeps text and frames in agreement through any sequence of actions', async (
     }),
     { numRuns: runs(80) },
   )
+})
+
+const listFrames = () => state().found?.frames.map((frame) => hexEncode(bytesNow(frame)))
+
+it('undoes and redoes all actions in their order, whichever frame is selected', async () => {
+  const paste = (n: number) => appendText(TEXTS[n % TEXTS.length]!)
+  const literal = (n: number) => appendText(`b'${TEXTS[n % 2 === 0 ? 0 : 2]!.replace(/../g, '\\x$&')}'`)
+  const actions = { ...ACTIONS, paste, literal, update: writeFramesAsHex }
+  const action = fc.tuple(
+    fc.constantFrom('replace', 'paste', 'literal', 'select', 'fix', 'edit', 'update', 'back'),
+    fc.nat(11),
+  )
+  const note = async (seen: string[]): Promise<string[]> => {
+    await state().settled()
+    const now = JSON.stringify([inBox(), listFrames()])
+    return now === seen.at(-1) ? seen : [...seen, now]
+  }
+  const walk = async (isRedo: boolean): Promise<string[]> => {
+    let seen = await note([])
+    while (undoPaste(isRedo)) seen = await note(seen)
+    return seen
+  }
+  await fc.assert(
+    fc.asyncProperty(fc.array(action, { maxLength: 10, size: 'max' }), async (sequence) => {
+      await visit(newId(), false)
+      let seen = await note([])
+      for (const [name, n] of [['replace', 0] as const, ...sequence]) {
+        if (name === 'replace' || state().found?.items.length) await actions[name](n)
+        seen = await note(seen)
+      }
+      expect(await walk(false)).toEqual(seen.toReversed())
+      expect(await walk(true)).toEqual(seen)
+    }),
+    { numRuns: runs(80) },
+  )
+})
+
+const hello = (id: string): string => `0000000b001200000000000${id}000163`
+
+// Each digit is a frame. An edit is its stored index, the frame that was there, and what that became.
+it.each([
+  ['12', ['028'], '18', 1],
+  ['2', ['128'], '8', 0],
+  ['122', ['028', '129'], '189', 1],
+  ['222', ['128'], '282', 1],
+  ['12', ['038'], '128', 2],
+  ['18', ['138'], '18', 1],
+])('opens the stored frames %s with the edits %j as %s', async (frames, edits, expected, selected) => {
+  const edited = edits.map(([index, before, after]) => ({
+    index: Number(index),
+    found: crc32c(hexDecode(hello(before!))!),
+    bytes: hexDecode(hello(after!)),
+    spec: { format: 'size+header+body', side: 'request', apiKey: 18, version: 0 },
+    formats: new Map(),
+  }))
+  const info = { id: newId(), href: 'decode/', title: '', about: '', size: 0, changedAt: 0 }
+  const input = new Blob([Array.from(frames, hello).join('\n')])
+  await storedDocuments.write(info, { input, form: null, selected: edited[0]!.index, edited })
+  await visit(info.id, true)
+  expect([listFrames(), state().selected]).toEqual([Array.from(expected, hello), selected])
 })

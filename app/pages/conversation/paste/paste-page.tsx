@@ -1,5 +1,5 @@
 /** The decode page: the pasted text, the list of what was found in it, and the selected item. They follow as the text is typed. */
-import { Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react'
+import { Suspense, useEffect, useLayoutEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { countMessages, findSelectedItem, pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
 import { InputNotes, lacksBytes } from '../../../features/paste/recognised.tsx'
@@ -10,26 +10,20 @@ import type { Visit } from '../../../routing/router.ts'
 import { pageTitle } from '../../../text/page-title.ts'
 import { Button } from '../../../ui/button.tsx'
 import { lazyPart } from '../../../ui/lazy-part.tsx'
-import { documentOf } from '../frame-documents.ts'
 import { hasList } from './describe-paste.ts'
 import { useClientChoiceWhile } from './errors/client-choice.tsx'
-import { appendText, findBox } from './insert-text.ts'
+import { appendText, findBox, replaceByFiles } from './insert-text.ts'
 import { ItemList } from './item-list.tsx'
-import { followText, liveStore } from './live-paste.ts'
+import { namesConversation } from './linked-paste.ts'
+import { followText, liveStore, undoDiscarding } from './live-paste.ts'
 import { PasteHead } from './paste-head.tsx'
+import { keepFocusThroughSteps, undoPaste } from './paste-history.ts'
 import { BoxFoot, Introduction, StartingPoints } from './paste-start.tsx'
-import {
-  goToConversation,
-  isConversation,
-  namesConversation,
-  openConversation,
-  PastedConversation,
-} from './pasted-conversation.tsx'
+import { goToConversation, isConversation, openConversation, PastedConversation } from './pasted-conversation.tsx'
 import { SelectedFrame } from './selected-frame.tsx'
 import { showText } from './shown-text.ts'
 import { startsEmpty, syncPaste } from './stored-paste.ts'
 import { TextEditor } from './text-editor.tsx'
-import { clearTextHistory, hasDiscardedEdits, restoreEdits, textHistory } from './text-history.ts'
 import { TextWithoutBytes } from './text-without-bytes.tsx'
 import './paste-page.css'
 
@@ -40,6 +34,8 @@ const SelectedError = lazyPart(
 
 /** Pasting more frames at once opens them as a conversation. */
 const MAX_LISTED_FRAMES = 8
+
+const COMMANDS = { undo: undoPaste, paste: appendText, openFiles: replaceByFiles }
 
 export function PastePage({ visit }: { readonly visit: Visit }) {
   const [view, setView] = useState<'waiting' | 'text' | 'conversation'>(() => (startsEmpty(visit) ? 'text' : 'waiting'))
@@ -64,7 +60,7 @@ export function PastePage({ visit }: { readonly visit: Visit }) {
     return stop
   }, [visit])
   useLayoutEffect(followText, [visit])
-  useLayoutEffect(() => clearTextHistory, [visit])
+  useLayoutEffect(keepFocusThroughSteps, [visit])
   const isLong = usePaste(({ pastedFrames }) => pastedFrames > (lacksText ? 1 : MAX_LISTED_FRAMES))
   useLayoutEffect(() => {
     if (isLong && view === 'text') goToConversation()
@@ -107,17 +103,8 @@ function LivePaste({ lacksText }: { readonly lacksText: boolean }) {
   const selected = usePaste((now) => now.selected)
   const [foot, setFoot] = useState<HTMLElement | null>(null)
   const frame = item && item.kind !== 'error' ? found?.frames[selected] : undefined
-  const current = frame && documentOf(frame)
   useClientChoiceWhile(found?.explanation !== undefined)
-  usePageCommands(
-    useMemo(
-      () => ({
-        undo: (redo: boolean) => (redo ? current?.redo() === true : current?.undo() === true || restoreEdits()),
-        paste: appendText,
-      }),
-      [current],
-    ),
-  )
+  usePageCommands(COMMANDS)
   // Set the focus here: this page's code can load after the router has looked for its heading.
   useLayoutEffect(() => {
     const { status, isTyping, text } = pasteStore.getState()
@@ -176,9 +163,9 @@ function LivePaste({ lacksText }: { readonly lacksText: boolean }) {
 function Notes({ showsBytes }: { readonly showsBytes: boolean }) {
   const isEmpty = usePaste((state) => state.status === 'empty')
   const hasSecrets = usePaste((state) => state.hasSecrets)
-  const hasDiscarded = useStore(textHistory, hasDiscardedEdits)
+  const hasDiscarded = useStore(liveStore, ({ discarded }) => discarded !== undefined)
   const undo = (): void => {
-    restoreEdits()
+    undoDiscarding()
     showPasteBox()
   }
   return (

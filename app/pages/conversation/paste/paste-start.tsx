@@ -1,16 +1,15 @@
 /** The paste page while it is empty: what stands above, inside and below the text box. */
 import samples from 'virtual:thumbnails/samples'
 import { captureHref } from '../../../features/conversation/samples.ts'
-import { acceptInput } from '../../../features/paste/accept-input.ts'
-import { pasteStore } from '../../../features/paste/paste-store.ts'
+import { acceptAndShow } from '../../../features/paste/paste-and-drop.ts'
 import { FINDING_SAMPLE, PASTE_SAMPLES, type PasteSample } from '../../../features/paste/sample-texts.ts'
 import { loadSample } from '../../../features/paste/samples.ts'
-import { PASTE_FIELD } from '../../../features/paste/show-paste-box.ts'
 import { RecentDocuments } from '../../../features/recent/recent-documents.tsx'
 import type { Thumbnails } from '../../../features/thumbnail/drawing.ts'
 import { Thumbnail } from '../../../features/thumbnail/thumbnail.tsx'
 import { COMPARE_HREF } from '../../../routing/router.ts'
 import { FileButton } from '../../../ui/file-button.tsx'
+import { replaceByFiles } from './insert-text.ts'
 import './paste-start.css'
 
 const THUMBNAILS = samples as Thumbnails
@@ -44,7 +43,7 @@ export function BoxFoot() {
         ))}
       </dl>
       <div className="paste-foot">
-        <FileButton variant="line" label="A file with bytes" onFiles={(files) => void acceptInput(files)}>
+        <FileButton variant="line" label="A file with bytes" onFiles={replaceByFiles}>
           Choose files
         </FileButton>
         <span className="paste-drop">Nothing is uploaded. Only this browser stores what you paste, for 30 days.</span>
@@ -54,15 +53,8 @@ export function BoxFoot() {
   )
 }
 
-async function showSample(sample: PasteSample): Promise<void> {
-  const text = await loadSample(sample)
-  // The clicked button is about to go, and on a phone the box would bring up the keyboard.
-  document
-    .getElementById(matchMedia('(pointer: coarse)').matches ? 'main' : PASTE_FIELD)
-    ?.focus({ preventScroll: true })
-  pasteStore.getState().setText(text, true)
-  scrollTo(0, 0)
-}
+/** A sample is a new paste, so that Back returns to the others. */
+const showSample = (sample: PasteSample): Promise<void> => loadSample(sample).then(acceptAndShow)
 
 export function StartingPoints() {
   return (

@@ -54,7 +54,7 @@ function Sides(props: SelectedFrameProps & Readonly<Record<'left' | 'right', num
     const { selected: field, clear } = selectionStore.getState()
     if (field?.document !== (selected === left ? first : second).document.id) clear()
   }, [first, second, selected, left])
-  // Undo and "Decode as" apply to the frame that was used last.
+  // "Decode as" applies to the frame that was used last.
   const onCurrent = useCallback(
     (index: number) => pasteStore.getState().select(index === 0 ? left : right),
     [left, right],

@@ -1,27 +1,22 @@
 /** Preserves a paste and its edits: in memory while the user visits other pages, and in the browser's storage. */
-import { currentUrl } from '../../../routing/browser-history.ts'
-import { type BytesInUrl, findBytesInUrl } from '../../../routing/bytes-in-url.ts'
-import { formatNumber, crc32c, plural, specLabel, visibleText } from '../../../../codec/index.ts'
+import { formatNumber, plural, specLabel, visibleText } from '../../../../codec/index.ts'
 import { createAutosave, type DocumentSnapshot } from '../../../document/autosave.ts'
+import type { UndoHistory } from '../../../document/history.ts'
 import { documentHasSecrets } from '../../../document/secret-content.ts'
 import { selectionStore } from '../../../document/selection.ts'
-import { formatsOf, type DocumentSource } from '../../../document/source.ts'
 import { claimDocument, storedDocuments } from '../../../features/recent/site-storage.ts'
 import { renameDocument } from '../../../features/recent/open-documents.ts'
 import { EMPTY_PASTE, findSelectedItem, pasteStore, type Pasted } from '../../../features/paste/paste-store.ts'
+import { reloadSample } from '../../../features/paste/samples.ts'
 import { isRetyped } from '../../../features/paste/text-change.ts'
 import { PASTE_HREF, type Visit } from '../../../routing/router.ts'
 import { foreignProtocolName } from '../../../text/foreign-protocol.ts'
 import { flushWrites } from '../../../ui/flush-writes.ts'
 import { countRecords, type FoundFrame, type InputResult } from '../../../workers/paste-types.ts'
 import { documentOf, knownDocument, onFrameEdit } from '../frame-documents.ts'
-
-/** A frame that was edited. */
-interface EditedFrame extends DocumentSource {
-  readonly index: number
-  /** A checksum of the bytes that were pasted: another release may find other frames. */
-  readonly found: number
-}
+import { dropLinkOnChange, findUrlBytes, showLink } from './linked-paste.ts'
+import { createPasteHistory, pasteHistory, recordIn } from './paste-history.ts'
+import { applyEdits, type EditedFrame, listEdits, rescueEdits } from './stored-edits.ts'
 
 interface StoredPaste extends Pick<Pasted, 'form' | 'selected'> {
   /** The text or the file that was pasted; or one frame, which comes from the page of an API. */
@@ -29,6 +24,7 @@ interface StoredPaste extends Pick<Pasted, 'form' | 'selected'> {
   readonly edited: readonly EditedFrame[]
   /** Absent in what earlier releases stored. */
   readonly part?: Pasted['part']
+  readonly linkedForm?: Pasted['linkedForm']
   readonly selectedError?: Pasted['selectedError']
   readonly field?: OpenPaste['field']
 }
@@ -37,6 +33,7 @@ interface OpenPaste {
   pasted: Pasted
   /** The path of the selected field of the selected frame. */
   field?: string | undefined
+  readonly history: UndoHistory
   readonly autosave: () => void
 }
 
@@ -58,42 +55,34 @@ export function syncPaste(
   onReady: () => void,
   onRead: () => void,
 ): () => void {
-  let stopped = false
-  let stopAutosave = (): void => undefined
-  const autosave = (readAt?: number): void => {
-    if (stopped) return
-    stopAutosave = autosaveShownPaste(document, readAt)
-    void pasteStore
-      .getState()
-      .settled()
-      .then(() => stopped || onRead())
-  }
   const known = open.get(document)
+  const history = known?.history ?? createPasteHistory()
+  const visiting = new AbortController()
+  const { signal } = visiting
+  const stops = [recordIn(history)]
+  const autosave = (readAt?: number): void => {
+    if (signal.aborted) return
+    stops.push(autosaveShownPaste(document, readAt), dropLinkOnChange(history))
+    const { text, settled } = pasteStore.getState()
+    if (isReturn) reloadSample(text)
+    void settled().then(() => signal.aborted || onRead())
+  }
   if (known || !isReturn) {
     if (known) pasteStore.getState().restore(known.pasted)
-    else if (!handover.hasPaste) showBytesFromUrl()
+    else if (!handover.hasPaste) showLink(signal)
     selectField(known?.field)
     autosave()
     onReady()
-  } else void restorePaste(document, onReady).then(autosave)
+  } else void restorePaste(document, onReady, signal).then(autosave)
   return () => {
-    stopped = true
-    stopAutosave()
+    visiting.abort()
+    for (const stop of stops) stop()
   }
 }
-
-const findUrlBytes = (): BytesInUrl | undefined =>
-  findBytesInUrl(currentUrl().hash) ?? findBytesInUrl(currentUrl().search)
 
 /** Whether the visit shows what the prerendered page does. */
 export const startsEmpty = ({ id, isReturn, handover }: Visit): boolean =>
   id === 0 && !isReturn && !handover.hasPaste && !findUrlBytes()
-
-/** Without bytes in the URL, the paste is empty. */
-function showBytesFromUrl(): void {
-  const found = findUrlBytes()
-  pasteStore.getState().restore(found ? { ...EMPTY_PASTE, status: 'reading', ...found } : EMPTY_PASTE)
-}
 
 function autosaveShownPaste(document: string, readAt: number | undefined): () => void {
   const known = open.get(document)
@@ -137,6 +126,7 @@ function createOpenPaste(first: string, readAt: number | undefined): OpenPaste {
   const one: OpenPaste = {
     pasted: pasteStore.getState(),
     field: findSelectedField(),
+    history: pasteHistory(),
     autosave: createAutosave(first, {
       documents: storedDocuments,
       ...(readAt !== undefined && { readAt }),
@@ -155,20 +145,16 @@ function createOpenPaste(first: string, readAt: number | undefined): OpenPaste {
 
 /** The snapshot to store: null if nothing was read, `secret` if it must not be stored. */
 function createSnapshot(one: OpenPaste): DocumentSnapshot | null | 'secret' {
-  const { text, file, form, part, found, selected, selectedError, status } = one.pasted
+  const { text, file, form, linkedForm, part, found, selected, selectedError, status } = one.pasted
   const frames = found?.frames ?? []
   const states = frames.map((frame) => knownDocument(frame)?.store.getState())
   const hasSecrets = found?.hasSecrets === true || states.some((state) => state && documentHasSecrets(state))
   if (one === shown) pasteStore.setState({ hasSecrets })
   if (hasSecrets) return 'secret'
   if (!found || status !== 'read') return null
-  const edited = frames.flatMap((frame, index): EditedFrame[] => {
-    const { bytes, spec, formats } = states[index] ?? { ...frame, formats: formatsOf(frame) }
-    const isEdited = bytes !== frame.bytes || spec !== frame.spec || formats.size > 0
-    return isEdited ? [{ index, found: crc32c(frame.bytes), bytes, spec, formats }] : []
-  })
+  const edited = listEdits(frames)
   const input = file ?? (text === '' ? frames[0]! : new Blob([text]))
-  const content: StoredPaste = { input, form, part, selected, selectedError, field: one.field, edited }
+  const content: StoredPaste = { input, form, linkedForm, part, selected, selectedError, field: one.field, edited }
   return {
     href: PASTE_HREF,
     title: frames.length > 0 ? 'Pasted bytes' : 'Pasted text',
@@ -198,34 +184,42 @@ function describeRecords(frames: readonly FoundFrame[]): string {
 }
 
 /** Restores the stored paste on a return visit. Resolves to the time of its last change. */
-async function restorePaste(document: string, onReady: () => void): Promise<number | undefined> {
+async function restorePaste(document: string, onReady: () => void, signal: AbortSignal): Promise<number | undefined> {
   const { restore, show, settled } = pasteStore.getState()
   restore(EMPTY_PASTE)
   const stored = await storedDocuments.read(document)
+  const hasLeft = (): boolean => signal.aborted
+  if (hasLeft()) return undefined
   const content = stored && parseStoredPaste(stored.content)
   // Meanwhile the user may have pasted something else.
   if (!content || pasteStore.getState().status !== 'empty') {
-    if (pasteStore.getState().status === 'empty') showBytesFromUrl()
+    if (pasteStore.getState().status === 'empty') showLink(signal)
     onReady()
     return undefined
   }
-  const { input, form, part = null, selected, selectedError = null, field, edited } = content
+  const { input, form, linkedForm = null, part = null } = content
   if (!(input instanceof Blob)) show(input)
   else if (input instanceof File) restore({ ...EMPTY_PASTE, status: 'reading', form, file: input })
-  else restore({ ...EMPTY_PASTE, status: 'reading', form, part, text: await input.text() })
+  else restore({ ...EMPTY_PASTE, status: 'reading', form, linkedForm, part, text: await input.text() })
   onReady()
   const { text } = pasteStore.getState()
   await settled()
-  const { frames = [], items = [] } = pasteStore.getState().found ?? {}
-  for (const { index, found, ...source } of edited) {
-    const frame = frames[index]
-    if (frame && crc32c(frame.bytes) === found) documentOf(frame).replace(source)
-  }
-  // What was pasted meanwhile stays selected.
-  if (pasteStore.getState().text !== text) return stored.info.changedAt
-  if (findSelectedItem(items, { selected, selectedError })) pasteStore.setState({ selected, selectedError })
-  selectField(field)
+  if (!hasLeft()) restoreView(content, text)
   return stored.info.changedAt
+}
+
+/** Gives the frames of a stored `text` their edits and the selection, once it is read. */
+function restoreView({ edited, selectedError = null, field, ...stored }: StoredPaste, text: string): void {
+  const { found, text: now } = pasteStore.getState()
+  if (!found) return
+  const places = applyEdits(edited, found.frames)
+  // What was pasted meanwhile stays selected.
+  if (now !== text) return
+  const selection = { selected: places.get(stored.selected) ?? stored.selected, selectedError }
+  if (findSelectedItem(found.items, selection)) pasteStore.setState(selection)
+  selectField(field)
+  const unplaced = edited.filter(({ index }) => !places.has(index))
+  rescueEdits(unplaced, found.frames)
 }
 
 /** Validates stored content; undefined if it has another shape, as from another release. */

@@ -27,13 +27,14 @@ import { selectText } from '../../../features/paste/recognised.tsx'
 import { PASTE_FIELD, showPasteBox } from '../../../features/paste/show-paste-box.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Icon } from '../../../ui/icons.tsx'
+import { undoDirection } from '../../../ui/keys.ts'
 import { Splitter } from '../../../ui/splitter.tsx'
 import { useView } from '../../../ui/view-store.ts'
 import { type InputResult, MAX_MARKED_TEXT, type PasteItem } from '../../../workers/paste-types.ts'
 import { readInWorker } from '../../../workers/run-job.ts'
 import { documentOf } from '../frame-documents.ts'
 import { hasList } from './describe-paste.ts'
-import { changeText, findBox, insertText, onOwnLine, undoInBox } from './insert-text.ts'
+import { changeText, findBox, placePaste, undoInBox } from './insert-text.ts'
 import { commitText, faultStore } from './live-paste.ts'
 import { layoutInText, MarkedText } from './marked-text.tsx'
 import { type ShownText, showText, useFrameEdits } from './shown-text.ts'
@@ -163,6 +164,9 @@ function selectAt(shown: ShownText, at: number): void {
 /** A text above a list or an explanation gets a third of the window's height beyond this. */
 const MIN_HEIGHT_FOR_ITEMS = 360
 
+/** What the rest of the page needs for a list and Both, where each tree is below its grid. */
+const MIN_HEIGHT_FOR_PAIRS = 680
+
 /** As in text-editor.css. */
 const MIN_LINES = 3
 
@@ -213,7 +217,11 @@ function useFittedHeight(scroller: RefObject<HTMLElement | null>, shown: Pasted 
 /** With several items, none of them decides the height. */
 function measureRoom(found: InputResult, box: HTMLElement): number {
   const { kind, count, index } = found.items[0]!
-  if (hasList(found) || kind === 'error') return (innerHeight - MIN_HEIGHT_FOR_ITEMS) / 3
+  if (hasList(found) || kind === 'error') {
+    const share = (innerHeight - MIN_HEIGHT_FOR_ITEMS) / 3
+    const hasPair = found.items.some(({ partner }) => partner !== undefined)
+    return hasPair ? Math.min(share, innerHeight - MIN_HEIGHT_FOR_PAIRS) : share
+  }
   const hasTable = count > 1 || found.frames[index]!.printed !== undefined
   return hasTable ? 0 : box.clientHeight + measureSpareHeight()
 }
@@ -290,10 +298,10 @@ function SelectionOffer({ text, start, end }: Range & { readonly text: string })
 }
 
 function undoOnKey(event: KeyboardEvent): void {
-  const key = event.key.toLowerCase()
-  if (!(event.ctrlKey || event.metaKey) || event.altKey || (key !== 'z' && key !== 'y')) return
+  const direction = undoDirection(event)
+  if (!direction) return
   event.preventDefault()
-  undoInBox(key === 'y' || event.shiftKey)
+  undoInBox(direction === 'redo')
 }
 
 function PasteField(props: ComponentProps<'textarea'>) {
@@ -312,13 +320,10 @@ function PasteField(props: ComponentProps<'textarea'>) {
       const at = { start: box.selectionStart, end: box.selectionEnd }
       const isInsertion = event.inputType === 'insertText' || event.inputType === 'insertFromPaste'
       const added = isInsertion ? withLineFeeds(event.data ?? '') : ''
-      const line = onOwnLine(box.value, at, added)
-      replaced.current = isInsertion && line === added ? at : undefined
+      if (placePaste(box, added)) return event.preventDefault()
+      replaced.current = isInsertion ? at : undefined
       // The same text again fires no change, but is a new attempt.
       if (added === box.value && at.end - at.start === added.length && isInsertion) changeText(added, at)
-      if (line === added) return
-      event.preventDefault()
-      insertText(line, at)
     }
     box.addEventListener('beforeinput', onBeforeInput)
     return () => box.removeEventListener('beforeinput', onBeforeInput)

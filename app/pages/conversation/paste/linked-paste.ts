@@ -1,0 +1,110 @@
+/** A paste that comes from a link: its bytes, its sender's reading and selection, and its URL until anything changes. */
+import {
+  bareSpec,
+  base64Decode,
+  type FrameSpec,
+  getApi,
+  hexEncode,
+  isFramed,
+  sameSpec,
+} from '../../../../codec/index.ts'
+import type { UndoHistory } from '../../../document/history.ts'
+import { selectionStore } from '../../../document/selection.ts'
+import { layoutWith } from '../../../document/shown-bytes.ts'
+import { EMPTY_PASTE, pasteStore } from '../../../features/paste/paste-store.ts'
+import { type LinkedReading, parseReading } from '../../../features/share/paste-link.ts'
+import { currentUrl, replaceUrl } from '../../../routing/browser-history.ts'
+import { type BytesInUrl, findBytesInUrl } from '../../../routing/bytes-in-url.ts'
+import { rootUrl } from '../../../routing/root-url.ts'
+import { PASTE_HREF } from '../../../routing/router.ts'
+import { warn } from '../../../ui/messages.ts'
+import type { FoundFrame } from '../../../workers/paste-types.ts'
+import { documentOf } from '../frame-documents.ts'
+
+export const namesConversation = (): boolean => /[?&](?:tab=(?!frames)|finding=)/.test(currentUrl().search)
+
+export function findUrlBytes(): BytesInUrl | undefined {
+  const found = findBytesInUrl(currentUrl().hash) ?? findBytesInUrl(currentUrl().search)
+  const pair = found && splitPair(found)
+  return pair ? { form: 'hex', text: pair.join('\n') } : found
+}
+
+/**
+ * The hex of the two frames that Share has written. Earlier releases put a space between them. Two texts in base64 without
+ * padding would be read as one, with other bytes.
+ */
+function splitPair({ form, text }: BytesInUrl): string[] | undefined {
+  const parts = /^([\w-]{12,})[ \n]([\w-]{8,})$/.exec(text)?.slice(1)
+  if (!parts || !form) return undefined
+  if (form === 'hex') return parseInt(text.slice(0, 8), 16) * 2 + 8 === parts[0]!.length ? parts : undefined
+  const frames = parts.map((part) => base64Decode(part))
+  return frames.every((bytes) => bytes !== null) ? frames.map((bytes) => hexEncode(bytes)) : undefined
+}
+
+/** Shows the URL's bytes as its query says, or else an empty paste. `signal` ends the visit. */
+export function showLink(signal: AbortSignal): void {
+  const [link, query] = [findUrlBytes(), new URLSearchParams(currentUrl().search)]
+  const input = link && ({ status: 'reading', text: link.text, linkedForm: link.form } as const)
+  pasteStore.getState().restore({ ...EMPTY_PASTE, ...input })
+  // A subscriber runs before the page renders, which so never shows another reading first.
+  const stop = pasteStore.subscribe(({ status, text, found }) => {
+    if (status === 'reading') return
+    stop()
+    if (found && text === link?.text) void applyQuery(query, found.frames)
+  })
+  signal.addEventListener('abort', stop)
+}
+
+async function applyQuery(query: URLSearchParams, frames: readonly FoundFrame[]): Promise<void> {
+  const opening = frames.slice(0, 2).map((frame, index) => applyReading(frame, parseReading(query, index)))
+  const [at, index] = [query.get('at'), Number(query.get('frame') ?? 1) - 1]
+  const frame = frames[index]
+  if (!frame || (at === null && !query.has('frame'))) return
+  pasteStore.getState().select(index)
+  await Promise.all(opening)
+  const { id, store } = documentOf(frame)
+  const { found, selected } = pasteStore.getState()
+  const isStillShown = found?.frames[selected] === frame
+  if (at && isStillShown && layoutWith(store.getState(), at).row(at) >= 0)
+    selectionStore.getState().select(id, at, 'link')
+}
+
+/** The mark is stored with the spec, and any choice of the user's replaces both. */
+export const isLinkedSpec = (spec: FrameSpec): boolean => 'isLinked' in spec
+
+async function applyReading(frame: FoundFrame, { spec: stated, formats, open }: LinkedReading): Promise<void> {
+  const linked = { ...completeSpec(stated, frame), isLinked: true }
+  const spec = sameSpec(linked, frame.spec) ? frame.spec : linked
+  if (spec !== frame.spec || formats.size > 0) {
+    const document = documentOf(frame)
+    try {
+      document.restore({ bytes: frame.bytes, spec, formats: new Map([...document.source().formats, ...formats]) })
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error
+      warn('This link names an unknown format or version, so its bytes are decoded as they were detected.')
+    }
+  }
+  await Promise.all(open.map((path) => documentOf(frame).open(path)))
+}
+
+/** Share states a whole spec. A link that was written by hand can state a part, such as the API. */
+function completeSpec(stated: Partial<FrameSpec>, { spec, candidates }: FoundFrame): FrameSpec {
+  const { format, side, apiKey, version } = stated
+  const namesMessage = [side, apiKey, version].every((part) => part !== undefined)
+  if (format !== undefined && (namesMessage || !isFramed({ format }))) return { ...stated, format }
+  const fitting = [spec, ...candidates.map((one) => one.spec)].find((one) => sameSpec(one, { ...one, ...stated }))
+  if (fitting) return bareSpec(fitting)
+  const newest = getApi(apiKey ?? -1)?.versions.hi ?? Infinity
+  return bareSpec({ ...spec, version: Math.min(spec.version ?? 0, newest), ...stated })
+}
+
+/** Takes a link's bytes out of the URL once the page shows something else. Returns a cleanup function. */
+export function dropLinkOnChange({ store }: UndoHistory): () => void {
+  const check = (): void => {
+    const link = findUrlBytes()
+    if (!link || (!store.getState().canUndo && link.text === pasteStore.getState().text)) return
+    replaceUrl({ pathname: rootUrl.pathname + PASTE_HREF, hash: '', ...(!namesConversation() && { search: '' }) })
+  }
+  check()
+  return store.subscribe(check)
+}
