@@ -6,6 +6,7 @@ import { pageCommands } from '../routing/page-commands.ts'
 import { showPasteBox } from '../features/paste/show-paste-box.ts'
 import { listenForPasteAndDrop } from '../features/paste/paste-and-drop.ts'
 import { isCharacter, isTextField, undoDirection } from '../ui/keys.ts'
+import { isFieldSelected, pasteIntoSelection, typeIntoSelection } from '../viewer/editors/type-to-edit.ts'
 
 /** Listens for the page's keys. Returns a cleanup function. */
 export function listenForShortcuts(): () => void {
@@ -14,9 +15,9 @@ export function listenForShortcuts(): () => void {
     undoOrRedo(event)
     // No preventDefault: other parts of the page also close on Escape.
     if (event.key === 'Escape') pageCommands().restoreBoth?.()
-    if (!isCharacter(event)) return
+    if (typeIntoSelection(event) || !isCharacter(event)) return
     if (event.key === '/') document.getElementById('search')?.focus()
-    else if (event.key === 'v') showPasteBox()
+    else if (event.key === 'v' && !isFieldSelected()) showPasteBox()
     else if (event.key === '?') viewStore.getState().openDialog('help')
     else if (event.key === ',') pageCommands().stepVersion?.(-1)
     else if (event.key === '.') pageCommands().stepVersion?.(1)
@@ -25,7 +26,9 @@ export function listenForShortcuts(): () => void {
     event.preventDefault()
   }
   const stop = new AbortController()
-  document.addEventListener('keydown', onKey, { signal: stop.signal })
+  // On the window, so that a page's own keys, such as J and K, come first.
+  addEventListener('keydown', onKey, { signal: stop.signal })
+  document.addEventListener('paste', pasteIntoSelection, { signal: stop.signal })
   listenForPasteAndDrop(isTextField, stop.signal)
   return () => stop.abort()
 }

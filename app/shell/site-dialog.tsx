@@ -33,7 +33,7 @@ const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: str
     { keys: ['Ctrl Z'], does: 'Undo the last edit' },
     { keys: ['Ctrl Shift Z', 'Ctrl Y'], does: 'Redo' },
     { keys: ['←', '→', '↑', '↓'], does: 'Move in the bytes, the tree or the version stepper' },
-    { keys: ['Enter'], does: 'Edit the selected field' },
+    { keys: ['Enter'], does: 'Edit the selected value. Typing does so too, and is then no shortcut' },
     { keys: ['Shift F10'], does: 'In the tree: open the menu of a row' },
     { keys: ['+', 'Ctrl D', 'Del'], does: 'In the tree: add, duplicate or remove an element' },
     { keys: ['Alt ↑', 'Alt ↓'], does: 'In the tree: move an element' },
@@ -43,7 +43,7 @@ const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: str
     { keys: ['Shift →', 'Ctrl A'], does: 'In the grid: extend the selection, or select all bytes' },
     { keys: ['Ctrl F', 'G'], does: 'In the grid: find, or go to an offset' },
     { keys: ['Shift Enter'], does: 'On “+ Add”: add several elements' },
-    { keys: ['Esc'], does: 'Leave the editor, the search or the dialog' },
+    { keys: ['Esc'], does: 'Cancel an edit, deselect the field, or close the search or dialog' },
     { keys: ['?'], does: 'Show this list' },
   ]
 

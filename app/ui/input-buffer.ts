@@ -144,6 +144,13 @@ function click({ event, path }: Click): void {
   target.dispatchEvent(new MouseEvent('click', event))
 }
 
+/** Pastes a text into the focused element. */
+export function pasteText(text: string): void {
+  const data = new DataTransfer()
+  data.setData('text/plain', text)
+  paste(data)
+}
+
 function paste(clipboardData: DataTransfer): void {
   const event = new Event('paste', { bubbles: true, cancelable: true })
   // Firefox ignores the `clipboardData` that is given to a ClipboardEvent.
@@ -167,6 +174,8 @@ function pressKey(key: KeyboardEvent): void {
   if (!focused.dispatchEvent(new KeyboardEvent('keydown', key))) return
   const command = isCharacter(key) ? 'insertText' : COMMANDS[key.key]
   if (focused instanceof HTMLInputElement && key.key === 'Enter') focused.form?.requestSubmit()
+  else if (focused instanceof HTMLTextAreaElement && key.key === 'Enter')
+    (document as OldDocument).execCommand('insertLineBreak')
   else if (focused instanceof HTMLButtonElement && /^(Enter| )$/.test(key.key)) focused.click()
   else if (command !== undefined) (document as OldDocument).execCommand(command, false, key.key)
   else if (focused instanceof HTMLInputElement || focused instanceof HTMLTextAreaElement) moveCaret(focused, key)

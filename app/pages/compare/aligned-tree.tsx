@@ -23,6 +23,12 @@ import { editKind, isTyped, showsSecret } from '../../viewer/editors/edit-kind.t
 import { EditorHostProvider, useEditorHost, type EditorHost } from '../../viewer/editors/editor-host.ts'
 import { FieldEditor } from '../../viewer/editors/field-editor.tsx'
 import { nullEdit } from '../../viewer/editors/new-value.ts'
+import {
+  focusAndSelect,
+  ignoreSecondClick,
+  typeIntoSelection,
+  useTypeToEdit,
+} from '../../viewer/editors/type-to-edit.ts'
 import { fieldStart } from '../../viewer/grid/leaves.ts'
 import { fieldWireType } from '../../viewer/tree/row-labels.ts'
 import { SIZE_AND_HEADER_PATHS, summaryText } from '../../viewer/tree/row-summary.tsx'
@@ -57,6 +63,8 @@ export function AlignedTree(props: AlignedTreeProps) {
   const element = useRef<HTMLDivElement>(null)
   const scroller = useRef<VirtualizerHandle>(null)
   const wantsFocus = useRef(false)
+  /** Whether N or P has made the selection. They then go on stepping, also from a value. */
+  const isStepping = useRef(false)
   const active = selected ? pairs.indexOf(selected) : -1
   useEffect(() => {
     if (active >= 0) scroller.current?.scrollToIndex(active, { align: 'nearest' })
@@ -71,6 +79,7 @@ export function AlignedTree(props: AlignedTreeProps) {
     const side = pair?.[wanted] ? wanted : otherSlot(wanted)
     const node = pair?.[side]
     wantsFocus.current = edits
+    isStepping.current = false
     if (node) selectionStore.getState().select(side, pathOf(node), 'tree')
     return node !== undefined
   }
@@ -91,22 +100,30 @@ export function AlignedTree(props: AlignedTreeProps) {
     onEditorMount(input) {
       if (!input || !wantsFocus.current) return
       wantsFocus.current = false
-      input.focus()
-      if (input instanceof HTMLInputElement) input.select()
+      focusAndSelect(input)
     },
   }
+  useTypeToEdit(element, selected, () => {
+    const editor = element.current?.querySelector<HTMLElement>('[data-editor]')
+    return editor ? () => focusAndSelect(editor) : undefined
+  })
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.target !== event.currentTarget || event.ctrlKey || event.metaKey || event.altKey) return
+    if (event.target !== event.currentTarget) return
     const { key } = event
+    const isStepKey = key === 'n' || key === 'p'
+    if (!(isStepKey && isStepping.current) && typeIntoSelection(event.nativeEvent)) return
+    if (event.ctrlKey || event.metaKey || event.altKey) return
     const by = { ArrowDown: 1, ArrowUp: -1, PageDown: PAGE_ROWS, PageUp: -PAGE_ROWS, End: Infinity, Home: -Infinity }[
       key
     ]
     if (by !== undefined) select(pairs[Math.min(Math.max(active + by, 0), pairs.length - 1)])
-    else if (key === 'n' || key === 'p') select(findFromActive(key === 'n' ? 1 : -1, isRealDifference))
+    else if (isStepKey) select(findFromActive(key === 'n' ? 1 : -1, isRealDifference))
     else if (key === 'ArrowLeft' || key === 'ArrowRight') select(selected, key === 'ArrowLeft' ? 'a' : 'b')
     else if (key === 'Enter' && header && selected === header.pair) onToggleHeader()
     else if (key === 'Enter') select(selected, slot, true)
+    else if (key === 'Escape') selectionStore.getState().clear()
     else return
+    isStepping.current = isStepKey
     event.preventDefault()
   }
 
@@ -125,7 +142,10 @@ export function AlignedTree(props: AlignedTreeProps) {
             isDifferent={pair.kind !== undefined}
             isEditable={pair[own].layout !== repaired}
             isSelected={isActive && own === slot}
-            onSelect={(edits) => select(pair, own, edits)}
+            onSelect={(edits) => {
+              if (edits) ignoreSecondClick()
+              select(pair, own, edits)
+            }}
           />
         ) : (
           <div className="aligned-side is-absent" />
@@ -260,7 +280,7 @@ const summarizeHeader = (layout: Layout): string =>
   summaryText(
     SIZE_AND_HEADER_PATHS.map((path) => layout.row(path))
       .filter((row) => row >= 0)
-      .map((row) => ({ name: layout.name(row), value: labelValue(layout, row).text })),
+      .map((row) => ({ name: layout.name(row), value: [labelValue(layout, row)] })),
   )
 
 /**

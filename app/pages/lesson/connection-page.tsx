@@ -89,6 +89,8 @@ export function ConnectionPage({ visit }: { readonly visit: Visit }) {
       if ((event.target as Element | null)?.closest('input, textarea, select, [role="dialog"]')) return
       if (event.key === 'j') step(1)
       else if (event.key === 'k') step(-1)
+      else return
+      event.preventDefault()
     }
     document.addEventListener('keydown', onKey)
     return () => document.removeEventListener('keydown', onKey)

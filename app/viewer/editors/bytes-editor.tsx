@@ -1,5 +1,5 @@
 /** Bytes typed as formatted JSON, text, hexadecimal or base64. */
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { type Value, plural } from '../../../codec/index.ts'
 import { useShownBytes } from '../../document/shown-bytes.ts'
 import { Choice, openChoices } from './choice.tsx'
@@ -52,22 +52,30 @@ export function BytesEditor({ path, label, value, isNull = false, isMasked }: By
     set: (bytes) => part.set(bytes as Uint8Array),
     setLong: (bytes) => part.set(bytes as Uint8Array).then(() => part.go(part.start)),
   })
-  const chooseForm = (choice: typeof form): void => {
+  const showAs = (choice: typeof form): void => {
     draft.reset()
     setForm(choice)
+  }
+  const element = useRef<HTMLSpanElement>(null)
+  const chooseForm = (choice: typeof form): void => {
+    if (choice !== 'text' || draft.message === undefined) return showAs(choice)
+    // What the other format has refused is written as text, and the typing goes on.
+    setForm(choice)
+    draft.change(draft.text, (typed) => bytesOfText('text', typed))
+    element.current?.querySelector('textarea')?.focus()
   }
   const lossy = !isMasked && (form === 'text' || form === 'JSON') && natural === 'hex' && part.value.length > 0
   // "Fill with" or an undo can replace text by bytes that are none.
   const [seenNatural, setSeenNatural] = useState(natural)
   if (seenNatural !== natural) {
     setSeenNatural(natural)
-    if (lossy) chooseForm('hex')
+    if (lossy) showAs('hex')
   }
   // The input moves only when it opens or its format changes, never during typing.
   const [opened, setOpened] = useState({ form, isWide: draft.text.length > MAX_INLINE_CHARS })
   if (opened.form !== form) setOpened({ form, isWide: opened.isWide || draft.text.length > MAX_INLINE_CHARS })
   return (
-    <span className={opened.isWide ? 'editor is-wide' : 'editor'} onKeyDown={openChoices}>
+    <span ref={element} className={opened.isWide ? 'editor is-wide' : 'editor'} onKeyDown={openChoices}>
       <DraftField
         long
         isNull={isNull}

@@ -29,6 +29,17 @@ export function openChoices(event: KeyboardEvent): void {
   list.focus()
 }
 
+/** Drops down the list inside `parent`. Where the browser cannot, the list only gets the focus. */
+export function showChoices(parent: Element): void {
+  const list = parent.querySelector('select')
+  list?.focus()
+  try {
+    list?.showPicker()
+  } catch {
+    // Safari lacks it, and other browsers refuse it in a cross-origin frame.
+  }
+}
+
 /** If the current value is not among the options, it is added as one. */
 export function Choice<T extends number | bigint | string>(props: ChoiceProps<T>) {
   const { path, label, value, options, onChoose, first = true, unnamed = String(value) } = props

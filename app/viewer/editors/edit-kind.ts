@@ -10,6 +10,10 @@ export type EditKind = 'line' | 'list' | 'bool' | 'bytes' | 'bits' | 'magic' | '
 /** Whether the editor is an input for one value. Only these can replace a masked value without showing it. */
 export const isTyped = (kind: EditKind | null): boolean => kind === 'line' || kind === 'bytes'
 
+/** Whether a field has an editor that takes keys. */
+export const takesTyping = (kind: EditKind | null, isMasked: boolean): boolean =>
+  isMasked ? isTyped(kind) : kind !== null && kind !== 'null'
+
 const EDITABLE = new Set<NodeShape['role']>(['field', 'element', 'tagData', 'nullContent'])
 
 /** Entries are mostly syntax, but a client chooses these. */

@@ -11,6 +11,7 @@ import type { EditorHost } from '../editors/editor-host.ts'
 import { addElement, splitElementPath, removeElement, siblingPath } from '../editors/element-edits.ts'
 import { beginElement, findFirstValue, finishElement } from '../editors/new-element.ts'
 import { needsStartValue, nullEdit } from '../editors/new-value.ts'
+import { typeIntoSelection, focusAndSelect } from '../editors/type-to-edit.ts'
 import { bracketsAround, describeCell, type Cell } from './describe-cell.ts'
 import { locateCell, neighbour, type Line, type Position } from './field-lines.ts'
 
@@ -47,6 +48,19 @@ export class FieldCommands implements EditorHost {
     const { isReadOnly, secretsOf } = this.#state
     if (isReadOnly || cell.kind === null) return false
     return isTyped(cell.kind) || !overlaps(secretsOf(cell.layout), cell.start, cell.end)
+  }
+
+  /** The function that opens the editor of the selected field; undefined if it has none. */
+  findEditor(): (() => void) | undefined {
+    const position = this.#position()
+    const cell = position && this.#cellAt(position)
+    if (!cell || cell.path !== this.#state.selected || cell.kind === 'null' || !this.#isEditable(cell)) return undefined
+    return () => {
+      this.select(cell.path, true)
+      // It is still open after a click beside the view.
+      const open = this.#state.element?.querySelector<HTMLElement>('[data-editor]')
+      if (open) focusAndSelect(open)
+    }
   }
 
   focus(): void {
@@ -173,7 +187,8 @@ export class FieldCommands implements EditorHost {
   }
 
   onKeyDown = (event: KeyboardEvent): void => {
-    if (event.target !== event.currentTarget || event.ctrlKey || event.metaKey || event.altKey) return
+    if (event.target !== event.currentTarget || typeIntoSelection(event.nativeEvent)) return
+    if (event.ctrlKey || event.metaKey || event.altKey) return
     const actions: Partial<Record<string, () => void>> = {
       ArrowRight: () => this.step(1),
       ArrowLeft: () => this.step(-1),

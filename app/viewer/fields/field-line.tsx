@@ -18,6 +18,7 @@ import { Icon } from '../../ui/icons.tsx'
 import { splitElementPath } from '../editors/element-edits.ts'
 import { FieldEditor } from '../editors/field-editor.tsx'
 import { TagForm } from '../editors/tag-form.tsx'
+import { focusAndSelect, ignoreSecondClick } from '../editors/type-to-edit.ts'
 import { type Bracket, bracketsOf, type Cell, describeCell } from './describe-cell.ts'
 import type { FieldCommands } from './field-commands.ts'
 import type { Line } from './field-lines.ts'
@@ -41,9 +42,8 @@ function CellEditor({ cell, commands, isMasked }: CellEditorProps) {
     const input = box.current?.querySelector<HTMLElement>(kind === 'null' ? 'button' : '[data-editor]')
     // The first keystroke into a null must not be selected, or the second would replace it.
     if (input === document.activeElement) return
-    if (input) input.focus({ preventScroll: true })
+    if (input) focusAndSelect(input, { preventScroll: true })
     else commands.focus()
-    if (input instanceof HTMLInputElement || (input instanceof HTMLTextAreaElement && input.rows === 1)) input.select()
   }, [commands, kind, isNull])
   // Shift the editor to the left if it would cross the view's right edge.
   useLayoutEffect(() => {
@@ -195,6 +195,7 @@ function Field({ cell, line, context, selectedRow, isActive, isEditing, isChange
   const canAdd = !isReadOnly && (cell.list !== null || (role === 'tagCount' && isActive && !cell.isSummary))
   const activate = (event: MouseEvent): void => {
     event.stopPropagation()
+    if (!canAdd) ignoreSecondClick()
     commands.focus()
     commands.activate(cell)
   }

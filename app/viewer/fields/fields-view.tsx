@@ -17,6 +17,7 @@ import { documentSecrets } from '../../document/secret-content.ts'
 import { ShownBytesProvider } from '../../document/shown-bytes.ts'
 import { usePrinting } from '../../ui/use-printing.ts'
 import { EditorHostProvider } from '../editors/editor-host.ts'
+import { pasteIntoSelection, useTypeToEdit } from '../editors/type-to-edit.ts'
 import { FieldCommands } from './field-commands.ts'
 import { FieldLine } from './field-line.tsx'
 import { countCells, locateCell, rangeOf, type Line } from './field-lines.ts'
@@ -79,6 +80,7 @@ export function FieldsView({
   useLayoutEffect(() => {
     commands.update({ lines, selected, element: element.current, isReadOnly, secretsOf, select: onSelect, setEditing })
   }, [commands, lines, selected, isReadOnly, secretsOf, onSelect])
+  useTypeToEdit(element, position && selected, () => commands.findEditor())
   useImperativeHandle(ref, () => commands, [commands])
 
   useEffect(() => {
@@ -134,6 +136,7 @@ export function FieldsView({
           aria-activedescendant={position && activeId}
           onKeyDownCapture={hasPageUndo ? undefined : commands.onUndoKey}
           onKeyDown={commands.onKeyDown}
+          onPaste={(event) => pasteIntoSelection(event.nativeEvent)}
           onBlur={({ relatedTarget }) => {
             if (relatedTarget && !relatedTarget.closest('.field-editor')) setEditing(undefined)
           }}

@@ -6,6 +6,7 @@ import { selectionStore } from '../../document/selection.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { isCharacter, isTextField } from '../../ui/keys.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
+import { typeIntoSelection } from '../editors/type-to-edit.ts'
 import type { InspectedNode } from './crumbs.tsx'
 
 const MOVES = [
@@ -23,7 +24,7 @@ const select = ({ bytes, layout }: InspectedNode, row: number): void =>
 export function useGoToKeys(node: InspectedNode | undefined): void {
   const onKey = useEffectEvent((event: KeyboardEvent): void => {
     const move = MOVES.find(({ key }) => key === event.key)
-    if (!node || !move || event.defaultPrevented || belongsElsewhere(event)) return
+    if (!node || !move || event.defaultPrevented || belongsElsewhere(event) || typeIntoSelection(event)) return
     const to = move.find(node.layout, node.row)
     if (to < 0) return
     event.preventDefault()

@@ -1,7 +1,9 @@
 /** The inspector while nothing is selected. */
 import { useMemo } from 'react'
+import { flushSync } from 'react-dom'
 import { selectionStore } from '../../document/selection.ts'
 import { useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
+import { editSelectedField } from '../editors/type-to-edit.ts'
 import { Column, TextColumn } from './column.tsx'
 import { describeEncoding, suggestEdit } from './frame-summary.ts'
 
@@ -14,8 +16,10 @@ interface IdleInspectorProps {
 export function IdleInspector({ bytes: { document, meant }, isMissing }: IdleInspectorProps) {
   const layout = useDocument(document, (state) => meant ?? state.layout)
   const [encoding, suggestion] = useMemo(() => [describeEncoding(layout), suggestEdit(layout)] as const, [layout])
-  const select = (row: number): void =>
-    selectionStore.getState().select(document.id, layout.path(row), 'inspector', true)
+  const select = (row: number): void => {
+    flushSync(() => selectionStore.getState().select(document.id, layout.path(row), 'inspector', true))
+    editSelectedField()
+  }
   return (
     <div className="inspector-brief inspector-idle">
       {encoding !== undefined && (

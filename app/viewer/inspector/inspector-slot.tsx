@@ -1,11 +1,13 @@
 /** The foot of the window: the inspector and the legend. Only the user changes its height. */
 import { useEffect, useState } from 'react'
 import { createStore, useStore, type StoreApi } from 'zustand'
+import { useSelection } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { setSplit, Splitter, useSplit } from '../../ui/splitter.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { usePrinting } from '../../ui/use-printing.ts'
+import { hasSeveralLines } from '../editors/use-draft.ts'
 import { KeyHint } from '../grid/grid-status.tsx'
 import { FramesLegend } from '../legend.tsx'
 import { Inspector } from './inspector.tsx'
@@ -93,22 +95,39 @@ export function InspectorSlot({ shown, view }: InspectorSlotProps) {
   )
 }
 
-/** Key hints for the legend. They change while a value's editor has the focus. */
+const KEY_HINTS = {
+  page: { '?': 'shortcuts' },
+  selection: { Esc: 'deselect' },
+  line: { Tab: 'next value', Esc: 'cancel' },
+  lines: { Enter: 'new line', Tab: 'next value', Esc: 'cancel' },
+} as const
+
+function classifyFocus(focused: EventTarget | null): keyof typeof KEY_HINTS {
+  if (!(focused instanceof Element)) return 'page'
+  if (focused.matches('.editor-input')) return hasSeveralLines(focused) ? 'lines' : 'line'
+  return focused.matches('[role=tree], .fields') ? 'selection' : 'page'
+}
+
+/** Key hints for the legend. They follow the focus: on a selected value, `?` would be typed. */
 function KeyHints() {
-  const [isEditing, setEditing] = useState(false)
+  const [place, setPlace] = useState<keyof typeof KEY_HINTS>('page')
+  const hasSelection = useSelection(({ selected }) => selected !== null)
   useEffect(() => {
     const stop = new AbortController()
-    const follow = (target: EventTarget | null): void =>
-      setEditing(target instanceof Element && target.matches('.tree :is(input, textarea)'))
+    const follow = (target: EventTarget | null): void => setPlace(classifyFocus(target))
     follow(document.activeElement)
-    document.addEventListener('focusin', ({ target }) => follow(target), { signal: stop.signal })
+    for (const type of ['focusin', 'input'])
+      document.addEventListener(type, ({ target }) => follow(target), { signal: stop.signal })
     document.addEventListener('focusout', ({ relatedTarget }) => follow(relatedTarget), { signal: stop.signal })
     return () => stop.abort()
   }, [])
   return (
     <p className="legend-keys">
-      {isEditing && <KeyHint name="Tab">next value</KeyHint>}
-      {isEditing ? <KeyHint name="Esc">cancel</KeyHint> : <KeyHint name="?">shortcuts</KeyHint>}
+      {Object.entries(KEY_HINTS[hasSelection ? place : 'page']).map(([name, does]) => (
+        <KeyHint key={name} name={name}>
+          {does}
+        </KeyHint>
+      ))}
     </p>
   )
 }

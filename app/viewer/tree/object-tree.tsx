@@ -30,6 +30,7 @@ import { finishElement } from '../editors/new-element.ts'
 import { offsetDigits } from '../grid/columns.ts'
 import { ALL_CLOSED, ALL_OPEN } from './expansion.ts'
 import { usePrinting } from '../../ui/use-printing.ts'
+import { useTypeToEdit } from '../editors/type-to-edit.ts'
 import { measureColumns } from './row-labels.ts'
 import { TableLine } from './table-line.tsx'
 import { type RowPopup, TreeCommands, TreeCommandsProvider } from './tree-commands.ts'
@@ -140,8 +141,8 @@ const MAX_RENDERED_ENTRIES = 400
 
 /** The tree's keyboard help, which screen readers read when it gets the focus. */
 const KEYS =
-  'Enter edits a value. Delete removes an element, a record or a tagged field, and makes a nullable field null. ' +
-  'Insert adds an element. Control D duplicates one, Alt with the up or down arrow moves it. Shift F10 opens a menu.'
+  'Typing replaces a value, and Enter edits it. Delete removes an element, a record or a tagged field, and makes a nullable field null. ' +
+  'Plus or Insert adds an element. Control D duplicates one, Alt with the up or down arrow moves it. Shift F10 opens a menu.'
 
 export interface TreeHandle {
   expandAll(open: boolean): void
@@ -161,7 +162,7 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
   const { stepOf } = bytes
   const element = useRef<HTMLDivElement>(null)
   const scroller = useRef<VirtualizerHandle>(null)
-  const typed = useRef({ text: '', time: 0 })
+  const typed = useRef({ text: '', time: 0, entry: -1 })
   const [commands] = useState(() => new TreeCommands(bytes))
   const { id } = commands
   const [popup, openPopup] = useState<RowPopup | null>(null)
@@ -170,7 +171,18 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
   const { flat, problems, wrong, located, selected, isExact, maxLength, setExpansion, point } = listing
   const lines = useMemo(() => flat.lines(), [flat])
   const columns = useMemo(() => measureColumns(flat, lines), [flat, lines])
-  const active = Math.max(selected, 0)
+  // After Escape, the arrow keys go on from the row that was selected.
+  const [deselectedKey, setDeselectedKey] = useState<string>()
+  const active = Math.max(selected < 0 && deselectedKey !== undefined ? flat.entryOfKey(deselectedKey) : selected, 0)
+  const deselect = (): void => {
+    setDeselectedKey(flat.key(active))
+    selectionStore.getState().clear()
+  }
+  useTypeToEdit(element, located, () => {
+    // A row that the page has selected by itself takes keys only once the tree has the focus.
+    const isChosen = located?.from !== 'page' || document.activeElement === element.current
+    return isChosen && selected >= 0 && commands.isTypable(selected) ? () => commands.focusEditor(selected) : undefined
+  })
   const was = useDocument(bytes.document, (state) => state.was)
   const changed = useDocument(bytes.document, (state) => state.changed)
   const descriptions = useDescriptions()
@@ -281,7 +293,8 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
             onKeyDown={(event) => {
               // Keys in a row's editor or select are not meant for the tree.
               if (event.target !== event.currentTarget || flat.length === 0) return
-              if (treeKey(event, flat, active, commands, typed.current)) event.preventDefault()
+              if (event.key === 'Escape') deselect()
+              else treeKey(event, flat, active, commands, typed.current)
             }}
             {...pin.handlers}
             onBlur={({ currentTarget, relatedTarget }) => {

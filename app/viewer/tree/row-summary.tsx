@@ -1,8 +1,9 @@
 /** What a folded row shows of the rows below it. */
-import type { ReactElement } from 'react'
+import type { MouseEvent, ReactElement } from 'react'
 import { compressionsFor, labelValue, meaningOf, type Layout } from '../../../codec/index.ts'
 import { useView } from '../../ui/view-store.ts'
 import { Choice } from '../editors/choice.tsx'
+import { ignoreSecondClick } from '../editors/type-to-edit.ts'
 import { holdsScalars, isArray, isHeaderCount, isOmitted, isUnwrapped, knownTagField } from './compact-rules.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { stopPropagation, useTreeCommands } from './tree-commands.ts'
@@ -14,43 +15,60 @@ const MAX_SCALARS = 24
 /** The fields in the summary of size and header. */
 export const SIZE_AND_HEADER_PATHS = ['size', 'header.correlationId', 'header.clientId']
 
+/** The value of a row, or punctuation. */
+interface Piece {
+  readonly text: string
+  readonly row?: number
+}
+
 /** A value with its name, or plain text. */
 interface SummaryPart {
   readonly name?: string
-  readonly value?: string
+  readonly value?: readonly Piece[]
+}
+
+const separate = (pieces: readonly Piece[], text: string): Piece[] =>
+  pieces.flatMap((piece) => [{ text }, piece]).slice(1)
+
+const joinPieces = (pieces: readonly Piece[]): string => pieces.map(({ text }) => text).join('')
+
+function listScalars(layout: Layout, row: number, showSecrets: boolean): Piece[] {
+  if (layout.value(row) === null) return [{ text: 'null', row }]
+  const pieces: Piece[] = []
+  const end = layout.subtreeEnd(row)
+  for (let child = row + 1; child < end && pieces.length <= MAX_SCALARS; child = layout.subtreeEnd(child))
+    if (layout.shape(child).role === 'element')
+      pieces.push({ text: pieces.length < MAX_SCALARS ? labelValue(layout, child, showSecrets).text : '…', row: child })
+  return [{ text: '[' }, ...separate(pieces, ', '), { text: ']' }]
 }
 
 /** Formats an array of scalars: `[1, 2, 3]`. */
-export function formatScalars(layout: Layout, row: number, showSecrets: boolean): string {
-  if (layout.value(row) === null) return 'null'
-  const texts: string[] = []
-  const end = layout.subtreeEnd(row)
-  for (let child = row + 1; child < end && texts.length <= MAX_SCALARS; child = layout.subtreeEnd(child))
-    if (layout.shape(child).role === 'element')
-      texts.push(texts.length < MAX_SCALARS ? labelValue(layout, child, showSecrets).text : '…')
-  return `[${texts.join(', ')}]`
-}
+export const formatScalars = (layout: Layout, row: number, showSecrets: boolean): string =>
+  joinPieces(listScalars(layout, row, showSecrets))
 
 /** The summary as text, for screen readers. */
 export const summaryText = (parts: readonly SummaryPart[]): string =>
-  parts.map(({ name = '', value = '' }) => `${name} ${value}`.trim()).join(' · ')
+  parts.map(({ name = '', value = [] }) => `${name} ${joinPieces(value)}`.trim()).join(' · ')
 
 /** The parts of a folded row's summary. An array of structs has none: its row has their number. */
 export function summarize(flat: FlatTree, entry: number, showSecrets: boolean): SummaryPart[] {
   const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
   const shape = layout.shape(row)
-  const text = (at: number): string =>
-    holdsScalars(layout, at) ? formatScalars(layout, at, showSecrets) : labelValue(layout, at, showSecrets).text
+  const piecesOf = (at: number): Piece[] =>
+    holdsScalars(layout, at)
+      ? listScalars(layout, at, showSecrets)
+      : [{ text: labelValue(layout, at, showSecrets).text + errorName(layout, at), row: at }]
   const named = (rows: readonly number[]): SummaryPart[] =>
     rows
-      .filter((at) => at >= 0 && text(at) !== '')
-      .map((at) => ({ name: layout.name(at), value: `${text(at)}${errorName(layout, at)}` }))
+      .filter((at) => at >= 0)
+      .map((at) => ({ name: layout.name(at), value: piecesOf(at) }))
+      .filter(({ value }) => joinPieces(value) !== '')
   const keyAndValue = (at: number): number[] =>
     layout.children(at).filter((child) => /^(key|value)$/.test(layout.shape(child).name))
-  const pair = (at: number): SummaryPart => ({ value: keyAndValue(at).map(text).join(' = ') })
+  const pair = (at: number): SummaryPart => ({ value: separate(keyAndValue(at).flatMap(piecesOf), ' = ') })
 
   if (flat.isSizeAndHeader(entry)) return named(SIZE_AND_HEADER_PATHS.map((path) => layout.row(path)))
-  if (holdsScalars(layout, row)) return [{ value: text(row) }]
+  if (holdsScalars(layout, row)) return [{ value: piecesOf(row) }]
   if (isArray(shape) || shape.code.toLowerCase().endsWith('records')) return []
   if (shape.role === 'batch') return summarizeBatch(layout, row)
   if (shape.role === 'record' || shape.role === 'message') return named(keyAndValue(row))
@@ -96,16 +114,30 @@ interface RowSummaryProps {
   readonly entry: number
 }
 
-/** The one-line summary of a folded row. For a batch, it begins with the compression selector. */
+/** The one-line summary of a folded row. A click on a value edits it. A batch begins with its compression. */
 export function RowSummary({ flat, entry }: RowSummaryProps): ReactElement {
   const showSecrets = useView((view) => view.secretsShown)
+  const commands = useTreeCommands()
+  const edit = (event: MouseEvent, row: number): void => {
+    event.stopPropagation()
+    ignoreSecondClick()
+    commands.unfoldAndEdit(flat.layoutOf(entry).path(row))
+  }
+  const renderPiece = ({ text, row }: Piece): ReactElement | string =>
+    row === undefined ? (
+      text
+    ) : (
+      <span key={row} onClick={(event) => edit(event, row)}>
+        {text}
+      </span>
+    )
   return (
     <>
       {flat.shape(entry).role === 'batch' && <Compression flat={flat} entry={entry} />}
       <span className={flat.shape(entry).role === 'batch' ? 'row-summary is-plain' : 'row-summary'}>
         {summarize(flat, entry, showSecrets).map(({ name, value }, i) => (
           <span key={i}>
-            {name} {value !== undefined && <code>{value}</code>}
+            {name} {value !== undefined && <code>{value.map(renderPiece)}</code>}
           </span>
         ))}
       </span>

@@ -2,6 +2,7 @@
 import { memo, type ReactElement } from 'react'
 import { hexDigits, isBroken } from '../../../codec/index.ts'
 import { useSelection } from '../../document/selection.ts'
+import { ignoreSecondClick } from '../editors/type-to-edit.ts'
 import { describeEntry } from './describe-row.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { rowName, rowType } from './row-labels.ts'
@@ -140,7 +141,11 @@ function TableCell({ flat, entry, marks, active, selected, isExact }: LineProps)
       aria-selected={isSelected}
       title={meaning === '' ? undefined : meaning}
       // The whole cell is the box of its value.
-      onClick={() => (content.isTypable ? commands.focusEditor(entry, false) : commands.go(entry, false))}
+      onClick={() => {
+        if (!content.isTypable) return commands.go(entry, false)
+        ignoreSecondClick()
+        commands.focusEditor(entry, false)
+      }}
     >
       {absent ? (
         <AddButton what={absent.name} onAdd={() => commands.add(entry)} />

@@ -8,9 +8,10 @@ import { say } from '../../ui/messages.ts'
 import { bufferKeys } from '../../ui/input-buffer.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
-import { isTyped, rowEditKind, showsSecret, type EditKind } from '../editors/edit-kind.ts'
+import { rowEditKind, showsSecret, takesTyping, type EditKind } from '../editors/edit-kind.ts'
 import { beginElement, findFirstValue, finishElement } from '../editors/new-element.ts'
 import { needsStartValue } from '../editors/new-value.ts'
+import { focusAndSelect } from '../editors/type-to-edit.ts'
 import { holdsScalars } from './compact-rules.ts'
 import { withOpen, type Expansion } from './expansion.ts'
 import type { FlatTree } from './flat-tree.ts'
@@ -134,6 +135,18 @@ export class TreeCommands implements EditorHost {
     else this.toggle(entry)
   }
 
+  isTypable(entry: number): boolean {
+    const { flat, wrong } = this.getView()
+    const isMasked = !viewStore.getState().secretsShown && showsSecret(flat.layoutOf(entry), flat.row(entry))
+    return takesTyping(editKindOf(flat, entry, wrong.includes(flat.path(entry))), isMasked)
+  }
+
+  /** Unfolds the rows above `path`, and moves the focus into its editor if it has one. */
+  unfoldAndEdit(path: string): void {
+    this.#reveal(path, path, false)
+    this.#requestFocus(path)
+  }
+
   /** Moves the focus into the editor of a row. */
   focusEditor(entry: number, scroll = true): void {
     this.go(entry, scroll)
@@ -153,9 +166,7 @@ export class TreeCommands implements EditorHost {
     this.#wanted = null
     const { activeElement, body } = document
     if (activeElement !== body && !this.getView().element?.contains(activeElement)) return
-    input.focus()
-    // A short value is selected, so that typing replaces it; in a longer text the user places the caret.
-    if (input instanceof HTMLInputElement || (input instanceof HTMLTextAreaElement && input.rows === 1)) input.select()
+    focusAndSelect(input)
   }
 
   leaveEditor(by: 0 | 1 | -1 = 0): void {
@@ -172,13 +183,10 @@ export class TreeCommands implements EditorHost {
   }
 
   editNext(from: string, by: 1 | -1): string | undefined {
-    const { flat, wrong } = this.getView()
-    const { secretsShown } = viewStore.getState()
+    const { flat } = this.getView()
     const start = flat.find(from)
     for (let entry = start + by; start >= 0 && entry >= 0 && entry < flat.length; entry += by) {
-      const isMasked = !secretsShown && showsSecret(flat.layoutOf(entry), flat.row(entry))
-      const kind = editKindOf(flat, entry, wrong.includes(flat.path(entry)))
-      if (kind === null || kind === 'null' || (isMasked && !isTyped(kind))) continue
+      if (!this.isTypable(entry)) continue
       this.focusEditor(entry)
       return flat.path(entry)
     }

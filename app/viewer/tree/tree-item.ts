@@ -2,6 +2,7 @@
 import type { HTMLAttributes, MouseEvent } from 'react'
 import type { Problem, Range, Descriptions } from '../../../codec/index.ts'
 import type { RowStep, ShownBytes } from '../../document/shown-bytes.ts'
+import { ignoreSecondClick } from '../editors/type-to-edit.ts'
 import type { FlatTree } from './flat-tree.ts'
 import type { RowPopup, TreeCommands } from './tree-commands.ts'
 
@@ -66,7 +67,10 @@ export function itemAttributes(flat: FlatTree, entry: number, commands: TreeComm
     'aria-level': flat.level(entry),
     'aria-setsize': flat.siblings(entry),
     'aria-posinset': flat.position(entry),
-    onClick: () => commands.go(entry, false),
+    onClick: () => {
+      if (commands.isTypable(entry)) ignoreSecondClick()
+      commands.go(entry, false)
+    },
     // Not `onMouseEnter`: rows that scroll under a resting pointer must not change the inspector.
     onMouseMove: () => commands.hover(entry),
     onContextMenu: (event: MouseEvent) => {

@@ -1,7 +1,8 @@
 /** The keyboard of a tree, as desktop trees have it, and the keys that edit. */
 import type { ClipboardEvent, KeyboardEvent } from 'react'
-import { commandLetter } from '../../ui/keys.ts'
+import { commandLetter, isCharacter } from '../../ui/keys.ts'
 import { warn } from '../../ui/messages.ts'
+import { pasteIntoSelection, typeIntoSelection } from '../editors/type-to-edit.ts'
 import { withOpen } from './expansion.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { listOf } from './growth.ts'
@@ -30,10 +31,11 @@ export function typeAhead(typed: string, count: number, from: number, nameOf: (e
 /** Lines that Page Up and Page Down move. */
 const PAGE_LINES = 20
 
-/** Letters typed so far, and when the last of them came. */
+/** Letters typed so far, when the last of them came, and the entry that they led to. */
 export interface TypedLetters {
   text: string
   time: number
+  entry: number
 }
 
 /** What a key does, or undefined where it means nothing to a tree. */
@@ -84,8 +86,6 @@ function actionOf(
     case 'Delete':
     case 'Backspace':
       return () => commands.remove(active)
-    case '=':
-      return commands.bytes.filterBy?.(flat.layoutOf(active), flat.row(active))
     case 'Insert':
     case '+':
       return () => commands.add(flat.absent(active) ? active : flat.lineOf(active))
@@ -93,8 +93,9 @@ function actionOf(
   return undefined
 }
 
-/** Adds the elements of a JSON array to the active list. Other text is left to the page. */
+/** Pastes into the selected value, or adds the elements of a JSON array to the active list. Other text is left to the page. */
 export function treePaste(event: ClipboardEvent, flat: FlatTree, active: number, commands: TreeCommands): void {
+  if (pasteIntoSelection(event.nativeEvent)) return
   const text = event.clipboardData.getData('text/plain').trim()
   if ((event.target as Element).closest('input, textarea') || !/^(\[\s*[[{"\dtfn\]-]|\{\s*["}])/.test(text)) return
   const isList = listOf(flat, active) !== undefined || /\]$/.test(flat.path(active))
@@ -115,24 +116,31 @@ function openSiblings(flat: FlatTree, entry: number, commands: TreeCommands): vo
   commands.getView().changeExpansion((expansion) => withOpen(expansion, keys, true))
 }
 
-/** Handles a key while the tree itself has the focus. Returns whether it was handled. */
+/** Handles a key while the tree itself has the focus. */
 export function treeKey(
   event: KeyboardEvent,
   flat: FlatTree,
   active: number,
   commands: TreeCommands,
   typed: TypedLetters,
-): boolean {
-  const action = actionOf(event, flat, active, commands)
-  if (action !== undefined) {
+): void {
+  const { key, timeStamp } = event
+  const isLetter = isCharacter(event) && /^\w$/.test(key)
+  // The rest of a name must not go into the value that its first letter has found.
+  const isSearching = isLetter && typed.entry === active && timeStamp - typed.time < TYPE_AHEAD_PAUSE_MS
+  typed.entry = -1
+  // Only values can be filtered by, so this key comes before typing.
+  const filter = key === '=' ? commands.bytes.filterBy?.(flat.layoutOf(active), flat.row(active)) : undefined
+  if (!filter && !isSearching && typeIntoSelection(event.nativeEvent)) return
+  const action = filter ?? actionOf(event, flat, active, commands)
+  if (action) {
+    event.preventDefault()
     action()
-    return true
+  } else if (isLetter) {
+    const text = isSearching ? typed.text + key : key
+    const found = typeAhead(text, flat.length, active, (entry) => rowName(flat, entry))
+    Object.assign(typed, { text, time: timeStamp, entry: found < 0 ? active : found })
+    if (found >= 0 || isSearching) event.preventDefault()
+    commands.go(found)
   }
-  if (event.ctrlKey || event.metaKey || event.altKey || !/^\w$/.test(event.key)) return false
-  const now = performance.now()
-  typed.text = now - typed.time < TYPE_AHEAD_PAUSE_MS ? typed.text + event.key : event.key
-  typed.time = now
-  const found = typeAhead(typed.text, flat.length, active, (entry) => rowName(flat, entry))
-  if (found >= 0) commands.go(found)
-  return found >= 0
 }
