@@ -3,7 +3,15 @@ import { expect } from 'vitest'
 import type { Send } from './launch.ts'
 
 /** WebDriver's code points of keys. */
-export const KEY = { control: '\uE009', enter: '\uE007', home: '\uE011', shift: '\uE008', tab: '\uE004' }
+export const KEY = {
+  backspace: '\uE003',
+  down: '\uE015',
+  control: '\uE009',
+  enter: '\uE007',
+  home: '\uE011',
+  shift: '\uE008',
+  tab: '\uE004',
+}
 
 interface Point {
   readonly x: number

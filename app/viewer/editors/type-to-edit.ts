@@ -50,10 +50,13 @@ export const isFieldSelected = (): boolean => findLatestView() !== undefined
 export const editSelectedField = (): void => findLatestView()?.findEditor()?.()
 
 /** The view that an event is meant for: the focused one, or the latest if the focus is in nothing that takes keys. */
-function findView({ target, defaultPrevented }: Event): SelectingView | undefined {
-  if (defaultPrevented || isTextField(target)) return undefined
-  const widget = target instanceof Element && target.closest('[role=tree], [role=grid], [role=listbox]')
-  if (widget) return [...views].find(({ element }) => element === target)
+function findView({ defaultPrevented }: Event): SelectingView | undefined {
+  if (defaultPrevented || views.size === 0) return undefined
+  // Not the event's target: that of a paste is the text that was last clicked.
+  const focused = document.activeElement
+  if (isTextField(focused)) return undefined
+  const isInWidget = focused?.closest('[role=tree], [role=grid], [role=listbox]')
+  if (isInWidget) return [...views].find(({ element }) => element === focused)
   return isOverlayOpen() ? undefined : findLatestView()
 }
 

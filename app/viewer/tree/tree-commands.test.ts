@@ -41,8 +41,11 @@ function treeOf(apiKey: number, version: number) {
   const value = (path: string) => layout().value(layout().row(path))
   const press = (key: string, path: string, held: Partial<Record<'altKey' | 'ctrlKey', boolean>> = {}) => {
     const at = entry(path)
-    const event = { key, altKey: false, ctrlKey: false, metaKey: false, ...held }
-    return treeKey(event as never, draw(), at, commands, { text: '', time: -Infinity })
+    const preventDefault = vi.fn()
+    const keys = { key, altKey: false, ctrlKey: false, metaKey: false, ...held }
+    const event = { ...keys, nativeEvent: keys, preventDefault }
+    treeKey(event as never, draw(), at, commands, { text: '', time: -Infinity, entry: -1 })
+    return preventDefault.mock.calls.length > 0
   }
   return { commands, state, entry, value, press, draw, layout, document }
 }
@@ -130,9 +133,9 @@ describe('the keyboard of a tree', () => {
 
   it('finds a row by its first letters', () => {
     const { press } = treeOf(OFFSET_DELETE, 0)
-    expect(press('t', 'body.GroupId')).toBe(true)
+    expect(press('t', 'body')).toBe(true)
     expect(selected()).toBe('body.Topics')
-    expect(press('z', 'body.GroupId')).toBe(false)
+    expect(press('z', 'body')).toBe(false)
   })
 
   it('duplicates, moves and removes', async () => {
