@@ -11,7 +11,13 @@ import { asciiOf, hexOf, maskedHex, type ByteRun, runsOfRows } from './runs.ts'
  * without highlights, which show all bytes alike.
  */
 const highlight = typeof Highlight === 'undefined' ? null : new Highlight()
-if (highlight !== null) CSS.highlights.set('dim', highlight)
+if (highlight !== null) {
+  // Forced colours draw every highlight as a selection, whatever its style.
+  const forced = matchMedia('(forced-colors: active)')
+  const register = (): unknown => (forced.matches ? CSS.highlights.delete('dim') : CSS.highlights.set('dim', highlight))
+  forced.addEventListener('change', register)
+  register()
+}
 
 /** Stretches of zero bytes in spaced hexadecimal. */
 const ZEROS = /00(?: +00)*/g
