@@ -5,7 +5,7 @@ import { findings } from './support/axe.ts'
 import { drop, exchanges, frame } from './support/conversation.ts'
 import { BROKEN, paste } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
-import { grid, more, openApi, row, rowMenu, valuesMenu } from './support/editor.ts'
+import { grid, openApi, row, rowMenu, valuesMenu, showView } from './support/editor.ts'
 
 const WELL = '00000012 0012 0000 00000007 0008 64656d6f2d617070'
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
@@ -89,7 +89,7 @@ const STATES: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   },
   'a schema': async (page) => {
     await openApi(page, 'OffsetDelete')
-    await more(page, 'Schema')
+    await showView(page, 'Schema')
     await expect(page.getByRole('region', { name: /^Message schema/ })).toBeVisible()
   },
   'a field that is edited': async (page) => {

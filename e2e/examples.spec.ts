@@ -6,9 +6,9 @@ test('Example fills both sides with an exchange that fits together, and the URL 
   await openApi(page, 'OffsetDelete')
   const smallest = await hex(page, 'request')
   const values = valuesMenu(page)
-  await expect(values).toHaveAccessibleName('Values: Smallest')
+  await expect(values).toHaveAccessibleName('Values: smallest')
   await choose(page, values, 'Example')
-  await expect(values).toHaveAccessibleName('Values: Example')
+  await expect(values).toHaveAccessibleName('Values: example')
   await expect(page).toHaveURL(/values=example/)
   for (const side of ['request', 'response'] as const) {
     await showSide(page, side)
@@ -29,14 +29,14 @@ test('Example fills both sides with an exchange that fits together, and the URL 
   await expect(row(page, 'request', 'body.GroupId')).toContainText('"shop"')
   await row(page, 'request', 'body.GenerationId').click()
   await row(page, 'request', 'body.GenerationId').getByRole('textbox').fill('12')
-  await expect(values).toHaveAccessibleName('Values: Example edited')
+  await expect(values).toHaveAccessibleName('Values: example edited')
 
   await openApi(page, 'OffsetDelete', '?values=example')
   await choose(page, values, 'Smallest')
   await expectHex(page, 'request', smallest)
   await expect(page).not.toHaveURL(/values=/)
   await page.keyboard.press('Control+z')
-  await expect(values).toHaveAccessibleName('Values: Example')
+  await expect(values).toHaveAccessibleName('Values: example')
   await expect(page).toHaveURL(/values=example/)
 })
 

@@ -1,7 +1,7 @@
 /** The focus never falls back to the body, so keyboard users continue where they were. */
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
-import { fill, grid, hex, more, openApi, pick, row, tree } from './support/editor.ts'
+import { fill, grid, hex, openApi, pick, row, tree, showView } from './support/editor.ts'
 
 const onBody = (page: Page): Promise<boolean> => page.evaluate(() => document.activeElement === document.body)
 
@@ -57,11 +57,11 @@ test('after the side that has it is hidden', async ({ page }) => {
 
 test('after the schema is closed', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
-  await more(page, 'Schema')
+  await showView(page, 'Schema')
   const schema = page.getByRole('region', { name: /^Message schema/ })
   await expect(schema).toBeVisible()
   expect(await onBody(page)).toBe(false)
-  await schema.getByRole('button').first().focus()
+  for (let i = 0; i < 2; i++) await page.keyboard.press('Shift+Tab')
   await page.keyboard.press('Enter')
   await expect(schema).toHaveCount(0)
   await expect.poll(() => onBody(page)).toBe(false)

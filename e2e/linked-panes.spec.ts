@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import { locateByte } from './support/grid-geometry.ts'
 import { test } from './support/shared-tab.ts'
-import { grid, more, openApi, row, tree } from './support/editor.ts'
+import { grid, openApi, row, tree, showView } from './support/editor.ts'
 
 /** Waits until the selection's box surrounds the bytes from `start` to before `end`, and neither neighbour. */
 async function expectBoxed(page: Page, start: number, end: number): Promise<void> {
@@ -54,15 +54,18 @@ test('bytes and tree are walked by keyboard only', { tag: '@main' }, async ({ pa
 
 test('a field of the schema leads to its row, and fields of other versions are marked', async ({ page }) => {
   await openApi(page, 'Fetch', '?v=4')
-  await more(page, 'Schema')
+  await showView(page, 'Schema')
   const region = page.getByRole('region', { name: 'Message schema of FetchRequest' })
   await expect(region.getByText('"RackId"')).toBeVisible()
   const lineOf = (field: string) => region.getByRole('button').filter({ hasText: `"${field}"` })
   await expect(lineOf('RackId')).toContainText('not in v4')
   await expect(lineOf('MaxWaitMs')).not.toContainText('not in v4')
   await region.getByText('"MaxWaitMs"').click()
-  await expectBoxed(page, 18, 22)
-  await region.getByRole('button', { name: 'Back to the tree' }).click()
   await expect(row(page, 'request', 'body.MaxWaitMs')).toHaveAttribute('aria-selected', 'true')
   await expect(row(page, 'request', 'body.MaxWaitMs')).toBeVisible()
+  await row(page, 'request', 'body.Topics[0].Partitions[0].PartitionMaxBytes').click()
+  await expect(lineOf('PartitionMaxBytes')).toBeInViewport({ ratio: 1 })
+  await lineOf('MaxWaitMs').click()
+  await showView(page, 'Grid')
+  await expectBoxed(page, 18, 22)
 })

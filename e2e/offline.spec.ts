@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test, type Page } from '@playwright/test'
 import { createStaticServer } from '../cli/server/static-server.mjs'
-import { expectHex, grid, more, openApi, showSide, type } from './support/editor.ts'
+import { expectHex, grid, openApi, showSide, type, showView } from './support/editor.ts'
 import { waitUntilCached } from './support/service-worker.ts'
 
 test.use({ serviceWorkers: 'allow' })
@@ -90,7 +90,7 @@ test('a new release does not break an open page, and is there on the next one', 
     publishAgain(folder)
 
     // Code that the page had not loaded, and that the server no longer has.
-    await more(old, 'Schema')
+    await showView(old, 'Schema')
     await expect(old.getByRole('region', { name: /^Message schema/ })).toBeVisible()
     await old.getByRole('button', { name: 'Share', exact: true }).click()
     await expect(old.getByRole('dialog')).toBeVisible()
@@ -100,7 +100,7 @@ test('a new release does not break an open page, and is there on the next one', 
     next.on('console', (message) => message.type() === 'error' && refused.push(message.text()))
     await next.goto(`${site}api/Fetch/`)
     expect(await isNew(next)).toBe(1)
-    await more(next, 'Schema')
+    await showView(next, 'Schema')
     await expect(next.getByRole('region', { name: /^Message schema/ })).toBeVisible()
     await expect(old.getByRole('dialog')).toBeVisible()
     expect(refused).toEqual([])

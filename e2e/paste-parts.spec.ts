@@ -12,7 +12,7 @@ test('what is not Kafka is named, and nothing of it is claimed', async ({ page }
 
 test('a response that fits several APIs is called none of them until one is chosen', async ({ page }) => {
   await paste(page, '0000000a 00000007 00000000 0000')
-  await expect(verdict(page).getByRole('status')).toHaveText(/^Well-formed\. Could be /)
+  await expect(verdict(page).getByRole('status')).toHaveText(/^Well-formed\. Decoding it as .+ is a guess/)
   await page.getByText('Other ways to decode it', { exact: true }).click()
   await page.getByRole('button', { name: 'Decode this way' }).first().click()
   await expect(verdict(page).getByRole('status')).toHaveText('Well-formed')
@@ -47,7 +47,7 @@ test('side, API and version of a frame are chosen by hand, and undo takes the ch
   await page.getByRole('button', { name: 'Undo' }).click()
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(pastedGrid(page, 'OffsetDelete v0 request')).toBeVisible()
-  await expect(verdict(page).getByRole('status')).toHaveText('Well-formed. Brokers reject its placeholders.')
+  await expect(verdict(page).getByRole('status')).toHaveText('Well-formed. A broker would reject the empty GroupId.')
 })
 
 test('a value that has no page of its own is edited where it is shown', async ({ page }) => {

@@ -103,7 +103,7 @@ test('what is clicked and typed before the scripts are there takes effect', asyn
   const release = await openWithoutScripts(page, 'api/OffsetDelete/')
   await page.getByRole('button', { name: 'More actions' }).click()
   release()
-  await expect(page.getByRole('menuitem', { name: 'Schema' })).toBeVisible()
+  await expect(page.getByRole('menuitem', { name: 'Expand all' })).toBeVisible()
 
   const later = await openWithoutScripts(page, '')
   await page.getByRole('textbox', { name: 'Bytes in any form' }).fill('0000001a 002f 0000 00000000')

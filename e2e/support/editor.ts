@@ -49,6 +49,9 @@ export async function showSide(page: Page, side: Side): Promise<void> {
   else await page.getByRole('tab', { name }).click()
 }
 
+export const showView = (page: Page, name: 'Grid' | 'Fields' | 'Schema'): Promise<void> =>
+  page.getByRole('group', { name: 'View' }).getByRole('button', { name }).click()
+
 export const valuesMenu = (page: Page): Locator => page.getByRole('button', { name: /^Values/ })
 
 /** Opens a menu, and picks an item of each level by its label. */

@@ -1,5 +1,5 @@
 /** The pane of every page that shows frames: one bar, and below it one frame at full width or two side by side. */
-import { useLayoutEffect, useMemo, useRef, useState, type ReactNode, type UIEvent } from 'react'
+import { useLayoutEffect, useMemo, useRef, type ReactNode, type UIEvent } from 'react'
 import { useStore } from 'zustand'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
@@ -26,6 +26,7 @@ const VIEWS = [
   { value: 'grid', label: 'Grid' },
   { value: 'fields', label: 'Fields' },
 ] as const
+const VIEWS_WITH_SCHEMA = [...VIEWS, { value: 'schema', label: 'Schema' }] as const
 
 export interface FramePaneProps {
   /** One frame, or two. */
@@ -49,8 +50,8 @@ export interface FramePaneProps {
   readonly tools?: ReactNode
   /** Returns the page's own items for the "…" menu. It is called as a hook while that menu exists. */
   readonly usePageItems?: (isPhone: boolean) => readonly MenuItem[]
-  /** Renders the message schema of a frame, in place of its tree. */
-  readonly renderSchema?: (index: number, onClose: () => void) => ReactNode
+  /** Renders the message schema of a frame, in place of its grid. */
+  readonly renderSchema?: (index: number) => ReactNode
 }
 
 /** The pane fills the height that it gets. Both frames are always in the page, for print and for browsers without scripts. */
@@ -61,13 +62,10 @@ export function FramePane(props: FramePaneProps) {
   const canShowBoth = !useMedia(ONE_SIDE) && frames.length > 1
   const showsText = state.showsText
   const isBoth = state.isBoth && canShowBoth
-  // The id of the document whose schema is shown in place of its tree.
-  const [schemaId, setSchemaId] = useState<string>()
   const [first, second] = [useRef<SideHandle>(null), useRef<SideHandle>(null)]
   const element = useRef<HTMLDivElement>(null)
   const frame = frames[current]!
   const idOf = (index: number): string => frames[index]!.shown.document.id
-  if (schemaId !== undefined && !frames.some((_, index) => idOf(index) === schemaId)) setSchemaId(undefined)
 
   useLayoutEffect(
     () =>
@@ -117,6 +115,7 @@ export function FramePane(props: FramePaneProps) {
       ref={element}
       className="frame-pane"
       data-both={isBoth ? (isHydrated ? 'shown' : 'prerendered') : undefined}
+      data-mode={state.mode}
       data-text={showsText}
       onWheel={() => (isSwiping.current = true)}
       onTouchMove={() => (isSwiping.current = true)}
@@ -139,21 +138,15 @@ export function FramePane(props: FramePaneProps) {
             {hasTree && (
               <Segmented
                 label="View"
-                options={VIEWS}
-                value={state.showsFields ? 'fields' : 'grid'}
-                onChange={(value) => view.store.setState({ showsFields: value === 'fields' })}
+                options={props.renderSchema ? VIEWS_WITH_SCHEMA : VIEWS}
+                value={state.mode}
+                onChange={(mode) => view.store.setState({ mode })}
               />
             )}
           </div>
           <VerdictSlot frame={judged} namesFrame={isBoth} />
           {!isBoth && !isBadgeBelow && frame.badge}
-          <PaneTools
-            {...props}
-            frame={frame}
-            side={current === 0 ? first : second}
-            onSchema={props.renderSchema && (() => setSchemaId(idOf(current)))}
-            onShowTree={() => setSchemaId(undefined)}
-          />
+          <PaneTools {...props} frame={frame} side={current === 0 ? first : second} />
           {send && <SendButton {...send} verdict={request.verdict} />}
         </div>
         {send && <BrokerBar {...send}>{isBadgeBelow && frame.badge}</BrokerBar>}
@@ -174,10 +167,10 @@ export function FramePane(props: FramePaneProps) {
             isCurrent={index === current}
             showsBadge={isBoth}
             isEveryField={state.isEveryField}
-            showsFields={hasTree && state.showsFields}
+            showsFields={hasTree && state.mode === 'fields'}
             showsText={showsText}
             hasTree={hasTree}
-            schema={schemaId === idOf(index) ? props.renderSchema?.(index, () => setSchemaId(undefined)) : undefined}
+            schema={state.mode === 'schema' ? props.renderSchema?.(index) : undefined}
             onFocus={() => findSelected() < 0 && onCurrent?.(index)}
           />,
         ])}

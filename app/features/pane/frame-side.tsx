@@ -1,18 +1,8 @@
 /**
- * One frame of a pane: its grid and its tree, or the Fields view. The causes are above the tree, and the schema takes its place. The
- * grid shows the bytes on the wire, or those of a decompressed batch.
+ * One frame of a pane: its grid and its tree, or the Fields view. The causes are above the tree, and the schema
+ * takes the grid's place. The grid shows the bytes on the wire, or those of a decompressed batch.
  */
-import {
-  memo,
-  type ReactNode,
-  type Ref,
-  Suspense,
-  useEffect,
-  useImperativeHandle,
-  useMemo,
-  useRef,
-  useState,
-} from 'react'
+import { memo, type ReactNode, type Ref, useEffect, useImperativeHandle, useMemo, useRef, useState } from 'react'
 import { type ShownBytes, ShownBytesProvider, useDocument } from '../../document/shown-bytes.ts'
 import { Splitter } from '../../ui/splitter.tsx'
 import { LOW, NARROW, useMedia } from '../../ui/use-media.ts'
@@ -77,7 +67,7 @@ interface FrameSideProps {
   readonly showsFields: boolean
   readonly showsText: boolean | undefined
   readonly hasTree: boolean
-  /** Shown in place of the tree. */
+  /** Shown in place of the grid. */
   readonly schema: ReactNode
   readonly onFocus: () => void
   readonly ref: Ref<SideHandle>
@@ -103,9 +93,8 @@ export function FrameSide({ frame, schema, showsFields, hasTree, ref, ...props }
   }))
   const headId = `head-${document.id}`
   const isPhone = useMedia(NARROW)
-  const showsSchema = schema !== undefined
   const diagnosis = hasCauses(frame) && <Diagnosis frame={frame} />
-  const isDiagnosisOnTop = hasTree && (isPhone || (showsFields && !showsSchema))
+  const isDiagnosisOnTop = hasTree && (isPhone || showsFields)
   return (
     <ShownBytesProvider value={shown}>
       <section
@@ -123,28 +112,29 @@ export function FrameSide({ frame, schema, showsFields, hasTree, ref, ...props }
         </header>
         {isDiagnosisOnTop && diagnosis}
         <div className="parts">
-          {showsFields && !showsSchema ? (
+          {showsFields ? (
             <PaneFields />
           ) : (
             <div className={hasTree || diagnosis ? 'parts-inside' : 'parts-inside is-grid-only'}>
-              <div className={hasContents ? 'grid-part is-steady' : 'grid-part'}>
+              <div className={hasContents || schema ? 'grid-part is-steady' : 'grid-part'}>
                 <div ref={keepTreeInPlace} className="grid-box">
-                  <Grid key={content} ref={grid} shown={shown} content={content} showsText={props.showsText} />
+                  {schema ?? (
+                    <Grid key={content} ref={grid} shown={shown} content={content} showsText={props.showsText} />
+                  )}
                 </div>
                 <Splitter name="grid-height" label="Grid height" orientation="horizontal" />
                 <MeantNote frame={frame} />
               </div>
               <Splitter name="grid-width" label="Grid width" orientation="vertical" />
               <div className="tree-part">
-                {!isDiagnosisOnTop && !showsSchema && diagnosis}
-                {showsSchema && <Suspense>{schema}</Suspense>}
-                {hasTree && <Tree ref={tree} isEveryField={props.isEveryField} hidden={showsSchema} />}
+                {!isDiagnosisOnTop && diagnosis}
+                {hasTree && <Tree ref={tree} isEveryField={props.isEveryField} />}
               </div>
             </div>
           )}
         </div>
         {/* Below the bytes, where a note that comes or goes moves nothing. */}
-        {showsFields && !showsSchema && <MeantNote frame={frame} />}
+        {showsFields && <MeantNote frame={frame} />}
         {!diagnosis && <Remarks frame={frame} />}
         {frame.notes}
         <ReleaseNote />

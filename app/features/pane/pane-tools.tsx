@@ -22,6 +22,7 @@ import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { PRESENTED_FRAMES, writePresent } from '../../routing/router.ts'
 import type { FramePaneProps } from './frame-pane.tsx'
 import type { SideHandle } from './frame-side.tsx'
+import type { PaneMode } from './pane-view.ts'
 
 const FrameRecords = lazyPart(
   async () => (await import('../records/frame-records.tsx')).FrameRecords,
@@ -32,9 +33,6 @@ const FrameRecords = lazyPart(
 interface PaneToolsProps extends FramePaneProps {
   readonly frame: JudgedFrame
   readonly side: RefObject<SideHandle | null>
-  readonly onSchema: (() => void) | undefined
-  /** Closes the schema that is shown in place of the tree. */
-  readonly onShowTree: () => void
 }
 
 const ToolsContext = createContext<(PaneToolsProps & { readonly onRecords: () => void }) | null>(null)
@@ -108,11 +106,11 @@ const groupOf = (...items: (MenuItem | false | undefined)[]): MenuGroup => ({ it
 /** The "…" menu. On a phone it also has the tools that the bar has no room for. */
 function MoreMenu(labels: MenuLabels) {
   const tools = useContext(ToolsContext)!
-  const { frame, side, view, send, onSchema, hasTree = true, usePageItems = useNoItems } = tools
+  const { frame, side, view, send, renderSchema, hasTree = true, usePageItems = useNoItems } = tools
   const { document } = frame.shown
   const state = useDocument(document, (now) => now)
   const { canRedo } = useStore(document.history.store)
-  const { isEveryField, showsFields, showsText } = useStore(view.store)
+  const { isEveryField, mode, showsText } = useStore(view.store)
   const settings = useView((now) => now)
   const hasBroker = useBroker(({ isEnabled }) => isEnabled)
   const isPhone = useMedia(NARROW)
@@ -128,15 +126,18 @@ function MoreMenu(labels: MenuLabels) {
   const hasText = showsText ?? grid.hasText
   const hasBatches = state.layout.tape.shapes.some(({ role }) => role === 'batch')
   const storyHref = STORY_LINKS[getApi(state.spec.apiKey ?? -1)?.name ?? '']
-  /** These wrappers leave the Fields view before they run a command that needs the grid or the tree. */
-  const inGrid = (run: (handle: SideHandle) => void) => (): void => {
-    flushSync(() => view.store.setState({ showsFields: false }))
+  /** These wrappers show the grid or the tree before they run a command that needs it. */
+  const inMode = (wanted: PaneMode) => (run: (handle: SideHandle) => void) => (): void => {
+    flushSync(() => view.store.setState({ mode: wanted }))
     if (side.current) run(side.current)
   }
-  const inTree = (run: (handle: SideHandle) => void) => (): void => {
-    tools.onShowTree()
-    inGrid(run)()
-  }
+  const inGrid = inMode('grid')
+  const inTree = inMode(mode === 'schema' ? mode : 'grid')
+  const modeItem = (label: string, own: PaneMode): MenuItem => ({
+    label,
+    checked: mode === own,
+    onSelect: () => view.store.setState({ mode: mode === own ? 'grid' : own }),
+  })
 
   const groups: MenuGroup[] = [
     groupOf(
@@ -157,18 +158,13 @@ function MoreMenu(labels: MenuLabels) {
       { label: 'Go to offset', keys: 'G', movesFocus: true, onSelect: inGrid((one) => one.goTo()) },
       { label: 'Compare with', groups: compare },
       hasBatches && { label: 'Record table', movesFocus: true, onSelect: tools.onRecords },
-      onSchema && { label: 'Schema', movesFocus: true, onSelect: onSchema },
       storyHref !== undefined && { label: 'See it in a story', href: storyHref },
     ),
     {
       title: 'Show',
       ...groupOf(
-        hasTree &&
-          isPhone && {
-            label: 'Fields',
-            checked: showsFields,
-            onSelect: () => view.store.setState({ showsFields: !showsFields }),
-          },
+        isPhone && hasTree && modeItem('Fields', 'fields'),
+        isPhone && renderSchema && modeItem('Schema', 'schema'),
         (hasTree || tools.hasOwnTree) && {
           label: 'Every field',
           hint: 'with offsets and sizes',

@@ -1,28 +1,31 @@
 /**
- * How a pane shows its frames. Tab and tree are chosen when frames are loaded, never during an edit: by the URL, else by
- * the visitor's last choice. Without a choice, a pane shows one frame with the compact tree, or else an overview: both
- * frames with every field, which only the editor asks for.
+ * How a pane shows its frames. Tab and tree are chosen once, on arrival: by the URL, else by the visitor's last choice.
+ * Without a choice, a pane shows one frame with the compact tree. A small API shows every field, and both frames if the
+ * window has room for them.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { readPreference, writePreference } from '../../ui/preferences.ts'
 
-/** The width of the window from which an overview opens in Both. */
-const MIN_OVERVIEW_WIDTH = 1280
+/** The window in which two trees with every field show their bodies. frame-pane.css has the opposite query. */
+const FITS_FULL_TREES = '(min-width: 1440px) and (min-height: 1100px)'
+const FITS_COMPACT_TREES = '(min-width: 1280px)'
 
-const isWide = (): boolean =>
-  typeof matchMedia === 'undefined' || matchMedia(`(min-width: ${MIN_OVERVIEW_WIDTH}px)`).matches
+/** The build has no window, and renders Both. */
+const windowMatches = (query: string): boolean => typeof matchMedia === 'undefined' || matchMedia(query).matches
+
+/** Fields replaces grid and tree, and the schema only the grid. */
+export type PaneMode = 'grid' | 'fields' | 'schema'
 
 export interface PaneViewState {
   readonly isBoth: boolean
   readonly isEveryField: boolean
-  /** Whether the Fields view replaces grid and tree. */
-  readonly showsFields: boolean
+  readonly mode: PaneMode
   /** Whether the grids have their text column; undefined leaves that to the room that they have. */
   readonly showsText: boolean | undefined
 }
 
 /** The view settings that a URL or the visitor has chosen explicitly. */
-export type ViewChoice = Partial<Pick<PaneViewState, 'isBoth' | 'isEveryField' | 'showsFields'>>
+export type ViewChoice = Partial<Pick<PaneViewState, 'isBoth' | 'isEveryField' | 'mode'>>
 
 /** The visitor's stored choices. public/before-paint.js reads them too. */
 export function readStoredView(): ViewChoice {
@@ -36,28 +39,21 @@ export class PaneView {
   /** Whether the M key has switched from Both to one side, so that Escape switches back. */
   #isMaximized = false
 
-  constructor(choice: ViewChoice = {}, isOverview = false) {
+  constructor(choice: ViewChoice = {}, isSmall = false) {
     // The store's initial state must equal the prerendered HTML, so the choices are applied after it.
     this.store = createStore<PaneViewState>()(() => ({
-      isBoth: isOverview,
-      isEveryField: isOverview,
-      showsFields: false,
+      isBoth: isSmall,
+      isEveryField: isSmall,
+      mode: 'grid',
       showsText: undefined,
     }))
     this.#choice = { ...readStoredView(), ...choice }
-    this.store.setState(this.#choice)
-    this.setOverview(isOverview)
-  }
-
-  /** Sets the tab and the tree for newly loaded frames, unless the URL or the visitor has chosen them. */
-  setOverview(isOverview: boolean): void {
-    const { isBoth = isOverview && isWide(), isEveryField = isOverview } = this.#choice
-    this.store.setState({ isBoth, isEveryField })
+    this.store.setState({ isBoth: isSmall && windowMatches(FITS_FULL_TREES), ...this.#choice })
   }
 
   /** A pasted pair opens in Both if that fits, whatever was chosen for other frames. */
   preferBoth(isPreferred: boolean): void {
-    this.store.setState({ isBoth: (isPreferred && isWide()) || this.#choice.isBoth === true })
+    this.store.setState({ isBoth: (isPreferred && windowMatches(FITS_COMPACT_TREES)) || this.#choice.isBoth === true })
   }
 
   /** Returns to the compact tree, unless every field was chosen. The tab stays. */

@@ -1,7 +1,7 @@
 /**
  * The URL of a page: API in the path; version, ready-made values, side, selection, open compressed rows (`open=PATH`) and formats chosen
  * by hand (`as=PATH~FORMAT`) in the query, both with `response~` before a path in the response; edited bytes in the fragment.
- * `tab=both`, `tree=every|compact` and `view=fields` say how the pane shows the frames.
+ * `tab=both`, `tree=every|compact` and `view=fields|schema` say how the pane shows the frames.
  */
 import { getApi, SIDES, visibleText, type Side } from '../../../codec/index.ts'
 import { defaultVersion } from '../../routing/route-of.ts'
@@ -73,11 +73,11 @@ function parseFormat(text: string): ChosenFormat[] {
 
 /** Reads the pane's view settings from a query. */
 export function decodeView(query: URLSearchParams): ViewChoice {
-  const tree = query.get('tree')
+  const [tree, mode] = [query.get('tree'), query.get('view')]
   return {
     ...(query.get('tab') === 'both' && { isBoth: true }),
     ...((tree === 'every' || tree === 'compact') && { isEveryField: tree === 'every' }),
-    ...(query.get('view') === 'fields' && { showsFields: true }),
+    ...((mode === 'fields' || mode === 'schema') && { mode }),
   }
 }
 
@@ -88,10 +88,10 @@ export function encodeLink(state: LinkState, limit?: number): LinkParts {
   else if (state.isImported) search += '&values=imported'
   if (state.side !== undefined) search += `&side=${state.side}`
   if (state.at !== undefined) search += `&at=${queryText(state.at)}`
-  const { isBoth, isEveryField, showsFields } = state.view ?? {}
+  const { isBoth, isEveryField, mode = 'grid' } = state.view ?? {}
   if (isBoth) search += '&tab=both'
   if (isEveryField !== undefined) search += `&tree=${isEveryField ? 'every' : 'compact'}`
-  if (showsFields) search += '&view=fields'
+  if (mode !== 'grid') search += `&view=${mode}`
   for (const { side, path } of state.open ?? []) search += `&open=${queryText(formatNode(side, path))}`
   for (const { side, path, format } of state.formats ?? [])
     search += `&as=${queryText(`${formatNode(side, path)}~${format}`)}`

@@ -11,18 +11,18 @@ import type { EditorExchange } from './exchange.ts'
 export function currentState(exchange: EditorExchange, side?: Side, showSecrets = false): LinkState {
   const { selected } = selectionStore.getState()
   const { filling, isImported, shownSide } = exchange.store.getState()
-  const { isBoth, isEveryField, showsFields } = exchange.view.store.getState()
+  const { isBoth, isEveryField, mode } = exchange.view.store.getState()
   // The URL only says what the page would not choose by itself.
-  const isOverview = exchange.isOverview()
-  const isDefaultTab = isBoth || (shownSide === 'request' && !(isOverview && exchange.view.hasChosenTab()))
+  const opensSmall = exchange.isSmall && !isImported
+  const isDefaultTab = isBoth || (shownSide === 'request' && !(opensSmall && exchange.view.hasChosenTab()))
   const selectedSide = SIDES.find((known) => exchange[known].id === selected?.document)
   // A selection on the hidden side would open that side.
   const at = selectedSide && (isBoth || selectedSide === shownSide) ? selected?.path : undefined
   const shown = at !== undefined ? selectedSide : (side ?? (isDefaultTab ? undefined : shownSide))
   const view = {
-    ...(isBoth && (!isOverview || shown !== undefined) && { isBoth }),
-    ...(isEveryField !== isOverview && { isEveryField }),
-    ...(showsFields && { showsFields }),
+    ...(isBoth && (!opensSmall || shown !== undefined) && { isBoth }),
+    ...(isEveryField !== opensSmall && { isEveryField }),
+    mode,
   }
   const states = SIDES.map((side) => ({ side, ...exchange[side].store.getState() }))
   const open = states.flatMap(({ side, opened }) =>

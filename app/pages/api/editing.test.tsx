@@ -70,10 +70,10 @@ it('the example "Error" shows a failed response at its code, as one step of undo
   await choose(user, valuesMenu(), 'Error')
   await expectValue('response', ERROR_CODE, 'int16 1')
   expect(row('response', ERROR_CODE).getAttribute('aria-selected')).toBe('true')
-  expect(valuesMenu().getAttribute('aria-label')).toBe('Values: Error')
+  expect(valuesMenu().getAttribute('aria-label')).toBe('Values: error')
   expect(legend().join()).not.toMatch(/Record \d/)
   await user.click(screen.getByRole('button', { name: 'Undo' }))
-  await waitFor(() => expect(valuesMenu().getAttribute('aria-label')).toBe('Values: Example'))
+  await waitFor(() => expect(valuesMenu().getAttribute('aria-label')).toBe('Values: example'))
 })
 
 it('the legend names the regions of the frames in view, with their bytes', async () => {

@@ -64,11 +64,13 @@ describe('the first HTML of a frame pane', () => {
 
 describe('tab and tree', () => {
   it.each([
-    ['api/OffsetDelete/', 1280, 'Both', true],
-    ['api/OffsetDelete/', 1279, 'Request', true],
+    ['api/OffsetDelete/', 1440, 'Both', true],
+    ['api/OffsetDelete/', 1439, 'Request', true],
     ['api/OffsetDelete/?side=response', 1440, 'Response', true],
     ['api/OffsetDelete/?tree=compact', 1440, 'Both', false],
-    ['api/OffsetDelete/?values=example', 1440, 'Request', false],
+    ['api/OffsetDelete/?values=example', 1440, 'Both', true],
+    ['api/OffsetDelete/?values=imported', 1440, 'Request', false],
+    ['api/Metadata/?v=0', 1440, 'Request', false],
     ['api/ListOffsets/', 1440, 'Request', false],
     ['api/ListOffsets/?values=example', 1440, 'Request', false],
     ['api/ListOffsets/?values=example&tab=both&tree=every', 1440, 'Both', true],
@@ -76,17 +78,47 @@ describe('tab and tree', () => {
     [`${PRODUCE}&tab=both&tree=every`, 1100, 'Both', true],
     [`${PRODUCE}&tab=both`, 800, 'Request', false],
   ])('%s at %i px opens in %s', async (url, width, name, isEveryField) => {
-    await renderApp(url, { width, height: 900 })
+    await renderApp(url, { width, height: 1100 })
     expect([openTab(), hasEveryField()]).toEqual([name, isEveryField])
     expect(localStorage.getItem('wirescope.tab') ?? localStorage.getItem('wirescope.tree')).toBeNull()
   })
 
   it('stay during an edit, and the URL keeps them', async () => {
-    const user = await renderApp('api/OffsetDelete/')
+    const user = await renderApp('api/OffsetDelete/', { width: 1440, height: 1100 })
     await type(user, 'request', 'body.GroupId', 'g'.repeat(40))
     await waitFor(() => expect(hex('request')).toHaveLength(2 * 70))
     expect([openTab(), hasEveryField()]).toEqual(['Both', true])
-    expect(await query()).toContain('&tab=both&tree=every')
+    expect(await query()).toMatch(/&tab=both$/)
+  })
+
+  it('stay when the values or the version change', async () => {
+    const user = await renderApp('api/Heartbeat/', { width: 1440, height: 1099 })
+    for (const values of ['Example', 'Nulls', 'Smallest']) {
+      await choose(user, button(/^Values/), values)
+      await user.keyboard(',')
+      expect([openTab(), pane('request').querySelector('.is-every-field') !== null], values).toEqual(['Request', true])
+    }
+  })
+
+  it('show the schema beside a tree that stays editable, and mark the selected field', async () => {
+    const user = await renderApp(`${PRODUCE}&view=schema`)
+    const marked = () => pane('request').querySelector('.schema-line[aria-current] b')?.textContent
+    await type(user, 'request', 'body.TimeoutMs', '5')
+    expect(marked()).toBe('"TimeoutMs"')
+    select('request', 'body.TopicData[0].PartitionData[0].Records.batch[0].records[0].key')
+    expect(marked()).toBe('"Records"')
+    for (const path of ['size', 'header.clientId']) {
+      select('request', path)
+      expect(marked()).toBeUndefined()
+    }
+    const shown = JSON.parse(
+      pane('request')
+        .querySelector('.schema-lines')!
+        .textContent.replace(/not in v\d+/g, ''),
+    ) as object
+    await user.click(screen.getAllByRole('button', { name: 'Copy schema' })[0]!)
+    expect(JSON.parse(await navigator.clipboard.readText())).toEqual(shown)
+    expect(await query()).toContain('&view=schema')
   })
 
   it('follow the visitor’s choice on the next page', async () => {
@@ -141,7 +173,7 @@ describe('the bar', () => {
     await user.keyboard('{Enter}')
     expect(hex('request')).toBe(request)
     expect(hex('response')).not.toBe(response)
-    expect(button('Values: Smallest edited')).toBeDefined()
+    expect(button('Values: smallest edited')).toBeDefined()
     await choose(user, button(/^Values/), 'Reset my edits')
     expect(hex('response')).toBe(response)
   })
@@ -226,7 +258,10 @@ describe('the verdict', () => {
   })
 
   it.each([
-    ['api/JoinGroup/', 'Brokers reject its placeholders.', 'Well-formed'],
+    ['api/JoinGroup/', 'A broker would reject the empty GroupId.', 'Well-formed'],
+    ['api/Fetch/?v=13', 'A broker would reject the all-zero TopicId.', 'Well-formed'],
+    ['api/DeleteTopics/?v=4', 'A broker would reject the empty TopicNames[0].', 'Well-formed'],
+    ['api/DescribeCluster/', 'A broker would reject EndpointType 0.', 'Well-formed'],
     ['api/Fetch/?v=0&values=example', 'Fetch v0 was removed. Kafka 4.0 and later close the connection.', 'Removed'],
   ])('is calm about %s', async (url, note, short) => {
     await renderApp(url)

@@ -1,12 +1,12 @@
 /** The request and the response of an API in the frame pane, and what only this page does with them. */
-import { useCallback, useMemo } from 'react'
+import { useCallback, useMemo, useState } from 'react'
 import { sameBytes, SIDES, type Side } from '../../../codec/index.ts'
 import { brokerStore } from '../../document/broker-store.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { NO_FORMATS, sourceOfResponse } from '../../document/source.ts'
 import { isWholeFrame, openExchange } from '../../features/share/open-exchange.ts'
-import { useVisit } from '../../routing/router.ts'
+import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { pasteStore } from '../../features/paste/paste-store.ts'
 import { openPaste } from '../../features/paste/show-paste-box.ts'
 import { sendRequest } from '../../features/send/broker-client.ts'
@@ -87,7 +87,8 @@ function isResponseChecked(exchange: EditorExchange): boolean {
 function useSide(side: Side): PaneFrame {
   const exchange = useExchange()
   const stepOf = useExchangeState((state) => state.steps[side])
-  const unfoldsHeader = useVisit().handover[side] !== undefined
+  // Prerendered rows have been painted, and must not move.
+  const [unfoldsHeader] = useState(useIsHydrated())
   return useMemo(
     () => ({
       shown: { ...shownSide(exchange, side), stepOf, unfoldsHeader },
@@ -120,7 +121,7 @@ export function ExchangePane({ frames }: { readonly frames: readonly JudgedFrame
       send={{ request: exchange.request, onSend: () => void sendExchange(exchange) }}
       tools={<ValuesMenu />}
       usePageItems={usePageItems}
-      renderSchema={(index, onClose) => <SchemaPanel side={SIDES[index]!} onClose={onClose} />}
+      renderSchema={(index) => <SchemaPanel side={SIDES[index]!} />}
     />
   )
 }

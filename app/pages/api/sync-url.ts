@@ -46,12 +46,9 @@ export function beginExchange({ route, document, handover }: Visit): EditorExcha
   exchange.history.group(() => {
     for (const side of SIDES) if (handover[side]) exchange[side].replace(handover[side])
   })
-  fitView(exchange)
   openExchanges.set(document, exchange)
   return exchange
 }
-
-const fitView = ({ view, isOverview }: EditorExchange): void => view.setOverview(isOverview())
 
 /** The version in the URL, or undefined where it has none or one that this API does not have. */
 function statedVersion({ versions }: ApiInfo): number | undefined {
@@ -105,9 +102,7 @@ type Link = LinkState | BrokenLink
 
 async function begin(exchange: EditorExchange, visit: Visit, hash: string, link?: Link): Promise<void> {
   if (link) showBytes(exchange, link)
-  fitView(exchange)
   const readAt = await restoreExchange(exchange, visit, hash)
-  if (readAt !== undefined) fitView(exchange)
   if (link && SIDES.some((side) => isMasked(exchange[side].store.getState().layout)))
     exchange.store.setState({ notice: 'The secrets in this link are masked: asterisks have replaced their bytes.' })
   if (link && !('broken' in link))

@@ -45,8 +45,10 @@ async function showError(exchange: EditorExchange): Promise<void> {
 
 export function ValuesMenu() {
   const { label, note } = useValuesLabel()
-  const name = `Values: ${label}${note ? ' edited' : ''}`
-  return <Menu label={label} note={note} name={name} className="values-menu" Open={OpenMenu} />
+  const text = `Values: ${label.toLowerCase()}`
+  return (
+    <Menu label={text} note={note} name={note ? `${text} ${note}` : text} className="values-menu" Open={OpenMenu} />
+  )
 }
 
 function OpenMenu(labels: MenuLabels) {

@@ -6,7 +6,7 @@ import { lazyPart } from '../../ui/lazy-part.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { listOtherExplanations, listRemarks } from './remarks.ts'
 import { type JudgedFrame, nameReader, SEARCHING } from './use-verdicts.ts'
-import { type JudgedState, needsCard, PLACEHOLDERS, WELL_FORMED } from './verdict.ts'
+import { type JudgedState, needsCard, WELL_FORMED } from './verdict.ts'
 import './mistakes.css'
 
 const DiagnosisPanel = lazyPart(async () => (await import('./diagnosis-panel.tsx')).DiagnosisPanel, 'The diagnosis')
@@ -39,7 +39,7 @@ export function Diagnosis({ frame }: SlotProps) {
 function nameRemarks(frame: JudgedFrame, state: JudgedState): string | undefined {
   const { verdict, diagnosis, failure, isGuess, alternatives } = frame
   if (verdict === WELL_FORMED && diagnosis === null && failure === null) return undefined
-  if (verdict === PLACEHOLDERS) return 'Why brokers reject it'
+  if (verdict.hasPlaceholders) return 'Why brokers reject it'
   if (failure !== null) return 'The diagnosis failed'
   const { length } = listRemarks(frame, state)
   const hasOthers = listOtherExplanations(frame, state).length > 0 || (isGuess === true && alternatives !== undefined)
@@ -63,10 +63,10 @@ export function Remarks({ frame }: SlotProps) {
     </Suspense>
   )
   if (isPhone && needsCard(verdict) && !frame.mismatches && !isWithheld) return <div className="remarks">{panel}</div>
-  const isUntold = isPhone && (verdict.note ?? verdict.fault) !== undefined && verdict !== PLACEHOLDERS
+  const isUntold = isPhone && (verdict.note ?? verdict.fault) !== undefined && !verdict.hasPlaceholders
   if (name === undefined && !isUntold) return null
   return (
-    <div className={verdict === PLACEHOLDERS ? 'remarks is-calm' : 'remarks'}>
+    <div className={verdict.hasPlaceholders ? 'remarks is-calm' : 'remarks'}>
       {isUntold && (
         <p>
           {verdict.title} {verdict.note}

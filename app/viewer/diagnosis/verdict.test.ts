@@ -13,8 +13,11 @@ test.each([
 })
 
 test.each([
-  [{ format: 'reading:batches-within' }, 'Could be record batches among other bytes.'],
-  [{ format: 'size+header+body', side: 'request', apiKey: 3, version: 1 }, 'Could be Metadata v1 request.'],
+  [{ format: 'reading:batches-within' }, 'Decoding it as record batches among other bytes is a guess.'],
+  [
+    { format: 'size+header+body', side: 'request', apiKey: 3, version: 1 },
+    'Decoding it as Metadata v1 request is a guess.',
+  ],
 ] as const)('a guess keeps only the capitals of names: %o', (spec, sentence) => {
   expect(describeGuess(spec)).toBe(sentence)
 })

@@ -14,10 +14,12 @@ import {
   isBroken,
   isValueProblem,
   judgeLayout,
+  labelValue,
   sameBytes,
   smallestFrame,
   specLabel,
   spliced,
+  structureName,
   VERSION_CODES,
   type Edit,
   type Explanation,
@@ -47,6 +49,8 @@ export interface FrameVerdict {
   readonly level: 'ok' | 'warning' | 'error'
   /** Brokers would not accept the frame, but the user made no mistake. The level is `ok`. */
   readonly isCalm?: true
+  /** The frame is the smallest instance, whose zeros and empty strings break rules. */
+  readonly hasPlaceholders?: true
   /** The verdict in a few words. */
   readonly title: string
   /** A one-word title for narrow screens. The default depends on `level`. */
@@ -153,7 +157,7 @@ function judgeViolations(state: JudgedState, violations: readonly Violation[]): 
   const note = formatViolationReaction(violation)
   if (VERSION_CODES.includes(code) && code !== 'future-version')
     return { level: 'ok', isCalm: true, title: rule, shortTitle: reaction ? 'Removed' : 'Unstable', note }
-  if (smallest && sameBytes(state.bytes, smallest.bytes)) return PLACEHOLDERS
+  if (smallest && sameBytes(state.bytes, smallest.bytes)) return judgePlaceholders(state.layout, violations)
   // A release that is newer than the catalog may accept the version.
   const newer = state.layout.problems.find((problem) => problem.code === 'newer-version')
   const cause = newer ? `${formatProblem(newer)} ${note}` : describeViolation(violation)
@@ -161,11 +165,18 @@ function judgeViolations(state: JudgedState, violations: readonly Violation[]): 
   return { level: 'warning', title: rule, shortTitle: reaction && 'Rejected', note, fault, fix: fix && [fix] }
 }
 
-export const PLACEHOLDERS: FrameVerdict = {
-  level: 'ok',
-  isCalm: true,
-  title: 'Well-formed.',
-  note: 'Brokers reject its placeholders.',
+function judgePlaceholders(layout: Layout, violations: readonly Violation[]): FrameVerdict {
+  const { path, rule, reaction } = violations.find((one) => one.reaction) ?? violations[0]!
+  const broker = reaction?.releases === undefined ? 'A broker' : `Kafka ${reaction.releases}`
+  const note = reaction ? `${broker} would reject ${namePlaceholder(layout, layout.row(path))}.` : rule
+  return { level: 'ok', isCalm: true, hasPlaceholders: true, title: 'Well-formed.', note }
+}
+
+/** Such as `the empty GroupId`. */
+function namePlaceholder(layout: Layout, row: number): string {
+  const name = structureName(layout, row)
+  if (layout.value(row) === '') return `the empty ${name}`
+  return layout.shape(row).code === 'uuid' ? `the all-zero ${name}` : `${name} ${labelValue(layout, row).text}`
 }
 
 const smallestInstances = new Map<string, { readonly bytes: Uint8Array; readonly violations: readonly Violation[] }>()
@@ -343,4 +354,5 @@ export function describeBriefly(layout: Layout, { code, path, severity }: Proble
 export const asPartOfSentence = (name: string): string =>
   name.replace(/^(?:Record|Metadata record|Text|Integer|Floating-point)\b/, (words) => words.toLowerCase())
 
-export const describeGuess = (spec: FrameSpec): string => `Could be ${asPartOfSentence(specLabel(spec))}.`
+export const describeGuess = (spec: FrameSpec): string =>
+  `Decoding it as ${asPartOfSentence(specLabel(spec))} is a guess.`

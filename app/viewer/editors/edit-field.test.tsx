@@ -82,7 +82,7 @@ test('several elements are added at once: a given number, or those of a JSON arr
   )
   await user.click(form().getByRole('button', { name: 'Add' }))
   await waitFor(() => expect(textOf(row('request', 'body.Topics[2].Partitions[0].PartitionIndex'))).toContain('4'))
-  await waitFor(() => expect(textOf(row('request', 'body.Topics[3]'))).toContain('"stock"'))
+  await expectValue('request', 'body.Topics[3].Name', '"stock"')
 
   // The keyboard alone does the same: the array is pasted where the list is.
   await user.click(find('.row-name', row('request', 'body.Topics[0].Partitions')))

@@ -39,13 +39,14 @@ const focus = (button: HTMLElement | null): void => button?.focus({ preventScrol
 interface InspectorSlotProps {
   /** What the page shows, the current frame first. The selection is in one of these. */
   readonly shown: readonly ShownBytes[]
-  /** Says whether both frames are in view, for the legend. */
-  readonly view: { readonly store: StoreApi<{ readonly isBoth: boolean }> }
+  /** Says whether both frames are in view, and in which mode, for the legend. */
+  readonly view: { readonly store: StoreApi<{ readonly isBoth: boolean; readonly mode: string }> }
 }
 
 export function InspectorSlot({ shown, view }: InspectorSlotProps) {
   // Paper has both frames.
   const showsBoth = [useStore(view.store, ({ isBoth }) => isBoth), usePrinting()].includes(true)
+  const hasMarks = useStore(view.store, ({ mode }) => mode !== 'schema')
   const height = useSplit('inspector')
   const isPhone = useMedia(NARROW)
   const isSheet = useStore(sheetStore, ({ isOpen }) => isOpen) && isPhone
@@ -88,7 +89,7 @@ export function InspectorSlot({ shown, view }: InspectorSlotProps) {
           More <Icon name={isExpanded ? 'down' : 'up'} size={12} />
         </button>
       )}
-      <FramesLegend frames={shown.slice(0, showsBoth ? 2 : 1)} hasMarks>
+      <FramesLegend frames={shown.slice(0, showsBoth ? 2 : 1)} hasMarks={hasMarks}>
         <KeyHints />
       </FramesLegend>
     </aside>

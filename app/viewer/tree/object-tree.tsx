@@ -29,6 +29,7 @@ import { EditorHostProvider } from '../editors/editor-host.ts'
 import { finishElement } from '../editors/new-element.ts'
 import { offsetDigits } from '../grid/columns.ts'
 import { ALL_CLOSED, ALL_OPEN } from './expansion.ts'
+import type { FlatTree } from './flat-tree.ts'
 import { usePrinting } from '../../ui/use-printing.ts'
 import { useTypeToEdit } from '../editors/type-to-edit.ts'
 import { measureColumns } from './row-labels.ts'
@@ -151,13 +152,11 @@ export interface TreeHandle {
 interface ObjectTreeProps {
   /** Shows a row for every field, with offsets and sizes, in place of the compact tree. */
   readonly isEveryField?: boolean
-  /** Hides the tree but keeps what is open in it. */
-  readonly hidden?: boolean
   readonly ref?: Ref<TreeHandle>
 }
 
 /** Renders the column headings and the tree. */
-export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProps): ReactElement {
+export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): ReactElement {
   const bytes = useShownBytes()
   const { stepOf } = bytes
   const element = useRef<HTMLDivElement>(null)
@@ -173,7 +172,7 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
   const columns = useMemo(() => measureColumns(flat, lines), [flat, lines])
   // After Escape, the arrow keys go on from the row that was selected.
   const [deselectedKey, setDeselectedKey] = useState<string>()
-  const active = Math.max(selected < 0 && deselectedKey !== undefined ? flat.entryOfKey(deselectedKey) : selected, 0)
+  const active = Math.max(selected < 0 && deselectedKey !== undefined ? findEntry(flat, deselectedKey) : selected, 0)
   const deselect = (): void => {
     setDeselectedKey(flat.key(active))
     selectionStore.getState().clear()
@@ -243,11 +242,7 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
   // The tree is resized when something else in the pane opens or closes.
   useResized(element, keepInView)
 
-  const popupAt = useMemo(() => {
-    if (!popup) return undefined
-    const entry = flat.find(popup.key)
-    return { ...popup, entry: entry < 0 ? flat.entryOfKey(popup.key) : entry }
-  }, [flat, popup])
+  const popupAt = useMemo(() => (popup ? { ...popup, entry: findEntry(flat, popup.key) } : undefined), [flat, popup])
   const line = (entry: number): ReactElement => {
     const Line = flat.table(entry) ? TableLine : TreeRow
     const within = (other = -1): number => (other >= 0 && flat.lineOf(other) === entry ? other : -1)
@@ -270,7 +265,6 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
       <EditorHostProvider value={commands}>
         <div
           className={isEveryField ? 'object-tree is-every-field' : 'object-tree is-compact'}
-          hidden={hidden}
           data-wrap={useView((view) => view.wrapsDescriptions)}
           data-hydrated={useIsHydrated()}
           data-offset-digits={offsetDigits(maxLength)}
@@ -313,6 +307,12 @@ export function ObjectTree({ isEveryField = false, hidden, ref }: ObjectTreeProp
       </EditorHostProvider>
     </TreeCommandsProvider>
   )
+}
+
+/** The entry of a key, whether or not that is a path; -1 if it is not listed. */
+function findEntry(flat: FlatTree, key: string): number {
+  const entry = flat.find(key)
+  return entry < 0 ? flat.entryOfKey(key) : entry
 }
 
 /** The top of a row, measured from the top of the tree's scrollable content. */

@@ -43,13 +43,13 @@ export function fieldType({ type, compact, nullable }: ResolvedField): string {
 /** Splits `LogStartOffset` into its words. */
 export const nameParts = (name: string): string[] => name.split(/(?<=[a-z0-9_])(?=[A-Z])|(?<=_)(?=[a-z])/)
 
-/** The table of an array of two or more flat structs, if it fits into `width` pixels. */
+/** The table of an array of two or more flat structs, if it has several columns and fits into `width` pixels. */
 export function planTable(layout: Layout, row: number, width: number): TablePlan | undefined {
   const { element } = layout.shape(row)
   if (element?.kind !== 'struct') return undefined
   const count = Number(layout.value(row))
   const columns = [...element.struct.fields, ...element.struct.tagged]
-  if (!(count >= 2) || columns.length === 0 || !columns.every(fitsCell)) return undefined
+  if (!(count >= 2) || columns.length < 2 || !columns.every(fitsCell)) return undefined
 
   const index = INDEX_COLUMN_PX + String(count - 1).length * CHARACTER_PX
   const pixels = (characters: number): number => Math.ceil(characters * CHARACTER_PX + PADDING_PX)

@@ -1,30 +1,40 @@
-/** The message schema of one side as Kafka's JSON, in place of the tree. */
-import { type CSSProperties, type KeyboardEvent, useMemo, useRef, useState } from 'react'
+/** The message schema of one side as Kafka's JSON, in place of the grid. */
+import { type CSSProperties, type KeyboardEvent, Fragment, useLayoutEffect, useMemo, useRef } from 'react'
 import {
   type FieldSchema,
   getMessage,
   type Layout,
   type MessageSchema,
+  plural,
   schemaLines,
   schemaToJson,
   type Side,
 } from '../../../../codec/index.ts'
-import { useFocusAfter } from '../../../ui/use-focus-after.ts'
 import { useExchange, useVersion } from '../exchange.ts'
 import { selectionStore, useSelection } from '../../../document/selection.ts'
 import { useDocument } from '../../../document/shown-bytes.ts'
 import { useDescriptions } from '../../../text/use-descriptions.ts'
 import { copyAndSay } from '../../../ui/copy-text.ts'
+import { say } from '../../../ui/messages.ts'
+import { showRows } from '../../../ui/show-rows.ts'
 import './schema-panel.css'
 
 /** The field names from the message down to `row`, which link a row to its schema field. Empty for header rows. */
 export function fieldNames(layout: Layout, row: number): string[] {
   const line = layout.lineage(row)
   if (line.some((at) => layout.shape(at).region === 'header')) return []
-  return line.flatMap((at) => {
+  // The fields of a nested format belong to another schema.
+  const carrier = line.findIndex((at) => layout.shape(at).carries !== undefined)
+  return line.slice(0, carrier < 0 ? undefined : carrier + 1).flatMap((at) => {
     const { role, field } = layout.shape(at)
     return role === 'field' && field !== undefined ? [field.name] : []
   })
+}
+
+/** The field names of a path. One inside a compressed batch has no row in the frame, and counts as its batch. */
+function namesAround(layout: Layout, path: string): string[] {
+  const row = Math.max(layout.row(path), layout.row(path.replace(/\.batch\[.*/, '')))
+  return row < 0 ? [] : fieldNames(layout, row)
 }
 
 /** Fields of common structs are not below a field of the message, so their names are the end of a row's names. */
@@ -59,23 +69,18 @@ export function pathOfNames(
   )
 }
 
-interface SchemaSourceProps {
-  readonly schema: MessageSchema
-  readonly side: Side
-}
-
 /**
  * Renders the schema's lines. Each field is a button that selects it in the tree. Fields that this version lacks are
  * dimmed and labelled.
  */
-function SchemaSource({ schema, side }: SchemaSourceProps) {
-  const document = useExchange()[side]
+export function SchemaPanel({ side }: { readonly side: Side }) {
+  const { api, [side]: document } = useExchange()
+  const schema = getMessage(api[side])
   const version = useVersion()
   const descriptions = useDescriptions()
   const layout = useDocument(document, (state) => state.layout)
   const selected = useSelection((state) => (state.selected?.document === document.id ? state.selected.path : null))
   const list = useRef<HTMLDivElement>(null)
-  const [status, setStatus] = useState('')
 
   const about = useMemo(
     () => (descriptions === null ? undefined : (path: readonly string[]) => descriptions.field(schema.name, path)),
@@ -83,18 +88,19 @@ function SchemaSource({ schema, side }: SchemaSourceProps) {
   )
   const lines = useMemo(() => schemaLines(schema, version, about), [schema, version, about])
   const chosen = useMemo(() => {
-    const row = selected === null ? -1 : layout.row(selected)
     const paths = lines.flatMap(({ path }) => (path === null ? [] : [path]))
-    return row < 0 ? undefined : pathOfNames(paths, fieldNames(layout, row))?.join('.')
+    return pathOfNames(paths, namesAround(layout, selected ?? ''))?.join('.')
   }, [lines, layout, selected])
+  useLayoutEffect(() => {
+    const line = list.current?.querySelector<HTMLElement>('[aria-current]')
+    if (line) showRows(list.current!, line.offsetTop, line.offsetTop + line.offsetHeight)
+  }, [chosen, lines])
 
   const choose = (path: readonly string[], present: boolean): void => {
     const now = document.store.getState().layout
     const row = rowOfField(now, path)
     if (row >= 0) selectionStore.getState().select(document.id, now.path(row), 'schema')
-    setStatus(
-      row >= 0 ? '' : present ? `${path.join('.')} is not in these bytes` : `${path.join('.')} is not in v${version}`,
-    )
+    else say(`${path.join('.')} is not in ${present ? 'these bytes' : `v${version}`}.`)
   }
   const walk = (event: KeyboardEvent): void => {
     const by = { ArrowDown: 1, ArrowUp: -1 }[event.key]
@@ -105,16 +111,20 @@ function SchemaSource({ schema, side }: SchemaSourceProps) {
   }
   const firstField = lines.findIndex(({ text, path }) => isField(text, path))
   const tabStop = lines.findIndex(({ text, path }) => isField(text, path) && path?.join('.') === chosen)
+  const { lo, hi } = api.versions
 
   return (
-    <div className="schema-source">
-      <div className="schema-tools">
-        <span role="status">{status}</span>
+    <section className="schema-panel" aria-label={`Message schema of ${schema.name}`}>
+      <div className="schema-head">
+        <code>{schema.name}.json</code>
+        <span>
+          {plural(fieldCount(schema), 'field')}, {lo === hi ? `version ${lo}` : `versions ${lo} to ${hi}`}
+        </span>
         <button type="button" onClick={() => void copyAndSay('The schema', schemaToJson(schema, about))}>
           Copy schema
         </button>
       </div>
-      <div ref={list} className="schema-lines" onKeyDown={walk}>
+      <div ref={list} className="schema-lines" tabIndex={firstField < 0 ? 0 : undefined} onKeyDown={walk}>
         {lines.map(({ text, path, present }, i) => {
           const indent = { '--indent': text.search(/\S/) } as CSSProperties
           const className = `schema-line${present ? '' : ' is-absent'}`
@@ -134,13 +144,14 @@ function SchemaSource({ schema, side }: SchemaSourceProps) {
               aria-current={path.join('.') === chosen ? 'true' : undefined}
               onClick={() => choose(path, present)}
             >
-              <LineText text={text.trimStart()} name={path.at(-1) ?? ''} />
+              <LineText text={text.trimStart()} />
               {!present && <span className="schema-absent">not in v{version}</span>}
             </button>
           )
         })}
       </div>
-    </div>
+      <p className="schema-note">Fields and versions are Kafka’s; the “about” texts are Wirescope’s.</p>
+    </section>
   )
 }
 
@@ -148,48 +159,32 @@ function SchemaSource({ schema, side }: SchemaSourceProps) {
 const isField = (text: string, path: readonly string[] | null): boolean =>
   path !== null && text.trimStart().startsWith('{')
 
-/** Renders a line with the field's name in bold. */
-function LineText({ text, name }: { readonly text: string; readonly name: string }) {
-  const at = text.indexOf(`"${name}"`)
-  if (at < 0) return text
-  return (
-    <>
-      {text.slice(0, at)}
-      <b>{`"${name}"`}</b>
-      {text.slice(at + name.length + 2)}
-    </>
-  )
-}
+/** A property with the punctuation after it. A field's values are strings, numbers and booleans. */
+const PROPERTY = /("\w+": )("(?:[^"\\]|\\.)*"|[^\s,]+)(,| \},?)/g
 
-interface SchemaPanelProps {
-  readonly side: Side
-  readonly onClose: () => void
-}
-
-/** Renders the schema under a heading, with a button back to the tree. */
-export function SchemaPanel({ side, onClose }: SchemaPanelProps) {
-  const { api } = useExchange()
-  const schema = getMessage(api[side])
-  const { lo, hi } = api.versions
-  const versions = lo === hi ? `version ${lo}` : `versions ${lo} to ${hi}`
-  const count = fieldCount(schema)
-  useFocusAfter(`[data-side=${side}] .tree`)
-  return (
-    <section className="schema-panel" aria-label={`Message schema of ${schema.name}`}>
-      <div className="schema-head">
-        <code>{schema.name}.json</code>
-        <span>
-          {count} {count === 1 ? 'field' : 'fields'}, {versions}
+/** Renders a field's line so that it breaks between properties. The name is bold, and "about" has a line of its own. */
+function LineText({ text }: { readonly text: string }) {
+  return [...text.matchAll(PROPERTY)].map(([, key, value, end], index) => (
+    <Fragment key={key}>
+      {index === 0 ? '{ ' : ' '}
+      {key === '"about": ' ? (
+        <>
+          <br />
+          <span className="schema-about">
+            {key}
+            {value}
+          </span>
+          {end}
+        </>
+      ) : (
+        <span className="schema-property">
+          {key}
+          {key === '"name": ' ? <b>{value}</b> : value}
+          {end}
         </span>
-        <button type="button" autoFocus onClick={onClose}>
-          Back to the tree
-        </button>
-      </div>
-
-      <p className="schema-note">Fields and versions are Kafka’s; the “about” texts are Wirescope’s.</p>
-      <SchemaSource key={schema.name} schema={schema} side={side} />
-    </section>
-  )
+      )}
+    </Fragment>
+  ))
 }
 
 /** Counts the fields of a message over all versions, including those of its structs. */

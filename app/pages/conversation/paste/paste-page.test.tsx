@@ -73,7 +73,7 @@ it('shows an error before bytes that are only a guess', async () => {
 it('calls a frame truncated, and not malformed, if the text omits its end', async () => {
   await paste(`<<0, 0, 3, 9, 0, 0, 0, 2, 0, 0, 3, 234, 0, 60, ${'98, '.repeat(30)}...>>`)
   const verdict = await screen.findByRole('group', { name: 'Verdict' })
-  await waitFor(() => expect(verdict.textContent).toMatch(/Truncated.*Could be Metadata/))
+  await waitFor(() => expect(verdict.textContent).toMatch(/Truncated.*as Metadata .* is a guess/))
   expect(texts('.paste-remark')).toEqual(['The text omits some bytes from 0x002c to the end. '])
 })
 
