@@ -11,7 +11,7 @@ test(
   'a group id of OffsetDelete changes its own bytes and the frame size, and no others',
   { tag: '@main' },
   async ({ page }) => {
-    await openApi(page, 'OffsetDelete')
+    await openApi(page, 'OffsetDelete', '?tab=both')
     await expectHex(page, 'request', SMALLEST)
     await type(page, 'request', 'body.GroupId', 'shop')
     await expectHex(page, 'request', '0000001e 002f 0000 00000000 0000 000473686f70 00000001 0000 00000001 00000000')

@@ -54,8 +54,8 @@ test('paper has every row of grid and tree, of both sides, and the whole inspect
 
 test('paper also has the rows of a long message that the screen does not draw', async ({ page }) => {
   const topics = Array.from({ length: 200 }, (_, i) => ({ name: `topic-${String(i)}` }))
-  const frame = encodeFrame({ side: 'request', apiKey: 3, version: 8, body: { topics } })
-  await openApi(page, 'Metadata', `?v=8${linkedRequest(frame)}`)
+  const frame = encodeFrame({ side: 'request', apiKey: 3, version: 12, body: { topics } })
+  await openApi(page, 'Metadata', `?v=12${linkedRequest(frame)}`)
   const last = row(page, 'request', 'body.Topics[199].Name')
   await expect(tree(page, 'request').getByRole('treeitem').nth(5)).toBeVisible()
   await expect(last).toHaveCount(0)
