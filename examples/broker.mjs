@@ -10,6 +10,7 @@ const [HOST, NODE_ID] = ['127.0.0.1', 1]
 const [TOPIC, TOPIC_ID] = ['orders', '3Rprz7eSSfWZMA2bdIxRZg']
 const [OFFSET_OUT_OF_RANGE, UNKNOWN_TOPIC_OR_PARTITION, UNSUPPORTED_VERSION, INVALID_REQUEST] = [1, 3, 35, 42]
 const [LATEST, EARLIEST] = [-1n, -2n]
+const [MAGIC_AT, LAST_OFFSET_DELTA_AT] = [16, 23]
 const MAX_FRAME_BYTES = 100 * 1024 * 1024
 
 /** The versions that clients are told. The library also decodes the newer ones of stages 4, 6 and 7. */
@@ -53,13 +54,14 @@ function describeTopicPartitions({ topics }) {
 function append(topic, { index, records }) {
   const log = findLog(topic, index)
   if (!log) return { index, errorCode: UNKNOWN_TOPIC_OR_PARTITION, baseOffset: -1n }
-  const batches = records ? valueOf(decodeRecords(records)) : []
-  const isOneBatch = batches.length === 1 && batches[0].lastOffsetDelta >= 0
-  if (!isOneBatch) return { index, errorCode: INVALID_REQUEST, baseOffset: -1n }
+  const bytes = Buffer.from(records ?? [])
+  // Only the header is needed, so a compressed batch stays compressed.
+  const isOneBatch = valueOf(decodeRecords(bytes)).length === 1 && bytes[MAGIC_AT] === 2
+  const count = isOneBatch ? bytes.readInt32BE(LAST_OFFSET_DELTA_AT) + 1 : 0
+  if (count < 1) return { index, errorCode: INVALID_REQUEST, baseOffset: -1n }
   const baseOffset = log.end
-  const bytes = Buffer.from(records)
   bytes.writeBigInt64BE(baseOffset) // The CRC does not cover it.
-  log.end += BigInt(batches[0].lastOffsetDelta + 1)
+  log.end += BigInt(count)
   log.batches.push({ bytes, end: log.end })
   events.emit('append')
   return { index, baseOffset }

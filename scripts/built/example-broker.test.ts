@@ -7,7 +7,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { BATCH_BYTES } from '../../app/pages/exercises/batch.ts'
 import { findResponseMistake, readResponse } from '../../app/pages/exercises/check-response.ts'
 import { sentBytes, STAGES } from '../../app/pages/exercises/stages.ts'
-import { API, encodeFrame, hexEncode } from '../../codec/index.ts'
+import { API, encodeFrame, encodeRecords, hexEncode } from '../../codec/index.ts'
 
 /** Returns a function that sends frames on a new connection, and resolves to all that comes back, in hex. */
 async function startBroker() {
@@ -38,6 +38,18 @@ it('holds an empty fetch until a record arrives, and responds in order', async (
   const metadata = await send(requestOf('metadata'))
   await send(requestOf('produce'))
   expect(await held).toContain(hexEncode(BATCH_BYTES) + metadata)
+})
+
+it('stores a compressed batch, and counts its records', async () => {
+  const send = await startBroker()
+  const record = { key: null, value: Buffer.from('paid') }
+  const records = await encodeRecords([{ magic: 2, attributes: 1, records: [record, record] }])
+  const topicData = [{ name: 'orders', partitionData: [{ index: 0, records }] }]
+  await send(encodeFrame({ side: 'request', apiKey: API.Produce, version: 3, body: { acks: 1, topicData } }))
+  const body = { topics: [{ topic: 'orders', partitions: [{ partition: 0, fetchOffset: 1n }] }] }
+  expect(await send(encodeFrame({ side: 'request', apiKey: API.Fetch, version: 4, body }))).toContain(
+    hexEncode(records),
+  )
 })
 
 it('closes only the connection that sends what it cannot handle', async () => {
