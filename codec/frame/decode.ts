@@ -1,4 +1,5 @@
 /** Decodes frames, bodies, records and all other formats to layouts, and opens the nested formats in them. */
+import { plainBytes } from '../bytes/plain-bytes.ts'
 import { quotedText } from '../bytes/visible-text.ts'
 import { decodePlainFrame, type FrameContext } from './decode-frame.ts'
 import { Layout } from '../layout/layout.ts'
@@ -61,7 +62,7 @@ function decodePlainMessage(
  * version of its request. Never throws.
  */
 export const decodeFrame = (bytes: Uint8Array, context: FrameContext = { side: 'request' }): Layout =>
-  opened(decodePlainFrame(bytes, context))
+  opened(decodePlainFrame(plainBytes(bytes), context))
 
 /** Rows over the body of a message. Never throws on bytes; throws SchemaError for a version that does not exist. */
 export const decodeMessage = (schema: MessageSchema, version: number, bytes: Uint8Array): Layout =>

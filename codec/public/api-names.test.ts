@@ -40,3 +40,11 @@ it.each(Object.entries(CALLS))('%s takes the name of an API, and refuses an unkn
   await expect(refusal).rejects.toThrow(name === 'encodeFrame' ? codec.EncodeError : RangeError)
   await expect(refusal).rejects.toThrow('Hartbeat')
 })
+
+it.each([
+  ['0000000a0012000000000001ffff', 'findFrames'],
+  [new ArrayBuffer(14), 'new Uint8Array'],
+])('refuses %s in place of bytes, and says what to do', (given, advice) => {
+  for (const decode of [codec.decodeFrame, codec.decodeRecords, codec.diagnose])
+    expect(() => decode(given as never)).toThrow(advice)
+})
