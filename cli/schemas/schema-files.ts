@@ -5,6 +5,7 @@ import {
   InputError,
   isSchemaFileName,
   MAX_SCHEMA_FILES,
+  parseSchemaSources,
   readSchemaFile,
   type SchemaFile,
   toSkipReason,
@@ -46,10 +47,22 @@ export async function readSchemaFiles(given: readonly string[], io: Io): Promise
     }
   }
   const toName = createNamer(folders)
-  return files.map((file) => ({
-    ...file,
-    name: PIPE.test(file.name) ? file.name.replace(PIPE, 'pipe-') : toName(file.name),
-  }))
+  return files.flatMap((file) =>
+    unpack({
+      ...file,
+      name: PIPE.test(file.name) ? file.name.replace(PIPE, 'pipe-') : toName(file.name),
+    }),
+  )
+}
+
+/** The schemas beside a sample capture are one file. It is read as a folder with an ids.json. */
+function unpack(file: SchemaFile): SchemaFile[] {
+  const sources = parseSchemaSources(file.text)
+  if (!sources || sources.files.length === 0) return [file]
+  const toKey = (target: string): string => target.replace(/^id:/, '').replace(/^(key|value):(.*)/, '$2-$1')
+  const ids = Object.fromEntries(sources.bindings.map(({ target, ...binding }) => [toKey(target), binding]))
+  const files = [...sources.files, { name: 'ids.json', text: JSON.stringify(ids) }]
+  return files.map((one) => ({ ...one, name: `${file.name}/${one.name}` }))
 }
 
 async function readFile({ path, ...found }: FoundFile, io: Io): Promise<SchemaFile> {

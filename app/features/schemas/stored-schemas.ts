@@ -1,5 +1,5 @@
 /** Reads and writes schemas as JSON. Storage and links can contain anything, so the JSON is validated. */
-import { MAX_SCHEMA_FILES, type SchemaSources } from '../../../codec/index.ts'
+import { parseSchemaSources, type SchemaSources } from '../../../codec/index.ts'
 
 export const SCHEMAS_KEY = 'wirescope.schemas.1'
 
@@ -10,21 +10,9 @@ export interface SchemaSet extends Required<SchemaSources> {
 
 export const EMPTY_SET: SchemaSet = { files: [], bindings: [] }
 
-const isListOf = (list: unknown, isValid: (item: Record<string, unknown>) => boolean): boolean =>
-  Array.isArray(list) && list.length <= 2 * MAX_SCHEMA_FILES && list.every(isValid)
-
-const areStrings = (...values: unknown[]): boolean => values.every((value) => typeof value === 'string')
-
 export function parseSchemaSet(json: string): SchemaSet | undefined {
-  try {
-    const { files, bindings = [], origin } = JSON.parse(json) as SchemaSources & Pick<SchemaSet, 'origin'>
-    const isValid =
-      isListOf(files, ({ name, text, skipReason = '' }) => areStrings(name, text, skipReason)) &&
-      isListOf(bindings, ({ target, file, message = '' }) => areStrings(target, file, message))
-    return isValid ? { files, bindings, origin } : undefined
-  } catch {
-    return undefined
-  }
+  const set: SchemaSet | undefined = parseSchemaSources(json)
+  return set && { files: set.files, bindings: set.bindings, origin: set.origin }
 }
 
 type StorageName = 'localStorage' | 'sessionStorage'

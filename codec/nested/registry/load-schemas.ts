@@ -1,11 +1,36 @@
 /** The entry point for loading users' schemas. Parsers and readers are imported with the first schema. */
 import { plural } from '../../bytes/quantities.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
-import { NO_SCHEMAS, type SchemaFile, type SchemaProblem, type Schemas, type SchemaSources } from '../values/types.ts'
+import {
+  MAX_SCHEMA_FILES,
+  NO_SCHEMAS,
+  type SchemaFile,
+  type SchemaProblem,
+  type Schemas,
+  type SchemaSources,
+} from '../values/types.ts'
 
 /** Never rejects because of the files: see `problems`. */
 export const loadSchemas = async (sources: SchemaSources): Promise<Schemas> =>
   sources.files.length === 0 ? NO_SCHEMAS : (await import('./compile.ts')).compileSchemas(sources)
+
+const isListOf = (list: unknown, isValid: (item: Record<string, unknown>) => boolean): boolean =>
+  Array.isArray(list) && list.length <= 2 * MAX_SCHEMA_FILES && list.every(isValid)
+
+const areStrings = (...values: unknown[]): boolean => values.every((value) => typeof value === 'string')
+
+/** Files and bindings as one JSON object, whose other members stay. Undefined for any other text. */
+export function parseSchemaSources(json: string): Required<SchemaSources> | undefined {
+  try {
+    const { files, bindings = [], ...others } = JSON.parse(json) as SchemaSources
+    const isValid =
+      isListOf(files, ({ name, text, skipReason = '' }) => areStrings(name, text, skipReason)) &&
+      isListOf(bindings, ({ target, file, message = '' }) => areStrings(target, file, message))
+    return isValid ? { ...others, files, bindings } : undefined
+  } catch {
+    return undefined
+  }
+}
 
 /** `order.avsc, line 3: "fields" is missing.` */
 export const formatSchemaProblem = ({ file, line, message }: SchemaProblem): string =>
