@@ -15,6 +15,13 @@ export const DECODING_GUIDES = {
       },
     ],
   },
+  'partial-fetch': {
+    name: 'Fetch response ends inside a batch',
+    routine: 'routine',
+    meaning:
+      'librdkafka reached the end of a partition’s records in the middle of a batch, and marks that with “(ok)”. It ignores that part, and fetches the batch again.',
+    causes: [{ title: 'The broker truncated the last batch at the size limit of the fetch' }],
+  },
   'unreadable-response': {
     name: 'Response could not be parsed',
     routine: 'not-routine',
@@ -30,6 +37,11 @@ export const DECODING_GUIDES = {
       {
         title: 'A Fetch response ends inside a batch',
         detail: 'A broker may truncate the last batch at the size limit. A client has to ignore that part.',
+      },
+      {
+        title: 'A subscription or assignment inside it is empty, or of another version',
+        detail:
+          'In JoinGroup, SyncGroup and DescribeGroups, the broker passes on the bytes that a member of the group wrote.',
       },
     ],
   },

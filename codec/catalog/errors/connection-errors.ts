@@ -130,6 +130,12 @@ export const CONNECTION_ERRORS: ErrorTable = {
         detail: 'Then a client that was working fails when it connects or authenticates again.',
         settings: ['connections.max.reauth.ms'],
       },
+      {
+        title: 'The client could not set up the mechanism',
+        detail:
+          'The Java client throws SaslAuthenticationException for that too, before it sends anything. No broker has seen the credentials then.',
+        settings: ['sasl.mechanism'],
+      },
     ],
   },
   UNSUPPORTED_SASL_MECHANISM: {
