@@ -6,10 +6,10 @@ import { mean, meetOtherBuild } from './measure.mjs'
 export const ROUNDS = 3
 
 /** The resource usage of one run of the CLI. */
-export function measureUsage(args) {
+export function measureUsage(args, nodeOptions = []) {
   meetOtherBuild()
   const report = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`
-  const { status, stderr } = spawnSync(process.execPath, ['--import', report, CLI, ...args], {
+  const { status, stderr } = spawnSync(process.execPath, [...nodeOptions, '--import', report, CLI, ...args], {
     encoding: 'utf8',
     stdio: ['ignore', 'ignore', 'pipe'],
   })

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { encodeFrame, parseInput } from '../build.mjs'
-import { meanUsage } from '../commands.mjs'
+import { meanUsage, measureUsage } from '../commands.mjs'
 import { measure } from '../measure.mjs'
 
 const frameOf = (correlationId) =>
@@ -48,17 +48,42 @@ const ENTRIES = 1000
 
 const LOG_BYTES = 10e6
 
-function measureLog() {
-  const log = gunzipSync(readFileSync(new URL('../../codec/testdata/logs/java-debug.log.gz', import.meta.url)))
+const QUIET_LOG_BYTES = 30e6
+
+function withFile(text, use) {
   const folder = mkdtempSync(join(tmpdir(), 'wirescope-bench-'))
   try {
     const file = join(folder, 'client.log')
-    writeFileSync(file, `${log}\n`.repeat(Math.ceil(LOG_BYTES / log.length)))
-    const { seconds } = meanUsage(['frames', file])
-    return { what: 'wirescope frames, a Java client’s log of 10 MB', value: seconds, unit: 's', maxRatio: 1.15 }
+    writeFileSync(file, text)
+    return use(file)
   } finally {
     rmSync(folder, { recursive: true })
   }
+}
+
+function measureLog() {
+  const log = gunzipSync(readFileSync(new URL('../../codec/testdata/logs/java-debug.log.gz', import.meta.url)))
+  const text = `${log}\n`.repeat(Math.ceil(LOG_BYTES / log.length))
+  const { seconds } = withFile(text, (file) => meanUsage(['frames', file]))
+  return { what: 'wirescope frames, a Java client’s log of 10 MB', value: seconds, unit: 's', maxRatio: 1.15 }
+}
+
+/** Docker's JSON log, whose only frame comes last. The CLI fails if it runs out of memory, or finds no frame. */
+function measureQuietLog() {
+  const time = '2026-03-02T10:15:10.100Z'
+  const entry = (line) => `${JSON.stringify({ log: `${line}\n`, stream: 'stdout', time })}\n`
+  let text = ''
+  for (let i = 0; text.length < QUIET_LOG_BYTES; i++)
+    text += entry(`${time} INFO [http-1] shop.Checkout - order ${i} saved`)
+  text += entry(`sent ${FRAME.toString('hex')}`)
+  const what = 'wirescope frames, a log of 30 MB with one frame at its end, heap of 256 MB'
+  // The build that this one is compared with can need more.
+  const heap = process.env.BENCH_BUILD === undefined ? ['--max-old-space-size=256'] : []
+  const usage = withFile(text, (file) => measureUsage(['frames', file], heap))
+  return [
+    { what, value: (usage.userCPUTime + usage.systemCPUTime) / 1e6, unit: 's' },
+    { what: `${what}: peak memory`, value: (usage.maxRSS * 1024) / 1e6, unit: 'MB' },
+  ]
 }
 
 export async function rows() {
@@ -79,6 +104,7 @@ export async function rows() {
   return [
     ...[...small].map(([name, { cpu }]) => ({ what: `parse ${name}`, value: 1000 * cpu, unit: 'µs', maxRatio: 1.15 })),
     measureLog(),
+    ...measureQuietLog(),
     ...growth,
   ]
 }

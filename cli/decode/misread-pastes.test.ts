@@ -134,20 +134,24 @@ const parseLines = ({ out }: Outcome) =>
     .split('\n')
     .map((line) => JSON.parse(line) as { latencyMs?: number | null; value?: unknown })
 
-it.each([FOLDER, MIXED].flatMap(filesOf))('$file', async ({ folder, file, args, ...expected }) => {
-  const { records, latencies, values, hides } = expected
-  const options = args.map((arg, i) => (args[i - 1] === '--schemas' ? folder + arg : arg))
-  const run = (...format: string[]) => runWith([...options, folder + file, ...format], '', { read, chunks, filesIn })
-  const result = await run('--format', (records ?? latencies ?? values) ? 'jsonl' : 'json')
-  if (records) expectRecords(result, records)
-  else if (values) expect(parseLines(result).map(({ value }) => value)).toEqual(values)
-  else if (latencies) {
-    const measured = parseLines(result).flatMap(({ latencyMs }) => latencyMs ?? [])
-    expect(measured.sort((a, b) => a - b)).toEqual(latencies)
-  } else expectDecoded(result, expected)
-  if (hides !== undefined) for (const { out, notes } of [result, await run()]) expect(out + notes).not.toContain(hides)
-  if (expected.status !== undefined) expect(result.status).toBe(expected.status)
-})
+it.each([FOLDER, MIXED, `${TESTDATA}lost-frames/`].flatMap(filesOf))(
+  '$file',
+  async ({ folder, file, args, ...expected }) => {
+    const { records, latencies, values, hides } = expected
+    const options = args.map((arg, i) => (args[i - 1] === '--schemas' ? folder + arg : arg))
+    const run = (...format: string[]) => runWith([...options, folder + file, ...format], '', { read, chunks, filesIn })
+    const result = await run('--format', (records ?? latencies ?? values) ? 'jsonl' : 'json')
+    if (records) expectRecords(result, records)
+    else if (values) expect(parseLines(result).map(({ value }) => value)).toEqual(values)
+    else if (latencies) {
+      const measured = parseLines(result).flatMap(({ latencyMs }) => latencyMs ?? [])
+      expect(measured.sort((a, b) => a - b)).toEqual(latencies)
+    } else expectDecoded(result, expected)
+    if (hides !== undefined)
+      for (const { out, notes } of [result, await run()]) expect(out + notes).not.toContain(hides)
+    if (expected.status !== undefined) expect(result.status).toBe(expected.status)
+  },
+)
 
 it.each([
   ['heartbeats-0', 'Timestamp', 1767225600000],
@@ -156,4 +160,30 @@ it.each([
   const file = `${FOLDER}16/${folder}/00000000000000000000.log`
   const result = await runWith(['decode', file, '--format', 'json'], '', { read, chunks, filesIn })
   expectDecoded(result, { shows: [[name, value]], saysNot: ['schema with id'] })
+})
+
+it('keeps a guess a guess in rows, in JSON Lines, and when those are read again', async () => {
+  const response = '0000000c000000040000000000000000'
+  expect((await runWith(['frames'], response)).out).toMatch(/^could be /)
+  for (const args of [
+    ['frames', '-f', 'jsonl'],
+    ['decode', '-f', 'json'],
+  ]) {
+    const { out } = await runWith(args, response)
+    expect((await runWith(['decode'], out)).out).toMatch(/could be/i)
+  }
+  expect((await runWith(['frames', '-f', 'jsonl'], '0000000a0012000000000001ffff')).out).not.toContain('could be')
+})
+
+it('says that Node has truncated a value', async () => {
+  const text = readFileSync(`${TESTDATA}lost-frames/logged-message.txt`)
+  expect((await runWith(['decode'], text)).out).toContain('50 bytes, truncated')
+  expect((await runWith(['records'], text)).notes).toContain('is truncated')
+})
+
+it('takes the schemas that lie beside a sample capture', async () => {
+  const sample = `${TESTDATA}../../public/captures/samples/avro-protobuf`
+  const args = ['records', `${sample}.pcap`, '--schemas', `${sample}.schemas.json`, '-f', 'jsonl']
+  const { out } = await runWith(args, '', { read, chunks, filesIn })
+  expect(out).toMatch(/"valueFormat":"avro".*"valueMatch":"id"[^]*"valueFormat":"protobuf"/)
 })

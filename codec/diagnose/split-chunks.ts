@@ -76,7 +76,8 @@ export function splitChunks(chunks: readonly Chunk[], chosen: Chosen, schemas = 
       : splitFrames(bytes, chosen, previous, value)
     const lacksEnd = holes?.some(({ at, isReplaced }) => at === bytes.length && !isReplaced) === true
     const followsRequest = previous !== undefined && requestAt(previous, 4)?.hasClientId === true
-    const mayBeStart = value && !followsRequest && (lacksEnd || mayLackSizeAndEnd(bytes, value))
+    const mayBeStart =
+      value && !followsRequest && (lacksEnd ? !startsValue(bytes, value) : mayLackSizeAndEnd(bytes, value))
     const responseStarts = mayBeStart ? readAsResponseStart(bytes, pieces, value, meter, lacksEnd) : undefined
     previous = bytes.subarray(pieces.at(-1)?.start)
     if (responseStarts) {
@@ -117,6 +118,19 @@ const sliceChunk = ({ bytes, holes = [], ...chunk }: Chunk, start: number, end?:
 
 const startsRequest = (bytes: Uint8Array): boolean =>
   int32At(bytes, 0) === bytes.length - 4 && requestAt(bytes, 4)?.hasClientId === true
+
+/** A response has a number in these bytes: a size, a correlation id or its first field. */
+const HEAD_BYTES = 8
+
+/** Whether the bytes begin with text, or with a usual schema id before a payload. The fields of a response have zeros. */
+function startsValue(bytes: Uint8Array, value: Candidate): boolean {
+  if (!bytes.subarray(0, HEAD_BYTES).includes(0)) return true
+  const hasZeros = bytes
+    .subarray(0, MIN_UNMARKED_START_BYTES)
+    .some((byte, i) => i > 4 && byte === 0 && bytes[i + 1] === 0)
+  // A throttle time of 0 and a compact count look like a small schema id.
+  return value.score > 0 && !(int32At(bytes, 0) === 0 && hasZeros)
+}
 
 /** Fewer bytes begin too many messages. */
 const MIN_UNMARKED_START_BYTES = 32

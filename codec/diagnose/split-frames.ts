@@ -152,16 +152,38 @@ function lacksSize(
   chosen: Chosen,
   previousRequest?: Uint8Array,
 ): boolean {
-  if (chosen.format !== undefined || pieces.some(({ start }) => requestAt(bytes, start + 4)?.hasClientId)) return false
+  if (chosen.format !== undefined || pieces.some(({ start, end }) => isRequest(bytes.subarray(start), end - start)))
+    return false
   const first = bytes.subarray(0, pieces[0]!.end)
   const id = previousRequest && requestAt(previousRequest, 4) ? int32At(previousRequest, 8) : undefined
   if (id === int32At(bytes, 0) && id !== int32At(bytes, 4)) return true
   const spec = knownSpec(first, chosen, previousRequest)
   const isChain = pieces.at(-1)!.end === bytes.length
-  if (spec ? decodesCleanly(decodePlain(first, spec)) : isChain || bytes.length > MAX_COMPARED_BYTES) return false
+  if (spec ? decodesCleanly(decodePlain(first, spec)) : bytes.length > MAX_COMPARED_BYTES) return false
+  if (!spec && isChain && pieces.length > MAX_CHANCE_PIECES) return false
   const [best] = candidatesFor(bytes, chosen, new Meter())
   if (!best || hasSize(best.spec)) return false
-  return spec ? best.clean || !isChain : best.clean && best.score > MIN_UNSIZED_SCORE
+  if (spec) return best.clean || (!isChain && spec.side === 'response')
+  if (!best.clean || best.score <= MIN_UNSIZED_SCORE) return false
+  return (
+    !isChain ||
+    best.score > pieces.reduce((sum, { start, end }) => sum + scoreFrame(bytes.subarray(start, end), chosen), 0)
+  )
+}
+
+/** More sizes than this do not lead to the end by chance. */
+const MAX_CHANCE_PIECES = 3
+
+/** A throttle time, a count and a topic look like the header of Produce, whose key is 0. So that request must decode. */
+function isRequest(bytes: Uint8Array, length: number): boolean {
+  const header = requestAt(bytes, 4)
+  if (!header?.hasClientId) return false
+  return header.apiKey > 0 || decodesCleanly(decodePlain(bytes.subarray(0, length), { format: 'size+header+body' }))
+}
+
+function scoreFrame(frame: Uint8Array, chosen: Chosen): number {
+  const [best] = candidatesFor(frame, { ...chosen, format: 'size+header+body' }, new Meter(), [], false)
+  return best?.clean === true && !best.isAbsurd ? best.score : -Infinity
 }
 
 /**

@@ -18,7 +18,28 @@ const FORMAT = 'size+header+body'
 
 /** The offsets, among `lineStarts`, at which the bytes are to be divided. */
 export function findOwnLines(bytes: Uint8Array, lineStarts: readonly number[]): number[] {
-  if (areFrames(bytes)) return []
+  const cuts = [
+    ...findUnsizedResponses(bytes, lineStarts),
+    ...(areFrames(bytes) ? [] : findAfterBroken(bytes, lineStarts)),
+  ]
+  return [...new Set(cuts)].filter((at) => at < bytes.length).sort((a, b) => a - b)
+}
+
+/** Both ends of each line that answers the line above without a size. Its correlation id would be taken for one. */
+const findUnsizedResponses = (bytes: Uint8Array, lineStarts: readonly number[]): number[] =>
+  lineStarts.flatMap((start, line) => {
+    const [above, end = bytes.length] = [lineStarts[line - 1], lineStarts[line + 1]]
+    if (above === undefined || int32At(bytes, start) === end - start - 4) return []
+    const header = [above + 4, above].find(
+      (at) => int32At(bytes, at + 4) === int32At(bytes, start) && hasRequestHeader(bytes, at),
+    )
+    const request = header === undefined ? undefined : requestAt(bytes, header)
+    if (!request) return []
+    const spec = { format: 'header+body', side: 'response', apiKey: request.apiKey, version: request.version } as const
+    return decodesCleanly(decodePlain(bytes.subarray(start, end), spec)) ? [start, end] : []
+  })
+
+function findAfterBroken(bytes: Uint8Array, lineStarts: readonly number[]): number[] {
   const boundaries = new Set([...lineStarts, bytes.length])
   const meter = new Meter()
   const cuts: number[] = []

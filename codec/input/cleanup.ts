@@ -1,5 +1,7 @@
 /** Changes a text for the readers of bytes, after unwrapping. In a tool's output, all of this would be data. */
+import { hexDecode } from '../bytes/hex.ts'
 import { applyTextChanges, type ChangedText, type TextChange, type TextStep } from './changed-text.ts'
+import { showsBytes } from './dumps/characters.ts'
 import { withRowsOnOwnLines, withWholeWords } from './own-lines.ts'
 import {
   NUMERIC_ESCAPE,
@@ -11,6 +13,9 @@ import {
 import { withoutRepeatedLabels } from './repeated-labels.ts'
 import { isWordPart, skipSpace, type SourceText } from './source-text.ts'
 import { type QuotedExtent, quotedExtent } from './strings/read-quoted.ts'
+
+/** What is removed in any case, before comments are searched. */
+export const FIRST_STEPS: readonly TextStep[] = [withoutDiffs, withoutMarks, withoutTextColumn]
 
 /** What is changed in a text before bytes are searched in it, in this order. */
 export const CLEANUP_STEPS: readonly TextStep[] = [
@@ -121,7 +126,7 @@ const BYTEA = /(?<![\w\\]|\b[bB]['"])\\{1,2}x(?=00(?:[\da-fA-F]{2}){7,}(?![\w\\]
 const MARKS = new RegExp(`${INLINE_FENCE.source}|${BYTEA.source}`, 'g')
 
 /** Removes marks directly beside bytes. Undefined if there are none. */
-export function withoutMarks({ text }: SourceText): ChangedText | undefined {
+function withoutMarks({ text }: SourceText): ChangedText | undefined {
   if (!text.includes('```') && !text.includes('\\x00')) return undefined
   const changes = Array.from(text.matchAll(MARKS), ({ 0: mark, index }) => ({
     start: index,
@@ -129,4 +134,35 @@ export function withoutMarks({ text }: SourceText): ChangedText | undefined {
     by: '',
   }))
   return changes.length === 0 ? undefined : applyTextChanges(text, changes)
+}
+
+/** Cells without an address, and what follows them. */
+const ROW_WITH_TEXT =
+  /^([ \t]{0,16}[\da-f]{2}(?: [\da-f]{2}){0,7}(?: {1,2}[\da-f]{2}(?: [\da-f]{2}){1,23}| [\da-f]{2})?)(?: {2}|\t).{1,130}$/gim
+/** Behind fewer bytes, dots can be an ellipsis. */
+const MIN_SPELLED_BYTES = 8
+
+/** Removes the column that spells each row in the output of `socat -x -v`. Undefined if there is none. */
+function withoutTextColumn({ text }: SourceText): ChangedText | undefined {
+  const columns = Array.from(text.matchAll(ROW_WITH_TEXT)).flatMap(({ 0: row, 1: cells = '', index }) => {
+    const bytes = hexDecode(cells.replace(/\s/g, ''))!
+    const [start, end] = [index + cells.length, index + row.length]
+    return showsBytes(text, start, end, bytes) ? { start, end, by: '', count: bytes.length } : []
+  })
+  return columns.some(({ count }) => count >= MIN_SPELLED_BYTES) ? applyTextChanges(text, columns) : undefined
+}
+
+/** testify prints it below both values. Its rows are a mixture of the two. */
+const ASSERTION_DIFF = /^([ \t]*)--- Expected\r?\n\1\+\+\+ Actual\r?\n(?:\1[-+@ ].*(?:\r?\n|$))+/gm
+
+/** Removes the diffs of failed assertions whose values the text has too. Undefined if there are none. */
+function withoutDiffs({ text }: SourceText): ChangedText | undefined {
+  if (!text.includes('+++ Actual') || !/\bactual\s*:/.test(text)) return undefined
+  const removed = Array.from(text.matchAll(ASSERTION_DIFF), ({ 0: diff, index }): TextChange => ({
+    start: index,
+    end: index + diff.trimEnd().length,
+    by: '',
+    why: 'derived-section',
+  }))
+  return { ...applyTextChanges(text, removed), removed }
 }

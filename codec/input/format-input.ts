@@ -97,6 +97,7 @@ const REASONS: Record<SkipReason, string> = {
   'no-payload': 'a packet without payload',
   'sent-again': 'a retransmission',
   'logged-twice': 'a message that another line repeats',
+  repeat: 'a repeat of bytes that are shown',
   'derived-section': 'a derived view of the bytes above',
   'words-around-a-dump': 'lines around the dump',
   'stream-header': 'the header of the stream',
@@ -147,6 +148,8 @@ export function describeCaveats(form: InputForm, chunks: readonly Pick<InputChun
     ),
     codePage !== undefined &&
       `The text seems to be in code page ${codePage}, as Windows PowerShell saves it, so each character was read as one byte. To be sure of the bytes, redirect kcat's output in cmd.exe or PowerShell 7.4.`,
+    collect(({ truncated }) => truncated).length > 0 &&
+      'A key, value or header is truncated: Node prints only the first bytes of a Buffer. Log JSON.stringify(message) to get all.',
     caveats.has('reference') &&
       'Java printed a reference such as [B@1a2b3c instead of the bytes. Log HexFormat.of().formatHex(record.value()), or consume with BytesDeserializer or "kcat -J".',
     caveats.has('deserialized') &&
@@ -167,6 +170,8 @@ export function describeReading({ form, skipped, chunks }: DescribedInput): stri
     prefix && `Line prefixes${example} were removed.`,
     width !== undefined &&
       `The records follow their length, as in a records field. That length (${plural(width, 'byte')}) is right, and is not shown.`,
+    chunks.some(({ hasSizeFromText }) => hasSizeFromText) &&
+      'The size prefix was taken from the text beside the bytes. Check that it was really sent.',
     chunks.some(({ isGuess }) => isGuess) &&
       'Which parts of the text are bytes is a guess: no size or checksum confirms it. Any diagnosis depends on how the text was read, so check the skipped text, or paste the bytes alone.',
   ].filter((sentence) => typeof sentence === 'string')

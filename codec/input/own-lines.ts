@@ -4,7 +4,7 @@
  */
 import { base64Decode } from '../bytes/base64.ts'
 import { hexDecode } from '../bytes/hex.ts'
-import { isProven } from './proof.ts'
+import { HEX_FRAME, isProven } from './proof.ts'
 import { isLabelledAsId } from './prose/not-bytes.ts'
 import { applyTextChanges, type ChangedText, type TextChange } from './changed-text.ts'
 import { endsWithStar } from './dumps/left-out.ts'
@@ -146,6 +146,7 @@ function* wordsInLines(source: SourceText): Generator<TextChange> {
         break
       // Hex in groups is not the end of a long word.
       if (isHex && MORE_GROUPS.test(text.slice(to, Math.min(to + 80, source.lineEnd(line + 1))))) break
+      if (startsOtherBytes(text, from, to, isHex)) break
       // The next sentence can begin with a number.
       if (STARTS_SENTENCE.test(text.slice(from, from + 80)) && isProvenWord(text, start, last, isHex)) break
       breaks.push({ start: last, end: from, by: '' })
@@ -162,8 +163,16 @@ function* wordsInLines(source: SourceText): Generator<TextChange> {
 }
 
 const MORE_GROUPS = /^(?: +(?:[\da-f]{2})+\b){2}/i
+/** A number or a letter that labels other bytes on its line. */
+const LABEL_OF_BYTES = /^(?:[1-9]\d{0,6}|[A-Z])[^\w\n"'`=].{0,50}(?:0000|00 00|AAA|x00|0,? 0)/
 const STARTS_SENTENCE = /^[\w-]{4,}(?: +|[./:])\w/
 const ZERO_START = /^\s*(?:00|0[xb]0|AA|\[0|0[, ])/
+
+/** Whether the first word of a line labels or begins bytes of their own. `isHex` is of the word above it. */
+function startsOtherBytes(text: string, from: number, to: number, isHex: boolean): boolean {
+  const head = text.slice(from, from + 80)
+  return LABEL_OF_BYTES.test(head) || (HEX_FRAME.test(head) && (!isHex || isProvenWord(text, from, to, true)))
+}
 
 /** Whether a word ends a sentence, and the next line begins with zero bytes while the word does not. */
 const isBeforeBytes = (source: SourceText, line: number, start: number): boolean =>

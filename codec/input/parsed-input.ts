@@ -161,6 +161,11 @@ export interface PrintedRecord {
   /** @internal */
   readonly note?: PrintedNote
   /**
+   * The parts of which the tool printed only the first bytes.
+   * @internal
+   */
+  readonly truncated?: readonly ('key' | 'value' | 'headers')[]
+  /**
    * Why the tool could not deserialize the key or value.
    * @internal
    */
@@ -219,6 +224,11 @@ export interface InputChunk extends InputContext {
    */
   readonly isGuess?: true
   /**
+   * Whether its first four bytes are a size that the text states apart from the others.
+   * @internal
+   */
+  readonly hasSizeFromText?: true
+  /**
    * The width of a length at the start of the bytes, which the record batches after it have in a request or response.
    * @internal
    */
@@ -237,6 +247,8 @@ export interface InputChunk extends InputContext {
     readonly format?: Format
     /** The full size of an incomplete frame. */
     readonly size?: number
+    /** @internal */
+    readonly isApiGuessed?: true
   }
 }
 
@@ -263,6 +275,7 @@ export type SkipReason =
   | 'no-payload'
   | 'sent-again'
   | 'logged-twice'
+  | 'repeat'
   | 'derived-section'
   | 'words-around-a-dump'
   | 'stream-header'

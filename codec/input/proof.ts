@@ -31,3 +31,7 @@ export const decodesAsRequest = (bytes: Uint8Array, format: Format): boolean =>
 
 /** Zero bytes in hex, in a list, in escapes or in base64. Text without them holds no frame or batch. */
 export const ZERO_BYTES = /00\W{0,3}(?:x|0x)?00|\b0(?:x0|uy)?\W{1,3}0(?:x0|uy)?\b|\\0|\\u0000|AAA/
+
+/** The start of a frame in hex, with a size in either byte order or without one. Hex is valid base64 too. */
+export const HEX_FRAME =
+  /^(?:0x[\da-f]{2}\W|00\W[\da-f]{2}\W|(?:0000[\da-f]{4}|[\da-f]{4}0000|00[\da-f]{2}00[\da-f]{2})[\da-f]{4})/

@@ -1,12 +1,13 @@
 /**
- * Reads bytes in one form: dumps, literals, hex and base64. The text first loses quotation marks, comments and line numbers.
+ * Reads bytes in one form: dumps, literals, hex and base64. The text first loses labels, quotation marks, comments and line numbers.
  * Each such cleanup is only a candidate, and a proven reading of the text as it is beats it.
  */
 import { readAfter, readAround, readChanged } from './changed-text.ts'
-import { CLEANUP_STEPS, withoutMarks } from './cleanup.ts'
+import { CLEANUP_STEPS, FIRST_STEPS } from './cleanup.ts'
 import { findInexactRows } from './dumps/inexact-rows.ts'
 import { problemAt, type ReaderResult } from './form-reader.ts'
 import { ENTRY_READERS, readerOf, RELATED_FORMS, VERBATIM_READERS } from './forms.ts'
+import { LABEL_STEPS } from './line-labels.ts'
 import { withoutComments } from './literals/comments.ts'
 import { LIST_FORMS } from './literals/number-lists.ts'
 import { findUnreadMessages } from './logs/unread-messages.ts'
@@ -14,7 +15,7 @@ import { withPayloads } from './packets/strip.ts'
 import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } from './parsed-input.ts'
 import { isProven } from './proof.ts'
 import { noBytesIn } from './prose/no-bytes.ts'
-import { challenge, chooseReading, isSettled } from './rank-readings.ts'
+import { challenge, chooseReading, isSettled, isWhollyProven } from './rank-readings.ts'
 import { prependSize } from './size-apart.ts'
 import type { SourceText } from './source-text.ts'
 
@@ -41,17 +42,28 @@ const FORMS_WITH_COMMENTS: readonly InputForm[] = [
 ]
 
 export function readBytes(pasted: SourceText, options: ByteOptions): Parsed {
-  const found = readChanged(pasted, withoutMarks(pasted), (source) => {
-    // Only the rest shows whether `#` and `//` begin comments: in dumps, base64 and logs they are data.
-    const code = source.text.length <= MAX_COMMENTED_LENGTH ? withoutComments(source) : undefined
-    const literal = code && readChanged(source, code, (rest) => parseText(rest, options))
-    if (!literal?.form || !FORMS_WITH_COMMENTS.includes(literal.form)) return parseText(source, options)
-    if (!('problem' in literal)) return literal
-    // A typing error in commented code is an error, and no reason to search the comments for bytes.
-    const whole = parseText(source, options)
-    return whole.form === 'hex-in-text' || 'problem' in whole ? literal : whole
-  })
+  const found = readAfter(FIRST_STEPS, pasted, (source) => parseLabelled(source, options))
   return isInputProblem(found) ? found : withGuesses(found)
+}
+
+function parseLabelled(source: SourceText, options: ByteOptions): Parsed {
+  let cleanedText = source
+  const cleaned = readAfter(LABEL_STEPS, source, (text) => parseCommented((cleanedText = text), options))
+  if (cleanedText === source || source.text.length > MAX_COMMENTED_LENGTH) return cleaned
+  const asPasted = parseCommented(source, options)
+  const isWhole = !isInputProblem(asPasted) && isWhollyProven(asPasted)
+  return isWhole && byteCount(asPasted) >= byteCount(cleaned) ? asPasted : cleaned
+}
+
+function parseCommented(source: SourceText, options: ByteOptions): Parsed {
+  // Only the rest shows whether `#` and `//` begin comments: in dumps, base64 and logs they are data.
+  const code = source.text.length <= MAX_COMMENTED_LENGTH ? withoutComments(source) : undefined
+  const literal = code && readChanged(source, code, (rest) => parseText(rest, options))
+  if (!literal?.form || !FORMS_WITH_COMMENTS.includes(literal.form)) return parseText(source, options)
+  if (!('problem' in literal)) return literal
+  // A typing error in commented code is an error, and no reason to search the comments for bytes.
+  const whole = parseText(source, options)
+  return whole.form === 'hex-in-text' || 'problem' in whole ? literal : whole
 }
 
 function parseText(source: SourceText, options: ByteOptions): Parsed {

@@ -3,7 +3,7 @@ import { extentOf } from './claims.ts'
 import { DUMP_FORMS } from './dumps/hex-dump.ts'
 import { type Reading, Skips } from './form-reader.ts'
 import type { SourceText } from './source-text.ts'
-import { areFrames } from './whole-frames.ts'
+import { areFrames, hasOwnSize, hasRequestHeader } from './whole-frames.ts'
 
 /** Four bytes that no more hex follows, as it does a row's address, or a number with a word that says that it is a size. */
 const SIZE =
@@ -17,13 +17,21 @@ function valueOf(shown: string): number {
   return parseInt(shown.replace(/0x|[^\da-f]/gi, ''), 16)
 }
 
+const NAMES_REST = /^\d+\W+(?:body|rest|then|followed)/i
+
+/** A program that logs `len=47` has counted the bytes that it prints, whether they have a size or not. */
+const isPrintedLength = ({ text }: SourceText, at: number, shown: string): boolean =>
+  /^[1-9]\d*$/.test(shown) &&
+  /[:=]\W*$/.test(text.slice(Math.max(0, at - 6), at)) &&
+  !NAMES_REST.test(text.slice(at, at + 40))
+
 /**
  * Prepends a size found in the skipped text, if it equals the length of the first chunk. Otherwise returns `read`
  * itself.
  */
 export function prependSize(source: SourceText, read: Reading): Reading {
   const [first, ...others] = read.chunks
-  if (!first || areFrames(first.bytes)) return read
+  if (!first || areFrames(first.bytes) || hasOwnSize(first.bytes) || hasRequestHeader(first.bytes, 4)) return read
   for (const skip of read.skipped.slice(0, MAX_SEARCHED_SKIPS)) {
     for (const { 0: shown, index } of skip.text.matchAll(SIZE)) {
       // A dump ends with the address after its last byte, which equals its length.
@@ -32,7 +40,12 @@ export function prependSize(source: SourceText, read: Reading): Reading {
         /^[\da-f]{8}$/i.test(shown) &&
         skip.start > extentOf(first).start &&
         DUMP_FORMS.includes(read.form)
-      if (isClosingAddress || valueOf(shown) !== first.bytes.length) continue
+      if (
+        isClosingAddress ||
+        isPrintedLength(source, skip.start + index, shown) ||
+        valueOf(shown) !== first.bytes.length
+      )
+        continue
       const bytes = new Uint8Array(4 + first.bytes.length)
       new DataView(bytes.buffer).setInt32(0, first.bytes.length)
       bytes.set(first.bytes, 4)
@@ -54,7 +67,15 @@ export function prependSize(source: SourceText, read: Reading): Reading {
       return {
         ...read,
         chunks: [
-          { ...first, bytes, holes, extent, ...(spans && { spans }), ...(lineStarts && { lineStarts }) },
+          {
+            ...first,
+            bytes,
+            holes,
+            extent,
+            hasSizeFromText: true,
+            ...(spans && { spans }),
+            ...(lineStarts && { lineStarts }),
+          },
           ...others,
         ],
         skipped: skips.list(),

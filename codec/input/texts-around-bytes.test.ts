@@ -98,7 +98,7 @@ describe('lines with a log prefix', () => {
 it('a size before the rest of its frame is joined with it, whatever it is written like', () => {
   const size = fc.constantFrom<(count: number) => string>(
     (count) => `size: ${count}, body: `,
-    (count) => `length=${count} `,
+    (count) => `length=${count}, then `,
     (count) => `size=0x${count.toString(16)} data=`,
     (count) => `${hexEncode(Uint8Array.of(0, 0, 0, count), ' ')} `,
     (count) => `${hexEncode(Uint8Array.of(0, 0, 0, count))}\n`,

@@ -38,3 +38,27 @@ export function hasRequestHeader(bytes: Uint8Array, at: number): boolean {
   const id = bytes.subarray(at + 10, end)
   return id.length > 0 && id.every((byte) => byte >= 0x20 && byte < 0x7f)
 }
+
+/** How far a size is off if it counts itself, or omits a header. */
+const MAX_SIZE_SLIP = 8
+
+/** Whether the first four bytes are about the length of the rest, in either byte order. */
+export function hasOwnSize(bytes: Uint8Array): boolean {
+  if (bytes.length < 8) return false
+  const sizes = [int32At(bytes, 0), int32At(bytes.slice(0, 4).reverse(), 0)]
+  return sizes.some((size) => size >= 4 && Math.abs(size + 4 - bytes.length) <= MAX_SIZE_SLIP)
+}
+
+/** Whether the bytes show by themselves that they are meant as a frame, sound or broken. */
+export const resemblesFrame = (bytes: Uint8Array): boolean =>
+  areFrames(bytes) || hasOwnSize(bytes) || beginWithRequest(bytes)
+
+/** Whether bytes begin with the correlation id of a request. Either can have any size, or none. */
+export function repeatsCorrelationId(request: Uint8Array, response: Uint8Array): boolean {
+  const header = [4, 0].find((at) => hasRequestHeader(request, at))
+  if (header === undefined) return false
+  const id = int32At(request, header + 4)
+  // Zeros begin too many other things.
+  const offsets = id === 0 ? [4] : [4, 0]
+  return offsets.some((at) => response.length >= Math.max(6, at + 4) && int32At(response, at) === id)
+}

@@ -55,7 +55,8 @@ export class ExchangeLines {
     line += this.#peers.get(connection) ?? cache(this.#peers, connection, peersText(list.connections[connection]!))
     if (client !== '')
       line += this.#clients.get(client) ?? cache(this.#clients, client, column(visibleText(client).padEnd(14)))
-    line += this.#names.get(api) ?? cache(this.#names, api, column(paint('bold', nameOf(exchange).padEnd(24))))
+    if (list.guessed.has(first)) line += column(paint('bold', `could be ${nameOf(exchange)}`.padEnd(24)))
+    else line += this.#names.get(api) ?? cache(this.#names, api, column(paint('bold', nameOf(exchange).padEnd(24))))
     line += `${sizes.padEnd(17)}  ${latency.padStart(9)}${subject}`
     if (errors !== '') line += `  ${paint('error', errors)}`
     for (let i = 0; i < notes.length; i++) line += (i === 0 ? '  ' : '; ') + visibleText(notes[i]!.text)

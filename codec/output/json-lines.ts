@@ -124,6 +124,7 @@ export class JsonLines {
       apiKey,
       apiName: !isMessage ? KIND_NAMES[kind] : apiKey === null ? 'Unpaired' : (getApi(apiKey)?.name ?? null),
       version: isKnown ? list.version(index) : null,
+      ...(list.guessed.has(index) && { confidence: 'could be' }),
       correlationId: isMessage ? list.correlationId(index) : null,
       request,
       t: list.hasTimes ? toSeconds(list.time(index)) : null,

@@ -11,6 +11,8 @@ export interface FrameLine {
   readonly apiKey: number | null
   readonly apiName: string | null
   readonly version: number | null
+  /** Only if the API or version is a guess. */
+  readonly confidence?: 'could be'
   readonly correlationId: number | null
   /** In a paired response: the `n` of its request. */
   readonly request?: number | null | undefined

@@ -45,7 +45,7 @@ export function describePrinted({ record, part }: PrintedPart): string {
     record[name] ? plural(record[name].length, 'byte') : caveats[name] ? 'not printed' : 'null'
   const origin = details.length === 0 ? '' : ` of ${details.join(', ')}`
   const absent = part === 'key' && !value ? `; the value is ${sizeOf('value')}` : ''
-  return `${part === 'key' ? 'Key' : 'Value'}${origin}: ${sizeOf(part)}${absent}`
+  return `${part === 'key' ? 'Key' : 'Value'}${origin}: ${sizeOf(part)}${record.truncated?.includes(part) ? ', truncated' : ''}${absent}`
 }
 
 const longToJson = (value: number | bigint | null) => (typeof value === 'bigint' ? String(value) : value)
@@ -60,4 +60,5 @@ export const printedToJson = ({ record, part }: PrintedPart) => ({
   key: record.key && hexEncode(record.key),
   headers: record.headers.map(({ key, value }) => ({ key, value: value && hexEncode(value) })),
   tombstone: !record.value && !record.caveats.value,
+  ...(record.truncated && { truncated: record.truncated }),
 })

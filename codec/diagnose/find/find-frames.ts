@@ -15,6 +15,7 @@ import {
   isInputProblem,
   itemAt,
   type ParsedInput,
+  type SkipReason,
 } from '../../input/parsed-input.ts'
 import { textInBytes } from '../../input/text-in-bytes.ts'
 import { withEchoes } from '../../frame/choose-format.ts'
@@ -134,9 +135,10 @@ export class FrameFinder {
     const { spec = {}, onProgress } = this.options
     const identified = identify(parts, spec, this.#state)
     const reads = Math.min(MAX_READS_PER_FRAME, Math.ceil(MAX_READS_PER_INPUT / parts.length))
+    const hasWords = input.skipped.some(({ why }) => WORDS.includes(why))
     for (const [done, part] of parts.entries()) {
       const chunk = chunks[part.chunk]!
-      const { form = input.form, isGuess, recordsLengthWidth = 0 } = chunk
+      const { form = input.form, recordsLengthWidth = 0 } = chunk
       // For this part, a request in another form is pending on its connection too.
       const id = int32At(part.bytes, 4)
       const pending = this.#state.connections.of(part.connection)
@@ -146,8 +148,7 @@ export class FrameFinder {
       for (; !step.found; step = identified.next().value!) yield step
       if (request) pending.cancel(id, request)
       onProgress?.({ stage: 'frames', done, total: parts.length })
-      const isAmongWords = isGuess ?? input.skipped.some(({ why }) => why === 'code')
-      const found = isAmongWords && LITERAL_FORMS.includes(form) ? textAsValue(step.found) : step.found
+      const found = mayBePrintedValue(chunk, hasWords) ? textAsValue(step.found) : step.found
       const frame = { ...frameOf(found, chunk, spec, this.#secrets), start: part.start + recordsLengthWidth, reads }
       yield { frame: this.#otherForms.track(frame, this.#state.count - 1, form), steps: step.steps }
     }
@@ -156,8 +157,13 @@ export class FrameFinder {
 
 const isPlain = ({ printed, frame }: InputChunk): boolean => !printed && !frame
 
-/** The forms in which programs print a key or value. */
-const LITERAL_FORMS: readonly InputForm[] = ['decimal-list', 'quoted-string', 'bit-string']
+const WORDS: readonly SkipReason[] = ['code', 'prose', 'words-around-a-dump']
+
+/** Programs print a key or value among words, or shorten it. What a side of a connection sent is neither. */
+function mayBePrintedValue({ connection, direction, isGuess, holes }: InputChunk, hasWords: boolean): boolean {
+  const wasSent = connection !== undefined || typeof direction === 'number'
+  return !wasSent && (hasWords || isGuess === true || holes.length > 0)
+}
 
 /** What is wrong with a found frame. `chosen` has priority over how it was recognised. A known layout is not decoded again. */
 export function diagnoseFound(frame: FoundFrame, chosen: Partial<FrameSpec> = {}): Diagnosis {

@@ -17,6 +17,7 @@ interface EntryFrame extends LoggedFrame, Partial<Omit<InputChunk, 'bytes' | 'ho
   readonly form: InputForm
   readonly format?: Format
   readonly size?: number
+  readonly isApiGuessed?: true
 }
 
 type ApiVersion = Pick<FrameSpec, 'apiKey' | 'version'>
@@ -94,7 +95,7 @@ export class LoggedFrames {
       }
       const found: FoundFrame = {
         start: 0,
-        sure: true,
+        sure: !frame.isApiGuessed,
         candidates: [],
         ...inspectNested(layout, this.secrets),
         leftOut,

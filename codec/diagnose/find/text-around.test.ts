@@ -99,7 +99,7 @@ it.each<[string, string, string[]]>([
     [REQUEST, WRONG_RESPONSE],
   ],
   ['two forms', `I send ${as('Python bytes', REQUEST)} and get ${WRONG_RESPONSE}.`, [REQUEST, WRONG_RESPONSE]],
-  ['the same bytes twice', `hex: ${REQUEST}\npython: ${as('Python bytes', REQUEST)}`, [REQUEST]],
+  ['the same bytes twice', `hex: ${REQUEST}\npython: ${as('Python bytes', REQUEST)}`, [REQUEST, REQUEST]],
   ['a name as a literal', `topic b'orders' fails with ${REQUEST}`, [REQUEST]],
   ['a stack trace', `read ${as('Go %v', REQUEST)}\nmain.parse(0xc000012345, 0x4, 0x400, 0x0, 0x0)`, [REQUEST]],
   ['an unknown prefix', before('03-02 10:15:10.123  4711  4730 D KafkaIO : ', as('hexdump -C', REQUEST)), [REQUEST]],

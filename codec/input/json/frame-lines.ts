@@ -113,9 +113,9 @@ const frameIn = (line: Line): InputChunk | undefined =>
   'dir' in line || !('side' in line) ? readListed(line) : readDecoded(line)
 
 /** A frame as `wirescope decode` prints it. Its `hex` has priority, because the body of a broken frame is incomplete. */
-function readDecoded({ side, apiKey, version, header, body, hex }: Line): InputChunk | undefined {
+function readDecoded({ side, apiKey, version, header, body, hex, confidence }: Line): InputChunk | undefined {
   if (hex !== undefined) {
-    const chunk = readListed({ dir: side, apiKey, version, hex })
+    const chunk = readListed({ dir: side, apiKey, version, hex, confidence })
     return chunk && int32At(chunk.bytes, 0) + 4 === chunk.bytes.length ? chunk : undefined
   }
   const api = isCount(apiKey) ? getApi(apiKey) : undefined
@@ -159,6 +159,7 @@ function readListed(line: Line): InputChunk | undefined {
       apiKey: apiKey ?? -1,
       version: version ?? -1,
       ...(format && { format }),
+      ...(line.confidence === 'could be' && { isApiGuessed: true }),
       ...(line.complete === false && isCount(line.size) && line.size >= bytes.length && { size: line.size }),
     },
     ...readContext(line),

@@ -28,8 +28,10 @@ export function guessLink(bytes: Uint8Array): number | undefined {
 
 /** Ethernet fills shorter frames with zeros. */
 const MIN_ETHERNET_BYTES = 60
+/** The frame check sequence, and the padding for a VLAN tag. */
+const MAX_TRAILER_BYTES = 8
 
-/** Where each of several packets without anything between them ends. The last one has all that is left, unless that is frames. */
+/** Where each of several packets without anything between them ends. The last one has its padding, but no other bytes that follow. */
 export function findPacketEnds(bytes: Uint8Array, link: number): number[] {
   const parser = new PacketParser()
   const ends: number[] = []
@@ -40,7 +42,10 @@ export function findPacketEnds(bytes: Uint8Array, link: number): number[] {
     const length = ip + (rest[ip]! >> 4 === 6 ? 40 + uint16At(rest, ip + 4) : uint16At(rest, ip + 2))
     const startsPacket = (at: number): boolean => at >= MIN_PACKET && guessLink(rest.subarray(at)) === link
     const end = [length, Math.max(length, MIN_ETHERNET_BYTES)].find(startsPacket)
-    if (end === undefined) return [...ends, areFrames(rest.subarray(length)) ? start + length : bytes.length]
+    // The length is 0 where the network card fills it in.
+    const hasMore =
+      ip >= 0 && length >= ip + MIN_PACKET && rest.length > Math.max(length, MIN_ETHERNET_BYTES) + MAX_TRAILER_BYTES
+    if (end === undefined) return [...ends, hasMore || areFrames(rest.subarray(length)) ? start + length : bytes.length]
     ends.push(start + end)
   }
 }

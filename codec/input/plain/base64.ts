@@ -2,7 +2,7 @@
 import type { InputChunk } from '../parsed-input.ts'
 import { ByteSink, type FormReader, problemAt, type ReaderResult, Skips } from '../form-reader.ts'
 import { hexValue, isDecimal, isSpace, skipSpace, type SourceText, trimEnd } from '../source-text.ts'
-import { isProven } from '../proof.ts'
+import { HEX_FRAME, isProven } from '../proof.ts'
 import { isLabelledAsBytes, isLabelledAsId } from '../prose/not-bytes.ts'
 import { areFrames } from '../whole-frames.ts'
 import { base64Value, decodeBase64 } from './base64-decoder.ts'
@@ -131,16 +131,18 @@ function endOfLines(source: SourceText, start: number): number {
   const width = end - start
   let line = source.lineAt(start)
   const whole = skipSpace(text, source.lineStart(line), start) === start && isLast(source, line, end)
-  if (!whole || text.charCodeAt(end - 1) === PADDING) return end
+  if (!whole || startsHex(text, start) || text.charCodeAt(end - 1) === PADDING) return end
   for (line++; line < source.lineCount; line++) {
     const from = skipSpace(text, source.lineStart(line), source.lineEnd(line))
     const to = endOfWord(text, from)
-    if (to === from || to - from > width || !isLast(source, line, to)) break
+    if (to === from || to - from > width || !isLast(source, line, to) || startsHex(text, from)) break
     end = to
     if (to - from < width || text.charCodeAt(to - 1) === PADDING) break
   }
   return end
 }
+
+const startsHex = (text: string, at: number): boolean => HEX_FRAME.test(text.slice(at, at + 12))
 
 const isLast = (source: SourceText, line: number, end: number): boolean =>
   trimEnd(source.text, end, source.lineEnd(line)) === end
@@ -177,6 +179,7 @@ function isOneBlock(source: SourceText, start: number, end: number): boolean {
       if (base64Value(code) < 0 && code !== PADDING) return false
     }
     if (to === from) continue
+    if (startsHex(text, from)) return false
     // All lines except the last have the same length where an encoder broke them.
     if (isLast || (width > 0 && to - from > width)) return false
     isLast = to - from < width

@@ -65,9 +65,12 @@ function sticky(pattern: RegExp, text: string, at: number, end: number): RegExpE
   return found && at + found[0].length <= end ? found : null
 }
 
-/** The offset after `0x` and `\x`, where digits follow, or a space before them. */
+const HEXLIFIED = /b["'][\da-f]{12}/y
+
+/** The offset after `0x`, `\x` or Python's `b`, where digits follow, or a space before them. */
 function afterMark(text: string, at: number, end: number): number {
   const char = text[at]
+  if (char === 'b' && sticky(HEXLIFIED, text, at, end)) return at + 1
   const marked = (char === '0' || char === '\\') && (text.charCodeAt(at + 1) | 0x20) === 0x78
   return marked && at + 2 < end && (hexValue(text.charCodeAt(at + 2)) >= 0 || isSpace(text.charCodeAt(at + 2)))
     ? at + 2

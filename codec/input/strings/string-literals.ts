@@ -1,9 +1,11 @@
 /** Reads bytes written as strings with escapes, with the quotes of any language or without quotes. */
+import { hexDecode } from '../../bytes/hex.ts'
 import { isEscapedBytes } from '../tools/printed-bytes.ts'
 import type { InputForm, InputProblem, InputSkip, SkipReason } from '../parsed-input.ts'
 import { chunkOf, guessFields, joinLiterals, type Literal, splitWhere } from '../join-literals.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../form-reader.ts'
 import { isWordPart, type SourceText } from '../source-text.ts'
+import { repeatsCorrelationId, resemblesFrame } from '../whole-frames.ts'
 import { type EscapeMode, REPLACEMENT_IN_TEXT } from './escapes.ts'
 import { type QuotedExtent, quotedExtent, readInner } from './read-quoted.ts'
 
@@ -26,7 +28,7 @@ export interface QuotedLiteral extends QuotedExtent {
 export const readStringLiterals: FormReader = (source, forced) => {
   const { text } = source
   if (forced === undefined && !NUMERIC_ESCAPE.test(text) && !/\b[bB]['"]/.test(text)) return undefined
-  const all = literalsOf(text)
+  const all = forced === undefined ? withoutHexFrames(text, literalsOf(text)) : literalsOf(text)
   const chosen = all.filter((literal) => isOfBytes(text, literal))
   const joined = chosen.length > 0 ? withNeighbours(text, all, chosen) : forced === undefined ? [] : all
   const [first] = joined
@@ -181,6 +183,22 @@ function isPrefix(text: string, at: number): boolean {
 
 const isOfBytes = (text: string, { bytes, innerStart, innerEnd }: QuotedLiteral): boolean =>
   innerEnd > innerStart && (bytes || NUMERIC_ESCAPE.test(text.slice(innerStart, innerEnd)))
+
+/** Hex that begins like a size or a correlation id, and is longer than a decimal id. */
+const STARTS_LIKE_FRAME = /^0000.{17}/
+
+/** Without those that have the hex digits of a frame, as Python's `hexlify` returns them. A key such as `b'1234'` is text. */
+function withoutHexFrames(text: string, literals: readonly QuotedLiteral[]): QuotedLiteral[] {
+  let previous: Uint8Array | undefined
+  return literals.filter(({ bytes: isBytes, innerStart, innerEnd }) => {
+    const digits = isBytes ? text.slice(innerStart, innerEnd).replace(/[ :-]/g, '') : ''
+    const bytes = digits === '' ? null : hexDecode(digits)
+    if (!bytes) return true
+    const isResponse = previous !== undefined && repeatsCorrelationId(previous, bytes)
+    previous = bytes
+    return !(isResponse || resemblesFrame(bytes) || STARTS_LIKE_FRAME.test(digits))
+  })
+}
 
 /** The chosen literals, and those beside them with only an operator or a comment between. */
 function withNeighbours(

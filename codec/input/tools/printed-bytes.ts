@@ -21,8 +21,8 @@ const JAVA_REFERENCE = /^(?:\[B@[\da-f]{1,8}|java\.nio\.\w+\[pos=\d+ lim=\d+ cap
 const BYTE = /^-?\d{1,3}$/
 /** The name of an array that holds bytes, and is no JSON value. */
 export const BYTE_ARRAY = 'byte[]'
-/** As `console.log` prints it. After 50 bytes it ends with a count, which this does not match. */
-const NODE_BUFFER = /^<Buffer((?: [\da-f]{2})*) ?>$/
+/** As `console.log` prints it. After 50 bytes it ends with the number of those that it omits. */
+const NODE_BUFFER = /^<Buffer((?: [\da-f]{2})*)( \.{3}(?: (\d{1,12}) more bytes?)?)? ?>$/
 
 const inner = (text: string, { start, end }: Literal): string => text.slice(start + 1, end - 1)
 
@@ -83,9 +83,12 @@ export function isNodeBuffer(text: string, literal: Literal): boolean {
 function readNodeBuffer(source: SourceText, literal: Literal): ByteSink | undefined {
   const data = findMember(literal, 'data')
   if (data) return readByteArray(source, data)
-  if (!NODE_BUFFER.test(source.text.slice(literal.start, literal.end))) return undefined
+  const [, cells, ellipsis, omitted] = NODE_BUFFER.exec(source.text.slice(literal.start, literal.end)) ?? []
+  if (cells === undefined) return undefined
   const sink = new ByteSink(source)
-  for (let at = literal.start + '<Buffer '.length; at + 2 < literal.end; at += 3) sink.pushHex(source.text, at, at + 2)
+  const start = literal.start + '<Buffer '.length
+  for (let at = start; at < start + cells.length; at += 3) sink.pushHex(source.text, at, at + 2)
+  if (ellipsis !== undefined) sink.hole(omitted === undefined ? undefined : Number(omitted))
   return sink
 }
 

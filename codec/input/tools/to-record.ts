@@ -12,6 +12,10 @@ import { type PrintedEncoding, type RecordShape, USUAL_MEMBERS } from './shapes.
 /** A longer key gets a chunk of its own, so that its bytes can be inspected. */
 const MAX_PLAIN_KEY = 256
 
+const PARTS = ['key', 'value', 'headers'] as const
+
+const isTruncated = (sink: ByteSink | null | undefined): boolean => (sink?.holes.length ?? 0) > 0
+
 const isPlainKey = (key: Uint8Array): boolean =>
   key.length <= MAX_PLAIN_KEY && key.every((byte) => byte >= 0x20 && byte < 0x7f)
 
@@ -40,6 +44,8 @@ export function toRecordChunks(
   const [keyChunk, valueChunk] = [key.sink?.chunk(), value.sink?.chunk()]
   const partition = readCount(text, member('partition'))
   const error = readScalar(text, member('valueError') ?? member('keyError'))
+  const hasHole = { key: isTruncated(key.sink), value: isTruncated(value.sink), headers: headers.hasHole }
+  const truncated = PARTS.filter((part) => hasHole[part])
   const record: PrintedRecord = {
     topic: readScalar(text, member('topic')),
     partition: typeof partition === 'number' ? partition : null,
@@ -47,8 +53,9 @@ export function toRecordChunks(
     timestamp: readTimestamp(text, member('timestamp')),
     key: keyChunk?.bytes ?? null,
     value: valueChunk?.bytes ?? null,
-    headers,
+    headers: headers.list,
     caveats: { key: key.caveat, value: value.caveat },
+    ...(truncated.length > 0 && { truncated }),
     ...(note && { note }),
     ...(error !== null && { error }),
   }
@@ -86,7 +93,8 @@ function readHeaders(
   source: SourceText,
   literal: Literal | undefined,
   encoding: PrintedEncoding,
-): RecordHeader[] | undefined {
+): { list: RecordHeader[]; hasHole: boolean } | undefined {
+  let hasHole = false
   const headers: RecordHeader[] = []
   // kaf prints sarama's headers, whose names and values are both base64.
   const isSarama = findMember(literal?.members[0]?.value, 'Key') !== undefined
@@ -99,9 +107,10 @@ function readHeaders(
         ? readByteArray(source, printed)
         : printed && readPrintedBytes(source, printed, valueEncoding)?.sink
     if (key === undefined || key === null || (printed && value === undefined)) return undefined
+    hasHole ||= isTruncated(value)
     headers.push({ key: typeof key === 'string' ? key : utf8Decode(key.view()), value: value?.chunk().bytes ?? null })
   }
-  return headers
+  return { list: headers, hasHole }
 }
 
 type NameAndValue = readonly [name: string | Literal | undefined, value: Literal | undefined]

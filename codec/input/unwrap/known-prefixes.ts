@@ -30,6 +30,8 @@ export interface KnownPrefix {
   readonly mustRepeat?: true
   /** Whether it ends with a line number, so that it counts only if the numbers rise. */
   readonly isNumbered?: true
+  /** It names a host as a container's prefix does, but topics often hold such lines as values. */
+  readonly isSyslog?: true
   /** Who adds it. A container's prefix tells replicas apart. A logger's prefix can also be the start of a record's value. */
   readonly of?: 'container' | 'logger'
 }
@@ -68,7 +70,7 @@ export const KNOWN_PREFIXES: readonly KnownPrefix[] = [
   // journalctl, syslog and Heroku
   prefix(
     `${TIME} (?!${LEVEL})(?:[\\w.-]{1,64} )?[\\w./@-]{1,64}\\[[\\w.]{1,20}\\]:(?: |$)|[A-Z][a-z]{2} [ \\d]\\d ${CLOCK} (?!${LEVEL})[\\w.-]{1,64} [\\w./@-]{1,64}:(?: |$)`,
-    OF_CONTAINER,
+    { of: 'container', isSyslog: true },
   ),
   // The log files of Kubernetes nodes, and "gh run view --log"
   prefix(

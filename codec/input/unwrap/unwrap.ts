@@ -236,11 +236,12 @@ const isCommentedOut = (text: string): boolean => /^\s*(?:#|\/\/)/.test(text) &&
 
 /** Returns whether any line had the prefix. */
 function removePrefix(text: string, lines: readonly Line[], prefix: KnownPrefix, areValues: boolean): boolean {
-  const { pattern, mustRepeat, isNumbered, of } = prefix
+  const { pattern, mustRepeat, isNumbered, isSyslog, of } = prefix
   const prefixed = lines.filter((line) => matchLength(pattern, text, line) > 0)
   if (prefixed.length === 0 || hasBareRecord(text, lines, pattern)) return false
   const isBeforeOutput = (line: Line): boolean => precedesOutput(text, line, pattern)
-  const mayBeValues = (of === 'logger' || isNumbered) && (areValues || prefixed.length <= findBareTotal(text, lines))
+  const mayBeValues =
+    (of === 'logger' || isNumbered || isSyslog) && (areValues || prefixed.length <= findBareTotal(text, lines))
   if (mayBeValues && !prefixed.some(isBeforeOutput)) return false
   if (isNumbered && !hasLineNumbers(text, lines, pattern)) return false
   if (mustRepeat) {

@@ -99,7 +99,10 @@ export class FrameLister {
       mark: frame.start,
     })
     this.#indexes.push(index)
-    if (kind === 'message' && apiKey >= 0 && !frame.sure) list.addCaveat('guessed-api')
+    if (kind === 'message' && apiKey >= 0 && !frame.sure) {
+      list.guessed.add(index)
+      list.addCaveat('guessed-api')
+    }
     // A dump that just ends has no hole.
     const isShort = spec.format === 'size+header+body' && int32At(bytes, 0) + 4 > bytes.length
     if (isListed && isShort && frame.holes.length === 0)
