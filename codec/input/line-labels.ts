@@ -11,7 +11,7 @@ import { int32At } from '../bytes/numbers.ts'
 import { applyTextChanges, type ChangedText, type TextChange, type TextStep } from './changed-text.ts'
 import { isProven, ZERO_BYTES } from './proof.ts'
 import type { SourceText } from './source-text.ts'
-import { hasRequestHeader, resemblesFrame } from './whole-frames.ts'
+import { hasOwnSize, hasRequestHeader, resemblesFrame } from './whole-frames.ts'
 
 export const LABEL_STEPS: readonly TextStep[] = [withoutLabelMarks, withoutLabelNumbers]
 
@@ -132,12 +132,12 @@ function isSize(line: HexLine): boolean {
 
 function precedesFrame(line: HexLine): boolean {
   const bytes = bytesOf(line.hex)
-  if (isProven(bytes) && NAMES_NUMBER.test(line.label)) return true
-  const isLength = Number(numberOf(line)) === bytes.length && /[g-z]/i.test(line.label)
-  if (!isLength && isSize(line)) return false
-  if (isProven(bytes) || resemblesFrame(bytes)) return true
-  const isNumber = isLength || !looksLikeCell(line) || NAMES_NUMBER.test(line.label)
-  return isNumber && bytes.length >= MIN_BYTES && bytes[0] === 0
+  const isNamed = NAMES_NUMBER.test(line.label)
+  const isLength = Number(numberOf(line)) === bytes.length
+  if (isSize(line) && !(isNamed && (isLength || isProven(bytes)))) return false
+  if (isProven(bytes) || hasRequestHeader(bytes, 4)) return true
+  if (looksLikeCell(line) && !isNamed) return hasOwnSize(bytes)
+  return resemblesFrame(bytes) || (bytes.length >= MIN_BYTES && bytes[0] === 0)
 }
 
 /** A correlation id and an error code. */

@@ -3,7 +3,9 @@
  * Each such cleanup is only a candidate, and a proven reading of the text as it is beats it.
  */
 import { readAfter, readAround, readChanged } from './changed-text.ts'
+import { extentOf } from './claims.ts'
 import { CLEANUP_STEPS, FIRST_STEPS } from './cleanup.ts'
+import { DUMP_FORMS } from './dumps/hex-dump.ts'
 import { findInexactRows } from './dumps/inexact-rows.ts'
 import { problemAt, type ReaderResult } from './form-reader.ts'
 import { ENTRY_READERS, readerOf, RELATED_FORMS, VERBATIM_READERS } from './forms.ts'
@@ -51,9 +53,20 @@ function parseLabelled(source: SourceText, options: ByteOptions): Parsed {
   const cleaned = readAfter(LABEL_STEPS, source, (text) => parseCommented((cleanedText = text), options))
   if (cleanedText === source || source.text.length > MAX_COMMENTED_LENGTH) return cleaned
   const asPasted = parseCommented(source, options)
-  const isWhole = !isInputProblem(asPasted) && isWhollyProven(asPasted)
-  return isWhole && byteCount(asPasted) >= byteCount(cleaned) ? asPasted : cleaned
+  if (isInputProblem(asPasted)) return cleaned
+  // A frame that lacks its last byte would be proven with the number before the next one.
+  const hasProof = !isInputProblem(cleaned) && cleaned.chunks.some(({ bytes }) => isProven(bytes))
+  const extraBytes = byteCount(asPasted) - byteCount(cleaned)
+  const isWhole = isWhollyProven(asPasted) && (extraBytes === 0 || (extraBytes > 0 && !hasProof))
+  return isWhole || hasAddresses(source, asPasted) ? asPasted : cleaned
 }
+
+/** Whether the numbers before the lines lead from one row of a dump to the next. */
+const hasAddresses = (source: SourceText, { form, chunks }: ParsedInput): boolean =>
+  DUMP_FORMS.includes(form) &&
+  chunks.some(
+    (chunk) => chunk.holes.length === 0 && source.lineAt(extentOf(chunk).start) < source.lineAt(extentOf(chunk).end),
+  )
 
 function parseCommented(source: SourceText, options: ByteOptions): Parsed {
   // Only the rest shows whether `#` and `//` begin comments: in dumps, base64 and logs they are data.

@@ -180,6 +180,11 @@ describe('a request and its response', () => {
     ],
   ])('are read %s', async (_, text) => expect(await readHex(text)).toEqual([request, response]))
 
+  it('keep the short addresses of a dump apart from labels', async () => {
+    const dump = request.replace(/.{1,20}/g, (row, at: number) => `${(at / 2).toString(16)}: ${spaced(row)}\n`)
+    expect(await readHex(dump)).toEqual([request])
+  })
+
   it('have a quotation from them called a repeat', () => {
     const text = `${WRITERS['Node inspect']!(hexDecode(response)!)}\nbytes: ${spaced(response.slice(16))}`
     const input = parseInput(text) as ParsedInput

@@ -113,7 +113,7 @@ export function findLists(text: string): NumberList[] {
 }
 
 /** A line break, and a number or a word such as "a" at the start of a sentence. */
-const SENTENCE_START = /[ \t]*\r?\n\s*[1-9a-f][\da-f]* [a-z]*[g-z]/iy
+const SENTENCE_START = /[ \t]*\r?\n\s*[1-9a-f][\da-f]*(?: | ?(?:->|<-) ?)[a-z]*[g-z]/iy
 
 /** Whether a value without a comma before it belongs to a sentence above or below a list without brackets. */
 function isWordBeside(text: string, { traits, count, valuesEnd }: NumberList, value: Tokens): boolean {
