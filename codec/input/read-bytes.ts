@@ -55,9 +55,9 @@ function parseLabelled(source: SourceText, options: ByteOptions): Parsed {
   const asPasted = parseCommented(source, options)
   if (isInputProblem(asPasted)) return cleaned
   // A frame that lacks its last byte would be proven with the number before the next one.
-  const hasProof = !isInputProblem(cleaned) && cleaned.chunks.some(({ bytes }) => isProven(bytes))
+  const skipsNumbers = asPasted.skipped.some(({ text, why }) => why !== 'comment' && /\d/.test(text))
   const extraBytes = byteCount(asPasted) - byteCount(cleaned)
-  const isWhole = isWhollyProven(asPasted) && (extraBytes === 0 || (extraBytes > 0 && !hasProof))
+  const isWhole = isWhollyProven(asPasted) && (extraBytes === 0 || (extraBytes > 0 && !skipsNumbers))
   return isWhole || hasAddresses(source, asPasted) ? asPasted : cleaned
 }
 

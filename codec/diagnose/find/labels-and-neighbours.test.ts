@@ -185,6 +185,11 @@ describe('a request and its response', () => {
     expect(await readHex(dump)).toEqual([request])
   })
 
+  it.each(['conn 12: ', '26 bytes: '])('do not take a missing last byte from the label %j', async (label) => {
+    const frames = [request.slice(0, -2), response]
+    expect(await readHex(frames.map((hex) => label + hex).join('\n'))).toEqual(frames)
+  })
+
   it('have a quotation from them called a repeat', () => {
     const text = `${WRITERS['Node inspect']!(hexDecode(response)!)}\nbytes: ${spaced(response.slice(16))}`
     const input = parseInput(text) as ParsedInput

@@ -147,7 +147,7 @@ function readPairs(source: SourceText, lines: readonly number[]): ReaderResult {
       (other !== one && sink && isSame(sink, readRows(source, even, other))) || undefined
     if (!sink || !firstOf(formats, again)) return undefined
     const skips = new Skips(source)
-    for (const line of even) skips.addLine(line, 'words-around-a-dump')
+    for (const line of even) skips.addLine(line, 'repeat')
     return toRead(source, one.form, sink, skips)
   })
 }
