@@ -81,7 +81,7 @@ describe('od -An', () => {
       fc.property(CONTENT, (bytes) => {
         const result = parseInput(odWithoutAddresses(bytes, types))
         expect(result).toMatchObject({ chunks: [{ bytes }] })
-        expect(result).toHaveProperty('skipped.0.why', 'words-around-a-dump')
+        expect(result).toHaveProperty('skipped.0.why', 'repeat')
       }),
       { numRuns: runs(200) },
     )
