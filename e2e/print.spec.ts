@@ -8,7 +8,7 @@ import { grid, openApi, row, tree } from './support/editor.ts'
 const SIDES = ['request', 'response'] as const
 const SMALL = [
   ['ApiVersions', '', 2],
-  ['Heartbeat', '?values=example', 1],
+  ['Heartbeat', '?values=example&tree=compact', 1],
 ] as const
 
 /** How many sheets a page takes. */

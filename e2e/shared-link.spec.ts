@@ -8,7 +8,7 @@ test('a link to an edited document opens it in a fresh browser', { tag: '@main' 
   await group.click()
   // One edit, not one for each letter: the URL that follows is that of the whole text.
   await group.getByRole('textbox').fill('shop')
-  await expect(page).toHaveURL(/at=body\.GroupId&tab=both&tree=every#1\./)
+  await expect(page).toHaveURL(/at=body\.GroupId#1\./)
   const link = page.url()
   const context = await browser.newContext()
   const other = await context.newPage()

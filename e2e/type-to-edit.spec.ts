@@ -115,8 +115,6 @@ test('a field that a link or a button has selected takes the typing too', async 
   await page.keyboard.type('users\n')
   await expectValue(page, 'request', TOPIC, '"users"')
   await page.getByRole('button', { name: 'Undo' }).click()
-  // The browser takes the focus from the disabled button with the next frame.
-  await expect(page.getByRole('button', { name: 'Undo' })).not.toBeFocused()
   await page.keyboard.type('vm')
   await expectValue(page, 'request', TOPIC, '"vm"')
 })

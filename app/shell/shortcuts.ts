@@ -1,4 +1,5 @@
 /** The keys that work anywhere on a page; grid, tree and stepper have keys of their own. */
+import { selectionStore } from '../document/selection.ts'
 import { announce, say } from '../ui/messages.ts'
 import { isOverlayOpen } from '../ui/overlay.ts'
 import { viewStore } from '../ui/view-store.ts'
@@ -14,7 +15,10 @@ export function listenForShortcuts(): () => void {
     if (event.defaultPrevented || isOverlayOpen() || isTextField(event.target)) return
     undoOrRedo(event)
     // No preventDefault: other parts of the page also close on Escape.
-    if (event.key === 'Escape') pageCommands().restoreBoth?.()
+    if (event.key === 'Escape') {
+      selectionStore.getState().clear()
+      pageCommands().restoreBoth?.()
+    }
     if (typeIntoSelection(event) || !isCharacter(event)) return
     if (event.key === '/') document.getElementById('search')?.focus()
     else if (event.key === 'v' && !isFieldSelected()) showPasteBox()

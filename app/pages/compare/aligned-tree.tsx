@@ -121,7 +121,6 @@ export function AlignedTree(props: AlignedTreeProps) {
     else if (key === 'ArrowLeft' || key === 'ArrowRight') select(selected, key === 'ArrowLeft' ? 'a' : 'b')
     else if (key === 'Enter' && header && selected === header.pair) onToggleHeader()
     else if (key === 'Enter') select(selected, slot, true)
-    else if (key === 'Escape') selectionStore.getState().clear()
     else return
     isStepping.current = isStepKey
     event.preventDefault()

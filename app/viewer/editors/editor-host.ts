@@ -37,5 +37,5 @@ export function handleSwitchKey(event: KeyboardEvent, host: EditorHost, path: st
   if (key === 'Escape') host.leaveEditor()
   const isLetter = isCharacter(event) && key !== ' ' && currentTarget instanceof HTMLButtonElement
   const hasMoved = key === 'Tab' && host.editNext(path, shiftKey ? -1 : 1) !== undefined
-  if (isLetter || hasMoved) event.preventDefault()
+  if (key === 'Escape' || isLetter || hasMoved) event.preventDefault()
 }

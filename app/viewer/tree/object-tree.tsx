@@ -170,17 +170,17 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
   const { flat, problems, wrong, located, selected, isExact, maxLength, setExpansion, point } = listing
   const lines = useMemo(() => flat.lines(), [flat])
   const columns = useMemo(() => measureColumns(flat, lines), [flat, lines])
-  // After Escape, the arrow keys go on from the row that was selected.
+  // The page deselects on Escape. The arrow keys then go on from the row that was selected.
   const [deselectedKey, setDeselectedKey] = useState<string>()
   const active = Math.max(selected < 0 && deselectedKey !== undefined ? findEntry(flat, deselectedKey) : selected, 0)
-  const deselect = (): void => {
-    setDeselectedKey(flat.key(active))
-    selectionStore.getState().clear()
-  }
   useTypeToEdit(element, located, () => {
     // A row that the page has selected by itself takes keys only once the tree has the focus.
     const isChosen = located?.from !== 'page' || document.activeElement === element.current
-    return isChosen && selected >= 0 && commands.isTypable(selected) ? () => commands.focusEditor(selected) : undefined
+    if (!isChosen || selected < 0 || !commands.isTypable(selected)) return undefined
+    return () => {
+      element.current?.focus({ preventScroll: true })
+      commands.focusEditor(selected)
+    }
   })
   const was = useDocument(bytes.document, (state) => state.was)
   const changed = useDocument(bytes.document, (state) => state.changed)
@@ -287,7 +287,7 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
             onKeyDown={(event) => {
               // Keys in a row's editor or select are not meant for the tree.
               if (event.target !== event.currentTarget || flat.length === 0) return
-              if (event.key === 'Escape') deselect()
+              if (event.key === 'Escape') setDeselectedKey(flat.key(active))
               else treeKey(event, flat, active, commands, typed.current)
             }}
             {...pin.handlers}
