@@ -21,7 +21,19 @@ public class Broker {
     var format = new String[] {"format", "--config", args[0], "--cluster-id", CLUSTER,
         // After a restart, the storage is there already.
         "--ignore-formatted"};
-    if (kafka.tools.StorageTool.execute(format, System.out) != 0) System.exit(1);
+    if (runStorageTool(format) != 0) System.exit(1);
     kafka.Kafka.main(new String[] {args[0]});
+  }
+
+  static int runStorageTool(String[] args) throws Exception {
+    var tool = kafka.tools.StorageTool.class;
+    try {
+      return (int) tool.getMethod("execute", String[].class, java.io.PrintStream.class).invoke(null, args, System.out);
+    } catch (NoSuchMethodException e) {
+      // Older releases have only main, which ends the process.
+      var process = new ProcessBuilder("java", "-cp", System.getProperty("java.class.path"), tool.getName());
+      process.command().addAll(java.util.List.of(args));
+      return process.inheritIO().start().waitFor();
+    }
   }
 }

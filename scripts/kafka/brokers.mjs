@@ -37,6 +37,7 @@ import { CACHE, javaArguments, kafkaProblem } from './installed.mjs'
  * @param {string[] | ((index: number) => string[])} [options.moreListeners] such as `SSL://127.0.0.1:9094`: a list for
  * the first node, or a function for each
  * @param {string[]} [options.javaOptions]
+ * @param {string} [options.libraries] the folder with the jars of another release
  * @returns {Promise<Kafka>}
  */
 export async function startKafka({
@@ -49,6 +50,7 @@ export async function startKafka({
   settings: more = {},
   moreListeners = [],
   javaOptions = [],
+  libraries,
 } = {}) {
   const problem = kafkaProblem()
   if (problem !== undefined) throw new Error(problem)
@@ -66,14 +68,15 @@ export async function startKafka({
     const listeners = (own, ofController) =>
       [
         ...(isBroker ? [`PLAINTEXT://127.0.0.1:${own}`] : []),
-        ...(isController ? [`CONTROLLER://127.0.0.1:${ofController}`] : []),
+        ...(ofController !== undefined ? [`CONTROLLER://127.0.0.1:${ofController}`] : []),
         ...(typeof moreListeners === 'function' ? moreListeners(i) : i === 0 ? moreListeners : []),
       ].join()
     const settings = {
       'node.id': i + 1,
       'process.roles': [isBroker && 'broker', isController && 'controller'].filter(Boolean).join(),
       listeners: listeners(ports[i - firstBroker], controllerPorts[i]),
-      'advertised.listeners': listeners(advertised[i - firstBroker], advertisedControllers[i]),
+      // Older releases refuse to advertise a controller's listener.
+      'advertised.listeners': listeners(advertised[i - firstBroker], libraries ? undefined : advertisedControllers[i]),
       'controller.quorum.voters': advertisedControllers.map((port, i) => `${i + 1}@127.0.0.1:${port}`).join(),
       // A backslash begins an escape in a properties file.
       'log.dirs': join(folder, String(i + 1)).replaceAll('\\', '/'),
@@ -86,7 +89,8 @@ export async function startKafka({
 
   /** @param {string} file @param {number} i */
   const run = (file, i) => {
-    const child = spawn('java', [...javaArguments('Broker.java', javaOptions), file])
+    const classPath = libraries ? ['-cp', join(libraries, '*')] : []
+    const child = spawn('java', [...javaArguments('Broker.java', [...classPath, ...javaOptions]), file])
     let log = ''
     let isEnding = false
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (log = (log + text).slice(-4000)))

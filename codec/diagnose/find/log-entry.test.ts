@@ -35,7 +35,21 @@ describe('encodeLogEntry', () => {
     const layout = decodeFrame(request!.bytes, { side: 'request' })
     const count = layout.row('body.TopicData[0].PartitionData[0].Records.batch[0].recordCount')
     expect(layout.value(count)).toBe(0)
-    expect(layout.value(layout.row('body.TopicData[0].PartitionData[1].Records'))).toBeNull()
+    expect(layout.content(layout.row('body.TopicData[0].PartitionData[1].Records'))).toHaveLength(0)
+  })
+
+  it.each([
+    ['"recordSetSizeInBytes":0', 0],
+    ['"recordSetSizeInBytes":78', 61],
+    ['"recordSet":null', undefined],
+  ])('reads a Fetch response with the names of Kafka 2.8 and %s', async (records, length) => {
+    const partition = `{"partition":3,"errorCode":0,"highWatermark":1,${records}}`
+    const text = `{${header(1, 0)},"request":{"replicaId":-1,"maxWaitMs":0,"minBytes":1,"topics":[]},
+"response":{"responses":[{"topic":"a","partitionResponses":[${partition}]}]}}`
+    const [, response] = await encodeLogEntry(entryOf(text))
+    const layout = decodeFrame(response!.bytes, { side: 'response', apiKey: 1, version: 0 })
+    expect(layout.value(layout.row('body.Responses[0].Partitions[0].PartitionIndex'))).toBe(3)
+    expect(layout.content(layout.row('body.Responses[0].Partitions[0].Records'))?.length).toBe(length)
   })
 
   it('takes an entry without a response', async () => {

@@ -1,15 +1,18 @@
 /** Turns the entries of a broker's request log into the frames that they describe. */
 import { EncodeError } from '../../bytes/encode-error.ts'
+import { API, ERROR } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
 import { encodeWithHoles } from '../../frame/encode-frame.ts'
 import { messageOf } from '../../frame/header.ts'
 import type { Side } from '../../frame/header.ts'
 import { atVersion } from '../../input/logs/at-version.ts'
+import { findFormerKey } from '../../input/logs/former-names.ts'
 import type { InputHole, RequestLogEntry } from '../../input/parsed-input.ts'
 import { fromKafkaJson } from '../../message/kafka-json.ts'
+import { missing } from '../../message/missing.ts'
 import { encodeRecords } from '../../records/record-set.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
-import type { ResolvedField, ResolvedStruct, ResolvedType, StructValue, Value } from '../../schema/types.ts'
+import type { ResolvedField, ResolvedMessage, ResolvedStruct, ResolvedType, Value } from '../../schema/types.ts'
 
 /** One frame of an entry. */
 export interface LoggedFrame {
@@ -19,7 +22,7 @@ export interface LoggedFrame {
   readonly bytes: Uint8Array
   /** Paths of records that the log leaves out (it has at most their size). The frame has an empty batch there. */
   readonly leftOut: readonly string[]
-  /** Only for a body that the log withholds. The bytes then are the header alone. */
+  /** Only for a body that the log withholds or lacks. The bytes then have none of its fields. */
   readonly holes?: readonly InputHole[]
 }
 
@@ -37,67 +40,82 @@ export async function encodeLogEntry(entry: RequestLogEntry): Promise<LoggedFram
       String(requestApiVersion),
     )
   const emptyBatch = await encodeRecords([{ records: [] }])
+  // A broker cannot parse an ApiVersions request that is newer than itself. It logs an empty one, and responds in v0.
+  const isTooNew =
+    apiKey === API.ApiVersions && isObject(entry.response) && entry.response.errorCode === ERROR.UNSUPPORTED_VERSION
   const frameOf = (side: Side, json: unknown): LoggedFrame => {
-    const message = resolveMessage(messageOf(api, side), requestApiVersion)
+    const version = isTooNew && side === 'response' && !hasKey(json, 'throttleTimeMs') ? 0 : requestApiVersion
+    const message = resolveMessage(messageOf(api, side), version)
     const leftOut: string[] = []
-    const none = {}
-    const body =
-      json === null
-        ? atVersion(message, none, new Set([none]))
-        : withRecords(message, fromKafkaJson(message.schema, requestApiVersion, json), json, 'body', (path) => {
-            leftOut.push(path)
-            return emptyBatch
-          })
+    const context = { message: message.schema.name, emptyBatch, leftOut }
+    const isUnparsed = isTooNew && side === 'request' && !hasKey(json, 'clientSoftwareName')
+    const body = isUnparsed ? omitFields(message) : readBody(message, version, json, context)
     const header = (side === 'request' ? { correlationId, clientId } : { correlationId }) as Value
-    const { bytes, holes } = encodeWithHoles({ side, apiKey, version: requestApiVersion, header, body })
-    return { side, apiKey, version: requestApiVersion, bytes, leftOut, ...(holes.length > 0 && { holes }) }
+    const { bytes, holes } = encodeWithHoles({ side, apiKey, version, header, body })
+    return { side, apiKey, version, bytes, leftOut, ...(holes.length > 0 && { holes }) }
   }
   if (entry.side) return [frameOf(entry.side, entry[entry.side])]
   const request = frameOf('request', entry.request)
-  return entry.response === undefined || entry.response === null
-    ? [request]
-    : [request, frameOf('response', entry.response)]
+  // For a request without a response, Kafka 3 logs an empty string and Kafka 4 null.
+  const hasResponse = (entry.response ?? '') !== ''
+  return hasResponse ? [request, frameOf('response', entry.response)] : [request]
 }
 
-/** The value with the records filled in that the log leaves out; `json`, from which it was read, shows which they are. */
-function withRecords(
-  struct: ResolvedStruct,
-  value: Value,
-  json: unknown,
-  path: string,
-  fill: (path: string) => Uint8Array,
-): Value {
-  if (!isStruct(value) || !isObject(json)) return value
-  const filled: Record<string, StructValue[string]> = { ...value }
+interface RestoreContext {
+  /** The name of the message's schema. */
+  readonly message: string
+  readonly emptyBatch: Uint8Array
+  /** Collects the paths at which `emptyBatch` stands in for records. */
+  readonly leftOut: string[]
+}
+
+const omitFields = ({ fields }: ResolvedStruct): Value => Object.fromEntries(fields.map(({ key }) => [key, missing()]))
+
+/** Null is a body that the log withholds. */
+function readBody(message: ResolvedMessage, version: number, json: unknown, context: RestoreContext): Value {
+  if (json !== null) return fromKafkaJson(message.schema, version, restoreStruct(message, json, 'body', context))
+  const none = {}
+  return atVersion(message, none, new Set([none]))
+}
+
+/** A logged struct with the catalog's names, and with records. What does not fit is left for `fromKafkaJson` to refuse. */
+function restoreStruct(struct: ResolvedStruct, json: unknown, path: string, context: RestoreContext): unknown {
+  if (!isObject(json)) return json
+  const entries = new Map(Object.entries(json))
   for (const field of [...struct.fields, ...struct.tagged]) {
-    const at = `${path}.${field.name}`
-    const given = json[field.key]
-    const own = value[field.key] as Value | undefined
-    if (isLeftOut(field, json)) filled[field.key] = fill(at)
-    else if (own !== undefined) filled[field.key] = inType(field.type, own, given, at, fill)
+    const { key, name, type } = field
+    const formerKey = findFormerKey(context.message, name)
+    if (formerKey !== undefined)
+      for (const suffix of ['', SIZE_SUFFIX]) rename(entries, formerKey + suffix, key + suffix)
+    const at = `${path}.${name}`
+    if (lacksRecords(field, entries.get(key))) {
+      const isEmpty = entries.get(key + SIZE_SUFFIX) === 0
+      if (!isEmpty) context.leftOut.push(at)
+      entries.set(key, isEmpty ? new Uint8Array(0) : context.emptyBatch)
+    } else if (entries.has(key)) entries.set(key, restoreValue(type, entries.get(key), at, context))
   }
-  return filled
+  return Object.fromEntries(entries)
 }
 
-function inType(
-  type: ResolvedType,
-  value: Value,
-  json: unknown,
-  path: string,
-  fill: (path: string) => Uint8Array,
-): Value {
-  if (type.kind === 'struct') return withRecords(type.struct, value, json, path, fill)
-  if (type.kind !== 'array' || !Array.isArray(value) || !Array.isArray(json)) return value
-  const { element } = type
-  return value.map((one: Value, i) => inType(element, one, json[i], `${path}[${String(i)}]`, fill))
+function restoreValue(type: ResolvedType, json: unknown, path: string, context: RestoreContext): unknown {
+  if (type.kind === 'struct') return restoreStruct(type.struct, json, path, context)
+  if (type.kind !== 'array' || !Array.isArray(json)) return json
+  return json.map((element, i) => restoreValue(type.element, element, `${path}[${i}]`, context))
 }
+
+function rename(entries: Map<string, unknown>, from: string, to: string): void {
+  if (!entries.has(from) || entries.has(to)) return
+  entries.set(to, entries.get(from))
+  entries.delete(from)
+}
+
+const SIZE_SUFFIX = 'SizeInBytes'
 
 /** Brokers write the size of records in place of the records, and Kroxylicious an empty string. */
-const isLeftOut = ({ type, key, tag }: ResolvedField, json: Readonly<Record<string, unknown>>): boolean =>
-  type.kind === 'records' && tag < 0 && (json[key] === undefined || json[key] === '') && json[`${key}SizeInBytes`] !== 0
+const lacksRecords = ({ type, tag }: ResolvedField, json: unknown): boolean =>
+  type.kind === 'records' && tag < 0 && (json === undefined || json === '')
 
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-const isStruct = (value: Value): value is StructValue =>
-  typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)
+const hasKey = (json: unknown, key: string): boolean => isObject(json) && key in json

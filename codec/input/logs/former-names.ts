@@ -36,6 +36,10 @@ const FORMER_NAMES: Readonly<Record<string, Renames>> = {
   VoteRequest: { ReplicaEpoch: 'CandidateEpoch', ReplicaId: 'CandidateId', ReplicaDirectoryId: 'CandidateDirectoryId' },
 }
 
+/** The key that older brokers write for a field in their request log, if it was renamed. */
+export const findFormerKey = (message: string, field: string): string | undefined =>
+  FORMER_NAMES[message]?.[field]?.replace(/^./, (letter) => letter.toLowerCase())
+
 /** `topic_id` and `TopicId` are the same name. */
 const normalise = (name: string): string => name.replaceAll('_', '').toLowerCase()
 
