@@ -8,7 +8,7 @@ import type { BrokerRule, RuleText } from './rule.ts'
 import { MAX_FRAME_BYTES } from '../layout/problem.ts'
 
 /** The newest release that the catalog and the rules are tested against. */
-const NEWEST_RELEASE = '4.4'
+export const NEWEST_RELEASE = '4.4'
 export const KNOWN_RELEASES = `${NEWEST_RELEASE} and earlier`
 
 /** The codes of rules about the request's version, not its content. */

@@ -3,10 +3,14 @@ import { quotedText } from '../bytes/visible-text.ts'
 import { type DefinitionRow, formatAllowed, parseValidator } from '../catalog/settings/definition.ts'
 import { TOPIC_DEFINITIONS } from '../catalog/settings/topic-definitions.ts'
 import type { RequestField } from './field.ts'
+import { NEWEST_RELEASE } from './frame-rules.ts'
 import { type BrokerRule, inApis } from './rule.ts'
 
 const TOPIC = 2
 const [SET, APPEND, SUBTRACT] = [0, 2, 3]
+
+/** Older releases have other configs and limits: Kafka 3 accepts a segment.bytes of 100000. */
+const RELEASES = `${NEWEST_RELEASE} and later`
 
 /** Compatible brokers have topic configs of their own. */
 const VENDOR_PREFIX = /^(?:confluent|redpanda|warpstream|automq)\./
@@ -73,6 +77,7 @@ export const TOPIC_CONFIG_RULES: readonly BrokerRule[] = [
     isBroken: (name) =>
       isOfTopic(name) && operationOf(name) === SET && !definitionOf(name) && !VENDOR_PREFIX.test(nameOf(name)),
     reaction: 'INVALID_CONFIG',
+    releases: RELEASES,
     sentence: 'A topic takes only the configs that Kafka defines for topics.',
     explain: (name) => `Kafka 4.4 has no topic config ${quotedText(nameOf(name))}.`,
   },
@@ -98,6 +103,7 @@ export const TOPIC_CONFIG_RULES: readonly BrokerRule[] = [
     fields: inConfigs('Value'),
     isBroken: storedValueFails(isAllowed),
     reaction: 'INVALID_CONFIG',
+    releases: RELEASES,
     sentence: 'The value of a topic config must be one that the config allows.',
     explain: (value) => `For ${nameOf(value)}, Kafka 4.4 allows ${formatAllowed(definitionOf(value)![4])!}.`,
   },

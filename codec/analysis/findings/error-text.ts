@@ -1,6 +1,6 @@
 /** Where an error code is in its response, what the broker says about it, and its usual causes. */
 import { quotedText } from '../../bytes/visible-text.ts'
-import { apiName } from '../../catalog/api-keys.ts'
+import { API, apiName } from '../../catalog/api-keys.ts'
 import { type ErrorCause, getErrorGuide } from '../../catalog/errors/error-guide.ts'
 import { findSetting } from '../../catalog/settings/client-names.ts'
 import type { FrameError } from '../facts/frame-facts.ts'
@@ -29,11 +29,21 @@ export function locateError(
   return { path: pathOf(layout, row), quote: text && ` The broker says: ${quotedText(text, MAX_MESSAGE_LENGTH)}.` }
 }
 
+/** Of Java's clients, only the consumer has a setting for automatic topic creation. */
+function lacksAutoCreate(client: Client): boolean {
+  const isConsumer =
+    client.groupProtocol !== undefined ||
+    client.lastSuccess[API.Fetch] !== undefined ||
+    client.id.startsWith('consumer-')
+  return familyOf(client) === 'java' && !isConsumer
+}
+
 /** `a record is larger than the topic allows (max.message.bytes)`. */
 function formatCause({ title, settings = [], senses }: ErrorCause, client: Client): string {
   const names = settings.flatMap((name) => {
     const setting = findSetting(name, senses?.at(-1))
     if (!setting) return name
+    if (setting === 'autoCreate' && lacksAutoCreate(client)) return []
     return familyOf(client) && hasSetting(client, setting) ? settingOf(client, setting) : []
   })
   const clause = title.replace(/^[A-Z](?=[a-z]* )/, (letter) => letter.toLowerCase())

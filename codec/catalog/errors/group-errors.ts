@@ -233,6 +233,12 @@ export const GROUP_ERRORS: ErrorTable = {
         title: 'A commit crossed a change of the assignment',
         detail:
           'Current brokers refuse an older epoch only for a partition that the member has lost, or got after that epoch. Earlier ones refuse any older epoch.',
+        apis: ['OffsetCommit', 'TxnOffsetCommit'],
+      },
+      {
+        title: 'The member got a new epoch while it looked up its offsets',
+        detail: 'OffsetFetch refuses any older epoch. The consumer retries with the epoch from its next heartbeat.',
+        apis: ['OffsetFetch'],
       },
     ],
   },

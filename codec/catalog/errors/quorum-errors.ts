@@ -80,6 +80,11 @@ export const QUORUM_ERRORS: ErrorTable = {
         title: 'A controller kept working after a new one was elected',
         detail: 'It had lost its ZooKeeper session, for example in a long pause.',
       },
+      {
+        title: 'The broker already has this state of a partition',
+        detail: 'The code is then on the partition, not on the response. That is routine in a controlled shutdown.',
+        apis: ['LeaderAndIsr'],
+      },
     ],
   },
   BROKER_NOT_AVAILABLE: {
