@@ -159,9 +159,26 @@ function repeat(id: string, soundCount: number, wrongCount: number): string {
 }
 
 it('samples a large input, says so, and still finds a mistake that starts late', async () => {
-  const { findings, coverage } = await summarise(repeat('leader-unknown', 1900, 1100))
+  const { findings, coverage } = await summarise(repeat('leader-unknown', 5100, 500))
   expect(coverage.skipped['unchecked-response']).toBeGreaterThan(0)
   expect(findings[0]!.code).toBe('response-mismatch')
+})
+
+it('announces that the tap samples, and checks every response again once the traffic is slow', () => {
+  const { request, sound, wrong } = CASES.find(({ id }) => id === 'leader-unknown')!.pairs[0]!
+  const notes: string[] = []
+  const conversation = new TappedConversation({ keep: 1 << 24, showSecrets: false, note: (text) => notes.push(text) })
+  const watcher = conversation.connected({ client: '127.0.0.1:40000', broker: '127.0.0.1:9092' })
+  const start = performance.now()
+  const exchange = (response: string, ms: number): void => {
+    watcher.bytes(false, bytesOf(request), start + ms)
+    watcher.bytes(true, bytesOf(response), start + ms)
+  }
+  for (let i = 0; i < 5000; i++) exchange(sound, 0)
+  expect(notes).toEqual([])
+  for (let i = 0; i < 200; i++) exchange(sound, 0)
+  exchange(wrong, 2000)
+  expect(notes).toEqual([expect.stringContaining('only a sample'), expect.stringMatching(/^Warning: the Metadata/)])
 })
 
 it('does not blame a client that keeps asking for a missing topic', async () => {

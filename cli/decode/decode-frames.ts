@@ -124,7 +124,7 @@ export async function* decodeFrames(
     const verdict = judgeDiagnosis(diagnosis, spaces.slice(1), found.spec)
     if (diagnosis.spec.side === 'request') requests.add(index, found.bytes, diagnosis.spec)
     const request = found.request ?? requests.remove(found.partner)
-    const mismatches = withPairing(request ? checkResponse(layout, request) : [], found)
+    const mismatches = withPairing(request ? checkResponse(layout, request, { races: 'remark' }) : [], found)
     yield { index: index++, count, bytes: found.bytes, found, diagnosis, spaces, verdict, mismatches, severity }
     // A closed pipe is noticed only if other events can be handled in between.
     await progress.yieldToEvents()

@@ -27,6 +27,7 @@ import {
   valueOf,
   withoutViolations,
   type Reaction,
+  severityOfMismatch,
 } from '../../codec/index.ts'
 import type { DiagnosedFrame } from './decode-frames.ts'
 import { otherFits } from './other-fits.ts'
@@ -205,7 +206,8 @@ function* problemsOf({
   for (const mismatch of mismatches) {
     const { code, start, end, path, request } = mismatch
     const message = formatMismatch(mismatch)
-    const problem = { code, severity: 'warning', start, end, path, expected: null, actual: null, message }
+    const severity = severityOfMismatch(mismatch)
+    const problem = { code, severity, start, end, path, expected: null, actual: null, message }
     yield { ...problem, ...(request && { request: { start: request.start, end: request.end, path: request.path } }) }
   }
   for (const remark of withoutViolations(diagnosis.remarks, [...violations, ...mismatches])) {

@@ -20,6 +20,7 @@ import {
   isBroken,
   UNRECOGNISED_FORMAT,
   withoutViolations,
+  severityOfMismatch,
 } from '../../codec/index.ts'
 import type { Ink, Paint } from '../colours.ts'
 import type { DiagnosedFrame } from './decode-frames.ts'
@@ -84,7 +85,7 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
     ...(isMistake && found.isTextGuessed ? [DEPENDS_ON_READING] : []),
     ...(malformed ? [formatReaction(malformed.reaction)] : []),
     ...violations.map((violation) => line('warning', formatViolation(violation))),
-    ...mismatches.map((mismatch) => line('warning', formatMismatch(mismatch))),
+    ...mismatches.map((mismatch) => line(severityOfMismatch(mismatch), formatMismatch(mismatch))),
     ...withoutViolations(remarks, [...violations, ...mismatches]).map((remark) =>
       line(remark.severity, formatRemark(remark)),
     ),

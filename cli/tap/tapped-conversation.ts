@@ -21,6 +21,8 @@ export interface ConversationOptions {
 
 /** Further clients that do not speak Kafka are not reported. */
 const MAX_FOREIGN_CLIENTS = 100
+/** Sampling is announced again after this long without it. */
+const SAMPLING_PAUSE_MICROS = 60e6
 
 export class TappedConversation implements TapWatcher {
   readonly list = new FrameList()
@@ -29,11 +31,12 @@ export class TappedConversation implements TapWatcher {
   readonly #started = performance.now()
   /** Host and protocol of the clients that do not speak Kafka. They often reconnect, and are reported once. */
   readonly #foreignClients = new Set<string>()
-  readonly #exchanges = new ExchangeChecker(this.list)
+  readonly #exchanges = new ExchangeChecker(this.list, () => this.#announceSampling())
   readonly #order = new OrderChecker(this.list)
   /** Each broken rule is reported once for each API. */
   readonly #brokenRules = new Set<string>()
   #isFull = false
+  #lastSkip = -Infinity
 
   constructor(options: ConversationOptions) {
     this.#options = options
@@ -79,16 +82,26 @@ export class TappedConversation implements TapWatcher {
   /** Microseconds since the start of the list. */
   readonly #now = (time = performance.now()): number => (time - this.#started) * 1000
 
+  #announceSampling(): void {
+    const time = this.list.time(this.list.length - 1)
+    if (time - this.#lastSkip > SAMPLING_PAUSE_MICROS)
+      this.#options.note(
+        'The traffic is heavy: until it slows down, only a sample of the responses is compared with their requests.',
+      )
+    this.#lastSkip = time
+  }
+
   #checkResponse(index: number, bytes: Uint8Array): void {
     const { list } = this
     const mismatches = this.#exchanges.check(index, bytes) ?? []
-    for (const { request, path, title, rule } of mismatches.concat(this.#order.check(index) ?? [])) {
+    for (const { request, path, title, rule, isHarmless } of mismatches.concat(this.#order.check(index) ?? [])) {
       const api = apiName(list.apiKey(request))
-      if (this.#brokenRules.has(api + rule)) continue
-      this.#brokenRules.add(api + rule)
+      const label = isHarmless ? 'Note' : 'Warning'
+      if (this.#brokenRules.has(label + api + rule)) continue
+      this.#brokenRules.add(label + api + rule)
       const [, broker] = list.connections[list.connection(index)]!.names
       this.#options.note(
-        `Warning: the ${api} response of ${broker} does not match its request, at ${path}. ${title} ${rule}`,
+        `${label}: the ${api} response of ${broker} does not match its request, at ${path}. ${title} ${rule}`,
       )
     }
   }

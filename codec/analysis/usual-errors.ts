@@ -6,6 +6,8 @@ const USUAL_ERRORS: Readonly<Record<string, string>> = {
   '11 79': 'Routine: the member joins again with the member id that it was given',
   '12 27': 'Routine: the member rejoins the group',
   '18 35': 'Routine: the client retries with an older version',
+  // Kafka 3.9 lists ConsumerGroupDescribe, but refuses it while the new group protocol is off.
+  '69 35': 'Routine: the client uses DescribeGroups instead',
 }
 
 /** A sentence about such an error; undefined for others. */

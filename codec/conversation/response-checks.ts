@@ -3,28 +3,33 @@ import { API } from '../catalog/api-keys.ts'
 import { decodePlainFrame } from '../frame/decode-frame.ts'
 import type { Layout } from '../layout/layout.ts'
 import { checkResponse, PAIRING_RULE, type ResponseMismatch } from '../rules/response/check-response.ts'
-import { pushBounded, setBounded, ShortLivedMap } from './bounded-collections.ts'
+import type { TopicPartition } from '../rules/response/subjects.ts'
+import { pushBounded, setBounded } from './bounded-collections.ts'
 import type { FrameList } from './frame-list.ts'
 import { lacksSize, specOf } from './listed-spec.ts'
 
-export interface ListedMismatch extends Pick<ResponseMismatch, 'title' | 'rule' | 'path'> {
+export interface ListedMismatch extends Pick<ResponseMismatch, 'title' | 'rule' | 'path' | 'isHarmless'> {
   /** The indices of the frames. */
   readonly request: number
   readonly response: number
   readonly requestPath: string | undefined
+  readonly code: ResponseMismatch['code']
+  /** Where the response breaks this rule. */
+  readonly locations: readonly TopicPartition[]
 }
 
 /**
- * Checking an exchange takes many times as long as the rest of its analysis, so a large input is sampled. After
- * `EXACT_BYTES`, each API has an allowance, to which each of its frames adds a share of its size.
+ * Checking an exchange takes many times as long as the rest of its analysis, so heavy traffic is sampled. The budget is
+ * a number of exchanges, and refills with time. Unchecked exchanges spend it too, so it stays empty until traffic slows down.
  */
-const EXACT_BYTES = 2 << 20
-const ALLOWANCE_BYTES = 8 << 10
-const SAMPLED_SHARE = 1 / 1024
-/** Room for the largest batch that Kafka allows by default. A larger frame could use up the budget many times over. */
-const MAX_CHECKED_BYTES = 1.5 * 2 ** 20
-/** The overhead of decoding a frame, counted as this many bytes. */
-const FRAME_COST_BYTES = 512
+const MAX_BUDGET = 5000
+const REFILL_PER_SECOND = 50
+/** Without a budget, one in this many exchanges of each API is checked. */
+const SAMPLE_INTERVAL = 500
+/** An exchange with many partitions counts as several. */
+const ROWS_PER_EXCHANGE = 500
+/** Requests that never get a response, as with acks=0, must not pile up. */
+const MAX_PENDING_BYTES = 16 << 20
 
 /** What a race in Kafka can explain is reported only if at least this share of the responses with records has it, and this many. */
 const MIN_RACE_SHARE = 0.25
@@ -32,14 +37,16 @@ const MIN_RACES = { unlikely: 1, likely: 3 }
 
 const hasBatch = ({ tape }: Layout): boolean => tape.shapes.some(({ region }) => region === 'batch')
 
-type ApiCounts = Record<'allowance' | 'withRecords' | 'races', number>
+type ApiCounts = Record<'overBudget' | 'withRecords' | 'races', number>
 
 /** Compares each response with the request that has its correlation id. */
 export class ExchangeChecker {
-  readonly #requests = new ShortLivedMap<Uint8Array>()
+  readonly #requests = new Map<number, Uint8Array>()
   /** By API key. */
   readonly #counts: ApiCounts[] = []
-  #exactBytes = EXACT_BYTES
+  #pendingBytes = 0
+  #budget = MAX_BUDGET
+  #refilledAt = 0
 
   /** `onSkip` is called for each response that the sample leaves out. */
   constructor(
@@ -51,57 +58,76 @@ export class ExchangeChecker {
   check(index: number, bytes: Uint8Array): readonly ListedMismatch[] | undefined {
     const { list } = this
     if (list.apiKey(index) < 0 || !list.isComplete(index)) return undefined
-    const counts = (this.#counts[list.apiKey(index)] ??= { allowance: ALLOWANCE_BYTES, withRecords: 0, races: 0 })
-    const cost = FRAME_COST_BYTES + bytes.length
-    const isTooLarge = bytes.length > MAX_CHECKED_BYTES
-    counts.allowance += cost * SAMPLED_SHARE
+    const counts = (this.#counts[list.apiKey(index)] ??= { overBudget: 0, withRecords: 0, races: 0 })
     if (!list.isResponse(index)) {
-      if (counts.allowance <= 0 || isTooLarge) return undefined
-      this.#spend(counts, cost)
-      this.#requests.set(index, new Uint8Array(bytes))
+      const isChosen = this.#spend(list.time(index)) || counts.overBudget++ % SAMPLE_INTERVAL === 0
+      if (isChosen) this.#store(index, bytes)
       return undefined
     }
     const request = list.partner(index)
+    const requestBytes = this.#remove(request)
     if (request < list.first || !list.isComplete(request)) return undefined
-    if (isTooLarge) this.#requests.delete(request)
-    if (this.#requests.get(request)) {
-      this.#spend(counts, cost)
-      return this.#compare(request, index, bytes, counts)
-    }
+    if (requestBytes)
+      return this.#compare(index, this.#decode(index, bytes), this.#decode(request, requestBytes), counts)
     this.onSkip?.()
     return undefined
   }
 
-  #compare(request: number, response: number, bytes: Uint8Array, counts: ApiCounts): ListedMismatch[] {
-    const requestBytes = this.#requests.get(request)!
-    this.#requests.delete(request)
-    const [asked, layout] = [this.#decode(request, requestBytes), this.#decode(response, bytes)]
-    const found = checkResponse(layout, asked, { includesRaces: true })
+  /** Spends one exchange, and returns whether the budget had it. Unchecked exchanges owe at most one second. */
+  #spend(time: number): boolean {
+    if (time > this.#refilledAt) {
+      this.#budget = Math.min(MAX_BUDGET, this.#budget + ((time - this.#refilledAt) / 1e6) * REFILL_PER_SECOND)
+      this.#refilledAt = time
+    }
+    if (this.#budget > -REFILL_PER_SECOND) this.#budget--
+    return this.#budget >= 0
+  }
+
+  #store(request: number, bytes: Uint8Array): void {
+    for (const oldest of this.#requests.keys()) {
+      if (this.#pendingBytes <= MAX_PENDING_BYTES && this.#requests.size < MAX_BUDGET) break
+      this.#remove(oldest)
+    }
+    this.#requests.set(request, new Uint8Array(bytes))
+    this.#pendingBytes += bytes.length
+  }
+
+  #remove(request: number): Uint8Array | undefined {
+    const bytes = this.#requests.get(request)
+    if (bytes) this.#requests.delete(request)
+    this.#pendingBytes -= bytes?.length ?? 0
+    return bytes
+  }
+
+  #compare(response: number, layout: Layout, asked: Layout, counts: ApiCounts): ListedMismatch[] {
+    if (this.#budget > 0) this.#budget -= Math.floor((layout.rowCount + asked.rowCount) / ROWS_PER_EXCHANGE)
+    const found = checkResponse(layout, asked, { races: 'report' })
     if (hasBatch(layout) || hasBatch(asked)) counts.withRecords++
     if (found.some(({ race }) => race)) counts.races++
     const isFrequent = counts.races >= counts.withRecords * MIN_RACE_SHARE
-    return found
-      .filter(({ race }) => !race || (isFrequent && counts.races >= MIN_RACES[race]))
-      .filter(({ rule }, i, all) => all.findIndex((other) => other.rule === rule) === i)
-      .map(({ title, rule, path, request: field }) => ({
-        title,
-        rule,
-        path,
-        request,
-        response,
-        requestPath: field?.path,
-      }))
+    const proven = found.filter(({ race }) => !race || (isFrequent && counts.races >= MIN_RACES[race]))
+    return proven
+      .filter((one) => one === proven.find(({ rule }) => rule === one.rule))
+      .map(({ title, rule, path, code, request: field }) => {
+        const all = proven.filter((one) => one.rule === rule)
+        return {
+          title,
+          rule,
+          path,
+          code,
+          isHarmless: all.every((one) => one.isHarmless),
+          locations: all.flatMap(({ location }) => location ?? []),
+          request: this.list.partner(response),
+          response,
+          requestPath: field?.path,
+        }
+      })
   }
 
   /** Single records get no rows, because no rule reads them. */
   #decode(index: number, bytes: Uint8Array): Layout {
     const { side = 'request', apiKey, version } = specOf(this.list, index, bytes)
     return decodePlainFrame(bytes, { side, apiKey, version, hasSize: !lacksSize(this.list, index, bytes) }, 0)
-  }
-
-  #spend(counts: ApiCounts, cost: number): void {
-    if (this.#exactBytes > 0) this.#exactBytes -= cost
-    else counts.allowance -= cost
   }
 }
 
@@ -110,7 +136,8 @@ const MAX_SEARCHED_FRAMES = 2000
 const CORRELATION_ID = 'header.correlationId'
 
 function describe(request: number, response: number, title: string): ListedMismatch {
-  return { request, response, title, rule: PAIRING_RULE, path: CORRELATION_ID, requestPath: CORRELATION_ID }
+  const paths = { path: CORRELATION_ID, requestPath: CORRELATION_ID }
+  return { request, response, title, rule: PAIRING_RULE, code: 'response-pairing', locations: [], ...paths }
 }
 
 /**

@@ -263,8 +263,7 @@ const listEffects = (effects: readonly SummaryFinding[]): string[] => [
 
 function textFinding(finding: SummaryFinding, effects: readonly SummaryFinding[], paint: Paint): string {
   const { severity, code, message, filter, path } = finding
-  const evidence =
-    filter === null ? [] : [paint('dim', `See ${path === null ? '' : `${path} in `}--filter '${filter}'`)]
+  const evidence = filter === null ? [] : [paint('dim', `See ${path ? `${path} in ` : ''}--filter '${filter}'`)]
   return [
     `${paint(severity === 'info' ? 'dim' : severity, severity)} ${paint('bold', code)}${whenOf(finding)}`,
     ...wrap(message),

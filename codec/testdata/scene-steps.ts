@@ -1,5 +1,5 @@
 /** Common requests and responses for a `Scene`, all for partition 0 of the topic `a`. */
-import { encodeRecords } from '../index.ts'
+import { encodeRecords, ERROR } from '../index.ts'
 import type { Body, Scene } from './scene.ts'
 
 export type Link = ReturnType<Scene['connect']>
@@ -21,9 +21,11 @@ export const produce = (records: Uint8Array, acks = -1): Body => ({
 export const produced = (baseOffset: number, errorCode = 0): Body => ({
   responses: [{ name: 'a', partitionResponses: [{ errorCode, baseOffset: BigInt(baseOffset) }] }],
 })
+export const ALL_TOPICS: Body = { topics: null }
+export const NO_RECORDS = new Uint8Array(0)
 export const metadata = (leaderId: number): Body => ({
   brokers: [1, 2].map((nodeId) => ({ nodeId, host: `10.0.0.${nodeId}`, port: 9092 })),
-  topics: [{ name: 'a', partitions: [{ leaderId }] }],
+  topics: [{ name: 'a', partitions: [{ leaderId, errorCode: leaderId < 0 ? ERROR.LEADER_NOT_AVAILABLE : 0 }] }],
 })
 
 export function fetch(
@@ -37,7 +39,7 @@ export function fetch(
   const partition = {
     highWatermark: BigInt(end),
     lastStableOffset: BigInt(end),
-    records: offset < end ? tenAt(offset) : null,
+    records: offset < end ? tenAt(offset) : NO_RECORDS,
   }
   link.call(
     ms,
@@ -62,9 +64,14 @@ export const fetchCommitted = (link: Link, ms: number, offset: number): number =
   link.call(
     ms,
     'OffsetFetch v7',
-    { groupId: 'g' },
+    { groupId: 'g', ...ALL_TOPICS },
     { topics: [{ name: 'a', partitions: [{ committedOffset: BigInt(offset) }] }] },
   )
-export const join = (link: Link, ms: number, memberId: string): number =>
-  link.call(ms, 'JoinGroup v5', { groupId: 'g', memberId, sessionTimeoutMs: 6000 }, { memberId })
+export const join = (link: Link, ms: number, memberId: string, request: Body = {}): number =>
+  link.call(
+    ms,
+    'JoinGroup v5',
+    { groupId: 'g', memberId, sessionTimeoutMs: 6000, protocols: [{ name: 'range' }], ...request },
+    { memberId, protocolName: 'range' },
+  )
 export const times = (count: number): number[] => Array.from({ length: count }, (_, i) => i)

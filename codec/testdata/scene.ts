@@ -1,16 +1,12 @@
 /** Made-up traffic for tests of the model and its findings. Times are in milliseconds. */
-import { FINDING_CODES } from '../analysis/findings/codes.ts'
 import { decodeAs, encodeFrame, FrameList, getApi, Inspection, specOf, summarise, type Value } from '../index.ts'
 import { listEvidenceFaults } from './evidence.ts'
 
 export type Body = Record<string, Value>
 
-/** A scene's frames have only the fields that its test is about, so its responses need not match their requests. */
-const CODES = FINDING_CODES.filter((code) => code !== 'response-mismatch')
-
 export class Scene {
   readonly list = Object.assign(new FrameList(), { start: 1 })
-  readonly inspection = new Inspection(this.list, undefined, undefined, CODES)
+  readonly inspection = new Inspection(this.list)
   readonly model = this.inspection.model
   /** By connection: its frames. */
   readonly #frames: { readonly index: number; readonly bytes: Uint8Array }[][] = []

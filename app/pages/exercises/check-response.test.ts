@@ -153,6 +153,7 @@ it.each<Edit>([
       [`${LED}.IsrNodes[0]`]: 0,
     },
   ],
+  ['metadata', { [`${LED}.ReplicaNodes`]: [], [`${LED}.IsrNodes`]: [] }, /not in ReplicaNodes/],
   ['metadata', { 'Brokers[0].NodeId': 2 }, /not among the brokers/],
   ...['::1', '[fe80::1%eth0]', '10.0.0.7', 'kafka_1.example.'].map((host): Edit => [
     'metadata',

@@ -130,7 +130,7 @@ const fitsNewerVersion = ({ spec }: Stage, bytes: Uint8Array): boolean =>
 /** The first broken rule: of any response, or else of the stage's task. `layouts` are the frame and its opened batches. */
 function findFault({ request, rules }: Stage, layouts: readonly Layout[]) {
   // Nothing else writes to the learner's log, so a race explains nothing.
-  const [mismatch] = checkResponse(layouts[0]!, decodeFrame(request), { includesRaces: true })
+  const [mismatch] = checkResponse(layouts[0]!, decodeFrame(request), { races: 'report' })
   const general = mismatch && ([mismatch.path, `${mismatch.title} ${mismatch.rule}`] as const)
   if (mismatch?.kind === 'mirror') return general
   const [own] = rules!(new ResponseFields(layouts))

@@ -95,6 +95,11 @@ function* checkPartition(fields: ResponseFields, path: string): Faults {
   yield* checkSuccess(fields, path, 'The partition has a leader')
   if (fields.number(`${path}.LeaderId`) < 0)
     yield [`${path}.LeaderId`, 'The partition has no leader, so no client can use it.']
+  if (fields.numbers(`${path}.ReplicaNodes`).length === 0)
+    yield [
+      `${path}.ReplicaNodes`,
+      'The leader is not in ReplicaNodes. The leader is one of the replicas, and is always in sync.',
+    ]
   if (fields.numbers(`${path}.ReplicaNodes`).some((id) => id < 0))
     yield [`${path}.ReplicaNodes`, 'A node id cannot be negative.']
   if (fields.numbers(`${path}.OfflineReplicas`).includes(fields.number(`${path}.LeaderId`)))

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { act, screen, waitFor } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { encodeFrame, hexEncode } from '../../../codec/index.ts'
@@ -48,4 +49,11 @@ it('does not blame the request for a response that contradicts itself', async ()
   const user = await renderApp('api/Metadata/?values=example&side=response')
   await type(user, 'response', 'body.Topics[1].Partitions[0].LeaderId', '9')
   await waitFor(() => expect(verdict().textContent.trim()).toBe('Well-formed, but the response contradicts itself.'))
+})
+
+it('remarks on what a race can explain, and keeps the verdict', async () => {
+  const frames = readFileSync('codec/testdata/causes/watermark-last-offset.hex', 'utf8').trim().split('\n')
+  await renderApp(`?paste#hex=${frames.join('%20')}`)
+  expect((await findBar()).textContent).toContain('Either the value is too low, or the log grew')
+  await waitFor(() => expect(verdict().textContent.trim()).toBe('Well-formed'))
 })

@@ -1,5 +1,5 @@
 /** The rules for a response. They load on demand, because the editor needs them only once a response is edited. */
-import type { ResponseMismatch } from '../../../codec/index.ts'
+import { type ResponseMismatch, severityOfMismatch } from '../../../codec/index.ts'
 import type { RuleMark } from '../../document/shown-bytes.ts'
 import type { JudgedFrame } from './use-verdicts.ts'
 import type { FrameVerdict } from './verdict.ts'
@@ -20,8 +20,11 @@ export function withMismatches(
   isResponse: boolean,
   mismatches: readonly ResponseMismatch[],
 ): JudgedFrame {
+  // A remark leaves the verdict as it is, and marks no row as wrong.
+  const isRemark = mismatches.every((one) => severityOfMismatch(one) === 'info')
   // The same mistake in many partitions is told once, and marked in each.
   const told = mismatches.filter((one) => one === mismatches.find(({ title }) => title === one.title))
+  if (isRemark) return isResponse ? { ...frame, mismatches: told } : frame
   const ruleMarks = mismatches.flatMap((one): RuleMark | [] => {
     const field = isResponse ? one : one.request
     const number = told.length > 1 ? told.findIndex(({ title }) => title === one.title) + 1 : undefined

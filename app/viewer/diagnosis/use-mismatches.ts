@@ -34,7 +34,7 @@ function watchMismatches(frame: PaneFrame | undefined, check: typeof checkRespon
       if (now.every((input, i) => input === inputs[i])) return result
       inputs = now
       // The rules wait until the user has left an element that was just added.
-      const all = frame?.isChecked?.() === false ? NONE : check?.(layout, request.layout)
+      const all = frame?.isChecked?.() === false ? NONE : check?.(layout, request.layout, { races: 'remark' })
       const found = all?.filter(({ path }) => !newElement || !path.startsWith(newElement))
       if (JSON.stringify(found) !== JSON.stringify(result)) result = found
       return result

@@ -8,7 +8,7 @@ import type { Sight } from '../model/sight.ts'
 import { hasCode } from './codes.ts'
 import { inFrame, sentences, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
-import { type FindingRule, LONG_RECOVERY_MICROS, unique } from './rule.ts'
+import { type FindingRule, LONG_RECOVERY_MICROS, overlaps, unique } from './rule.ts'
 import { adviseFor, adviseToReadFromStart, NEW_GROUP_CAVEAT } from './settings.ts'
 
 /** What is wrong with the assignment of one generation. */
@@ -112,6 +112,7 @@ function describeMisassignment(
           `If they are new, the group's leader notices them only after {metadataAge}. Members that start at the latest offset will skip their records so far, also in a rolling restart. To avoid that, stop all members, ${adviseToReadFromStart(leader)}, and start them again. Valid committed offsets still apply.`,
         )
       : ''
+  const misplaced = new Set([...(foreign?.names ?? []), shared?.name])
   const own = assignments.get(foreign?.memberId ?? '')
   return {
     severity: 'warning',
@@ -133,8 +134,14 @@ function describeMisassignment(
     ],
     frames: [plan < 0 ? (own?.frame ?? round.response) : plan],
     path: plan < 0 ? own?.path : 'body.Assignments',
-    explains: (other, { party }) =>
-      party.group === group.name && hasCode(other, 'consumer-stalled', 'consumer-lag', 'no-partitions'),
+    explains(other, self) {
+      if (!other.scope.groups.includes(group.name) || !overlaps(other, self)) return false
+      if (other.code === 'no-partitions') return true
+      return (
+        hasCode(other, 'consumer-stalled', 'consumer-lag') &&
+        other.scope.partitions.some(({ name }) => misplaced.has(name))
+      )
+    },
   }
 }
 

@@ -11,7 +11,7 @@ import type { Wait } from '../model/waits.ts'
 import { isReplicaShortage } from '../usual-errors.ts'
 import { hasCode } from './codes.ts'
 import { type Claim, type Claims, closeOf, inFrame, MAX_STEPS, openingOf, sentences, step } from './evidence.ts'
-import { type Finding, positionOf, type RuleResult } from './finding-log.ts'
+import { positionOf, type RuleResult, type ScopedFinding } from './finding-log.ts'
 import {
   EFFECT_MARGIN_MICROS,
   type FindingRule,
@@ -21,11 +21,11 @@ import {
   lengthOf,
   LONG_DELAY_MICROS,
   maxBy,
+  mayDependOn,
 } from './rule.ts'
 import { proveWait } from './wait-evidence.ts'
 
-const CHECK_BROKER =
-  'Check its log and its host. A controlled shutdown hands partitions over first; after a crash, that takes broker.session.timeout.ms.'
+const CHECK_BROKER = 'Check its log and its host.'
 
 /** What the other brokers' clients notice of one that is gone. */
 interface Harm {
@@ -75,9 +75,9 @@ const isAt = ({ brokers }: ClusterModel, { listener }: Outage, session: Session)
   brokers.brokerAt(session.listener).key === brokers.brokerAt(listener).key
 
 function findShort(model: ClusterModel, node: number | null, start: number, end = Infinity): Partition[] {
-  return [...model.partitions].filter(({ shortOfReplicas, replicas }) => {
+  return [...model.partitions].filter(({ shortOfReplicas, replicas, isListed }) => {
     const time = shortOfReplicas?.time ?? -Infinity
-    return time > start - EFFECT_MARGIN_MICROS && time < end && replicas?.includes(node!) === true
+    return time > start - EFFECT_MARGIN_MICROS && time < end && (replicas?.includes(node!) ?? isListed)
   })
 }
 
@@ -177,8 +177,20 @@ function describeMoves(moved: readonly LeaderChange[], start: number | undefined
 }
 
 /** Whether a finding is about writes that a partition refused, or never finished, for lack of replicas. */
-const isShortageEffect = ({ short }: Harm, { error, start }: Finding, from: number): boolean =>
-  short.length > 0 && start >= from && (isReplicaShortage(error) || error === ERROR.REQUEST_TIMED_OUT)
+const isShortageEffect = ({ short }: Harm, { error, start, scope }: ScopedFinding, from: number): boolean =>
+  scope.touches(short) && start >= from && (isReplicaShortage(error) || error === ERROR.REQUEST_TIMED_OUT)
+
+const mayFollowLoss = (model: ClusterModel, other: ScopedFinding, node: number | undefined, time: number): boolean =>
+  (isBrokerSymptom(other, time) || hasCode(other, 'duplicate-records', 'log-truncated')) &&
+  mayDependOn(model, other, node)
+
+/** Whether the broker had a replica of a finding's partition, or at least served its client. */
+const heldLogOf = ({ node, closed }: Outage, { client, scope }: ScopedFinding): boolean =>
+  scope.partitions.some(({ replicas }) => replicas?.includes(node!)) || closed.some((one) => one.client === client)
+
+/** Whether it takes seconds of waiting, which a quick handover does not cause. */
+const needsLongWait = (finding: ScopedFinding): boolean =>
+  hasCode(finding, 'consumer-lag', 'consumer-stalled', 'open-transaction', 'session-timed-out', 'slow-rebalance')
 
 function describeStop(model: ClusterModel, { outage, isLong, stall }: JudgedOutage): Claim {
   const { listener, start, refused, closed, node, hasWorked, hasHandedOver } = outage
@@ -251,18 +263,24 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage): RuleResult {
     frames,
     count: 1,
     path: frames[0]! < 0 ? undefined : 'header',
-    explains(other, session) {
+    explains(other) {
       if (hasCode(other, 'closed-by-broker', 'tls-failed'))
-        return isAt(model, outage, session) && isWithinMargin(other, start - EFFECT_MARGIN_MICROS, end ?? Infinity)
+        return (
+          isAt(model, outage, other.session) && isWithinMargin(other, start - EFFECT_MARGIN_MICROS, end ?? Infinity)
+        )
       if (other.code === 'advertised-listener-unreachable') return other.subject.name === name
       if (isShortageEffect(judged, other, firstEffect)) return true
-      const mayFollow = isBrokerSymptom(other) || hasCode(other, 'duplicate-records', 'log-truncated')
+      if (other.code === 'log-truncated' && !heldLogOf(outage, other)) return false
+      const isHarmless = !isLong && !isOffline && (outage.hasHandedOver || moved.length === 0)
+      if (isHarmless && needsLongWait(other)) return false
+      const mayFollow = mayFollowLoss(model, other, outage.node ?? undefined, firstEffect)
       return mayFollow && isWithinMargin(other, firstEffect, until + EFFECT_MARGIN_MICROS)
     },
   }
 }
 
-function describeDelisting({ list }: ClusterModel, delisting: Delisting): RuleResult {
+function describeDelisting(model: ClusterModel, delisting: Delisting): RuleResult {
+  const { list } = model
   const { node, drop, time, start, end, moved, stall } = delisting
   const isLong = stall !== undefined && lengthOf(stall) >= LONG_DELAY_MICROS
   const listings = [drop.listed, drop.frame].map((frame) => inFrame(frame, 'body.Brokers'))
@@ -288,10 +306,13 @@ function describeDelisting({ list }: ClusterModel, delisting: Delisting): RuleRe
     path: 'body.Brokers',
     explains(other) {
       if (isShortageEffect(delisting, other, start)) return true
+      const isHarmless = !isLong && moved.length === 0
+      if (isHarmless && needsLongWait(other)) return false
+      // Clients notice the loss before Metadata shows it.
+      if (!mayFollowLoss(model, other, node, start - EFFECT_MARGIN_MICROS)) return false
       // A write whose partition is left without enough replicas waits until its own timeout.
       if (other.code === 'slow-replication') return Math.abs(other.start - start) < EFFECT_MARGIN_MICROS
-      const mayFollow = isBrokerSymptom(other) || hasCode(other, 'duplicate-records', 'log-truncated')
-      return mayFollow && isWithinMargin(other, start, time + EFFECT_MARGIN_MICROS)
+      return isWithinMargin(other, start, time + EFFECT_MARGIN_MICROS)
     },
   }
 }

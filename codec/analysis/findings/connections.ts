@@ -10,7 +10,7 @@ import { SYN_TIMEOUT_MICROS } from '../model/outages.ts'
 import { type Session } from '../model/parties.ts'
 import { capitalise, formatDuration, formatSize } from '../../bytes/quantities.ts'
 import { titleOf } from './requests.ts'
-import { failureDraft, type FindingRule, type RuleContext, type SeenFrame } from './rule.ts'
+import { failureDraft, type FindingRule, overlaps, type RuleContext, type SeenFrame } from './rule.ts'
 import { adviseFor, hasSetting } from './settings.ts'
 import { isHandshake, traitsOf } from '../api-traits.ts'
 import type { ClusterModel } from '../model/model.ts'
@@ -295,6 +295,7 @@ function describeDrops(
       step('A close instead of a response', what, inFrame(request), closeOf(session)),
       isTooLarge && step('The request is unusually large', size.trim(), inFrame(request, 'size')),
     ],
-    explains: (other) => other.code === 'retries' && other.client === session.client && other.error === undefined,
+    explains: (other, self) =>
+      other.code === 'retries' && other.client === session.client && other.error === undefined && overlaps(other, self),
   }
 }

@@ -7,7 +7,16 @@ import type { HeldBack, LagSample, LagTrend, Reader } from '../model/readers.ts'
 import type { Transaction } from '../model/transactions.ts'
 import { closeOf, inFrame, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
-import { byClientAndTopic, type FindingRule, formatTime, lengthOf, LONG_DELAY_MICROS, maxBy, sumOf } from './rule.ts'
+import {
+  byClientAndTopic,
+  type FindingRule,
+  formatTime,
+  isOnSameRead,
+  lengthOf,
+  LONG_DELAY_MICROS,
+  maxBy,
+  sumOf,
+} from './rule.ts'
 import { adviseFor } from './settings.ts'
 
 // The lag must grow for at least this long.
@@ -117,6 +126,7 @@ function describeGrowth({ list }: ClusterModel, growth: Growth): RuleResult {
     frames: samples.map(({ source }) => source.frame),
     count: 1,
     path: fieldPath(list, first.source),
+    targets: [name],
   }
 }
 
@@ -207,7 +217,8 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
     frames: frames.list(),
     count: frames.count,
     path: fieldPath(model.list, source),
-    explains: (other) => other.code === 'consumer-lag' && other.client === client.name,
+    targets: all.map(({ reader }) => reader.partition),
+    explains: (other, self) => other.code === 'consumer-lag' && isOnSameRead(other, self),
   }
 }
 

@@ -11,12 +11,14 @@ import { isRetriable } from '../model/retries.ts'
 import type { Write } from '../model/writes.ts'
 import { isMembershipError, isRoutineError, isTransientError } from '../usual-errors.ts'
 import { adviseOnError, locateError } from './error-text.ts'
-import type { FindingSeverity, FindingVerdict } from './finding-log.ts'
+import type { FindingSeverity, FindingVerdict, ScopedFinding } from './finding-log.ts'
 import {
+  type FindingRule,
   formatTimes,
+  isStormAfter,
   LONG_DELAY_MICROS,
   LONG_RECOVERY_MICROS,
-  type FindingRule,
+  overlaps,
   type SeenFrame,
   unique,
 } from './rule.ts'
@@ -62,6 +64,12 @@ const hasJustLeft = (group: Group | undefined, { session, time }: SeenFrame): bo
   return departure?.how === 'left' && time - departure.time < LONG_DELAY_MICROS
 }
 
+/** A broker with ZooKeeper gives this code to each partition whose state it already has, as in a controlled shutdown. */
+const isKnownState = (frame: SeenFrame, { name }: FrameError): boolean =>
+  name === 'STALE_CONTROLLER_EPOCH' &&
+  frame.apiKey === API.LeaderAndIsr &&
+  bodyOf<{ errorCode: number }>(frame).errorCode === 0
+
 /** One error code that one client gets for one API, with what its occurrences have collected. */
 interface ErrorSeries {
   readonly client: Client
@@ -104,6 +112,7 @@ export const errorResponse: FindingRule = ({ model, report }) => {
       const { apiKey, session, asked } = frame
       const { code, name } = error
       if (isRoutineError(apiKey, code) && (!isTransientError(code) || apiKey === API.Heartbeat)) return true
+      if (isKnownState(frame, error)) return true
       const { party: client } = session
       const group = isMembershipError(code) ? asked?.facts.groups.at(-1) : undefined
       // A request that was on its way when its member left.
@@ -250,9 +259,8 @@ function describeSeries(
 ): FindingVerdict {
   const { client, apiKey, error, failures, group = '', outsiderCommit } = series
   const { severity, open, isRepaired, hasLostRecords, delay, isLong } = judged
-  const names = (open.length > 0 ? open : failures).map(({ subject }) =>
-    typeof subject === 'string' ? model.topics.nameOf(subject) : subject.name,
-  )
+  const failed = (open.length > 0 ? open : failures).map(({ subject }) => subject)
+  const names = failed.map((subject) => (typeof subject === 'string' ? model.topics.nameOf(subject) : subject.name))
   const subjects = formatNames(unique(names).filter(Boolean))
   const got = `${client.name} got ${error.name} for ${apiName(apiKey)}${subjects && ` (${subjects})`}`
   const later = `a later request succeeded${isLong ? ` after ${formatDuration(delay)}` : ''}`
@@ -283,8 +291,18 @@ function describeSeries(
       isRepaired &&
         step('The client recovers', `Then ${later}.`, inFrame(failures.at(-1)!.repairedBy ?? -1, topLevelPath)),
     ],
-    explains: (other) =>
-      other.client === client.name &&
-      (other.code === 'retries' ? other.error === error.code : other.code === 'request-storm' && severity !== 'info'),
+    targets: failed.includes('') ? undefined : failed,
+    explains(other, self) {
+      if (other.client !== client.name) return false
+      if (other.code === 'retries') return other.error === error.code && other.scope.sharesApi(self.scope)
+      return severity !== 'info' && isStormAfter(other, self.start) && overlaps(other, self) && setsOff(self, other)
+    },
   }
+}
+
+/** Whether the requests of a storm repeat those that failed, or look for another broker for them. */
+function setsOff({ scope, error }: ScopedFinding, { scope: storm }: ScopedFinding): boolean {
+  if (storm.sharesApi(scope)) return storm.isFailing
+  const isAboutIt = storm.apiKeys.includes(API.Metadata) ? storm.touches(scope.targets) : storm.sharesGroup(scope)
+  return storm.isLookup && isAboutIt && isRetriable(error!)
 }

@@ -1,4 +1,5 @@
 /** Findings, and the log that merges their occurrences and puts effects under their cause. */
+import type { FrameFacts } from '../facts/frame-facts.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Session } from '../model/parties.ts'
 import { Sight } from '../model/sight.ts'
@@ -13,6 +14,7 @@ import {
   resolveEvidence,
   step,
 } from './evidence.ts'
+import { Scope, type Target } from './scope.ts'
 
 export const FINDING_SEVERITIES = ['error', 'warning', 'info'] as const
 export type FindingSeverity = (typeof FINDING_SEVERITIES)[number]
@@ -42,8 +44,12 @@ export interface FindingVerdict {
   readonly end?: number
   /** The error code that it is about. */
   readonly error?: number | undefined
-  /** Whether another finding, whose first occurrence is on this connection, is an effect of this one. */
-  readonly explains?: (other: Finding, session: Session, self: Finding) => boolean
+  /** The partitions or topics that it is about, if not all that its frames name. */
+  readonly targets?: readonly Target[] | undefined
+  /** An oddity rather than an incident. Unless it has effects, it comes last among the findings of its severity. */
+  readonly isAside?: boolean | undefined
+  /** Whether another finding is an effect of this one: of a kind that it can cause, in its scope, and at its time. */
+  readonly explains?: (other: ScopedFinding, self: ScopedFinding) => boolean
 }
 
 /** The index of a frame; or `~index` of a connection, which is negative, for an occurrence without a frame. */
@@ -59,7 +65,9 @@ export interface Occurrence {
   readonly frame: number
 }
 
-export interface Finding extends Required<Omit<FindingVerdict, 'explains' | 'error' | 'seriousAdvice' | 'evidence'>> {
+type Reported = 'severity' | 'outcome' | 'what' | 'advice' | 'subject' | 'start' | 'end'
+
+export interface Finding extends Required<Pick<FindingVerdict, Reported>> {
   /** One to four steps, in the order of time. */
   readonly evidence: readonly EvidenceStep[]
   readonly error: number | undefined
@@ -75,6 +83,13 @@ export interface Finding extends Required<Omit<FindingVerdict, 'explains' | 'err
   readonly occurrences: readonly Occurrence[]
   /** The field that proves it, in the frame of the first occurrence. */
   readonly path: string | undefined
+}
+
+/** A finding as `explains` sees it. */
+export interface ScopedFinding extends Finding {
+  /** The connection of its first occurrence. */
+  readonly session: Session
+  readonly scope: Scope
 }
 
 /** Made at the first occurrence of a finding. */
@@ -98,10 +113,10 @@ interface Entry extends FindingDraft {
   frames: number[]
 }
 
-type Candidate = { -readonly [Key in keyof Finding]: Finding[Key] } & {
+type Candidate = { -readonly [Key in keyof ScopedFinding]: ScopedFinding[Key] } & {
   readonly explains: FindingVerdict['explains']
   readonly seriousAdvice: string | undefined
-  readonly session: Session
+  isAside: boolean
   readonly isWanted: boolean
 }
 
@@ -121,7 +136,10 @@ export class FindingLog {
   /** What rules have thrown. Each of them has lost its findings. */
   readonly failures = new Map<FindingCode, unknown>()
 
-  constructor(private readonly model: ClusterModel) {}
+  constructor(
+    private readonly model: ClusterModel,
+    private readonly factsOf: (frame: number) => FrameFacts | undefined,
+  ) {}
 
   /** A rule that throws costs only its own findings. The coverage says so. */
   fail(code: FindingCode, error: unknown): void {
@@ -156,8 +174,8 @@ export class FindingLog {
 
   /**
    * Returns the findings, sorted by severity and then by time; inefficient habits come after incidents. Habits and info
-   * are in the order of the rules, followed by what has recovered and by effects. Only occurrences that pass `isWanted`
-   * are counted, but the verdict considers all.
+   * are in the order of the rules, followed by what has recovered, by asides and by effects. Only occurrences that pass
+   * `isWanted` are counted, but the verdict considers all.
    */
   report(isWanted?: (occurrence: Occurrence) => boolean): Finding[] {
     this.omitted = this.#omittedEntries
@@ -173,25 +191,23 @@ export class FindingLog {
     this.#linkEffects(byCode)
     const all = byCode.flat()
     const causes = new Set(all.flatMap((one) => (one.isWanted ? (one.cause ?? []) : [])))
-    const order = ({ cause, outcome, severity }: Finding): number =>
-      cause === null ? Number(outcome === (severity === 'info' ? 'recovered' : 'inefficient')) : 2
     const codes = [...this.#reviews.keys()]
     const weight = ({ severity, outcome, code }: Finding): number =>
       outcome === 'inefficient' || (severity === 'info' && outcome !== 'recovered') ? codes.indexOf(code) : 0
     return all
       .filter((one) => one.isWanted || causes.has(one.id))
-      .map(({ explains: _, session: __, isWanted: ___, seriousAdvice: ____, ...finding }) => ({
-        ...finding,
-        evidence: inOrderOfTime(this.model.list, finding.evidence),
-      }))
       .sort(
         (a, b) =>
           rankOf(a) - rankOf(b) ||
-          order(a) - order(b) ||
+          sectionOf(a) - sectionOf(b) ||
           Number(isPastWait(a)) - Number(isPastWait(b)) ||
           (a.cause === null ? weight(a) - weight(b) : 0) ||
           a.start - b.start,
       )
+      .map(({ explains: _1, session: _2, scope: _3, isWanted: _4, isAside: _5, seriousAdvice: _6, ...finding }) => ({
+        ...finding,
+        evidence: inOrderOfTime(this.model.list, finding.evidence),
+      }))
   }
 
   #find(code: FindingCode, sight: Sight, isWanted?: (one: Occurrence) => boolean): Candidate[] {
@@ -220,6 +236,7 @@ export class FindingLog {
           // The advice of an effect is for a cause that it does not have.
           Object.assign(effect, { cause: root.id, severity: 'info', advice: '' })
           roots.set(effect, root)
+          root.isAside = false
         }
       }
     }
@@ -227,7 +244,7 @@ export class FindingLog {
 
   #explains(cause: Candidate, effect: Candidate): boolean {
     try {
-      return cause.explains!(effect, effect.session, cause)
+      return cause.explains!(effect, cause)
     } catch (error) {
       this.fail(cause.code, error)
       return false
@@ -275,9 +292,18 @@ export class FindingLog {
       explains,
       seriousAdvice: found.seriousAdvice,
       session,
+      scope: new Scope(this.model, this.factsOf, session.party, frames, found.targets),
+      isAside: found.isAside === true,
       isWanted: wanted.length > 0,
     }
   }
+}
+
+/** The order of the findings of one severity. */
+function sectionOf({ cause, isAside, outcome, severity }: Candidate): number {
+  if (cause !== null) return 3
+  if (isAside) return 2
+  return Number(outcome === (severity === 'info' ? 'recovered' : 'inefficient'))
 }
 
 /** A busy cluster has these beside any incident, so they come after the others. */
@@ -290,8 +316,7 @@ const isPastWait = (finding: Finding): boolean =>
  */
 function escalate(cause: Candidate, { severity, outcome, what, advice, evidence }: Finding): void {
   const isDamage = outcome === 'lost' || outcome === 'duplicated'
-  // After a wrong response, the effect's text would blame the client.
-  if (isDamage && outcome !== cause.outcome && cause.code !== 'response-mismatch') {
+  if (isDamage && outcome !== cause.outcome) {
     cause.what += ` ${what}`
     cause.advice = `${cause.advice} ${advice}`.trim()
     cause.evidence = [...cause.evidence.slice(0, MAX_STEPS - 1), { ...evidence.at(-1)!, text: what }]

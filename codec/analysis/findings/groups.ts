@@ -4,11 +4,10 @@ import { API } from '../../catalog/api-keys.ts'
 import { formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { Group, GroupMember } from '../model/members.ts'
-import type { Session } from '../model/parties.ts'
 import type { Rebalance } from '../model/rebalances.ts'
 import { isMembershipError } from '../usual-errors.ts'
-import type { Finding, RuleResult } from './finding-log.ts'
-import { formatTime, formatTimes, groupBy, maxBy, type FindingRule, unique } from './rule.ts'
+import type { RuleResult, ScopedFinding } from './finding-log.ts'
+import { type FindingRule, formatTime, formatTimes, groupBy, maxBy, overlaps, unique } from './rule.ts'
 import { adviseFor, adviseOnPolling, hasSetting } from './settings.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Sight } from '../model/sight.ts'
@@ -18,9 +17,15 @@ import { closeOf, endsOf, inFrame, step } from './evidence.ts'
 /** A member that drops out accounts for these findings, and for membership errors, in its group. */
 const explainsIn =
   ({ name }: Group) =>
-  (other: Finding, { party }: Session): boolean =>
-    party.group === name &&
-    (hasCode(other, 'rebalance-loop', 'slow-rebalance', 'read-again', 'consumer-lag') || isMembershipError(other.error))
+  (other: ScopedFinding, self: ScopedFinding): boolean => {
+    if (!other.scope.groups.includes(name)) return false
+    // The member itself notices only when its application resumes, which can be much later.
+    const isOwnReturn = other.client === self.client && other.start >= self.start
+    if (isMembershipError(other.error))
+      return other.session.party.groupProtocol !== undefined && (isOwnReturn || overlaps(other, self))
+    if (other.code === 'consumer-lag') return overlaps(other, self)
+    return hasCode(other, 'rebalance-loop', 'slow-rebalance', 'read-again') && (isOwnReturn || overlaps(other, self))
+  }
 
 const memberPath = ({ protocol }: Group): string => (protocol === 'classic' ? 'body.GroupId' : 'body.MemberEpoch')
 

@@ -14,7 +14,7 @@ import { hasCode } from './codes.ts'
 import { locateError } from './error-text.ts'
 import { inFrame, step } from './evidence.ts'
 import type { FindingVerdict } from './finding-log.ts'
-import { type FindingRule, formatTime, LONG_RECOVERY_MICROS, type SeenFrame } from './rule.ts'
+import { type FindingRule, formatTime, LONG_RECOVERY_MICROS, overlaps, type SeenFrame } from './rule.ts'
 import { adviseFor } from './settings.ts'
 
 const FENCING_ERRORS: readonly (number | undefined)[] = [ERROR.INVALID_PRODUCER_EPOCH, ERROR.PRODUCER_FENCED]
@@ -101,7 +101,7 @@ function describeFencing({ list }: ClusterModel, id: string, fencing: Fencing, r
     severity: 'error',
     outcome: 'failed',
     subject: { kind: 'transaction', name: id },
-    explains: (one) => one.client === client && FENCING_ERRORS.includes(one.error),
+    explains: (one) => one.client === client && FENCING_ERRORS.includes(one.error) && one.scope.groups.includes(id),
   } satisfies Partial<FindingVerdict>
   const separate = adviseFor(party, 'If both are meant to run, give each its own {transactionalId}.')
   if (fencing.by === 'unknown')
@@ -202,8 +202,9 @@ function describeInstance(
         step('Another consumer takes the id', `The instance id ${id} goes to ${other}.`, inFrame(holder.frames.join)),
       claimRefusal(refusal),
     ],
-    explains: (one, session) =>
-      session.party.group === group &&
+    explains: (one, self) =>
+      one.scope.groups.includes(group) &&
+      overlaps(one, self) &&
       (INSTANCE_ERRORS.includes(one.error) ||
         isMembershipError(one.error) ||
         hasCode(one, 'rebalance-loop', 'read-again')),
@@ -318,8 +319,10 @@ function describeMisrouting(
         ? 'If this persists, check that each broker advertises its own address, or upgrade the client.'
         : '',
     evidence: leader.frame < request ? steps.toReversed() : steps,
-    explains: (other) =>
+    targets: [partition, ...(failures ?? []).map(({ subject }) => subject)],
+    explains: (other, { scope }) =>
       other.client === client.name &&
+      other.scope.touches(scope.topics) &&
       other.error === ERROR.NOT_LEADER_OR_FOLLOWER &&
       (other.code === 'retries' || other.severity === 'info'),
   }

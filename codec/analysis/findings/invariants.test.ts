@@ -2,10 +2,12 @@
 import { describe, expect, it, vi } from 'vitest'
 import { type Body, Scene } from '../../testdata/scene.ts'
 import {
+  ALL_TOPICS,
   batchOf,
   commit,
   fetch,
   fetchCommitted,
+  join,
   type Link,
   metadata,
   produce,
@@ -23,7 +25,7 @@ const firstOf = (scene: Scene) => scene.summary().findings[0]!
 const ID = 'b3JkZXJzb3JkZXJzMTIzNA'
 const TOPIC: Body = {
   ...metadata(1),
-  topics: [{ name: 'a', topicId: ID, partitions: [{ leaderId: 1, replicaNodes: [1] }] }],
+  topics: [{ name: 'a', topicId: ID, partitions: [{ leaderId: 1, replicaNodes: [1], isrNodes: [1] }] }],
 }
 const partitions = (indices: readonly number[]): Body[] =>
   indices[0] === undefined ? [] : [{ topicId: ID, partitions: [...indices] }]
@@ -38,7 +40,7 @@ const heartbeat = (link: Link, ms: number, request: Body = {}, response: Body = 
   )
 
 function joinWith(link: Link, indices: readonly number[], member: Body = {}): void {
-  link.call(0, 'Metadata v12', {}, TOPIC)
+  link.call(0, 'Metadata v12', ALL_TOPICS, TOPIC)
   heartbeat(link, 10, { memberEpoch: 0, ...member }, { assignment: { topicPartitions: partitions(indices) } })
   heartbeat(link, 20, { topicPartitions: partitions(indices), ...member })
 }
@@ -105,7 +107,7 @@ it('names the two consumers that have one instance id', () => {
   const scene = new Scene()
   const [first, second] = [scene.connect('old'), scene.connect('new')]
   for (const [i, link] of [first, second].entries())
-    link.call(100 * i, 'JoinGroup v5', { groupId: 'g', groupInstanceId: 'pod' }, { memberId: `m${i}` })
+    join(link, 100 * i, `m${i}`, { memberId: '', groupInstanceId: 'pod' })
   expect(scene.findings()).toEqual([])
   first.call(500, 'Heartbeat v3', { groupId: 'g', memberId: 'm0', groupInstanceId: 'pod' }, { errorCode: 82 })
   expect(causesOf(scene)).toEqual(['error instance-fenced'])
@@ -214,9 +216,9 @@ it.each(['review', 'response'])('loses only the findings of a rule whose %s thro
 it('takes the offsets of a topic that starts over for no truncation, though no frame shows its deletion', () => {
   const scene = new Scene()
   const [first, second] = [scene.connect(), scene.connect('shop', 2)]
-  first.call(0, 'Metadata v8', {}, metadata(1))
+  first.call(0, 'Metadata v8', ALL_TOPICS, metadata(1))
   for (const i of times(3)) first.call(10 + 10 * i, 'Produce v8', produce(ten), produced(10 + 10 * i))
-  second.call(100, 'Metadata v8', {}, metadata(2))
+  second.call(100, 'Metadata v8', ALL_TOPICS, metadata(2))
   for (const i of times(3)) second.call(110 + 10 * i, 'Produce v8', produce(ten), produced(10 * i))
   expect(scene.findings()).toEqual([])
 })

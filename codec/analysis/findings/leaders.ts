@@ -4,6 +4,7 @@ import { formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { SharedAddress } from '../model/brokers.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { fieldPath } from '../model/observed.ts'
+import type { Client } from '../model/parties.ts'
 import { type LeaderChange, NO_LEADER, type Partition } from '../model/partitions.ts'
 import { hasCode } from './codes.ts'
 import { inFrame, step } from './evidence.ts'
@@ -14,19 +15,33 @@ import {
   formatTime,
   groupBy,
   isBrokerSymptom,
+  isStormAfter,
   isWithinMargin,
   LONG_RECOVERY_MICROS,
   maxBy,
+  mayDependOn,
 } from './rule.ts'
 
 const MISROUTING_ERRORS: readonly (number | undefined)[] = [ERROR.NOT_LEADER_OR_FOLLOWER, ERROR.NOT_COORDINATOR]
 
-export const sharedAddress: FindingRule = ({ model }) => ({
-  review: () => [...model.brokers.sharedAddresses.values()].map(describeSharedAddress),
-})
+export const sharedAddress: FindingRule = ({ model }) => {
+  const misrouted = new WeakSet<Client>()
+  return {
+    error({ session }, { code }) {
+      if (MISROUTING_ERRORS.includes(code)) misrouted.add(session.party)
+      return false
+    },
+    review: () =>
+      [...model.brokers.sharedAddresses.values()].map((one) => describeSharedAddress(model, one, misrouted)),
+  }
+}
 
 /** A proxy that routes each request itself can do this on purpose, so only the effects make it an alarm. */
-function describeSharedAddress({ address, frame, brokers }: SharedAddress): RuleResult {
+function describeSharedAddress(
+  model: ClusterModel,
+  { address, frame, brokers }: SharedAddress,
+  misrouted: WeakSet<Client>,
+): RuleResult {
   const nodes = brokers.map(({ node }) => node).sort((a, b) => a - b)
   const what = `Brokers ${formatNames(nodes.map(String))} all advertise ${address}, so a client cannot choose which of them it reaches.`
   const paths = brokers
@@ -43,7 +58,12 @@ function describeSharedAddress({ address, frame, brokers }: SharedAddress): Rule
     evidence: [step('Brokers share one address', what, inFrame(frame, ...paths))],
     frames: [frame],
     path: paths[0],
-    explains: (other) => MISROUTING_ERRORS.includes(other.error) || hasCode(other, 'stale-leader', 'request-storm'),
+    isAside: true,
+    explains(other, { start }) {
+      const isSearch = isStormAfter(other, start) && misrouted.has(other.session.party)
+      const isMisrouting = MISROUTING_ERRORS.includes(other.error) || other.code === 'stale-leader'
+      return (isMisrouting || isSearch) && nodes.some((node) => mayDependOn(model, other, node))
+    },
   }
 }
 
@@ -75,6 +95,8 @@ function findOffline({ partitions }: ClusterModel): Offline[] {
   return periods
 }
 
+const COORDINATOR_TOPICS = ['__consumer_offsets', '__transaction_state', '__share_group_state']
+
 function describeOffline({ list }: ClusterModel, all: readonly Offline[]): RuleResult {
   const longest = maxBy(all, offlineFor)
   const { partition, time, source } = longest.loss
@@ -87,6 +109,8 @@ function describeOffline({ list }: ClusterModel, all: readonly Offline[]): RuleR
     ? `${names.length > 1 ? 'have' : 'has'} had no leader since ${formatTime(time)}`
     : `had no leader for ${formatDuration(offlineFor(longest))}`
   const { election } = longest
+  const targets = all.map(({ loss }) => loss.partition)
+  const isOfCoordinators = COORDINATOR_TOPICS.includes(partition.topic.name)
   const past = isLong ? 'delayed' : 'recovered'
   return {
     severity: isLong || isOpen ? 'warning' : 'info',
@@ -108,8 +132,10 @@ function describeOffline({ list }: ClusterModel, all: readonly Offline[]): RuleR
     ],
     frames: [source.frame],
     path: fieldPath(list, source),
+    targets,
     explains: (other) =>
-      isBrokerSymptom(other) &&
+      isBrokerSymptom(other, start - EFFECT_MARGIN_MICROS) &&
+      (other.scope.touches(targets) || (isOfCoordinators && other.scope.groups.length > 0)) &&
       !hasCode(other, 'consumer-lag', 'open-transaction') &&
       isWithinMargin(other, start - EFFECT_MARGIN_MICROS, end),
   }

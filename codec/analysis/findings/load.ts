@@ -7,10 +7,9 @@ import { fieldPath, type FieldRef } from '../model/observed.ts'
 import type { Client, Session } from '../model/parties.ts'
 import { Samples } from '../model/samples.ts'
 import type { FindingVerdict, RuleResult } from './finding-log.ts'
-import { groupBy, LONG_DELAY_MICROS, maxBy, type FindingRule, sumOf, unique } from './rule.ts'
+import { type FindingRule, groupBy, isStormAfter, LONG_DELAY_MICROS, maxBy, overlaps, sumOf, unique } from './rule.ts'
 import { hasSetting, settingOf } from './settings.ts'
 import { type Claim, inFrame, openingOf, step } from './evidence.ts'
-import { hasCode } from './codes.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { hashOf } from '../../conversation/names.ts'
 import { forEachKey } from '../../records/walk-records.ts'
@@ -207,8 +206,10 @@ function describeChurn(
     frames,
     count: Math.round(producers),
     path,
-    explains: (other, { party }) =>
-      hasCode(other, 'small-batches', 'request-storm') && applicationOf(party) === applicationOf(clients[0]!),
+    explains: (other, self) =>
+      (other.code === 'small-batches' || isStormAfter(other, self.start)) &&
+      applicationOf(other.session.party) === applicationOf(clients[0]!) &&
+      overlaps(other, self),
   }
 }
 

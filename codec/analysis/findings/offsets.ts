@@ -1,11 +1,10 @@
-/** A consumer reads each offset once, and commits what it has read. These read records again, skip them, or commit too far. */
+/** A consumer reads each offset once, and commits what it has read. These read records again, or commit too far. */
 import { ERROR } from '../../catalog/api-keys.ts'
-import { formatCount, formatDuration, formatNames, formatNumber } from '../../bytes/quantities.ts'
+import { formatCount, formatDuration } from '../../bytes/quantities.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { fieldPath } from '../model/observed.ts'
-import type { Partition, Topic } from '../model/partitions.ts'
-import type { EarlyCommit, OffsetSkip, Reader, Rewind } from '../model/readers.ts'
-import type { Sight } from '../model/sight.ts'
+import type { Topic } from '../model/partitions.ts'
+import type { EarlyCommit, Reader, Rewind } from '../model/readers.ts'
 import { type Claim, endsOf, inFrame, step } from './evidence.ts'
 import type { Finding, RuleResult } from './finding-log.ts'
 import {
@@ -13,15 +12,15 @@ import {
   type FindingRule,
   formatTimes,
   groupBy,
+  isOnSameRead,
   lengthOf,
   LONG_DELAY_MICROS,
   LONG_RECOVERY_MICROS,
   maxBy,
-  sumOf,
+  overlaps,
 } from './rule.ts'
-import { adviseFor, adviseToReadFromStart } from './settings.ts'
 
-const isOutOfRange = ({ error }: Finding): boolean => error === ERROR.OFFSET_OUT_OF_RANGE
+export const isOutOfRange = ({ error }: Finding): boolean => error === ERROR.OFFSET_OUT_OF_RANGE
 
 const andMore = (count: number): string =>
   count > 1 ? ` The same holds for ${formatCount(count - 1, 'more partition')}.` : ''
@@ -33,7 +32,7 @@ const MIN_RESTARTS = 2
 interface Repetition {
   readonly reader: Reader
   readonly rewind: Rewind
-  readonly kind: 'reset' | 'uncommitted' | 'stuck' | 'passed'
+  readonly kind: 'reset' | 'uncommitted' | 'stuck' | 'passed' | 'restoring'
 }
 
 function judgeRewind(
@@ -50,8 +49,8 @@ function judgeRewind(
   return hasPassed ? 'passed' : 'stuck'
 }
 
-/** A group that commits other topics reads this one from the start on purpose, as each new member does with a changelog. */
-function isRestoring({ partitions }: ClusterModel, { partition, progress, rewind }: Reader): boolean {
+/** A group that commits other topics may read this one from the start on purpose, as each new member does with a changelog. */
+function mayBeRestoring({ partitions }: ClusterModel, { partition, progress, rewind }: Reader): boolean {
   const hasCommits = (topic: Topic): boolean =>
     [...topic.partitions.values()].some(({ groups }) => (groups?.get(progress.group ?? '')?.committed.value ?? -1) >= 0)
   return rewind!.restarts > 0 && !hasCommits(partition.topic) && partitions.topics.some(hasCommits)
@@ -64,7 +63,8 @@ export const readAgain: FindingRule = ({ model }) => ({
       const kind = reader.rewind && judgeRewind(reader, reader.rewind)
       // The offsets of a topic that was created again are those of other records.
       if (kind === 'reset' && renewed.has(reader.partition.topic)) return []
-      if (kind && kind !== 'reset' && isRestoring(model, reader)) return []
+      if (kind && kind !== 'reset' && mayBeRestoring(model, reader))
+        return reader.rewind!.restarts < MIN_RESTARTS ? [] : { reader, rewind: reader.rewind!, kind: 'restoring' }
       return kind ? { reader, rewind: reader.rewind!, kind } : []
     })
     // Members that replace each other share a rewind.
@@ -110,6 +110,7 @@ function describeOverlaps({ list }: ClusterModel, all: readonly Omit<Repetition,
     ],
     frames: all.map((one) => one.rewind.source.frame).sort((a, b) => a - b),
     path: fieldPath(list, rewind.source),
+    targets: all.map((one) => one.reader.partition),
   }
 }
 
@@ -146,6 +147,11 @@ function wordRepetition(model: ClusterModel, repetition: Repetition): [what: str
     return [
       `${client.name} reads ${partition.name} again from offset ${offset}: offset ${delivered} was out of range.`,
       'The log was likely truncated, or the topic created again.',
+    ]
+  if (kind === 'restoring')
+    return [
+      `${client.name} read the same records again ${formatTimes(restarts)} after a restart, from ${location}: group ${progress.group ?? ''} has committed offsets only for other topics.`,
+      'That is normal for a cache or a changelog. Otherwise, check whether it crashes on one of them, and commit after processing.',
     ]
   if (kind === 'uncommitted') {
     return [
@@ -189,9 +195,10 @@ function describeRepetition(model: ClusterModel, all: readonly Repetition[]): Ru
     passed: isBrief ? 'recovered' : 'delayed',
     reset: 'duplicated',
     uncommitted: 'duplicated',
+    restoring: 'duplicated',
   } as const
   return {
-    severity: isBrief ? 'info' : 'warning',
+    severity: isBrief || kind === 'restoring' ? 'info' : 'warning',
     outcome: outcomes[kind],
     client: client.name,
     subject: { kind: 'partition', name: partition.name },
@@ -213,130 +220,14 @@ function describeRepetition(model: ClusterModel, all: readonly Repetition[]): Ru
     frames: frames.list(),
     count: frames.count,
     path: fieldPath(model.list, source),
-    explains(other) {
-      if (other.client !== client.name) return false
-      if (other.code === 'consumer-lag') return true
-      if (kind === 'reset') return isOutOfRange(other)
+    targets: all.map((one) => one.reader.partition),
+    explains(other, self) {
+      if (other.client !== client.name || kind === 'restoring') return false
+      if (other.code === 'consumer-lag') return !isBrief && isOnSameRead(other, self)
+      if (kind === 'reset') return isOutOfRange(other) && isOnSameRead(other, self)
       const isCause = kind === 'uncommitted' || (kind === 'stuck' && findStuckCause(worst) !== 'rebalance')
-      return isCause && other.code === 'rebalance-loop'
+      return isCause && other.code === 'rebalance-loop' && other.scope.sharesGroup(self.scope) && overlaps(other, self)
     },
-  }
-}
-
-interface Skip extends Omit<OffsetSkip, 'reason'> {
-  readonly reason: OffsetSkip['reason'] | 'new-partition' | 'new-group'
-  readonly reader: Reader
-}
-
-export const offsetsSkipped: FindingRule = ({ model }) => ({
-  review: (sight) =>
-    byClientAndTopic(
-      [...model.reads].flatMap((reader) => [
-        ...judgeSkips(model, sight, reader),
-        ...judgeNewPartition(model, sight, reader),
-      ]),
-    )
-      .flatMap((all) => groupBy(all, ({ reason }) => reason))
-      .map((all) => describeSkips(model, all)),
-})
-
-/** The members of a new group join within this time. */
-const GROUP_START_MICROS = 10e6
-
-/** A group that starts at the end does so again in each rebalance before its first commit. It merely starts later. */
-function isGroupStarting({ list, groups }: ClusterModel, { partition, progress }: Reader, skip: OffsetSkip): boolean {
-  const first = firstFetchOf(partition, progress.group)
-  const isEarly = first >= list.first && first < skip.lookup && skip.end - list.time(first) < GROUP_START_MICROS
-  const hasNoRestart = groups.all
-    .get(progress.group ?? '')
-    ?.members.every(
-      ({ departure, session }) => ((departure ?? session?.connection.closed)?.time ?? Infinity) > skip.end,
-    )
-  return skip.reason === 'no-commit' && isEarly && hasNoRestart === true && progress.lastCommit > skip.end
-}
-
-function judgeSkips(model: ClusterModel, sight: Sight, reader: Reader): Skip[] {
-  const { skips = [], partition, client } = reader
-  // Without a commit, what any member of the group has received counts.
-  const isSeen = ({ reason, since, end }: OffsetSkip): boolean =>
-    reason === 'no-commit' ? sight.sawAll(since, end) : sight.sawAllOf(client, since, end)
-  return skips.filter(isSeen).flatMap((skip): Skip | [] => {
-    if (isGroupStarting(model, reader, skip)) return { ...skip, reader, reason: 'new-group' }
-    // sarama compares its offset with ListOffsets, and so never gets OFFSET_OUT_OF_RANGE.
-    const isSeek = skip.reason === 'start' && skip.from >= (partition.logStartOffset.value ?? 0)
-    const reason = isSeek ? 'seek' : skip.reason
-    // A log that omits the records does not show how far a consumer has come.
-    return reason === 'seek' && model.list.withoutRecords.size > 0 ? [] : { ...skip, reader, reason }
-  })
-}
-
-/** A group's first Fetch request for a partition; Infinity without one. */
-const firstFetchOf = ({ readers }: Partition, group: string | undefined): number =>
-  [...(readers?.values() ?? [])]
-    .flat()
-    .filter(({ progress }) => progress.group === group)
-    .reduce((first, { fetching }) => Math.min(first, fetching.start?.source.frame ?? Infinity), Infinity)
-
-/** A new group starts at the end on purpose. One that was already reading the topic is owed all of a new partition. */
-function judgeNewPartition({ list }: ClusterModel, sight: Sight, reader: Reader): Skip[] {
-  const { partition, progress, fetching } = reader
-  const { addition: before, topic } = partition
-  if (!before || before.frame < list.first || !fetching.start) return []
-  const { offset: to, committed, listed, source } = fetching.start
-  if (committed?.value !== -1 || listed?.of !== 'end' || listed.offset !== to || to === 0) return []
-  const wasReading = [...topic.partitions.values()].some((one) => firstFetchOf(one, progress.group) < before.frame)
-  const [since, end] = [list.time(before.frame), list.time(source.frame)]
-  if (!wasReading || firstFetchOf(partition, progress.group) < source.frame || !sight.sawAll(since, end)) return []
-  return [
-    { reader, reason: 'new-partition', from: 0, to, start: end, end, source, before, since, lookup: committed.frame },
-  ]
-}
-
-const DELETED =
-  "Records were deleted before it read them. Unless a tool deleted them, raise the topic's retention.ms or retention.bytes."
-const SKIP_REASONS: Readonly<Record<Skip['reason'], string>> = {
-  'out-of-range': 'after OFFSET_OUT_OF_RANGE',
-  start: 'because its committed offset is before the start of the log',
-  'no-commit': 'because it started again without a committed offset',
-  'new-partition': 'because the partition is new, and it started at its end',
-  'new-group': 'because its group rebalanced before its first commit',
-  seek: 'likely by a seek',
-}
-
-function describeSkips({ list }: ClusterModel, all: readonly Skip[]): RuleResult {
-  const { reader, from, to, reason, source, before } = all[0]!
-  const { client, partition } = reader
-  const logStart = partition.logStartOffset.at()
-  const wasDeleted =
-    (reason === 'out-of-range' || reason === 'start') && logStart !== undefined && from < logStart.value
-  const why = SKIP_REASONS[reason]
-  const lacksCommit = reason === 'no-commit' || reason === 'new-partition'
-  const prevention = reason === 'no-commit' ? 'commit after processing' : adviseToReadFromStart(client)
-  // A reset to the latest offset also skips the records that are still there.
-  const rest =
-    wasDeleted && to > logStart.value ? ` Those from ${logStart.value} on are still there: check {offsetReset}.` : ''
-  const firsts = groupBy(all, (one) => one.reader.partition.name).map((own) => maxBy(own, (one) => -one.from))
-  const targets = firsts.map((one) => `${one.reader.partition.name} to offset ${one.from}`).join(', ')
-  const reset = `To read them, stop the group and reset only ${targets}. Later records there are then read again.`
-  const recovery = lacksCommit ? `${reset} In future, ${prevention}.` : ''
-  const total = formatNumber(sumOf(all, (one) => one.to - one.from))
-  return {
-    severity: reason === 'seek' || reason === 'new-group' ? 'info' : 'error',
-    outcome: 'lost',
-    subject: { kind: 'partition', name: partition.name },
-    what: `${client.name} skipped ${formatCount(to - from, 'offset')} of ${partition.name}, from ${from} to ${to}, ${why}.${all.length > 1 ? ` In all it skipped ${total} of ${formatNames(firsts.map((one) => one.reader.partition.name))}.` : ''}`,
-    advice: wasDeleted ? adviseFor(client, DELETED + rest) : recovery,
-    evidence: [
-      reason === 'new-partition'
-        ? step('The partition is new', `${partition.name} appears while the group reads its topic.`, before)
-        : step("The consumer's position", `The next offset to read from ${partition.name} is ${from}.`, before),
-      wasDeleted && step('The start of the log', `The log starts at offset ${logStart.value}.`, logStart),
-      lacksCommit && step('No offset is committed', 'Its group has no committed offset.', inFrame(all[0]!.lookup)),
-      step('The consumer skips ahead', `${client.name} fetches offset ${to}.`, source),
-    ],
-    frames: all.map((one) => one.source.frame),
-    path: fieldPath(list, source),
-    explains: (other) => reason === 'out-of-range' && other.client === client.name && isOutOfRange(other),
   }
 }
 
@@ -377,6 +268,7 @@ function describeOverreach({ list }: ClusterModel, all: readonly Overreach[]): R
         delivery,
       ),
     ],
+    targets: all.map((one) => one.reader.partition),
     frames: all.map((one) => one.commit.source.frame),
     path: fieldPath(list, source),
   }

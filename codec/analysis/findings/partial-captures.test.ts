@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { encodeRecords } from '../../index.ts'
 import { type Body, Scene } from '../../testdata/scene.ts'
 import {
+  ALL_TOPICS,
   fetchCommitted,
   commit,
   fetch,
@@ -70,9 +71,9 @@ describe('a broker that died before the capture', () => {
   it('has no wrong address if Metadata drops it', () => {
     const scene = new Scene()
     const link = scene.connect()
-    link.call(0, 'Metadata v9', {}, metadata(1))
+    link.call(0, 'Metadata v9', ALL_TOPICS, metadata(1))
     scene.connect('', 2, 50).refuse()
-    link.call(2000, 'Metadata v9', {}, only(1, { leaderId: 1 }))
+    link.call(2000, 'Metadata v9', ALL_TOPICS, only(1, { leaderId: 1 }))
     expect(causesOf(scene)).toEqual(['error broker-down'])
     expect(firstMessage(scene)).toMatch(/^Broker 2 .* is down.* Check its log/)
   })
@@ -80,9 +81,9 @@ describe('a broker that died before the capture', () => {
   it('explains a partition whose leader was never seen', () => {
     const scene = new Scene()
     const link = scene.connect()
-    link.call(0, 'Metadata v9', {}, { ...metadata(1), topics: [] })
+    link.call(0, 'Metadata v9', ALL_TOPICS, { ...metadata(1), topics: [] })
     scene.connect('', 2, 50).refuse()
-    link.call(2000, 'Metadata v9', {}, only(1, { leaderId: -1, replicaNodes: [2] }))
+    link.call(2000, 'Metadata v9', ALL_TOPICS, only(1, { errorCode: 5, leaderId: -1, replicaNodes: [2] }))
     expect(causesOf(scene)).toEqual(['error broker-down'])
     expect(firstMessage(scene)).toContain('No leader was left for a-0')
   })
@@ -94,8 +95,8 @@ it.each([
 ])('takes a close for a crash if writes to the others then wait (%i ms)', (ms, expected) => {
   const scene = new Scene()
   const [first, second] = [scene.connect(), scene.connect('reader', 2)]
-  first.call(0, 'Metadata v9', {}, metadata(1))
-  second.call(0, 'Metadata v9', {}, metadata(1))
+  first.call(0, 'Metadata v9', ALL_TOPICS, metadata(1))
+  second.call(0, 'Metadata v9', ALL_TOPICS, metadata(1))
   second.send(900, 'Fetch v11', { maxWaitMs: 500 })
   second.close(1000, 'broker')
   first.send(1100, 'Produce v9', produce(ten))(1100 + ms, produced(0))
@@ -141,15 +142,15 @@ describe('a stall', () => {
   it('of writes, commits and heartbeats is one finding, which blames no coordinator', () => {
     const scene = new Scene()
     const links = [scene.connect(), scene.connect('reader', 2), scene.connect('other', 2)]
-    for (const link of links) link.call(0, 'Metadata v9', {}, metadata(1))
+    for (const link of links) link.call(0, 'Metadata v9', ALL_TOPICS, metadata(1))
     const responses = [
       links[0]!.send(10, 'Produce v9', produce(ten)),
       links[1]!.send(20, 'OffsetCommit v8', { groupId: 'g' }),
       links[2]!.send(30, 'Heartbeat v3', { groupId: 'g' }),
     ]
-    for (const respond of responses) respond(5000)
+    for (const [i, respond] of responses.entries()) respond(5000, i === 0 ? produced(0) : {})
     const { topics } = only(1, { leaderId: 1, replicaNodes: [1, 3], isrNodes: [1] })
-    links[0]!.call(5100, 'Metadata v9', {}, { ...metadata(1), topics: topics! })
+    links[0]!.call(5100, 'Metadata v9', ALL_TOPICS, { ...metadata(1), topics: topics! })
     expect(scene.findings()).toEqual(['warning slow-replication'])
     expect(firstMessage(scene)).toContain('broker 3 was not in the ISR of a-0')
   })
@@ -166,8 +167,8 @@ describe('a stall', () => {
   it('blames no follower if the topic has none', () => {
     const scene = new Scene()
     const link = scene.connect()
-    link.call(0, 'Metadata v9', {}, only(1, { leaderId: 1, replicaNodes: [1] }))
-    link.send(10, 'Produce v9', produce(ten))(5000)
+    link.call(0, 'Metadata v9', ALL_TOPICS, only(1, { leaderId: 1, replicaNodes: [1], isrNodes: [1] }))
+    link.send(10, 'Produce v9', produce(ten))(5000, produced(0))
     expect(scene.findings()).toEqual(['warning slow-broker'])
   })
 })
@@ -188,9 +189,9 @@ it('tells compressed batches apart that are resent together', async () => {
 it('says what an orderly stop has duplicated', () => {
   const scene = new Scene()
   const [first, second] = [scene.connect(), scene.connect('shop', 2)]
-  first.call(0, 'Metadata v9', {}, metadata(2))
+  first.call(0, 'Metadata v9', ALL_TOPICS, metadata(2))
   second.call(10, 'Produce v9', produce(ten), produced(-1, 6))
-  first.call(20, 'Metadata v9', {}, metadata(1))
+  first.call(20, 'Metadata v9', ALL_TOPICS, metadata(1))
   first.call(30, 'Produce v9', produce(ten), produced(10))
   const reader = scene.connect('reader')
   fetch(reader, 40, 0, 20)

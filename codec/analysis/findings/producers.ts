@@ -11,7 +11,16 @@ import { isDeduplicated, isOutcomeUnknown, type Resend, type Write } from '../mo
 import { hasCode } from './codes.ts'
 import { closeOf, endsOf, inFrame, step } from './evidence.ts'
 import type { Finding, FindingVerdict, RuleResult } from './finding-log.ts'
-import { type FindingRule, groupBy, isWithinMargin, maxBy, type RuleContext, sumOf, unique } from './rule.ts'
+import {
+  EFFECT_MARGIN_MICROS,
+  type FindingRule,
+  groupBy,
+  isWithinMargin,
+  maxBy,
+  type RuleContext,
+  sumOf,
+  unique,
+} from './rule.ts'
 import { adviseFor, adviseIdempotence, adviseToAwaitAll } from './settings.ts'
 
 const ACKS_ALL = -1
@@ -116,8 +125,11 @@ function describeTruncation({ list, parties }: ClusterModel, all: readonly Trunc
     ],
     frames: [after.frame],
     path: fieldPath(list, after),
-    explains: (other) =>
-      other.subject.name === partition.name ? hasCode(other, 'read-again', 'stale-leader') : isLeaderError(other),
+    targets: [partition],
+    explains: (other, self) =>
+      other.scope.touches([partition]) &&
+      other.start >= self.start - EFFECT_MARGIN_MICROS &&
+      (hasCode(other, 'read-again', 'stale-leader') || isLeaderError(other)),
   }
 }
 
@@ -246,10 +258,12 @@ function describeDuplicates({ list, brokers }: ClusterModel, all: readonly Dupli
     ),
     count: own.length,
     path: fieldPath(list, batchOf(doubtful)),
-    explains: (other) =>
-      certainty !== 'possible' &&
-      isWithinMargin(other, start, end) &&
-      (hasCode(other, 'slow-broker', 'slow-replication', 'slow-request') ||
-        (other.client === party.name && isOwnFailure(other))),
+    targets: all.map((one) => one.doubtful.partition),
+    explains(other, { scope }) {
+      if (certainty === 'possible' || !isWithinMargin(other, start, end)) return false
+      const isOnItsTopic = other.scope.touches(scope.topics)
+      if (hasCode(other, 'slow-broker', 'slow-replication', 'slow-request')) return isOnItsTopic
+      return other.client === party.name && isOwnFailure(other) && (isOnItsTopic || other.error === undefined)
+    },
   }
 }

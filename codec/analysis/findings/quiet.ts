@@ -102,6 +102,7 @@ function describeEmptyStart({ list }: ClusterModel, start: Start): RuleResult {
     severity: 'info',
     outcome: 'open',
     subject: { kind: 'topic', name: partition.topic.name },
+    targets: readers.map((one) => one.partition),
     end: list.time(last),
     what: `${client.name} gets no records: it ${formatStart(start)}. The ${before} before that stay unread, and no new record has arrived.`,
     advice: lacksCommit ? `To read them, ${remedy}.` : '',
@@ -171,8 +172,6 @@ function describeHeld(client: Client, held: HeldFetches): RuleResult {
     frames: [request],
     count,
     path: 'body.MinBytes',
-    explains: (other) =>
-      other.code === 'consumer-lag' && other.client === client.name && other.end - other.start < 2000 * maxWaitMs,
   }
 }
 

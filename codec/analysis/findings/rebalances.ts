@@ -181,7 +181,7 @@ function describeHeld(group: Group, all: readonly HeldRebalance[]): RuleResult {
         : [wait, cause],
     frames: [longest, ...all.filter((one) => one !== longest)].map((one) => one.first),
     path: 'header',
-    explains: (other, { party }) =>
-      party.group === group.name && other.code === 'consumer-lag' && isWithinMargin(other, start, end),
+    explains: (other) =>
+      other.scope.groups.includes(group.name) && other.code === 'consumer-lag' && isWithinMargin(other, start, end),
   }
 }

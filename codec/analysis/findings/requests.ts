@@ -2,95 +2,39 @@
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
 import { getApi } from '../../catalog/apis.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
-import { decodeListedFrame } from '../../conversation/message-body.ts'
 import { formatDuration } from '../../bytes/quantities.ts'
-import { formatProblem } from '../../layout/format-problem.ts'
-import { isBroken } from '../../layout/problem.ts'
 import { inRange } from '../../schema/versions.ts'
-import type { Session } from '../model/parties.ts'
+import { traitsOf } from '../api-traits.ts'
+import type { Listener, Session } from '../model/parties.ts'
+import { usualError } from '../usual-errors.ts'
 import { locateError } from './error-text.ts'
-import { failureDraft, isWithinMargin, type FindingRule, type SeenFrame } from './rule.ts'
+import type { ScopedFinding } from './finding-log.ts'
+import { failureDraft, type FindingRule, isStormAfter, isWithinMargin } from './rule.ts'
 import { hasSetting, settingOf } from './settings.ts'
-import { closeOf, endsOf, inFrame, openingOf, step } from './evidence.ts'
-import { findFatalSubscriptions } from './assignments.ts'
+import { closeOf, endsOf, inFrame, step } from './evidence.ts'
 
 export const titleOf = (list: FrameList, frame: number): string =>
   `${apiName(list.apiKey(frame))} v${String(list.version(frame))}`
 
-export const malformedFrame: FindingRule = ({ list, model, listenerOf, report }) => {
-  const { parties } = model
-  const lastMalformed = new WeakMap<Session, number>()
-  /** A side that cannot parse a frame normally closes the connection. */
-  const isTolerated = (frame: number): boolean =>
-    list.isResponse(frame) ? parties.sessionOf(list.connection(frame)).lastRequest > frame : list.partner(frame) >= 0
-  const check = (frame: SeenFrame): void => {
-    if (!frame.details.isMalformed) return
-    const { session, index } = frame
-    const isResponse = list.isResponse(index)
-    const title = `${titleOf(list, index)} ${isResponse ? 'response' : 'request'}`
-    if (!isResponse) lastMalformed.set(session, index)
-    report(frame, title, () => {
-      const layout = decodeListedFrame(frame)
-      const problem = layout.problems.find(({ severity }) => isBroken(severity))
-      const what = `${session.client} ${isResponse ? 'received' : 'sent'} a malformed ${title}.${problem ? ` ${formatProblem(problem).replace(/\. .*/, '.')}` : ''}`
-      // A field that could not be read has no row. Its bytes do.
-      const row = problem ? layout.at(Math.min(problem.start, layout.end(0) - 1)) : -1
-      const isRead = problem !== undefined && layout.row(problem.path) >= 0
-      const evidence = [
-        step('A frame is malformed', what, inFrame(index, isRead ? problem.path : row >= 0 && layout.path(row))),
-      ]
-      return {
-        path: problem?.path,
-        judge: (frames) =>
-          frames.every(isTolerated) || (isResponse && problem?.code === 'trailing-bytes')
-            ? {
-                severity: 'info',
-                outcome: 'recovered',
-                what,
-                evidence,
-                advice: isResponse ? 'The client likely tolerates it.' : 'The broker responded anyway.',
-              }
-            : {
-                severity: 'error',
-                outcome: 'failed',
-                what,
-                evidence,
-                advice: `Correct or upgrade the ${isResponse ? 'broker or proxy' : 'client'}; decoding the frame shows the likely fix.`,
-              },
-      }
-    })
-  }
-  return {
-    review: (sight) => findFatalSubscriptions(model, sight),
-    request: check,
-    response: check,
-    close(session) {
-      if (session.connection.protocol !== 'other' || session.listener.lastResponse === -Infinity)
-        return session.pending >= 0 && (lastMalformed.get(session) ?? -1) >= parties.oldestPending(session)
-      return report({ session, index: -1 }, session.broker, () =>
-        failureDraft({
-          what: () =>
-            `A client at ${session.host} sent bytes that are not a Kafka request, and ${listenerOf(session)} closed the connection.`,
-          advice:
-            'Check for an HTTP client or health check on this port. A request starts with its size as a big-endian int32.',
-          evidence: [
-            step(
-              'This is not Kafka',
-              'A connection carries another protocol, and the broker closes it.',
-              openingOf(session),
-              closeOf(session),
-            ),
-          ],
-        }),
-      )
-    },
-  }
+/** Whether Kafka 4 no longer has this version, or its whole API. */
+function isBeforeKafka4(apiKey: number, version: number): boolean {
+  const api = getApi(apiKey)
+  return api !== undefined && version < (api.brokerVersions?.lo ?? Infinity)
 }
 
+const isRepeatOf = (other: ScopedFinding, self: ScopedFinding): boolean =>
+  other.client === self.client &&
+  other.scope.sharesApi(self.scope) &&
+  (other.error === ERROR.UNSUPPORTED_VERSION || isStormAfter(other, self.start))
+
 export const unsupportedVersion: FindingRule = ({ list, model: { parties }, report }) => {
+  /** By listener and API key: the versions that it has responded to. */
+  const served = new WeakMap<Listener, Set<number>[]>()
   const found = (session: Session, index: number, evidence: string, path = 'header.apiVersion'): true =>
     report({ session, index }, titleOf(list, index), () =>
       failureDraft({
+        // An error code leaves the connection open.
+        ...(list.isResponse(index) && { explains: isRepeatOf }),
         what: () => `${session.client} sends ${titleOf(list, index)}, ${evidence}`,
         advice: `Upgrade the older side${hasSetting(session.party, 'apiVersion') ? `, or change ${settingOf(session.party, 'apiVersion')}` : ', and let the client negotiate versions'}.`,
         evidence: [
@@ -108,10 +52,16 @@ export const unsupportedVersion: FindingRule = ({ list, model: { parties }, repo
     )
   /** Undefined if the broker should support the request. */
   const objection = ({ listener }: Session, apiKey: number, version: number): string | undefined => {
+    const versions = served.get(listener) ?? []
+    if (versions[apiKey]?.has(version)) return undefined
     const offered = listener.versions?.find((one) => one.apiKey === apiKey)
     if (listener.versions && !offered) return 'an API that the broker does not support'
     if (offered && (version < offered.minVersion || version > offered.maxVersion))
       return `but the broker supports only v${String(offered.minVersion)} to v${String(offered.maxVersion)}`
+    // The rest assumes Kafka 4, which neither serves removed versions nor has a controller with ZooKeeper.
+    const isOlder = versions.some((all, key) => [...all].some((one) => isBeforeKafka4(key, one)))
+    const isFromOlderNode = traitsOf(apiKey).isFromNode === true && isBeforeKafka4(apiKey, version)
+    if (isOlder || isFromOlderNode) return undefined
     const current = getApi(apiKey)?.brokerVersions ?? null
     // Kafka 4 rejects Produce v0 to v2 but still announces them, because librdkafka looks for them (KAFKA-18659).
     const isRemoved = apiKey === API.Produce && version < 3 && (offered?.maxVersion ?? Infinity) >= 12
@@ -120,8 +70,14 @@ export const unsupportedVersion: FindingRule = ({ list, model: { parties }, repo
     return offered || inRange(current, version) ? undefined : 'which the broker likely does not support'
   }
   return {
+    response({ session: { listener }, apiKey, index }) {
+      let byApi = served.get(listener)
+      if (!byApi) served.set(listener, (byApi = []))
+      const versions = (byApi[apiKey] ??= new Set())
+      versions.add(list.version(index))
+    },
     error(frame, { code, name }) {
-      if (code !== ERROR.UNSUPPORTED_VERSION || frame.apiKey === API.ApiVersions) return false
+      if (code !== ERROR.UNSUPPORTED_VERSION || usualError(frame.apiKey, code) !== undefined) return false
       const { path, quote } = locateError(frame, code)
       return found(frame.session, frame.index, `which the broker rejects with ${name}.${quote}`, path)
     },
@@ -164,6 +120,7 @@ export const throttled: FindingRule = ({ list, factsOf, report }) => ({
         ],
         explains: (other) =>
           other.code === 'consumer-lag' &&
+          apiKey !== API.Produce &&
           other.client === session.client &&
           isWithinMargin(other, list.time(frames[0]!), list.time(frames.at(-1)!)),
       }),

@@ -54,10 +54,17 @@ export const retries: FindingRule = ({ model, report }) => {
       resendsByClient.set(client, resends)
       for (const { resend } of asked?.writes ?? []) if (resend?.attempts.length === 2) pushBounded(resends, resend)
       const series = { client, apiKey, error, resends: apiKey === API.Produce ? resends : [] }
-      report(frame, `${apiKey} ${error?.name ?? ''}`, () => ({
-        path: apiKey === API.Produce ? 'body.TopicData[0].PartitionData[0].Records' : undefined,
-        judge: (frames, sight) => describeRetries(model, series, judgeRetries(model, sight, series, frames), frames),
-      }))
+      report(frame, `${apiKey} ${error?.name ?? ''}`, () => {
+        // The request also names partitions that have not failed.
+        const failed = error ? model.failures.listFailing(client, apiKey).filter(Boolean) : []
+        return {
+          path: apiKey === API.Produce ? 'body.TopicData[0].PartitionData[0].Records' : undefined,
+          judge: (frames, sight) => ({
+            ...describeRetries(model, series, judgeRetries(model, sight, series, frames), frames),
+            targets: failed.length > 0 ? failed : undefined,
+          }),
+        }
+      })
     },
   }
 }

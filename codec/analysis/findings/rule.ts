@@ -5,13 +5,14 @@
 import { ERROR } from '../../catalog/api-keys.ts'
 import { formatNumber } from '../../bytes/quantities.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
+import { traitsOf } from '../api-traits.ts'
 import type { FrameError, FrameFacts } from '../facts/frame-facts.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Session } from '../model/parties.ts'
 import type { SeenFrame } from '../model/seen-frame.ts'
 import type { ConversationNotes } from '../notes.ts'
 import type { OpenedBatch } from '../facts/frame-details.ts'
-import type { FindingDraft, Finding, RuleResult } from './finding-log.ts'
+import type { FindingDraft, Finding, FindingVerdict, RuleResult, ScopedFinding } from './finding-log.ts'
 import type { Reader } from '../model/readers.ts'
 import { isRetriable } from '../model/retries.ts'
 import type { Sight } from '../model/sight.ts'
@@ -67,18 +68,48 @@ export const LONG_RECOVERY_MICROS = 5e6
 /** The longest time between a cause and a finding that is reported as its effect. */
 export const EFFECT_MARGIN_MICROS = 5e6
 
-/** Whether a client gets this finding when its connections keep failing. */
-export const isReconnectSymptom = (finding: Finding): boolean =>
-  hasCode(finding, 'closed-by-broker', 'retries', 'producer-churn', 'request-storm')
+/** A storm is measured in whole seconds, so it can seem to begin this long before its cause. */
+const STORM_LEAD_MICROS = 1e6
 
-/** Whether a failing broker can cause this finding in its clients. */
-export function isBrokerSymptom(finding: Finding): boolean {
-  const { code, error } = finding
-  if (code === 'error-response') return isRetriable(error!) || error === ERROR.OUT_OF_ORDER_SEQUENCE_NUMBER
+/** Whether it is a storm that a failure at `time` can have set off: its client looks for a broker, or retries. */
+export const isStormAfter = ({ code, start, scope }: ScopedFinding, time: number): boolean =>
+  code === 'request-storm' && start >= time - STORM_LEAD_MICROS && (scope.isLookup || scope.isFailing)
+
+/** Whether a client gets this finding because `cause` keeps failing its connections. */
+export function isReconnectSymptom(finding: ScopedFinding, cause: Finding): boolean {
+  if (finding.client !== cause.client || !isWithinMargin(finding, cause.start, cause.end)) return false
+  if (finding.code === 'retries') return finding.error === undefined
+  return hasCode(finding, 'closed-by-broker', 'producer-churn') || isStormAfter(finding, cause.start)
+}
+
+/** Whether a broker that fails at `time` can cause a finding of this kind in its clients. */
+export function isBrokerSymptom(finding: ScopedFinding, time: number): boolean {
+  const { error, scope } = finding
+  // A broker that restarts can lack a topic for a moment. One that never had a partition is missing for another reason.
+  if (error === ERROR.UNKNOWN_TOPIC_OR_PARTITION) return scope.partitions.length > 0
+  if (error !== undefined) return isRetriable(error) || error === ERROR.OUT_OF_ORDER_SEQUENCE_NUMBER
   return (
     hasCode(finding, 'slow-broker', 'slow-replication', 'slow-request', 'no-response', 'slow-rebalance') ||
     hasCode(finding, 'partition-offline', 'acks0-connection-closed', 'stale-leader', 'session-timed-out') ||
-    hasCode(finding, 'open-transaction', 'consumer-stalled', 'consumer-lag', 'request-storm', 'retries')
+    hasCode(finding, 'open-transaction', 'consumer-stalled', 'consumer-lag', 'retries') ||
+    isStormAfter(finding, time)
+  )
+}
+
+/** False if the finding is at another broker, and about partitions that are known to have no replica on `node`. */
+export function mayDependOn(
+  { brokers }: ClusterModel,
+  { session, scope }: ScopedFinding,
+  node: number | undefined,
+): boolean {
+  if (node === undefined || brokers.nodeAt(session.listener) === node) return true
+  // A coordinator writes to an internal topic, whose replicas clients do not see.
+  const needsCoordinator = scope.apiKeys
+    .map(traitsOf)
+    .some(({ groupProtocol, hasGroupOffsets, concerns }) => groupProtocol ?? hasGroupOffsets ?? concerns)
+  const { partitions } = scope
+  return (
+    needsCoordinator || partitions.length === 0 || partitions.some(({ replicas }) => replicas?.includes(node) ?? true)
   )
 }
 
@@ -89,9 +120,16 @@ interface LastingFailure {
   readonly advice: string
   readonly evidence: Claims
   readonly path?: string | undefined
+  readonly explains?: FindingVerdict['explains']
 }
 
-export const failureDraft = ({ what, advice, evidence, path }: LastingFailure): FindingDraft => ({
+export const failureDraft = ({
+  what,
+  advice,
+  evidence,
+  path,
+  explains = isReconnectSymptom,
+}: LastingFailure): FindingDraft => ({
   path,
   judge: () => ({
     severity: 'error',
@@ -99,7 +137,7 @@ export const failureDraft = ({ what, advice, evidence, path }: LastingFailure): 
     what: what(),
     advice,
     evidence,
-    explains: (other, _, { client }) => other.client === client && isReconnectSymptom(other),
+    explains,
   }),
 })
 
@@ -107,6 +145,14 @@ export const lengthOf = ({ start, end }: Pick<Finding, 'start' | 'end'>): number
 
 export const isWithinMargin = ({ start, end }: Pick<Finding, 'start' | 'end'>, from: number, to: number): boolean =>
   start >= from - EFFECT_MARGIN_MICROS && end <= to + EFFECT_MARGIN_MICROS
+
+/** Whether two findings have a time in common, give or take the margin. */
+export const overlaps = (a: Pick<Finding, 'start' | 'end'>, b: Pick<Finding, 'start' | 'end'>): boolean =>
+  a.end >= b.start - EFFECT_MARGIN_MICROS && a.start <= b.end + EFFECT_MARGIN_MICROS
+
+/** Whether two findings are about one client on one partition, at one time. */
+export const isOnSameRead = (a: ScopedFinding, b: ScopedFinding): boolean =>
+  a.client === b.client && a.scope.touches(b.scope.targets) && overlaps(a, b)
 
 /** `once`, `twice`, `3 times`. */
 export const formatTimes = (count: number): string => ['once', 'twice'][count - 1] ?? `${formatNumber(count)} times`

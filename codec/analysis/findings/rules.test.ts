@@ -3,12 +3,14 @@ import { describe, expect, it } from 'vitest'
 import { encodeRecords } from '../../index.ts'
 import { Scene } from '../../testdata/scene.ts'
 import {
+  ALL_TOPICS,
   fetchCommitted,
   batchOf,
   commit,
   fetch,
   join,
   metadata,
+  NO_RECORDS,
   produce,
   produced,
   ten,
@@ -66,7 +68,7 @@ describe('a producer of many small batches', () => {
   ])('comes after the partition that gets them all (every %i ms)', async (pause, severity) => {
     const scene = new Scene()
     const partitions = times(3).map((partitionIndex) => ({ partitionIndex, leaderId: 1 }))
-    scene.connect().call(0, 'Metadata v9', {}, { ...metadata(1), topics: [{ name: 'a', partitions }] })
+    scene.connect().call(0, 'Metadata v9', ALL_TOPICS, { ...metadata(1), topics: [{ name: 'a', partitions }] })
     await sendAll(scene, pause, 10)
     expect(scene.findings()).toEqual([`${severity} hot-partition`, `${severity} small-batches`])
   })
@@ -108,7 +110,9 @@ describe('skipping', () => {
       {
         severity: 'error',
         outcome: 'lost',
-        message: expect.stringMatching(/skipped 30 offsets of a-0, from 10 to 40.* only a-0 to offset 10\./) as string,
+        message: expect.stringMatching(
+          /skipped 30 offsets of a-0, from 10 to 40.* only a-0 to offset 10\..* to earliest, and commit after processing\.$/,
+        ) as string,
       },
     ])
   })
@@ -131,7 +135,7 @@ it.each([
   const scene = new Scene()
   const link = scene.connect()
   for (const second of times(seconds + 1))
-    fetch(link, 1000 * second, 0, 10, { lastStableOffset: 0n, records: null }, { isolationLevel: 1 })
+    fetch(link, 1000 * second, 0, 10, { lastStableOffset: 0n, records: NO_RECORDS }, { isolationLevel: 1 })
   if (hasEnded) fetch(link, 1000 * seconds + 10, 0, 10, {}, { isolationLevel: 1 })
   expect(scene.findings()).toEqual(expected)
 })
@@ -180,18 +184,18 @@ describe('a broker that refuses connections', () => {
   ])('%s', (_, namedFor, expected) => {
     const scene = new Scene()
     const [first, second] = [scene.connect(), scene.connect('shop', 2)]
-    first.call(0, 'Metadata v9', {}, metadata(2))
+    first.call(0, 'Metadata v9', ALL_TOPICS, metadata(2))
     second.call(10, 'Produce v9', produce(ten), produced(0))
     second.close(1000, 'broker')
     scene.connect('', 2, 1050).refuse()
-    first.call(900 + namedFor, 'Metadata v9', {}, metadata(2))
-    first.call(1100 + namedFor, 'Metadata v9', {}, metadata(1))
+    first.call(900 + namedFor, 'Metadata v9', ALL_TOPICS, metadata(2))
+    first.call(1100 + namedFor, 'Metadata v9', ALL_TOPICS, metadata(1))
     expect(scene.findings().filter((one) => !one.startsWith('effect'))).toEqual(expected)
   })
 
   it('has a wrong address if it has never worked', () => {
     const scene = new Scene()
-    scene.connect().call(0, 'Metadata v9', {}, metadata(2))
+    scene.connect().call(0, 'Metadata v9', ALL_TOPICS, metadata(2))
     scene.connect('', 2, 50).refuse()
     expect(scene.findings()).toEqual(['error advertised-listener-unreachable'])
   })
@@ -202,12 +206,12 @@ it.each([
   ['Fetch v11', { maxWaitMs: 500 }, {}, ['warning slow-broker']],
   ['Produce v9', produce(ten), {}, ['warning slow-replication']],
   ['Produce v9', produce(ten, 1), { throttleTimeMs: 5000 }, ['warning throttled']],
-  ['JoinGroup v5', {}, {}, []],
+  ['JoinGroup v5', { protocols: [{ name: '' }] }, {}, []],
 ])('measures a wait of 5 s for %s against what the protocol allows', (api, body, before, expected) => {
   const scene = new Scene()
   const link = scene.connect()
-  link.call(0, 'Metadata v9', {}, before)
-  link.send(10, api, body)(5010)
+  link.call(0, 'Metadata v9', ALL_TOPICS, before)
+  link.send(10, api, body)(5010, { 'Produce v9': produced(0), 'JoinGroup v5': { memberId: 'm' } }[api])
   expect(scene.findings()).toEqual(expected)
 })
 
@@ -277,10 +281,10 @@ it('gives only the causes that the API can have', () => {
 it('names the partition that a broker takes with it when it stops in order', () => {
   const scene = new Scene()
   const [first, second] = [scene.connect(), scene.connect('shop', 2)]
-  second.call(0, 'Metadata v9', {}, metadata(2))
-  first.call(20_000, 'Metadata v9', {}, metadata(-1))
+  second.call(0, 'Metadata v9', ALL_TOPICS, metadata(2))
+  first.call(20_000, 'Metadata v9', ALL_TOPICS, metadata(-1))
   second.close(21_000, 'broker')
-  first.call(30_000, 'Metadata v9', {}, metadata(-1))
+  first.call(30_000, 'Metadata v9', ALL_TOPICS, metadata(-1))
   expect(scene.summary().findings[0]).toMatchObject({
     code: 'broker-down',
     severity: 'warning',
@@ -292,7 +296,12 @@ it('lets the next owner of a partition repair a commit that came too late', () =
   const scene = new Scene()
   scene
     .connect('old')
-    .call(0, 'OffsetCommit v8', { groupId: 'g' }, { topics: [{ name: 'a', partitions: [{ errorCode: 22 }] }] })
+    .call(
+      0,
+      'OffsetCommit v8',
+      { groupId: 'g', topics: [{ name: 'a', partitions: [{}] }] },
+      { topics: [{ name: 'a', partitions: [{ errorCode: 22 }] }] },
+    )
   expect(scene.findings()).toEqual(['error error-response'])
   commit(scene.connect('new'), 500, 7)
   expect(scene.findings()).toEqual(['info error-response'])
@@ -309,9 +318,9 @@ it.each([
     clusterId: cluster,
     topics: [{ name: 'a', topicId: id.repeat(21) + 'A', partitions: [{ leaderId: 1 }] }],
   })
-  first.call(0, 'Metadata v12', {}, listing('B', 'x'))
+  first.call(0, 'Metadata v12', ALL_TOPICS, listing('B', 'x'))
   first.call(100, 'Produce v9', produce(ten), produced(0))
-  second.call(1000, 'Metadata v12', {}, listing('C', clusterId))
+  second.call(1000, 'Metadata v12', ALL_TOPICS, listing('C', clusterId))
   first.call(1100, 'Produce v9', produce(ten), produced(0))
   expect(scene.findings()).toEqual(expected)
 })

@@ -6,6 +6,7 @@
  * returns a plain value; a second words that value, with its evidence (`evidence.ts`). `earlyCommit` in `offsets.ts` is a
  * short example. A rule about single frames calls `report` from a hook; see `throttled` in `requests.ts`.
  * Ask `Sight` before you rely on something not being there, and give advice only for a cause whose test has passed.
+ * Let `explains` compare scopes (`scope.ts`) and times, never wording.
  * `adviseFor` in `settings.ts` names settings as the client calls them.
  * 3. Test it in `rules.test.ts` on made-up traffic (codec/testdata/scene.ts), and describe it in docs/findings.md.
  * 4. Script the incident in scripts/kafka/incidents/faults.mjs, and record it with `npm run kafka:incidents -- NAME`.
@@ -24,11 +25,12 @@ import { instanceFenced, producerFenced, staleLeader } from './identities.ts'
 import { keyInTwoPartitions } from './keys.ts'
 import { partitionOffline, sharedAddress } from './leaders.ts'
 import { hotPartition, producerChurn, smallBatches } from './load.ts'
-import { earlyCommit, offsetsSkipped, readAgain } from './offsets.ts'
+import { malformedFrame } from './malformed.ts'
+import { earlyCommit, readAgain } from './offsets.ts'
 import { acks0ConnectionClosed, duplicateRecords, logTruncated } from './producers.ts'
 import { fetchHeld, noPartitions, startsAtEnd, topicCreated } from './quiet.ts'
 import { slowRebalance } from './rebalances.ts'
-import { malformedFrame, throttled, unsupportedVersion } from './requests.ts'
+import { throttled, unsupportedVersion } from './requests.ts'
 import { responseMismatch } from './responses.ts'
 import { retries } from './retries.ts'
 import type { FindingRule } from './rule.ts'
@@ -40,6 +42,7 @@ import {
   tlsRequired,
   tlsToPlaintext,
 } from './security.ts'
+import { offsetsSkipped } from './skips.ts'
 import { consumerStalled } from './stalls.ts'
 import { tlsFailed } from './tls.ts'
 import { topicDeleted } from './topics.ts'

@@ -244,7 +244,7 @@ export const saslSessionExpired: FindingRule = ({ list, model: { parties }, list
               closeOf(session),
             ),
           ],
-          explains: (other) => other.client === client && isReconnectSymptom(other),
+          explains: isReconnectSymptom,
         }
       },
     }))
@@ -296,7 +296,9 @@ export const saslRequired: FindingRule = ({ list, model: { parties }, listenerOf
       )
         return false
       const apiKey = list.apiKey(request)
-      const { security } = session.listener
+      const { security, versions } = session.listener
+      const lacksSasl = versions?.every((api) => api.apiKey !== API.SaslHandshake) === true
+      if (lacksSasl && security !== 'sasl') return false
       // In a capture that begins later, the login is missing for another reason.
       const isFromStart = session.connection.time !== list.time(session.first)
       const isStart =

@@ -10,7 +10,7 @@ import type { Sight } from '../model/sight.ts'
 import { hasCode } from './codes.ts'
 import { inFrame, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
-import { type FindingRule, formatTime, groupBy, LONG_DELAY_MICROS, maxBy, sumOf } from './rule.ts'
+import { type FindingRule, formatTime, groupBy, isOnSameRead, LONG_DELAY_MICROS, maxBy, sumOf } from './rule.ts'
 import { API } from '../../catalog/api-keys.ts'
 
 /** A partition that a live member owns and does not fetch. Times are in microseconds. */
@@ -110,7 +110,9 @@ function judgeStall(
   const idle = end - Math.max(start, committed?.time ?? 0)
   if (idle < Math.max(MIN_STALL_MICROS, 2 * (reader?.fetching.longestPause ?? 0))) return undefined
   if (partition.leader.value === NO_LEADER || !sight.sawAllOf(client, start, end)) return undefined
-  const isCertain = partition.replicas?.every((node) => sight.seesBroker(client, node)) === true
+  // A broker that lists no replicas serves a partition from its leader.
+  const servers = partition.replicas ?? (partition.isListed ? [partition.leader.value!] : undefined)
+  const isCertain = servers?.every((node) => sight.seesBroker(client, node)) === true
   // Fetches by a topic id that has no name could be for this partition.
   const wouldBeSeen = isCertain && model.topics.unnamed.size === 0
   // A capture can be cut to some connections. Those with the partition's new records, or with other fetches, are a sign against that.
@@ -193,6 +195,7 @@ function describeStall(model: ClusterModel, all: readonly Stall[], readers: read
     ],
     frames: [reader ? lastFetch : member.frames.accepted],
     path: 'header',
-    explains: (other) => other.client === client && hasCode(other, 'consumer-lag', 'read-again'),
+    targets: all.map((one) => one.partition),
+    explains: (other, self) => hasCode(other, 'consumer-lag', 'read-again') && isOnSameRead(other, self),
   }
 }

@@ -1,16 +1,15 @@
 /** A topic keeps its identity while clients use it. This one was deleted, and may have been created again. */
 import { ERROR } from '../../catalog/api-keys.ts'
 import type { ClusterModel } from '../model/model.ts'
-import type { TopicEnd } from '../model/partitions.ts'
-import { hasCode } from './codes.ts'
+import { MAX_STALE_MICROS, type TopicEnd } from '../model/topic-ends.ts'
 import { type Claim, type Claims, inFrame, sentences, step } from './evidence.ts'
-import type { Finding, RuleResult } from './finding-log.ts'
-import { EFFECT_MARGIN_MICROS, type FindingRule, formatTime, isWithinMargin, unique } from './rule.ts'
+import type { RuleResult, ScopedFinding } from './finding-log.ts'
+import { EFFECT_MARGIN_MICROS, type FindingRule, formatTime, isStormAfter, isWithinMargin, unique } from './rule.ts'
 
+const UNKNOWN_TOPIC_ERRORS: readonly (number | undefined)[] = [ERROR.UNKNOWN_TOPIC_OR_PARTITION, ERROR.UNKNOWN_TOPIC_ID]
 /** What clients get while the topic is gone, and when they bring its offsets and epochs to the new one. */
 const EFFECT_ERRORS: readonly (number | undefined)[] = [
-  ERROR.UNKNOWN_TOPIC_OR_PARTITION,
-  ERROR.UNKNOWN_TOPIC_ID,
+  ...UNKNOWN_TOPIC_ERRORS,
   ERROR.NOT_LEADER_OR_FOLLOWER,
   ERROR.UNKNOWN_LEADER_EPOCH,
   ERROR.OFFSET_OUT_OF_RANGE,
@@ -61,12 +60,6 @@ function describeEnd(model: ClusterModel, topicEnd: TopicEnd): RuleResult {
   const isUsedAgain = renewal !== undefined && [...topic.partitions.values()].some((one) => one.lastUsed > end)
   const evidence: Claims = [claimDeletion(model, topicEnd), claimRenewal(model, topicEnd)]
   const advice = 'If that was not meant, restrict who may delete topics. Otherwise stop its clients first.'
-  // A capture that begins mid-stream has no name for the old topic id.
-  const names = [topic.name, ...model.topics.unnamed.keys()]
-  const isAboutIt = (other: Finding): boolean =>
-    hasCode(other, 'retries') ||
-    other.error === ERROR.UNKNOWN_TOPIC_ID ||
-    names.some((name) => other.what.includes(name))
   return {
     severity: isUsedAgain ? 'warning' : 'info',
     outcome: isUsedAgain ? 'lost' : 'recovered',
@@ -79,8 +72,25 @@ function describeEnd(model: ClusterModel, topicEnd: TopicEnd): RuleResult {
     evidence,
     frames: [first],
     path: 'header',
+    isAside: !isUsedAgain,
     explains: (other) =>
-      isWithinMargin(other, start, end + EFFECT_MARGIN_MICROS) &&
-      (hasCode(other, 'request-storm') || (EFFECT_ERRORS.includes(other.error) && isAboutIt(other))),
+      isWithinMargin(other, start, end + EFFECT_MARGIN_MICROS) && isEffectOf(model, topicEnd, start, other),
   }
+}
+
+function isEffectOf(
+  { topics, partitions }: ClusterModel,
+  { topic }: TopicEnd,
+  start: number,
+  other: ScopedFinding,
+): boolean {
+  const { scope, error } = other
+  if (isStormAfter(other, start)) return scope.isFailing && scope.touches([topic.name])
+  if (!EFFECT_ERRORS.includes(error) || other.end < start - MAX_STALE_MICROS) return false
+  // A capture that begins mid-stream has no name for the old topic id, but Fetch says that it is unknown.
+  const mayBeOldId = (name: string): boolean => topics.unnamed.has(name) && UNKNOWN_TOPIC_ERRORS.includes(error)
+  const hasEnded = (name: string): boolean => partitions.topicEnds.some((end) => end.topic.name === name)
+  const named = scope.topics.filter((name) => !mayBeOldId(name))
+  // One finding has the errors for all topics. If one of them was not deleted, it needs its own advice.
+  return named.length === 0 ? scope.topics.length > 0 : named.includes(topic.name) && named.every(hasEnded)
 }

@@ -142,9 +142,12 @@ export const topicsOf = ({ model, factsOf }: RuleContext, { request }: Wait): st
 
 /** The waits that a slow follower can explain. */
 function selectReplicated(context: RuleContext, waits: readonly Wait[]): Set<Wait> {
+  const hasOneBroker = context.model.brokers.listings.size === 1
   const unreplicated = new Set(
     context.model.partitions.topics.flatMap(({ name, partitions }) =>
-      [...partitions.values()].every(({ replicas }) => replicas?.length === 1) ? name : [],
+      [...partitions.values()].every(({ replicas }) => (replicas ? new Set(replicas).size === 1 : hasOneBroker))
+        ? name
+        : [],
     ),
   )
   const hasNoFollower = (wait: Wait): boolean =>

@@ -2,9 +2,9 @@
 import { apiName } from '../../catalog/api-keys.ts'
 import { formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { ClusterModel } from '../model/model.ts'
-import type { Session } from '../model/parties.ts'
 import { MIN_WAIT_MICROS, type Wait } from '../model/waits.ts'
-import type { Finding } from './finding-log.ts'
+import { hasCode } from './codes.ts'
+import type { Finding, ScopedFinding } from './finding-log.ts'
 import {
   EFFECT_MARGIN_MICROS,
   formatTimes,
@@ -13,6 +13,7 @@ import {
   lengthOf,
   LONG_DELAY_MICROS,
   maxBy,
+  mayDependOn,
   sumOf,
   unique,
 } from './rule.ts'
@@ -63,9 +64,19 @@ export const brokersOf = ({ brokers }: ClusterModel, waits: readonly Wait[]): st
 /** What the findings about waits have in common. */
 export function describeDelay(model: ClusterModel, { waits, longest, start, end, isLong, isOpen, stalls }: Delay) {
   const past = isLong ? 'delayed' : 'recovered'
-  const isOwnClose = (other: Finding, { listener }: Session): boolean =>
-    other.code === 'closed-by-broker' &&
-    model.brokers.nodeAt(listener) === model.brokers.nodeAt(longest.session.listener)
+  const node = model.brokers.nodeAt(longest.session.listener)
+  const clients = new Set(waits.map(({ session }) => session.client))
+  const isOwnClose = ({ code, session }: ScopedFinding): boolean =>
+    code === 'closed-by-broker' && model.brokers.nodeAt(session.listener) === node
+  function isInReach(other: ScopedFinding, self: ScopedFinding): boolean {
+    // A client that waits sends fewer requests, not more.
+    if (other.code === 'request-storm' && !other.scope.isFailing) return false
+    if (clients.has(other.client) || other.scope.touches(self.scope.targets) || other.scope.sharesGroup(self.scope))
+      return true
+    // A consumer that this broker held up would be among those that wait.
+    if (hasCode(other, 'consumer-lag', 'consumer-stalled', 'open-transaction')) return false
+    return self.code === 'slow-broker' && mayDependOn(model, other, node)
+  }
   const endsTogether = (other: Finding): boolean =>
     other.code === 'slow-replication' && Math.abs(other.end - end) < MIN_WAIT_MICROS / 2
   return {
@@ -76,9 +87,9 @@ export function describeDelay(model: ClusterModel, { waits, longest, start, end,
     frames: waits.map(({ request }) => request),
     count: stalls,
     path: 'header',
-    explains: (other: Finding, session: Session): boolean =>
+    explains: (other: ScopedFinding, self: ScopedFinding): boolean =>
       (isLong || endsTogether(other)) &&
       isWithinMargin(other, start, end + EFFECT_MARGIN_MICROS) &&
-      (isBrokerSymptom(other) || isOwnClose(other, session)),
+      (isOwnClose(other) || (isBrokerSymptom(other, start) && isInReach(other, self))),
   } as const
 }

@@ -14,7 +14,16 @@ import { type Wait } from '../model/waits.ts'
 import { hasCode } from './codes.ts'
 import { byTime, type Claim, closeOf, endsOf, inFrame, openingOf, sentences, step } from './evidence.ts'
 import type { Finding, RuleResult } from './finding-log.ts'
-import { EFFECT_MARGIN_MICROS, type FindingRule, groupBy, lengthOf, maxBy, type RuleContext, unique } from './rule.ts'
+import {
+  EFFECT_MARGIN_MICROS,
+  type FindingRule,
+  groupBy,
+  lengthOf,
+  maxBy,
+  overlaps,
+  type RuleContext,
+  unique,
+} from './rule.ts'
 import { claimMeanwhile, claimRepeat, claimWait, proveWait } from './wait-evidence.ts'
 import { adviseFor, hasSetting } from './settings.ts'
 import { ageAt, findEndedAt, idleBefore, type Losses, overlap, sortWaits, stallsOf, topicsOf } from './wait-causes.ts'
@@ -217,7 +226,8 @@ function describeSlowReplication(context: RuleContext, delay: Delay): RuleResult
 const isOwnRetry = (waits: readonly Wait[], other: Finding): boolean =>
   other.client === waits[0]!.session.client &&
   hasCode(other, 'retries', 'closed-by-broker') &&
-  other.error === undefined
+  other.error === undefined &&
+  waits.some((wait) => overlaps(other, wait))
 
 export const slowRequest: FindingRule = (context) => ({
   review: (sight) =>
@@ -293,8 +303,8 @@ function describeLosses(model: ClusterModel, { waits, cause }: Losses, delay: De
       outcome: 'delayed',
       start: closes.reduce((a, b) => Math.min(a, b), delay.start),
       end: closes.reduce((a, b) => Math.max(a, b), delay.end),
-      explains: (other, session) =>
-        common.explains(other) || (other.code === 'closed-by-broker' && ended.includes(session)),
+      explains: (other) =>
+        common.explains(other) || (other.code === 'closed-by-broker' && ended.includes(other.session)),
       what: `Connections of ${formatNames(clients)} end at an age of about ${age}: ${requests}.`,
       advice: 'A proxy or load balancer likely limits the lifetime of connections. Raise that limit.',
       evidence: [

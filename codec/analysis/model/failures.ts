@@ -48,6 +48,14 @@ export class Failures {
     return (this.#open.get(client)?.[apiKey]?.size ?? 0) > 0
   }
 
+  /**
+   * The subjects of those failures.
+   * @internal
+   */
+  listFailing(client: Client, apiKey: number): FailureSubject[] {
+    return [...(this.#open.get(client)?.[apiKey]?.keys() ?? [])]
+  }
+
   takeResponse(frame: SeenFrame): void {
     const { facts, apiKey, session, details, asked, time } = frame
     const hasErrors = facts.errors.length > 0 && !details.isMalformed

@@ -10,6 +10,7 @@ import { type FieldRef, type Sighting, type ValueHistory, Observed } from './obs
 import type { Client } from './parties.ts'
 import type { GroupProgress, Reader } from './readers.ts'
 import type { SeenFrame } from './seen-frame.ts'
+import { type TopicEnd, TopicEnds } from './topic-ends.ts'
 import type { Acknowledged } from './truncations.ts'
 import { isReplicaShortage } from '../usual-errors.ts'
 
@@ -87,6 +88,11 @@ export class Partition {
    * @internal
    */
   addition: FieldRef | undefined
+  /**
+   * Whether Metadata has described it. Some brokers do that without replicas.
+   * @internal
+   */
+  isListed = false
   /** Set if it has turned out to be the same as another. */
   mergedInto: Partition | undefined
   /** The one that was merged into it. */
@@ -114,31 +120,6 @@ export interface LeaderChange {
   readonly hasResigned: boolean
 }
 
-/** A topic that DeleteTopics has removed, or whose name has got another id. */
-export interface TopicEnd {
-  readonly topic: Topic
-  readonly deletion: { readonly request: number; readonly response: number } | undefined
-  /** The first response with its successor. */
-  renewal: number | undefined
-  /** The first Produce or Fetch response that no longer knew it. */
-  denial?: FieldRef | undefined
-  /** When a Produce, a Fetch or a commit last succeeded on it, and whether that was shortly before. */
-  readonly lastUsed: number
-  readonly wasInUse: boolean
-}
-
-const MAX_IDLE_MICROS = 10e6
-/** Brokers learn of a deletion one by one. */
-const MAX_STALE_MICROS = 0.5e6
-const METADATA_WITH_IDS = 10
-
-function lastUseOf({ partitions }: Topic): number {
-  let latest = -Infinity
-  for (const { lastUsed, groups } of partitions.values())
-    latest = Math.max(latest, lastUsed, ...Array.from(groups?.values() ?? [], ({ lastCommit }) => lastCommit))
-  return latest
-}
-
 const OFFSETS = ['logStartOffset', 'logEndOffset', 'highWatermark', 'lastStableOffset'] as const
 /** Timestamps of a ListOffsets request. */
 export const LATEST_TIMESTAMP = -1
@@ -149,16 +130,9 @@ export class Partitions {
   readonly leaderChanges: LeaderChange[] = []
   /** The changes that the latest response announced. */
   announced: LeaderChange[] = []
-  /**
-   * The latest, up to a limit.
-   * @internal
-   */
-  readonly topicEnds: TopicEnd[] = []
-  /** The deleted topics that have no successor yet, and the ends whose successor the current frame names. */
-  readonly #deleted = new Map<Topic, TopicEnd>()
-  readonly #renewed: TopicEnd[] = []
-  /** Topics that a broker no longer knows, although it has served them: the first such response. */
-  readonly #denied = new Map<Topic, FieldRef>()
+  readonly #ends = new TopicEnds()
+  /** @internal */
+  readonly topicEnds: readonly TopicEnd[] = this.#ends.all
   history: ValueHistory | undefined
   readonly #topics = new Map<number, Topic>()
   /** By topic: the number of its topic id. */
@@ -185,6 +159,11 @@ export class Partitions {
     return this.#topics.get(topic)?.partitions.get(index)
   }
 
+  /** @internal */
+  findTopic(name: string): Topic | undefined {
+    return this.#topics.get(this.reader.idOfTopic(name))
+  }
+
   /** By the name or the id of its topic. */
   named(topic: string, index: number): Partition | undefined {
     const { reader } = this
@@ -200,8 +179,8 @@ export class Partitions {
 
   takeResponse(frame: SeenFrame): void {
     const { apiKey, details, asked } = frame
-    if (apiKey === API.Metadata && this.#denied.size + this.#deleted.size > 0) this.#handleReturns(frame)
-    if (this.#renewed.length > 0) for (const end of this.#renewed.splice(0)) end.renewal = frame.index
+    if (apiKey === API.Metadata && this.#ends.isAnyGone) this.#handleReturns(frame)
+    this.#ends.dateRenewals(frame.index)
     if (apiKey === API.DeleteTopics && asked) this.#handleDeletion(frame, asked.facts.topics)
     for (let i = 0; i < details.rows.length; i++) {
       const row = details.rows[i]!
@@ -212,41 +191,30 @@ export class Partitions {
     }
   }
 
-  #handleDeletion({ facts, request, index, time }: SeenFrame, names: readonly string[]): void {
+  #handleDeletion(frame: SeenFrame, names: readonly string[]): void {
+    const { failedTopics, errors } = frame.facts
     for (const name of names) {
-      if (facts.failedTopics?.includes(name) ?? facts.errors.length > 0) continue
-      const topic = this.#topicOf(this.reader.idOfTopic(this.reader.topics.nameOf(name)))
-      const lastUsed = lastUseOf(topic)
-      const wasInUse = lastUsed > time - MAX_IDLE_MICROS
-      const end = { topic, deletion: { request, response: index }, renewal: undefined, lastUsed, wasInUse }
-      pushBounded(this.topicEnds, end)
-      this.#deleted.set(topic, end)
+      if (failedTopics?.includes(name) ?? errors.length > 0) continue
+      this.#ends.addDeletion(frame, this.#topicOf(this.reader.idOfTopic(this.reader.topics.nameOf(name))))
     }
   }
 
-  /** Where Metadata has no topic ids, a topic is new if it is listed after it was gone. */
-  #handleReturns({ list, index, details, time }: SeenFrame): void {
-    for (const topic of new Set(details.rows.map((row) => this.#topicOf(row.topic)))) {
-      const gone = this.#denied.get(topic)?.frame ?? this.#deleted.get(topic)?.deletion?.response
-      if (gone === undefined || time - list.time(Math.max(gone, list.first)) < MAX_STALE_MICROS) continue
-      if (list.version(index) >= METADATA_WITH_IDS) this.#denied.delete(topic)
-      else this.#renew(topic)
-    }
+  #handleReturns(frame: SeenFrame): void {
+    for (const topic of new Set(frame.details.rows.map((row) => this.#topicOf(row.topic))))
+      if (this.#ends.takeListing(frame, topic)) this.#renew(topic, false)
   }
 
-  /** A topic that was deleted and created again has a new id, and starts over. */
-  #renew(topic: Topic): void {
-    let end = this.#deleted.get(topic)
-    if (!end) {
-      const lastUsed = lastUseOf(topic)
-      end = { topic, deletion: undefined, renewal: undefined, lastUsed, wasInUse: lastUsed > -Infinity }
-      pushBounded(this.topicEnds, end)
-    }
-    end.denial = this.#denied.get(topic)
-    this.#denied.delete(topic)
-    this.#deleted.delete(topic)
+  /** Undoes `#renew` for one partition. */
+  #restore(former: Partition): void {
+    const current = former.topic.partitions.get(former.index)
+    if (current) this.#merge(current, former)
+    else former.topic.partitions.set(former.index, former)
+  }
+
+  /** A topic that was deleted and created again starts over. */
+  #renew(topic: Topic, hasNewId: boolean): void {
+    this.#ends.addRenewal(topic, hasNewId)
     this.#ids.delete(topic.id)
-    this.#renewed.push(end)
     topic.partitions.clear()
     this.#firstListings.delete(topic)
     this.reader.topics.partitionCounts.delete(topic.name)
@@ -261,7 +229,8 @@ export class Partitions {
       partitionCounts.set(name, row.partition + 1)
     this.#setLeader(frame, partition, row, row.leader!, 'LeaderId')
     partition.leaderConfirmed = frame.time
-    if (!partition.replicas && row.replicas) this.#handleFirstListing(frame, partition, row)
+    if (!partition.isListed && (frame.apiKey === API.Metadata || row.replicas))
+      this.#handleFirstListing(frame, partition, row)
     partition.replicas = row.replicas ?? partition.replicas
     const { isr = [] } = row
     const known = partition.isr.value
@@ -270,6 +239,7 @@ export class Partitions {
   }
 
   #handleFirstListing({ list, index, apiKey }: SeenFrame, partition: Partition, { place }: PartitionRow): void {
+    partition.isListed = true
     const first = this.#firstListings.get(partition.topic) ?? index
     if (first < index) partition.addition = { frame: index, field: 'PartitionIndex', place }
     else if (apiKey === API.Metadata && list.isComplete(index)) this.#firstListings.set(partition.topic, index)
@@ -283,10 +253,7 @@ export class Partitions {
       partition.shortOfReplicas ??= { frame: frame.index, field: 'ErrorCode', place: row.place, time: frame.time }
     if (leader !== NO_LEADER && leaderEpoch >= partition.leaderEpoch)
       this.#setLeader(frame, partition, row, leader, 'CurrentLeader.LeaderId')
-    // On a newer connection, it can be a broker that has restarted and lacks its metadata.
-    const isGone = error === ERROR.UNKNOWN_TOPIC_OR_PARTITION && frame.session.firstResponse <= partition.lastUsed
-    if (isGone && !this.#denied.has(partition.topic))
-      this.#denied.set(partition.topic, { frame: frame.index, field: 'ErrorCode', place: row.place })
+    this.#ends.takeRow(frame, partition, row)?.forEach((former) => this.#restore(former))
     if (error !== 0) return
     partition.lastUsed = frame.time
     partition.resigned = undefined
@@ -328,7 +295,7 @@ export class Partitions {
   #handleTopicName(name: number, previous: number | undefined, id: number): void {
     const topic = this.#topicOf(name)
     const known = this.#ids.get(name)
-    if (known === undefined ? this.#deleted.has(topic) || this.#denied.has(topic) : known !== id) this.#renew(topic)
+    if (known === undefined ? this.#ends.isGone(topic) : known !== id) this.#renew(topic, known !== undefined)
     this.#ids.set(name, id)
     const unnamed = previous === undefined ? undefined : this.#topics.get(previous)
     if (!unnamed || unnamed === topic || this.#ids.has(unnamed.id)) return

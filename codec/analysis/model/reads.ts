@@ -257,7 +257,8 @@ export class Reads {
     if (delivered > cursor.delivered) cursor.delivered = delivered
     if (delivered > progress.delivered) progress.delivered = delivered
     if (delivered > offset) reader.position.infer(delivered, frame, 'Records', row)
-    const end = isReadCommitted && row.stableOffset >= 0 ? row.stableOffset : row.highWatermark
+    const end =
+      isReadCommitted && row.stableOffset >= 0 ? Math.min(row.stableOffset, row.highWatermark) : row.highWatermark
     this.fetchLags.update(reader, fieldOf(frame, row, 'HighWatermark'), offset, end, cursor.delivered - offset)
     fetcher.caughtUp.delete(cursor)
     // There are records, but none came: the broker can have sent the consumer to another replica.

@@ -61,7 +61,7 @@ export class Inspection {
     this.loads = new RecordLoads(decompressors)
     this.model = notes.model
     this.model.followAll()
-    this.findings = new FindingLog(this.model)
+    this.findings = new FindingLog(this.model, (frame) => this.factsOf(frame))
     this.#rules = codes.map((code) => {
       const hooks = FINDING_RULES[code](this.#contextFor(code))
       this.findings.register(code, hooks.review)

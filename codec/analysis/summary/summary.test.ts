@@ -46,14 +46,30 @@ it('gives each topic its own errors, records and bytes', () => {
   expect(topics[0]!.bytes + topics[1]!.bytes).toBeCloseTo(clients[0]!.bytes, -1)
 })
 
+const NODE = { nodeId: 1, host: '10.0.0.1', port: 9092 }
+
 it.each([
-  ['Metadata v9', (errorCode: number): Body => ({ topics: [{ name: 'a', errorCode }] }), 3, 'error'],
-  ['FindCoordinator v2', (errorCode: number): Body => ({ errorCode, nodeId: -1 }), 15, 'warning'],
+  [
+    'Metadata v9',
+    (errorCode: number): Body => ({
+      topics: [{ name: 'a', errorCode, partitions: errorCode ? [] : [{ leaderId: 1 }] }],
+      brokers: [NODE],
+    }),
+    3,
+    'error',
+  ],
+  [
+    'FindCoordinator v2',
+    (errorCode: number): Body => ({ errorCode, ...(errorCode ? { nodeId: -1 } : NODE) }),
+    15,
+    'warning',
+  ],
 ])('reports a "not yet" of %s only while it persists', (api, body, code, severity) => {
   const { send, findings } = connect()
-  for (const ms of [0, 10, 20]) send(ms, api)(ms + 1, body(code))
+  const request: Body = api === 'Metadata v9' ? { topics: [{ name: 'a' }] } : {}
+  for (const ms of [0, 10, 20]) send(ms, api, request)(ms + 1, body(code))
   expect(findings()).toEqual([`${severity} error-response`])
-  send(30, api)(31, body(0))
+  send(30, api, request)(31, body(0))
   expect(findings()).toEqual([])
 })
 

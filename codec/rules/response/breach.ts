@@ -1,5 +1,6 @@
 /** What the rules for a response read, and how they report. */
 import { quotedText } from '../../bytes/visible-text.ts'
+import { apiName } from '../../catalog/api-keys.ts'
 import type { RequestField } from '../field.ts'
 
 /** A row of either side. */
@@ -30,6 +31,8 @@ export interface Breach {
   readonly code?: 'correlation-id' | 'null-records' | 'nothing-whole'
   /** Set if Kafka can send the same when its log changes while it builds the response: how likely that is the cause. */
   readonly race?: 'likely' | 'unlikely' | undefined
+  /** Set if no producer or consumer acts on the wrong value. */
+  readonly isHarmless?: boolean
 }
 
 export type Report = (breach: Breach) => void
@@ -37,6 +40,22 @@ export type StructRule = (pair: Pair, report: Report) => void
 
 /** Rules by the name of a field. They apply to every struct that has this field and reports no error. */
 export type RulesByField = Readonly<Record<string, StructRule>>
+
+const CLIENT_APIS = new Set(
+  `ApiVersions SaslHandshake SaslAuthenticate Metadata FindCoordinator
+   Produce InitProducerId AddPartitionsToTxn AddOffsetsToTxn TxnOffsetCommit EndTxn
+   Fetch ListOffsets OffsetForLeaderEpoch OffsetCommit OffsetFetch JoinGroup SyncGroup Heartbeat
+   ConsumerGroupHeartbeat StreamsGroupHeartbeat ShareGroupHeartbeat ShareFetch ShareAcknowledge`.split(/\s+/),
+)
+
+/** Whether producers or consumers act on the responses of this API. */
+export const isClientApi = (apiKey: number): boolean => CLIENT_APIS.has(apiName(apiKey))
+
+/** Marks all that a rule reports as harmless. */
+export const harmless =
+  (check: StructRule): StructRule =>
+  (pair, report) =>
+    check(pair, (breach) => report({ ...breach, isHarmless: true }))
 
 export const exists = ({ row }: Field): boolean => row >= 0
 

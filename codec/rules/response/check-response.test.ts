@@ -97,6 +97,7 @@ describe('Metadata', () => {
   it.each<[string, Body]>([
     ['', {}],
     ['', { topics: [topic({ errorCode: 5, leaderId: -1 })] }],
+    ['', { topics: [topic({ replicaNodes: [], isrNodes: [] })] }],
     ['mirror Name', { topics: [topic(), topic()] }],
     ['reference LeaderId', { topics: [topic({ leaderId: -1 })] }],
     ['reference ReplicaNodes', { topics: [topic({ replicaNodes: [] })] }],

@@ -9,11 +9,11 @@ import { apiName } from '../../catalog/api-keys.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { isBroken } from '../../layout/problem.ts'
 import { RequestField } from '../field.ts'
-import { type Breach, exists, type Field, hasError, type Pair, type Report, show } from './breach.ts'
+import { type Breach, exists, type Field, hasError, isClientApi, type Pair, type Report, show } from './breach.ts'
 import { MIRROR_RULES, SubjectMatcher } from './mirror.ts'
 import { OFFSET_RULES } from './offsets.ts'
 import { REFERENCE_RULES } from './reference.ts'
-import { bySchema } from './subjects.ts'
+import { bySchema, locate, type TopicPartition } from './subjects.ts'
 
 const KINDS = ['pairing', 'mirror', 'reference', 'offsets'] as const
 type Kind = (typeof KINDS)[number]
@@ -31,8 +31,12 @@ export interface ResponseMismatch extends MarkedField, Pick<Breach, 'title' | 'r
   readonly code: NonNullable<Breach['code']> | `response-${Kind}`
   /** The field of the request that it concerns, if any. */
   readonly request?: MarkedField
+  /** Whether no producer or consumer acts on it. */
+  readonly isHarmless?: boolean
+  readonly location?: TopicPartition | undefined
 }
 
+/** Counted apart for harmless ones, so that an oddity in every partition hides no mistake. */
 const MAX_MISMATCHES = 20
 
 export const PAIRING_RULE =
@@ -102,24 +106,50 @@ function mark({ layout, row }: Field, label: string): MarkedField {
   return { path: layout.path(row), start: layout.start(row), end: layout.end(row), label }
 }
 
+/** A missing partition or topic is only in the request, and a surplus one only in the response. */
+function locateBreach(field: Field, asked: Field | undefined): TopicPartition | undefined {
+  const locations = [asked && locate(asked), locate(field)]
+  return locations.find((one) => one?.partition !== undefined) ?? locations.find(Boolean)
+}
+
+interface CheckOptions {
+  /**
+   * What to do with a mismatch that is likely a race in a busy Kafka: leave it out, name both readings, or report it
+   * like any other, because the caller can rule a race out.
+   */
+  readonly races?: 'omit' | 'remark' | 'report'
+}
+
+const RACE_READING =
+  'Either the value is too low, or the log grew while the broker built the response, as it can in Kafka.'
+
 /**
  * The rules that a response breaks, in the order pairing, mirror, reference, offsets. If either body does not decode, or
  * the versions differ, only pairing is checked. Compressed batches need not be open.
- * What is likely a race in a busy Kafka is left out, unless the caller can rule that out and sets `includesRaces`.
  */
-export function checkResponse(response: Layout, request: Layout, { includesRaces = false } = {}): ResponseMismatch[] {
+export function checkResponse(
+  response: Layout,
+  request: Layout,
+  { races = 'omit' }: CheckOptions = {},
+): ResponseMismatch[] {
   const { side, apiKey, version } = response.subject
   const isExchange = side === 'response' && request.subject.side === 'request' && request.subject.apiKey === apiKey
   if (!isExchange || apiKey === undefined) return []
   const found: ResponseMismatch[] = []
+  const counts = { harmless: 0, others: 0 }
   const add = (kind: Kind, { field, asked, label, code, ...texts }: Breach): void => {
-    if (found.length === MAX_MISMATCHES || (texts.race === 'likely' && !includesRaces)) return
+    const isRace = texts.race === 'likely'
+    const isHarmless = texts.isHarmless === true || (kind !== 'pairing' && !isClientApi(apiKey))
+    if ((isRace && races === 'omit') || ++counts[isHarmless ? 'harmless' : 'others'] > MAX_MISMATCHES) return
     const inRequest = asked && exists(asked) && mark(asked, kind === 'pairing' ? 'Sent here' : 'Asked for here')
     found.push({
       kind,
       code: code ?? `response-${kind}`,
       ...texts,
       ...mark(field, label),
+      ...(isRace && races === 'remark' && { rule: `${texts.rule} ${RACE_READING}`, label: 'Too low, or a race' }),
+      isHarmless,
+      location: locateBreach(field, asked),
       ...(inRequest && { request: inRequest }),
     })
   }
@@ -129,6 +159,9 @@ export function checkResponse(response: Layout, request: Layout, { includesRaces
   if (version === request.subject.version && isReadable(asked) && isReadable(bodies.response)) checkBodies(bodies, add)
   return found.sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))
 }
+
+export const severityOfMismatch = ({ race }: ResponseMismatch): 'info' | 'warning' =>
+  race === 'likely' ? 'info' : 'warning'
 
 export const formatMismatch = ({ start, path, title, rule, request }: ResponseMismatch): string =>
   `At 0x${hexDigits(start)}, ${path}: ${title} ${rule}${request ? ` See ${request.path} in the request.` : ''}`

@@ -61,12 +61,15 @@ export class SubjectMatcher {
   readonly askedFor = new Map<number, { readonly element: Field; readonly key: Field }>()
   readonly #listing: Listing
   readonly #aResponse: string
+  /** Clients pass over results that they did not ask for, except for records and their acknowledgements. */
+  readonly #allowsSurplus: boolean
 
   constructor(
     { api, request, response }: Pair,
     private readonly report: Report,
   ) {
     this.#listing = LISTINGS[api]?.(request, response) ?? 'all'
+    this.#allowsSurplus = !['Produce', 'Fetch', 'ShareFetch'].includes(api)
     this.#aResponse = `${/^[AEIOU]/.test(api) ? 'An' : 'A'} ${api} response`
   }
 
@@ -115,7 +118,7 @@ export class SubjectMatcher {
       // Of a name and an id, the wrong one is the one that the request uses.
       const used = missing[i] ?? (first && identify(first.asked[0]!, askedArray)[0])
       const key = keys.find(({ name }) => name === used?.name) ?? keys[0]!
-      this.#reportExtra(listedArray, key, missing[i] ?? structs.asked[0]!.get(askedArray.name))
+      this.#reportExtra(listedArray, key, missing[i] ?? structs.asked[0]!.get(askedArray.name), i >= missing.length)
     }
     for (const key of missing.slice(extra.length))
       this.#reportMissing(listedArray, structs.listed[0]!.get(listedArray.name), key)
@@ -132,13 +135,14 @@ export class SubjectMatcher {
     })
   }
 
-  #reportExtra(array: SubjectArray, field: Field, asked: Field): void {
+  #reportExtra(array: SubjectArray, field: Field, asked: Field, isSurplus: boolean): void {
     this.report({
       field,
       asked,
       title: `${nameSubject(array, field)} is not in the request.`,
       label: 'Not in the request',
       rule: `${this.#aResponse} lists the ${array.noun}s that were asked for, and no others.`,
+      isHarmless: isSurplus && this.#allowsSurplus,
     })
   }
 
@@ -149,6 +153,7 @@ export class SubjectMatcher {
       title: `${nameSubject(array, field)} is repeated.`,
       label: 'Repeated',
       rule: `${this.#aResponse} has one result for each ${array.noun} that was asked for.`,
+      isHarmless: this.#allowsSurplus,
     })
   }
 }
@@ -224,6 +229,7 @@ export const MIRROR_RULES: RulesByField = {
       title: `The mechanism ${show(asked)} is accepted, but not listed.`,
       label: `${show(asked)} is missing`,
       rule: 'The response lists the enabled mechanisms, and has an error code if the requested one is not among them.',
+      isHarmless: true,
     })
   },
   SessionId({ request, response }, report) {
@@ -231,7 +237,7 @@ export const MIRROR_RULES: RulesByField = {
     if (field.number === 0) return
     if (epoch.number === -1) {
       const rule = 'A session epoch of -1 asks for no fetch session, so the response has the session id 0.'
-      report({ ...wrongValue(field, 'No session was requested', rule), asked: epoch })
+      report({ ...wrongValue(field, 'No session was requested', rule), asked: epoch, isHarmless: true })
     } else if (epoch.number > 0 && field.number !== id.number) {
       const rule = 'Within a fetch session, the response repeats the session id, or ends the session with 0.'
       report({ ...wrongValue(field, 'Differs from the request', rule), asked: id })
@@ -246,6 +252,7 @@ export const MIRROR_RULES: RulesByField = {
         title: 'The response has a diverging epoch, but the request names no epoch.',
         label: 'No epoch was sent',
         rule: 'A log can diverge only from the last fetched epoch of the request.',
+        isHarmless: true,
       })
   },
   ApiKey({ request: { version }, response }, report) {
@@ -257,6 +264,7 @@ export const MIRROR_RULES: RulesByField = {
       title: `The range of ApiVersions leaves out v${version}, the version of this response.`,
       label: `Leaves out v${version}`,
       rule: 'A broker responds without an error only to a version that it lists.',
+      isHarmless: true,
     })
   },
 }

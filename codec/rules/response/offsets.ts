@@ -79,6 +79,7 @@ function checkProgress({ asked, response }: Pair, batch: Batch, report: Report):
       title: `The log starts at offset ${show(start)}, but records are returned for an earlier offset.`,
       label: 'After the fetch offset',
       rule: 'A fetch before the log start offset gets OFFSET_OUT_OF_RANGE, and no records.',
+      isHarmless: true,
     })
 }
 
@@ -119,6 +120,7 @@ function findExceededLimit({ request, response }: Pair, batches: readonly Batch[
       label: 'Above the high watermark',
       rule: 'Neither the log start offset nor the last stable offset is above the high watermark.',
       race: 'unlikely',
+      isHarmless: true,
     }
   )
 }
@@ -171,7 +173,7 @@ const checkAppended: StructRule = ({ asked, response }, report) => {
     )
   else if (start.number > offset.number) {
     const rule = 'The log cannot start after the batch that was just appended.'
-    report({ ...wrongValue(start, 'After the base offset', rule), race: 'unlikely' })
+    report({ ...wrongValue(start, 'After the base offset', rule), race: 'unlikely', isHarmless: true })
   }
 }
 

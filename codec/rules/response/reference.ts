@@ -1,6 +1,6 @@
 /** The reference rule: a node or member that a response points to is in its own list, and a topic has the partitions 0 to n-1. */
 import type { Field, Report, RulesByField, StructRule } from './breach.ts'
-import { contentOf, exists, show, wrongValue } from './breach.ts'
+import { contentOf, exists, harmless, isClientApi, show, wrongValue } from './breach.ts'
 import { isPaged } from './mirror.ts'
 
 /** A host name or an IP address, without a scheme or a port. Only IPv6 has colons, and then at least two. */
@@ -57,6 +57,8 @@ const checkReplicas: StructRule = ({ response }, report) => {
   // An unknown leader is reported once.
   const hasLeader = leader.number >= 0 && !isUnlistedBroker(leader)
   const [replicas, inSync] = [response.get('ReplicaNodes'), response.get('IsrNodes')]
+  // A broker that stores its logs elsewhere can have no replicas to list.
+  if (replicas.value === 0 && inSync.value === 0) return
   const replicaIds = checkUnique(replicas.elements, 'replica', report)
   const inSyncIds = checkUnique(inSync.elements, 'in-sync replica', report)
   if (hasLeader && !(replicaIds.has(leader.number) && inSyncIds.has(leader.number))) {
@@ -122,7 +124,7 @@ const checkGroupLeader: StructRule = ({ response }, report) => {
 
 export const REFERENCE_RULES: RulesByField = {
   LeaderId: checkLeader,
-  ReplicaNodes: checkReplicas,
+  ReplicaNodes: harmless(checkReplicas),
   // Only the responses that describe whole topics have this field.
   IsInternal: checkPartitionNumbers,
   Port: checkEndpoint,
@@ -130,10 +132,10 @@ export const REFERENCE_RULES: RulesByField = {
   Brokers({ response }, report) {
     checkUnique(response.get('Brokers').elements.map(nodeIdOf), 'node id', report)
   },
-  ApiKeys({ response }, report) {
+  ApiKeys: harmless(({ response }, report) => {
     const keys = response.get('ApiKeys').elements.map((api) => api.get('ApiKey'))
     checkUnique(keys, 'API key', report)
-  },
+  }),
   ControllerId({ response }, report) {
     const field = response.get('ControllerId')
     if (field.number === NO_NODE || !isUnlistedBroker(field)) return
@@ -142,14 +144,17 @@ export const REFERENCE_RULES: RulesByField = {
       title: `The controller, node ${show(field)}, is not among the brokers.`,
       label: 'Not among the brokers',
       rule: 'ControllerId is the id of a node in Brokers, or -1 if none is known.',
+      isHarmless: true,
     })
   },
   MinVersion({ response }, report) {
     const min = response.get('MinVersion')
-    if (min.number < 0 || min.number > response.get('MaxVersion').number)
-      report(
-        wrongValue(min, 'Not a range', 'A version range starts at 0 or above, and its lowest version comes first.'),
-      )
+    const isEmpty = min.number > response.get('MaxVersion').number
+    if (min.number >= 0 && !isEmpty) return
+    report({
+      ...wrongValue(min, 'Not a range', 'A version range starts at 0 or above, and its lowest version comes first.'),
+      isHarmless: !isEmpty || !isClientApi(response.get('ApiKey').number),
+    })
   },
   PreferredReadReplica({ response }, report) {
     const field = response.get('PreferredReadReplica')

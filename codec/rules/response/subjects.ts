@@ -68,3 +68,23 @@ export function keyOf(field: Field): unknown {
   if (field.name === 'ResourceName') return `${show(field.sibling('ResourceType'))} ${field.value as string}`
   return isSet(field) ? field.value : ''
 }
+
+export interface TopicPartition {
+  /** Its name or id. */
+  readonly topic: string
+  readonly partition: number | undefined
+}
+
+const findSet = (struct: Field, ...names: readonly string[]): Field | undefined =>
+  names.map((name) => struct.get(name)).find(isSet)
+
+/** The topic, and the partition, in whose element a field lies. */
+export function locate(field: Field): TopicPartition | undefined {
+  let partition: number | undefined
+  for (let struct = field.parent; struct !== struct.parent; struct = struct.parent) {
+    partition ??= findSet(struct, 'PartitionIndex', 'Partition', 'Index')?.number
+    const topic = findSet(struct, 'Name', 'Topic', 'TopicId')?.value
+    if (typeof topic === 'string') return { topic, partition }
+  }
+  return undefined
+}
