@@ -128,14 +128,23 @@ it.each([
   expect((await opened(fileOf(name))).state).toMatchObject({ hasSecrets })
 })
 
-it('says what a client could not reach, as a row and as a remark', async () => {
+it('says what a client could not reach, as a row, and in no remark beside its finding', async () => {
   const page = await opened(fileOf('consumer/unreachable-address.pcap'))
-  expect(page.state.remarks).toEqual([expect.stringMatching(/:9093 refused the connection: \d+ attempts\./)])
+  expect(page.state.remarks).toEqual([])
   const rows = await page.filtered('')
   expect(rows.map(({ kind }) => kind)).toContain('failure')
   expect((await page.filtered('unanswered')).some(({ kind }) => kind === 'failure')).toBe(true)
   const again = await opened(new File([await page.reader.export('pcapng')], 'saved.pcapng'))
-  expect(again.state.remarks).toEqual(page.state.remarks)
+  const failuresOf = (all: typeof rows) =>
+    all.filter(({ kind }) => kind === 'failure').map((row) => ({ ...row, time: 0 }))
+  expect(failuresOf(await again.filtered(''))).toEqual(failuresOf(rows))
+})
+
+it('remarks on a refused connection that no finding shows', async () => {
+  const { state } = await opened(
+    new File([gunzipSync(readFileSync('codec/testdata/causes/zookeeper-stop.pcap.gz'))], 'stop.pcap'),
+  )
+  expect(state.remarks).toEqual(['127.0.0.1:27191 refused the connection: 11 attempts.'])
 })
 
 it('reads captures in the order of their time', async () => {

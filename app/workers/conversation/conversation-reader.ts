@@ -312,7 +312,7 @@ export class ConversationReader {
       connections: all.connections.size,
       ...this.#participants.count(all.connections),
       duration: list.hasTimes ? list.endTime : undefined,
-      remarks: [...this.#remarks],
+      remarks: this.#overview.withoutExplained(this.#remarks),
       coverage: measureCoverage(list),
       hasSecrets: isSecret,
       unnamedTopics: [...this.#analysis.topics.unnamed],

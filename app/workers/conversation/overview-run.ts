@@ -31,6 +31,8 @@ export class OverviewRun {
   #isRunning = false
   #isStale = false
   #isUrgent = false
+  /** The addresses whose failed connections are evidence of a finding. */
+  #explained: ReadonlySet<string> | undefined
   #rest: ReturnType<typeof setTimeout> | undefined
 
   constructor(
@@ -57,6 +59,24 @@ export class OverviewRun {
     this.#isUrgent ||= isUrgent
     if (this.#isWatched && !this.#isRunning && (this.#isUrgent || !this.#hasShown || this.#rest === undefined))
       void this.#run()
+  }
+
+  /**
+   * Leaves out the remarks on failed connections that a finding shows. Until the findings are final, all are held back,
+   * so that none appears only to vanish.
+   */
+  withoutExplained(remarks: readonly string[]): string[] {
+    if (remarks.length === 0) return []
+    const { list, findings } = this.inspection
+    const addressesOf = (connections: typeof list.connections): Set<string> =>
+      new Set(connections.flatMap(({ failure, names }) => (failure ? names[1] : [])))
+    const failed = addressesOf(list.connections)
+    if (failed.size > 0 && !this.#explained && this.isFinal()) {
+      const events = findings.report().flatMap(({ evidence }) => evidence.flatMap((step) => step.events))
+      this.#explained = addressesOf(events.map(({ connection }) => list.connections[connection]!))
+    }
+    const hidden = this.#explained ?? failed
+    return remarks.filter((text) => !hidden.has(text.split(' ')[0]!))
   }
 
   async #run(): Promise<void> {

@@ -105,13 +105,15 @@ const CHIPS: readonly { readonly filter: Counted; readonly label: string }[] = [
 export function Chips({ state }: { readonly state: ConversationState }) {
   const conversation = useConversation()
   const { filter, counts, exchanges, searched, phase } = state
+  // They count exchanges, which would be misread above a list of records.
+  const hasCounts = useConversationState((open) => open.tab !== 'records')
   const isSearching = phase === 'reading' || searched < 1
   const chips = CHIPS.filter((chip) => counts[chip.filter] > 0 || chip.filter === filter)
   return (
     <div className="list-chips" role="group" aria-label="Common filters">
       <div>
         <button type="button" aria-pressed={filter === ''} onClick={() => conversation.filter('')}>
-          All <b>{formatNumber(exchanges)}</b>
+          All {hasCounts && <b>{formatNumber(exchanges)}</b>}
         </button>
         {chips.map(({ filter: word, label }) => (
           <button
@@ -123,7 +125,7 @@ export function Chips({ state }: { readonly state: ConversationState }) {
               conversation.showList()
             }}
           >
-            {label} <b>{formatNumber(counts[word])}</b>
+            {label} {hasCounts && <b>{formatNumber(counts[word])}</b>}
           </button>
         ))}
         {isSearching && (

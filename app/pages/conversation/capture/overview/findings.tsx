@@ -52,8 +52,7 @@ export function Findings({ overview: { findings: all, omittedFindings, isFinal, 
             </div>
             <small>
               {timeline && <span>{whenOf(finding)}</span>}
-              {finding.count > 1 && <b>{formatNumber(finding.count)}× </b>}
-              {finding.code}
+              {finding.count > 1 && <b>{formatNumber(finding.count)}×</b>}
             </small>
             <Button
               variant={i === 0 ? 'solid' : 'line'}

@@ -14,6 +14,7 @@ import {
 import { useConversation, useConversationState } from '../../../../features/conversation/conversation-store.ts'
 import type { TimelineData } from '../../../../workers/conversation/types.ts'
 import { formatCaptureTime } from '../format-time.ts'
+import './timeline.css'
 
 const percent = (share: number): string => `${String(100 * Math.max(0, Math.min(1, share)))}%`
 const seconds = (micros: number): string => formatCaptureTime(micros) + (micros < 1e9 ? ' s' : '')
@@ -84,7 +85,13 @@ export function Timeline({
   const marks = marked
     .toReversed()
     .map(({ id, severity, start, end, what }) => (
-      <i key={id} className={`timeline-mark is-${severity}`} style={toInsets([start, end])} title={visibleText(what)} />
+      <i
+        key={id}
+        className={`timeline-mark is-${severity}`}
+        style={toInsets([start, end])}
+        title={visibleText(what)}
+        data-label={visibleText(what.replace(/\. .*/, '.'))}
+      />
     ))
   const busiest = Math.max(1, ...lanes.slice(0, MAX_LANES).flatMap(({ requests }) => requests))
   const latencies = intervals.map((one) => 1000 * (one.p99Ms ?? 0))
