@@ -17,6 +17,7 @@ const openRemarks = (page: Page) => page.getByText('Why brokers reject it').clic
 
 /** Edits the response, so that the request keeps its placeholders. */
 async function editResponse(page: Page): Promise<void> {
+  await page.getByRole('tab', { name: 'Both' }).click()
   await type(page, 'response', 'body.ThrottleTimeMs', '77')
   await expectValue(page, 'response', 'body.ThrottleTimeMs', '77')
 }
