@@ -5,8 +5,8 @@ import type { DocumentSource } from './source.ts'
 /** Keystrokes with shorter pauses between them are one undo step. */
 export const KEYSTROKE_PAUSE_MS = 1000
 
-/** A state to go back to: that of a frame, or of a pasted text. */
-type UndoState = { readonly bytes: Uint8Array } | { readonly text: string }
+/** A state to go back to. A frame's bytes and a pasted text count toward the history's limit. */
+type UndoState = object & { readonly bytes?: Uint8Array; readonly text?: string }
 
 /** What a history needs of a document. */
 export interface Undoable<State extends UndoState = DocumentSource> {
@@ -130,8 +130,8 @@ function firstRetained(past: readonly UndoStep[], steps: number, byteLimit: numb
   const seen = new Set<Uint8Array | string>()
   let held = 0
   for (let i = past.length - 1; i >= 0; i--) {
-    for (const state of past[i]!.values()) {
-      const [content, unit] = 'bytes' in state ? [state.bytes, 1] : [state.text, BYTES_PER_CHARACTER]
+    for (const { bytes, text = '' } of past[i]!.values()) {
+      const [content, unit] = bytes ? [bytes, 1] : [text, BYTES_PER_CHARACTER]
       if (!seen.has(content)) held += content.length * unit
       seen.add(content)
     }

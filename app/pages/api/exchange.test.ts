@@ -182,6 +182,19 @@ test('an unedited response stays the example when the edited request changes ver
   expect([exchange.isEdited('request'), exchange.isEdited('response')]).toEqual([true, false])
 })
 
+test('undo and redo bring back the filling with the edits', async () => {
+  const exchange = createExchange(getApi('Produce')!, 9, { filling: 'example' })
+  await exchange.request.edit(set('header.clientId', 'mine'))
+  exchange.fillBoth('smallest')
+  exchange.history.undo()
+  expect([exchange.store.getState().filling, valueAt(exchange, 'header.clientId')]).toEqual(['example', 'mine'])
+  exchange.history.redo()
+  expect([exchange.store.getState().filling, exchange.isEdited('request')]).toEqual(['smallest', false])
+  exchange.history.undo()
+  exchange.reset()
+  expect(valueAt(exchange, 'header.clientId')).toBe('shop-1')
+})
+
 describe('changing the version and changing back', () => {
   test('keeps an edit that the other version cannot carry, and names the field', async () => {
     const exchange = createExchange(getApi('Produce')!, 9, { filling: 'example' })
