@@ -44,6 +44,8 @@ for (const [name, query, count] of SMALL)
   test(`${name} takes ${plural(count, 'sheet')}, with both sides, their descriptions and the legend`, async ({
     page,
   }) => {
+    // Paper has the rows of the screen, and a higher window would unfold the compact tree's header.
+    await page.setViewportSize({ width: 1440, height: 600 })
     await openApi(page, name, query)
     await expect(tree(page, 'request').locator('[data-path^="body."] .row-description').first()).not.toBeEmpty()
     expect(await sheets(page, 'A4')).toBe(count)
