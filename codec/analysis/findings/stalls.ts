@@ -94,6 +94,10 @@ function hasStoppedByItself({ list, parties }: ClusterModel, { fetching: { run, 
   return closed?.by !== 'broker' || closed.time > list.time(run.last) + MIN_STALL_MICROS
 }
 
+/** The brokers from which a partition can be fetched. One that is listed without replicas has only its leader. */
+const serversOf = ({ replicas, isListed, leader }: Partition): readonly number[] | undefined =>
+  replicas ?? (isListed ? [leader.value!] : undefined)
+
 function judgeStall(
   model: ClusterModel,
   sight: Sight,
@@ -110,9 +114,7 @@ function judgeStall(
   const idle = end - Math.max(start, committed?.time ?? 0)
   if (idle < Math.max(MIN_STALL_MICROS, 2 * (reader?.fetching.longestPause ?? 0))) return undefined
   if (partition.leader.value === NO_LEADER || !sight.sawAllOf(client, start, end)) return undefined
-  // A broker that lists no replicas serves a partition from its leader.
-  const servers = partition.replicas ?? (partition.isListed ? [partition.leader.value!] : undefined)
-  const isCertain = servers?.every((node) => sight.seesBroker(client, node)) === true
+  const isCertain = serversOf(partition)?.every((node) => sight.seesBroker(client, node)) === true
   // Fetches by a topic id that has no name could be for this partition.
   const wouldBeSeen = isCertain && model.topics.unnamed.size === 0
   // A capture can be cut to some connections. Those with the partition's new records, or with other fetches, are a sign against that.
