@@ -100,7 +100,7 @@ export function FramesPane({
         <ShareFrames
           shown={shown}
           current={pane.current}
-          showsFields={view.store.getState().showsFields}
+          showsFields={view.store.getState().mode === 'fields'}
           onClose={closeShare}
         />
       )}
