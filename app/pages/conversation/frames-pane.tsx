@@ -61,7 +61,11 @@ export function FramesPane({
   onJudged,
   ...pane
 }: FramesPaneProps) {
-  const [view] = useState(() => new PaneView(decodeView(new URLSearchParams(currentUrl().search))))
+  const [view] = useState(() => {
+    const choice = decodeView(new URLSearchParams(currentUrl().search))
+    // Only an API's page has the Schema view.
+    return new PaneView(choice.mode === 'schema' ? { ...choice, mode: 'grid' } : choice)
+  })
   useLayoutEffect(() => view.preferBoth(prefersBoth), [view, prefersBoth])
   const first = usePaneFrame(frames[0]!, shown[0]!, shown[1], { isListed, isStale })
   const second = usePaneFrame(frames.at(-1)!, shown.at(-1)!, shown[0], { isListed, isStale })
