@@ -40,17 +40,19 @@ function copyFromGrid(editor: GridEditor, data: DataTransfer): boolean {
 
 /**
  * Writes the bytes of a text in any form, or in text mode the text itself. A whole frame goes to the page as a new one,
- * unless bytes are selected for it to replace.
+ * unless it can replace the selected bytes without overwriting their neighbours.
  */
 async function pasteIntoGrid(editor: GridEditor, text: string): Promise<void> {
   const range = editor.writer && editor.range()
   const isAllSelected = range?.start === 0 && range.end === editor.getView().length
-  const isFrame = (!range || isAllSelected) && (await holdsFrame(text))
+  const isFrame = await holdsFrame(text)
   if (isFrame && !range && pasteOnPage(text)) return
   if (!editor.canWrite()) return
   editor.endWrite()
   const isText = editor.mode.getState().isText && !isFrame
   const bytes = isText ? utf8Encode(text) : await bytesInWorker(text, new AbortController())
+  const overruns = range && !isAllSelected && !editor.mode.getState().inserts && bytes.length > range.end - range.start
+  if (isFrame && overruns && pasteOnPage(text)) return
   if (isFrame && isAllSelected) {
     // Overwriting would keep the end of a longer frame, and correct the size.
     editor.go(0)
