@@ -1,6 +1,7 @@
 /** What looks editable takes the typing. Only real mouse and key events are used here. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { expectValue, hex, openApi, row } from './support/editor.ts'
+import { expectValue, hex, openApi, row, valuesMenu } from './support/editor.ts'
+import { locateByte } from './support/grid-geometry.ts'
 import { pressPaste } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 
@@ -74,7 +75,7 @@ for (const [index, [kind, api, query, path, typed, shown = `"${TEXT}"`]] of KIND
           if (kind !== 'a boolean') await expect(field.getByRole('textbox'), way).toHaveValue(TEXT)
           if (typed) {
             await page.keyboard.press('Escape')
-            await page.keyboard.type(typed)
+            await page.keyboard.type(`${typed}\n`)
           }
           if (isFields) await expect(boxOf(field), way).toContainText(shown)
           else await expect.poll(() => field.getAttribute('aria-label'), way).toContain(shown)
@@ -150,6 +151,36 @@ test('a JSON value takes new lines, and the switch to text writes what was typed
   await page.keyboard.press('Tab')
   await expect.poll(() => hex(page, 'request')).toContain(toHex('"price": 2,oops!'))
   await expect(page.getByText('keeps its old value')).toBeHidden()
+})
+
+test('new JSON is typed over several lines, and Enter accepts other text', async ({ page }) => {
+  await openApi(page, 'Produce', PRODUCE)
+  await clickName(page, `${RECORD}.value`)
+  await page.keyboard.type('{\n"a": 1\n}')
+  await expect.poll(() => hex(page, 'request')).toContain(`0e${toHex('{"a":1}')}`)
+  await clickName(page, `${RECORD}.key`)
+  await page.keyboard.type('[INFO] a\n')
+  await expect(page.getByRole('tree')).toBeFocused()
+  expect(await valuesMenu(page).evaluate((menu) => menu.scrollWidth - menu.clientWidth)).toBe(0)
+})
+
+test('Backspace on a masked value says why it changes nothing', async ({ page }) => {
+  await openApi(page, 'SaslAuthenticate', '?values=example')
+  await page.locator('.row-name').getByText('password').click()
+  await page.keyboard.press('Backspace')
+  await expect(page.getByText('password is masked').first()).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Undo' })).toBeDisabled()
+})
+
+test('after a double click on a byte, a few bytes replace its field, and a frame is a new frame', async ({ page }) => {
+  await openApi(page, 'OffsetDelete', '?v=0&values=example')
+  const { x, y } = (await page.evaluate(locateByte, 0x17))!
+  await page.mouse.dblclick(x, y)
+  await pressPaste(page, toHex('cafe'))
+  await expectValue(page, 'request', 'body.GroupId', '"cafe"')
+  await page.mouse.dblclick(x, y)
+  await pressPaste(page, FRAME)
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('ApiVersions')
 })
 
 test('a double click on a half-visible value edits it, although its row scrolls', async ({ page }) => {

@@ -168,8 +168,8 @@ const COMMANDS: Readonly<Record<string, string>> = {
   Delete: 'forwardDelete',
 }
 
-/** A synthetic key event has no default action, so this performs it. */
-function pressKey(key: KeyboardEvent): void {
+/** Presses a key on the focused element. A synthetic key event has no default action, so this performs it. */
+export function pressKey(key: KeyboardEvent): void {
   const focused = document.activeElement ?? document.body
   if (!focused.dispatchEvent(new KeyboardEvent('keydown', key))) return
   const command = isCharacter(key) ? 'insertText' : COMMANDS[key.key]

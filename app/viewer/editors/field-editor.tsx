@@ -61,7 +61,12 @@ function BoolEditor({ path, label, value }: BoolEditorProps) {
       onClick={() => void host.set(path, !value)}
       onKeyDown={(event) => {
         if (event.key === 'ArrowUp' || event.key === 'ArrowDown') host.leaveEditor(event.key === 'ArrowUp' ? -1 : 1)
-        const typed = BOOL_KEYS[event.key]
+        if (event.key === 'Enter') {
+          // It accepts, as in an input. A click would reverse what was typed.
+          event.preventDefault()
+          host.leaveEditor()
+        }
+        const typed = BOOL_KEYS[event.key.toLowerCase()]
         if (typed !== undefined && !event.ctrlKey && !event.metaKey) void host.set(path, typed)
         handleSwitchKey(event, host, path)
       }}

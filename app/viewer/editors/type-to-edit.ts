@@ -9,8 +9,7 @@
 import { useEffectEvent, useLayoutEffect, type RefObject } from 'react'
 import { flushSync } from 'react-dom'
 import { looksLikeSchema } from '../../../codec/index.ts'
-import type { OldDocument } from '../../ui/copy-text.ts'
-import { bufferKeys, pasteText } from '../../ui/input-buffer.ts'
+import { bufferKeys, pasteText, pressKey } from '../../ui/input-buffer.ts'
 import { isCharacter, isTextField } from '../../ui/keys.ts'
 import { say } from '../../ui/messages.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
@@ -82,15 +81,13 @@ export function typeIntoSelection(event: KeyboardEvent): boolean {
   event.stopImmediatePropagation()
   flushSync(focusEditor)
   const editor = document.activeElement
-  if (editor instanceof HTMLButtonElement && editor !== target) {
-    // A switch reads `keydown`, which is over.
+  const isSwitch = editor instanceof HTMLButtonElement && editor !== target
+  const isShortening = key === 'Backspace' && isTextBox(editor)
+  if (isShortening) editor.setSelectionRange(editor.value.length, editor.value.length)
+  // Unlike a character, these act on `keydown`, which went to another element.
+  if (isSwitch || isShortening) {
     event.preventDefault()
-    if (key === ' ') editor.click()
-    else editor.dispatchEvent(new KeyboardEvent('keydown', event))
-  } else if (key === 'Backspace' && isTextBox(editor)) {
-    event.preventDefault()
-    editor.setSelectionRange(editor.value.length, editor.value.length)
-    ;(document as OldDocument).execCommand('delete')
+    pressKey(event)
   }
   return true
 }

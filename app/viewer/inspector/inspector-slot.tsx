@@ -7,7 +7,7 @@ import { Icon } from '../../ui/icons.tsx'
 import { setSplit, Splitter, useSplit } from '../../ui/splitter.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { usePrinting } from '../../ui/use-printing.ts'
-import { hasSeveralLines } from '../editors/use-draft.ts'
+import { takesNewLines } from '../editors/use-draft.ts'
 import { KeyHint } from '../grid/grid-status.tsx'
 import { FramesLegend } from '../legend.tsx'
 import { Inspector } from './inspector.tsx'
@@ -105,7 +105,7 @@ const KEY_HINTS = {
 
 function classifyFocus(focused: EventTarget | null): keyof typeof KEY_HINTS {
   if (!(focused instanceof Element)) return 'page'
-  if (focused.matches('.editor-input')) return hasSeveralLines(focused) ? 'lines' : 'line'
+  if (focused.matches('.editor-input')) return takesNewLines(focused) ? 'lines' : 'line'
   return focused.matches('[role=tree], .fields') ? 'selection' : 'page'
 }
 
