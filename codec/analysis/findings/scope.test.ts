@@ -203,6 +203,13 @@ it.each([
   expect(scene.findings()).toEqual([expected])
 })
 
+it.each(['g', 'other'])('warns of a second coordinator, for the key %s', (second) => {
+  const scene = new Scene()
+  const coordinators = ['g', second].map((key) => ({ key, nodeId: 1, host: 'kafka-1', port: 9092 }))
+  scene.connect().call(0, 'FindCoordinator v4', { coordinatorKeys: ['g'] }, { coordinators })
+  expect(scene.findings()).toEqual(['warning response-mismatch'])
+})
+
 it('explains the search for a coordinator that Metadata drops only afterwards', () => {
   const scene = new Scene()
   const link = scene.connect()

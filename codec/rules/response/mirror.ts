@@ -61,7 +61,7 @@ export class SubjectMatcher {
   readonly askedFor = new Map<number, { readonly element: Field; readonly key: Field }>()
   readonly #listing: Listing
   readonly #aResponse: string
-  /** Clients pass over results that they did not ask for, except for records and their acknowledgements. */
+  /** Clients pass over most results that they did not ask for. The Java client fails on a second coordinator. */
   readonly #allowsSurplus: boolean
 
   constructor(
@@ -69,7 +69,7 @@ export class SubjectMatcher {
     private readonly report: Report,
   ) {
     this.#listing = LISTINGS[api]?.(request, response) ?? 'all'
-    this.#allowsSurplus = !['Produce', 'Fetch', 'ShareFetch'].includes(api)
+    this.#allowsSurplus = !['Produce', 'Fetch', 'ShareFetch', 'FindCoordinator'].includes(api)
     this.#aResponse = `${/^[AEIOU]/.test(api) ? 'An' : 'A'} ${api} response`
   }
 
