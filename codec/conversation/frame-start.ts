@@ -121,8 +121,14 @@ let lastClientId = ''
  * offset.
  */
 export function clientIdAt(data: Uint8Array, at: number, end: number): string | undefined {
-  const start = at + REQUEST_HEAD + 2
-  if (start > end || !isRequest(int32At(data, at), int32At(data, at + SIZE_LENGTH))) return undefined
+  if (at + REQUEST_HEAD > end || !isRequest(int32At(data, at), int32At(data, at + SIZE_LENGTH))) return undefined
+  return clientIdInHeader(data, at + SIZE_LENGTH, end)
+}
+
+/** The same for a request header that starts here. */
+export function clientIdInHeader(data: Uint8Array, at: number, end: number): string | undefined {
+  const start = at + REQUEST_HEAD - SIZE_LENGTH + 2
+  if (start > end) return undefined
   const length = uint16At(data, start - 2)
   if (length === 0xffff) return ''
   if (start + length > end) return undefined

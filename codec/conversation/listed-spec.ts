@@ -4,7 +4,8 @@ import type { Format, FrameSpec } from '../frame/frame-spec.ts'
 import { int32At, uint16At } from '../bytes/numbers.ts'
 import { specOfPrinted } from '../diagnose/find/printed-frames.ts'
 import type { FrameKind, FrameList } from './frame-list.ts'
-import { RESPONSE_HEAD } from './frame-start.ts'
+import { clientIdAt, clientIdInHeader, RESPONSE_HEAD } from './frame-start.ts'
+import type { Gap } from './kafka-stream.ts'
 
 /** How the bytes of a frame are read, and the topic of its records if the name of the file says it. */
 export interface ListedSpec extends FrameSpec {
@@ -68,4 +69,16 @@ export function partitionOfFile(list: FrameList, index: number): number {
 export function lacksSize(list: FrameList, index: number, bytes: Uint8Array): boolean {
   const first = list.isResponse(index) ? list.correlationId(index) : (list.apiKey(index) << 16) | list.version(index)
   return int32At(bytes, 0) === first && int32At(bytes, 4) !== first && list.kind(index) === 'message'
+}
+
+/** The client id of a request, with or without its size prefix; undefined if the input lacks it. */
+export function clientIdOf(
+  list: FrameList,
+  index: number,
+  bytes: Uint8Array,
+  gaps: readonly Gap[],
+): string | undefined {
+  // A gap at 0 is the missing size.
+  const end = gaps.find(({ at }) => at > 0)?.at ?? bytes.length
+  return lacksSize(list, index, bytes) ? clientIdInHeader(bytes, 0, end) : clientIdAt(bytes, 0, end)
 }

@@ -117,7 +117,7 @@ export class ConversationWriter {
   readonly take: FrameSink = (index, bytes, gaps) => {
     if (this.#packets && !['message', 'sasl-token'].includes(this.#list.kind(index)))
       throw new NotTrafficError("this is a file from a broker's log directory, not traffic")
-    const position = this.#lines?.locate(index, bytes)
+    const position = this.#lines?.locate(index, bytes, gaps)
     if (this.#tracker) {
       // An error message can repeat the secret of a request that the filter leaves out. Text has no such messages.
       if (this.format !== 'text') learnSecrets(this.#list, index, bytes)

@@ -6,8 +6,7 @@ import { MAX_PENDING } from '../analysis/exchanges.ts'
 import type { FrameFacts } from '../analysis/facts/frame-facts.ts'
 import { topicIndexOf } from '../analysis/facts/topic-index.ts'
 import type { Connection, FrameKind, FrameList } from '../conversation/frame-list.ts'
-import { specOf } from '../conversation/listed-spec.ts'
-import { clientIdAt } from '../conversation/frame-start.ts'
+import { clientIdOf, specOf } from '../conversation/listed-spec.ts'
 import type { Gap } from '../conversation/kafka-stream.ts'
 import { diagnose } from '../diagnose/diagnose.ts'
 import { formatRemark } from '../diagnose/remarks.ts'
@@ -88,12 +87,12 @@ export class JsonLines {
   }
 
   /** Call it with frames in order. Skipped frames count too, so a frame has the same `n` in every selection. */
-  locate(index: number, bytes: Uint8Array): FramePosition {
+  locate(index: number, bytes: Uint8Array, gaps: readonly Gap[]): FramePosition {
     const list = this.#list
     for (let frame = Math.max(this.#next, list.first); frame < index; frame++) this.#count(frame)
     this.#next = index + 1
     const connection = list.connection(index)
-    const own = list.isResponse(index) ? '' : (clientIdAt(bytes, 0, bytes.length) ?? '')
+    const own = list.isResponse(index) ? '' : (clientIdOf(list, index, bytes, gaps) ?? '')
     if (own !== '') this.#clientIds.set(connection, own)
     const clientId = this.#clientIds.get(connection) ?? list.connections[connection]!.clientId ?? ''
     return { ...this.#count(index), clientId }
@@ -210,7 +209,7 @@ export class JsonLines {
 }
 
 function listProblems(list: FrameList, index: number, bytes: Uint8Array, clientId: string): string[] {
-  const { layout, problems, remarks } = diagnose(bytes, specOf(list, index))
+  const { layout, problems, remarks } = diagnose(bytes, specOf(list, index, bytes))
   const sentences = [...problems.map(formatProblem), ...remarks.map(formatRemark)]
   const row = layout.row('header.clientId')
   if (clientId !== '' && row >= 0 && layout.value(row) === null)

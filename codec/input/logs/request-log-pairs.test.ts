@@ -50,3 +50,23 @@ describe.each(['3.4.1', '4.4.0'])('the request log of Kafka %s', (release) => {
     expect(logged.filter((one) => !one.startsWith('info'))).toEqual([])
   })
 })
+
+it.each(['log', 'pcap'])('lists a refused ApiVersions of the %s with its client and a v0 response', async (form) => {
+  const exchanges = []
+  for await (const exchange of readExchanges(read(`3.4.1.${form}`), { filter: 'ApiVersions error:35' }))
+    exchanges.push(exchange)
+  expect(exchanges.length).toBeGreaterThan(0)
+  for (const { request, response } of exchanges) {
+    expect(request!.clientId).toMatch(/^[\w-]+$/)
+    expect(request!.hex).toContain(Buffer.from(request!.clientId!).toString('hex'))
+    expect(response!.clientId).toBe(request!.clientId)
+    expect(response!.problems).toEqual([expect.stringContaining('responds with a v0 body')])
+  }
+})
+
+it('takes no field of the body for a client id that a log omits', async () => {
+  const line = `DEBUG:kafka.protocol.parser:<KafkaConnection node_id=1 host=b:9092 <connected>> Sending request 2 HeartbeatRequest(version=3, group_id='g', generation_id=4, member_id='m', group_instance_id=None)`
+  const requests = []
+  for await (const { request } of readExchanges(Buffer.from(line))) requests.push(request)
+  expect(requests).toMatchObject([{ apiName: 'Heartbeat', clientId: null }])
+})

@@ -1,8 +1,7 @@
 /** Adds the frames that were found in a text to a list, with their connections, times and partners. */
 import { int32At } from '../../bytes/numbers.ts'
 import type { Connection, FrameKind, FrameList } from '../../conversation/frame-list.ts'
-import { kindOfFormat } from '../../conversation/listed-spec.ts'
-import { clientIdAt } from '../../conversation/frame-start.ts'
+import { clientIdOf, kindOfFormat } from '../../conversation/listed-spec.ts'
 import type { FoundFrame } from '../../diagnose/find/found-frame.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import { hasHeader } from '../../frame/frame-spec.ts'
@@ -121,7 +120,7 @@ export class FrameLister {
     if (request >= 0) list.pair(request, index)
     if (request >= 0 && time === undefined && list.hasTimes) list.untimed.add(index)
     if (frame.connection && kind === 'message' && !list.isResponse(index))
-      connection.clientId ??= clientIdAt(bytes, 0, gaps[0]?.at ?? bytes.length)
+      connection.clientId ??= clientIdOf(list, index, bytes, gaps)
     sink?.(index, bytes, gaps)
     if (closed) this.#close(connection, closed)
     for (const end of frame.ends ?? []) this.#end(end)
