@@ -76,7 +76,7 @@ function formatPrior(spec: FrameSpec): number {
 }
 
 /** Only after a size does the decoder follow a count or length that leads beyond the bytes. */
-function decodeAsTruncated(bytes: Uint8Array, spec: FrameSpec): Layout {
+export function decodeAsTruncated(bytes: Uint8Array, spec: FrameSpec): Layout {
   if (hasSize(spec)) return decodePlain(bytes, spec)
   const emptyHeader = new Uint8Array(hasHeader(spec) ? 0 : 4)
   const frame = concat([int32Bytes(ASSUMED_SIZE), emptyHeader, bytes])

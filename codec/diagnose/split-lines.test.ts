@@ -40,6 +40,39 @@ it.each(NAMES)('does not divide one %s that has a wrong size and several lines',
     for (const text of [wrapped(frame), frame.replace(/../g, '$&\n')]) expect(await split(text)).toEqual([frame])
 })
 
+const FAULTS: readonly ((hex: string) => string)[] = [
+  (hex) => resized(hex, 4),
+  (hex) => resized(hex, -2),
+  (hex) => hex.slice(0, -4),
+  (hex) => hex.slice(0, 8).match(/../g)!.reverse().join('') + hex.slice(8),
+]
+
+it.each(['Metadata', 'Heartbeat', 'Produce'])(
+  'keeps a broken %s request and its broken response apart',
+  async (name) => {
+    const [request, response] = examplesOf(name)
+    for (const first of FAULTS)
+      for (const second of FAULTS) {
+        const lines = [first(request), second(response)]
+        expect(await split(...lines)).toEqual(lines)
+        expect(await split(...lines, ...lines)).toEqual([...lines, ...lines])
+      }
+  },
+)
+
+it.each([
+  ['StopReplica', 3, 0, 57],
+  ['Fetch', 16, 0, 30],
+  ['AlterPartitionReassignments', 0, 1, 53],
+  ['Produce', 4, 0, 41],
+])('does not divide a broken %s request at a row that has its correlation id', async (name, version, id, width) => {
+  const request = Buffer.from(exampleFrame(getApi(name)!, 'request', version))
+  request.writeInt32BE(id, 8)
+  expect(request.readInt32BE(width + 4)).toBe(id)
+  for (const frame of FAULTS.map((damage) => damage(hexEncode(request))))
+    expect(await split(...frame.match(new RegExp(`.{1,${2 * width}}`, 'g'))!)).toEqual([frame])
+})
+
 const [REQUEST, RESPONSE] = examplesOf('Metadata')
 
 it('keeps attempts apart that are wrapped, truncated or all wrong', async () => {

@@ -7,12 +7,14 @@
  */
 import { int32At } from '../bytes/numbers.ts'
 import { decodePlain } from '../frame/decode.ts'
+import type { FrameSpec } from '../frame/frame-spec.ts'
 import { decodesAsRequest, MIN_FRAME_BYTES } from '../input/proof.ts'
-import { areFrames, hasRequestHeader } from '../input/whole-frames.ts'
+import { areFrames, hasOwnSize, hasRequestHeader } from '../input/whole-frames.ts'
 import { candidatesFor } from './candidates.ts'
 import { Meter } from './meter.ts'
-import { MAX_SIZE_ERROR, requestAt } from './possible-specs.ts'
-import { decodesCleanly } from './severe-problems.ts'
+import { matchSize, MAX_SIZE_ERROR, requestAt } from './possible-specs.ts'
+import { decodeAsTruncated } from './response-start.ts'
+import { decodesCleanly, lacksOnlyItsEnd } from './severe-problems.ts'
 
 const FORMAT = 'size+header+body'
 
@@ -50,10 +52,15 @@ function findAfterBroken(bytes: Uint8Array, lineStarts: readonly number[]): numb
     const isWhole = end - start >= MIN_FRAME_BYTES && boundaries.has(end)
     const before = bytes.subarray(broken, start)
     const own = bytes.subarray(start, isWhole ? end : lineStarts[line + 1])
-    const areSingleLines = lineStarts[line - 1] === broken && end === (lineStarts[line + 1] ?? bytes.length)
+    const followsOneLine = lineStarts[line - 1] === broken
+    const areSingleLines = followsOneLine && end === (lineStarts[line + 1] ?? bytes.length)
     const isSound = isWhole && (isRequest(own) || isResponseTo(before, own) || isBeyondSize(before, own))
     const isFrame = isSound || isAnotherAttempt(own, before) || (isWhole && areSingleLines && isPlausible(own, meter))
-    if (!isFrame && !isRequestWithoutSize(own)) continue
+    const isBrokenFrame = (): boolean =>
+      isRequestWithoutSize(own) ||
+      (followsOneLine && isNextRequest(before, own)) ||
+      isBrokenResponse(bytes.subarray(broken, start + own.length), before.length, followsOneLine)
+    if (!isFrame && !isBrokenFrame()) continue
     cuts.push(start)
     broken = skipWholeFrames(bytes, start, boundaries)
   }
@@ -84,6 +91,51 @@ function isResponseTo(before: Uint8Array, frame: Uint8Array): boolean {
   const { apiKey, version } = request
   return decodesCleanly(decodePlain(frame, { format: FORMAT, side: 'response', apiKey, version }))
 }
+
+/** Whether a message without its size is sound as far as it goes. */
+const startsMessage = (bytes: Uint8Array, spec: FrameSpec): boolean =>
+  decodesCleanly(decodePlain(bytes, spec)) || lacksOnlyItsEnd(decodeAsTruncated(bytes, spec))
+
+/** A wrapped request is decoded again for each row that has its correlation id. */
+const MAX_WRAPPED_BYTES = 4096
+/** Fewer bytes from the middle of a request can begin its response by chance. */
+const MIN_DISTINCT_BYTES = 24
+/** Counts, partitions and node ids often equal a correlation id up to this. */
+const MAX_COMMON_NUMBER = 3
+
+/** Whether the line at `start` answers the request before it, although neither has the length that its size says. */
+function isBrokenResponse(bytes: Uint8Array, start: number, followsOneLine: boolean): boolean {
+  if (bytes.length - start < MIN_FRAME_BYTES || (!followsOneLine && start > MAX_WRAPPED_BYTES)) return false
+  const [before, line] = [bytes.subarray(0, start), bytes.subarray(start)]
+  const header = [4, 0].find((at) => int32At(before, at + 4) === int32At(line, 4) && requestAt(before, at))
+  if (header === undefined) return false
+  const { apiKey, version, hasClientId } = requestAt(before, header)!
+  if (apiKey === 0 && !hasClientId) return false
+  const request = { format: 'header+body', side: 'request', apiKey, version } as const
+  const response = { ...request, side: 'response' } as const
+  if (int32At(line, 0) === 0 || !startsMessage(line.subarray(4), response)) return false
+  if (followsOneLine && hasOwnSize(before) && hasOwnSize(line)) return true
+  if (!startsMessage(before.subarray(header), request)) return false
+  const mayContinueRequest = startsMessage(bytes.subarray(header), request)
+  if (!mayContinueRequest) return matchSize(line) !== 'none' || decodesAsRequest(before.subarray(header), 'header+body')
+  if (!followsOneLine || decodesAsRequest(bytes.subarray(header), 'header+body')) return false
+  return isDistinctResponse(line, response, before.length)
+}
+
+/** For a line that could also be the next row of a request, which would be no wider than the row above. */
+function isDistinctResponse(line: Uint8Array, spec: FrameSpec, widthAbove: number): boolean {
+  if (hasOwnSize(line) && decodesCleanly(decodePlain(line.subarray(4), spec))) return true
+  if (line.length <= widthAbove && int32At(line, 4) <= MAX_COMMON_NUMBER) return false
+  return hasOwnSize(line) || (line.length >= MIN_DISTINCT_BYTES && matchSize(line) !== 'none')
+}
+
+/** Whether a line begins a request with a size of any kind. Envelope has a request inside it, so none may come before. */
+const isNextRequest = (before: Uint8Array, line: Uint8Array): boolean =>
+  hasRequestHeader(line, 4) &&
+  !hasRequestHeader(before, 4) &&
+  [before, line].every((frame) => matchSize(frame) !== 'none') &&
+  (hasOwnSize(line) || requestAt(line, 4)?.apiKey !== 0) &&
+  startsMessage(line.subarray(4), { format: 'header+body', side: 'request' })
 
 /** A field with an int32 length looks like a frame too, but its own frame's size has about enough room for it. */
 const isBeyondSize = (before: Uint8Array, frame: Uint8Array): boolean =>

@@ -78,11 +78,11 @@ interface HexLine {
 
 /** Also a letter such as `C:` for the client, and a counter with zeros before one long word. */
 const NUMBER = String.raw`(?:0|[1-9]\d{0,12}|(?<=^\W{0,4})[a-f](?=[:>\]])|0(?:0?[1-9]|[1-9]\d)(?=\W{1,8}0000[\da-f]{12}))`
-const SEPARATOR = String.raw`[ \t:,;|")\]>=-]{1,8}`
+const SEPARATOR = String.raw`(?:\.(?=[ \t]))?[ \t:,;|")\]>=-]{1,8}`
 const HEX = String.raw`[\da-f]{2}(?:(?:[:-]| {1,2})[\da-f]{2}\b)+|[\da-f]{4}(?: [\da-f]{4})+(?: [\da-f]{2})?|(?![1-9]\d{0,12}\W)[\da-f]{4,}|0x[\da-f]+(?:,? 0x[\da-f]{2})*|b?'[\da-f]{12,}'`
 const TAIL = String.raw`(?:\t[\d.]{1,19})+|(?<=\w{16}) \d{1,9}(?= ?(?:bytes|B|ms)\b)`
-/** The end of the line, a note or a word. */
-const END = String.raw`(?="?[ \t]*$|"?[ \t]+(?:[(#←]|<-|//|[a-f]*[g-z][a-z]*\b))`
+/** The end of the line or of a table's row, a note or a word. */
+const END = String.raw`(?="?[ \t]*\|?$|"?[ \t]+(?:[(#←]|<-|//|[a-f]*[g-z][a-z]*\b))`
 const NUMBERED_HEX = new RegExp(
   String.raw`^(.{0,${MAX_LABEL_LENGTH}}?(?<!\w)${NUMBER}${SEPARATOR})(${HEX})(${TAIL})?${END}`,
   'i',

@@ -79,6 +79,7 @@ const LABELS = [
   ['4\t', '12\t'],
   ['50412\t9092\t', '9092\t50412\t'],
   ['conn 12: ', 'conn 12: '],
+  ['10. ', '11. '],
 ]
 
 async function read(text: string) {
@@ -166,6 +167,7 @@ describe('a request and its response', () => {
     ],
     ['before a column of ports', `${request}\t9092\n${response}\t50412`],
     ['as quoted fields', `"4","${request}"\n"12","${response}"`],
+    ['in a table', `| 17 | ${request} |\n| 18 | ${response} |`],
     ['behind letters', `A: ${request}\nB: ${response}`],
     ['between a number and a note', `conn 12: ${spaced(request)} # out\nconn 12: ${spaced(response)} # in`],
     [
