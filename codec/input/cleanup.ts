@@ -144,6 +144,8 @@ const MIN_SPELLED_BYTES = 8
 
 /** Removes the column that spells each row in the output of `socat -x -v`. Undefined if there is none. */
 function withoutTextColumn({ text }: SourceText): ChangedText | undefined {
+  // `matchAll` copies its pattern, which shows in the time of a small paste.
+  if (text.search(ROW_WITH_TEXT) < 0) return undefined
   const columns = Array.from(text.matchAll(ROW_WITH_TEXT)).flatMap(({ 0: row, 1: cells = '', index }) => {
     const bytes = hexDecode(cells.replace(/\s/g, ''))!
     const [start, end] = [index + cells.length, index + row.length]

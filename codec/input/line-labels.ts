@@ -16,8 +16,9 @@ import { hasOwnSize, hasRequestHeader, resemblesFrame } from './whole-frames.ts'
 export const LABEL_STEPS: readonly TextStep[] = [withoutLabelMarks, withoutLabelNumbers]
 
 const MAX_LABEL_LENGTH = 300
+/** Not the semicolon in a Rust type such as `[u8; 22]`. */
 const MARKS =
-  /^[ \t]{0,9}<<+(?= (?:[\da-f]{12}|[\da-f]{2}[ :][\da-f]{2}[ :]))|(?<!\w)<-+|<-+(?![g-z])|-{2,}>?|←|#(?!x[\da-f])|\/\/|%(?![\da-f]{2})|;(?=\s)/gim
+  /^[ \t]{0,9}<<+(?= (?:[\da-f]{12}|[\da-f]{2}[ :][\da-f]{2}[ :]))|(?<!\w)<-+|<-+(?![g-z])|-{2,}>?|←|#(?!x[\da-f])|\/\/|%(?![\da-f]{2})|;(?=\s)(?! \w+\])/gim
 /** The first six bytes in hex or as a list, or the start of a string of bytes or of base64. */
 const BYTES =
   /(?<![\w.-])(?:[\da-f]{12}|[\da-f]{2}([ :-])(?:[\da-f]{2}\1){4}[\da-f]{2}|(?:(?:[\da-f]{4}){1,2} ){2}[\da-f]{4}|(?:(?:\(byte\) ?)?-?\d\w{0,9}[, ]\s{0,20}){5}|(?<!:|:\/)[\w+/]{0,16}AAA[\w+/]{4})|\\(?:x[\da-f]{2}|u00|0)/i
@@ -89,6 +90,7 @@ const NUMBERED_HEX = new RegExp(
 )
 const HEX_BEFORE_NUMBER = new RegExp(String.raw`(?<!\w)()([\da-f]{16,})(${TAIL})${END}`, 'i')
 const NUMBER_BESIDE_DIGITS = new RegExp(String.raw`[\da-f]${SEPARATOR}'?[\da-f]`, 'i')
+const HEX_ZEROS = /00\W{0,3}(?:0x)?00/i
 const LAST_NUMBERS = new RegExp(String.raw`(?:(?<![\w.])[[(]?[\d.]+${SEPARATOR}){1,12}$|\w+\W+$`)
 /** A byte or an address before the number shows that it is a byte too. */
 const AFTER_BYTES =
@@ -162,7 +164,7 @@ function removeNumbers({ start, label, hex, tail }: HexLine): TextChange[] {
 
 /** Undefined if no line has such a number. */
 function withoutLabelNumbers(source: SourceText): ChangedText | undefined {
-  if (!NUMBER_BESIDE_DIGITS.test(source.text) || !ZERO_BYTES.test(source.text)) return undefined
+  if (!NUMBER_BESIDE_DIGITS.test(source.text) || !HEX_ZEROS.test(source.text)) return undefined
   const columns = new Map<string, HexLine[]>()
   const bareNumbers: TextChange[] = []
   let followsRow = false

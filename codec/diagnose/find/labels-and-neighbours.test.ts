@@ -129,6 +129,10 @@ it('reads a request again in any other form, changed or not', async () => {
   await fc.assert(property, OPTIONS)
 })
 
+it('takes no part of a Rust type for a mark in a label', () => {
+  expect(parseInput('let frame: [u8; 8] = [0, 0, 0, 9, 0, 0, 0, 7];').form).toBe('rust-literal')
+})
+
 it('lets no marker of a claim reach a result', () => {
   const holders = fc.constantFrom(
     "{ magicByte: 2, attributes: 0, timestamp: '1', offset: '4', key: null, value: BYTES, headers: {} }",
