@@ -3,6 +3,7 @@
  *
  *     <- 00 00 00 16 ...          an arrow, `#` or `//` before a frame; behind bytes it begins a note
  *     len=26 00 00 00 16 ...      a decimal number before hex
+ *     [0x7ffe12a0] 00 00 00 ...   a pointer that names the connection
  *
  * The words stay, because they can name the side or the language.
  */
@@ -13,7 +14,7 @@ import { isProven, ZERO_BYTES } from './proof.ts'
 import type { SourceText } from './source-text.ts'
 import { hasOwnSize, hasRequestHeader, resemblesFrame } from './whole-frames.ts'
 
-export const LABEL_STEPS: readonly TextStep[] = [withoutLabelMarks, withoutLabelNumbers]
+export const LABEL_STEPS: readonly TextStep[] = [withoutPointers, withoutLabelMarks, withoutLabelNumbers]
 
 const MAX_LABEL_LENGTH = 300
 /** Not the semicolon in a Rust type such as `[u8; 22]`. */
@@ -67,6 +68,22 @@ function withoutLabelMarks(source: SourceText): ChangedText | undefined {
   return changes.length === 0 ? undefined : applyTextChanges(text, changes)
 }
 
+/** A pointer in brackets or before an arrow. A size or another field would begin with a zero. */
+const POINTER = /\[(0x[1-9a-f][\da-f]{6,15})\](?=:? )|\b(0x[1-9a-f][\da-f]{6,15})(?= {1,4}(?:<-|-+>|[←→]))/gi
+/** Pointers that are closer together are the addresses of a dump. */
+const MAX_ROW_BYTES = 64n
+
+/** Undefined if no label has a pointer. */
+function withoutPointers({ text }: SourceText): ChangedText | undefined {
+  const matches = text.includes('0x') ? [...text.matchAll(POINTER)] : []
+  const [first = 0n, second = first] = matches.slice(0, 2).map((match) => BigInt(match[1] ?? match[2]!))
+  if (second > first && second - first <= MAX_ROW_BYTES) return undefined
+  const changes = matches
+    .map(({ 0: pointer, index }) => ({ start: index, end: index + pointer.length, by: '' }))
+    .filter(({ end }) => BYTES.test(text.slice(end, end + MAX_LABEL_LENGTH).split('\n', 1)[0]!))
+  return changes.length === 0 ? undefined : { ...applyTextChanges(text, changes), removed: changes }
+}
+
 /** A line with hex, and a number beside it. */
 interface HexLine {
   readonly start: number
@@ -95,6 +112,8 @@ const LAST_NUMBERS = new RegExp(String.raw`(?:(?<![\w.])[[(]?[\d.]+${SEPARATOR})
 /** A byte or an address before the number shows that it is a byte too. */
 const AFTER_BYTES =
   /(?<![\w.:/-])(?:(?:0[\da-f]+|[a-f]\d|\d[a-f]|ff)[ ,]+\d\d[ ,]+$|(?:0x)?00(?!:\d\d:\d\d[. ])[\da-f]*[ :,|-].*\d)/i
+/** The same for bytes with colons or dashes. A time has fewer parts. */
+const AFTER_JOINED_BYTES = /(?:[\da-f]{2}[:-]){4}$/i
 const NAMES_NUMBER =
   /\b(?:len|length|size|n|conn|connection|port|stream|frame|packet|fd|id|node|broker|client)[ =:]{1,3}\d+ $/i
 /** A packet without payload, in the fields that tshark prints. */
@@ -113,7 +132,8 @@ function parseHexLine(text: string, start: number): HexLine | undefined {
   if (text.length > MAX_LINE_LENGTH || STARTS_WITH_BYTES.test(text) || !MAY_HAVE_HEX.test(text)) return undefined
   const match = NUMBERED_HEX.exec(text) ?? HEX_BEFORE_NUMBER.exec(text)
   const [, label = '', hex = '', tail = ''] = match ?? []
-  return match && !AFTER_BYTES.test(label) ? { start: start + match.index, label, hex, tail } : undefined
+  const isByte = AFTER_BYTES.test(label) || AFTER_JOINED_BYTES.test(label)
+  return match && !isByte ? { start: start + match.index, label, hex, tail } : undefined
 }
 
 /** Whether the number is written like the bytes behind it: as wide as they are, and with the same separator. */

@@ -10,6 +10,7 @@ import { applyTextChanges, type ChangedText, type TextChange } from './changed-t
 import { endsWithStar } from './dumps/left-out.ts'
 import { base64Value } from './plain/base64-decoder.ts'
 import { endOfHex, isWordPart, skipSpace, type SourceText, trimEnd } from './source-text.ts'
+import { areFrames } from './whole-frames.ts'
 
 const changedBy =
   (find: (source: SourceText) => Iterable<TextChange>) =>
@@ -147,6 +148,7 @@ function* wordsInLines(source: SourceText): Generator<TextChange> {
       // Hex in groups is not the end of a long word.
       if (isHex && MORE_GROUPS.test(text.slice(to, Math.min(to + 80, source.lineEnd(line + 1))))) break
       if (startsOtherBytes(text, from, to, isHex)) break
+      if (!isHex && line === first && isOwnFrame(text, start, from, to)) break
       // The next sentence can begin with a number.
       if (STARTS_SENTENCE.test(text.slice(from, from + 80)) && isProvenWord(text, start, last, isHex)) break
       breaks.push({ start: last, end: from, by: '' })
@@ -172,6 +174,12 @@ const ZERO_START = /^\s*(?:00|0[xb]0|AA|\[0|0[, ])/
 function startsOtherBytes(text: string, from: number, to: number, isHex: boolean): boolean {
   const head = text.slice(from, from + 80)
   return LABEL_OF_BYTES.test(head) || (HEX_FRAME.test(head) && (!isHex || isProvenWord(text, from, to, true)))
+}
+
+/** Whether a line of base64 is a frame by its size, and does not complete the word from `start` on. */
+function isOwnFrame(text: string, start: number, from: number, to: number): boolean {
+  const bytes = text.startsWith('AA', from) ? base64Decode(text.slice(from, to)) : undefined
+  return Boolean(bytes && areFrames(bytes)) && !isProvenWord(text, start, to, false)
 }
 
 /** Whether a word ends a sentence, and the next line begins with zero bytes while the word does not. */

@@ -80,6 +80,8 @@ const LABELS = [
   ['50412\t9092\t', '9092\t50412\t'],
   ['conn 12: ', 'conn 12: '],
   ['10. ', '11. '],
+  ['0xc000123450 -> ', '0xc000123450 <- '],
+  ['[0x7ffe12a0] ', '[0x7ffe12a0] '],
 ]
 
 async function read(text: string) {
@@ -111,6 +113,32 @@ it('reads a frame behind any label, arrow or number as it does without', async (
     return expectFrames(lines.join('\n'), frames)
   })
   await fc.assert(property, OPTIONS)
+})
+
+it('takes no byte of a frame for the end of a label', async () => {
+  for (const frame of PAIRS.flat().map(FAULTS.at(-1)!))
+    for (const separator of ' :-') expect(await readHex(hexEncode(frame, separator))).toEqual([hexEncode(frame)])
+})
+
+it('removes the line numbers of grep before hex with colons', async () => {
+  for (const frames of PAIRS)
+    for (const first of [9, 15, 99])
+      await expectFrames(frames.map((frame, i) => `${first + i}:${hexEncode(frame, ':')}`).join('\n'), frames)
+})
+
+it('keeps a truncated request in base64 apart from the response behind its arrow', async () => {
+  const frames = [PAIRS[0]![0]!.subarray(0, 60), PAIRS[0]![1]!]
+  await expectFrames(`-> ${base64Encode(frames[0]!)}\n<- ${base64Encode(frames[1]!)}`, frames)
+})
+
+it('takes Python’s bytes behind a tab for no record, also if their first byte is printable', async () => {
+  const frames = [PAIRS[3]![0]!, FAULTS.at(-1)!(PAIRS[3]![1]!)]
+  await expectFrames(frames.map((frame) => `12\t${WRITERS['Python bytes']!(frame)}`).join('\n'), frames)
+})
+
+it('takes a field before a note for no pointer', async () => {
+  const text = '0x0000000a <- size\n0x00120000 <- key and version\n0x7ffe12a0 <- correlation id\n0xffff <- client id'
+  expect(await readHex(text)).toEqual(['0000000a001200007ffe12a0ffff'])
 })
 
 it('reads a frame beside one in any other form', async () => {

@@ -234,9 +234,14 @@ function findDocumentEnd(source: SourceText, start: number): number | undefined 
   return trimEnd(text, end, lineEnd) === end ? lineEnd : undefined
 }
 
+/** As the last field, with no escape before it. Its first byte can be a printable one. */
+const PYTHON_BYTES = /^[^\\]*\tb(['"]).*\1$/
+
 /** Not in an indented line, a comment or a string literal. */
 const hasBareEscape = (line: string): boolean =>
-  ESCAPE.test(line) && !/^\s|\t(?:#|\/[/*]|--|;|%)|["'`]$/.test(line.slice(0, line.indexOf('\\')))
+  ESCAPE.test(line) &&
+  !PYTHON_BYTES.test(line) &&
+  !/^\s|\t(?:#|\/[/*]|--|;|%)|["'`]$/.test(line.slice(0, line.indexOf('\\')))
 
 /** A labelled frame is left to the readers of frames. */
 const isFrame = (value: string): boolean =>
