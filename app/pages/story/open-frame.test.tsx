@@ -14,7 +14,7 @@ it('"Open the whole frame" brings request and response, with the field of the st
   const recorded = link
     .getAttribute('href')!
     .replace(/.*hex=/, '')
-    .split('%20')
+    .split('%0A')
   await user.click(link)
   await waitFor(() => expect([hex('request'), hex('response')]).toEqual(recorded))
   await waitFor(() => expect(selectionStore.getState().selected?.path).toMatch(/^body\.Assignments\[0\]/))
