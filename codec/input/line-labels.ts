@@ -128,7 +128,12 @@ const MAY_HAVE_HEX = /[\da-f]{12}|(?:[\da-f]{2}(?:\W|,? 0x)){4}|(?:[\da-f]{4} ){
 /** Rows of plain hex and of dumps begin so. Trying each of their bytes as a label takes long. */
 const STARTS_WITH_BYTES = /^\W{0,9}(?:0x|00[ :]00[ :]00[ :]|0000\w{0,4}\W)/
 
+/** The last row of a numbered list can be too short to look like hex. It counts only in the column of the rows above. */
+const SHORT_LIST_ROW = /^(\s{0,9}\d{1,6}[.)] )([\da-f]{2,12})\s*$/i
+
 function parseHexLine(text: string, start: number): HexLine | undefined {
+  const short = SHORT_LIST_ROW.exec(text)
+  if (short) return { start, label: short[1]!, hex: short[2]!, tail: '' }
   if (text.length > MAX_LINE_LENGTH || STARTS_WITH_BYTES.test(text) || !MAY_HAVE_HEX.test(text)) return undefined
   const match = NUMBERED_HEX.exec(text) ?? HEX_BEFORE_NUMBER.exec(text)
   const [, label = '', hex = '', tail = ''] = match ?? []

@@ -113,6 +113,14 @@ describe('bytes in several lines are all found', () => {
   })
 })
 
+it.each(['00', '1234'])('keeps the short last row %s of a numbered list', (last) => {
+  const first = '0000001aab'.padEnd(60, '0')
+  const result = parseInput(`1. ${first}\n2. ${last}`)
+  expect(isInputProblem(result) ? result : result.chunks.map(({ bytes }) => hexEncode(bytes)).join('')).toBe(
+    first + last,
+  )
+})
+
 it('reads the cells of od -An -c in quotation marks', () => {
   fc.assert(
     fc.property(FRAME, fc.constantFrom('""', "''", '``'), fc.constantFrom('', '\n'), (bytes, [open, close], end) => {
