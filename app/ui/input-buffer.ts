@@ -120,7 +120,8 @@ function replayNext(): void {
     const input = queue.shift()
     if (!input) return stopBuffering()
     if (input instanceof KeyboardEvent) pressKey(input)
-    else if (input instanceof Element) moveFocus(input)
+    // The search field can have been replaced by its combobox, which has the same id.
+    else if (input instanceof Element) moveFocus(document.getElementById(input.id) ?? input)
     else if (input instanceof DataTransfer) paste(input)
     else click(input)
     replayNext()
