@@ -15,7 +15,7 @@ test('a finding is followed to its steps, at any width', async ({ page }) => {
   await expect(page.locator('.overview[aria-busy=false]')).toBeVisible()
   await page
     .getByRole('listitem')
-    .filter({ hasText: 'producer-fenced' })
+    .filter({ hasText: 'was fenced by' })
     .getByRole('button', { name: 'Step through' })
     .click()
   await page.getByRole('button', { name: 'Show in the whole sequence' }).click()

@@ -114,7 +114,7 @@ test('a value of the state opens its field, and a cell its record', async ({ pag
 
 test('a finding in a capture leads to the step that explains it', async ({ page }) => {
   await page.goto('./?capture=story-transaction')
-  const finding = page.getByRole('listitem').filter({ hasText: 'producer-fenced' })
+  const finding = page.getByRole('listitem').filter({ hasText: 'was fenced by' })
   await finding.getByRole('link', { name: 'See it in a story.' }).click()
   await expect(page).toHaveURL(/learn\/transaction\/#fenced$/)
   await expect(heading(page)).toContainText('The old producer is fenced')
