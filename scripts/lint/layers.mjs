@@ -39,6 +39,7 @@ const ANALYSIS_LAYERS = [
   'facts',
   'model',
   'records',
+  'note-kinds.ts',
   'notes.ts',
   'outcome.ts',
   'exchanges.ts',
@@ -105,7 +106,8 @@ export function importObjection(file, specifier) {
 
 /** @param {string} file @param {string} target */
 function appObjection(file, target) {
-  if (isTest(file) && target.startsWith('codec/testdata/')) return undefined
+  const isForTests = isTest(file) || file.startsWith('app/testing/')
+  if (isForTests && target.startsWith('codec/testdata/')) return undefined
   if (target.startsWith('codec/') && target !== 'codec/index.ts')
     return `app/ imports codec/ only through codec/index.ts, not ${target}`
   if (!target.startsWith('app/') || isTest(file)) return undefined
