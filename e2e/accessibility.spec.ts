@@ -3,6 +3,7 @@ import { someOf } from '../codec/testdata/runs.ts'
 import { findings } from './support/axe.ts'
 import { test } from './support/shared-tab.ts'
 import { grid, tree } from './support/editor.ts'
+import { pinVersion } from '../codec/testdata/pinned-versions.ts'
 
 const THEMES = ['light', 'dark'] as const
 const PAGES = [
@@ -28,7 +29,7 @@ for (const [colorScheme, what, url] of someOf(
   })
 
 test('the theme that is chosen stays', { tag: '@main' }, async ({ page }) => {
-  await page.goto('api/OffsetDelete/')
+  await page.goto(pinVersion('api/OffsetDelete/'))
   await expect(page.locator('html')).not.toHaveAttribute('data-theme', 'dark')
   for (const now of ['system', 'light']) await page.getByRole('button', { name: `Theme, now ${now}` }).click()
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')

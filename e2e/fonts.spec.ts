@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test'
+import { pinVersion } from '../codec/testdata/pinned-versions.ts'
 
 test('on a slow connection the fonts wait for the scripts, and then replace the fallback', async ({ page }) => {
   const heading = page.getByRole('heading', { level: 1 })
@@ -6,7 +7,7 @@ test('on a slow connection the fonts wait for the scripts, and then replace the 
     page.evaluate(
       () => [...document.fonts].filter((f) => f.family.includes('Variable') && f.status !== 'unloaded').length,
     )
-  await page.goto('api/OffsetDelete/')
+  await page.goto(pinVersion('api/OffsetDelete/'))
   await expect.poll(requestedFonts).toBe(2)
   await page.evaluate(() => document.fonts.ready)
   const withFonts = await heading.boundingBox()

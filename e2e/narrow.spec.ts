@@ -2,6 +2,7 @@ import { expect } from '@playwright/test'
 import { someOf } from '../codec/testdata/runs.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 import { openApi, row } from './support/editor.ts'
+import { pinVersion } from '../codec/testdata/pinned-versions.ts'
 
 const PAGES = [
   '',
@@ -37,7 +38,7 @@ for (const [width, fonts] of [
 
 test('a narrow page shows one side at a time, eight bytes a row', { tag: '@main' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
-  await page.goto('api/OffsetDelete/')
+  await page.goto(pinVersion('api/OffsetDelete/'))
   await expect(page.getByRole('grid', { name: 'Bytes of the request' })).toBeVisible()
   await expect(page.getByRole('grid', { name: 'Bytes of the response' })).toBeHidden()
   await expect(

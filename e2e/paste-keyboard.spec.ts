@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import { BROKEN, box, expectBytes, REPAIRED, pastedGrid, pressPaste, verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
+import { pinVersion } from '../codec/testdata/pinned-versions.ts'
 
 /** Presses Tab until the button of this name has the focus. */
 async function tabTo(page: Page, name: string): Promise<void> {
@@ -45,7 +46,7 @@ for (const url of ['', 'api/OffsetDelete/'])
   })
 
 test('pasting outside a field decodes at once, and Back returns', { tag: '@main' }, async ({ page }) => {
-  await page.goto('api/OffsetDelete/')
+  await page.goto(pinVersion('api/OffsetDelete/'))
   const grid = page.getByRole('grid', { name: 'Bytes of the request' })
   await expect(grid).toBeVisible()
   await grid.focus()

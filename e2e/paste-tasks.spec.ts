@@ -4,6 +4,7 @@ import { exchanges, showExchanges } from './support/conversation.ts'
 import { box, expectBytes, fixButton, items, openChange, paste, pressPaste, reading, verdict } from './support/paste.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 import { expectStored } from './support/stored-documents.ts'
+import { pinVersion } from '../codec/testdata/pinned-versions.ts'
 
 const BROKEN = '0000001b000300090000000100046d696e6502076f72646572730001000000'
 const MENDED = '0000001c000300090000000100046d696e650002076f72646572730001000000'
@@ -77,7 +78,7 @@ test('a frame replaces all selected bytes, also if it is shorter', async ({ page
 })
 
 test('a frame that is pasted on the editor’s grid opens the decode page', async ({ page }) => {
-  await page.goto('api/Produce/?values=example')
+  await page.goto(pinVersion('api/Produce/?values=example'))
   await clickByte(page)
   await pressPaste(page, MENDED)
   await expect(box(page)).toHaveValue(MENDED)

@@ -7,6 +7,7 @@ import { findings } from './support/axe.ts'
 import { grid, hex, openApi, row } from './support/editor.ts'
 import { freePort } from './support/free-port.ts'
 import { paste } from './support/paste.ts'
+import { pinVersion } from '../codec/testdata/pinned-versions.ts'
 
 const dialog = (page: Page) => page.getByRole('dialog', { name: 'Share' })
 
@@ -179,7 +180,7 @@ test('an edited embed of the example opens beside the response of the example', 
 })
 
 test('the dialog says that a page of the CLI cannot be embedded', async ({ page }) => {
-  await page.goto('api/Heartbeat/')
+  await page.goto(pinVersion('api/Heartbeat/'))
   await share(page, 'Embed')
   await expect(dialog(page).getByRole('textbox', { name: 'Code' })).toBeVisible()
   await expect(dialog(page)).not.toContainText('cannot embed')
@@ -196,9 +197,9 @@ test('a small embed has undo, and keeps the explanation and Reset in view', asyn
   await value.click()
   await page.keyboard.type('27\n')
   await expect(value).toHaveText('27')
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect(value).toHaveText('0')
-  await page.keyboard.press('Control+Shift+z')
+  await page.keyboard.press('ControlOrMeta+Shift+z')
   await expect(page.getByRole('region', { name: 'About this field' })).toBeInViewport({ ratio: 1 })
   await expect(page.getByRole('button', { name: 'Reset' })).toBeInViewport({ ratio: 1 })
   await page.getByRole('button', { name: 'Reset' }).click()

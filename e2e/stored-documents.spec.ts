@@ -5,6 +5,7 @@ import { encodeFrame, encodeRecords } from '../codec/index.ts'
 import { expectStored } from './support/stored-documents.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 import { expectHex, openApi, row, type } from './support/editor.ts'
+import { pinVersion } from '../codec/testdata/pinned-versions.ts'
 
 const request = (length: string, groupId: string): string =>
   `000000${length} 002f 0000 00000000 0000 ${groupId} 00000001 0000 00000001 00000000`
@@ -62,7 +63,7 @@ test('a link that only names an API shows the edits that this tab has there; a n
   await expectHex(page, 'request', SHOP)
   // Going to the URL that the page has already would be a reload.
   await expect(page).toHaveURL(/#1\./)
-  await page.goto('api/OffsetDelete/')
+  await page.goto(pinVersion('api/OffsetDelete/'))
   await expectHex(page, 'request', SMALLEST)
 })
 
@@ -102,7 +103,7 @@ test('a document that is too large for its URL is there again after another API,
     ['body.TopicData[1]', /2,100,2\d\d bytes/],
   ] as const) {
     await row(page, 'request', path).locator('.row-name').click()
-    await page.keyboard.press('Control+d')
+    await page.keyboard.press('ControlOrMeta+d')
     await expect(size).toContainText(expected)
   }
   await expectStored(page, [/^Produce v9, request edited/])

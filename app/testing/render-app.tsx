@@ -3,6 +3,7 @@ import { act, cleanup, render, screen, waitFor, within } from '@testing-library/
 import { userEvent, type UserEvent } from '@testing-library/user-event'
 import { expect, onTestFinished, vi } from 'vitest'
 import { loadDescriptions, type Side } from '../../codec/index.ts'
+import { pinVersion } from '../../codec/testdata/pinned-versions.ts'
 import { App } from '../app.tsx'
 import { selectionStore } from '../document/selection.ts'
 import { PAGES } from '../page-table.tsx'
@@ -31,7 +32,7 @@ export async function renderApp(url: string, viewport: Viewport = { width: 1440,
   ;(window as unknown as HappyWindow).happyDOM.setViewport(viewport)
   document.head.innerHTML = `<base href="${absoluteUrl('./')}">`
   resetHistoryWrites()
-  history.pushState(null, '', absoluteUrl(url))
+  history.pushState(null, '', absoluteUrl(pinVersion(url)))
   const { route } = beginVisits()
   await Promise.all([PAGES[route.page].preload?.(), loadDescriptions(), MenuContent.preload(), ContextMenu.preload()])
   await act(() => Promise.resolve(render(<App />)))

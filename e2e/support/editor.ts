@@ -1,11 +1,12 @@
 /** Helpers for the editor, the page of an API: read the bytes as they are shown, find rows, and edit them. */
 import { expect, type Locator, type Page } from '@playwright/test'
+import { pinVersion } from '../../codec/testdata/pinned-versions.ts'
 
 export type Side = 'request' | 'response'
 
 /** Opens an API's page and waits until it is hydrated. Earlier input would take effect only a moment later. */
 export async function openApi(page: Page, name: string, query = ''): Promise<void> {
-  await page.goto(`api/${name}/${query}`)
+  await page.goto(pinVersion(`api/${name}/${query}`))
   await expect(page.getByRole('heading', { level: 1, name })).toBeVisible()
   await expect(page.getByRole('grid').first()).toBeVisible()
   await page.locator('.object-tree[data-hydrated=true]').first().waitFor({ state: 'attached' })
