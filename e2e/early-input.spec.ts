@@ -58,7 +58,7 @@ test('Escape after Enter does not take back what was typed', async ({ page }) =>
 test('keys that change rows take effect in their order', async ({ page }) => {
   const release = await openEarly(page)
   await row(page, 'request', 'body.Topics[0]').locator('.row-name').click()
-  await page.keyboard.press('Control+d')
+  await page.keyboard.press('ControlOrMeta+d')
   await page.keyboard.press('Delete')
   await page.keyboard.press('Delete')
   await release()
@@ -88,7 +88,7 @@ test('an API is found by keyboard only', async ({ page }) => {
 
 test('the keys of the page open what they name, and undo', async ({ page }) => {
   const release = await openEarly(page, 'api/Fetch/?v=11')
-  for (const key of ['.', '.', 'Control+z', '?']) await page.keyboard.press(key)
+  for (const key of ['.', '.', 'ControlOrMeta+z', '?']) await page.keyboard.press(key)
   await release()
   await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible()
   await expect(page).toHaveURL(/[?&]v=12\b/)
@@ -225,7 +225,7 @@ test('a value that is clicked again before the scripts gets the later text', asy
   await typeInto(page, 'body.GroupId', 'x')
   await typeInto(page, 'header.clientId', 'a b')
   await typeInto(page, 'body.GroupId', '')
-  await page.keyboard.press('Control+a')
+  await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.type('shop')
   await release()
   await expectHex(page, 'request', withClientAndGroup('00000021', '0003612062', '000473686f70'))
@@ -306,15 +306,15 @@ test('the caret moves also before the scripts', async ({ page }) => {
 /** Copies in the page's own search field, which needs no permission. */
 async function copy(page: Page, text: string): Promise<void> {
   await page.locator('#search').fill(text)
-  await page.keyboard.press('Control+a')
-  await page.keyboard.press('Control+x')
+  await page.keyboard.press('ControlOrMeta+a')
+  await page.keyboard.press('ControlOrMeta+x')
 }
 
 test('a paste before the scripts goes into the value that was clicked', async ({ page }) => {
   const release = await openBeforeScripts(page)
   await copy(page, 'shop')
   await typeInto(page, 'body.GroupId', '')
-  await page.keyboard.press('Control+v')
+  await page.keyboard.press('ControlOrMeta+v')
   await release()
   await expectHex(page, 'request', withGroup('0000001e', '000473686f70'))
 })
@@ -323,7 +323,7 @@ test('bytes pasted on a page before the scripts are decoded', async ({ page }) =
   const release = await openBeforeScripts(page)
   await copy(page, API_VERSIONS)
   await page.getByRole('heading', { level: 1 }).click()
-  await page.keyboard.press('Control+v')
+  await page.keyboard.press('ControlOrMeta+v')
   await release()
   await expect(page.getByRole('textbox', { name: 'Bytes in any form' })).toHaveValue(API_VERSIONS)
 })

@@ -3,6 +3,7 @@ import { encodeFrame } from '../codec/index.ts'
 import { linkedRequest } from './support/link.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 import { expectHex, grid, openApi, row, type } from './support/editor.ts'
+import { END_OF_TEXT } from './support/caret-keys.ts'
 
 // size, header (key 47, version 0, correlation id 0, client id ""), group "", one topic "" with partition 0
 const SMALLEST = '0000001a 002f 0000 00000000 0000 0000 00000001 0000 00000001 00000000'
@@ -30,9 +31,9 @@ test('undo and redo go through edits, by button and by key', { tag: '@main' }, a
   await page.getByRole('button', { name: 'Redo' }).click()
   await expectHex(page, 'request', edited)
   await page.getByRole('heading', { level: 1 }).click()
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expectHex(page, 'request', SMALLEST)
-  await page.keyboard.press('Control+Shift+z')
+  await page.keyboard.press('ControlOrMeta+Shift+z')
   await expectHex(page, 'request', edited)
 })
 
@@ -59,7 +60,7 @@ test('a text of several lines keeps its line endings while it is edited', async 
   const group = row(page, 'request', 'body.GroupId')
   await group.click()
   await group.getByRole('textbox').click()
-  await page.keyboard.press('Control+End')
+  await page.keyboard.press(END_OF_TEXT)
   await page.keyboard.type('!')
   await expectHex(page, 'request', Buffer.from(withGroup('one\r\ntwo\rthree!')).toString('hex'))
 })

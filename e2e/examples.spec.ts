@@ -35,7 +35,7 @@ test('Example fills both sides with an exchange that fits together, and the URL 
   await choose(page, values, 'Smallest')
   await expectHex(page, 'request', smallest)
   await expect(page).not.toHaveURL(/values=/)
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect(values).toHaveAccessibleName('Values: example')
   await expect(page).toHaveURL(/values=example/)
 })

@@ -150,7 +150,7 @@ test('each stage of the broker track gives hints in steps, and its answer surviv
   const box = page.getByLabel(/^Your program’s response/)
   const submit = async (bytes: Uint8Array): Promise<void> => {
     await box.fill(bytesToText(bytes, 'base64'))
-    await box.press('Control+Enter')
+    await box.press('ControlOrMeta+Enter')
   }
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Download the request' }).click()
@@ -236,7 +236,7 @@ test('exercises are solved by keyboard alone', { tag: '@main' }, async ({ page }
   await keyboard.press('Enter')
   await tabTo(page.getByLabel(/in hex/))
   await keyboard.type('0000000a # size\n0012000000000001ffff')
-  await keyboard.press('Control+Enter')
+  await keyboard.press('ControlOrMeta+Enter')
   await expect(result).toContainText('Correct.')
 })
 

@@ -37,7 +37,7 @@ test(
     await expect(verdict(page)).toContainText('Well-formed')
     await expect(diagnosis(page)).toBeHidden()
 
-    await page.keyboard.press('Control+z')
+    await page.keyboard.press('ControlOrMeta+z')
     await expectBytes(grid, BROKEN)
     await expect(causes(page)).toBeVisible()
   },
@@ -57,7 +57,7 @@ test('two mistakes are told once each, and numbered in text, grid and tree', asy
   await expect(page.locator('[data-path="size"]')).toHaveAttribute('aria-selected', 'true')
   await fixButton(page).click()
   await expect(verdict(page).getByRole('status')).toHaveText('Well-formed')
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect(causes(page)).toHaveCount(2)
 })
 

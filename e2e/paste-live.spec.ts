@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test'
 import { box, expectBytes, paste, pastedGrid, verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
+import { END_OF_TEXT } from './support/caret-keys.ts'
 
 test.use({ viewport: { width: 1280, height: 720 } })
 
@@ -26,11 +27,11 @@ test('a sample is diagnosed beside its request, follows the text, and keeps its 
   await page.getByRole('tab', { name: /^Response/ }).click()
   await page.getByRole('button', { name: 'Apply fix' }).click()
   await expectBytes(grid, FIXED)
-  await box(page).press('Control+End')
+  await box(page).press(END_OF_TEXT)
   await page.keyboard.type('0')
   await expect(page.locator('#paste-found')).toContainText('odd number of hex digits')
   await expectBytes(grid, FIXED)
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect(verdict(page).getByRole('status')).toHaveText('Well-formed')
   await expect(box(page)).toHaveValue(new RegExp(`\n${FIXED}$`))
 })
@@ -41,9 +42,9 @@ test('a fix that a change of the original text discards can be restored', async 
   await page.getByRole('button', { name: 'Apply fix' }).click()
   for (const undo of [
     () => page.getByRole('button', { name: 'Undo text change' }).click(),
-    () => page.keyboard.press('Control+z'),
+    () => page.keyboard.press('ControlOrMeta+z'),
   ]) {
-    for (const key of ['Control+End', 'ArrowLeft', 'Shift+ArrowLeft', '8']) await box(page).press(key)
+    for (const key of [END_OF_TEXT, 'ArrowLeft', 'Shift+ArrowLeft', '8']) await box(page).press(key)
     await expectBytes(grid, '0000000f 0012 0000 00000007 0001 62')
     await undo()
     await expectBytes(grid, '0000000b 0012 0000 00000007 0001 63')

@@ -7,6 +7,7 @@ import { severeFindings } from './support/axe.ts'
 import { box, causes, expectBytes, fixButton, items, paste, pressPaste, reading, verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 import { expectStored } from './support/stored-documents.ts'
+import { END_OF_TEXT } from './support/caret-keys.ts'
 
 const BROKEN = '000000130012000000000001000568656c6c6f'
 const FIXED = '0000000f0012000000000001000568656c6c6f'
@@ -30,11 +31,11 @@ test('text, heading, verdict and bytes agree through an author’s whole loop', 
   await expectPage('ApiVersions request v0', [FIXED])
 
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
-  for (const key of ['v', 'Control+a', 'Control+c', 'End']) await page.keyboard.press(key)
+  for (const key of ['v', 'ControlOrMeta+a', 'ControlOrMeta+c', 'End']) await page.keyboard.press(key)
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(FIXED)
   await pressPaste(page, NEXT)
   await expectPage('2 frames', [FIXED, NEXT])
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expectPage('ApiVersions request v0', [FIXED])
   await pressPaste(page, NEXT)
   await expectPage('2 frames', [FIXED, NEXT])
@@ -48,9 +49,9 @@ test('text, heading, verdict and bytes agree through an author’s whole loop', 
   await field.getByRole('textbox').fill('3')
   await page.keyboard.press('Enter')
   await expectPage('3 frames', [FIXED, NEXT, EDITED])
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expectPage('3 frames', [FIXED, NEXT, RESPONSE])
-  await page.keyboard.press('Control+y')
+  await page.keyboard.press('ControlOrMeta+y')
   await expectPage('3 frames', [FIXED, NEXT, EDITED])
 
   await page.getByRole('link', { name: 'Learn', exact: true }).click()
@@ -129,16 +130,16 @@ test('a dump that is pasted again is broken again, and Update text keeps the oth
   const text = `my note\n${dump}\n${error}`
   await paste(page, text)
   await fixButton(page).click()
-  await box(page).press('Control+a')
+  await box(page).press('ControlOrMeta+a')
   await pressPaste(page, text)
   await fixButton(page).click()
   await page.getByRole('button', { name: 'Update text' }).click()
   await expect(box(page)).toHaveValue(`# my note\n${FIXED.replace(/..\B/g, '$& ')}\n${error}`)
   await expect(items(page)).toHaveText([/19 bytes of/, /MESSAGE_TOO_LARGE/])
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect(box(page)).toHaveValue(text)
   await expect(verdict(page).getByRole('status')).toHaveText('Well-formed')
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect(causes(page)).toHaveText(['Size counts itself'])
   await expect(box(page)).toHaveValue(text)
 })
@@ -153,11 +154,11 @@ test('undo and redo in the box go through pastes and fixes', async ({ page }) =>
     ['z', BROKEN],
     ['y', FIXED],
   ] as const) {
-    await page.keyboard.press(`Control+${key}`)
+    await page.keyboard.press(`ControlOrMeta+${key}`)
     await expect(box(page)).toHaveValue(text)
     await expect(title(page)).toHaveText('ApiVersions request v0')
   }
-  await page.keyboard.press('Control+y')
+  await page.keyboard.press('ControlOrMeta+y')
   await expect(box(page)).toHaveValue(`${FIXED}\n${NEXT}`)
 })
 
@@ -187,12 +188,12 @@ test('a secret that is pasted into the box is hidden', async ({ page }) => {
 
 test('a paste that hides the text can be undone and redone', async ({ page }) => {
   await paste(page, FIXED)
-  await box(page).press('Control+a')
+  await box(page).press('ControlOrMeta+a')
   await pressPaste(page, `sasl.password=hunter2\n${FIXED}`)
   await expect(page.getByRole('button', { name: 'Show text' })).toBeFocused()
-  await page.keyboard.press('Control+z')
+  await page.keyboard.press('ControlOrMeta+z')
   await expect(box(page)).toHaveValue(FIXED)
-  await page.keyboard.press('Control+Shift+z')
+  await page.keyboard.press('ControlOrMeta+Shift+z')
   await expect(page.getByRole('button', { name: 'Show text' })).toBeFocused()
 })
 
@@ -233,7 +234,7 @@ test('a table of records follows the selection, explains a missing prefix, and k
     .locator('.paste-open input')
     .setInputFiles({ name: '7.avsc', mimeType: 'text/plain', buffer: Buffer.from(schema) })
   await expect(selected).toContainText('"who":"a"')
-  await box(page).press('Control+End')
+  await box(page).press(END_OF_TEXT)
   await page.keyboard.insertText('Offset:90\tk\t{"who":"plain"}')
   await expect(selected).toContainText('plain')
   await expect(selected).toBeInViewport({ ratio: 0.9 })
@@ -261,6 +262,6 @@ test('an edit in the conversation is an edit of the paste', async ({ page }) => 
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: 'Show the text' }).click()
   await expect(box(page)).toHaveValue(/ 63\n0000000c .* 6465\n$/)
-  await box(page).press('Control+z')
+  await box(page).press('ControlOrMeta+z')
   await expect(box(page)).toHaveValue(text)
 })

@@ -5,6 +5,7 @@ import { severeFindings } from './support/axe.ts'
 import { box, items, openChange, reading, verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 import { expectStored } from './support/stored-documents.ts'
+import { END_OF_LINE } from './support/caret-keys.ts'
 
 const PREFIX = '2026-03-02 09:30:00.412 DEBUG [shop-1]'
 const PRODUCE = exampleFrame(getApi('Produce')!, 'request', 9)
@@ -76,7 +77,7 @@ test('a selection is decoded alone by keyboard, also after a reload', async ({ p
   const text = `${REQUEST}\nthen 0000001a 002f 0000 00000008 0000 0000 00000001 0000 00000001 00000000`
   await decode(page, text)
   await box(page).evaluate((area: HTMLTextAreaElement) => area.setSelectionRange(55, 55))
-  await box(page).press('Shift+End')
+  await box(page).press(`Shift+${END_OF_LINE}`)
   await expect(page.locator('.paste-offer')).toContainText('30 bytes')
   await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')
