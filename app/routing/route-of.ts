@@ -12,7 +12,7 @@ export type Route =
   | { readonly page: 'story'; readonly story: string; readonly variant: string | undefined }
   | { readonly page: 'unknown'; readonly wanted: string }
 
-/** The version that a page opens at when the URL has none: the newest that is stable. */
+/** The version that a page opens at when the URL has none: the newest that is stable in a release. */
 export const defaultVersion = stableVersion
 
 /** Whether the query of an API's page requests the example instead of the smallest instance. */

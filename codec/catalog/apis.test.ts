@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { inRange, versionsOf } from '../schema/versions.ts'
 import { listMessages } from './all-messages.ts'
-import { getApi, listApis } from './apis.ts'
+import { getApi, listApis, stableVersion } from './apis.ts'
 import { GROUPS } from './groups.ts'
 import { getMessage, hasMessage } from './message-schemas.ts'
 import { getRecordType, listRecordTypes } from './record-types.ts'
+import { pinnedVersion } from '../testdata/pinned-versions.ts'
 
 const api = (name: string) => {
   const found = getApi(name)
@@ -58,13 +59,34 @@ describe('the index of APIs', () => {
   })
 })
 
+describe('the stable version', () => {
+  const ahead = { versions: { lo: 0, hi: 99 }, latestVersionUnstable: false }
+
+  it('does not move when the catalog is ahead of the releases', () => {
+    for (const name of ['OffsetDelete', 'Produce', 'InitProducerId', 'LeaderAndIsr'])
+      expect(stableVersion({ ...api(name), ...ahead }), name).toBe(stableVersion(api(name)))
+  })
+
+  it('comes from the catalog for an API that is in no release', () => {
+    expect(stableVersion({ ...ahead, apiKey: 999 })).toBe(99)
+    expect(stableVersion({ ...ahead, apiKey: 999, latestVersionUnstable: true })).toBe(98)
+  })
+})
+
 describe('header versions', () => {
+  const LAST_KEY_OF_4_4 = 94
+
   it('follow flexible versions, with the two exceptions', () => {
-    for (const { name, versions, flexible, requestHeaderVersion, responseHeaderVersion } of listApis())
+    for (const { apiKey, name, versions, flexible, requestHeaderVersion, responseHeaderVersion } of listApis())
       for (const version of versionsOf(versions)) {
         const flex = inRange(flexible, version)
         const oldest = name === 'ControlledShutdown' && version === 0
-        expect(requestHeaderVersion(version), `${name} request v${version}`).toBe(oldest ? 0 : flex ? 2 : 1)
+        const classic = oldest ? 0 : 1
+        // Header v3 came after Kafka 4.4.
+        const flexibleHeaders = version > pinnedVersion(api(name)) || apiKey > LAST_KEY_OF_4_4 ? [2, 3] : [2]
+        expect(flex ? flexibleHeaders : [classic], `${name} request v${version}`).toContain(
+          requestHeaderVersion(version),
+        )
         expect(responseHeaderVersion(version), `${name} response v${version}`).toBe(
           flex && name !== 'ApiVersions' ? 1 : 0,
         )
@@ -72,7 +94,7 @@ describe('header versions', () => {
   })
 
   it('are those of the nearest version if the catalog does not have a version', () => {
-    expect(api('Fetch').requestHeaderVersion(99)).toBe(2)
+    expect(api('LeaderAndIsr').requestHeaderVersion(99)).toBe(2)
     expect(api('ApiVersions').responseHeaderVersion(99)).toBe(0)
     expect(api('Fetch').requestHeaderVersion(-1)).toBe(1)
   })

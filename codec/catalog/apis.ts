@@ -2,6 +2,7 @@
 import type { VersionRange } from '../schema/types.ts'
 import { inRange, parseVersions } from '../schema/versions.ts'
 import { APIS } from './generated/apis.ts'
+import { RELEASE_CHANGES } from './release-data.ts'
 
 type Versions = NonNullable<VersionRange>
 
@@ -47,12 +48,27 @@ export function listApis(): readonly ApiInfo[] {
   return apis
 }
 
-/** The newest version that can no longer change, or the only one. */
-export const stableVersion = ({
+let newestReleased: Map<number, number> | undefined
+
+/** By API key. An API that was removed keeps its last version. */
+function findNewestReleased(): Map<number, number> {
+  const changes = Object.values(RELEASE_CHANGES).flatMap((release) => Object.entries(release))
+  return new Map(changes.filter(([, [min, max]]) => max >= min).map(([key, [, max]]) => [Number(key), max]))
+}
+
+/**
+ * The newest version that can no longer change, because a release has it as stable. The catalog can be ahead of the
+ * releases: an API that is in none has the newest version that is not marked unstable, or its only one.
+ */
+export function stableVersion({
+  apiKey,
   versions,
   latestVersionUnstable,
-}: Pick<ApiInfo, 'versions' | 'latestVersionUnstable'>): number =>
-  latestVersionUnstable && versions.hi > versions.lo ? versions.hi - 1 : versions.hi
+}: Pick<ApiInfo, 'apiKey' | 'versions' | 'latestVersionUnstable'>): number {
+  newestReleased ??= findNewestReleased()
+  const newest = latestVersionUnstable && versions.hi > versions.lo ? versions.hi - 1 : versions.hi
+  return Math.min(newest, newestReleased.get(apiKey) ?? newest)
+}
 
 /** The API of a key, or of a name in any case; former names and the names of the two messages work too. */
 export function getApi(keyOrName: number | string): ApiInfo | undefined {

@@ -22,7 +22,7 @@ export interface FrameSpec {
   readonly side?: Side
   readonly apiKey?: number
   readonly version?: number
-  /** The header version, if it differs from the usual one of this API and version: request 0 to 2, response 0 or 1. */
+  /** The header version, if it differs from the usual one of this API and version: request 0 to 3, response 0 or 1. */
   readonly headerVersion?: number
   /** Width of the size in bytes, if it was written as something other than an int32. 8 also if it was written twice. */
   readonly sizeWidth?: number

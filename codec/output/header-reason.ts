@@ -46,7 +46,7 @@ export function headerReason({
   return flexible
     ? {
         brief: 'because this version is flexible',
-        text: `Header v2, because ${what} is flexible: tagged fields follow the client id. The client id itself is never compact: its length is an int16 at every version, so that a broker can read the header of a version that it does not know.`,
+        text: `Header v${String(usual)}, because ${what} is flexible: tagged fields follow the client id. The client id itself is never compact: its length is an int16 at every version, so that a broker can read the header of a version that it does not know.`,
       }
     : {
         brief: 'because this version is not flexible',

@@ -83,7 +83,8 @@ export function rulesParagraph(schema: MessageSchema, version: number, headerVer
       )
     if (rules.notCompact.length > 0)
       sentences.push(`The length before ${listed(rules.notCompact)} keeps its fixed width.`)
-    if (type === 'request' && headerVersion === 2) sentences.push('The client id in the header keeps its int16 length.')
+    if (type === 'request' && headerVersion !== undefined && headerVersion >= 2)
+      sentences.push('The client id in the header keeps its int16 length.')
   } else {
     const why =
       flexibleVersions === null

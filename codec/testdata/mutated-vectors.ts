@@ -94,7 +94,7 @@ export const MISTAKES: Readonly<Record<string, (subject: Subject) => Uint8Array 
     const { bytes, spec, headerVersion } = subject
     if (spec.side === 'request' && headerVersion === 0) return undefined
     const at = headerFieldsEnd(subject)
-    const tagged = headerVersion === (spec.side === 'request' ? 2 : 1)
+    const tagged = headerVersion >= (spec.side === 'request' ? 2 : 1)
     return tagged
       ? mutated(bytes, { start: at, end: at + 1, bytes: NOTHING })
       : mutated(bytes, { start: at, end: at, bytes: Uint8Array.of(0) })

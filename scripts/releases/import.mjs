@@ -7,7 +7,7 @@ import { delimiter } from 'node:path'
 const MAVEN = 'https://repo.maven.apache.org/maven2'
 const CLIENTS = 'org/apache/kafka/kafka-clients'
 const CACHE = '.cache/releases'
-const OUTPUT = 'codec/compare/releases/release-data.ts'
+const OUTPUT = 'codec/catalog/release-data.ts'
 /** What the ApiKeys class of some releases needs in order to load. */
 const LIBRARIES = {
   'org/slf4j/slf4j-api': '1.7.36',

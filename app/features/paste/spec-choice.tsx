@@ -4,6 +4,7 @@ import {
   bareSpec,
   labelOfFormat,
   getApi,
+  getMessage,
   headerVersionOf,
   isFramed,
   listApis,
@@ -12,6 +13,7 @@ import {
   type FrameSpec,
   type Side,
   UNRECOGNISED_FORMAT,
+  versionsOf,
 } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
@@ -29,7 +31,7 @@ const GROUPS: readonly (readonly [id: string, label: string])[] = [
   ['files', 'Files'],
   ['plain', 'Plain values'],
 ]
-const HEADERS: Readonly<Record<Side, readonly number[]>> = { request: [0, 1, 2], response: [0, 1] }
+const HEADERS: Readonly<Record<Side, string>> = { request: 'RequestHeader', response: 'ResponseHeader' }
 
 interface SpecChoiceProps {
   readonly document: ByteDocument
@@ -135,7 +137,7 @@ export function SpecChoice({ document, found }: SpecChoiceProps) {
               <option value="">
                 {api ? `v${String(headerVersionOf(api, side, inRange(api.versions, version)))}` : 'Automatic'}
               </option>
-              {HEADERS[side].map((one) => (
+              {versionsOf(getMessage(HEADERS[side]).validVersions).map((one) => (
                 <option key={one} value={one}>
                   v{one}
                 </option>

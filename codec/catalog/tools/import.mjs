@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { indexText } from './index-text.mjs'
 import { planImport } from './plan-import.mjs'
-import { CATALOG } from './read-catalog.mjs'
+import { CATALOG, readJson } from './read-catalog.mjs'
 
 const USAGE = `Usage: npm run catalog:import -- <folder of Kafka schema files> [--date <day>] [--dry-run] [--catalog <folder>]
   --date      the day of these schemas, as 2026-08-22; the catalog names it where a version is newer
@@ -50,6 +50,9 @@ export function importCatalog(args, say, complain) {
 
 function run(folder, catalog, dry, say, date) {
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) throw new Error(`${folder} is not a folder`)
+  const { date: ourDate } = readJson(join(catalog, 'source.json'))
+  if (date !== undefined && date < ourDate)
+    throw new Error(`These schemas of ${date} are older than the catalog, which is of ${ourDate}.`)
   const { files, report } = planImport(folder, catalog)
   for (const line of report) say(line)
   if (date !== undefined) files.set('source.json', indexText({ date }))

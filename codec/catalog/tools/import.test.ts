@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { dirname, join, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { parseSchema } from '../../schema/parse.ts'
@@ -25,7 +25,24 @@ beforeEach(() => {
   folder = join(temporary, 'kafka')
   mkdirSync(folder)
   for (const part of PARTS) cpSync(join(original, part), join(catalog, part), { recursive: true })
+  pinCatalog()
 })
+
+/** The tests add versions to these APIs, so their copies end where they did in Kafka 4.4. */
+const PINNED: Readonly<Record<string, { readonly versions: string; readonly brokerVersions: string }>> = {
+  Fetch: { versions: '0-18', brokerVersions: '4-18' },
+  OffsetDelete: { versions: '0', brokerVersions: '0' },
+}
+
+function pinCatalog(): void {
+  const write = (path: string, json: unknown) => writeFileSync(join(catalog, path), JSON.stringify(json))
+  const apis = (ours('apis.json') as unknown as Json[]).map((api) => ({ ...api, ...PINNED[api.name] }))
+  write('apis.json', apis)
+  write('source.json', { date: '2026-08-22' })
+  for (const [name, { versions: validVersions }] of Object.entries(PINNED))
+    for (const path of [`messages/${name}Request.json`, `messages/${name}Response.json`])
+      write(path, { ...ours(path), validVersions })
+}
 
 afterEach(() => {
   rmSync(temporary, { recursive: true })
@@ -81,9 +98,11 @@ const versions = (schema: Json) => versionsOf(parseSchema(JSON.stringify(schema)
 
 describe('importing a newer Kafka', () => {
   it('changes nothing if the schemas are the same, except for descriptions and removed versions', () => {
-    const messages = files(catalog).filter((name) => name.includes('/'))
+    const messages = files(catalog).filter((name) => name.includes(sep))
+    for (const part of PARTS) cpSync(join(original, part), join(catalog, part), { recursive: true })
     for (const path of messages) give(ours(path), path)
-    give({ ...ours('messages/ProduceRequest.json'), validVersions: '3-13' }, 'messages/ProduceRequest.json')
+    const produce = ours('messages/ProduceRequest.json')
+    give({ ...produce, validVersions: produce.validVersions.replace(/^0/, '3') }, 'messages/ProduceRequest.json')
     give({ ...ours('messages/LeaderAndIsrRequest.json'), validVersions: 'none' }, 'messages/LeaderAndIsrRequest.json')
     const before = contents(catalog)
     const { status, stdout } = run()
@@ -136,7 +155,7 @@ describe('importing a newer Kafka', () => {
   })
 
   it('merges every message that was split in two without loss', () => {
-    const paths = files(catalog).filter((name) => name.includes('/'))
+    const paths = files(catalog).filter((name) => name.includes(sep))
     const whole = paths.map((path) => ours(path))
     whole.forEach((schema, i) => {
       const all = versions(schema)
@@ -208,11 +227,11 @@ describe('importing a newer Kafka', () => {
     expect(ours('source.json')).toEqual({ date: '2026-11-02' })
   })
 
-  it('does not change a message whose last version is older than ours', () => {
-    give({ ...ours('messages/FetchRequest.json'), validVersions: '0-17', listeners: ['broker'] })
+  it('keeps a header version that the catalog knows ahead of its release', () => {
+    give({ ...ours('messages/RequestHeader.json'), validVersions: '1-2' })
     const before = contents(catalog)
     const { status, stdout } = run()
-    expect(stdout).toContain('FetchRequest: ends at version 17 there and at 18 here, so it stays')
+    expect(stdout).toContain('RequestHeader: has a newer version here, so it stays')
     expect(status).toBe(0)
     expect(contents(catalog)).toEqual(before)
   })
@@ -235,16 +254,32 @@ describe('importing a newer Kafka', () => {
 })
 
 describe('a folder that cannot be used', () => {
-  const refused = (reason: string) => {
+  const refused = (reason: string, ...options: string[]) => {
     const good = { ...ours('messages/OffsetDeleteRequest.json'), validVersions: '0-1' }
     give(good)
     const before = contents(catalog)
-    const { status, stderr } = run()
+    const { status, stderr } = run(...options)
     expect(stderr).toContain(reason)
     expect(stderr).toContain('Nothing was changed.')
     expect(status).toBe(1)
     expect(contents(catalog)).toEqual(before)
   }
+
+  it('is refused when its date is before that of the catalog', () => {
+    refused('of 2024-10-01 are older than the catalog, which is of 2026-08-22', '--date', '2024-10-01')
+    expect(run('--date', '2026-08-22').status).toBe(0)
+  })
+
+  it('is refused when a message ends at an older version than ours, whatever its date', () => {
+    give({ ...ours('messages/FetchRequest.json'), validVersions: '0-17' })
+    refused('FetchRequest ends at version 17 there, and at 18 here')
+    refused('older than the catalog', '--date', '2030-01-01')
+  })
+
+  it('is refused when an API has its former name', () => {
+    give({ ...ours('messages/ListConfigResourcesRequest.json'), name: 'ListClientMetricsResourcesRequest' })
+    refused('ListClientMetricsResourcesRequest has the former name of ListConfigResources')
+  })
 
   it('is refused when a file is broken JSON, by its name', () => {
     writeFileSync(join(folder, 'Broken.json'), '{ "name": "Broken", ')
@@ -276,7 +311,7 @@ describe('a folder that cannot be used', () => {
   it('is refused when a message exists twice, or when there is none', () => {
     give(ours('messages/FetchRequest.json'), 'a/FetchRequest.json')
     give(ours('messages/FetchRequest.json'), 'b/FetchRequest.json')
-    refused('FetchRequest is in a/FetchRequest.json as well')
+    refused(`FetchRequest is in ${join('a', 'FetchRequest.json')} as well`)
     rmSync(folder, { recursive: true })
     mkdirSync(folder)
     expect(run()).toMatchObject({ status: 1, stderr: expect.stringContaining('no message schema') as string })

@@ -10,6 +10,8 @@ import { schemaChanges } from './schema-changes.mjs'
 import { schemaText } from './schema-text.mjs'
 import { updateApis } from './update-apis.mjs'
 
+const MAX_SIGNS = 5
+
 /**
  * `files` maps paths within the catalog to new contents; `report` is a list of lines. Throws if the folder cannot be
  * used.
@@ -20,6 +22,8 @@ export function planImport(folder, catalog = CATALOG) {
   const ours = new Map(readMessages(catalog).map((entry) => [entry.schema.name, entry]))
   const merged = new Map([...ours].map(([name, { schema }]) => [name, schema]))
   const newer = new Map(messages.map(({ schema }) => [schema.name, schema]))
+  const before = readJson(join(catalog, 'apis.json'))
+  refuseOlder(merged, newer, before)
   const files = new Map()
   const report = []
 
@@ -36,9 +40,8 @@ export function planImport(folder, catalog = CATALOG) {
     )
   }
 
-  const index = updateApis(readJson(join(catalog, 'apis.json')), merged, newer)
+  const index = updateApis(before, merged, newer)
   report.push(...index.lines)
-  const before = readJson(join(catalog, 'apis.json'))
   if (!isDeepStrictEqual(before, JSON.parse(JSON.stringify(index.apis)))) files.set('apis.json', indexText(index.apis))
   const records = readJson(join(catalog, 'records.json'))
   const recordFile = updateRecords(records, merged, report)
@@ -54,12 +57,26 @@ export function planImport(folder, catalog = CATALOG) {
   return { files, report: [...report, ...notes] }
 }
 
+const lastVersion = (schema) => parseRange(schema?.validVersions ?? 'none')?.hi
+
+/** A missing last version, or the former name of an API, shows an older Kafka, whatever date was given. */
+function refuseOlder(ours, theirs, apis) {
+  const signs = [...theirs].flatMap(([name, schema]) => {
+    const [last, theirLast] = [lastVersion(ours.get(name)), lastVersion(schema)]
+    // The catalog knows a header version before any API uses it, to read requests of the future.
+    if (theirLast < last && schema.type !== 'header')
+      return [`${name} ends at version ${theirLast} there, and at ${last} here`]
+    const renamed = apis.find(({ formerNames }) => formerNames?.includes(name.replace(/Request$|Response$/, '')))
+    return renamed && !ours.has(name) ? [`${name} has the former name of ${renamed.name}`] : []
+  })
+  if (signs.length === 0) return
+  const more = signs.length > MAX_SIGNS ? [`and ${signs.length - MAX_SIGNS} more`] : []
+  throw new Error(['These schemas are older than the catalog:', ...signs.slice(0, MAX_SIGNS), ...more].join('\n  '))
+}
+
 function changed(ours, theirs, report) {
-  const [last, theirLast] = [ours, theirs].map(({ validVersions }) => parseRange(validVersions)?.hi)
-  if (theirLast < last) {
-    report.push(
-      `${ours.name}: ends at version ${theirLast} there and at ${last} here, so it stays; is that Kafka older?`,
-    )
+  if (lastVersion(theirs) < lastVersion(ours)) {
+    report.push(`${ours.name}: has a newer version here, so it stays`)
     return { schema: ours, lines: [] }
   }
   const lines = schemaChanges(ours, theirs)

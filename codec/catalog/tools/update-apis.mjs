@@ -10,9 +10,7 @@ export function updateApis(apis, merged, newer) {
   const known = new Set(apis.map(({ apiKey }) => apiKey))
   const updated = apis.map((api) => {
     const theirs = newer.get(api.request)
-    // If a schema ends at an older version than ours, its entry in the index does not change.
-    const older = parseRange(theirs?.validVersions ?? 'none')?.hi < parseRange(api.versions).hi
-    const entry = theirs && !older ? updatedApi(api, merged.get(api.request), theirs, newer.get(api.response)) : api
+    const entry = theirs ? updatedApi(api, merged.get(api.request), theirs, newer.get(api.response)) : api
     if (entry.brokerVersions !== api.brokerVersions)
       lines.push(`${api.name}: brokers answer ${named(entry.brokerVersions)}, before ${named(api.brokerVersions)}`)
     return entry

@@ -1,6 +1,6 @@
 /** Which Kafka release supports which versions of each API. */
 import { getApi } from '../../catalog/apis.ts'
-import { RELEASE_CHANGES, type VersionBounds } from './release-data.ts'
+import { RELEASE_CHANGES, type VersionBounds } from '../../catalog/release-data.ts'
 
 export interface ApiRange {
   readonly apiKey: number

@@ -5,7 +5,7 @@ import { hasHeader, usualHeaderVersion } from '../../frame/frame-spec.ts'
 import type { Side } from '../../frame/header.ts'
 import { planHeader } from '../../frame/header.ts'
 
-/** The latest header version of each side. */
+/** The last header version of each side that changed the layout. Request header v3 only names a tagged field. */
 const LATEST_HEADER_VERSIONS: Readonly<Record<Side, number>> = { request: 2, response: 1 }
 
 /** The header is not of the version that the API version needs: it has a surplus tag buffer, or lacks one or the client id. */
@@ -15,7 +15,7 @@ export function* otherHeaderVersion(probe: Probe): Iterable<FixAttempt> {
   const { side = 'request' } = spec
   const usual = usualHeaderVersion(resolvedSpec(probe))
   for (let other = LATEST_HEADER_VERSIONS[side]; other >= 0; other--) {
-    if (other === usual) continue
+    if (other === Math.min(usual, LATEST_HEADER_VERSIONS[side])) continue
     const from = probe.headerStart
     const end = side === 'response' ? from + 4 : clientIdEnd(probe)
     const flexible = (version: number): boolean => planHeader(side, version).root.flexible
