@@ -12,6 +12,7 @@ import { App } from './app.tsx'
 import { Embed, PAGES } from './page-table.tsx'
 import { hasManifest, rootUrl } from './routing/root-url.ts'
 import { beginVisits, FRONT_HREF } from './routing/router.ts'
+import { preparePasteWorker } from './workers/run-job.ts'
 import './theme/fonts.css'
 import './theme/tokens.css'
 import './theme/base.css'
@@ -67,8 +68,10 @@ function start(): void {
       </ErrorBoundary>
     </StrictMode>
   )
-  if (container.firstElementChild && !('other' in document.documentElement.dataset))
-    void Promise.resolve(PAGES[route.page].preload?.()).then(() => hydrateRoot(container, site))
+  const isPrerendered = container.firstElementChild !== null && !('other' in document.documentElement.dataset)
+  // The decoder's HTML names the worker's scripts too, so the worker can start while the page is hydrated.
+  if (isPrerendered && route.page === 'paste') preparePasteWorker()
+  if (isPrerendered) void Promise.resolve(PAGES[route.page].preload?.()).then(() => hydrateRoot(container, site))
   // A link can select a field that only its schema gives.
   else if (schemas) void schemas.finally(() => createRoot(container).render(site))
   else createRoot(container).render(site)

@@ -7,6 +7,7 @@ const MOBILE = { bitsPerSecond: 1_600_000, latency: 150 }
 /** So slow that the network decides, not the CPU. @type {Connection} */
 const SLOW = { bitsPerSecond: 400_000, latency: 600 }
 const CPU_SLOWDOWN = 4
+const REQUEST = '0000000f 0012 0000 00000001 0005 68656c6c6f'
 
 const SCREENS = {
   desktop: { viewport: { width: 1440, height: 900 } },
@@ -55,12 +56,12 @@ function tryToEdit() {
   setTimeout(tryToEdit, 50)
 }
 
-/** Runs on the front page: pastes a request three seconds after the load, as a visitor would. */
-function tryToPaste() {
+/** Runs on the front page: pastes a request three seconds after the load, as a visitor would. @param {string} text */
+function tryToPaste(text) {
   const box = document.querySelector('textarea')
   const paste = () => {
     const clipboardData = new DataTransfer()
-    clipboardData.setData('text/plain', '0000000f 0012 0000 00000001 0005 68656c6c6f')
+    clipboardData.setData('text/plain', text)
     const start = performance.now()
     document.body.dispatchEvent(new ClipboardEvent('paste', { bubbles: true, cancelable: true, clipboardData }))
     const wait = () => {
@@ -70,7 +71,22 @@ function tryToPaste() {
     wait()
   }
   if (box && document.readyState === 'complete') setTimeout(paste, 3000)
-  else setTimeout(tryToPaste, 50)
+  else setTimeout(tryToPaste, 50, text)
+}
+
+/** Runs in the decoder from its start: puts a request into the box as soon as that is painted, and waits for its bytes. @param {string} text */
+function tryToDecode(text) {
+  if (document.querySelector('[role=grid] .run')) {
+    performance.mark('usable')
+    return
+  }
+  const box = document.querySelector('textarea')
+  const isPainted = performance.getEntriesByName('first-contentful-paint').length > 0
+  if (isPainted && box?.value === '') {
+    box.focus()
+    document.execCommand('insertText', false, text)
+  }
+  setTimeout(tryToDecode, 20, text)
 }
 
 /** Runs in the page. @returns {Figures | undefined} nothing until `tryToPaste` is done */
@@ -235,7 +251,19 @@ export async function measureFrontPaint(browser, sites, count) {
  */
 export const measureFirstPaste = (browser, sites, count) =>
   compareSites(sites, count, (site) =>
-    load(browser, SCREENS.desktop, site, readPasted, [tryToPaste], { ...MOBILE, slowdown: 1 }),
+    load(browser, SCREENS.desktop, site, readPasted, [tryToPaste, REQUEST], { ...MOBILE, slowdown: 1 }),
+  )
+
+/**
+ * The median times from a cold start of `decode/` to its first paint and to the bytes of a paste, in ms, with the CPU at full speed.
+ *
+ * @param {import('@playwright/test').Browser} browser
+ * @param {Record<string, string>} sites
+ * @param {number} count
+ */
+export const measureFirstDecode = (browser, sites, count) =>
+  compareSites(sites, count, (site) =>
+    load(browser, SCREENS.desktop, `${site}decode/`, readUsable, [tryToDecode, REQUEST], { ...MOBILE, slowdown: 1 }),
   )
 
 /** The results as lines of text. @param {Awaited<ReturnType<typeof measureLoads>>} results */

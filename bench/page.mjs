@@ -1,7 +1,7 @@
 /**
  * `npm run bench:page`: how long the page's main thread works between a key and the painted bytes, for a small document and
  * for a large one; how a capture of 500 MB is read; and how pages load on a slow connection. Prints tables, or with `-- --json` the
- * figures as JSON. `--only` measures one of `keys`, `capture`, `log`, `loads`, `front-paint`, `first-edit` and `first-paste`;
+ * figures as JSON. `--only` measures one of the `PARTS`;
  * `--loads 9` loads each page nine times in place of five; `--site FOLDER` measures another build; `--against FOLDER`
  * measures all but the loads in a second built checkout too.
  */
@@ -16,12 +16,20 @@ import { findBrowser } from '../e2e/support/find-browser.mjs'
 import { encodeFrame, encodeRecords } from '../lib/index.js'
 import { createStaticServer } from '../cli/server/static-server.mjs'
 import { measureCapture, measureLog } from './conversation.mjs'
-import { loadTable, measureFirstEdit, measureFirstPaste, measureFrontPaint, measureLoads } from './loads.mjs'
+import {
+  loadTable,
+  measureFirstDecode,
+  measureFirstEdit,
+  measureFirstPaste,
+  measureFrontPaint,
+  measureLoads,
+} from './loads.mjs'
 import { mean, withBuildRatios } from './measure.mjs'
 import { table } from './table.mjs'
 
 /** @typedef {import('./measure.mjs').Row} Row */
 
+const PARTS = ['keys', 'capture', 'log', 'loads', 'front-paint', 'first-edit', 'first-paste', 'first-decode']
 const KEYS = 30
 const TURNS = 3
 const CLIENT_ID = '[data-side=request] [role=tree] [data-path="header.clientId"]'
@@ -140,8 +148,8 @@ const {
   },
 }).values
 if (!/^[1-9]\d*$/.test(count)) throw new Error(`--loads must be a number from 1, not ${count}`)
-if (!/^(keys|capture|log|loads|front-paint|first-edit|first-paste)?$/.test(only ?? ''))
-  throw new Error(`--only must be keys, capture, log, loads, front-paint, first-edit or first-paste, not ${only}`)
+if (only !== undefined && !PARTS.includes(only))
+  throw new Error(`--only must be one of ${PARTS.join(', ')}, not ${only}`)
 const found = findBrowser()
 if ('problem' in found) throw new Error(found.problem)
 /** @type {import('node:http').Server[]} */
@@ -167,10 +175,12 @@ const loads = isWanted('loads') ? await measureLoads(browser, site, Number(count
 const frontPaint = isWanted('front-paint') ? await measureFrontPaint(browser, sites, Number(count)) : undefined
 const firstEdit = isWanted('first-edit') ? await measureFirstEdit(browser, sites, Number(count)) : undefined
 const firstPaste = isWanted('first-paste') ? await measureFirstPaste(browser, sites, Number(count)) : undefined
+const firstDecode = isWanted('first-decode') ? await measureFirstDecode(browser, sites, Number(count)) : undefined
 await browser.close()
 for (const server of servers) server.close()
 
-if (json) console.log(JSON.stringify({ keys, capture, log, loads, frontPaint, firstEdit, firstPaste }, null, 2))
+if (json)
+  console.log(JSON.stringify({ keys, capture, log, loads, frontPaint, firstEdit, firstPaste, firstDecode }, null, 2))
 else {
   if (keys) console.log('Work of the main thread from a key to painted bytes, in ms\n')
   for (const { name, build, median = NaN, slowest = NaN } of keys ?? [])
@@ -183,4 +193,5 @@ else {
   if (frontPaint) console.table(frontPaint)
   if (firstEdit) console.table(firstEdit)
   if (firstPaste) console.table(firstPaste)
+  if (firstDecode) console.table(firstDecode)
 }

@@ -30,6 +30,34 @@ test('the page of an API paints before any script arrives that its HTML does not
   }
 })
 
+const ROUTES = ['', 'decode/', 'compare/', 'releases/', 'manual/site/', 'reference/errors/', 'reference/apis/Fetch/']
+const COURSE = [
+  'learn/',
+  'learn/connection/',
+  'learn/batch/',
+  'learn/crash/',
+  'exercises/crc/',
+  'exercises/broker-fetch/',
+]
+
+test('every kind of page starts with only the scripts that its HTML names', async ({ page }) => {
+  const isHydrated = (title: Element) => Object.keys(title).some((key) => key.startsWith('__reactFiber'))
+  for (const url of [...ROUTES, ...COURSE]) {
+    await holdLaterScripts(page, url)
+    await page.goto(url)
+    await expect.poll(() => page.locator('main h1').first().evaluate(isHydrated), { message: url }).toBe(true)
+    await page.unrouteAll({ behavior: 'ignoreErrors' })
+  }
+})
+
+test('the decoder shows a paste with only the scripts that its HTML names', async ({ page }) => {
+  await holdLaterScripts(page, 'decode/')
+  await page.goto('decode/')
+  await page.getByRole('textbox', { name: 'Bytes in any form' }).fill('0000000f 0012 0000 00000001 0005 68656c6c6f')
+  await expect(heading(page, 'ApiVersions request v0')).toBeVisible()
+  await expect(page.locator('[role=grid] .run').first()).toBeVisible()
+})
+
 test('the first script alone opens another API', async ({ page }) => {
   // Wide enough for the list of APIs.
   await page.setViewportSize({ width: 1680, height: 900 })

@@ -20,7 +20,7 @@ import { apiReferenceHref, articleHref, REFERENCE } from '../../app/text/referen
 import { unitsOfKind } from '../../app/text/course.ts'
 import { STORIES } from '../../app/text/stories.ts'
 import { policyViolations } from '../site/content-security-policy.ts'
-import { SITE, filesNamedBy, pagePaths, readPage } from './site-files.ts'
+import { SITE, filesNamedBy, initialScripts, pagePaths, readPage } from './site-files.ts'
 import { crawlerFiles } from '../site/static-pages.ts'
 
 /** All pages with content, except the editors. */
@@ -61,6 +61,18 @@ describe('the pages', () => {
 
   it('follow the Content-Security-Policy and use relative URLs', () => {
     for (const page of pagePaths()) expect(policyViolations(readPage(page)), page).toEqual([])
+  })
+
+  it('name the script of their route, and all that their scripts import', () => {
+    for (const path of OTHER_PAGES) {
+      const page = `${path}index.html`
+      const named = filesNamedBy(page)
+      expect(named, page).toContainEqual(expect.stringMatching(/-page-\w+\.js$/))
+      expect(
+        initialScripts(page).filter((file) => !named.includes(file)),
+        page,
+      ).toEqual([])
+    }
   })
 
   it('link only to files and pages that exist', () => {

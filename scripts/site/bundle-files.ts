@@ -17,8 +17,11 @@ export function filesOf(bundle: Rolldown.OutputBundle, ...modules: readonly RegE
     scripts.add(file)
     for (const style of chunk.viteMetadata?.importedCss ?? []) styles.add(style)
   }
-  for (const module of modules)
-    for (const [file, chunk] of Object.entries(bundle))
-      if (chunk.type === 'chunk' && chunk.moduleIds.some((id) => module.test(id))) visit(file)
+  const chunks = Object.values(bundle).filter((file) => file.type === 'chunk')
+  for (const module of modules) {
+    const holders = chunks.filter(({ moduleIds }) => moduleIds.some((id) => module.test(id)))
+    if (holders.length === 0) throw new Error(`No module of the build matches ${String(module)}`)
+    for (const { fileName } of holders) visit(fileName)
+  }
   return { scripts: [...scripts], styles: [...styles] }
 }
