@@ -22,6 +22,7 @@ import { EXIT, UsageError } from './command.ts'
 import { hexAdvice } from './arguments.ts'
 import { Interrupt, openPipe } from './live-input.ts'
 import { node } from './node-modules.ts'
+import { readTerminal } from './terminal-input.ts'
 
 /** The commands that open a URL. They run without a shell, so nothing in a URL can be executed. */
 const OPENERS: Partial<Record<NodeJS.Platform, readonly string[]>> = {
@@ -98,10 +99,8 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
       yield* isFile(name)
         ? createReadStream(name, { highWaterMark: CHUNK_BYTES })
         : interrupt.follow(await openPipe(name))
-    else {
-      if (stdin.isTTY) stderr.write('Paste the input, then press Ctrl-D.\n')
-      yield* stdin.isTTY || fstatSync(0).isFile() ? stdin : interrupt.follow(stdin)
-    }
+    else if (stdin.isTTY) yield Buffer.from(await askForPaste())
+    else yield* fstatSync(0).isFile() ? stdin : interrupt.follow(stdin)
   }
   let closed = false
   // Without this, a closed pipe would end the process with a stack trace.
@@ -175,6 +174,19 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
     outIsTerminal: stdout.isTTY,
     env,
   }
+}
+
+function askForPaste(): Promise<string> {
+  const { stdin, stdout, stderr } = process
+  // The input can have secrets, so it is never echoed into a file.
+  const screen = [stderr, stdout].find(({ isTTY }) => isTTY)
+  const text = readTerminal({
+    input: stdin,
+    output: screen,
+    interrupt: () => process.kill(process.pid, 'SIGINT'),
+  })
+  stderr.write('Paste the input, then press Ctrl+D.\n')
+  return text
 }
 
 /** Fresh buffers would pile up between garbage collections. A FileHandle would warn if its reader stops early. */

@@ -4,6 +4,7 @@ import type * as Crypto from 'node:crypto'
 import type * as Dns from 'node:dns/promises'
 import type * as Http from 'node:http'
 import type * as Net from 'node:net'
+import type * as Readline from 'node:readline'
 import type * as Tls from 'node:tls'
 import type * as Zlib from 'node:zlib'
 import { createRequire } from 'node:module'
@@ -25,6 +26,9 @@ export const node = {
   },
   get net() {
     return load('node:net') as typeof Net
+  },
+  get readline() {
+    return load('node:readline') as typeof Readline
   },
   get tls() {
     return load('node:tls') as typeof Tls
