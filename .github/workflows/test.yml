@@ -1,4 +1,4 @@
-# Runs `npm test` for every pull request, on each release line of Node that package.json promises.
+# Runs `npm test` for every pull request, on each release line of Node that package.json promises, and on macOS and Windows.
 name: Test
 on: pull_request
 
@@ -11,12 +11,16 @@ concurrency:
 
 jobs:
   test:
-    runs-on: ubuntu-latest
+    runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
+        os: [ubuntu-latest]
         node: [20, 22, 24, 26]
+        include:
+          - { os: macos-latest, node: 24 }
+          - { os: windows-latest, node: 24 }
     steps:
       - uses: actions/checkout@v6
         with:
@@ -27,3 +31,6 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
+      # Their result is the same on every system.
+      - if: matrix.os == 'ubuntu-latest' && matrix.node == 24
+        run: npm run lint && npm run format:check

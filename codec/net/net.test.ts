@@ -17,6 +17,7 @@ import {
 } from '../testdata/traffic/scripted.ts'
 import { splitSegments } from '../testdata/traffic/segments.ts'
 import { formatSkipped, type SkippedCounts } from './skipped.ts'
+import { HAS_SH } from '../testdata/shell.ts'
 
 const hex = (text: string): Uint8Array => hexDecode(text)!
 const u16 = (value: number): string => value.toString(16).padStart(4, '0')
@@ -88,7 +89,7 @@ describe('headers', () => {
     await expectTalk(pcapFile(wrapped(wrap), { link }))
   })
 
-  const hasTshark = spawnSync('sh', ['-c', 'command -v tshark']).status === 0
+  const hasTshark = HAS_SH && spawnSync('sh', ['-c', 'command -v tshark']).status === 0
   it.runIf(hasTshark).each(Object.values(LINKS))(
     'hold the same frames for tshark, with link type %i',
     async (link, wrapLink) => {

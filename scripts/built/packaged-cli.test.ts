@@ -1,5 +1,5 @@
 /** Tests the packaged CLI as a process in an empty folder, with only Node. */
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync, execSync, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { captureForm, encodeFrame, encodeRecords } from '../../codec/index.ts'
 import { startCli } from '../../e2e/support/start-cli.ts'
 import packageJson from '../../package.json' with { type: 'json' }
-import { HAS_SH } from '../../codec/testdata/shell.ts'
+import { HAS_SH, HAS_SIGNALS } from '../../codec/testdata/shell.ts'
 
 const HELLO = '0000000f001200000000000100056 8656c6c6f'.replace(' ', '')
 
@@ -17,15 +17,17 @@ let folder = ''
 let root = ''
 beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'wirescope-'))
-  const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', folder]
-  const [{ filename }] = JSON.parse(
-    execFileSync('npm', pack, { encoding: 'utf8', shell: process.platform === 'win32' }),
-  ) as [{ filename: string }]
+  // On Windows, only a shell can start npm. A path in the environment needs no quotes.
+  const env = { ...process.env, npm_config_pack_destination: folder }
+  const [{ filename }] = JSON.parse(execSync('npm pack --json --ignore-scripts', { encoding: 'utf8', env })) as [
+    { filename: string },
+  ]
   execFileSync('tar', ['-xzf', filename], { cwd: folder })
   root = join(folder, 'package')
 })
 afterAll(() => {
-  rmSync(folder, { recursive: true, force: true })
+  // Windows keeps the working folder of a process until it has ended.
+  rmSync(folder, { recursive: true, force: true, maxRetries: 10 })
 })
 
 it("decodes a frame without loading Node's modules for TLS, HTTP, ciphers or child processes", () => {
@@ -110,7 +112,7 @@ describe('the packaged tap', () => {
     expect((await fetch(new URL('/live/frames', page))).status).toBe(403)
     const closed = once(tap, 'close')
     tap.kill('SIGINT')
-    expect(await closed).toEqual([0, null])
+    expect(await closed).toEqual(HAS_SIGNALS ? [0, null] : [null, 'SIGINT'])
   })
 
   it('serves all that its page loads, and no manifest, so that no browser keeps an old release', async () => {

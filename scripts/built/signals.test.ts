@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { pcapFile } from '../../codec/testdata/traffic/files.ts'
 import { exchanges, scripted, toPackets } from '../../codec/testdata/traffic/scripted.ts'
+import { HAS_SIGNALS } from '../../codec/testdata/shell.ts'
 
 const COMMAND = fileURLToPath(new URL('../../lib/cli/wirescope.js', import.meta.url))
 const PACKETS = toPackets(scripted(exchanges(1, 2)))
@@ -23,7 +24,7 @@ async function interrupt(args: string, input: Uint8Array, doesWriterExit = false
   return { status, signal, out, notes }
 }
 
-describe.skipIf(process.platform === 'win32')('Ctrl+C', () => {
+describe.runIf(HAS_SIGNALS)('Ctrl+C', () => {
   it.each([
     ['summary -', 'No findings. Checked 2 requests and 2 responses.'],
     ['versions -', 'by 0 of 1 client'],

@@ -5,11 +5,12 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { connectTo, startServer } from '../../cli/testing/fake-broker.ts'
 import { encodeFrame } from '../../codec/index.ts'
+import { HAS_SIGNALS } from '../../codec/testdata/shell.ts'
 
 /** More lines than a pipe holds. */
 const REQUESTS = 20_000
 
-it('ends when it is stopped, also if nobody reads its output', async () => {
+it.runIf(HAS_SIGNALS)('ends when it is stopped, also if nobody reads its output', async () => {
   const broker = await startServer((socket) => socket.resume())
   const args = ['lib/cli/wirescope.js', 'tap', `127.0.0.1:${String(broker.address.port)}`, '--format', 'jsonl']
   const tap = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] })

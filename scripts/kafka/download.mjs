@@ -2,6 +2,7 @@
 // @ts-check
 import { spawnSync } from 'node:child_process'
 import { copyFileSync, rmSync } from 'node:fs'
+import { dirname, relative } from 'node:path'
 import { DOWNLOADED_POM, javaProblem, kafkaProblem, LIBRARIES, POM } from './installed.mjs'
 
 const problem = javaProblem() ?? (kafkaProblem() === undefined ? undefined : download())
@@ -13,19 +14,21 @@ process.exitCode = problem === undefined ? 0 : 1
 function download() {
   console.log('Downloading Apache Kafka and what it needs (about 55 MB) into .cache/kafka/libs.')
   rmSync(LIBRARIES, { recursive: true, force: true })
-  const goal = ['dependency:copy-dependencies', '-DincludeScope=runtime', `-DoutputDirectory=${LIBRARIES}`]
-  const { error, status } = spawnSync(
-    'mvn',
-    ['--batch-mode', '--quiet', '-Dstyle.color=never', '--file', POM, ...goal],
-    {
-      stdio: 'inherit',
-      shell: process.platform === 'win32',
-    },
-  )
-  if (error !== undefined)
+  if (runMaven('--version', 'ignore') !== 0)
     return 'The download needs Maven, and there is no `mvn`: install it (`apt-get install maven`).'
+  const goal = `dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory=${relative(dirname(POM), LIBRARIES)}`
+  const status = runMaven(`--batch-mode --quiet -Dstyle.color=never ${goal}`, 'inherit')
   if (status !== 0)
     return 'Maven could not download Apache Kafka; it says why above. It needs a connection to Maven Central.'
   copyFileSync(POM, DOWNLOADED_POM)
   return undefined
+}
+
+/**
+ * Returns the exit status. On Windows, only a shell can start Maven. It runs beside pom.xml, so that no argument has the
+ * path of the checkout, which can contain spaces.
+ * @param {string} args @param {'ignore' | 'inherit'} stdio
+ */
+function runMaven(args, stdio) {
+  return spawnSync(`mvn ${args}`, { cwd: dirname(POM), shell: true, stdio }).status
 }

@@ -253,7 +253,7 @@ it.each(['plain', 'secure'])(
     page.setDefaultTimeout(120_000)
     const status = () => page.locator('.broker-status p').textContent()
     const sendByKey = async () => {
-      await page.keyboard.press('Control+Enter')
+      await page.keyboard.press('ControlOrMeta+Enter')
       await expect.poll(status).toMatch(/responded|closed|Not sent/)
       expect(await status()).toMatch(/responded in \S+ m?s(: 1 created)?.$/)
       await page.getByText(/^Real · /).waitFor()

@@ -1,0 +1,41 @@
+/** Finds in the sources of tests and scripts what works on Linux, but not on macOS or Windows. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+
+const SOURCES = ['bench', 'cli', 'e2e', 'scripts']
+  .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => `${folder}/${name}`))
+  .filter((path) => /\.(?:ts|mjs)$/.test(path) && !/node_modules|portable\.test|caret-keys/.test(path))
+  .map((path) => ({ path, text: readFileSync(path, 'utf8') }))
+
+describe.each([
+  {
+    rule: 'shortcuts use ControlOrMeta, because macOS has Command',
+    fault: /['`+]Control[+']/,
+    wrong: "press('Control+v')",
+    right: "press('ControlOrMeta+v')",
+  },
+  {
+    rule: 'the caret of a text field is moved with e2e/support/caret-keys.ts',
+    fault: /(?:box(?:\(page\))?|'textbox'\))\.press\('(?:\w+\+)*(?:Home|End)'/,
+    wrong: "box(page).press('Shift+End')",
+    right: "getByRole('tree').press('End')",
+  },
+  {
+    rule: 'a shell gets one command line, because Node joins arguments without quotes',
+    fault: /shell: process\.platform|\], \{[^}]*shell: true/,
+    wrong: "spawn('npm', ['pack', folder], { shell: true })",
+    right: "spawn('npm pack', { cwd, shell: true })",
+  },
+  {
+    rule: 'a test of the status after a signal allows for Windows, which kills the process',
+    fault: /^(?![^]*HAS_SIGNALS)[^]*\.kill\('SIG(?:INT|TERM)'\)\s+expect\(/,
+    wrong: "child.kill('SIGINT')\nexpect(await exit)",
+    right: "child.kill('SIGINT')\nif (HAS_SIGNALS) expect(await exit)",
+  },
+])('$rule', ({ fault, wrong, right }) => {
+  it('is kept by every file', () => {
+    expect([fault.test(wrong), fault.test(right)]).toEqual([true, false])
+    expect(SOURCES.length).toBeGreaterThan(100)
+    expect(SOURCES.filter(({ text }) => fault.test(text)).map(({ path }) => path)).toEqual([])
+  })
+})
