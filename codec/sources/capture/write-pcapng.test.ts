@@ -8,6 +8,7 @@ import { FrameList, PcapngWriter, readConversation } from '../../index.ts'
 import type { Connection, Gap } from '../../index.ts'
 import { runs, someOf } from '../../testdata/runs.ts'
 import { chunksOf, frameText } from '../../testdata/traffic/found-frames.ts'
+import { HAS_SH } from '../../testdata/shell.ts'
 
 interface Read {
   readonly list: FrameList
@@ -169,7 +170,7 @@ describe('a capture that is written', () => {
 
 describe('tshark', () => {
   const FAULTS = 'not tcp or tcp.analysis.flags or ip.checksum.status == 0 or tcp.checksum.status == 0'
-  const there = spawnSync('tshark', ['--version']).status === 0
+  const there = HAS_SH && spawnSync('tshark', ['--version']).status === 0
   const linesOf = (file: Uint8Array, options: string): string[] => {
     // Node's standard input for a child is a socket, which tshark cannot read; `cat` makes it a pipe.
     const command = `cat | tshark -r - -o ip.check_checksum:TRUE -o tcp.check_checksum:TRUE ${options}`
