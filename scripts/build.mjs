@@ -17,7 +17,10 @@ const STAMP = '.cache/build-stamp'
 const LOG = '.cache/build.log'
 
 // Taken before the build: a file that is saved while it runs makes the result stale.
-const sources = fingerprint(listSources(), (path) => NOT_SOURCES.includes(path) || /\.test\.tsx?$/.test(path))
+const sources = fingerprint(
+  listSources(),
+  (path) => NOT_SOURCES.includes(path) || /\.test\.tsx?$|\/node_modules$/.test(path),
+)
 const stamp = () => [sources, fingerprint(OUTPUTS), process.env['SITE_URL'], process.env['REPOSITORY_URL']].join('\n')
 const isFresh = existsSync(STAMP) && readFileSync(STAMP, 'utf8') === stamp()
 if (!isFresh || !process.argv.includes('--if-stale')) build()
