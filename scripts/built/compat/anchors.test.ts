@@ -4,7 +4,7 @@ import { readPage } from '../site-files.ts'
 import { readFixture } from './fixtures.ts'
 
 it.each([
-  ['bd29b11f', 100],
+  ['0.4.0-bd29b11f', 100],
   ['1.0.0', 40],
   ['1.1.0', 3],
 ] as const)('each page has the ids that it had in %s', (release, minPages) => {

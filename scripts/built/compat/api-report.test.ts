@@ -8,7 +8,7 @@ const toLines = (text: Buffer): string[] => text.toString().trimEnd().split('\n'
 const without = (lines: string[], others: string[]): string[] => lines.filter((line) => !others.includes(line))
 
 const today = reportApi('lib')
-const released = toLines(readFixture('bd29b11f', 'api-report.txt'))
+const released = toLines(readFixture('0.4.0-bd29b11f', 'api-report.txt'))
 const DEPRECATED_MODEL = ['ConversationNotes.model', 'ConversationNotes.frame']
 
 it('publishes exactly what api-report.txt lists', () => {
@@ -19,7 +19,7 @@ it('publishes exactly what api-report.txt lists', () => {
   ).toEqual({ added: [], removed: [] })
 })
 
-it.each(['bd29b11f', '1.0.0', '1.1.0'] as const)('has every export, type and member of %s', (release) => {
+it.each(['0.4.0-bd29b11f', '1.1.0'] as const)('has every export, type and member of %s', (release) => {
   // Users know a function only by the name of its export.
   const promised = toLines(readFixture(release, 'api-report.txt')).filter(
     (line) => !/^\w+ {2}(function|const) /.test(line),

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { runWith } from '../../../cli/testing/fake-io.ts'
 import type { Io } from '../../../cli/io.ts'
-import { CLI_RELEASES, type Names, parseJsonLines, readFixture, readJson, RELEASES } from './fixtures.ts'
+import { CLI_RELEASES, isChecked, type Names, parseJsonLines, readFixture, readJson, RELEASES } from './fixtures.ts'
 
 type RecordedRun = { command: string; input: string; status: number } & (
   | { json: unknown }
@@ -58,7 +58,7 @@ async function listFrames(input: Buffer, ...options: readonly string[]): Promise
   return parseJsonLines(out) as FrameLine[]
 }
 
-describe.each(CLI_RELEASES)('the CLI of %s', (release) => {
+describe.each(CLI_RELEASES.filter(isChecked))('the CLI of %s', (release) => {
   const { flags, forms, formats } = readJson(release, 'names.json') as Names
 
   it.each(Object.entries(flags))('%s accepts every flag', async (command, known) => {
@@ -86,7 +86,7 @@ describe.each(CLI_RELEASES)('the CLI of %s', (release) => {
   })
 })
 
-describe.each(RELEASES)('the files of %s', (release) => {
+describe.each(RELEASES.filter(isChecked))('the files of %s', (release) => {
   it('encode restores the bytes from the JSON Lines of decode', async () => {
     const saved = readFixture(release, 'decode.jsonl')
     const { bytes } = await runWith(['encode', '--to', 'raw'], saved)
@@ -95,18 +95,18 @@ describe.each(RELEASES)('the files of %s', (release) => {
   })
 })
 
-describe('conversations of fea7e06', () => {
+describe.runIf(isChecked('0.1.0-fea7e06'))('conversations of fea7e06', () => {
   it.each([
     ['frames.pcapng', 'frames.jsonl'],
     // That release read only direction, API, version and bytes from JSON Lines, which is what the page saved.
     ['frames.jsonl', 'page.jsonl'],
     ['page.jsonl', 'page.jsonl'],
   ])('%s has all frames of %s', async (saved, expected) => {
-    const frames = await listFrames(readFixture('fea7e06', saved))
-    expect(frames).toMatchObject(parseJsonLines(readFixture('fea7e06', expected)))
+    const frames = await listFrames(readFixture('0.1.0-fea7e06', saved))
+    expect(frames).toMatchObject(parseJsonLines(readFixture('0.1.0-fea7e06', expected)))
   })
 
-  const filters = parseJsonLines(readFixture('fea7e06', 'filters.jsonl'))
+  const filters = parseJsonLines(readFixture('0.1.0-fea7e06', 'filters.jsonl'))
   it.each(filters as { file: string; filter: string; frames: string }[])(
     'the filter $filter selects the same frames',
     async ({ file, filter, frames }) => {

@@ -2,10 +2,11 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { runProgram, typeErrors } from '../programs.ts'
-import { readFixture } from './fixtures.ts'
+import { isChecked, readFixture, RELEASES } from './fixtures.ts'
 import { readSurface } from './library-surface.mjs'
 
-const RELEASES = ['a2f8dc3', 'fea7e06']
+/** The releases with a surface of each entry. */
+const WITH_ENTRIES = ['0.4.0-34350ba6', '0.4.0-bd29b11f', '1.0.0', '1.1.0-2d83edda'] as const
 const read = (release: string, name: string) =>
   readFileSync(new URL(`${release}/library-${name}.txt`, import.meta.url), 'utf8').trimEnd()
 const surfaceOf = (release: string) =>
@@ -14,7 +15,7 @@ const surfaceOf = (release: string) =>
     .map((line) => line.split('\t'))
 const today = readSurface('lib/index.d.ts')
 
-describe.each(RELEASES)('release %s', (release) => {
+describe.each(RELEASES.filter(isChecked))('release %s', (release) => {
   it('has lost no export, parameter, option, property or literal', () => {
     const lost = surfaceOf(release).flatMap(([name = '', ...members]) =>
       members.filter((member) => !today.get(name)?.includes(member)).map((member) => `${name} ${member}`),
@@ -36,7 +37,7 @@ describe.each([
   ['format', 'format'],
 ])('the %s entry', (fixture, entry) => {
   const surface = entry === 'index' ? today : readSurface(`lib/${entry}.d.ts`)
-  it.each(['34350ba6', 'bd29b11f', 'a19d1d6d', '2d83edda'] as const)(
+  it.each(WITH_ENTRIES.filter(isChecked))(
     'of %s has lost no export, parameter, option, property or literal',
     (release) => {
       for (const line of readFixture(release, `${fixture}-surface.txt`).toString().trimEnd().split('\n')) {

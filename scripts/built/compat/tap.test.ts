@@ -7,14 +7,14 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { sendRequest, startBroker } from '../../../cli/testing/fake-broker.ts'
 import { freePort } from '../../../e2e/support/free-port.ts'
-import { readFixture } from './fixtures.ts'
+import { isChecked, readFixture } from './fixtures.ts'
 
-it('reopens the broker ports of fea7e06 and accepts its page token', async () => {
+it.runIf(isChecked('0.1.0-fea7e06'))('reopens the broker ports of fea7e06 and accepts its page token', async () => {
   const broker = await startBroker('Heartbeat', () => ({ throttleTimeMs: 250 }))
   const [firstPort, nodePort] = await Promise.all([freePort(), freePort()])
-  const token = readFixture('fea7e06', 'page-secret').toString()
+  const token = readFixture('0.1.0-fea7e06', 'page-secret').toString()
   // The recorded ports may be in use on this machine.
-  const nodes = readFixture('fea7e06', 'nodes-29392.json')
+  const nodes = readFixture('0.1.0-fea7e06', 'nodes-29392.json')
     .toString()
     .replace(/(?<=127\.0\.0\.1:|"port":)\d+/g, String(broker.address.port))
     .replace(/(?<="at":)\d+/, String(nodePort))
