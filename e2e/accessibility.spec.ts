@@ -28,7 +28,7 @@ for (const [colorScheme, what, url] of someOf(
     expect(await findings(page)).toEqual([])
   })
 
-test('the theme that is chosen stays', { tag: '@main' }, async ({ page }) => {
+test('the theme that is chosen stays', async ({ page }) => {
   await page.goto(pinVersion('api/OffsetDelete/'))
   await expect(page.locator('html')).not.toHaveAttribute('data-theme', 'dark')
   for (const now of ['system', 'light']) await page.getByRole('button', { name: `Theme, now ${now}` }).click()

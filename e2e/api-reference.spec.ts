@@ -5,21 +5,17 @@ import { expectHex, openApi, type } from './support/editor.ts'
 
 const fitsWindow = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth)
 
-test(
-  'the editor leads to the reference of its version and back, and keeps its edit',
-  { tag: '@main' },
-  async ({ page, context }) => {
-    await context.grantPermissions(['clipboard-read', 'clipboard-write'])
-    await openApi(page, 'Heartbeat', '?v=0')
-    await type(page, 'request', 'body.GroupId', 'a')
-    await page.getByRole('link', { name: 'About', exact: true }).click()
-    await expect(page.locator('#v0')).toBeInViewport()
-    await page.getByRole('button', { name: 'Copy the grammar of the v0 request' }).click()
-    await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/^ {2}GroupId +STRING$/m)
-    await page.goBack()
-    await expectHex(page, 'request', '00000013 000c 0000 00000000 0000 000161 00000000 0000')
-  },
-)
+test('the editor leads to the reference of its version and back, and keeps its edit', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await openApi(page, 'Heartbeat', '?v=0')
+  await type(page, 'request', 'body.GroupId', 'a')
+  await page.getByRole('link', { name: 'About', exact: true }).click()
+  await expect(page.locator('#v0')).toBeInViewport()
+  await page.getByRole('button', { name: 'Copy the grammar of the v0 request' }).click()
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/^ {2}GroupId +STRING$/m)
+  await page.goBack()
+  await expectHex(page, 'request', '00000013 000c 0000 00000000 0000 000161 00000000 0000')
+})
 
 for (const [width, colorScheme] of [
   [1280, 'light'],

@@ -40,7 +40,7 @@ test('two pastes show their one real difference, a link opens them, and a broken
   ).toBeVisible()
 })
 
-test('an edit is compared with the original, and edited further by keyboard', { tag: '@main' }, async ({ page }) => {
+test('an edit is compared with the original, and edited further by keyboard', async ({ page }) => {
   await openApi(page, 'Produce', '?v=9&values=example')
   await type(page, 'request', 'body.TimeoutMs', '5')
   await more(page, 'Compare with')

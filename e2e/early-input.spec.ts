@@ -25,7 +25,7 @@ test('a click on a byte selects its row', async ({ page }) => {
   await expect(row(page, 'request', 'header.apiKey')).toHaveAttribute('aria-selected', 'true')
 })
 
-test('what is typed right after Enter goes into the value', { tag: '@main' }, async ({ page }) => {
+test('what is typed right after Enter goes into the value', async ({ page }) => {
   const release = await openEarly(page)
   await row(page, 'request', 'body.GroupId').locator('.row-name').click()
   await page.keyboard.press('Enter')

@@ -14,7 +14,7 @@ async function openProduce(page: Page, path: string): Promise<void> {
   await expand(page)
 }
 
-test('a compact string is taken apart: length, one less, text', { tag: '@main' }, async ({ page }) => {
+test('a compact string is taken apart: length, one less, text', async ({ page }) => {
   await openApi(page, 'Produce', '?v=9&values=example')
   await row(page, 'request', 'body.TopicData[0].Name').locator('.row-name').click()
   await expect(inspector(page).locator('.crumbs')).toHaveText('TopicData[0] / Name')

@@ -119,7 +119,7 @@ for (const [name, { api, prepare, path, text = TEXT, expected }] of Object.entri
     await expect(page.getByRole('button', { name: `Version: v${api[1]}`, exact: true })).toBeVisible()
   })
 
-test('a whole SCRAM message is typed into empty bytes, and then has its fields', { tag: '@main' }, async ({ page }) => {
+test('a whole SCRAM message is typed into empty bytes, and then has its fields', async ({ page }) => {
   await openApi(page, 'SaslAuthenticate')
   await row(page, 'request', 'body.AuthBytes').locator('.row-value').click()
   await page.keyboard.type('n,,n=alice,r=abcdef123\n')

@@ -54,7 +54,7 @@ test('an assignment opens by itself and is edited inside; its length follows', a
   await expect(topic).toHaveCount(0)
 })
 
-test('a password is masked in row, bytes and inspector until it is asked for', { tag: '@main' }, async ({ page }) => {
+test('a password is masked in row, bytes and inspector until it is asked for', async ({ page }) => {
   await openApi(page, 'SaslAuthenticate', '?v=2')
   await typeHex(page, 'body.AuthBytes', '00 61 6c 69 63 65 00 73 33 63 72 33 74')
   const password = row(page, 'request', 'body.AuthBytes.password')
@@ -70,7 +70,7 @@ test('a password is masked in row, bytes and inspector until it is asked for', {
   await expect(password).toContainText('••••••••')
 })
 
-test('a wrong CRC is reported, and corrected by one button', { tag: '@main' }, async ({ page }) => {
+test('a wrong CRC is reported, and corrected by one button', async ({ page }) => {
   await openApi(page, 'Produce', '?v=9')
   const frame = Buffer.from(await hex(page, 'request'), 'hex')
   const crc = frame.indexOf(Buffer.from('595fb7dd', 'hex'))

@@ -13,7 +13,7 @@ const LOG = `%7|1772443851.204|HEARTBEAT|billing#consumer-1| [thrd:main]: heartb
 const title = (page: Page) => page.getByRole('heading', { level: 1 })
 const openAnswer = (page: Page) => page.locator('.error-answer')
 
-test('each error has one answer, and the first that is not routine is open', { tag: '@main' }, async ({ page }) => {
+test('each error has one answer, and the first that is not routine is open', async ({ page }) => {
   await page.goto('decode/')
   await box(page).fill(LOG)
   await expect(title(page)).toHaveText('3 error messages')

@@ -18,7 +18,7 @@ const EDITED = RESPONSE.replace(/4$/, '3')
 const title = (page: Page) => page.getByRole('heading', { level: 1 })
 const selectedItem = (page: Page) => items(page).and(page.locator('[aria-selected=true]'))
 
-test('text, heading, verdict and bytes agree through an author’s whole loop', { tag: '@main' }, async ({ page }) => {
+test('text, heading, verdict and bytes agree through an author’s whole loop', async ({ page }) => {
   const expectPage = async (heading: string, lines: string[], status = /^Well-formed\s*$/): Promise<void> => {
     await expect(box(page)).toHaveValue(lines.join('\n'))
     await expect(title(page)).toHaveText(heading)

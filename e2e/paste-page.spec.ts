@@ -28,28 +28,24 @@ async function decode(page: Page, text: string): Promise<void> {
   await expect(verdict(page)).toHaveAttribute('aria-busy', 'false')
 }
 
-test(
-  'a logged Produce shows all its bytes and rows, and its text opens on request',
-  { tag: '@main' },
-  async ({ page }) => {
-    await decode(page, LOG)
-    await expect(title(page)).toHaveText('Produce request v9')
-    await expect(reading(page)).toHaveText('245 bytes, from hex on lines 2 to 9')
-    const unfold = page.getByRole('button', { name: 'All 10 lines' })
-    await expect(unfold).toBeVisible()
-    await expect(page.locator('.run').last()).toBeInViewport({ ratio: 1 })
-    await expect(page.getByRole('treeitem').last()).toBeInViewport({ ratio: 1 })
+test('a logged Produce shows all its bytes and rows, and its text opens on request', async ({ page }) => {
+  await decode(page, LOG)
+  await expect(title(page)).toHaveText('Produce request v9')
+  await expect(reading(page)).toHaveText('245 bytes, from hex on lines 2 to 9')
+  const unfold = page.getByRole('button', { name: 'All 10 lines' })
+  await expect(unfold).toBeVisible()
+  await expect(page.locator('.run').last()).toBeInViewport({ ratio: 1 })
+  await expect(page.getByRole('treeitem').last()).toBeInViewport({ ratio: 1 })
 
-    const height = await textHeight(page)
-    await page.locator('[data-path$="records[2]"] .row-name').click()
-    await expect(page.locator('.text-editor mark').first()).toBeInViewport()
-    await box(page).click()
-    expect(await textHeight(page)).toBe(height)
-    await unfold.click()
-    await expect(page.locator('[data-line="1"]')).toBeInViewport()
-    await expect(page.locator('[data-line="10"]')).toBeInViewport()
-  },
-)
+  const height = await textHeight(page)
+  await page.locator('[data-path$="records[2]"] .row-name').click()
+  await expect(page.locator('.text-editor mark').first()).toBeInViewport()
+  await box(page).click()
+  expect(await textHeight(page)).toBe(height)
+  await unfold.click()
+  await expect(page.locator('[data-line="1"]')).toBeInViewport()
+  await expect(page.locator('[data-line="10"]')).toBeInViewport()
+})
 
 test('a low window shows the key of the first record', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })

@@ -23,7 +23,7 @@ Node 1: 127.0.0.1:9092
 ===================================================================
 `
 
-test('a followed stream shows requests beside their responses', { tag: '@main' }, async ({ page }) => {
+test('a followed stream shows requests beside their responses', async ({ page }) => {
   await paste(page, STREAM)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('3 frames')
   const rows = items(page)

@@ -2,7 +2,7 @@ import { expect } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
 import { openApi, row } from './support/editor.ts'
 
-test('a slash reaches the search, which finds by name, key and initials', { tag: '@main' }, async ({ page }) => {
+test('a slash reaches the search, which finds by name, key and initials', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   const go = async (typed: string, name: string): Promise<void> => {
     const box = page.getByRole('combobox', { name: /find an api/i })

@@ -111,29 +111,25 @@ test('sends a pasted request on a phone, cancels, and is refused a write and a m
   expect(broker.received).toEqual([request, request])
 })
 
-test(
-  'a double click sends once, and behind the Response tab a failure is in view',
-  { tag: '@main' },
-  async ({ page, broker }) => {
-    await page.setViewportSize({ width: 1100, height: 720 })
-    const request = requestOf('DescribeGroups', 5, { groups: ['billing'] })
-    await go(page, `/#hex=${request.toString('hex')}`)
-    broker.respond = () => ({})
-    // The second click comes after the response, as with a fast broker.
-    await sendButton(page).click()
-    await expect(origin(page)).toContainText('Real')
-    await sendButton(page).dispatchEvent('click', { detail: 2 })
-    await expect(page.getByRole('tab', { name: /^Response/ })).toHaveAttribute('aria-selected', 'true')
+test('a double click sends once, and behind the Response tab a failure is in view', async ({ page, broker }) => {
+  await page.setViewportSize({ width: 1100, height: 720 })
+  const request = requestOf('DescribeGroups', 5, { groups: ['billing'] })
+  await go(page, `/#hex=${request.toString('hex')}`)
+  broker.respond = () => ({})
+  // The second click comes after the response, as with a fast broker.
+  await sendButton(page).click()
+  await expect(origin(page)).toContainText('Real')
+  await sendButton(page).dispatchEvent('click', { detail: 2 })
+  await expect(page.getByRole('tab', { name: /^Response/ })).toHaveAttribute('aria-selected', 'true')
 
-    broker.respond = () => undefined
-    await expect(origin(page)).toContainText('Real')
-    await page.keyboard.press('ControlOrMeta+Enter')
-    await expect.poll(() => broker.received).toEqual([request, request])
-    await page.getByRole('button', { name: 'Cancel' }).click()
-    await expect(status(page)).toContainText('Cancelled')
-    await expect(status(page)).toBeInViewport()
-  },
-)
+  broker.respond = () => undefined
+  await expect(origin(page)).toContainText('Real')
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await expect.poll(() => broker.received).toEqual([request, request])
+  await page.getByRole('button', { name: 'Cancel' }).click()
+  await expect(status(page)).toContainText('Cancelled')
+  await expect(status(page)).toBeInViewport()
+})
 
 test.describe('with --allow-writes', () => {
   test.use({ flags: ['--allow-writes'] })

@@ -59,30 +59,26 @@ const KINDS: [kind: string, api: string, query: string, path: string, typed?: st
   ['a boolean', 'Metadata', '?v=4', 'body.AllowAutoTopicCreation', 'true', 'true'],
 ]
 
-for (const [index, [kind, api, query, path, typed, shown = `"${TEXT}"`]] of KINDS.entries())
+for (const [kind, api, query, path, typed, shown = `"${TEXT}"`] of KINDS)
   for (const isFields of kind.includes('cell') ? [false] : [false, true])
-    test(
-      `${kind} in ${isFields ? 'Fields' : 'the tree'} takes the typing, however it is reached`,
-      { tag: index === 0 ? '@main' : [] },
-      async ({ page }) => {
-        for (const [way, reach] of Object.entries(WAYS)) {
-          await page.goto('robots.txt')
-          await openApi(page, api, query)
-          if (isFields) await page.getByRole('button', { name: 'Fields', exact: true }).click()
-          const [field, place] = [item(page, path), await readPlace(page)]
-          await reach(field, isFields)
-          await page.keyboard.type(TEXT)
-          if (kind !== 'a boolean') await expect(field.getByRole('textbox'), way).toHaveValue(TEXT)
-          if (typed) {
-            await page.keyboard.press('Escape')
-            await page.keyboard.type(`${typed}\n`)
-          }
-          if (isFields) await expect(boxOf(field), way).toContainText(shown)
-          else await expect.poll(() => field.getAttribute('aria-label'), way).toContain(shown)
-          expect(await readPlace(page), way).toEqual(place)
+    test(`${kind} in ${isFields ? 'Fields' : 'the tree'} takes the typing, however it is reached`, async ({ page }) => {
+      for (const [way, reach] of Object.entries(WAYS)) {
+        await page.goto('robots.txt')
+        await openApi(page, api, query)
+        if (isFields) await page.getByRole('button', { name: 'Fields', exact: true }).click()
+        const [field, place] = [item(page, path), await readPlace(page)]
+        await reach(field, isFields)
+        await page.keyboard.type(TEXT)
+        if (kind !== 'a boolean') await expect(field.getByRole('textbox'), way).toHaveValue(TEXT)
+        if (typed) {
+          await page.keyboard.press('Escape')
+          await page.keyboard.type(`${typed}\n`)
         }
-      },
-    )
+        if (isFields) await expect(boxOf(field), way).toContainText(shown)
+        else await expect.poll(() => field.getAttribute('aria-label'), way).toContain(shown)
+        expect(await readPlace(page), way).toEqual(place)
+      }
+    })
 
 test('Backspace mends a slip, the arrows accept a value, and Delete still removes', async ({ page }) => {
   await openApi(page, 'DescribeGroups', '?v=4&values=example')

@@ -42,7 +42,7 @@ test('the stepper goes by keyboard and marks what each version is', async ({ pag
   await expect(page).toHaveURL(/v=13/)
 })
 
-test('edited values go along to another version', { tag: '@main' }, async ({ page }) => {
+test('edited values go along to another version', async ({ page }) => {
   await openApi(page, 'OffsetFetch', '?v=5')
   await row(page, 'request', 'body.GroupId').click()
   await row(page, 'request', 'body.GroupId').getByRole('textbox').fill('shop')

@@ -16,25 +16,23 @@ async function enterAt(page: Page, path: string): Promise<void> {
   await grid(page, 'request').focus()
 }
 
-test(
-  'hexadecimal digits write over the bytes, the tree follows each key, and one undo takes all back',
-  { tag: '@main' },
-  async ({ page }) => {
-    await openApi(page, 'OffsetDelete', '?values=example')
-    const before = await hex(page, 'request')
-    await enterAt(page, CLIENT)
-    await page.keyboard.type('64')
-    await expectValue(page, 'request', CLIENT, 'dhop-1')
-    await page.keyboard.type('65736b')
-    await expectValue(page, 'request', CLIENT, 'desk-1')
-    await expect(row(page, 'request', CLIENT)).toContainText('was "shop-1"')
-    await expect(page.locator('.mark-old')).toHaveText(['73', '68', '6f', '70'])
-    await expect(bar(page)).toContainText('Overwriting: 4 bytes')
-    await page.keyboard.press('ControlOrMeta+z')
-    await expectHex(page, 'request', before)
-    await expect(page.getByRole('button', { name: 'Undo' })).toBeDisabled()
-  },
-)
+test('hexadecimal digits write over the bytes, the tree follows each key, and one undo takes all back', async ({
+  page,
+}) => {
+  await openApi(page, 'OffsetDelete', '?values=example')
+  const before = await hex(page, 'request')
+  await enterAt(page, CLIENT)
+  await page.keyboard.type('64')
+  await expectValue(page, 'request', CLIENT, 'dhop-1')
+  await page.keyboard.type('65736b')
+  await expectValue(page, 'request', CLIENT, 'desk-1')
+  await expect(row(page, 'request', CLIENT)).toContainText('was "shop-1"')
+  await expect(page.locator('.mark-old')).toHaveText(['73', '68', '6f', '70'])
+  await expect(bar(page)).toContainText('Overwriting: 4 bytes')
+  await page.keyboard.press('ControlOrMeta+z')
+  await expectHex(page, 'request', before)
+  await expect(page.getByRole('button', { name: 'Undo' })).toBeDisabled()
+})
 
 test('bytes are pasted in any form, over a selected range too', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])

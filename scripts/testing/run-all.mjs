@@ -71,8 +71,8 @@ const BUILD = { name: 'build', script: 'prepare' }
 const STAGES = [
   E2E,
   { name: 'types', script: 'typecheck' },
-  { name: 'lint', script: 'lint' },
-  { name: 'format', script: 'format:check' },
+  { name: 'lint', script: 'lint', isSlow: true },
+  { name: 'format', script: 'format:check', isSlow: true },
   { ...vitest('kafka'), isSlow: true },
   { ...vitest('browsers'), isSlow: true },
   vitest('built'),
@@ -182,7 +182,7 @@ function printSummary() {
   if (missing.length > 0) console.log(`Skipped: the tests that need ${missing.join(', ')} (not installed).`)
   if (!isAll)
     console.log(
-      'Only with `npm test -- --all`: all browser tests, complete sweeps, real Kafka, Firefox and WebKit,' +
+      'Only with `npm test -- --all`: lint, formatting, all browser tests, complete sweeps, older releases, real Kafka, Firefox and WebKit,' +
         " React's development checks, package installs, the manual's examples.",
     )
   console.log(`${total.passed} passed, ${total.failed} failed`)
