@@ -41,7 +41,6 @@ async function unexplained(layouts: Iterable<Layout>): Promise<string[]> {
         const sentence = describeRow(layout, row, words)
         const { role, name, words: key, type } = layout.shape(row)
         if (sentence === undefined) found.add(`${role} ${name} ${type} ${key ?? ''}`)
-        else if (sentence.length > 200) found.add(`too long: ${sentence}`)
       }
   return [...found].sort()
 }

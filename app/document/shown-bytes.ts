@@ -118,10 +118,10 @@ export const shownLayouts = (
   meant?.bytes === state.bytes ? { layout: meant, opened: state.opened } : state
 
 /** Only a row that the bytes have as they are can be decompressed. */
-export const FIX_TO_OPEN = 'Apply the fix to decompress it.'
+export const FIX_TO_OPEN = 'Apply the fix before you decompress these records.'
 
 /** Why the values of a frame as it was meant have no editor. */
-export const READ_ONLY_NOTE = 'Apply the fix to edit values. Bytes can be typed over.'
+export const READ_ONLY_NOTE = 'Apply the fix to edit values. Until then, you can type over the bytes.'
 
 /** The layout that has `path`: the document's own, or that of an opened row. */
 export function layoutWith({ layout, opened }: Pick<DocumentState, 'layout' | 'opened'>, path: string): Layout {

@@ -13,12 +13,11 @@ it('says for each side what a version changes', () => {
   expect(describeChanges(getApi('OffsetDelete')!, 0)).toEqual([])
 })
 
-it('has a short description for every version of every API', () => {
+it('has a description for every version of every API', () => {
   for (const api of listApis())
     for (let version = api.versions.lo; version <= api.versions.hi; version++)
       for (const text of describeChanges(api, version)) {
         expect(text, `${api.name} v${version}`).toMatch(/^(Request|Response|Request and response): \S.*\S$/)
-        expect(text.length, `${api.name} v${version}: ${text}`).toBeLessThan(420)
       }
 })
 

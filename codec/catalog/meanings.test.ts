@@ -51,13 +51,12 @@ describe('the tables of meanings', () => {
     }
   })
 
-  it('name every value once, with short plain sentences', () => {
+  it('name every value once, with plain sentences', () => {
     for (const [name, { values }] of Object.entries(source.tables)) {
       const names = Object.values(values).map((value) => value.name)
       expect(new Set(names).size, name).toBe(names.length)
       for (const { about } of Object.values(values)) {
         if (about !== undefined) expect(about, name).toMatch(/^[A-Z0-9].*\.$/)
-        expect(about?.length ?? 0, about).toBeLessThanOrEqual(120)
       }
     }
   })

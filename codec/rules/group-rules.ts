@@ -86,7 +86,7 @@ export const GROUP_RULES: readonly BrokerRule[] = [
     fields: inApis('SyncGroup', 'ProtocolType', 'ProtocolName'),
     isBroken: (field) => isNull(field) || (isEmpty(field) && field.row === field.sibling('ProtocolType').row),
     reaction: 'INCONSISTENT_GROUP_PROTOCOL',
-    sentence: '$ must repeat that of the JoinGroup response.',
+    sentence: '$ must have the same value as in the JoinGroup response.',
   },
   {
     code: 'empty-member-id',
@@ -106,7 +106,7 @@ export const GROUP_RULES: readonly BrokerRule[] = [
     isBroken: (list) => repeatsEveryProtocol(list) && (list.version < 4 || !isAnonymous(list.sibling('MemberId'))),
     reaction: 'silent',
     releases: '4.0 to 4.4',
-    sentence: 'At least one protocol must be listed only once.',
+    sentence: 'The request needs at least one protocol that it does not list twice.',
   },
   {
     code: 'negative-generation',

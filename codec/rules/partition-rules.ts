@@ -192,7 +192,7 @@ export const PARTITION_RULES: readonly BrokerRule[] = [
     fields: ['Fetch.Topics[].Partitions[].FetchOffset'],
     isBroken: isNegative,
     reaction: 'OFFSET_OUT_OF_RANGE',
-    sentence: 'FetchOffset must be 0 or more. ListOffsets finds the earliest and the latest.',
+    sentence: 'FetchOffset must be 0 or more. ListOffsets finds the earliest and the latest offset.',
   },
   {
     code: 'negative-offset',
@@ -246,7 +246,7 @@ export const PARTITION_RULES: readonly BrokerRule[] = [
     isBroken: ({ number, version }) => number < 0 && version < (TIMESTAMP_VERSIONS[-number] ?? Infinity),
     reaction: 'UNSUPPORTED_VERSION',
     releases: '4.0 and later',
-    sentence: 'This version lacks the special timestamp: -3 needs v7, -4 v8, -5 v9 and -6 v11.',
+    sentence: 'This version lacks the special timestamp: -3 needs v7, -4 needs v8, -5 needs v9, and -6 needs v11.',
   },
   {
     code: 'metadata-topic-id',

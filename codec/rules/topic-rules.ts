@@ -49,7 +49,7 @@ export const TOPIC_RULES: readonly BrokerRule[] = [
     fields: ['DeleteTopics.Topics[].Name'],
     isBroken: (name) => isNull(name) === (name.sibling('TopicId').value === ZERO_UUID),
     reaction: 'INVALID_REQUEST',
-    sentence: 'Give a name with the id zero, or an id with a null name.',
+    sentence: 'Identify the topic either by name, with an all-zero id, or by id, with a null name.',
   },
   {
     code: 'illegal-topic',

@@ -51,7 +51,7 @@ export function useCompareGroups(frame: DocumentSource, original: DocumentSource
   const compareWith = (a: DocumentSource): void => navigate(COMPARE_HREF, { a, b: frame })
   const mark = (): void => {
     markStore.setState({ marked: frame })
-    say('Marked. Now choose Compare with on the other frame')
+    say('This frame is marked. Now choose Compare with on the other frame')
   }
   const others: MenuItem[] = [
     ...(marked

@@ -37,7 +37,7 @@ export const SAMPLES: readonly Sample[] = [
   {
     name: 'avro-protobuf',
     title: 'Avro and Protobuf',
-    why: 'Orders and shipments with their schemas: every field on its bytes.',
+    why: 'Orders and shipments are decoded with their schemas, field by field.',
     hasSchemas: true,
   },
 ]

@@ -27,7 +27,7 @@ const TIDE = {
 export const PASTE_SAMPLES: readonly PasteSample[] = [
   {
     title: 'A request and its response',
-    about: 'FindCoordinator, as xxd prints it.',
+    about: 'A FindCoordinator request and its response, as a hex dump from xxd.',
     text: `00000000: 0000 0019 000a 0000 0000 0002 0006 7368  ..............sh
 00000010: 6f70 2d31 0007 6269 6c6c 696e 67         op-1..billing
 
@@ -51,7 +51,7 @@ export const PASTE_SAMPLES: readonly PasteSample[] = [
   },
   {
     title: 'Avro records',
-    about: 'With their schema.',
+    about: 'The records come with the schema that decodes them.',
     text: `[{"topic":"tides","key":"cGllci03","value":"AAAAABUMcGllci03uCGAoNXt7mYCFnNwcmluZyB0aWRl","partition":0,"offset":40},
 {"topic":"tides","key":"bG9jay0y","value":"AAAAABUMbG9jay0yRcDJ3O3uZgA=","partition":0,"offset":41},
 {"topic":"tides","key":"d2Vpci0xMQ==","value":"AAAAABUOd2Vpci0xMZIOgPPj7e5mAgZyaXA=","partition":0,"offset":42}]`,

@@ -65,7 +65,7 @@ export function RecentDocuments() {
           Show all {stored.length}
         </Button>
       )}
-      <p className="recent-note">Stored only in this browser, for 30 days after the last change.</p>
+      <p className="recent-note">These documents are stored only in this browser, for 30 days after the last change.</p>
     </section>
   )
 }

@@ -96,7 +96,7 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
       </div>
       {!isPasted && count > counted && (
         <p className="records-note">
-          Also listed, but not counted: {formatNumber(count - counted)} from control batches or truncated batches.
+          The table also lists {formatNumber(count - counted)} from control batches or truncated batches, which are not counted.
         </p>
       )}
       {!isPasted &&
@@ -118,7 +118,7 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
       {count === 0 && status === 'done' && (
         <p className="records-empty">
           {filter === ''
-            ? `No records.${isLog ? '' : ' They travel in Produce requests and Fetch responses.'}`
+            ? `No records.${isLog ? '' : ' Records travel in Produce requests and Fetch responses.'}`
             : 'No record matches this filter.'}
         </p>
       )}

@@ -31,14 +31,14 @@ export const CONCEPTS: readonly Concept[] = [
   {
     name: 'Request header',
     terms: 'header version api key kip-482',
-    about: 'Key and version of the API, correlation id and client id.',
+    about: 'The header has the API’s number and version, the correlation id and the client id.',
     ...PRODUCE,
     path: 'header',
   },
   {
     name: 'Response header',
     terms: 'header version',
-    about: 'Only the correlation id, and tagged fields in flexible versions.',
+    about: 'The header has only the correlation id. Flexible versions add tagged fields.',
     ...PRODUCE,
     side: 'response',
     path: 'header',
@@ -76,7 +76,7 @@ export const CONCEPTS: readonly Concept[] = [
   {
     name: 'Flexible version',
     terms: 'kip-482 compact tagged',
-    about: 'From this version on, lengths are compact and tagged fields follow.',
+    about: 'In a flexible version, lengths are compact and structs end with tagged fields.',
     api: 'Metadata',
     version: 9,
     path: 'body._tags',
@@ -84,7 +84,7 @@ export const CONCEPTS: readonly Concept[] = [
   {
     name: 'Unsigned varint',
     terms: 'uvarint leb128 variable length',
-    about: 'Seven bits per byte, least significant first; the top bit is the continuation bit.',
+    about: 'A number that takes fewer bytes when it is small. Each byte holds seven bits, and its top bit says whether another byte follows.',
     ...PRODUCE,
     path: `${PARTITION}.Records.length`,
   },
@@ -98,7 +98,7 @@ export const CONCEPTS: readonly Concept[] = [
   {
     name: 'Null',
     terms: 'nullable -1',
-    about: 'A length of -1, or of 0 where lengths are compact.',
+    about: 'Null is written as a length of -1, or of 0 where lengths are compact.',
     ...PRODUCE,
     path: 'body.TransactionalId',
   },
@@ -167,7 +167,7 @@ export const CONCEPTS: readonly Concept[] = [
   {
     name: 'Leader epoch',
     terms: 'election fencing kip-320',
-    about: 'Bumped by each election, to fence stale leaders and clients.',
+    about: 'A counter that grows with each leader election, so that outdated leaders and clients are noticed.',
     api: 'Metadata',
     version: 12,
     side: 'response',

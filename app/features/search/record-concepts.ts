@@ -12,7 +12,7 @@ export const RECORD_CONCEPTS: readonly Concept[] = [
   {
     name: 'Record',
     terms: 'key value message',
-    about: 'One key and value; timestamp and offset are deltas from the batch’s.',
+    about: 'A record has a key and a value. Its timestamp and offset are stored relative to its batch.',
     ...PRODUCE,
     path: RECORD_PATH,
   },
@@ -26,7 +26,7 @@ export const RECORD_CONCEPTS: readonly Concept[] = [
   {
     name: 'Control record',
     terms: 'control batch transaction marker commit abort kip-98',
-    about: 'Written by the broker at the end of a transaction; bit 5 in the attributes of its batch says so.',
+    about: 'The broker writes this record at the end of a transaction. Bit 5 in the attributes of its batch marks it.',
     ...PRODUCE,
     path: `${BATCH_PATH}.attributes`,
   },
@@ -68,7 +68,7 @@ export const RECORD_CONCEPTS: readonly Concept[] = [
   {
     name: 'Producer id',
     terms: 'idempotent epoch sequence transaction pid kip-98 kip-360',
-    about: 'With epoch and sequence, the broker finds duplicates and gaps.',
+    about: 'Identifies a producer, so that the broker can find duplicates and gaps in its batches.',
     ...PRODUCE,
     path: `${BATCH_PATH}.producerId`,
   },

@@ -37,7 +37,7 @@ function ConfirmDialog({ action, targets, doubt, rejection, respond }: Confirmat
             {rest > 0 && <li>and {formatNumber(rest)} more</li>}
           </ul>
         )}
-        {targets.length === 0 && (doubt ?? rejection) === undefined && <p>It names no targets.</p>}
+        {targets.length === 0 && (doubt ?? rejection) === undefined && <p>The request names nothing to change.</p>}
         <div className="send-actions">
           <Button variant="solid" autoFocus onClick={() => respond(false)}>
             Cancel
@@ -64,8 +64,7 @@ export function SendDialog({ onClose }: { readonly onClose: () => void }) {
         </p>
         <CopiedLine what="The command" text="wirescope serve --broker localhost:9092 --open" />
         <p>
-          To take this request along, copy it as hex and paste it there. If the CLI is already running, open the URL
-          that it printed.
+          To send this request, copy it as hex and paste it into the page that the CLI opens. If the CLI is already running, open the URL that it printed.
         </p>
         <p>
           Only read-only requests are sent unless you add <code>--allow-writes</code>. The manual covers{' '}

@@ -19,7 +19,7 @@ export function ShareFrames({ shown, current, showsFields, ...dialog }: ShareFra
   const view = withField < 0 ? { current, showsFields } : { current: withField, at: selected?.path, showsFields }
   const link = (showSecrets: boolean) => ({
     href: isTooLarge ? undefined : pasteHref(frames, view, showSecrets),
-    what: `It opens ${shown.map(({ title }) => title).join(' and ')} as pasted bytes.`,
+    what: `The link opens ${shown.map(({ title }) => title).join(' and ')} as pasted bytes.`,
     ...(isTooLarge && { omitted: 'These bytes are more than a link can carry (1 MiB).' }),
   })
   return <ShareDialog {...dialog} shown={shown} link={link} />

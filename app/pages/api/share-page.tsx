@@ -26,5 +26,5 @@ function describeLink(exchange: EditorExchange): string {
   const what = edited.length === 0 ? FILLING_LABELS[exchange.store.getState().filling] : `your ${edited.join(' and ')}`
   const { selected } = selectionStore.getState()
   const field = selected && withRowLabels(selected.path).replace(/^body\./, '')
-  return `It opens version ${exchange.version()} with ${what}${field ? ` and ${field} selected` : ''}.`
+  return `The link opens version ${exchange.version()} with ${what}${field ? ` and ${field} selected` : ''}.`
 }

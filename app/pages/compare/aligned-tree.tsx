@@ -38,7 +38,7 @@ import type { ListedPairs } from './listed-pairs.ts'
 const ROW_HEIGHT = 24
 const PAGE_ROWS = 15
 const MAX_SHOWN_BYTES = 6
-const KEYS = 'N and P go to the next and previous difference, Left and Right choose a side, Enter edits.'
+const KEYS = 'Press N or P for the next or previous difference, Left or Right to choose a side, and Enter to edit.'
 
 const pathOf = ({ layout, row }: ComparedNode): string => layout.path(row)
 const isRealDifference = ({ kind, incidental }: Pair): boolean => kind !== undefined && !incidental

@@ -69,7 +69,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
   }
   const link = (showSecrets: boolean): SharedLink => {
     const parts = comparison.toLink(showSecrets)
-    const what = 'It opens this comparison.'
+    const what = 'The link opens this comparison.'
     return parts
       ? { what, href: absoluteUrl(COMPARE_HREF + parts.search) + parts.hash }
       : { what, href: undefined, omitted: 'The frames are too large for a link (1 MiB).' }
@@ -111,10 +111,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
               `${shown[0]!.title} is ready. Add the other frame.`
             ) : (
               <>
-                Two frames are aligned field by field. With one or two captures, you compare their clients.{' '}
-                <Button variant="line" onClick={showSample}>
-                  Try Fetch v11 against v13
-                </Button>
+                Paste two requests or responses to compare them field by field. Open one or two captures to compare their clients.{' '} <Button variant="line" onClick={showSample}> Try Fetch v11 against v13 </Button>
               </>
             )}
           </p>

@@ -158,7 +158,7 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
             )
           })}
         </p>
-        <label title="Sizes, lengths and CRCs in the same encoding, correlation IDs and timestamps">
+        <label title="Differences in sizes, lengths, checksums, correlation IDs and timestamps, unless their encoding differs">
           <input type="checkbox" checked={showsIncidental} onChange={() => showIncidental(!showsIncidental)} /> Show{' '}
           {differences.length - real.length} incidental
         </label>

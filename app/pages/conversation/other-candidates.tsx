@@ -37,7 +37,7 @@ export function OmittedRecords({ paths }: { readonly paths: readonly string[] })
 /** The heading for the list of alternatives. It says that they fit only if one decodes without errors. */
 function headingOf(sure: boolean, others: readonly Candidate[]): string {
   if (!others.some(({ clean }) => clean)) return 'Other ways to decode it'
-  return sure ? 'It could also be' : 'The bytes are ambiguous; these fit too'
+  return sure ? 'It could also be' : 'The bytes are ambiguous, and can also be decoded in these ways'
 }
 
 /** Lists the other specs that could decode the frame, best first, with one entry for all versions of an API. */

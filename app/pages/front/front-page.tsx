@@ -58,8 +58,7 @@ function FirstRequest() {
       {row >= 0 && <FigureInspector layout={layout} row={row} effects={effects} />}
       <figcaption>
         <span>
-          A client’s first request: {API} v{SPEC.version}, {plural(layout.bytes.length, 'byte')}.{' '}
-          <b>Change the client id, and watch its length and the size follow.</b>
+          A client’s first request: {API} v{SPEC.version}, {plural(layout.bytes.length, 'byte')}.{' '} <b>Change the client id, and watch its length and the size change.</b>
         </span>
         <button type="button" className="figure-reset" aria-disabled={!isEdited} onClick={reset}>
           Reset
@@ -73,12 +72,12 @@ function FirstRequest() {
 const STARTING_POINTS = [
   { name: 'OffsetDelete', version: 0, why: 'A short request and response with a header, strings and nested arrays.' },
   { name: 'ApiVersions', version: 3, why: 'How a client and a broker negotiate API versions.' },
-  { name: 'Produce', version: 9, why: 'A record batch inside a request: offsets, deltas, a checksum.' },
+  { name: 'Produce', version: 9, why: 'See how records are packed into a batch, with offsets and a checksum.' },
   {
     name: 'Fetch',
     version: 11,
     next: 12,
-    why: 'From version 12 on, lengths are varints, and there are tagged fields.',
+    why: 'From version 12 on, lengths take fewer bytes, and optional fields can be added.',
   },
 ]
 
@@ -119,10 +118,7 @@ export default function FrontPage() {
     <main id="main" className="front" tabIndex={-1}>
       <h1 tabIndex={-1}>Every byte Kafka sends, and why it is there</h1>
       <p className="front-lead">
-        Choose any of {apis.length} APIs at any of {versions} versions, change a field and watch the bytes follow. It
-        all happens in this page; nothing is sent anywhere. Wirescope covers{' '}
-        <a href={RELEASES_HREF}>Kafka {listReleases().at(-1)!.release} and earlier</a>, and is also a{' '}
-        <a href="manual/cli/">CLI</a> and a <a href="manual/library/">JavaScript library</a>.
+        Choose any of {apis.length} APIs at any of {versions} versions, change a field and watch the bytes change. It all happens in this page; nothing is sent anywhere. Wirescope covers{' '} <a href={RELEASES_HREF}>Kafka {listReleases().at(-1)!.release} and earlier</a>, and is also a{' '} <a href="manual/cli/">CLI</a> and a <a href="manual/library/">JavaScript library</a>.
       </p>
       <FirstRequest />
       <Section
@@ -168,8 +164,7 @@ export default function FrontPage() {
           <ProjectLinks />
         </p>
         <small>
-          Wirescope is an independent project. Apache Kafka is a trademark of the Apache Software Foundation. Message
-          facts derive from Kafka’s own schemas.
+          Wirescope is an independent project. Apache Kafka is a trademark of the Apache Software Foundation. The fields and versions of messages come from Kafka’s own schemas.
         </small>
       </footer>
     </main>

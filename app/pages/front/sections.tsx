@@ -74,7 +74,7 @@ export function LearnSection() {
           <Card
             unit={lesson}
             title={`Start here: ${lesson.name.replace(/^The/, 'the')}`}
-            about="One record from producer to consumer, byte by byte."
+            about="Follow one record from producer to consumer, byte by byte."
           />
         )}
         {STORIES.filter((unit) => unit !== next?.unit)

@@ -14,7 +14,7 @@ const MAX_APIS = 3
 /** Mistakes in a batch's bytes, which the decoder finds without a rule. */
 const MALFORMED_BATCHES: Readonly<Record<string, string>> = {
   CORRUPT_MESSAGE: 'A batch needs the right CRC, a known magic, and a batchLength that covers its header.',
-  INVALID_RECORD: 'A batch must be complete, with right record lengths and the right record count.',
+  INVALID_RECORD: 'A batch must be complete, and its record lengths and record count must be correct.',
   UNKNOWN_SERVER_ERROR: 'A batch needs a known codec and intact compressed data.',
 }
 
@@ -99,17 +99,17 @@ function ErrorEntries({ errors }: SearchIndex) {
         </p>
         {onlyOlder !== undefined && (
           <p>
-            <b>Only older releases.</b> {linkKips(onlyOlder)}
+            <b>Only older releases return this error.</b> {linkKips(onlyOlder)}
           </p>
         )}
         {code !== 0 && <ErrorCauses causes={causes} />}
         <ErrorRules error={name} />
         <p className="reference-links">
           {code <= 0
-            ? 'Any response with an error code can have it.'
+            ? 'This error can occur in any response that has an error code.'
             : occurrences.length > 0
               ? 'Known to occur in:'
-              : 'No API of Kafka 4.4 is known to put it on the wire.'}
+              : 'No API of Kafka 4.4 is known to return this error.'}
           {occurrences.map(({ api, href }) => (
             <a key={api.apiKey} href={href}>
               {api.name}

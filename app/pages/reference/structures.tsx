@@ -46,12 +46,12 @@ const HEADERS = {
   request: {
     message: 'RequestHeader',
     title: 'Request header',
-    rule: 'Classic API versions use header v1, and [flexible versions](glossary/#flexible-version) v2 or later. Only ControlledShutdown v0 used header v0.',
+    rule: 'Older API versions use header v1, and [flexible versions](glossary/#flexible-version) use header v2 or later. Only ControlledShutdown v0 used header v0.',
   },
   response: {
     message: 'ResponseHeader',
     title: 'Response header',
-    rule: 'Classic API versions use header v0, and flexible versions v1. An ApiVersions response always uses v0, so that any client can find its error code (KIP-511).',
+    rule: 'Older API versions use header v0, and flexible versions use header v1. An ApiVersions response always uses v0, so that any client can find its error code (KIP-511).',
   },
 }
 
@@ -59,8 +59,7 @@ export function Headers({ descriptions }: { readonly descriptions: Descriptions 
   return (
     <>
       <p>
-        The header follows the four-byte size. Its version is not on the wire: it follows from the API and its version.{' '}
-        <a href={lessonHref('headers')}>See one byte by byte</a>.
+        The header follows the four-byte size. The header’s own version is not sent, because the API and its version determine it.{' '} <a href={lessonHref('headers')}>See a header byte by byte</a>.
       </p>
       {SIDES.map((side) => {
         const { message, title, rule } = HEADERS[side]
@@ -71,7 +70,7 @@ export function Headers({ descriptions }: { readonly descriptions: Descriptions 
           formatVersions(versions),
           linkKips(descriptions.field(message, [name])),
         ])
-        const tags = ['tagged_fields', linkType('TAG_BUFFER'), formatVersions(flexibleVersions), 'Usually empty: 00.']
+        const tags = ['tagged_fields', linkType('TAG_BUFFER'), formatVersions(flexibleVersions), 'There are usually no tagged fields, so this is the single byte 00.']
         return (
           <ReferenceEntry key={side} page="headers" id={side} title={title}>
             <p>
@@ -97,11 +96,11 @@ export function Headers({ descriptions }: { readonly descriptions: Descriptions 
 }
 
 const ATTRIBUTES = [
-  ['0–2', 'Compression codec: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.'],
-  ['3', 'Timestamp type: 0 CreateTime, 1 LogAppendTime (KIP-32).'],
+  ['0–2', 'These bits name the compression: 0 is none, 1 is gzip, 2 is snappy, 3 is lz4, and 4 is zstd.'],
+  ['3', '0 means that the producer set the timestamps (CreateTime), and 1 that the broker did (LogAppendTime, KIP-32).'],
   ['4', 'The batch is part of a transaction.'],
-  ['5', 'Control batch, such as a commit or abort marker.'],
-  ['6', 'baseTimestamp is the delete horizon for compaction (KIP-534).'],
+  ['5', 'This is a control batch. It holds Kafka’s own record, such as a commit or abort marker.'],
+  ['6', 'baseTimestamp is the delete horizon: the time after which compaction may remove tombstones (KIP-534).'],
   ['7–15', 'Unused.'],
 ]
 
@@ -139,9 +138,9 @@ export function RecordBatch({ descriptions }: { readonly descriptions: Descripti
     <>
       <p>
         {linkKips(
-          'Produce requests, Fetch responses and log segments hold the same batches: magic 2, since Kafka 0.11 (KIP-98).',
+          'Produce requests, Fetch responses and log segments hold records in the same kind of batch. This is version 2 of the format (“magic 2”), used since Kafka 0.11 (KIP-98).',
         )}{' '}
-        <a href={lessonHref('batch')}>See one byte by byte</a>.
+        <a href={lessonHref('batch')}>See a batch byte by byte</a>.
       </p>
       <ReferenceEntry page="record-batch" id="batch" title="Batch header">
         <p>
@@ -153,7 +152,7 @@ export function RecordBatch({ descriptions }: { readonly descriptions: Descripti
         <Table columns={['Bits', 'Meaning']} rows={ATTRIBUTES.map(([bits, meaning]) => [bits, linkKips(meaning)])} />
       </ReferenceEntry>
       <ReferenceEntry page="record-batch" id="record" title="Record">
-        <p>Its fields vary in size, so the byte positions are those of the example. Its headers come last.</p>
+        <p>A record’s fields vary in size, so the byte positions apply only to this example. The record’s headers come last.</p>
         {tableOf(layout.row(RECORD_PATH))}
       </ReferenceEntry>
       <ReferenceEntry page="record-batch" id="record-header" title="Record header">

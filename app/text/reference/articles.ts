@@ -21,12 +21,12 @@ export const REFERENCE = [
   {
     id: 'apis',
     title: 'APIs',
-    about: 'A page for each API: its fields, errors and settings, and the grammar of every version.',
+    about: 'Each API has a page with its fields, its errors, its settings and the byte layout of every version.',
   },
   {
     id: 'types',
     title: 'Wire types',
-    about: 'Every type under its name in Kafka’s protocol guide, with calculators from value to bytes and back.',
+    about: 'How each type is written as bytes, with calculators. The types have the same names as in Kafka’s protocol guide.',
   },
   {
     id: 'headers',

@@ -4,35 +4,35 @@
  */
 
 const PRODUCER = {
-  acks: 'When the leader acknowledges a write. With 0 it sends no response, with 1 it responds once it has appended the records, and with all or -1 once every in-sync replica has them.',
+  acks: 'Decides when the leader acknowledges a write. With 0 it sends no response, with 1 it responds once it has appended the records, and with all or -1 once every in-sync replica has them.',
   'batch.size':
     'The size to which the producer fills a partition’s record batch. A larger record gets a batch of its own.',
   'buffer.memory':
     'The memory for records that are not yet acknowledged. When it is full, send() blocks for up to max.block.ms.',
   'compression.type':
-    'The codec with which the producer compresses each batch. A topic has a setting of this name too: with producer, the broker keeps the batch’s codec, and otherwise it recompresses.',
+    'The codec with which the producer compresses each batch. A topic has a setting of this name too. If the topic’s value is producer, the broker keeps each batch as it is, and otherwise it converts the batch to the topic’s codec.',
   'delivery.timeout.ms': 'How long a record may wait and be retried before send() reports a failure.',
   'enable.idempotence':
-    'Lets the leader recognize a retried batch, so that it is written once and in order. It needs acks=all, retries, and at most 5 requests in flight. Unless it is set explicitly, the Java client turns it off if acks or retries conflict. With more requests in flight, it does not start from Kafka 4.0 on.',
+    'Lets the leader recognize a retried batch, so that it is written once and in order. It needs acks=all, retries, and at most 5 requests in flight. Unless it is set explicitly, the Java client turns it off if acks or retries conflict. Since Kafka 4.0, the Java producer refuses to start with more requests in flight.',
   'linger.ms': 'How long the producer waits for more records before it sends a batch that is not full.',
   'max.block.ms': 'How long send() and the transaction calls may block, such as for metadata or buffer space.',
   'max.in.flight.requests.per.connection':
-    'How many requests may await their response on each connection. Above 1 and without idempotence, a retry can reorder records.',
+    'How many requests may await their response on each connection. If this is above 1 and idempotence is off, a retry can reorder records.',
   'max.request.size':
     'The Java producer refuses a record that is larger than this before compression, and keeps each Produce request to about this size.',
   'partitioner.class':
-    'Replaces the choice of a record’s partition. In the Java client, that is by default a hash of its key, or without a key one partition for a batch at a time.',
+    'The class that chooses each record’s partition. By default, the Java client hashes the key. Records without a key go to one partition for a batch at a time.',
   retries: 'How many times a batch is sent again after a retriable error, within delivery.timeout.ms.',
   'transaction.timeout.ms':
     'How long a transaction may stay open before the coordinator aborts it. The time starts when its first partition is added.',
   'transactional.id':
-    'Enables transactions, and identifies the producer across restarts. A new producer with the same ID fences the old one.',
+    'Enables transactions, and identifies the producer across restarts. A new producer with the same ID locks out the old one.',
 }
 
 const CONSUMER = {
   'allow.auto.create.topics':
     'Whether the consumer’s Metadata requests may create the topics that it asks for, if the broker has auto.create.topics.enable. The Java producer always allows it.',
-  'auto.commit.interval.ms': 'With enable.auto.commit, the time between two automatic commits.',
+  'auto.commit.interval.ms': 'The time between two automatic commits, if enable.auto.commit is on.',
   'auto.offset.reset':
     'Where the consumer starts in a partition if its group has no committed offset, or if its offset is out of range. With none, the Java client throws an exception instead.',
   'client.rack':
@@ -49,29 +49,29 @@ const CONSUMER = {
   'group.instance.id':
     'Makes the consumer a static member, which does not leave its group when it closes. If it returns within the session timeout, it gets its partitions back without a rebalance (KIP-345).',
   'group.protocol':
-    'With classic, a group uses JoinGroup and SyncGroup; with consumer, ConsumerGroupHeartbeat (KIP-848).',
+    'Chooses how the consumer talks to its group. The value classic uses JoinGroup and SyncGroup, and the value consumer uses ConsumerGroupHeartbeat (KIP-848).',
   'group.remote.assignor':
-    'With group.protocol=consumer: which of the broker’s group.consumer.assignors the member asks for. If no member names one, the first is used.',
+    'Chooses one of the broker’s group.consumer.assignors, if group.protocol is consumer. If no member names one, the first is used.',
   'heartbeat.interval.ms': 'The time between the Heartbeat requests of a member of a classic group.',
   'isolation.level':
-    'With read_committed, the consumer reads only up to the first open transaction, and drops the records of aborted ones. With read_uncommitted, it gets both.',
+    'With read_committed, the consumer reads only up to the first open transaction, and drops the records of aborted ones. With read_uncommitted, it also gets the records of open and aborted transactions.',
   'max.partition.fetch.bytes':
     'The most record data for one partition in a Fetch response. Only the first partition with records may exceed it, by returning one larger batch.',
   'max.poll.interval.ms':
-    'The longest time between two calls of poll(). After it, the consumer leaves its group; a static member only stops its heartbeats. It is also how long the coordinator waits for the member in a rebalance.',
+    'The longest time between two calls of poll(). If it is exceeded, the consumer leaves its group; a static member only stops its heartbeats. This time is also how long the coordinator waits for the member in a rebalance.',
   'max.poll.records': 'Limits what one poll() returns from the consumer’s buffer, not the size of a Fetch.',
   'partition.assignment.strategy':
-    'The assignors that a member of a classic group supports, the preferred one first. The coordinator picks one that all members have, and the group’s leader runs it.',
+    'The assignment strategies that a member of a classic group supports, the preferred one first. The coordinator picks one that all members have, and the group’s leader runs it.',
   'session.timeout.ms':
     'The coordinator removes a member of a classic group after this time without a heartbeat. It must be between the broker’s group.min.session.timeout.ms and group.max.session.timeout.ms.',
   'share.acknowledgement.mode':
-    'With implicit, a share consumer accepts all records at its next poll or commit. With explicit, it acknowledges each.',
+    'With implicit, a share consumer accepts all records at its next poll or commit. With explicit, it must acknowledge each record itself.',
   'value.deserializer': 'The class that turns the bytes of a record’s value into an object.',
 }
 
 const CLIENT = {
   'bootstrap.servers':
-    'The brokers that a client first asks for Metadata. It then connects to the advertised listeners.',
+    'The brokers that a client first asks for Metadata. The client then connects to the addresses in the response.',
   'client.id':
     'A name that the client sends in each request header, for logs, metrics and quotas. If it is not set, the Java client makes one up, such as producer-1.',
   'config.providers': 'Classes that replace variables in other settings, such as a password from a file.',
@@ -88,7 +88,7 @@ const CLIENT = {
     'Whether the connection uses TLS (SSL), SASL, both or neither. It must match the broker’s listener.',
   'ssl.enabled.protocols': 'The TLS versions that may be used. Brokers have the same setting.',
   'ssl.endpoint.identification.algorithm':
-    'With https, the broker’s certificate must name its host. Empty turns that off.',
+    'With the value https, the client checks that the broker’s certificate names the broker’s host. An empty value turns this check off.',
   'ssl.key.password': 'The password of the client’s private key.',
   'ssl.keystore.location': 'The file with the client’s certificate and private key, for mutual TLS.',
   'ssl.truststore.location': 'The file with the CA certificates that the client trusts.',
@@ -104,13 +104,13 @@ const TOPIC = {
   'compression.gzip.level': 'The level at which the broker recompresses, if the topic’s compression.type is gzip.',
   'compression.lz4.level': 'The level at which the broker recompresses, if the topic’s compression.type is lz4.',
   'compression.zstd.level': 'The level at which the broker recompresses, if the topic’s compression.type is zstd.',
-  'delete.retention.ms': 'How long compaction keeps tombstones, and markers whose transaction has no records left.',
+  'delete.retention.ms': 'How long compaction keeps tombstones, the records that delete a key. It also applies to the marker of a transaction that has no records left.',
   'errors.deadletterqueue.group.enable':
     'Whether share groups may write undeliverable records to this topic (KIP-1191).',
   'file.delete.delay.ms': 'How long the files of a deleted segment stay on disk.',
   'flush.messages':
     'Forces the log to disk after this many records. By default, Kafka leaves that to the operating system and relies on replicas.',
-  'flush.ms': 'Forces the log to disk when this time has passed since it last was.',
+  'flush.ms': 'Forces the log to disk if it was last flushed at least this long ago. This works only if the broker also sets log.flush.scheduler.interval.ms, because by default the broker never checks.',
   'follower.replication.throttled.replicas':
     'The replicas whose fetching is throttled, as pairs of partition:broker, or * for all.',
   'index.interval.bytes': 'How much is appended to a segment between two entries of its offset index.',
@@ -118,26 +118,26 @@ const TOPIC = {
   'leader.replication.throttled.replicas':
     'The replicas that are throttled when they serve followers, as pairs of partition:broker, or * for all.',
   'local.retention.bytes':
-    'With tiered storage: how much of a partition stays on the broker’s disk once it is copied. -2 means retention.bytes.',
+    'How many bytes of a partition stay on the broker’s disk after they were copied to remote storage. With -2, retention.bytes applies.',
   'local.retention.ms':
-    'With tiered storage: how long a copied segment stays on the broker’s disk. -2 means retention.ms.',
+    'How long a segment stays on the broker’s disk if it was copied to remote storage. With -2, retention.ms applies.',
   'max.compaction.lag.ms':
     'The longest time that a record stays ineligible for compaction. It can start a new segment before segment.ms.',
   'max.decompressed.message.bytes': 'The largest record that the broker accepts when it decompresses a batch.',
   'max.message.bytes': 'The largest record batch that the topic accepts, after compression.',
-  'message.timestamp.after.max.ms': 'With CreateTime: how far a record’s timestamp may be ahead of the broker’s clock.',
-  'message.timestamp.before.max.ms': 'With CreateTime: how far a record’s timestamp may be behind the broker’s clock.',
+  'message.timestamp.after.max.ms': 'How far a record’s timestamp may be ahead of the broker’s clock, if the topic uses CreateTime.',
+  'message.timestamp.before.max.ms': 'How far a record’s timestamp may be behind the broker’s clock, if the topic uses CreateTime.',
   'message.timestamp.type':
     'With CreateTime, records keep the producer’s timestamp. With LogAppendTime, the leader sets it.',
-  'min.cleanable.dirty.ratio': 'The share of a log that must be uncompacted before the cleaner picks it.',
+  'min.cleanable.dirty.ratio': 'A log is compacted once this share of it has not been compacted yet.',
   'min.compaction.lag.ms': 'How long a record is safe from compaction.',
   'min.insync.replicas':
-    'With fewer in-sync replicas, the leader rejects writes with acks=all, and the high watermark stops. Current brokers cap it at the partition’s number of replicas. Logs call it min.isr.',
+    'If fewer replicas than this are in sync, the leader rejects writes with acks=all, and consumers see no new records. Current brokers cap the value at the partition’s number of replicas. Logs call this setting min.isr.',
   preallocate: 'Whether the file of a new segment gets its full size at once.',
   'remote.copy.lag.bytes':
-    'With tiered storage: a closed segment may be copied once this much follows it, or after remote.copy.lag.ms. -1 means the local retention size.',
+    'A closed segment may be copied to remote storage once this many bytes follow it, or after remote.copy.lag.ms. -1 means the local retention size.',
   'remote.copy.lag.ms':
-    'With tiered storage: a closed segment may be copied once its newest record is this old, or after remote.copy.lag.bytes. -1 means the local retention time.',
+    'A closed segment may be copied to remote storage once its newest record is this old, or after remote.copy.lag.bytes. -1 means the local retention time.',
   'remote.log.copy.disable': 'Stops copying segments to remote storage. Those that are there can still be read.',
   'remote.log.delete.on.disable': 'Must be true to turn remote.storage.enable off, which deletes the remote segments.',
   'remote.storage.enable':
@@ -152,7 +152,7 @@ const TOPIC = {
     'Up to this much is taken off segment.ms at random, so that partitions do not all start a segment at once.',
   'segment.ms':
     'A write starts a new segment if it is this much later than the first batch of the active one. The active segment is never compacted.',
-  'unclean.leader.election.enable': 'Lets a replica outside the ISR become the leader, which can lose records.',
+  'unclean.leader.election.enable': 'Lets a replica that is not in sync become the leader, which can lose records.',
 }
 
 const GROUP = {
@@ -168,9 +168,9 @@ const BROKER = {
   'auto.leader.rebalance.enable': 'Whether the controller moves leadership back to each partition’s first replica.',
   'broker.heartbeat.interval.ms': 'The time between a broker’s BrokerHeartbeat requests.',
   'broker.rack': 'The broker’s rack, which Metadata reports and replica placement considers.',
-  'broker.session.timeout.ms': 'The controller fences a broker that sends no heartbeat for this long.',
+  'broker.session.timeout.ms': 'If a broker sends no heartbeat for this long, the controller takes its leaderships away and hides it from clients.',
   'connections.max.reauth.ms': 'The longest SASL session. A client must authenticate again before it ends (KIP-368).',
-  'controlled.shutdown.enable': 'Whether a broker has its leaderships moved before it stops.',
+  'controlled.shutdown.enable': 'Whether a broker hands the partitions that it leads to other brokers before it stops.',
   'controller.quorum.auto.join.enable': 'Whether a controller adds itself to the voters with AddRaftVoter.',
   'controller.quorum.bootstrap.servers':
     'The controllers that a node first asks, to find the quorum’s leader (KIP-853).',
@@ -208,46 +208,48 @@ const BROKER = {
   listeners: 'The names, addresses and ports on which a node accepts connections.',
   'log.dirs':
     'The directories in which a broker stores its partitions. If it is not set, the broker uses a single directory, by default /tmp/kafka-logs.',
+  'log.flush.scheduler.interval.ms':
+    'How often the broker checks whether a topic’s flush.ms has passed. With the default, it never checks.',
   'log.retention.hours':
-    'The default of a topic’s retention.ms, unless the broker has it in minutes or in log.retention.ms.',
+    'The default of a topic’s retention.ms, in hours. It is ignored if the broker sets the retention in minutes or with log.retention.ms.',
   'log.retention.ms': 'The default of a topic’s retention.ms. It takes precedence over log.retention.hours.',
   'max.connections.per.ip': 'The broker closes new connections from an address that already has this many.',
   'max.incremental.fetch.session.cache.slots':
     'The most fetch sessions that a broker holds, for consumers and followers together (KIP-227).',
-  'message.max.bytes': 'The default of a topic’s max.message.bytes. In librdkafka, the largest request that it sends.',
+  'message.max.bytes': 'The default of a topic’s max.message.bytes. In librdkafka, a setting of this name limits the size of a request.',
   'node.id': 'The id of a broker or controller, unique in the cluster.',
   'num.partitions': 'The number of partitions of a new topic that does not specify one.',
   'offset.metadata.max.bytes': 'The longest metadata that OffsetCommit accepts with an offset.',
   'offsets.retention.minutes':
-    'How long committed offsets are kept after their group becomes empty. Without a subscription to the topic, it counts from the last commit.',
+    'How long committed offsets are kept after their group becomes empty. If the group does not subscribe to the topic, the time counts from the last commit.',
   'offsets.topic.replication.factor':
-    'The replicas of __consumer_offsets. With fewer brokers, it cannot be created, and no group works.',
+    'The number of replicas of the topic __consumer_offsets. If there are fewer brokers, that topic cannot be created, and no group works.',
   'principal.builder.class': 'The class that turns an authenticated connection into a principal for ACLs.',
   'process.roles': 'Whether a KRaft node is a broker, a controller or both.',
   'producer.id.expiration.ms': 'How long a leader remembers the sequence numbers of an idle producer.',
-  'replica.fetch.wait.max.ms': 'MaxWaitMs in the Fetch requests of followers.',
-  'replica.lag.time.max.ms': 'A follower leaves the ISR if it has not caught up with the leader for this long.',
+  'replica.fetch.wait.max.ms': 'The value that followers send as MaxWaitMs in their Fetch requests.',
+  'replica.lag.time.max.ms': 'A follower no longer counts as in sync if it has not caught up with the leader for this long.',
   'sasl.enabled.mechanisms': 'The mechanisms that SaslHandshake accepts and lists. Each listener can have its own.',
-  'socket.request.max.bytes': 'The broker closes a connection on which a frame declares a larger size.',
+  'socket.request.max.bytes': 'The largest request that the broker accepts. If a request declares a larger size, the broker closes the connection.',
   'ssl.client.auth': 'Whether a TLS listener requests or requires a certificate from the client.',
   'telemetry.max.bytes': 'The largest metrics that PushTelemetry accepts.',
   'transaction.max.timeout.ms': 'The largest transaction timeout that InitProducerId accepts.',
   'transaction.state.log.replication.factor':
-    'The replicas of __transaction_state. With fewer brokers, it cannot be created.',
+    'The number of replicas of the topic __transaction_state. If there are fewer brokers, that topic cannot be created.',
   'transactional.id.expiration.ms': 'How long the coordinator remembers an idle transactional id.',
   'unstable.api.versions.enable': 'Makes a broker accept API versions whose format can still change. For tests only.',
 }
 
 const FEATURE = {
   'eligible.leader.replicas.version':
-    'From 1, the controller tracks replicas outside the ISR that can safely lead (KIP-966).',
-  'group.version': 'From 1, groups can use the consumer protocol (KIP-848).',
-  'kraft.version': 'From 1, voters can be added and removed while the quorum runs (KIP-853).',
+    'From level 1 on, the controller tracks replicas that are no longer in sync but can safely lead (KIP-966).',
+  'group.version': 'From level 1 on, groups can use the consumer protocol (KIP-848).',
+  'kraft.version': 'From level 1 on, voters can be added and removed while the quorum runs (KIP-853).',
   'metadata.version': 'Decides which metadata records and inter-broker API versions the cluster uses.',
-  'share.version': 'From 1, share groups are enabled (KIP-932).',
-  'streams.version': 'From 1, streams groups are enabled (KIP-1071).',
+  'share.version': 'From level 1 on, share groups are enabled (KIP-932).',
+  'streams.version': 'From level 1 on, streams groups are enabled (KIP-1071).',
   'transaction.version':
-    'From 2, Produce adds a partition to the transaction, and each transaction gets a new producer epoch (KIP-890).',
+    'From level 2 on, Produce adds a partition to the transaction, and each transaction gets a new producer epoch (KIP-890).',
 }
 
 const LIBRDKAFKA = {

@@ -5,15 +5,15 @@ const FLEXIBLE = 'Lengths become compact, and tagged fields can be added without
 const THROTTLE_TIME = 'The response says how long the client was throttled for exceeding a quota (KIP-124).'
 const THROTTLE_AFTER =
   'A throttled client must wait for ThrottleTimeMs itself: the broker responds first, instead of delaying the response (KIP-219).'
-const FENCED = 'A fenced producer gets PRODUCER_FENCED instead of INVALID_PRODUCER_EPOCH (KIP-588).'
+const FENCED = 'A producer that was replaced by a newer one gets PRODUCER_FENCED instead of INVALID_PRODUCER_EPOCH (KIP-588).'
 const ABORTABLE = 'The client declares that it understands TRANSACTION_ABORTABLE (KIP-890).'
-const STATIC_MEMBER = 'A static member gives its instance ID, so that a duplicate of it is fenced (KIP-345).'
+const STATIC_MEMBER = 'A member can send its group.instance.id, so that the coordinator can lock out an older member with the same ID (KIP-345).'
 const MUTATION_QUOTA =
   'A client that exceeds its quota of partition changes gets THROTTLING_QUOTA_EXCEEDED, instead of only being delayed (KIP-599).'
 const PREFIXED_ACLS = `An ACL can cover all names with a prefix (KIP-290). ${THROTTLE_AFTER}`
 const USER_ACLS = 'An ACL can have the resource type USER, for creating and describing another user’s tokens (KIP-373).'
-const BROKER_EPOCH = 'The broker’s epoch lets it ignore requests from before its restart (KIP-380).'
-const FROM_KRAFT = 'A KRaft controller can send it during a migration from ZooKeeper (KIP-866).'
+const BROKER_EPOCH = 'The request has the broker’s epoch, so the broker can ignore requests from before its restart (KIP-380).'
+const FROM_KRAFT = 'A KRaft controller can send this request during a migration from ZooKeeper (KIP-866).'
 const OFFSETS_BY_ID = 'Topics are named by ID, so offsets cannot be confused with those of a deleted topic of that name'
 const SHARE_STABLE = 'The first stable version. Version 0 was the early access of Kafka 4.0 (KIP-932).'
 const DYNAMIC_QUORUM =
@@ -26,13 +26,13 @@ const NOTES: Readonly<Record<string, Readonly<Record<number, string>>>> = {
     2: 'Messages can be in format 1, which has timestamps (KIP-32).',
     3: 'Each partition takes one batch in format 2, which brings idempotence, transactions (KIP-98) and headers (KIP-82).',
     4: 'The producer declares that it understands KAFKA_STORAGE_ERROR, the error of a failed disk (KIP-112).',
-    5: 'The log start offset lets a producer tell that retention, not data loss, removed its earlier records.',
+    5: 'The response has the log start offset. From it, a producer can tell that its earlier records expired and were not lost.',
     6: THROTTLE_AFTER,
     7: 'Batches may be compressed with zstd (KIP-110).',
     8: 'The response names the records that made the broker refuse a batch (KIP-467).',
     10: 'NOT_LEADER_OR_FOLLOWER comes with the new leader and its address, so the producer can retry at once (KIP-951).',
     11: 'A write outside an open transaction gets TRANSACTION_ABORTABLE instead of INVALID_TXN_STATE (KIP-890).',
-    12: 'The leader adds the partition to the transaction, so the producer sends no AddPartitionsToTxn. A transactional producer may use it only with transaction.version 2 (KIP-890).',
+    12: 'The leader adds the partition to the transaction, so the producer sends no AddPartitionsToTxn. A transactional producer may use this version only with transaction.version 2 (KIP-890).',
     13: 'Topics are named by ID, so records cannot reach a new topic with the name of a deleted one (KIP-516).',
   },
   Fetch: {
@@ -50,13 +50,13 @@ const NOTES: Readonly<Record<string, Readonly<Record<number, string>>>> = {
     12: 'The response tells a follower where its log diverges, and the KRaft quorum replicates with Fetch (KIP-595).',
     13: 'Topics are named by ID. An unknown one gets UNKNOWN_TOPIC_ID (KIP-516).',
     14: 'A follower that asks for records which are only in remote storage gets OFFSET_MOVED_TO_TIERED_STORAGE (KIP-405).',
-    15: 'A follower sends its broker epoch, so that it cannot join the ISR on the strength of a fetch from before its restart (KIP-903).',
+    15: 'A follower sends its broker epoch, so that it cannot count as in sync because of a fetch from before its restart (KIP-903).',
     16: 'An error about the leader comes with the new leader and its address (KIP-951).',
     17: 'A replica of the metadata log identifies itself by its directory ID too (KIP-853).',
     18: 'A replica of the metadata log sends the high watermark that it knows, and the leader responds at once if it has a newer one (KIP-1166).',
   },
   ListOffsets: {
-    1: 'It finds the first record at or after a timestamp. Version 0 returns the start offsets of segments (KIP-79).',
+    1: 'The broker finds the first record at or after a timestamp. Version 0 returns the start offsets of segments (KIP-79).',
     2: `With read_committed, the latest offset is the last stable offset (KIP-98). ${THROTTLE_TIME}`,
     3: THROTTLE_AFTER,
     4: 'The broker checks the sender’s leader epoch, and returns the epoch of the offset (KIP-320).',
@@ -68,7 +68,7 @@ const NOTES: Readonly<Record<string, Readonly<Record<number, string>>>> = {
     11: 'The timestamp -6 asks for the first offset that is not yet copied to remote storage (KIP-1023).',
   },
   Metadata: {
-    1: 'Null asks for all topics, and an empty array for none. The response names the controller (KIP-4), racks and internal topics.',
+    1: 'A null Topics array asks for all topics, and an empty array for none. The response names the controller (KIP-4), racks and internal topics.',
     2: 'The response identifies the cluster (KIP-78).',
     3: THROTTLE_TIME,
     4: 'The client can forbid the automatic creation of the topics that it asks for.',
@@ -104,7 +104,7 @@ const NOTES: Readonly<Record<string, Readonly<Record<number, string>>>> = {
     8: FROM_KRAFT,
   },
   ControlledShutdown: {
-    1: 'The request has the usual header. That of version 0 lacks the client ID.',
+    1: 'The request has the usual header. The header of version 0 lacks the client ID.',
     2: 'The controller ignores a request from before the broker’s restart (KIP-380).',
   },
   OffsetCommit: {
@@ -120,7 +120,7 @@ const NOTES: Readonly<Record<string, Readonly<Record<number, string>>>> = {
   },
   OffsetFetch: {
     1: 'Offsets are read from __consumer_offsets instead of ZooKeeper.',
-    2: 'Null asks for all of the group’s offsets, and an error of the group is reported once (KIP-88).',
+    2: 'A null Topics array asks for all of the group’s offsets, and an error of the group is reported once (KIP-88).',
     3: THROTTLE_TIME,
     4: THROTTLE_AFTER,
     5: 'The response has the leader epoch that was committed with each offset (KIP-320).',
@@ -130,7 +130,7 @@ const NOTES: Readonly<Record<string, Readonly<Record<number, string>>>> = {
     10: `${OFFSETS_BY_ID} (KIP-848).`,
   },
   FindCoordinator: {
-    1: `It also finds transaction coordinators (KIP-98). ${THROTTLE_TIME}`,
+    1: `The request also finds transaction coordinators (KIP-98). ${THROTTLE_TIME}`,
     2: THROTTLE_AFTER,
     4: 'One request can look up several keys (KIP-699).',
     5: ABORTABLE,
@@ -144,7 +144,7 @@ const NOTES: Readonly<Record<string, Readonly<Record<number, string>>>> = {
     5: 'A static member can restart and take its place again without a rebalance (KIP-345).',
     7: 'The response has the protocol type, so that a proxy can decode the members’ metadata (KIP-559).',
     8: 'The member says why it joins, for the broker’s log (KIP-800).',
-    9: 'A static leader that returns is told that it leads, but that it must not assign again (KIP-814).',
+    9: 'If the group’s leader is a static member and returns after a restart, it is told not to assign the partitions again (KIP-814).',
   },
   Heartbeat: { 1: THROTTLE_TIME, 2: THROTTLE_AFTER, 3: STATIC_MEMBER },
   LeaveGroup: {
@@ -180,7 +180,7 @@ const NOTES: Readonly<Record<string, Readonly<Record<number, string>>>> = {
     2: THROTTLE_AFTER,
     3: 'The client names its software (KIP-511), and the response can list features (KIP-584). The response header keeps version 0.',
     4: 'The response includes supported features whose lowest level is 0. Earlier versions leave them out, because old clients fail on them.',
-    5: 'The client can say which cluster and broker it expects. Any other returns REBOOTSTRAP_REQUIRED (KIP-1242).',
+    5: 'The client can say which cluster and broker it expects. Any other broker returns REBOOTSTRAP_REQUIRED (KIP-1242).',
   },
   CreateTopics: {
     1: 'A request can be validated without creating anything, and errors have messages (KIP-108).',
@@ -214,7 +214,7 @@ const NOTES: Readonly<Record<string, Readonly<Record<number, string>>>> = {
   AddPartitionsToTxn: {
     1: THROTTLE_AFTER,
     2: FENCED,
-    4: 'From here on only brokers send it, for several transactions at once, and can ask only to verify a partition (KIP-890).',
+    4: 'From this version on, only brokers send the request. It can cover several transactions, and can verify a partition without adding it (KIP-890).',
     5: ABORTABLE,
   },
   AddOffsetsToTxn: { 1: THROTTLE_AFTER, 2: FENCED, 4: ABORTABLE },
@@ -222,7 +222,7 @@ const NOTES: Readonly<Record<string, Readonly<Record<number, string>>>> = {
     1: THROTTLE_AFTER,
     2: FENCED,
     4: ABORTABLE,
-    5: 'Each transaction ends with a new producer epoch, so that a late write cannot slip into the next one. It is for transaction.version 2 (KIP-890).',
+    5: 'Each transaction ends with a new producer epoch, so that a late write cannot slip into the next one. This version needs transaction.version 2 (KIP-890).',
   },
   WriteTxnMarkers: {
     2: 'The leader learns the transaction version, and can check the marker’s epoch strictly (KIP-1228).',
@@ -232,7 +232,7 @@ const NOTES: Readonly<Record<string, Readonly<Record<number, string>>>> = {
     2: 'The leader epoch is stored with the offset (KIP-320).',
     3: 'The coordinator checks the consumer’s membership, so one producer can serve all of its input partitions (KIP-447).',
     4: ABORTABLE,
-    5: 'The coordinator adds the offsets to the transaction, so the producer sends no AddOffsetsToTxn. It is for transaction.version 2 (KIP-890).',
+    5: 'The coordinator adds the offsets to the transaction, so the producer sends no AddOffsetsToTxn. This version needs transaction.version 2 (KIP-890).',
     6: `${OFFSETS_BY_ID} (KIP-1319).`,
   },
   DescribeAcls: { 1: PREFIXED_ACLS, 3: USER_ACLS },
@@ -283,7 +283,7 @@ const NOTES: Readonly<Record<string, Readonly<Record<number, string>>>> = {
     3: 'The new ISR comes with broker epochs, so that a replica that has restarted since is refused (KIP-903).',
   },
   UpdateFeatures: {
-    1: 'A downgrade is safe or unsafe, and a request can be validated without applying it (KIP-778).',
+    1: 'A downgrade says whether it may lose metadata, and a request can be validated without applying it (KIP-778).',
     2: 'The response has one result for all features.',
   },
   FetchSnapshot: { 1: DYNAMIC_QUORUM },
@@ -309,7 +309,7 @@ const NOTES: Readonly<Record<string, Readonly<Record<number, string>>>> = {
     1: 'The coordinator can evaluate a subscription by pattern (KIP-848), and the consumer must generate its own member ID (KIP-1082).',
   },
   ConsumerGroupDescribe: { 1: 'The response says which members still use the classic protocol (KIP-1099).' },
-  ListConfigResources: { 1: 'It lists any type of resource, not only subscriptions to client metrics (KIP-1142).' },
+  ListConfigResources: { 1: 'The response lists any type of resource, not only subscriptions to client metrics (KIP-1142).' },
   ShareGroupHeartbeat: { 1: SHARE_STABLE },
   ShareGroupDescribe: { 1: SHARE_STABLE },
   ShareFetch: {

@@ -22,7 +22,7 @@ const withLength = (name: string, prefix: string, content: string, calculator?: 
     [false, true].map((isCompact) => ({
       name: `${isCompact ? 'COMPACT_' : ''}${isNullable ? 'NULLABLE_' : ''}${name}`,
       about:
-        `${isCompact ? 'N+1 as an UNSIGNED_VARINT' : `N as an ${prefix}`}, then ${content}.` +
+        `${isCompact ? 'The length N plus one comes first, as an UNSIGNED_VARINT' : `The length N comes first, as an ${prefix}`}. Then come ${content}.` +
         (isNullable ? ` Null is ${isCompact ? 'the single byte 00' : 'a length of -1'}.` : ''),
       ...calculator,
       ...(isNullable && { example: 'null' }),
@@ -50,14 +50,14 @@ export const WIRE_TYPES: readonly WireType[] = [
     type: 'uuid',
     example: 'Ej5FZ-ibEtOkVkJmFBdAAA',
     about:
-      '16 bytes, such as a topic id (KIP-516); all zeros means none. Kafka prints them as 22 base64url characters. The calculator also takes the form with dashes.',
+      'An ID of 16 bytes, such as a topic id (KIP-516). All zeros means that there is no ID. Kafka prints a UUID as 22 base64url characters. The calculator also takes the form with dashes.',
   },
   {
     name: 'UNSIGNED_VARINT',
     type: 'uvarint',
     example: '300',
     about:
-      'Up to 32 bits in 1 to 5 bytes. Each byte holds 7 bits, least significant group first. Its top bit, the continuation bit, is 1 if another byte follows.',
+      'A number of up to 32 bits, written in 1 to 5 bytes. Each byte holds 7 bits, least significant group first. A byte’s top bit, the continuation bit, is 1 if another byte follows.',
   },
   {
     name: 'VARINT',
@@ -78,7 +78,7 @@ export const WIRE_TYPES: readonly WireType[] = [
     example: '300',
     isNullable: true,
     about:
-      'Not a type of its own, but the start of every COMPACT type: the length plus one as an UNSIGNED_VARINT, so that 0 can mean null (KIP-482).',
+      'Every COMPACT type starts with its length plus one, written as an UNSIGNED_VARINT. One is added so that 0 can mean null (KIP-482).',
   },
   ...withLength('STRING', 'INT16', 'N bytes of UTF-8', { type: 'string', example: 'café' }),
   ...withLength('BYTES', 'INT32', 'N bytes', { type: 'bytes', example: 'ca fe' }),
@@ -86,14 +86,14 @@ export const WIRE_TYPES: readonly WireType[] = [
   ...withLength('RECORDS', 'INT32', 'N bytes of record batches, back to back'),
   {
     name: 'STRUCT',
-    about: 'Its fields in schema order, without names, length or padding. In flexible versions a TAG_BUFFER follows.',
+    about: 'A struct’s fields are written in the order of the schema, without names, length or padding. In flexible versions a TAG_BUFFER follows.',
   },
-  { name: 'NULLABLE_STRUCT', about: 'The byte ff for null, or 01 and then the STRUCT (KIP-893).' },
+  { name: 'NULLABLE_STRUCT', about: 'A null struct is the single byte ff. Otherwise the byte 01 comes first, and the STRUCT follows (KIP-893).' },
   {
     name: 'TAG_BUFFER',
     type: 'tags',
     example: '0=01, 5=68 69',
     about:
-      'The row tagged_fields of the editor, also written TAGGED_FIELDS or _tagged_fields (KIP-482). A count, then the tag, size and data of each field, in ascending order of tags. Count, tag and size are UNSIGNED_VARINTs, none of them stored plus one. An empty buffer is 00.',
+      'The optional fields at the end of a struct (KIP-482). The editor calls them tagged_fields, and other texts TAGGED_FIELDS or _tagged_fields. A count comes first, and then the tag, size and data of each field, in ascending order of tags. Count, tag and size are UNSIGNED_VARINTs, and are not stored plus one. An empty buffer is 00.',
   },
 ]

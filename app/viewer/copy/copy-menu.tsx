@@ -45,7 +45,7 @@ export function useCopyGroups(subject: string): CopyGroups {
   /** Masked bytes must not leave the page. Returns true, and shows a message, if the bytes have a masked secret. */
   const refuses = (done: 'copied' | 'saved', hasSecret: boolean): boolean => {
     const isRefused = hasSecret && !secretsShown
-    if (isRefused) say(`Not ${done}: these bytes hold a password or a token. Show it first`)
+    if (isRefused) say(`Not ${done}: these bytes hold a password or a token. Choose Show secrets first`)
     return isRefused
   }
   const partHasSecret = (): boolean =>

@@ -96,7 +96,7 @@ export function blameTruncation(layout: Layout): Mistake {
   const missing = Number(actual) - Number(expected)
   return {
     title: `Truncated after ${formatNumber(length)} of ${formatCount(length + missing, 'byte')}`,
-    text: 'The size and the lengths before the end agree.',
+    text: 'Up to that point, the size and all lengths are consistent.',
     remedy: 'Paste the rest of the frame.',
     path: findPath(layout, '', length - 1),
     range: { start: length, end: length },

@@ -155,7 +155,7 @@ const STALE: FrameVerdict = {
 const NO_FRAME = {
   title: 'No frame starts here.',
   shortTitle: 'Unknown',
-  note: 'If other text was read as bytes, select the right part.',
+  note: 'If the wrong text was read as bytes, select only the lines that hold the frame.',
 }
 
 /** Until the cause is known, nothing is blamed: the first error is seldom the mistake. */
@@ -195,7 +195,7 @@ const isOnlyTruncated = ({ layout: { problems } }: JudgedState): boolean =>
 
 /** Bytes that only the text lacks are no mistake in the frame. */
 function judgeTruncated({ spec }: JudgedState, isGuess: boolean): FrameVerdict {
-  const note = `The text omits the rest.${isGuess ? ` ${describeGuess(spec)}` : ''}`
+  const note = `The text omits the rest of the frame.${isGuess ? ` ${describeGuess(spec)}` : ''}`
   return { level: 'ok', isCalm: true, title: 'Truncated.', shortTitle: 'Truncated', note }
 }
 

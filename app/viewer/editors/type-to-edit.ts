@@ -103,7 +103,7 @@ export function pasteIntoSelection(event: ClipboardEvent): boolean {
     flushSync(focusEditor)
     // A line that is copied from a terminal or a spreadsheet ends with a line break.
     if (isTextBox(document.activeElement)) pasteText(text.replace(/\r?\n$/, ''))
-    else say('This value is chosen, not typed, so nothing was pasted.')
+    else say('Nothing was pasted, because this value is chosen from a list.')
   }
   bufferKeys(holdsFrame(text).then(deliver))
   return true

@@ -3,7 +3,7 @@ import type { NodeShape } from '../../../codec/index.ts'
 
 /** Why a row cannot be edited; null if it can. */
 export function whyFixed(shape: NodeShape, path: string): string | null {
-  if (path === 'header.apiKey') return 'Follows from the API'
+  if (path === 'header.apiKey') return 'This value is determined by the API'
   if (path === 'header.apiVersion') return 'Set with the editor’s version selector'
   switch (shape.role) {
     case 'count':

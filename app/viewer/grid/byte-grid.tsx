@@ -207,7 +207,7 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
           tabIndex={0}
           aria-label={label}
           aria-rowcount={Math.ceil(length / 16)}
-          aria-description="Arrow keys go by byte and row, [ and ] by field, Enter goes to the tree."
+          aria-description="The arrow keys move by byte and row, and [ and ] move by field. Enter goes to the tree."
           onKeyDown={onKeyDown}
           onPointerDown={(event) => {
             pressedAt.current = { x: event.clientX, y: event.clientY, offset: offsetAt(event) }

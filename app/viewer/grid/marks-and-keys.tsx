@@ -29,7 +29,7 @@ function copyFromGrid(editor: GridEditor, data: DataTransfer): boolean {
   if (!range || document.getSelection()?.isCollapsed === false) return false
   const isSecret = secretsIn(layout, 0).some(({ start, end }) => start < range.end && end > range.start)
   if (isSecret && !viewStore.getState().secretsShown)
-    say('Not copied: these bytes hold a password or a token. Show it first')
+    say('Not copied: these bytes hold a password or a token. Choose Show secrets first')
   else {
     const bytes = layout.bytes.subarray(range.start, range.end)
     const text = editor.mode.getState().isText ? printable(bytes) : null
@@ -85,7 +85,7 @@ interface MarksAndKeysProps extends MarkArea {
 
 /** The grid's keyboard help, which screen readers read when it gets the focus. */
 const KEYS =
-  'Arrow keys go by byte and row, [ and ] by field, Enter goes to the tree. Hexadecimal digits overwrite the bytes. ' +
+  'The arrow keys move by byte and row, and [ and ] move by field. Enter goes to the tree. Hexadecimal digits overwrite the bytes. ' +
   'I inserts bytes, T writes text, G goes to an offset, Control F finds, Escape reverts.'
 
 export function MarksAndKeys({ cursor, scroller, length, offsetAt, show, onReady, ...area }: MarksAndKeysProps) {

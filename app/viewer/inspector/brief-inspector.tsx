@@ -25,7 +25,7 @@ import './brief-inspector.css'
 /** How the sentence about each kind of length prefix begins. */
 const LENGTH_LEADS = {
   fixed: 'The length comes first',
-  compact: 'The length is a varint, stored as N+1',
+  compact: 'The length is stored plus one, as a varint',
   zigzag: 'The length is a zigzag varint',
 } as const
 
@@ -78,7 +78,7 @@ function describeCount(layout: Layout, row: number): string | undefined {
   const hex = hexText(layout.bytes.subarray(layout.start(row + 1), layout.end(row + 1)))
   const count = derivation(layout, row + 1).result
   if (typeof count !== 'number' || count < -1) return undefined
-  const lead = `The count ${isCompact ? 'is a varint, stored as N+1' : 'comes first'}: \`${hex}\``
+  const lead = `The count ${isCompact ? 'is stored plus one, as a varint' : 'comes first'}: \`${hex}\``
   if (count === -1) return `${lead} means null, so no element follows.`
   const elements = count === 0 ? 'no element' : formatQuantity(count, 'element')
   return `${lead} is ${isCompact ? count + 1 : count}, so ${elements} ${count > 1 ? 'follow' : 'follows'}.`

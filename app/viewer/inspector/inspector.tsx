@@ -58,7 +58,7 @@ function layoutToExplain(layout: Layout, row: number): Layout {
 }
 
 const noteOnFix = ({ bytes, layout }: InspectedNode): string | undefined =>
-  layout === bytes.meant?.subject.fixed ? 'These are its bytes and its offset after the fix.' : undefined
+  layout === bytes.meant?.subject.fixed ? 'These are the field’s bytes and offset after the fix.' : undefined
 
 /** The last edit and the layouts after it; null once the selection has left the field where the edit was made. */
 function useFreshEdit({ document }: ShownBytes, path: string | undefined) {

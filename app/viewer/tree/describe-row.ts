@@ -59,8 +59,9 @@ const REPEATED_ROLES = new Set<Role>([
 /** The description of the schema's field, or of the part that the row plays. */
 function described(flat: FlatTree, entry: number, descriptions: Descriptions | null): string | undefined {
   const shape = flat.shape(entry)
-  if (flat.isCompact && shape.role === 'tagCount' && flat.parent(entry) < 0)
-    return 'None is defined here. Each struct still ends with their count.'
+  const isBodyTagCount = flat.isCompact && shape.role === 'tagCount' && flat.parent(entry) < 0
+  if (isBodyTagCount && flat.layoutOf(entry).value(flat.row(entry)) === 0)
+    return 'The number of tagged fields. This version defines none, so it is 0.'
   if (descriptions === null) return undefined
   if (REPEATED_ROLES.has(shape.role) || shape.words === 'records.length') return undefined
   if (shape.words === undefined && shape.role !== 'field') return undefined

@@ -59,9 +59,9 @@ export function PartitionDialog({ topics, layout, row, onClose }: PartitionDialo
           />
           <span>
             {!isValid
-              ? 'Enter a whole number from 1.'
+              ? 'Enter a whole number of 1 or more.'
               : !isReal
-                ? 'An example: enter the topic’s count.'
+                ? 'This number is only an example. Enter the topic’s real number of partitions.'
                 : count === known && 'From Metadata.'}
           </span>
         </label>
@@ -93,8 +93,7 @@ export function PartitionDialog({ topics, layout, row, onClose }: PartitionDialo
         </table>
         {isReal && actual !== undefined && results.every(({ partition }) => partition !== actual) && (
           <p>
-            None matches. Likely causes: an explicit partition, a custom partitioner, or another partition count at the
-            time.
+            No client’s default gives this partition. The producer probably chose the partition itself or used a custom partitioner, or the topic had another partition count at the time.
           </p>
         )}
       </div>

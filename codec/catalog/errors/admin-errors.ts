@@ -8,11 +8,11 @@ export const ADMIN_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The application creates its topics at every start',
-        detail: 'It can ignore the error, but the existing topic may have other partitions and configs.',
+        detail: 'The application can ignore the error, but the existing topic may have other partitions and configs.',
       },
       {
         title: 'A client’s Metadata request created the topic first',
-        detail: 'It then has the broker’s defaults.',
+        detail: 'The topic then has the broker’s defaults.',
         settings: ['auto.create.topics.enable'],
       },
     ],
@@ -28,7 +28,7 @@ export const ADMIN_ERRORS: ErrorTable = {
       },
       {
         title: 'No broker can take a partition',
-        detail: 'All are fenced, as just after the cluster’s start, or have only cordoned log directories.',
+        detail: 'Every broker is either not yet active, as just after the cluster’s start, or has only log directories that take no new partitions.',
         settings: ['cordoned.log.dirs'],
       },
     ],
@@ -39,7 +39,7 @@ export const ADMIN_ERRORS: ErrorTable = {
       {
         title: 'The request does not raise the number of partitions',
         apis: ['CreatePartitions'],
-        detail: 'It gives the new total, and a topic cannot shrink.',
+        detail: 'The request gives the new total, and a topic cannot shrink.',
       },
       {
         title: 'A new topic is to have no partitions',
@@ -54,7 +54,7 @@ export const ADMIN_ERRORS: ErrorTable = {
       {
         title: 'The name is empty, too long or has a forbidden character',
         detail:
-          'It may have up to 249 letters, digits, dots, hyphens and underscores. Look for a space, a quote, a comma or a placeholder that was not replaced.',
+          'A topic name may have up to 249 letters, digits, dots, hyphens and underscores. Look for a space, a quote, a comma or a placeholder that was not replaced.',
       },
       {
         title: 'The name collides with another topic',
@@ -112,7 +112,7 @@ export const ADMIN_ERRORS: ErrorTable = {
       {
         title: 'The client sent an admin request to the wrong broker',
         detail:
-          'In a cluster with ZooKeeper, it must go to the controller that Metadata names. KRaft brokers forward it.',
+          'In a cluster with ZooKeeper, the request must go to the controller that Metadata names. KRaft brokers forward it.',
       },
     ],
   },
@@ -122,7 +122,7 @@ export const ADMIN_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The client created or deleted many partitions in a short time',
-        detail: 'It can retry after ThrottleTimeMs (KIP-599).',
+        detail: 'The client can retry after ThrottleTimeMs (KIP-599).',
       },
       {
         title: 'A client asks for or pushes telemetry before its interval has passed',
@@ -142,7 +142,7 @@ export const ADMIN_ERRORS: ErrorTable = {
   },
   REASSIGNMENT_IN_PROGRESS: {
     api: 'CreatePartitions',
-    onlyOlder: 'Only clusters with ZooKeeper return it, so none since Kafka 4.0.',
+    onlyOlder: 'Only clusters with ZooKeeper return this error, so it does not occur since Kafka 4.0.',
     causes: [
       {
         title: 'Partitions are added to a topic while it is being reassigned',
@@ -159,7 +159,7 @@ export const ADMIN_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The path is not one of this broker’s log directories',
-        detail: 'It must be the absolute path.',
+        detail: 'The request must give the absolute path.',
         settings: ['log.dirs'],
       },
     ],
@@ -168,7 +168,7 @@ export const ADMIN_ERRORS: ErrorTable = {
     api: 'ElectLeaders',
     routine: 'routine',
     causes: [
-      { title: 'The preferred replica already leads', detail: 'For an unclean election: the partition has a leader.' },
+      { title: 'The preferred replica already leads', detail: 'An unclean election gets this error if the partition has any leader.' },
     ],
   },
   PREFERRED_LEADER_NOT_AVAILABLE: {
@@ -195,18 +195,18 @@ export const ADMIN_ERRORS: ErrorTable = {
       {
         title: 'A leader changed the ISR from an outdated state',
         apis: ['AlterPartition'],
-        detail: 'In AlterPartition: its partition epoch is too old, and it waits for new metadata.',
+        detail: 'The leader’s AlterPartition request has an old partition epoch, so the leader waits for new metadata.',
       },
     ],
   },
   FEATURE_UPDATE_FAILED: {
     api: 'UpdateFeatures',
-    onlyOlder: 'Only clusters with ZooKeeper return it, so none since Kafka 4.0.',
+    onlyOlder: 'Only clusters with ZooKeeper return this error, so it does not occur since Kafka 4.0.',
     causes: [{ title: 'The controller could not write the new levels to ZooKeeper' }],
   },
   RESOURCE_NOT_FOUND: {
     api: 'DescribeUserScramCredentials',
-    causes: [{ title: 'The user has no SCRAM credential', detail: 'When one is deleted: none for that mechanism.' }],
+    causes: [{ title: 'The user has no SCRAM credential', detail: 'A deletion also gets this error if the user has no credential for the named mechanism.' }],
   },
   DUPLICATE_RESOURCE: {
     api: 'AlterUserScramCredentials',
@@ -221,7 +221,7 @@ export const ADMIN_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The secret key is not set',
-        detail: 'Brokers and controllers all need the same one.',
+        detail: 'Brokers and controllers all need the same key.',
         settings: ['delegation.token.secret.key'],
       },
     ],
@@ -251,7 +251,7 @@ export const ADMIN_ERRORS: ErrorTable = {
   DELEGATION_TOKEN_EXPIRED: {
     api: 'RenewDelegationToken',
     causes: [
-      { title: 'The token was not renewed in time, or has reached its maximum lifetime', detail: 'Create a new one.' },
+      { title: 'The token was not renewed in time, or has reached its maximum lifetime', detail: 'Create a new token.' },
     ],
   },
   INVALID_PRINCIPAL_TYPE: { api: 'CreateDelegationToken', causes: [{ title: 'A renewer is not of the type User' }] },

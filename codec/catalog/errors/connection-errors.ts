@@ -16,18 +16,18 @@ export const CONNECTION_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The broker hit an exception that has no error code',
-        detail: 'It comes from a bug, or from a plug-in such as an authorizer. The broker’s log has the stack trace.',
+        detail: 'The exception comes from a bug, or from a plug-in such as an authorizer. The broker’s log has the stack trace.',
       },
       {
         title: 'A batch cannot be decompressed',
         apis: ['Produce'],
-        detail: 'In Produce: its codec is unknown, or the compressed data is damaged.',
+        detail: 'A batch in a Produce request has an unknown codec, or its compressed data is damaged.',
         settings: ['compression.type'],
       },
       {
         title: 'A group’s state is too large to store',
         apis: ['JoinGroup', 'SyncGroup', 'OffsetCommit', 'ConsumerGroupHeartbeat'],
-        detail: 'In group requests: its records exceed the limit of __consumer_offsets.',
+        detail: 'The records that store the group exceed the size limit of __consumer_offsets.',
         settings: ['max.message.bytes'],
       },
     ],
@@ -67,11 +67,11 @@ export const CONNECTION_ERRORS: ErrorTable = {
         title: 'The client found no version that suits both sides',
         apis: [],
         detail:
-          'It then reports the error itself, and sends nothing. The broker is too old for a feature, or is Kafka 4.0 or later and has dropped the client’s versions (KIP-896).',
+          'The client then reports the error itself, and sends nothing. The broker is too old for a feature, or is Kafka 4.0 or later and has dropped the client’s versions (KIP-896).',
       },
       {
         title: 'The feature is disabled in the cluster',
-        detail: 'Its feature level is too low, as after an upgrade that was not finalized.',
+        detail: 'The feature’s level is too low, as after an upgrade that was not finalized.',
         settings: ['metadata.version', 'group.version'],
       },
     ],
@@ -92,7 +92,7 @@ export const CONNECTION_ERRORS: ErrorTable = {
       {
         title: 'The client’s software name or version has a forbidden character',
         apis: ['ApiVersions'],
-        detail: 'In ApiVersions: only letters, digits, dots and hyphens are allowed.',
+        detail: 'ApiVersions allows only letters, digits, dots and hyphens in these fields.',
       },
     ],
   },
@@ -107,7 +107,7 @@ export const CONNECTION_ERRORS: ErrorTable = {
       },
       {
         title: 'A proxy sends its clients elsewhere',
-        detail: 'It can put this code in a Metadata response from v13 (KIP-1102).',
+        detail: 'A proxy can put this code in a Metadata response from v13 (KIP-1102).',
       },
     ],
   },
@@ -122,7 +122,7 @@ export const CONNECTION_ERRORS: ErrorTable = {
       },
       {
         title: 'The user has no credential for this mechanism',
-        detail: 'SCRAM-SHA-256, SCRAM-SHA-512 and PLAIN each have their own.',
+        detail: 'SCRAM-SHA-256, SCRAM-SHA-512 and PLAIN each have their own credentials.',
         settings: ['sasl.mechanism'],
       },
       {
@@ -169,7 +169,7 @@ export const CONNECTION_ERRORS: ErrorTable = {
   },
   TOPIC_AUTHORIZATION_FAILED: {
     api: 'Metadata',
-    more: 'It does not tell whether the topic exists.',
+    more: 'This error does not tell whether the topic exists.',
     causes: [
       {
         title: 'No ACL allows the operation',
@@ -185,7 +185,7 @@ export const CONNECTION_ERRORS: ErrorTable = {
         title: 'The client is not the principal that the ACL names',
         senses: ['tls', 'sasl'],
         detail:
-          'Without authentication it is ANONYMOUS. With mutual TLS it is by default the certificate’s whole distinguished name.',
+          'Without authentication the client is ANONYMOUS. With mutual TLS, its name is by default the certificate’s whole distinguished name.',
         settings: ['security.protocol'],
       },
     ],
@@ -197,7 +197,7 @@ export const CONNECTION_ERRORS: ErrorTable = {
         title: 'An idempotent producer may not get a producer ID',
         apis: ['InitProducerId', 'Produce'],
         detail:
-          'It needs WRITE on some topic, or IDEMPOTENT_WRITE on the cluster. Before Kafka 2.8, only the latter counts.',
+          'The producer needs WRITE on some topic, or IDEMPOTENT_WRITE on the cluster. Before Kafka 2.8, only the latter counts.',
         settings: ['enable.idempotence'],
       },
       {
@@ -206,7 +206,7 @@ export const CONNECTION_ERRORS: ErrorTable = {
       },
       {
         title: 'A broker’s own principal lacks CLUSTER_ACTION',
-        detail: 'Brokers and controllers need it for their requests to each other.',
+        detail: 'Brokers and controllers need this permission for their requests to each other.',
         settings: ['super.users'],
       },
     ],

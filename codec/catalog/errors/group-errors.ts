@@ -4,7 +4,7 @@ import type { ErrorTable } from './error-notes.ts'
 export const GROUP_ERRORS: ErrorTable = {
   UNKNOWN_MEMBER_ID: {
     api: 'OffsetCommit',
-    more: 'A commit that gets it has failed: the offsets are not stored, so records can be read again.',
+    more: 'A commit that gets this error has failed: the offsets are not stored, so records can be read again.',
     causes: [
       {
         title: 'Processing took too long between two polls',
@@ -36,7 +36,7 @@ export const GROUP_ERRORS: ErrorTable = {
       {
         title: 'A member joined or left',
         detail:
-          'Each start and stop of a consumer does this. A static member can restart within its session timeout without a rebalance.',
+          'Each start and stop of a consumer causes a rebalance. A static member can restart within its session timeout without a rebalance.',
         settings: ['group.instance.id'],
       },
       {
@@ -53,17 +53,17 @@ export const GROUP_ERRORS: ErrorTable = {
   ILLEGAL_GENERATION: {
     api: 'OffsetCommit',
     routine: 'often-routine',
-    more: 'A commit that gets it has failed: the offsets are not stored, and the partitions may have another owner by now.',
+    more: 'A commit that gets this error has failed: the offsets are not stored, and the partitions may have another owner by now.',
     causes: [
       {
         title: 'A commit crossed a rebalance',
         apis: ['OffsetCommit', 'TxnOffsetCommit'],
         detail:
-          'It was prepared in one generation and arrived in the next. This is common with asynchronous commits and cooperative assignors.',
+          'The commit was prepared before a rebalance, and arrived after it. This is common with asynchronous commits and cooperative assignors.',
       },
       {
-        title: 'The member was too slow to follow a rebalance',
-        detail: 'It was still processing records while the group moved on.',
+        title: 'A static member missed a rebalance',
+        detail: 'A member with a group.instance.id stays in the group while the others move on. A dynamic member that misses a rebalance is removed, and gets UNKNOWN_MEMBER_ID instead.',
         settings: ['max.poll.interval.ms', 'max.poll.records'],
       },
     ],
@@ -71,7 +71,7 @@ export const GROUP_ERRORS: ErrorTable = {
   MEMBER_ID_REQUIRED: {
     api: 'JoinGroup',
     routine: 'routine',
-    more: 'It is the first step of a normal join, not a failure.',
+    more: 'This error is the first step of a normal join, not a failure.',
     causes: [
       {
         title: 'A new member joins a classic group',
@@ -112,12 +112,12 @@ export const GROUP_ERRORS: ErrorTable = {
       },
       {
         title: 'The cluster has too few brokers for the internal topic',
-        detail: 'Then it is never created and the error stays. This is the usual cause with a single broker.',
+        detail: 'Then the topic is never created and the error stays. This is the usual cause with a single broker.',
         settings: ['offsets.topic.replication.factor', 'transaction.state.log.replication.factor'],
       },
       {
         title: 'The internal topic’s partition cannot be written',
-        detail: 'It has no leader or too few in-sync replicas, or the write timed out.',
+        detail: 'The partition has no leader or too few in-sync replicas, or the write timed out.',
         settings: ['min.insync.replicas'],
       },
     ],
@@ -125,12 +125,12 @@ export const GROUP_ERRORS: ErrorTable = {
   NOT_COORDINATOR: {
     api: 'Heartbeat',
     routine: 'often-routine',
-    more: 'Clients do that by themselves.',
+    more: 'Clients look for the new coordinator by themselves.',
     causes: [
       {
         title: 'The coordinator moved to another broker',
         detail:
-          'It is the leader of a partition of __consumer_offsets or __transaction_state, so it moves when a broker restarts or leaders are rebalanced.',
+          'The coordinator is the leader of a partition of __consumer_offsets or __transaction_state, so it moves when a broker restarts or leaders are rebalanced.',
       },
       {
         title: 'Several brokers advertise the same address',
@@ -148,13 +148,13 @@ export const GROUP_ERRORS: ErrorTable = {
       {
         title: 'A broker has just become the coordinator',
         detail:
-          'After a restart or a change of leader, it reads its partition of __consumer_offsets or __transaction_state. That takes long only if the partition is large.',
+          'After a restart or a change of leader, the broker reads its partition of __consumer_offsets or __transaction_state. That takes long only if the partition is large.',
       },
       {
         title: 'The broker is waiting for producer IDs',
         apis: ['InitProducerId'],
         detail:
-          'In InitProducerId: it has asked the controller for a block of IDs. The first idempotent producer after a broker’s start often sees this.',
+          'The broker has asked the controller for a block of IDs. The first idempotent producer after a broker’s start often sees this.',
       },
     ],
   },
@@ -164,7 +164,7 @@ export const GROUP_ERRORS: ErrorTable = {
       {
         title: 'No ACL allows READ on the group',
         detail:
-          'Joining and committing need it, in addition to READ on the topics. Fetching offsets needs only DESCRIBE.',
+          'Joining and committing need this permission, in addition to READ on the topics. Fetching offsets needs only DESCRIBE.',
         settings: ['group.id'],
       },
       {
@@ -188,7 +188,7 @@ export const GROUP_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'Two running consumers have the same instance ID',
-        detail: 'Each needs its own, also each consumer within one process.',
+        detail: 'Each consumer needs its own instance ID, even within one process.',
         settings: ['group.instance.id'],
       },
       {
@@ -202,7 +202,7 @@ export const GROUP_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'Two running consumers have the same instance ID',
-        detail: 'Unlike in a classic group, the newer one is refused.',
+        detail: 'Unlike in a classic group, the newer member is refused.',
         settings: ['group.instance.id'],
       },
       {
@@ -227,7 +227,7 @@ export const GROUP_ERRORS: ErrorTable = {
   STALE_MEMBER_EPOCH: {
     api: 'OffsetCommit',
     routine: 'routine',
-    more: 'The request is then a different one, which is why Kafka does not call the error retriable.',
+    more: 'The retry has a new epoch and so is a different request, which is why Kafka does not call the error retriable.',
     causes: [
       {
         title: 'A commit crossed a change of the assignment',
@@ -263,7 +263,7 @@ export const GROUP_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'Members are still running',
-        detail: 'One that stopped without leaving, as static members do, counts until its session expires.',
+        detail: 'A member that stopped without leaving, as static members do, counts until its session expires.',
         settings: ['session.timeout.ms'],
       },
     ],
@@ -273,7 +273,7 @@ export const GROUP_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'A consumer of the group is still running',
-        detail: 'Stop it, or remove the topic from its subscription.',
+        detail: 'Stop that consumer, or remove the topic from its subscription.',
       },
     ],
   },
@@ -299,11 +299,11 @@ export const GROUP_ERRORS: ErrorTable = {
   },
   INVALID_COMMIT_OFFSET_SIZE: {
     api: 'OffsetCommit',
-    onlyOlder: 'Only the group coordinator before Kafka 4.0 returns it. The current one returns UNKNOWN_SERVER_ERROR.',
+    onlyOlder: 'Only the group coordinator before Kafka 4.0 returns this error. The current one returns UNKNOWN_SERVER_ERROR.',
     causes: [
       {
         title: 'One commit has very many partitions, or much metadata',
-        detail: 'Its records form one batch, which must fit the limit of __consumer_offsets.',
+        detail: 'The commit’s records form one batch, which must fit the limit of __consumer_offsets.',
         settings: ['max.message.bytes'],
       },
     ],
@@ -334,7 +334,7 @@ export const GROUP_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The pattern is not in RE2 syntax',
-        detail: 'The broker evaluates it, and RE2 has no lookahead, lookbehind or backreferences.',
+        detail: 'The broker evaluates the pattern, and RE2 has no lookahead, lookbehind or backreferences.',
       },
     ],
   },

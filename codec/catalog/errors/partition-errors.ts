@@ -10,12 +10,12 @@ export const PARTITION_ERRORS: ErrorTable = {
       {
         title: 'The topic does not exist',
         detail:
-          'Check its name and the cluster. Metadata creates a missing topic only if both the request and the broker allow it.',
+          'Check the topic’s name and the cluster. Metadata creates a missing topic only if both the request and the broker allow it.',
         settings: ['auto.create.topics.enable', 'allow.auto.create.topics'],
       },
       {
         title: 'The topic was created a moment ago',
-        detail: 'Brokers learn of it one by one. The request that triggers automatic creation gets this error too.',
+        detail: 'Brokers learn of a new topic one by one. The request that triggers automatic creation gets this error too.',
       },
       {
         title: 'The partition number is too high',
@@ -31,13 +31,13 @@ export const PARTITION_ERRORS: ErrorTable = {
         title: 'The topic was deleted, and perhaps created again',
         detail: 'A new topic has a new ID, even with the same name. The client needs new metadata.',
       },
-      { title: 'The topic was created a moment ago', detail: 'This broker has not learned of it yet.' },
+      { title: 'The topic was created a moment ago', detail: 'This broker has not learned of the topic yet.' },
     ],
   },
   LEADER_NOT_AVAILABLE: {
     api: 'Metadata',
     routine: 'often-routine',
-    more: 'Clients ask for metadata again until it has one.',
+    more: 'Clients ask for metadata again until the partition has a leader.',
     causes: [
       {
         title: 'The topic was created a moment ago',
@@ -48,7 +48,7 @@ export const PARTITION_ERRORS: ErrorTable = {
       {
         title: 'No in-sync replica is running',
         detail:
-          'With one replica, any restart of its broker does this. The partition stays offline until a replica that may lead returns. An unclean election ends that sooner, but can lose records.',
+          'It is enough that all in-sync or otherwise eligible replicas are down, even if other replicas run. With one replica, any restart of its broker causes this error. The partition stays offline until a replica that may lead returns. An unclean election ends that sooner, but can lose records.',
       },
       {
         title: 'The leader lacks the listener that the client uses',
@@ -119,7 +119,7 @@ export const PARTITION_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The sender heard of an election before this broker did',
-        detail: 'It retries. If the error stays, the broker is not keeping up with the metadata log.',
+        detail: 'The sender retries. If the error stays, the broker is not keeping up with the metadata log.',
       },
     ],
   },
@@ -130,14 +130,14 @@ export const PARTITION_ERRORS: ErrorTable = {
       {
         title: 'The leader was elected a moment ago',
         detail:
-          'Its high watermark can be behind the previous leader’s, and it must not report an end offset that moves backwards (KIP-207).',
+          'The new leader’s high watermark can be behind the previous leader’s, and it must not report an end offset that moves backwards (KIP-207).',
       },
     ],
   },
   FETCH_SESSION_ID_NOT_FOUND: {
     api: 'Fetch',
     routine: 'routine',
-    more: 'Clients do that by themselves, and lose no records.',
+    more: 'Clients open a new session by themselves, and lose no records.',
     causes: [
       {
         title: 'The broker evicted the session from its cache',
@@ -201,7 +201,7 @@ export const PARTITION_ERRORS: ErrorTable = {
       },
       {
         title: 'The metadata of tiered storage is still loading',
-        detail: 'After a broker’s start, remote segments cannot be read until it is.',
+        detail: 'After a broker’s start, remote segments cannot be read until that metadata is loaded.',
       },
     ],
   },
@@ -212,12 +212,12 @@ export const PARTITION_ERRORS: ErrorTable = {
       {
         title: 'A disk is full or has failed',
         detail:
-          'With one log directory, the default, the broker stops. With several, it takes that one offline until it restarts, unless it has the metadata log. Its log has the I/O error.',
+          'With one log directory, the default, the broker stops. With several, the broker only takes the failed directory offline until a restart, unless that directory holds the metadata log. The broker’s log has the I/O error.',
         settings: ['log.dirs'],
       },
       {
         title: 'The broker cannot open its files',
-        detail: 'It has no permission, or has reached the limit of open files.',
+        detail: 'The broker has no permission, or has reached the limit of open files.',
       },
     ],
   },
@@ -227,12 +227,12 @@ export const PARTITION_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'A new or lagging follower asks for records that have left the leader’s disk',
-        detail: 'Only followers get it. For a consumer, the broker reads from remote storage.',
+        detail: 'Only followers get this error. For a consumer, the broker reads from remote storage.',
       },
     ],
   },
   INVALID_FETCH_SIZE: {
-    onlyOlder: 'Current releases of Kafka do not return it.',
+    onlyOlder: 'Current releases of Kafka do not return this error.',
     causes: [{ title: 'A very old broker, or another implementation of the protocol, refused a size' }],
   },
 }

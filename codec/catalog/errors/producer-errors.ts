@@ -8,7 +8,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'A record is larger than the topic allows',
-        detail: 'A topic without a limit of its own has the broker’s.',
+        detail: 'A topic without a limit of its own uses the broker’s limit.',
         settings: ['max.message.bytes', 'message.max.bytes'],
       },
       {
@@ -46,7 +46,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
       {
         title: 'The minimum leaves no replica to spare',
         detail:
-          'If it equals the replication factor, every restart of a replica stops the writes. Older releases never accept them if it is higher.',
+          'If the minimum equals the replication factor, every restart of a replica stops the writes. Older releases never accept writes if the minimum is higher.',
         settings: ['min.insync.replicas'],
       },
       {
@@ -73,7 +73,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
         title: 'A follower is slow or has just failed',
         apis: ['Produce', 'DeleteRecords', 'OffsetCommit', 'TxnOffsetCommit', 'WriteTxnMarkers'],
         detail:
-          'With acks=all, the leader waits for every in-sync replica. A failed one stays in the ISR until it is fenced or has lagged for too long.',
+          'With acks=all, the leader waits for every in-sync replica. A failed replica counts as in sync until the controller notices the failure, or until it has lagged for too long.',
         settings: ['replica.lag.time.max.ms', 'broker.session.timeout.ms'],
       },
       {
@@ -86,7 +86,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
       {
         title: 'The controller did not finish an admin request in time',
         apis: ['CreateTopics', 'DeleteTopics', 'CreatePartitions', 'ElectLeaders', 'AlterPartitionReassignments'],
-        detail: 'It is overloaded, or its quorum has no leader.',
+        detail: 'The controller is overloaded, or its quorum has no leader.',
       },
     ],
   },
@@ -95,7 +95,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The producer encodes its batches wrongly',
-        detail: 'It may compute CRC-32 instead of CRC-32C, or compute it over the wrong range.',
+        detail: 'The producer may compute CRC-32 instead of CRC-32C, or compute it over the wrong range.',
       },
       {
         title: 'A record for a compacted topic has no key',
@@ -105,7 +105,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
       {
         title: 'A log segment is damaged',
         apis: ['Fetch', 'ShareFetch'],
-        detail: 'Then consumers meet it, at the same offset each time.',
+        detail: 'Then consumers get this error, at the same offset each time.',
       },
     ],
   },
@@ -126,7 +126,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The timestamp is not in milliseconds, or the producer’s clock is ahead',
-        detail: 'One in microseconds or nanoseconds lies far in the future. Kafka 4.0 introduced the default limit.',
+        detail: 'A timestamp in microseconds or nanoseconds lies far in the future. Kafka 4.0 introduced the default limit.',
         settings: ['message.timestamp.after.max.ms'],
       },
       {
@@ -141,7 +141,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The producer sends a number of replicas, such as 2',
-        detail: 'Use acks=all, and set the number in the topic.',
+        detail: 'Use acks=all, and set the number as the topic’s min.insync.replicas.',
         settings: ['acks', 'min.insync.replicas'],
       },
     ],
@@ -152,7 +152,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
       {
         title: 'An old client meets zstd',
         detail:
-          'It needs Produce v7 and Fetch v10 (KIP-110). Some clients choose their versions from a configured Kafka release.',
+          'Compression with zstd needs Produce v7 and Fetch v10 (KIP-110). Some clients choose their versions from a configured Kafka release.',
         settings: ['compression.type'],
       },
     ],
@@ -180,12 +180,12 @@ export const PRODUCER_ERRORS: ErrorTable = {
       },
       {
         title: 'The producer gave up an earlier batch',
-        detail: 'It expired or was refused for good, and its sequence numbers were never written.',
+        detail: 'That batch expired or was refused for good, and its sequence numbers were never written.',
         settings: ['delivery.timeout.ms'],
       },
       {
         title: 'The log lost acknowledged records',
-        detail: 'A replica that lacked them became the leader.',
+        detail: 'A replica that lacked those records became the leader.',
         settings: ['unclean.leader.election.enable', 'min.insync.replicas'],
       },
     ],
@@ -204,7 +204,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
   UNKNOWN_PRODUCER_ID: {
     api: 'Produce',
     routine: 'often-routine',
-    onlyOlder: 'Brokers before Kafka 2.5 return it. Later ones do not (KIP-360).',
+    onlyOlder: 'Brokers before Kafka 2.5 return this error. Later ones do not (KIP-360).',
     causes: [
       {
         title: 'Retention or DeleteRecords removed the producer’s last records',
@@ -220,12 +220,12 @@ export const PRODUCER_ERRORS: ErrorTable = {
       {
         title: 'The transaction was open for too long',
         detail:
-          'The coordinator aborted it and raised the epoch. The Java producer can try to abort and begin a new one. Other clients can treat the error as fatal.',
+          'The coordinator aborted the transaction and raised the epoch. The Java producer can try to abort and begin a new one. Other clients can treat the error as fatal.',
         settings: ['transaction.timeout.ms'],
       },
       {
         title: 'Another producer started with the same transactional ID',
-        detail: 'Each running producer needs its own. The older one has to close.',
+        detail: 'Each running producer needs its own transactional ID. The older producer has to close.',
         settings: ['transactional.id'],
       },
     ],
@@ -236,12 +236,12 @@ export const PRODUCER_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'Another producer started with the same transactional ID',
-        detail: 'That is intended when it replaces this one. Producers that run side by side each need their own.',
+        detail: 'That is intended if the new producer replaces the old one. Producers that run side by side each need their own transactional ID.',
         settings: ['transactional.id'],
       },
       {
         title: 'The transaction was open for too long',
-        detail: 'The coordinator aborted it and raised the epoch, which can look the same as a newer producer.',
+        detail: 'The coordinator aborted the transaction and raised the epoch, which can look the same as a newer producer.',
         settings: ['transaction.timeout.ms'],
       },
     ],
@@ -251,13 +251,13 @@ export const PRODUCER_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The transaction has already ended',
-        detail: 'It may have timed out, or the request asks for the opposite of the result that was decided.',
+        detail: 'The transaction may have timed out, or the request asks for the opposite of the result that was decided.',
         settings: ['transaction.timeout.ms'],
       },
       {
         title: 'Records arrived for a partition that is not in the open transaction',
         detail:
-          'The client did not add it first, or the request was delayed. From Produce v11, this is TRANSACTION_ABORTABLE.',
+          'The client did not add the partition first, or the request was delayed. From Produce v11, this is TRANSACTION_ABORTABLE.',
       },
     ],
   },
@@ -282,7 +282,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
       },
       {
         title: 'Another producer has since taken the expired transactional ID',
-        detail: 'It got a new producer ID.',
+        detail: 'That producer got a new producer ID.',
         settings: ['transactional.id'],
       },
     ],
@@ -309,7 +309,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
       {
         title: 'A new producer takes over an open transaction',
         apis: ['InitProducerId'],
-        detail: 'In InitProducerId: the coordinator first aborts what the previous producer left open.',
+        detail: 'During InitProducerId, the coordinator first aborts what the previous producer left open.',
         settings: ['transactional.id'],
       },
     ],
@@ -334,7 +334,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The coordinator moved while it was ending a transaction',
-        detail: 'The new one writes the markers. Only brokers and admin tools get this error.',
+        detail: 'The new coordinator writes the markers. Only brokers and admin tools get this error.',
       },
     ],
   },
@@ -343,7 +343,7 @@ export const PRODUCER_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'Another partition in the request does not exist or is not authorized',
-        detail: 'Its error code is the one to look at.',
+        detail: 'Look at the error code of that other partition.',
       },
     ],
   },

@@ -27,7 +27,7 @@ export const QUORUM_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The broker restarted right after a crash',
-        detail: 'It retries until the session of its previous process expires.',
+        detail: 'The broker retries until the session of its previous process expires.',
         settings: ['broker.session.timeout.ms'],
       },
       { title: 'Two running brokers have the same ID', settings: ['node.id'] },
@@ -78,7 +78,7 @@ export const QUORUM_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'A controller kept working after a new one was elected',
-        detail: 'It had lost its ZooKeeper session, for example in a long pause.',
+        detail: 'The old controller had lost its ZooKeeper session, for example in a long pause.',
       },
       {
         title: 'The broker already has this state of a partition',
@@ -94,16 +94,16 @@ export const QUORUM_ERRORS: ErrorTable = {
       {
         title: 'A KRaft node cannot reach a controller',
         apis: [],
-        detail: 'It records a failed connection with this code, which it did not get in a response.',
+        detail: 'The node records a failed connection with this code, which it did not get in a response.',
         settings: ['controller.quorum.bootstrap.servers', 'controller.quorum.voters'],
       },
       {
         title: 'The leader of the KRaft quorum is shutting down',
-        detail: 'It returns this to the nodes that fetch the metadata log.',
+        detail: 'The leader returns this error to the nodes that fetch the metadata log.',
       },
       {
         title: 'A request names a broker that is not running',
-        detail: 'Clusters with ZooKeeper return it then, for example in ControlledShutdown.',
+        detail: 'Clusters with ZooKeeper return this error then, for example in ControlledShutdown.',
       },
     ],
   },
@@ -132,7 +132,7 @@ export const QUORUM_ERRORS: ErrorTable = {
   },
   INCONSISTENT_VOTER_SET: {
     api: 'Vote',
-    onlyOlder: 'Only older KRaft controllers return it. Kafka 4 does not.',
+    onlyOlder: 'Only older KRaft controllers return this error. Kafka 4 does not.',
     causes: [{ title: 'The controllers have different lists of voters', settings: ['controller.quorum.voters'] }],
   },
   INVALID_VOTER_KEY: {
@@ -140,7 +140,7 @@ export const QUORUM_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'A controller’s disk was formatted again',
-        detail: 'It has a new directory ID, so it must be removed from the voters and added again.',
+        detail: 'The controller has a new directory ID, so it must be removed from the voters and added again.',
       },
     ],
   },
@@ -171,7 +171,7 @@ export const QUORUM_ERRORS: ErrorTable = {
       {
         title: 'Defined, but not used',
         detail:
-          'Kafka 4.4 does not return it. UnregisterController reports an unknown ID as CONTROLLER_ID_NOT_REGISTERED.',
+          'Kafka 4.4 does not return this error. UnregisterController reports an unknown ID as CONTROLLER_ID_NOT_REGISTERED.',
       },
     ],
   },

@@ -32,7 +32,7 @@ export const SHARE_STREAMS_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'Too many share consumers fetch from this broker',
-        detail: 'Each has one session there.',
+        detail: 'Each share consumer has one session on the broker.',
         settings: ['group.share.max.share.sessions'],
       },
     ],
@@ -52,7 +52,7 @@ export const SHARE_STREAMS_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The topology uses a topic that is not allowed',
-        detail: 'It names an internal topic of Kafka, or a topic with an invalid name.',
+        detail: 'The topology names an internal topic of Kafka, or a topic with an invalid name.',
       },
     ],
   },
@@ -60,7 +60,7 @@ export const SHARE_STREAMS_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'Reserved for topology updates',
-        detail: 'Kafka 4.4 does not return it. A member that joins with a changed topology gets INVALID_REQUEST.',
+        detail: 'Kafka 4.4 does not return this error. A member that joins with a changed topology gets INVALID_REQUEST.',
       },
     ],
   },
@@ -68,7 +68,7 @@ export const SHARE_STREAMS_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'Reserved for topology updates',
-        detail: 'Kafka 4.4 does not return it. A member with an older topology gets the status STALE_TOPOLOGY.',
+        detail: 'Kafka 4.4 does not return this error. A member with an older topology gets the status STALE_TOPOLOGY.',
       },
     ],
   },

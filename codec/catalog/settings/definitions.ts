@@ -145,6 +145,7 @@ export const DEFINITIONS: readonly DefinitionRow[] = [
   ['broker', 'log.dirs', 'list', 'null', ''],
   ['broker', 'cordoned.log.dirs', 'list', '', ''],
   ['broker', 'log.retention.ms', 'long', 'null', ''],
+  ['broker', 'log.flush.scheduler.interval.ms', 'long', '9223372036854775807', ''],
   ['broker', 'log.retention.hours', 'int', '168', ''],
   ['broker', 'auto.create.topics.enable', 'boolean', 'true', ''],
   ['broker', 'min.insync.replicas', 'int', '1', '[1,...]'],

@@ -150,7 +150,7 @@ export function SchemaPanel({ side }: { readonly side: Side }) {
           )
         })}
       </div>
-      <p className="schema-note">Fields and versions are Kafka’s; the “about” texts are Wirescope’s.</p>
+      <p className="schema-note">The fields and versions come from Kafka. Wirescope adds its own “about” texts.</p>
     </section>
   )
 }

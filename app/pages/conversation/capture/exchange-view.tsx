@@ -30,7 +30,7 @@ const SPLIT = { name: 'exchange-sides', label: 'Width of the request' }
 
 const EDIT_NOTES = {
   stored: 'Edited. The list and Save still use the original.',
-  unstored: 'Edited. Save and a reload use the original.',
+  unstored: 'Edited. Save still writes the original, and a reload discards the edits.',
 }
 
 interface ExchangeViewProps {

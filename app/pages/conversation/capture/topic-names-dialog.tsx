@@ -29,7 +29,7 @@ export function TopicNamesDialog({ unnamed, onClose }: TopicNamesDialogProps) {
     event.preventDefault()
     const found = [...described].filter(([id]) => ids.includes(id))
     setNames(new Map([...names, ...found]))
-    setNotice(`The pasted text names ${found.length} of ${ids.length}.`)
+    setNotice(`The pasted text names ${found.length} of ${ids.length} topic ids.`)
   }
   return (
     <Dialog title="Name topics" onClose={onClose}>
@@ -61,7 +61,7 @@ export function TopicNamesDialog({ unnamed, onClose }: TopicNamesDialogProps) {
             />
           </label>
         ))}
-        {ids.length > MAX_FIELDS && <p>And {ids.length - MAX_FIELDS} more, which a paste names too.</p>}
+        {ids.length > MAX_FIELDS && <p>The list leaves out {ids.length - MAX_FIELDS} more. Paste the command’s output to name those too.</p>}
         <footer>
           <span role="status">
             {hasInvalid ? 'A topic name has only letters, digits, dots, underscores and hyphens.' : notice}

@@ -7,7 +7,7 @@ import { currentUrl } from '../../../routing/browser-history.ts'
 import { ShareDiagram } from '../sequence/share-diagram.tsx'
 
 const WHAT =
-  'It opens this step of the finding. The file is not in the link: unless it is a sample, the recipient is asked for it.'
+  'The link opens this step of the finding. It does not contain the file, so the recipient is asked for the file unless it is a sample.'
 
 interface ShareFindingProps {
   readonly finding: Finding

@@ -159,7 +159,7 @@ function Choices({ found, frame }: ChangeProps) {
       {hasBytes && <SpecChoice document={documentOf(frame)} found={frame} />}
       {!isInputProblem(parsed) && describeReading(parsed).map((sentence) => <p key={sentence}>{sentence}</p>)}
       <Skipped found={found} move={showText(pasteStore.getState()).move} />
-      <p>Wrong lines? Select the right ones in the text.</p>
+      <p>If the wrong lines were decoded, select the right ones in the text.</p>
     </div>
   )
 }

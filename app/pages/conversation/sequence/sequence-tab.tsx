@@ -28,8 +28,7 @@ function StepPanel({ step, onOpenFrame }: StepPanelProps) {
     return (
       <aside className="step-panel is-empty" aria-label="Selected step">
         <p className="step-part">
-          Select a step, or press <kbd>J</kbd>, to see the state after it and its bytes. Follow shows only what concerns
-          one group, transaction, partition or finding.
+          Select a step, or press <kbd>J</kbd>, to see its bytes and the state that it leads to. Use Follow to show only what concerns one group, transaction, partition or finding.
         </p>
       </aside>
     )
@@ -74,7 +73,7 @@ export function SequenceTab({ state, onOpenFrame }: SequenceTabProps) {
         {sequence?.count === 0 && (sequence.isFinal || state.tap) && <NoSteps state={state} />}
         <p className="sequence-legend">
           <SequenceLegend hasFailures />
-          <span className="sequence-hint">A quick response follows →. A number counts folded requests.</span>
+          <span className="sequence-hint">A fast response is shown after the →. “+2” means two hidden requests.</span>
           <span className="sequence-keys">
             <kbd>J</kbd>
             <kbd>K</kbd> step
@@ -139,8 +138,8 @@ function NoSteps({ state }: { readonly state: ConversationState }) {
         <>
           <p>
             {hasHidden
-              ? 'No exchange is left between the lanes that are shown.'
-              : 'No exchange in the list concerns what you follow.'}
+              ? 'The clients and brokers that are shown exchange no requests with each other.'
+              : 'No exchange in the list concerns the subject that you chose under Follow.'}
           </p>
           <Button variant="line" onClick={showAll}>
             Show all

@@ -71,13 +71,13 @@ interface FieldTableProps {
 
 export function FieldTable({ api, side, descriptions }: FieldTableProps) {
   const schema = getMessage(api[side])
-  if (schema.fields.length === 0) return <p>None at any version.</p>
+  if (schema.fields.length === 0) return <p>This message has no fields in any version.</p>
   const { lo, hi } = api.versions
   const versions = Array.from({ length: hi - lo + 1 }, (_, i) => lo + i)
   return (
     <>
       <p className="reference-note api-fields-legend">
-        By version: ● sent, C with a compact length, T as a tagged field.
+        Each column is a version. ● means that the field is sent, C that it has a compact length, and T that it is a tagged field.
       </p>
       <table className="api-fields" aria-label={`${schema.name} by version`}>
         <thead>

@@ -20,7 +20,7 @@ export function unsignedVarint(bytes: Uint8Array, bits: 32 | 64): Unsigned {
 
 const oneByte = (bytes: Uint8Array, value: bigint): DerivationStep => ({
   about: 'Varint',
-  text: `${binary(bytes)} = ${String(value)}; a top bit of 0 ends it.`,
+  text: `${binary(bytes)} = ${String(value)}; a top bit of 0 ends the number.`,
 })
 
 function severalBytes(bytes: Uint8Array, value: bigint): DerivationStep[] {
@@ -30,7 +30,7 @@ function severalBytes(bytes: Uint8Array, value: bigint): DerivationStep[] {
   const bits = bytes.length <= MAX_BINARY_BYTES ? binary(bytes) : `${String(bytes.length)} bytes`
   const sum = terms.length > 1 ? `${sumText(terms)} = ` : ''
   return [
-    { about: 'Varint', text: `${bits}; a top bit of 1 continues it.` },
+    { about: 'Varint', text: `${bits}; a top bit of 1 means that another byte follows.` },
     { about: '7-bit groups', text: `least significant first: ${sum}${String(value)}.` },
   ]
 }

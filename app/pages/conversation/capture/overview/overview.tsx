@@ -121,7 +121,7 @@ function Breakdown({ overview, state, onShow }: BreakdownProps) {
             <ClientComparison a={profiles} b={profiles} />
             <p className="overview-more">
               <small>
-                Over the whole capture. <a href={COMPARE_HREF}>Compare the clients of two captures</a>
+                This comparison covers the whole capture. <a href={COMPARE_HREF}>Compare the clients of two captures</a>
               </small>
             </p>
           </>

@@ -81,7 +81,7 @@ export function PartitionTable({ partitions, isCounted, onShow }: PartitionTable
             </th>
             <th scope="col">Position</th>
             <th scope="col">Committed</th>
-            {sortable('lag', 'Unfetched', 'Log end minus position')}
+            {sortable('lag', 'Unfetched', 'How far the consumer is behind the end of the log')}
           </tr>
         </thead>
         {shown.map(({ topic, partition, leader, produced, fetched, share, logEndOffset, consumers }) => {
@@ -152,7 +152,7 @@ export function PartitionTable({ partitions, isCounted, onShow }: PartitionTable
       </table>
       {more}
       <p className="overview-more">
-        <small>As last seen in the whole capture. A dash means unknown.</small>
+        <small>These are the last values seen in the whole capture. A dash means that the value is unknown.</small>
       </p>
     </>
   )

@@ -203,7 +203,7 @@ const Setting = ({ name, reference, owner, default: value }: AnswerCause['settin
       <code>{name}</code>
     </a>
     <p>
-      {owner !== 'client' && `Of the ${owner}. `}
+      {owner !== 'client' && `This is a setting of the ${owner}. `}
       {value !== undefined && `The default is ${value}.`}
     </p>
   </div>
