@@ -42,7 +42,7 @@ for (const size of [{ width: 1440, height: 900 }, LAPTOP])
       await openApi(page, 'Produce', '?values=example')
       const descriptions = tree(page, 'request').locator('.row-description > span')
       const check = async (): Promise<void> => {
-        await expect(row(page, 'request', 'body.Acks')).toContainText('Replicas that must acknowledge')
+        await expect(row(page, 'request', 'body.Acks')).toContainText('0 gets no response')
         const bytes = await hex(page, 'request')
         expect(bytes).toHaveLength(2 * (4 + parseInt(bytes.slice(0, 8), 16)))
         const runs = grid(page, 'request').locator('.run')
@@ -107,7 +107,7 @@ test('a larger window shows no fewer rows, and the badges of a version step trun
 
 test('without Whole descriptions, each has one line', async ({ page }) => {
   await openApi(page, 'Produce', '?values=example')
-  await expect(row(page, 'request', 'body.Acks')).toContainText('Replicas that must acknowledge')
+  await expect(row(page, 'request', 'body.Acks')).toContainText('0 gets no response')
   await more(page, 'Whole descriptions')
   await expect.poll(() => findTruncated(page.locator('.row-description > span'))).not.toEqual([])
 })
@@ -206,7 +206,7 @@ test('hovering previews every field of Produce without scrolling the inspector',
   await page.setViewportSize(LAPTOP)
   await openApi(page, 'Produce', '?v=9&values=example&tree=every')
   await row(page, 'request', 'body.Acks').hover()
-  await expect(page.locator('.inspector')).toContainText(/Acks.*Preview.*Replicas that must acknowledge/)
+  await expect(page.locator('.inspector')).toContainText(/Acks.*Preview.*0 gets no response/)
   const overflowing = await page.locator('.is-current .tree-row[data-path]').evaluateAll(async (rows) => {
     const paths = []
     for (const one of rows) {

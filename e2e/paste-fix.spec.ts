@@ -113,7 +113,7 @@ test('a Produce with a wrong length is certain, and its batch is decompressed af
   await paste(page, (await makeGzipProduce(page)).replace('076f7264657273', '096f7264657273'))
   await expect(causes(page)).toHaveText(['Wrong length'])
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Produce request v9')
-  const note = 'Apply the fix to decompress it.'
+  const note = 'Apply the fix before you decompress these records.'
   await expect(page.getByRole('tree')).toContainText(note)
   await expect(page.getByRole('tree')).toContainText('gzip')
   await expect(page.getByRole('tree').getByRole('combobox')).toHaveCount(0)

@@ -197,7 +197,7 @@ test('Escape closes an exchange before it clears the filter', async ({ page }) =
 for (const [frame, sentence] of [
   ['0000000f000300010000000700016300000000', 'The count comes first: 00 00 00 00 is 0, so no element follows.'],
   ['0000000f0003000100000007000163ffffffff', 'The count comes first: ff ff ff ff means null, so no element follows.'],
-  [MENDED, 'The count is a varint, stored as N+1: 02 is 2, so 1 element follows.'],
+  [MENDED, 'The count is stored plus one, as a varint: 02 is 2, so 1 element follows.'],
 ] as const)
   test(`the inspector says: ${sentence}`, async ({ page }) => {
     await page.goto(`?paste&at=body.Topics#hex=${frame}`)

@@ -97,7 +97,7 @@ test('both frames have their whole descriptions, also behind a tab', { tag: '@ma
   await openApi(page, 'Produce', '?values=example')
   await layOut(page)
   for (const [side, path, text] of [
-    ['request', 'body.Acks', /Replicas that must acknowledge/],
+    ['request', 'body.Acks', /0 gets no response/],
     ['response', 'body.ThrottleTimeMs', /quota/],
   ] as const) {
     const description = row(page, side, path).locator('.row-description')

@@ -33,7 +33,10 @@ const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: str
     { keys: ['Ctrl Z'], does: 'Undo the last edit' },
     { keys: ['Ctrl Shift Z', 'Ctrl Y'], does: 'Redo' },
     { keys: ['←', '→', '↑', '↓'], does: 'Move in the bytes, the tree or the version stepper' },
-    { keys: ['Enter'], does: 'Edit the selected value. You can also just type: characters are not shortcuts while a value is selected' },
+    {
+      keys: ['Enter'],
+      does: 'Edit the selected value. You can also just type: characters are not shortcuts while a value is selected',
+    },
     { keys: ['Shift F10'], does: 'In the tree: open the menu of a row' },
     { keys: ['+', 'Ctrl D', 'Del'], does: 'In the tree: add, duplicate or remove an element' },
     { keys: ['Alt ↑', 'Alt ↓'], does: 'In the tree: move an element' },

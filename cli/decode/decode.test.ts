@@ -210,7 +210,9 @@ describe('the other formats', () => {
     expect(out).toMatch(/^ApiVersions request v0, correlation id 1, 19 bytes\n/)
     expect(out).toContain('    +-- client_id'.trimStart())
     expect(out).toContain('client_id nullable_string = "hello" (int16 len=5) [0x000c, 7B]')
-    expect((await runWith(['decode', '--explain'], HELLO)).out).toContain('[0x0000, 4B] Length of header and body')
+    expect((await runWith(['decode', '--explain'], HELLO)).out).toContain(
+      '[0x0000, 4B] The number of bytes that follow',
+    )
   })
 
   it('print every byte in hexadecimal once, with its field', async () => {

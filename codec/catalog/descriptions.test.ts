@@ -85,7 +85,7 @@ describe('the descriptions in the catalog', () => {
     const throttled = listMessages().filter(({ name }) => getMessage(name).fields.some(isThrottle))
     expect(throttled.length).toBeGreaterThan(70)
     expect(new Set(throttled.map(({ name }) => words.field(name, ['ThrottleTimeMs'])))).toEqual(
-      new Set(['Throttle time in ms: how long the client must back off after exceeding a quota.']),
+      new Set(['How long the client must pause because it exceeded a quota, in ms.']),
     )
   })
 
@@ -94,10 +94,10 @@ describe('the descriptions in the catalog', () => {
     ['GetTelemetrySubscriptionsResponse', 'RequestedMetrics', /a single \* for all/],
     ['FetchResponse', 'Responses.Partitions.Records', /empty if there are none/],
     ['FetchResponse', 'Responses.Partitions.CurrentLeader', /Controllers also send it without an error/],
-['FetchSnapshotResponse', 'Topics.Partitions.CurrentLeader', /also set on success/],
-['UpdateRaftVoterResponse', 'CurrentLeader', /also set on success/],
-['DescribeClusterResponse', 'Brokers.IsFenced', /leads no partition, and Metadata omits it/],
-['StreamsGroupDescribeResponse', 'Groups.Topology.Subtopologies', /as they were stored/],
+    ['FetchSnapshotResponse', 'Topics.Partitions.CurrentLeader', /also set on success/],
+    ['UpdateRaftVoterResponse', 'CurrentLeader', /also set on success/],
+    ['DescribeClusterResponse', 'Brokers.IsFenced', /leads no partition, and Metadata omits it/],
+    ['StreamsGroupDescribeResponse', 'Groups.Topology.Subtopologies', /as they were stored/],
     ['FetchRequest', 'Topics.Partitions.HighWatermark', /metadata log/],
     ['FetchRequest', 'Topics.Partitions.PartitionMaxBytes', /only the first partition with records/],
     ['MetadataResponse', 'ControllerId', /a random live broker with KRaft/],

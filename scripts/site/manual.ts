@@ -1,5 +1,5 @@
 /** Turns the README and `docs/*.md` into pages of the site: importing `cli.md?manual` gives its title and HTML. */
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, posix } from 'node:path'
 import { Marked, type Token } from 'marked'
 import { gfmHeadingId } from 'marked-gfm-heading-id'
@@ -9,6 +9,28 @@ import { articleHref } from '../../app/text/reference/articles.ts'
 
 const QUERY = '?manual'
 
+/** A code span that is a whole URL of the site, such as `learn/group/#end` or `?capture=rebalance`, becomes a link. */
+const SITE_PATH = /^(?:(?:api|compare|decode|exercises|learn|reference|releases)\/|\?capture=|\?paste#)[\w/?#&=.-]*$/
+/** A word in capitals before the fragment, as in `api/NAME/`. */
+const PLACEHOLDER = /^[^#]*\b[A-Z]+\b/
+
+/** The README's table of pages gives their order and their groups. A group is named in its first row. */
+function findInContents(path: string): { rank: number; group?: string | undefined } {
+  if (path === 'README.md') return { rank: -1 }
+  const rows = [...readFileSync('README.md', 'utf8').matchAll(/^\|([^|]*)\| \[.*?\]\((docs\/[\w-]+\.md)\)/gm)]
+  const rank = rows.findIndex((row) => row[2] === path)
+  if (rank < 0) throw new Error(`Add ${path} to the table of pages in README.md.`)
+  const groups = rows.slice(0, rank + 1).map((row) => row[1]!.trim())
+  return { rank, group: groups.findLast((name) => name !== '') }
+}
+
+/** The size from the PNG's header keeps a heading in its place while the pictures above it load. */
+function renderScreenshot(file: string, alt: string): string {
+  const png = readFileSync(file)
+  const size = `width="${png.readUInt32BE(16)}" height="${png.readUInt32BE(20)}"`
+  return `<img src="manual/${basename(file)}" alt="${alt.replaceAll('"', '&quot;')}" ${size} loading="lazy">`
+}
+
 /** Undefined for a file of the repository that is no page. */
 const pageId = (path: string): string | undefined =>
   path === 'README.md' ? '' : /^docs\/([\w-]+)\.md$/.exec(path)?.[1]
@@ -17,7 +39,9 @@ function resolveLink(from: string, href: string): string | undefined {
   // The sample article links to a site at this placeholder.
   if (href.startsWith('https:')) return href.replace('https://example.org/wirescope/', '')
   const [file = '', fragment] = href.split('#')
-  const id = pageId(file === '' ? from : posix.join(posix.dirname(from), file))
+  const path = file === '' ? from : posix.join(posix.dirname(from), file)
+  if (path.startsWith('public/')) return path.slice('public/'.length)
+  const id = pageId(path)
   return id === undefined ? undefined : articleHref('manual', id) + (fragment === undefined ? '' : `#${fragment}`)
 }
 
@@ -35,10 +59,15 @@ function renderManualPage(file: string) {
     renderer: {
       link({ href, tokens }) {
         const [target, label] = [resolveLink(path, href), this.parser.parseInline(tokens)]
-        return target === undefined ? label : `<a href="${target}">${label}</a>`
+        if (target === undefined) return label
+        return `<a href="${target}"${target.startsWith('captures/') ? ' download' : ''}>${label}</a>`
       },
-      // The only bitmaps are screenshots of the site itself.
-      image: ({ href }) => (href.startsWith('data:') ? false : ''),
+      codespan({ text }) {
+        if (!SITE_PATH.test(text) || PLACEHOLDER.test(text)) return false
+        const url = text.replaceAll('&', '&amp;')
+        return `<a href="${url}"><code>${url}</code></a>`
+      },
+      image: ({ href, text }) => href.endsWith('.png') && renderScreenshot(join(dirname(file), href), text),
     },
   })
   const html = marked
@@ -49,7 +78,13 @@ function renderManualPage(file: string) {
     .replaceAll('<pre>', '<pre tabindex="0">')
     .replaceAll(/<table>[^]*?<\/table>/g, '<div class="prose-table" tabindex="0">$&</div>')
   const title = path === 'README.md' ? 'Manual' : heading.replaceAll('`', '')
-  return { id: pageId(path), title, about: `${heading}: the manual of Wirescope’s site, CLI and library.`, html }
+  return {
+    id: pageId(path),
+    title,
+    about: `${heading}: the manual of Wirescope’s site, CLI and library.`,
+    html,
+    ...findInContents(path),
+  }
 }
 
 export const manualPages = (): Plugin => ({
@@ -57,5 +92,10 @@ export const manualPages = (): Plugin => ({
   load: {
     filter: { id: /\.md\?manual$/ },
     handler: (id) => `export default ${JSON.stringify(renderManualPage(id.slice(0, -QUERY.length)))}`,
+  },
+  // Outside assets/, so that they add nothing to the offline copy and the package.
+  generateBundle() {
+    for (const name of readdirSync('docs').filter((file) => file.endsWith('.png')))
+      this.emitFile({ type: 'asset', fileName: `manual/${name}`, source: readFileSync(join('docs', name)) })
   },
 })

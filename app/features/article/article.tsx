@@ -1,5 +1,5 @@
 /** The layout of the reference, the manual and the exercises: a page beside the list of its section. */
-import { useEffect, type ReactNode } from 'react'
+import { Fragment, useEffect, type ReactNode } from 'react'
 import { articleHref, type ArticleInfo, type SiteSection } from '../../text/reference/articles.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import type { Visit } from '../../routing/router.ts'
@@ -13,7 +13,7 @@ interface ArticleProps<T> {
   /** Pages one folder below an article, such as `apis/Fetch`. The list leaves them out. */
   readonly subpages?: readonly T[]
   /** The list beside an article, if that is not all articles under their titles. */
-  readonly listBeside?: (id: string) => readonly Pick<ArticleInfo, 'id' | 'title'>[]
+  readonly listBeside?: (id: string) => readonly Pick<ArticleInfo, 'id' | 'title' | 'group'>[]
   /** Renders a mark after an article's title in the lists, such as the tick of a solved exercise. */
   readonly renderMark?: (id: string) => ReactNode
   /** Renders what comes before an article's heading. */
@@ -44,15 +44,17 @@ export function Article<T extends ArticleInfo>(props: ArticleProps<T>) {
         {article ? children(article) : <p>This section has no page “{wanted}”. Choose one from its list.</p>}
       </main>
       <nav aria-label="Pages of this section">
-        {(listBeside?.(wanted) ?? articles).map(({ id, title }) => (
-          <a
-            key={id}
-            href={articleHref(section, id)}
-            aria-current={id === wanted ? 'page' : wanted.startsWith(`${id}/`) || undefined}
-          >
-            {title}
-            {renderMark?.(id)}
-          </a>
+        {(listBeside?.(wanted) ?? articles).map(({ id, title, group }, i, list) => (
+          <Fragment key={id}>
+            {group !== list[i - 1]?.group && <h2>{group}</h2>}
+            <a
+              href={articleHref(section, id)}
+              aria-current={id === wanted ? 'page' : wanted.startsWith(`${id}/`) || undefined}
+            >
+              {title}
+              {renderMark?.(id)}
+            </a>
+          </Fragment>
         ))}
       </nav>
     </div>
@@ -61,14 +63,26 @@ export function Article<T extends ArticleInfo>(props: ArticleProps<T>) {
 
 /** The content of a section's index page, which is the first of its articles. */
 export function ArticleIndex({ section, articles, renderMark }: Omit<ArticleProps<ArticleInfo>, 'visit' | 'children'>) {
+  const cards = articles
+    .slice(1)
+    .map(({ id, title, about }) => ({ href: articleHref(section, id), title, about, mark: renderMark?.(id) }))
+  return <Cards cards={cards} />
+}
+
+interface Card extends Pick<ArticleInfo, 'title' | 'about'> {
+  readonly href: string
+  readonly mark?: ReactNode
+}
+
+export function Cards({ cards }: { readonly cards: readonly Card[] }) {
   return (
     <ul className="cards">
-      {articles.slice(1).map(({ id, title, about }) => (
-        <li key={id}>
-          <a href={articleHref(section, id)}>
+      {cards.map(({ href, title, about, mark }) => (
+        <li key={href}>
+          <a href={href}>
             <b>
               {title}
-              {renderMark?.(id)}
+              {mark}
             </b>{' '}
             <span>{about}</span>
           </a>

@@ -96,7 +96,8 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
       </div>
       {!isPasted && count > counted && (
         <p className="records-note">
-          The table also lists {formatNumber(count - counted)} from control batches or truncated batches, which are not counted.
+          The table also lists {formatNumber(count - counted)} from control batches or truncated batches, which are not
+          counted.
         </p>
       )}
       {!isPasted &&

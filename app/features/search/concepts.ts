@@ -84,7 +84,8 @@ export const CONCEPTS: readonly Concept[] = [
   {
     name: 'Unsigned varint',
     terms: 'uvarint leb128 variable length',
-    about: 'A number that takes fewer bytes when it is small. Each byte holds seven bits, and its top bit says whether another byte follows.',
+    about:
+      'A number that takes fewer bytes when it is small. Each byte holds seven bits, and its top bit says whether another byte follows.',
     ...PRODUCE,
     path: `${PARTITION}.Records.length`,
   },

@@ -40,6 +40,7 @@ export const SEARCHED_PAGES: readonly (readonly [name: string, href: string, abo
   ['Compare', COMPARE_HREF, 'A diff of two frames, versions or clients.'],
   ['Kafka releases', RELEASES_HREF, 'The API versions of each release, for an upgrade.'],
   ['Manual', 'manual/', 'Installation, help and docs.'],
+  ['First steps', 'manual/first-steps/', 'Get started with five short tasks on the site.'],
   ['CLI', 'manual/cli/', 'Decode, encode and summarise on the command line.'],
   ['Library', 'manual/library/', 'The codec for JavaScript and TypeScript.'],
   ['Tap', 'manual/tap/', 'A proxy that shows live traffic.'],

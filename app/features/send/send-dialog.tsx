@@ -64,7 +64,8 @@ export function SendDialog({ onClose }: { readonly onClose: () => void }) {
         </p>
         <CopiedLine what="The command" text="wirescope serve --broker localhost:9092 --open" />
         <p>
-          To send this request, copy it as hex and paste it into the page that the CLI opens. If the CLI is already running, open the URL that it printed.
+          To send this request, copy it as hex and paste it into the page that the CLI opens. If the CLI is already
+          running, open the URL that it printed.
         </p>
         <p>
           Only read-only requests are sent unless you add <code>--allow-writes</code>. The manual covers{' '}

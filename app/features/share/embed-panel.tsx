@@ -72,7 +72,11 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: SharedF
   return (
     <>
       <p className="share-what">
-        {caption} is shown without the site around it, in the reader’s theme.{describeSchemas(schemas)}{' '} <a href={href} target="_blank" rel="noopener"> Preview in a new tab </a>
+        {caption} is shown without the site around it, in the reader’s theme.{describeSchemas(schemas)}{' '}
+        <a href={href} target="_blank" rel="noopener">
+          {' '}
+          Preview in a new tab{' '}
+        </a>
       </p>
       <CopyField label="Code" frames={[subject]} showSecrets={showSecrets} text={iframeCode(href, caption, size)} />
       <ServerNote />

@@ -111,7 +111,12 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
               `${shown[0]!.title} is ready. Add the other frame.`
             ) : (
               <>
-                Paste two requests or responses to compare them field by field. Open one or two captures to compare their clients.{' '} <Button variant="line" onClick={showSample}> Try Fetch v11 against v13 </Button>
+                Paste two requests or responses to compare them field by field. Open one or two captures to compare
+                their clients.{' '}
+                <Button variant="line" onClick={showSample}>
+                  {' '}
+                  Try Fetch v11 against v13{' '}
+                </Button>
               </>
             )}
           </p>

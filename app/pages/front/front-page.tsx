@@ -58,7 +58,8 @@ function FirstRequest() {
       {row >= 0 && <FigureInspector layout={layout} row={row} effects={effects} />}
       <figcaption>
         <span>
-          A client’s first request: {API} v{SPEC.version}, {plural(layout.bytes.length, 'byte')}.{' '} <b>Change the client id, and watch its length and the size change.</b>
+          A client’s first request: {API} v{SPEC.version}, {plural(layout.bytes.length, 'byte')}.{' '}
+          <b>Change the client id, and watch its length and the size change.</b>
         </span>
         <button type="button" className="figure-reset" aria-disabled={!isEdited} onClick={reset}>
           Reset
@@ -118,7 +119,10 @@ export default function FrontPage() {
     <main id="main" className="front" tabIndex={-1}>
       <h1 tabIndex={-1}>Every byte Kafka sends, and why it is there</h1>
       <p className="front-lead">
-        Choose any of {apis.length} APIs at any of {versions} versions, change a field and watch the bytes change. It all happens in this page; nothing is sent anywhere. Wirescope covers{' '} <a href={RELEASES_HREF}>Kafka {listReleases().at(-1)!.release} and earlier</a>, and is also a{' '} <a href="manual/cli/">CLI</a> and a <a href="manual/library/">JavaScript library</a>.
+        Choose any of {apis.length} APIs at any of {versions} versions, change a field and watch the bytes change. It
+        all happens in this page; nothing is sent anywhere. Wirescope covers{' '}
+        <a href={RELEASES_HREF}>Kafka {listReleases().at(-1)!.release} and earlier</a>, and is also a{' '}
+        <a href="manual/cli/">CLI</a> and a <a href="manual/library/">JavaScript library</a>.
       </p>
       <FirstRequest />
       <Section
@@ -164,7 +168,8 @@ export default function FrontPage() {
           <ProjectLinks />
         </p>
         <small>
-          Wirescope is an independent project. Apache Kafka is a trademark of the Apache Software Foundation. The fields and versions of messages come from Kafka’s own schemas.
+          Wirescope is an independent project. Apache Kafka is a trademark of the Apache Software Foundation. The fields
+          and versions of messages come from Kafka’s own schemas.
         </small>
       </footer>
     </main>

@@ -59,7 +59,8 @@ export function Headers({ descriptions }: { readonly descriptions: Descriptions 
   return (
     <>
       <p>
-        The header follows the four-byte size. The header’s own version is not sent, because the API and its version determine it.{' '} <a href={lessonHref('headers')}>See a header byte by byte</a>.
+        The header follows the four-byte size. The header’s own version is not sent, because the API and its version
+        determine it. <a href={lessonHref('headers')}>See a header byte by byte</a>.
       </p>
       {SIDES.map((side) => {
         const { message, title, rule } = HEADERS[side]
@@ -70,7 +71,12 @@ export function Headers({ descriptions }: { readonly descriptions: Descriptions 
           formatVersions(versions),
           linkKips(descriptions.field(message, [name])),
         ])
-        const tags = ['tagged_fields', linkType('TAG_BUFFER'), formatVersions(flexibleVersions), 'There are usually no tagged fields, so this is the single byte 00.']
+        const tags = [
+          'tagged_fields',
+          linkType('TAG_BUFFER'),
+          formatVersions(flexibleVersions),
+          'There are usually no tagged fields, so this is the single byte 00.',
+        ]
         return (
           <ReferenceEntry key={side} page="headers" id={side} title={title}>
             <p>
@@ -97,7 +103,10 @@ export function Headers({ descriptions }: { readonly descriptions: Descriptions 
 
 const ATTRIBUTES = [
   ['0–2', 'These bits name the compression: 0 is none, 1 is gzip, 2 is snappy, 3 is lz4, and 4 is zstd.'],
-  ['3', '0 means that the producer set the timestamps (CreateTime), and 1 that the broker did (LogAppendTime, KIP-32).'],
+  [
+    '3',
+    '0 means that the producer set the timestamps (CreateTime), and 1 that the broker did (LogAppendTime, KIP-32).',
+  ],
   ['4', 'The batch is part of a transaction.'],
   ['5', 'This is a control batch. It holds Kafka’s own record, such as a commit or abort marker.'],
   ['6', 'baseTimestamp is the delete horizon: the time after which compaction may remove tombstones (KIP-534).'],
@@ -152,7 +161,10 @@ export function RecordBatch({ descriptions }: { readonly descriptions: Descripti
         <Table columns={['Bits', 'Meaning']} rows={ATTRIBUTES.map(([bits, meaning]) => [bits, linkKips(meaning)])} />
       </ReferenceEntry>
       <ReferenceEntry page="record-batch" id="record" title="Record">
-        <p>A record’s fields vary in size, so the byte positions apply only to this example. The record’s headers come last.</p>
+        <p>
+          A record’s fields vary in size, so the byte positions apply only to this example. The record’s headers come
+          last.
+        </p>
         {tableOf(layout.row(RECORD_PATH))}
       </ReferenceEntry>
       <ReferenceEntry page="record-batch" id="record-header" title="Record header">

@@ -7,6 +7,8 @@ export interface ArticleInfo {
   readonly id: string
   readonly title: string
   readonly about: string
+  /** The heading above it in the list of its section. */
+  readonly group?: string
 }
 
 export const articleHref = (section: SiteSection, id: string): string =>
@@ -26,7 +28,8 @@ export const REFERENCE = [
   {
     id: 'types',
     title: 'Wire types',
-    about: 'How each type is written as bytes, with calculators. The types have the same names as in Kafka’s protocol guide.',
+    about:
+      'How each type is written as bytes, with calculators. The types have the same names as in Kafka’s protocol guide.',
   },
   {
     id: 'headers',

@@ -104,13 +104,15 @@ const TOPIC = {
   'compression.gzip.level': 'The level at which the broker recompresses, if the topic’s compression.type is gzip.',
   'compression.lz4.level': 'The level at which the broker recompresses, if the topic’s compression.type is lz4.',
   'compression.zstd.level': 'The level at which the broker recompresses, if the topic’s compression.type is zstd.',
-  'delete.retention.ms': 'How long compaction keeps tombstones, the records that delete a key. It also applies to the marker of a transaction that has no records left.',
+  'delete.retention.ms':
+    'How long compaction keeps tombstones, the records that delete a key. It also applies to the marker of a transaction that has no records left.',
   'errors.deadletterqueue.group.enable':
     'Whether share groups may write undeliverable records to this topic (KIP-1191).',
   'file.delete.delay.ms': 'How long the files of a deleted segment stay on disk.',
   'flush.messages':
     'Forces the log to disk after this many records. By default, Kafka leaves that to the operating system and relies on replicas.',
-  'flush.ms': 'Forces the log to disk if it was last flushed at least this long ago. This works only if the broker also sets log.flush.scheduler.interval.ms, because by default the broker never checks.',
+  'flush.ms':
+    'Forces the log to disk if it was last flushed at least this long ago. This works only if the broker also sets log.flush.scheduler.interval.ms, because by default the broker never checks.',
   'follower.replication.throttled.replicas':
     'The replicas whose fetching is throttled, as pairs of partition:broker, or * for all.',
   'index.interval.bytes': 'How much is appended to a segment between two entries of its offset index.',
@@ -125,8 +127,10 @@ const TOPIC = {
     'The longest time that a record stays ineligible for compaction. It can start a new segment before segment.ms.',
   'max.decompressed.message.bytes': 'The largest record that the broker accepts when it decompresses a batch.',
   'max.message.bytes': 'The largest record batch that the topic accepts, after compression.',
-  'message.timestamp.after.max.ms': 'How far a record’s timestamp may be ahead of the broker’s clock, if the topic uses CreateTime.',
-  'message.timestamp.before.max.ms': 'How far a record’s timestamp may be behind the broker’s clock, if the topic uses CreateTime.',
+  'message.timestamp.after.max.ms':
+    'How far a record’s timestamp may be ahead of the broker’s clock, if the topic uses CreateTime.',
+  'message.timestamp.before.max.ms':
+    'How far a record’s timestamp may be behind the broker’s clock, if the topic uses CreateTime.',
   'message.timestamp.type':
     'With CreateTime, records keep the producer’s timestamp. With LogAppendTime, the leader sets it.',
   'min.cleanable.dirty.ratio': 'A log is compacted once this share of it has not been compacted yet.',
@@ -168,7 +172,8 @@ const BROKER = {
   'auto.leader.rebalance.enable': 'Whether the controller moves leadership back to each partition’s first replica.',
   'broker.heartbeat.interval.ms': 'The time between a broker’s BrokerHeartbeat requests.',
   'broker.rack': 'The broker’s rack, which Metadata reports and replica placement considers.',
-  'broker.session.timeout.ms': 'If a broker sends no heartbeat for this long, the controller takes its leaderships away and hides it from clients.',
+  'broker.session.timeout.ms':
+    'If a broker sends no heartbeat for this long, the controller takes its leaderships away and hides it from clients.',
   'connections.max.reauth.ms': 'The longest SASL session. A client must authenticate again before it ends (KIP-368).',
   'controlled.shutdown.enable': 'Whether a broker hands the partitions that it leads to other brokers before it stops.',
   'controller.quorum.auto.join.enable': 'Whether a controller adds itself to the voters with AddRaftVoter.',
@@ -216,7 +221,8 @@ const BROKER = {
   'max.connections.per.ip': 'The broker closes new connections from an address that already has this many.',
   'max.incremental.fetch.session.cache.slots':
     'The most fetch sessions that a broker holds, for consumers and followers together (KIP-227).',
-  'message.max.bytes': 'The default of a topic’s max.message.bytes. In librdkafka, a setting of this name limits the size of a request.',
+  'message.max.bytes':
+    'The default of a topic’s max.message.bytes. In librdkafka, a setting of this name limits the size of a request.',
   'node.id': 'The id of a broker or controller, unique in the cluster.',
   'num.partitions': 'The number of partitions of a new topic that does not specify one.',
   'offset.metadata.max.bytes': 'The longest metadata that OffsetCommit accepts with an offset.',
@@ -228,9 +234,11 @@ const BROKER = {
   'process.roles': 'Whether a KRaft node is a broker, a controller or both.',
   'producer.id.expiration.ms': 'How long a leader remembers the sequence numbers of an idle producer.',
   'replica.fetch.wait.max.ms': 'The value that followers send as MaxWaitMs in their Fetch requests.',
-  'replica.lag.time.max.ms': 'A follower no longer counts as in sync if it has not caught up with the leader for this long.',
+  'replica.lag.time.max.ms':
+    'A follower no longer counts as in sync if it has not caught up with the leader for this long.',
   'sasl.enabled.mechanisms': 'The mechanisms that SaslHandshake accepts and lists. Each listener can have its own.',
-  'socket.request.max.bytes': 'The largest request that the broker accepts. If a request declares a larger size, the broker closes the connection.',
+  'socket.request.max.bytes':
+    'The largest request that the broker accepts. If a request declares a larger size, the broker closes the connection.',
   'ssl.client.auth': 'Whether a TLS listener requests or requires a certificate from the client.',
   'telemetry.max.bytes': 'The largest metrics that PushTelemetry accepts.',
   'transaction.max.timeout.ms': 'The largest transaction timeout that InitProducerId accepts.',

@@ -5,14 +5,17 @@ const FLEXIBLE = 'Lengths become compact, and tagged fields can be added without
 const THROTTLE_TIME = 'The response says how long the client was throttled for exceeding a quota (KIP-124).'
 const THROTTLE_AFTER =
   'A throttled client must wait for ThrottleTimeMs itself: the broker responds first, instead of delaying the response (KIP-219).'
-const FENCED = 'A producer that was replaced by a newer one gets PRODUCER_FENCED instead of INVALID_PRODUCER_EPOCH (KIP-588).'
+const FENCED =
+  'A producer that was replaced by a newer one gets PRODUCER_FENCED instead of INVALID_PRODUCER_EPOCH (KIP-588).'
 const ABORTABLE = 'The client declares that it understands TRANSACTION_ABORTABLE (KIP-890).'
-const STATIC_MEMBER = 'A member can send its group.instance.id, so that the coordinator can lock out an older member with the same ID (KIP-345).'
+const STATIC_MEMBER =
+  'A member can send its group.instance.id, so that the coordinator can lock out an older member with the same ID (KIP-345).'
 const MUTATION_QUOTA =
   'A client that exceeds its quota of partition changes gets THROTTLING_QUOTA_EXCEEDED, instead of only being delayed (KIP-599).'
 const PREFIXED_ACLS = `An ACL can cover all names with a prefix (KIP-290). ${THROTTLE_AFTER}`
 const USER_ACLS = 'An ACL can have the resource type USER, for creating and describing another user’s tokens (KIP-373).'
-const BROKER_EPOCH = 'The request has the broker’s epoch, so the broker can ignore requests from before its restart (KIP-380).'
+const BROKER_EPOCH =
+  'The request has the broker’s epoch, so the broker can ignore requests from before its restart (KIP-380).'
 const FROM_KRAFT = 'A KRaft controller can send this request during a migration from ZooKeeper (KIP-866).'
 const OFFSETS_BY_ID = 'Topics are named by ID, so offsets cannot be confused with those of a deleted topic of that name'
 const SHARE_STABLE = 'The first stable version. Version 0 was the early access of Kafka 4.0 (KIP-932).'
@@ -309,7 +312,9 @@ const NOTES: Readonly<Record<string, Readonly<Record<number, string>>>> = {
     1: 'The coordinator can evaluate a subscription by pattern (KIP-848), and the consumer must generate its own member ID (KIP-1082).',
   },
   ConsumerGroupDescribe: { 1: 'The response says which members still use the classic protocol (KIP-1099).' },
-  ListConfigResources: { 1: 'The response lists any type of resource, not only subscriptions to client metrics (KIP-1142).' },
+  ListConfigResources: {
+    1: 'The response lists any type of resource, not only subscriptions to client metrics (KIP-1142).',
+  },
   ShareGroupHeartbeat: { 1: SHARE_STABLE },
   ShareGroupDescribe: { 1: SHARE_STABLE },
   ShareFetch: {

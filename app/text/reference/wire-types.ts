@@ -86,9 +86,13 @@ export const WIRE_TYPES: readonly WireType[] = [
   ...withLength('RECORDS', 'INT32', 'N bytes of record batches, back to back'),
   {
     name: 'STRUCT',
-    about: 'A struct’s fields are written in the order of the schema, without names, length or padding. In flexible versions a TAG_BUFFER follows.',
+    about:
+      'A struct’s fields are written in the order of the schema, without names, length or padding. In flexible versions a TAG_BUFFER follows.',
   },
-  { name: 'NULLABLE_STRUCT', about: 'A null struct is the single byte ff. Otherwise the byte 01 comes first, and the STRUCT follows (KIP-893).' },
+  {
+    name: 'NULLABLE_STRUCT',
+    about: 'A null struct is the single byte ff. Otherwise the byte 01 comes first, and the STRUCT follows (KIP-893).',
+  },
   {
     name: 'TAG_BUFFER',
     type: 'tags',

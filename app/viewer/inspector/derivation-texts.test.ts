@@ -29,14 +29,14 @@ const steps = (path: string): string[] =>
 describe('the derivation of a value', () => {
   test('takes a compact string apart', () => {
     expect(steps('body.TopicData[0].Name')).toEqual([
-      'Varint: 00000111 = 7; a top bit of 0 ends it.',
+      'Varint: 00000111 = 7; a top bit of 0 ends the number.',
       'Stored as N+1: 7 − 1 = 6 bytes.',
       'UTF-8: one byte per character.',
     ])
   })
   test('says why a null is null', () => {
     expect(steps('body.TransactionalId')).toEqual([
-      'Varint: 00000000 = 0; a top bit of 0 ends it.',
+      'Varint: 00000000 = 0; a top bit of 0 ends the number.',
       'Stored as N+1: 0 means null.',
     ])
   })

@@ -12,9 +12,11 @@ import { schemaLocation } from '../../text/schema-location.ts'
 /** Which record formats have a row that is not a field of a schema; undefined for rows outside of records. */
 export function recordFormat({ words, role }: NodeShape): string | undefined {
   if (words === undefined || role === 'opaque' || role === 'root') return undefined
-  if (words === 'message.timestamp') return 'This field exists only in message format v1, since Kafka 0.10 (KIP-32).'
-  if (words.startsWith('message.')) return 'This belongs to the message formats v0 and v1, used before Kafka 0.11.'
-  if (/^(batch|record)(\.|$)|^header\.(?!re)/.test(words)) return 'This belongs to record batches (magic 2), used since Kafka 0.11 (KIP-98).'
+  if (words === 'message.timestamp') return 'Message format v1 added this field in Kafka 0.10 (KIP-32).'
+  if (words.startsWith('message.'))
+    return 'Message formats v0 and v1 have this field. They were used before Kafka 0.11.'
+  if (/^(batch|record)(\.|$)|^header\.(?!re)/.test(words))
+    return 'Record batches (magic 2) have this field. They came with Kafka 0.11 (KIP-98).'
   return undefined
 }
 

@@ -24,7 +24,7 @@ describe('the compact tree', () => {
     expect(row('request', `${BATCH}.records[1]`).textContent).toContain('key "order-1002"')
     expect(row('request', `${BATCH}.records[0].headerCount`).textContent).toContain('"source" = "web"')
     expect(row('request', RECORDS).textContent).toContain('3 records')
-    await waitFor(() => expect(row('request', 'body.Acks').textContent).toContain('Replicas that must acknowledge'))
+    await waitFor(() => expect(row('request', 'body.Acks').textContent).toContain('0 gets no response'))
     expect(tree('request').closest('.object-tree')?.getAttribute('data-wrap')).toBe('true')
   })
 

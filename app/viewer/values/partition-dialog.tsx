@@ -93,7 +93,8 @@ export function PartitionDialog({ topics, layout, row, onClose }: PartitionDialo
         </table>
         {isReal && actual !== undefined && results.every(({ partition }) => partition !== actual) && (
           <p>
-            No client’s default gives this partition. The producer probably chose the partition itself or used a custom partitioner, or the topic had another partition count at the time.
+            No client’s default gives this partition. The producer probably chose the partition itself or used a custom
+            partitioner, or the topic had another partition count at the time.
           </p>
         )}
       </div>

@@ -23,7 +23,7 @@ it('offers to decode unrecognised bytes as a key or value', async () => {
 
 it('does not call a damaged value well-formed', async () => {
   await renderApp('?paste#hex=00000000150c706965722d37efbfbd21')
-  await expectVerdict('Bytes were lost as text')
+  await expectVerdict('A conversion to text destroyed bytes')
   expect(screen.queryByRole('button', { name: /schema$/ })).toBeNull()
 })
 

@@ -47,7 +47,10 @@ export function ValueNotes() {
   // Adding a schema makes the page decode them again.
   if (isUnrecognised)
     return (
-      <SchemaDrop title="If these bytes are a record's key or value, add their schema." onAdd={() => showSchemaDialog([])}>
+      <SchemaDrop
+        title="If these bytes are a record's key or value, add their schema."
+        onAdd={() => showSchemaDialog([])}
+      >
         <Button variant="line" onClick={() => document.replace({ spec: { format: 'reading:record-value' } })}>
           Decode as key or value
         </Button>

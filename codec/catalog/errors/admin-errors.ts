@@ -28,7 +28,8 @@ export const ADMIN_ERRORS: ErrorTable = {
       },
       {
         title: 'No broker can take a partition',
-        detail: 'Every broker is either not yet active, as just after the cluster’s start, or has only log directories that take no new partitions.',
+        detail:
+          'Every broker is either not yet active, as just after the cluster’s start, or has only log directories that take no new partitions.',
         settings: ['cordoned.log.dirs'],
       },
     ],
@@ -168,7 +169,10 @@ export const ADMIN_ERRORS: ErrorTable = {
     api: 'ElectLeaders',
     routine: 'routine',
     causes: [
-      { title: 'The preferred replica already leads', detail: 'An unclean election gets this error if the partition has any leader.' },
+      {
+        title: 'The preferred replica already leads',
+        detail: 'An unclean election gets this error if the partition has any leader.',
+      },
     ],
   },
   PREFERRED_LEADER_NOT_AVAILABLE: {
@@ -206,7 +210,12 @@ export const ADMIN_ERRORS: ErrorTable = {
   },
   RESOURCE_NOT_FOUND: {
     api: 'DescribeUserScramCredentials',
-    causes: [{ title: 'The user has no SCRAM credential', detail: 'A deletion also gets this error if the user has no credential for the named mechanism.' }],
+    causes: [
+      {
+        title: 'The user has no SCRAM credential',
+        detail: 'A deletion also gets this error if the user has no credential for the named mechanism.',
+      },
+    ],
   },
   DUPLICATE_RESOURCE: {
     api: 'AlterUserScramCredentials',
@@ -251,7 +260,10 @@ export const ADMIN_ERRORS: ErrorTable = {
   DELEGATION_TOKEN_EXPIRED: {
     api: 'RenewDelegationToken',
     causes: [
-      { title: 'The token was not renewed in time, or has reached its maximum lifetime', detail: 'Create a new token.' },
+      {
+        title: 'The token was not renewed in time, or has reached its maximum lifetime',
+        detail: 'Create a new token.',
+      },
     ],
   },
   INVALID_PRINCIPAL_TYPE: { api: 'CreateDelegationToken', causes: [{ title: 'A renewer is not of the type User' }] },

@@ -16,7 +16,8 @@ export const CONNECTION_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The broker hit an exception that has no error code',
-        detail: 'The exception comes from a bug, or from a plug-in such as an authorizer. The broker’s log has the stack trace.',
+        detail:
+          'The exception comes from a bug, or from a plug-in such as an authorizer. The broker’s log has the stack trace.',
       },
       {
         title: 'A batch cannot be decompressed',

@@ -63,7 +63,8 @@ export const GROUP_ERRORS: ErrorTable = {
       },
       {
         title: 'A static member missed a rebalance',
-        detail: 'A member with a group.instance.id stays in the group while the others move on. A dynamic member that misses a rebalance is removed, and gets UNKNOWN_MEMBER_ID instead.',
+        detail:
+          'A member with a group.instance.id stays in the group while the others move on. A dynamic member that misses a rebalance is removed, and gets UNKNOWN_MEMBER_ID instead.',
         settings: ['max.poll.interval.ms', 'max.poll.records'],
       },
     ],
@@ -299,7 +300,8 @@ export const GROUP_ERRORS: ErrorTable = {
   },
   INVALID_COMMIT_OFFSET_SIZE: {
     api: 'OffsetCommit',
-    onlyOlder: 'Only the group coordinator before Kafka 4.0 returns this error. The current one returns UNKNOWN_SERVER_ERROR.',
+    onlyOlder:
+      'Only the group coordinator before Kafka 4.0 returns this error. The current one returns UNKNOWN_SERVER_ERROR.',
     causes: [
       {
         title: 'One commit has very many partitions, or much metadata',

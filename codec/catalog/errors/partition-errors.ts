@@ -15,7 +15,8 @@ export const PARTITION_ERRORS: ErrorTable = {
       },
       {
         title: 'The topic was created a moment ago',
-        detail: 'Brokers learn of a new topic one by one. The request that triggers automatic creation gets this error too.',
+        detail:
+          'Brokers learn of a new topic one by one. The request that triggers automatic creation gets this error too.',
       },
       {
         title: 'The partition number is too high',

@@ -126,7 +126,8 @@ export const PRODUCER_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The timestamp is not in milliseconds, or the producer’s clock is ahead',
-        detail: 'A timestamp in microseconds or nanoseconds lies far in the future. Kafka 4.0 introduced the default limit.',
+        detail:
+          'A timestamp in microseconds or nanoseconds lies far in the future. Kafka 4.0 introduced the default limit.',
         settings: ['message.timestamp.after.max.ms'],
       },
       {
@@ -236,12 +237,14 @@ export const PRODUCER_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'Another producer started with the same transactional ID',
-        detail: 'That is intended if the new producer replaces the old one. Producers that run side by side each need their own transactional ID.',
+        detail:
+          'That is intended if the new producer replaces the old one. Producers that run side by side each need their own transactional ID.',
         settings: ['transactional.id'],
       },
       {
         title: 'The transaction was open for too long',
-        detail: 'The coordinator aborted the transaction and raised the epoch, which can look the same as a newer producer.',
+        detail:
+          'The coordinator aborted the transaction and raised the epoch, which can look the same as a newer producer.',
         settings: ['transaction.timeout.ms'],
       },
     ],
@@ -251,7 +254,8 @@ export const PRODUCER_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'The transaction has already ended',
-        detail: 'The transaction may have timed out, or the request asks for the opposite of the result that was decided.',
+        detail:
+          'The transaction may have timed out, or the request asks for the opposite of the result that was decided.',
         settings: ['transaction.timeout.ms'],
       },
       {

@@ -60,7 +60,8 @@ export const SHARE_STREAMS_ERRORS: ErrorTable = {
     causes: [
       {
         title: 'Reserved for topology updates',
-        detail: 'Kafka 4.4 does not return this error. A member that joins with a changed topology gets INVALID_REQUEST.',
+        detail:
+          'Kafka 4.4 does not return this error. A member that joins with a changed topology gets INVALID_REQUEST.',
       },
     ],
   },

@@ -85,7 +85,8 @@ function MissingFile() {
 
 const SHARED_VIEW =
   'The link opens this tab with its filter. It does not contain the file, so the recipient is asked for the file unless it is a sample.'
-const SHARED_PASTE = 'The link opens this tab with its filter. If the text is not in the link, the recipient is asked for it.'
+const SHARED_PASTE =
+  'The link opens this tab with its filter. If the text is not in the link, the recipient is asked for it.'
 
 /** Windows that show either the list or the exchange. */
 const ONE_PART = '(max-width: 1023px)'

@@ -61,7 +61,9 @@ export function TopicNamesDialog({ unnamed, onClose }: TopicNamesDialogProps) {
             />
           </label>
         ))}
-        {ids.length > MAX_FIELDS && <p>The list leaves out {ids.length - MAX_FIELDS} more. Paste the command’s output to name those too.</p>}
+        {ids.length > MAX_FIELDS && (
+          <p>The list leaves out {ids.length - MAX_FIELDS} more. Paste the command’s output to name those too.</p>
+        )}
         <footer>
           <span role="status">
             {hasInvalid ? 'A topic name has only letters, digits, dots, underscores and hyphens.' : notice}

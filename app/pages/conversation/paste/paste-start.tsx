@@ -25,7 +25,9 @@ export function Introduction() {
   return (
     <header>
       <h1 tabIndex={-1}>Decode Kafka bytes</h1>
-      <p className="paste-lead">See which field each byte belongs to. If a request or response is broken, Wirescope shows the cause and a fix.</p>
+      <p className="paste-lead">
+        See which field each byte belongs to. If a request or response is broken, Wirescope shows the cause and a fix.
+      </p>
     </header>
   )
 }

@@ -84,7 +84,7 @@ it('follows a subject, within the filter', async () => {
   await waitFor(() => expect(steps().filter((step) => /orders-[02]|JoinGroup/.test(step))).toEqual([]))
   expect(search().get('follow')).toBe('partition:orders-1')
   fireEvent.change(screen.getByRole('searchbox', { name: 'Filter exchanges' }), { target: { value: 'JoinGroup' } })
-  await screen.findByText('No exchange in the list concerns what you follow.')
+  await screen.findByText('No exchange in the list concerns the subject that you chose under Follow.')
   await user.click(screen.getByRole('button', { name: 'Show all' }))
   await waitFor(() => expect(steps()[0]).toContain('MEMBER_ID_REQUIRED'))
 })

@@ -28,7 +28,8 @@ function StepPanel({ step, onOpenFrame }: StepPanelProps) {
     return (
       <aside className="step-panel is-empty" aria-label="Selected step">
         <p className="step-part">
-          Select a step, or press <kbd>J</kbd>, to see its bytes and the state that it leads to. Use Follow to show only what concerns one group, transaction, partition or finding.
+          Select a step, or press <kbd>J</kbd>, to see its bytes and the state that it leads to. Use Follow to show only
+          what concerns one group, transaction, partition or finding.
         </p>
       </aside>
     )

@@ -133,7 +133,9 @@ function Errors({ api }: { readonly api: ApiInfo }) {
           />
         </div>
       )}
-      {others.length > 0 && <p className="reference-links">These errors are also known to occur: {others.map(linkError)}</p>}
+      {others.length > 0 && (
+        <p className="reference-links">These errors are also known to occur: {others.map(linkError)}</p>
+      )}
     </>
   )
 }

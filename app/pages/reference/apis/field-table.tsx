@@ -77,7 +77,8 @@ export function FieldTable({ api, side, descriptions }: FieldTableProps) {
   return (
     <>
       <p className="reference-note api-fields-legend">
-        Each column is a version. ● means that the field is sent, C that it has a compact length, and T that it is a tagged field.
+        Each column is a version. ● means that the field is sent, C that it has a compact length, and T that it is a
+        tagged field.
       </p>
       <table className="api-fields" aria-label={`${schema.name} by version`}>
         <thead>

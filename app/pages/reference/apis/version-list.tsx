@@ -23,7 +23,10 @@ export function VersionList({ api }: { readonly api: ApiInfo }) {
   return (
     <>
       <p>
-        Each grammar lists a frame’s fields in the order in which they are sent, with their <a href="reference/types/">wire types</a>. Indented lines are the fields of a struct, or those that a <a href="reference/types/#TAG_BUFFER">tag buffer</a> may hold. See also <a href={RELEASES_HREF}>all APIs by release</a>.
+        Each grammar lists a frame’s fields in the order in which they are sent, with their{' '}
+        <a href="reference/types/">wire types</a>. Indented lines are the fields of a struct, or those that a{' '}
+        <a href="reference/types/#TAG_BUFFER">tag buffer</a> may hold. See also{' '}
+        <a href={RELEASES_HREF}>all APIs by release</a>.
       </p>
       <div className="api-versions">
         {groupVersions(api)
