@@ -18,7 +18,7 @@ it.each([
   ['no-replicas.jsonl.gz', ['error offsets-skipped'], /retention\.ms/],
   ['storm-after-deletion.jsonl.gz', ['warning request-storm', 'info topic-deleted'], /^Commit once/],
   ['unknown-once.jsonl.gz', ['info error-response'], /^$/],
-  ['crash-two-topics.jsonl.gz', ['info read-again'], /whether it crashes/],
+  ['crash-two-topics.jsonl.gz', ['info read-again'], /whether the consumer crashes/],
   ['wrong-after-3-mb.pcapng.gz', ['warning response-mismatch'], /Correct the broker/],
   ['idle-partition.pcap.gz', ['error offsets-skipped'], /In future, set auto\.offset\.reset to earliest\.$/],
   ['describe-group.pcap.gz', [], /^$/],

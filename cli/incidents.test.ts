@@ -199,7 +199,7 @@ it.each([
   ['range-idle', 'consumer-lag', /arrive\. Process records faster\.$/],
   ['range-idle', 'no-partitions', /^sorter-3, sorter-2 .* read\. The range assignor divides each topic separately/],
   ['shared-group', 'wrong-assignment', /Set a new group's offsets first/],
-  ['member-crash-loop-kip848', 'rebalance-loop', /Find out why it restarts\.$/],
+  ['member-crash-loop-kip848', 'rebalance-loop', /Find out why the member restarts\.$/],
 ])('in %s, %s has only advice that is safe there', async (name, code, pattern) => {
   expect((await messagesOf(name, code))[0]).toMatch(pattern)
 })

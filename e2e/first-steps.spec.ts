@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import { expect, test, type Page } from '@playwright/test'
 import { choose, hex, row } from './support/editor.ts'
-import { box, causes, fixButton, items, pressPaste, verdict } from './support/paste.ts'
+import { box, causes, fixButton, pressPaste, verdict } from './support/paste.ts'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 
@@ -38,8 +38,8 @@ test('a request is decoded with its response', async ({ page }) => {
   const steps = await begin(page, 'Decode a request with its response')
   await box(page).click()
   await pressPaste(page, steps.match(/^0000.*$/gm)!.join('\n'))
-  await expect(items(page)).toHaveText([/Heartbeat.*request/, /Heartbeat.*response/])
-  await items(page).last().click()
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Heartbeat v0 request and response')
+  await page.getByRole('tab', { name: 'Response' }).click()
   await expect(page.locator('[data-path="body.ErrorCode"]')).toContainText('REBALANCE_IN_PROGRESS')
 })
 

@@ -70,7 +70,7 @@ for (const api of someOf(pagesWith('api', /Try it/)))
     await tryIt(page, 'response')
   })
 
-test('“Change the client id, and watch its length and the size follow”', { tag: '@main' }, async ({ page }) => {
+test('“Change the client id, and watch its length and the size update”', { tag: '@main' }, async ({ page }) => {
   const field = page.locator('.first-request [data-path="header.clientId"]')
   for (const part of ['.field-name', '.field-bytes', '.field-box']) {
     await page.goto('')

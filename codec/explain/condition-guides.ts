@@ -13,7 +13,7 @@ type Cause = ErrorGuide['causes'][number]
 const SECURITY_MISMATCH: Cause = {
   title: 'The client and the listener disagree on TLS or SASL',
   senses: ['tls', 'sasl'],
-  detail: 'Then it happens right after each connect, and the broker’s log says what it got.',
+  detail: 'Then the failure comes right after each connect, and the broker’s log says what it got.',
   settings: ['security.protocol', 'sasl.mechanism'],
 }
 const ADVERTISED_ADDRESS: Cause = {
@@ -43,14 +43,15 @@ const GUIDES: Readonly<Record<PlainCondition, ConditionGuide>> = {
     causes: [
       {
         title: 'The connection was idle',
-        detail: 'A broker closes it after 10 minutes unless configured otherwise, and a load balancer often earlier.',
+        detail:
+          'A broker closes an idle connection after 10 minutes unless configured otherwise, and a load balancer often earlier.',
         settings: ['connections.max.idle.ms'],
       },
       SECURITY_MISMATCH,
       {
         title: 'The broker refused a request',
         detail:
-          'It does so for a version that it lacks, and for a request that is malformed or too large. Only its log says which.',
+          'A broker refuses a version that it lacks, and a request that is malformed or too large. Only its log says which.',
         settings: ['socket.request.max.bytes'],
       },
       { title: 'The broker stopped or restarted' },
@@ -82,12 +83,12 @@ const GUIDES: Readonly<Record<PlainCondition, ConditionGuide>> = {
       SECURITY_MISMATCH,
       {
         title: 'The client does not trust the broker’s certificate',
-        detail: 'It lacks the CA that signed it, or the certificate has expired.',
+        detail: 'The client lacks the CA that signed the certificate, or the certificate has expired.',
         settings: ['ssl.truststore.location', 'ssl.ca.location'],
       },
       {
         title: 'The certificate is for another host name',
-        detail: 'It must cover the bootstrap address and the address that the broker advertises.',
+        detail: 'The certificate must cover the bootstrap address and the address that the broker advertises.',
         settings: ['advertised.listeners', 'ssl.endpoint.identification.algorithm'],
       },
       {
@@ -105,7 +106,7 @@ const GUIDES: Readonly<Record<PlainCondition, ConditionGuide>> = {
       {
         title: 'The client is not configured for SASL',
         senses: ['sasl'],
-        detail: 'It can also be a tool or a health check that runs without the client’s settings.',
+        detail: 'The client can also be a tool or a health check that runs without the client’s settings.',
         settings: ['security.protocol', 'sasl.mechanism'],
       },
     ],
@@ -243,7 +244,7 @@ const GUIDES: Readonly<Record<PlainCondition, ConditionGuide>> = {
         title: 'The client skipped SASL',
         senses: ['sasl'],
         detail:
-          'Until it has authenticated, a SASL listener accepts only 512 KiB by default. The message then names 524288.',
+          'Until a client has authenticated, a SASL listener accepts only 512 KiB by default. The message then names 524288.',
         settings: ['security.protocol'],
       },
     ],
@@ -324,7 +325,10 @@ export function getConditionGuide(subject: Subject): ConditionGuide {
 /** The tag and the first byte of the length that begin a Kerberos token. */
 const GSSAPI_START = 0x6082
 
-const MALFORMED_REQUEST = { title: 'The request is malformed', detail: 'Paste its bytes to find the mistake.' }
+const MALFORMED_REQUEST = {
+  title: 'The request is malformed',
+  detail: 'Paste the request’s bytes to find the mistake.',
+}
 
 function describeUnreadable(named: string | undefined, version: string | undefined): Omit<ConditionGuide, 'routine'> {
   if (named === undefined)

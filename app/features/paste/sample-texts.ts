@@ -51,7 +51,7 @@ export const PASTE_SAMPLES: readonly PasteSample[] = [
   },
   {
     title: 'Avro records',
-    about: 'The records come with the schema that decodes them.',
+    about: 'Their schema is included.',
     text: `[{"topic":"tides","key":"cGllci03","value":"AAAAABUMcGllci03uCGAoNXt7mYCFnNwcmluZyB0aWRl","partition":0,"offset":40},
 {"topic":"tides","key":"bG9jay0y","value":"AAAAABUMbG9jay0yRcDJ3O3uZgA=","partition":0,"offset":41},
 {"topic":"tides","key":"d2Vpci0xMQ==","value":"AAAAABUOd2Vpci0xMZIOgPPj7e5mAgZyaXA=","partition":0,"offset":42}]`,

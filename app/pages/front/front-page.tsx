@@ -59,7 +59,7 @@ function FirstRequest() {
       <figcaption>
         <span>
           A client’s first request: {API} v{SPEC.version}, {plural(layout.bytes.length, 'byte')}.{' '}
-          <b>Change the client id, and watch its length and the size change.</b>
+          <b>Change the client id, and watch its length and the size update.</b>
         </span>
         <button type="button" className="figure-reset" aria-disabled={!isEdited} onClick={reset}>
           Reset
@@ -119,8 +119,8 @@ export default function FrontPage() {
     <main id="main" className="front" tabIndex={-1}>
       <h1 tabIndex={-1}>Every byte Kafka sends, and why it is there</h1>
       <p className="front-lead">
-        Choose any of {apis.length} APIs at any of {versions} versions, change a field and watch the bytes change. It
-        all happens in this page; nothing is sent anywhere. Wirescope covers{' '}
+        Choose any of {apis.length} APIs at any of {versions} versions, edit a field and watch the bytes change. It all
+        happens in this page; nothing is sent anywhere. Wirescope covers{' '}
         <a href={RELEASES_HREF}>Kafka {listReleases().at(-1)!.release} and earlier</a>, and is also a{' '}
         <a href="manual/cli/">CLI</a> and a <a href="manual/library/">JavaScript library</a>.
       </p>

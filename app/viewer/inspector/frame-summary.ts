@@ -6,11 +6,11 @@ export function describeEncoding(layout: Layout): string | undefined {
   const { schema, version, readAs, kind } = layout.subject
   if (schema && version !== undefined)
     return encodingRules(schema, readAs ?? version).flexible
-      ? 'This version is “flexible”. Strings and arrays store their length plus one in as few bytes as needed, and every struct ends with optional tagged fields.'
-      : 'This version uses the classic encoding. A string begins with a 2-byte length, an array begins with a 4-byte count, and there are no tagged fields.'
+      ? 'Flexible: a string or array begins with its length plus one, and every struct ends with optional tagged fields.'
+      : 'Not flexible: a string begins with a 2-byte length and an array with a 4-byte count. There are no tagged fields.'
   const role = kind === 'records' && layout.rowCount > 1 ? layout.shape(1).role : undefined
   if (role === 'batch')
-    return 'A batch’s header has big-endian numbers of fixed size. Its records use zigzag varints, which take fewer bytes for small numbers.'
+    return 'The batch header has big-endian numbers of fixed size. The records use zigzag varints, which vary in size.'
   return role === 'message'
     ? 'A message set has big-endian numbers, and an int32 length before each key and value.'
     : undefined

@@ -18,7 +18,7 @@ describe('the inspector', () => {
     expect(legend.slice(0, 6).map(textOf).join(', ')).toBe(
       'frame 4 B, rpc header 16 B, request body 31 B, RecordBatch 61 B, Record 138 B, tagged_fields 4 B',
     )
-    expect(text()).toContain('This version is “flexible”. Strings and arrays store their length plus one')
+    expect(text()).toContain('Flexible: a string or array begins with its length plus one')
     await user.click(within(inspector()).getByRole('button', { name: 'key' }))
     expect(selectionStore.getState().selected?.path).toBe(`${BATCH}.records[0].key`)
   })
@@ -26,7 +26,7 @@ describe('the inspector', () => {
   test.each([
     [`${BATCH}.records[0].key`, 'Record[0] / key 11 bytes at 0x0075', 'zigzag varint: 14 is 20, which stands for 10.'],
     ['header.clientId', 'client_id 8 bytes at 0x000c', 'The length comes first: 00 06 is 6, big-endian.'],
-    ['body.TransactionalId', 'Request / TransactionalId', 'stored as N+1: 00 means null.'],
+    ['body.TransactionalId', 'Request / TransactionalId', 'stored plus one, as a varint: 00 means null.'],
     ['body.TopicData.length', 'TopicData / length 1 byte at 0x001c', '2 − 1 = 1 element'],
     ['header._tags', 'tagged_fields 1 byte at 0x0014', 'No tagged field follows.'],
   ])('explains the bytes of %s, with More as its only button', async (path, extent, encoding) => {

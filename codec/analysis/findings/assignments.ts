@@ -109,7 +109,7 @@ function describeMisassignment(
     isNewer && leader
       ? adviseFor(
           leader,
-          `If they are new, the group's leader notices them only after {metadataAge}. Members that start at the latest offset will skip their records so far, also in a rolling restart. To avoid that, stop all members, ${adviseToReadFromStart(leader)}, and start them again. Valid committed offsets still apply.`,
+          `If the partitions are new, the group's leader notices them only after {metadataAge}. Members that start at the latest offset will skip their records so far, also in a rolling restart. To avoid that, stop all members, ${adviseToReadFromStart(leader)}, and start them again. Valid committed offsets still apply.`,
         )
       : ''
   const misplaced = new Set([...(foreign?.names ?? []), shared?.name])

@@ -25,7 +25,7 @@ import {
 } from './rule.ts'
 import { proveWait } from './wait-evidence.ts'
 
-const CHECK_BROKER = 'Check its log and its host.'
+const CHECK_BROKER = "Check the broker's log and its host."
 
 /** What the other brokers' clients notice of one that is gone. */
 interface Harm {
@@ -247,7 +247,9 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage): RuleResult {
     ...refused.map(positionOf),
   ]
   const isStillOffline = outage.offline.length > 0 && end === undefined
-  const advice = isStillOffline ? 'Start it again. With more replicas, another broker could take over.' : CHECK_BROKER
+  const advice = isStillOffline
+    ? 'Start the broker again. With more replicas, another broker could take over.'
+    : CHECK_BROKER
   const firstEffect = outage.hasHandedOver || isOffline ? start - EFFECT_MARGIN_MICROS : start
   const harm = isOffline && end === undefined ? 'open' : 'delayed'
   return {

@@ -51,7 +51,7 @@ function describeLookups(
     advice: FIX_LISTENERS,
     evidence: [
       step('The client gets an address', `${client} is given the address ${address}.`, inFrame(frames[0]!, path)),
-      step('The lookup repeats', 'It only repeats the lookup.', inFrame(frames.at(-1)!)),
+      step('The lookup repeats', 'The client only repeats the lookup.', inFrame(frames.at(-1)!)),
     ],
   }
 }
@@ -278,9 +278,11 @@ function describeDrops(
   const { list, parties } = model
   const session = parties.sessionOf(list.connection(request))
   const what = `${formatDrop(model, session, request)}, after ${formatDuration(Math.max(0, start - list.time(request)))}.`
-  const size = isTooLarge ? ` It has ${formatSize(list.size(request))}, more than any request that got a response.` : ''
+  const size = isTooLarge
+    ? ` The request has ${formatSize(list.size(request))}, more than any request that got a response.`
+    : ''
   const isNewConnection = request === session.first && list.apiKey(request) === API.ApiVersions
-  const limit = isNewConnection ? ' For a new connection, it can be max.connections.per.ip.' : ''
+  const limit = isNewConnection ? ' For a new connection, the cause can be max.connections.per.ip.' : ''
   const advice = isTooLarge
     ? adviseFor(session.party, SEND_LESS)
     : `The log of the broker, or of a proxy before it, has the reason.${limit}`

@@ -102,7 +102,7 @@ function describeGrowth({ list }: ClusterModel, growth: Growth): RuleResult {
   const advice = {
     processing: 'Process records faster.',
     fetching:
-      'It spends most of its time waiting for responses that leave records behind. Raise {fetchPartitionBytes} and {fetchMaxBytes}, and check the network.',
+      'The consumer spends most of its time waiting for responses that leave records behind. Raise {fetchPartitionBytes} and {fetchMaxBytes}, and check the network.',
     unknown: '',
   }
   const { name } = partition.topic
@@ -116,10 +116,14 @@ function describeGrowth({ list }: ClusterModel, growth: Growth): RuleResult {
     what: `${client.name} falls behind on ${name}: its lag grew from ${from!} to ${to!} in ${formatDuration(length)}. It ${by} ${formatCount(rateOf(done), 'record')} a second while ${formatNumber(rateOf(arrived))} arrive.`,
     advice: adviseFor(client, advice[findLagCause(growth, done) ?? 'unknown']),
     evidence: [
-      step('The lag at first', `At ${formatTime(first.time)}, its lag on ${name} is ${from!}${counted}.`, first.source),
+      step(
+        'The lag at first',
+        `At ${formatTime(first.time)}, the consumer's lag on ${name} is ${from!}${counted}.`,
+        first.source,
+      ),
       step(
         'The lag has grown',
-        `At ${formatTime(last.time)}, ${formatCount(arrived, 'record')} later, it is ${to!}.`,
+        `At ${formatTime(last.time)}, ${formatCount(arrived, 'record')} later, the lag is ${to!}.`,
         last.source,
       ),
     ],
@@ -188,7 +192,7 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
     what: `${client.name} waited ${formatDuration(end - start)} behind an open transaction on ${where}; ${held}.${whose ? ` ${whose}` : ''}`,
     advice: adviseFor(
       producer?.party ?? UNKNOWN_CLIENT,
-      'Under read_committed it gets nothing until the producer commits or aborts. Lowering {transactionTimeout} of the producer limits the wait, but aborts every transaction that takes longer.',
+      'With read_committed, the consumer gets nothing until the producer commits or aborts. Lowering {transactionTimeout} of the producer limits the wait, but aborts every transaction that takes longer.',
     ),
     evidence: [
       step(
@@ -202,7 +206,7 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
       ),
       step(
         'The consumer is held back',
-        `${formatDuration(end - start)} later it has not moved, and ${held}.`,
+        `${formatDuration(end - start)} later that offset has not moved, and ${held}.`,
         inFrame(frames.last!),
         inFrame(longest.reader.fetching.run.last, 'body.IsolationLevel'),
       ),
@@ -234,7 +238,8 @@ function openInFiles({ name, openTransactions, fileTimestamp, scannedOffset }: P
     client: '',
     subject: { kind: 'partition', name },
     what: `A transaction of producer ${producerId} is open at the end of these files: it began at offset ${firstOffset} of ${name}${length >= NOTABLE_TRANSACTION_MICROS ? `, ${formatDuration(length)} before the last batch` : ''}, and holds back ${formatCount(scannedOffset - firstOffset, 'offset')}.${others}`,
-    advice: 'Its marker can be in a later segment. If there is none, try kafka-transactions.sh find-hanging.',
+    advice:
+      "The transaction's end marker can be in a later segment. If there is none, try kafka-transactions.sh find-hanging.",
     evidence: [
       step(
         'A transaction has no marker',

@@ -268,7 +268,7 @@ function describeSeries(
     outsiderCommit !== undefined &&
     step(
       'A commit from outside the group',
-      `It commits without having joined group ${group}, which has members.`,
+      `The client commits without having joined group ${group}, which has members.`,
       inFrame(outsiderCommit, 'body.GenerationIdOrMemberEpoch'),
     )
   const advice = outsider

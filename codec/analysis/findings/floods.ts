@@ -80,12 +80,12 @@ function describePolling(list: FrameList, client: Client, { rate, frames }: Floo
     evidence: [
       step(
         'A Fetch without a wait',
-        'Its Fetch does not let the broker wait.',
+        "The client's Fetch does not let the broker wait.",
         inFrame(frames.first!, 'body.MaxWaitMs', 'body.MinBytes'),
       ),
       step(
         'Empty responses',
-        'Each gets an empty response at once.',
+        'Each request gets an empty response at once.',
         ...endsOf(frames.list()).map((frame) => inFrame(list.partner(frame))),
       ),
     ],
@@ -133,7 +133,7 @@ function describeStorm(client: Client, apiKey: number, { duration, frames, rate 
     evidence: [
       step(
         'The request repeats',
-        `It sends ${formatNumber(rate)} of these a second.`,
+        `The client sends ${formatNumber(rate)} of these requests a second.`,
         ...endsOf(frames.list()).map((frame) => inFrame(frame)),
       ),
     ],

@@ -87,7 +87,11 @@ function describeLatePolls(group: Group, all: readonly LatePoll[]): RuleResult {
         ),
       step('The member leaves', `It leaves at ${formatTime(departure!.time)}.`, inFrame(departure!.frame, path)),
       rejoin > departure!.frame &&
-        step('The member comes back', 'It joins again on the same connection.', inFrame(rejoin, memberPath(group))),
+        step(
+          'The member comes back',
+          'The member joins again on the same connection.',
+          inFrame(rejoin, memberPath(group)),
+        ),
     ],
     frames: all.map((one) => one.member.departure!.frame),
     path,
@@ -136,8 +140,8 @@ function describeTimeouts(list: FrameList, group: Group, members: readonly Group
     outcome: 'delayed',
     subject: { kind: 'group', name: group.name },
     start: members[0]!.lastAccepted!,
-    what: `${client} was removed from group ${group.name}${members.length > 1 ? ` ${formatTimes(members.length)}` : ''}: no heartbeat of it got through for ${silence}, ${limit}.`,
-    advice: adviseFor(session!.party, `Check it for long pauses and its network${remedy}`),
+    what: `${client} was removed from group ${group.name}${members.length > 1 ? ` ${formatTimes(members.length)}` : ''}: none of its heartbeats got through for ${silence}, ${limit}.`,
+    advice: adviseFor(session!.party, `Check the consumer for long pauses and network problems${remedy}`),
     evidence: [
       timeout !== '' &&
         step(
@@ -147,12 +151,12 @@ function describeTimeouts(list: FrameList, group: Group, members: readonly Group
         ),
       step(
         'Its last sign of life',
-        'The coordinator hears from it for the last time.',
+        'The coordinator hears from the member for the last time.',
         inFrame(frames.accepted, 'body.ErrorCode'),
       ),
       step(
         'The session has expired',
-        `${silence} later, the coordinator no longer knows it.`,
+        `${silence} later, the coordinator no longer knows the member.`,
         inFrame(departure!.frame, errorPath(list, departure!.frame)),
       ),
     ],
@@ -304,7 +308,7 @@ function describeRestarts(
     start,
     end,
     what: `${names} ${hasVanished ? 'vanished' : 'left'} and rejoined ${formatTimes(chain.length)} in ${formatDuration(end - start)}, which makes group ${group.name} rebalance.${hasCrashed ? ' It did not leave the group, so it likely crashes or is killed.' : ''}`,
-    advice: isOneProcess ? 'Find out why it leaves.' : `Find out why it restarts.${beStatic}`,
+    advice: isOneProcess ? 'Find out why the member leaves.' : `Find out why the member restarts.${beStatic}`,
     evidence: claims,
     frames: chain.flatMap(
       ({ member }) => member.joined?.frame ?? member.session?.last ?? member.departure?.frame ?? [],
@@ -354,7 +358,7 @@ function describeRejoins({ list, parties }: ClusterModel, group: Group, { run, l
     client,
     subject: { kind: 'group', name: group.name },
     what: `Group ${group.name} rebalanced ${formatTimes(run.length)} in ${formatDuration(length)} with the same members; ${client} began most of them.${reason === undefined ? '' : ` Its last reason: ${quotedText(reason, 200)}.`}`,
-    advice: 'Check whether it changes its subscription, or asks for rebalances.',
+    advice: 'Check whether that member changes its subscription, or asks for rebalances.',
     evidence: endsOf(frames).map((frame) =>
       step(
         'A rebalance begins',

@@ -124,13 +124,13 @@ function describeFencing({ list }: ClusterModel, id: string, fencing: Fencing, r
       evidence: [
         step(
           'The transaction timeout is set',
-          `Its transactions time out after ${formatDuration(timeoutMs * 1000)}.`,
+          `The producer's transactions time out after ${formatDuration(timeoutMs * 1000)}.`,
           inFrame(claimedBy, 'body.TransactionTimeoutMs'),
         ),
         step('A transaction begins', `${client} begins a transaction at ${formatTime(began)}.`, inFrame(openedBy)),
         step(
           'The producer is refused',
-          `${formatDuration(time - began)} later, it gets ${name}.`,
+          `${formatDuration(time - began)} later, the producer gets ${name}.`,
           inFrame(refusal.frame, refusal.path),
         ),
       ],

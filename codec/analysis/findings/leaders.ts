@@ -126,7 +126,7 @@ function describeOffline({ list }: ClusterModel, all: readonly Offline[]): RuleR
       election &&
         step(
           'A leader is elected',
-          `At ${formatTime(election.time)}, broker ${election.to} leads it.`,
+          `At ${formatTime(election.time)}, broker ${election.to} leads the partition.`,
           election.source,
         ),
     ],

@@ -91,7 +91,7 @@ function describeSmallBatches(
     outcome: 'inefficient',
     what,
     advice: hasSetting(party, 'linger')
-      ? `To send fewer requests, raise ${settingOf(party, 'linger')}. That does not help if it flushes or waits after each send.`
+      ? `To send fewer requests, raise ${settingOf(party, 'linger')}. That does not help if the application flushes or waits after each send.`
       : 'To send fewer requests, pass several records to each send.',
     evidence: [
       step(
@@ -191,8 +191,8 @@ function describeChurn(
   const path = ids > 0 ? 'body.ProducerId' : 'body.TopicData'
   const habit =
     ids > 0
-      ? 'It asks for one new producer id after another.'
-      : 'It sends its records on one new connection after another.'
+      ? 'The client asks for one new producer id after another.'
+      : 'The client sends its records on one new connection after another.'
   const proofs = frames
     .filter((frame) => frame >= list.first)
     .slice(0, 3)
@@ -297,7 +297,7 @@ function describeSkew({ list }: ClusterModel, skew: Skew, keys: KeySample | unde
   const hasOneKey = keys !== undefined && keys.votes > keys.keyed / 4
   const noKeys =
     keys?.keyed === 0
-      ? ' They have no keys, so the producer chose it. Many stay on one partition until a batch is full.'
+      ? ' The records have no keys, so the producer chose the partition. Many producers stay on one partition until a batch is full.'
       : ''
   return {
     severity: isCostly ? 'warning' : 'info',
@@ -306,7 +306,7 @@ function describeSkew({ list }: ClusterModel, skew: Skew, keys: KeySample | unde
     end: Math.max(hot.lastUsed, list.time(source.frame)),
     what: share + noKeys,
     advice: hasOneKey
-      ? 'Most of them have the same key, so one consumer does most of the work. If they need no common order, choose a key with more values.'
+      ? 'Most of these records have the same key, so one consumer does most of the work. If they need no common order, choose a key with more values.'
       : '',
     evidence: [
       step('One partition gets most records', share, logEndOf(hot) ?? source),

@@ -94,7 +94,8 @@ function describeOverlaps({ list }: ClusterModel, all: readonly Omit<Repetition,
     outcome: 'duplicated',
     subject: { kind: 'partition', name: partition.name },
     what: `${what} Each time, it had committed the offset of that record.`,
-    advice: 'It likely commits one too low. Commit the offset of the last processed record plus 1.',
+    advice:
+      'The consumer likely commits an offset that is one too low. Commit the offset of the last processed record plus 1.',
     evidence: [
       step(
         "The consumer's progress",
@@ -151,14 +152,14 @@ function wordRepetition(model: ClusterModel, repetition: Repetition): [what: str
   if (kind === 'restoring')
     return [
       `${client.name} read the same records again ${formatTimes(restarts)} after a restart, from ${location}: group ${progress.group ?? ''} has committed offsets only for other topics.`,
-      'That is normal for a cache or a changelog. Otherwise, check whether it crashes on one of them, and commit after processing.',
+      'That is normal for a cache or a changelog. Otherwise, check whether the consumer crashes on one of these records, and commit after processing.',
     ]
   if (kind === 'uncommitted') {
     return [
       `${client.name} read the same records again ${restarts > 1 ? `${formatTimes(restarts)} ` : ''}after a restart, from ${location}: group ${progress.group ?? ''} has no committed offset, and it never commits one.`,
       hasCrashed(model, reader)
-        ? 'It ends without leaving the group, so it likely crashes on one of them before its first commit.'
-        : 'Commit after processing, unless it has to read everything at each start, as a cache does.',
+        ? 'The consumer ends without leaving the group, so it likely crashes on one of these records before its first commit.'
+        : 'Commit after processing, unless the consumer has to read everything at each start, as a cache does.',
     ]
   }
   const stuck = `${client.name} is stuck at ${location}, which it fetched ${repeats}${restarts > 0 ? ', also after restarts' : ''}.`
@@ -213,7 +214,7 @@ function describeRepetition(model: ClusterModel, all: readonly Repetition[]): Ru
       frames.count > 1 &&
         step(
           'It happens again',
-          `After the first read, it goes back ${formatTimes(frames.count)} in all.`,
+          `After the first read, the consumer goes back ${formatTimes(frames.count)} in all.`,
           ...endsOf(frames.list()).map((frame) => inFrame(frame)),
         ),
     ],
@@ -264,7 +265,7 @@ function describeOverreach({ list }: ClusterModel, all: readonly Overreach[]): R
       step('It commits ahead', `It commits offset ${offset}.`, source),
       step(
         'The records arrive later',
-        `Only afterwards does it receive the records from offset ${position.value}.`,
+        `Only afterwards does the consumer receive the records from offset ${position.value}.`,
         delivery,
       ),
     ],

@@ -44,7 +44,7 @@ it('has no lag on one partition while the consumer works off another', () => {
 
 it.each([
   [true, 'Commit after processing'],
-  [false, 'likely crashes on one of them'],
+  [false, 'likely crashes on one of these records'],
 ])('tells a consumer that never commits (it leaves: %s) from one that dies first', (leaves, advice) => {
   const scene = new Scene()
   for (const ms of [0, 2000]) {
@@ -75,7 +75,7 @@ describe('a broker that died before the capture', () => {
     scene.connect('', 2, 50).refuse()
     link.call(2000, 'Metadata v9', ALL_TOPICS, only(1, { leaderId: 1 }))
     expect(causesOf(scene)).toEqual(['error broker-down'])
-    expect(firstMessage(scene)).toMatch(/^Broker 2 .* is down.* Check its log/)
+    expect(firstMessage(scene)).toMatch(/^Broker 2 .* is down.* Check the broker's log/)
   })
 
   it('explains a partition whose leader was never seen', () => {

@@ -244,12 +244,12 @@ function describeDuplicates({ list, brokers }: ClusterModel, all: readonly Dupli
       ),
       step(
         'The retry',
-        'It sends the same records again.',
+        'The producer sends the same records again.',
         ...endsOf(retries.length > 0 ? retries : [doubtful]).map(batchOf),
       ),
       step(
         'The log has copies',
-        `They are stored at offset${first.offsets.length > 1 ? 's' : ''} ${formatCopies(first)}.`,
+        `The records are stored at offset${first.offsets.length > 1 ? 's' : ''} ${formatCopies(first)}.`,
         ...copies,
       ),
     ],

@@ -110,20 +110,20 @@ function describeEmptyStart({ list }: ClusterModel, start: Start): RuleResult {
       lacksCommit &&
         step(
           'No offset is committed',
-          'Its group has no committed offset.',
+          "The consumer's group has no committed offset.",
           ...starts.map(({ committed }) => committed),
         ),
       step(
         'The consumer looks up the end',
-        `It looks up the end of ${partition.topic.name}.`,
+        `The consumer looks up the end of ${partition.topic.name}.`,
         ...starts.map(({ listed }) => listed?.source),
       ),
       step('It starts at the end', 'It fetches from there.', ...starts.map(({ source }) => source)),
       readers.some(({ lastFetch }) => lastFetch === last)
-        ? step('Nothing arrives', 'It is still waiting at the same offsets.', inFrame(last))
+        ? step('Nothing arrives', 'The consumer is still waiting at the same offsets.', inFrame(last))
         : step(
             'Nothing arrives',
-            'It is still waiting at the same offsets: in a fetch session, a Fetch omits the partitions whose offsets have not changed.',
+            'The consumer is still waiting at the same offsets: in a fetch session, a Fetch omits the partitions whose offsets have not changed.',
             inFrame(last, 'body.SessionId', 'body.SessionEpoch', 'body.Topics'),
           ),
     ],
@@ -156,7 +156,7 @@ function describeHeld(client: Client, held: HeldFetches): RuleResult {
     outcome: 'delayed',
     end,
     what: `Records wait up to ${wait} for ${client.name}: it ${formatHeld(held)}.`,
-    advice: adviseFor(client, 'To get them sooner, lower {fetchMinBytes} or {fetchWait}.'),
+    advice: adviseFor(client, 'To get the records sooner, lower {fetchMinBytes} or {fetchWait}.'),
     evidence: [
       step(
         'The Fetch sets a minimum',
@@ -165,7 +165,7 @@ function describeHeld(client: Client, held: HeldFetches): RuleResult {
       ),
       step(
         'The broker waits it out',
-        `After ${wait}, the broker responds with fewer.`,
+        `After ${wait}, the broker responds with fewer bytes than that.`,
         inFrame(response, 'size', 'body.Responses'),
       ),
     ],

@@ -119,13 +119,13 @@ function describeStraggler({ member, how, reminders }: Straggler): [Claim, advic
   const party = session!.party
   const leaving =
     member.instanceId === undefined
-      ? 'If it has exited, close the consumer before that.'
+      ? 'If the application has exited, make it close its consumer first.'
       : 'A static member does not leave when it closes.'
   if (how === 'silent')
     return [
       step(
         'A member is silent',
-        `It waited for ${client}, which had stopped sending heartbeats without leaving.`,
+        `The group waited for ${client}, which had stopped sending heartbeats without leaving.`,
         accepted,
         closeOf(session!),
       ),
@@ -139,7 +139,7 @@ function describeStraggler({ member, how, reminders }: Straggler): [Claim, advic
   return [
     step(
       'A member holds up the group',
-      `It waited for ${client}, which kept sending heartbeats but did not ${duty}.`,
+      `The group waited for ${client}, which kept sending heartbeats but did not ${duty}.`,
       ...heartbeats,
     ),
     `${busy} ${adviseOnPolling(party)}.`,

@@ -114,7 +114,7 @@ export const throttled: FindingRule = ({ list, factsOf, report }) => ({
         evidence: [
           step(
             'The client is throttled',
-            'The broker tells it to wait.',
+            'The broker tells the client to wait.',
             ...endsOf(frames).map((one) => inFrame(one, 'body.ThrottleTimeMs')),
           ),
         ],

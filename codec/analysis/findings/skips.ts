@@ -84,7 +84,7 @@ function judgeNewPartition({ list }: ClusterModel, sight: Sight, reader: Reader)
 }
 
 const DELETED =
-  "Records were deleted before it read them. Unless a tool deleted them, raise the topic's retention.ms or retention.bytes."
+  "Records were deleted before the consumer read them. Unless a tool deleted them, raise the topic's retention.ms or retention.bytes."
 const SKIP_REASONS: Readonly<Record<Skip['reason'], string>> = {
   'out-of-range': 'after OFFSET_OUT_OF_RANGE',
   start: 'because its committed offset is before the start of the log',

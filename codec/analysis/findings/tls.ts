@@ -13,7 +13,7 @@ interface Alert {
   readonly advice?: string
 }
 
-const TRUST_ADVICE = "Add the CA that signed it to the other side's trust store."
+const TRUST_ADVICE = "Add the CA that signed the certificate to the other side's trust store."
 
 /** RFC 8446, section 6.2. */
 const ALERTS: Readonly<Record<number, Alert>> = {
@@ -24,19 +24,19 @@ const ALERTS: Readonly<Record<number, Alert>> = {
   42: {
     name: 'bad_certificate',
     certificate: 'it is missing, not trusted or not valid for this host',
-    advice: 'Check its names, dates and CA.',
+    advice: "Check the certificate's names, dates and CA.",
   },
   43: { name: 'unsupported_certificate', certificate: 'its type or key usage is unsupported' },
   44: { name: 'certificate_revoked', certificate: 'it is revoked', advice: 'Replace it.' },
   45: {
     name: 'certificate_expired',
     certificate: 'it has expired or is not valid yet',
-    advice: 'Renew it, and check both clocks.',
+    advice: 'Renew the certificate, and check both clocks.',
   },
   46: {
     name: 'certificate_unknown',
     certificate: 'it does not trust it, or it has expired or names another host',
-    advice: 'Check its CA, dates and names.',
+    advice: "Check the certificate's CA, dates and names.",
   },
   48: { name: 'unknown_ca', certificate: 'it does not trust its CA', advice: TRUST_ADVICE },
   70: {

@@ -102,7 +102,7 @@ function describeSlowBroker(model: ClusterModel, delay: Delay, witness: Wait | u
       ? `${broker} stalled for ${length}, which delayed ${requests}.`
       : `${broker} was late to respond to ${requests}, by ${length}. The capture does not show whether the broker or the network was slow.`,
     advice: witness
-      ? 'Check it for garbage collection pauses, a slow disk and a busy CPU, and the network to it for packet loss.'
+      ? 'Check the broker for garbage collection pauses, a slow disk and a busy CPU, and the network to it for packet loss.'
       : '',
     evidence: [
       claimWait(longest),

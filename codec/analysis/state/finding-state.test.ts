@@ -71,5 +71,9 @@ it('lists a new member from its JoinGroup on, though only the response has its i
     before: 'Stable',
   })
   expect(statuses('begins')).toEqual({ 'reporter-1': 'member', 'reporter-2': 'member', 'reporter-3': 'joining' })
-  expect(statuses('It waited')).toEqual({ 'reporter-1': 'joining', 'reporter-2': 'member', 'reporter-3': 'joining' })
+  expect(statuses('The group waited')).toEqual({
+    'reporter-1': 'joining',
+    'reporter-2': 'member',
+    'reporter-3': 'joining',
+  })
 })

@@ -95,7 +95,7 @@ function SampleCard({ sample }: { readonly sample: PasteSample }) {
         {about}
         {related && (
           <>
-            {' Or '}
+            {' Or try '}
             <button type="button" title={related.about} onClick={() => void showSample(related)}>
               {related.title.toLowerCase()}
             </button>

@@ -77,7 +77,7 @@ export function SequenceTab({ state, onOpenFrame }: SequenceTabProps) {
           <span className="sequence-hint">A fast response is shown after the →. “+2” means two hidden requests.</span>
           <span className="sequence-keys">
             <kbd>J</kbd>
-            <kbd>K</kbd> step
+            <kbd>K</kbd> to step
           </span>
         </p>
       </section>
