@@ -93,7 +93,7 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   'producer-per-record': ['warning producer-churn', /^login-hook .* 48 connections for 22 records/],
   'rebalance-held': [
     'warning slow-rebalance',
-    /^A rebalance of group reporters took 29\.5 s\. It waited for reporter-2/,
+    /^A rebalance of group reporters took 29\.5 s\. The group waited for reporter-2/,
   ],
   recreated: ['warning topic-deleted', /^prices was likely deleted .* At 6\.2 s it exists again/],
   'sasl-session-expired': ['warning sasl-session-expired', /^alert-tail cannot re-authenticate.* about 5\.0 s/],

@@ -82,7 +82,7 @@ it('names the member that keeps a partition which it was told to release', () =>
   heartbeat(link, 1000, {}, { assignment: { topicPartitions: [] } })
   heartbeat(link, 13_000, { topicPartitions: [] })
   expect(scene.findings()).toEqual(['warning slow-rebalance'])
-  expect(firstOf(scene).message).toMatch(/took 12\.0 s\. It waited for shop, .* did not release its partitions/)
+  expect(firstOf(scene).message).toMatch(/took 12\.0 s\. The group waited for shop, .* did not release its partitions/)
 })
 
 it('says that a member has no partitions', () => {

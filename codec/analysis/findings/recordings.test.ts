@@ -90,7 +90,7 @@ it.each([
   ['connect-poll-timeout', 'error poll-interval-exceeded', /"\. Find out .* rebalance\.timeout\.ms\.$/],
   ['tiered-list-offsets', 'warning slow-request', /^ListOffsets of replay took 6\.0 s .* in time\.$/],
   ['slow-heartbeat', 'warning slow-broker', /Heartbeat of billing, by 7\.0 s.* or the network was slow\.$/],
-  ['sticky-no-keys', 'info hot-partition', /They have no keys.* batch is full\.$/],
+  ['sticky-no-keys', 'info hot-partition', /The records have no keys.* batch is full\.$/],
 ])('%s gives %s', async (name, kind, pattern) => {
   const { severity, code, message } = (await edgeCase(name)).findings[0]!
   expect(`${severity} ${code}`).toBe(kind)
