@@ -1,5 +1,5 @@
 /** The dialog that shares what a page shows: as a link, inside another page, or as a picture. */
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { documentHasSecrets, SECRET_CHOICES } from '../../document/secret-content.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { Dialog } from '../../ui/dialog.tsx'
@@ -20,8 +20,8 @@ interface ShareDialogProps {
   readonly onClose: () => void
   /** False on a page that presents itself. */
   readonly canPresent?: boolean
-  /** What Embed offers before the frames. With it, `shown` may be empty. */
-  readonly story?: EmbeddedStory
+  /** What Embed and Picture offer before the frames. With it, `shown` may be empty. */
+  readonly story?: EmbeddedStory & { readonly picture: ReactNode }
 }
 
 const MODES = [
@@ -71,11 +71,16 @@ function ShareChoices({
   const [mode, setMode] = useState<(typeof MODES)[number]['value']>('link')
   const [wanted, setWanted] = useState<string>()
   const choices = [
-    ...(story && mode === 'embed' ? [{ value: 'story', label: 'Story' }] : []),
+    ...(story && mode !== 'link' ? [{ value: 'story', label: 'Story' }] : []),
     ...subjects.map(({ label }, i) => ({ value: String(i), label })),
   ]
   const chosen = (choices.find(({ value }) => value === wanted) ?? choices[0])?.value ?? ''
-  const isOffered = { link: true, embed: true, picture: subjects.length > 0, present: canPresent }
+  const isOffered = {
+    link: true,
+    embed: true,
+    picture: story !== undefined || subjects.length > 0,
+    present: canPresent,
+  }
   const [secrets, setSecrets] = useState<(typeof SECRET_CHOICES)[number]['value']>('mask')
   const showSecrets = secrets === 'include'
   const subject = chosen === 'story' ? undefined : subjects[Number(chosen)]
@@ -104,7 +109,7 @@ function ShareChoices({
       {mode === 'link' && (
         <LinkPanel link={link(showSecrets)} showSecrets={showSecrets} frames={subjects.filter(({ part }) => !part)} />
       )}
-      {story && chosen === 'story' && <StoryEmbedPanel {...story} />}
+      {story && chosen === 'story' && (mode === 'embed' ? <StoryEmbedPanel {...story} /> : story.picture)}
       {mode === 'embed' && subject && <EmbedPanel key={chosen} subject={subject} showSecrets={showSecrets} />}
       {mode === 'picture' && subject && <PicturePanel subject={subject} />}
     </Dialog>

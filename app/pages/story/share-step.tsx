@@ -1,14 +1,34 @@
-/** Shares a step of a story: as a link or an embed, and its frames as an embed or a picture. */
+/** Shares a step of a story: as a link, an embed or a picture of the diagram so far. Its frames can be shared too. */
 import { useState } from 'react'
+import { type Diagram, type Lane, withStepTexts, withUsedLanes } from '../../../codec/index.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
+import { DiagramPicture } from '../../features/share/diagram-picture.tsx'
 import { ShareDialog } from '../../features/share/share-dialog.tsx'
 import { closeShare } from '../../features/share/use-share.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { sourceOf } from './panels.tsx'
-import type { ResolvedStep } from './resolved.ts'
+import type { ResolvedStep, ResolvedVariant } from './resolved.ts'
 
-/** `step` is undefined in the introduction and the summary. */
-export function ShareStep({ title, step }: { readonly title: string; readonly step: ResolvedStep | undefined }) {
+/** The arrows of these steps, each step under its title. */
+function drawSteps(lanes: readonly Lane[], steps: readonly ResolvedStep[]): Diagram {
+  const rows = steps.flatMap((step, i) => step.rows.map((row) => ({ row, steps: [i + 1] })))
+  const titles = steps.map(({ title }) => ({ text: title }))
+  return withUsedLanes(withStepTexts({ lanes, rows }, titles))
+}
+
+interface ShareStepProps {
+  readonly title: string
+  readonly variant: ResolvedVariant
+  /** The index of the current panel. The introduction and the summary share the whole story. */
+  readonly at: number
+}
+
+export function ShareStep({ title, variant: { lanes, steps, recording }, at }: ShareStepProps) {
+  const step = steps[at - 1]
+  const [diagram] = useState(() => drawSteps(lanes, step ? steps.slice(0, at) : steps))
+  const picture = (
+    <DiagramPicture name={step ? `${recording}-${step.id}` : recording} diagram={diagram} caption={title} />
+  )
   const [shown] = useState(() =>
     (step?.frames ?? []).map((frame, i) => ({
       document: createByteDocument({ id: `shared-${i}`, ...sourceOf(frame) }),
@@ -22,7 +42,7 @@ export function ShareStep({ title, step }: { readonly title: string; readonly st
       shown={shown}
       link={() => ({ href: currentUrl().href, what })}
       onClose={closeShare}
-      story={{ title, what, href: embedUrl.href }}
+      story={{ title, what, href: embedUrl.href, picture }}
       canPresent={false}
     />
   )

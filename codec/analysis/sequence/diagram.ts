@@ -167,7 +167,10 @@ export function withUsedLanes({ lanes, rows }: Diagram): Diagram {
       row.kind === 'fold' ? row.counts.flatMap((count, lane) => (count > 0 ? lane : [])) : [row.from, row.to],
     ),
   )
-  const retained = [...lanes.keys()].filter((lane) => used.has(lane))
+  // A picture has its labels between clients and brokers, whereas a story can have clients on both sides.
+  const usedOf = (kind: Lane['kind']) =>
+    [...lanes.keys()].filter((lane) => used.has(lane) && lanes[lane]!.kind === kind)
+  const retained = [...usedOf('client'), ...usedOf('broker')]
   const indexOf = (lane: number): number => retained.indexOf(lane)
   return {
     lanes: retained

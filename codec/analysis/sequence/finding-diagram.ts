@@ -209,7 +209,10 @@ function withFolds(list: FrameList, rows: readonly EvidenceRow[], drawn: Readonl
 }
 
 /** Puts the text of each step above its first arrow. */
-export function withStepTexts({ lanes, rows }: FindingDiagram, evidence: Evidence): Diagram {
+export function withStepTexts(
+  { lanes, rows }: FindingDiagram,
+  evidence: readonly Pick<EvidenceStep, 'text'>[],
+): Diagram {
   const noteAbove = (row: SequenceRow, step: number): SequenceRow => ({
     ...row,
     kind: 'fold',
