@@ -1,5 +1,5 @@
 /** What the version stepper says about each version: its group in the menu, its release, and what it changed. */
-import { bytesDiffer, describeLifetime, getMessage, type ApiInfo } from '../../codec/index.ts'
+import { type ApiInfo, bytesDiffer, capitalise, describeLifetime, getMessage } from '../../codec/index.ts'
 import { changesInShort } from './version-changes.ts'
 
 export interface VersionGroup {
@@ -33,7 +33,7 @@ const shortLifetime = (apiKey: number, version: number): string =>
 /** `Kafka 4.1`, or `Kafka 0.11.0, removed in 4.0`. */
 export function describeRelease({ apiKey }: ApiInfo, version: number): string {
   const lifetime = shortLifetime(apiKey, version).replace(/^since /, '')
-  return /^\d/.test(lifetime) ? `Kafka ${lifetime}` : lifetime.replace(/^./, (first) => first.toUpperCase())
+  return /^\d/.test(lifetime) ? `Kafka ${lifetime}` : capitalise(lifetime)
 }
 
 /** The versions that keep the wire format, by what they change instead. reference/version-notes.ts has the sentences. */

@@ -2,7 +2,7 @@
  * The messages about pasted text: what could not be read and what to do, what was skipped, what a text without bytes
  * says.
  */
-import { plural } from '../bytes/quantities.ts'
+import { capitalise, plural } from '../bytes/quantities.ts'
 import { quotedText, visibleText } from '../bytes/visible-text.ts'
 import { getApi } from '../catalog/apis.ts'
 import { MASK } from '../layout/secrets.ts'
@@ -35,7 +35,7 @@ function nameNoBytes({ actual, mentions, client }: InputProblem): string {
 
 /** For a page, which has looked for error messages too, and shows the way to the bytes itself. */
 export function describeNoBytes(problem: InputProblem): string {
-  const sentence = `${nameNoBytes(problem).replace(/^./, (first) => first.toUpperCase())}.`
+  const sentence = `${capitalise(nameNoBytes(problem))}.`
   return visibleText(isAboutKafka(problem) ? `${sentence} It has no error message that Wirescope knows.` : sentence)
 }
 

@@ -1,6 +1,7 @@
 /** Writes bytes as a literal of a programming language, for pasting into a test or a program. */
 import { base64Encode } from '../bytes/base64.ts'
 import { hexDigits } from '../bytes/hex.ts'
+import { capitalise } from '../bytes/quantities.ts'
 
 /** The languages that a literal can be written in. */
 export const LITERAL_LANGUAGES = [
@@ -29,9 +30,8 @@ interface LiteralForm {
 }
 
 const hex = (byte: number): string => `0x${hexDigits(byte, 2)}`
-const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1)
 const snake = (words: readonly string[]): string => words.join('_')
-const camel = (words: readonly string[]): string => words.map((word, i) => (i === 0 ? word : capital(word))).join('')
+const camel = (words: readonly string[]): string => words.map((word, i) => (i === 0 ? word : capitalise(word))).join('')
 
 const FORMS: Readonly<Record<LiteralLanguage, LiteralForm>> = {
   c: {
@@ -94,7 +94,7 @@ const FORMS: Readonly<Record<LiteralLanguage, LiteralForm>> = {
   },
   erlang: {
     label: 'Erlang',
-    open: (name) => `${capital(name)} = <<`,
+    open: (name) => `${capitalise(name)} = <<`,
     byte: (byte) => `16#${hexDigits(byte, 2)}`,
     close: '>>.',
     trailingComma: false,

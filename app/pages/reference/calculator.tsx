@@ -1,6 +1,6 @@
 /** A two-way calculator for one wire type, with the bits of each byte. */
 import { useState } from 'react'
-import { hexDigits, hexEncode } from '../../../codec/index.ts'
+import { capitalise, hexDigits, hexEncode } from '../../../codec/index.ts'
 import type { WireType } from '../../text/reference/wire-types.ts'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { decodeBytes, encodeText, readHex, type BitGroup } from './convert.ts'
@@ -15,11 +15,7 @@ interface Conversion {
   readonly error?: string
 }
 
-const toSentence = (message: string): string =>
-  message
-    .replace(/^body\.Value: /, '')
-    .replace(/^./, (first) => first.toUpperCase())
-    .replace(/\.?$/, '.')
+const toSentence = (message: string): string => capitalise(message.replace(/^body\.Value: /, '')).replace(/\.?$/, '.')
 
 function convert(wire: WireType, from: keyof typeof LABELS, typed: string): Conversion {
   try {

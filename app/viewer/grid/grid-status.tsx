@@ -1,7 +1,7 @@
 /** At the right end of the legend: the grid's typing mode, and whether lengths and checksums are updated. */
 import type { ReactNode } from 'react'
 import { createStore, useStore } from 'zustand'
-import { plural } from '../../../codec/index.ts'
+import { capitalise, plural } from '../../../codec/index.ts'
 import type { ByteWriter } from './byte-writer.ts'
 import type { GridEditor } from './grid-editor.ts'
 
@@ -59,7 +59,7 @@ function WritingBar({ editor, writer, children }: WritingBarProps) {
       </span>
       {writing && follows !== '' && (
         <span>
-          {`${follows[0]!.toUpperCase()}${follows.slice(1)} ${writing.lengths ? 'follow' : 'follows'}. `}
+          {`${capitalise(follows)} ${writing.lengths ? 'follow' : 'follows'}. `}
           {action(writing.lengths ? 'Leave them as they were' : 'Leave it as it was', () => writer.choose('leave'))}
         </span>
       )}

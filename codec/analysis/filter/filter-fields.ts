@@ -1,4 +1,5 @@
 /** Filter terms on any field of a frame: `Acks=0`, `MaxWaitMs>500`, `Topics.Name=orders`. */
+import { capitalise } from '../../bytes/quantities.ts'
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { listMessages } from '../../catalog/all-messages.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
@@ -150,6 +151,6 @@ export function filterForRow(layout: Layout, row: number): string | undefined {
   if (layout.shape(row).region === 'frame' || (typeof value === 'object' && value !== null)) return undefined
   // The filter box has one line.
   if (typeof value === 'string' && /[\r\n]/.test(value)) return undefined
-  const field = name.charAt(0).toUpperCase() + name.slice(1)
+  const field = capitalise(name)
   return `${field}=${typeof value === 'string' ? quoteFilterValue(value) : String(value)}`
 }

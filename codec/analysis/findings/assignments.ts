@@ -1,4 +1,5 @@
 /** After a rebalance, each subscribed partition has one owner, who subscribed to it. */
+import { unique } from '../../bytes/lists.ts'
 import { formatDuration, formatNames } from '../../bytes/quantities.ts'
 import { clientOfMemberId, type Group, type GroupMember } from '../model/members.ts'
 import type { ClusterModel } from '../model/model.ts'
@@ -8,7 +9,7 @@ import type { Sight } from '../model/sight.ts'
 import { hasCode } from './codes.ts'
 import { inFrame, sentences, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
-import { type FindingRule, LONG_RECOVERY_MICROS, overlaps, unique } from './rule.ts'
+import { type FindingRule, LONG_RECOVERY_MICROS, overlaps } from './rule.ts'
 import { adviseFor, adviseToReadFromStart, NEW_GROUP_CAVEAT } from './settings.ts'
 
 /** What is wrong with the assignment of one generation. */

@@ -1,4 +1,5 @@
 /** Brokers that are down, and what that does to their clients. */
+import { maxBy } from '../../bytes/lists.ts'
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
 import { capitalise, formatCount, formatDuration, formatNames } from '../../bytes/quantities.ts'
 import { traitsOf } from '../api-traits.ts'
@@ -20,7 +21,6 @@ import {
   isWithinMargin,
   lengthOf,
   LONG_DELAY_MICROS,
-  maxBy,
   mayDependOn,
 } from './rule.ts'
 import { proveWait } from './wait-evidence.ts'

@@ -1,4 +1,5 @@
 /** A consumer's position follows the log. These fall behind, or wait behind a transaction. */
+import { maxBy, sumOf } from '../../bytes/lists.ts'
 import { formatCount, formatDuration, formatNames, formatNumber } from '../../bytes/quantities.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { fieldPath } from '../model/observed.ts'
@@ -7,16 +8,7 @@ import type { HeldBack, LagSample, LagTrend, Reader } from '../model/readers.ts'
 import type { Transaction } from '../model/transactions.ts'
 import { closeOf, inFrame, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
-import {
-  byClientAndTopic,
-  type FindingRule,
-  formatTime,
-  isOnSameRead,
-  lengthOf,
-  LONG_DELAY_MICROS,
-  maxBy,
-  sumOf,
-} from './rule.ts'
+import { byClientAndTopic, type FindingRule, formatTime, isOnSameRead, lengthOf, LONG_DELAY_MICROS } from './rule.ts'
 import { adviseFor } from './settings.ts'
 
 // The lag must grow for at least this long.

@@ -1,4 +1,5 @@
 /** Error codes that no other rule explains. Their severity comes from what follows. */
+import { unique } from '../../bytes/lists.ts'
 import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
 import { pushBounded } from '../../conversation/bounded-collections.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
@@ -20,7 +21,6 @@ import {
   LONG_RECOVERY_MICROS,
   overlaps,
   type SeenFrame,
-  unique,
 } from './rule.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Sight } from '../model/sight.ts'

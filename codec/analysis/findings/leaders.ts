@@ -1,4 +1,5 @@
 /** Each partition has a leader, with an address of its own. These are the cases in which clients cannot reach one. */
+import { groupBy, maxBy } from '../../bytes/lists.ts'
 import { ERROR } from '../../catalog/api-keys.ts'
 import { formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { SharedAddress } from '../model/brokers.ts'
@@ -13,12 +14,10 @@ import {
   EFFECT_MARGIN_MICROS,
   type FindingRule,
   formatTime,
-  groupBy,
   isBrokerSymptom,
   isStormAfter,
   isWithinMargin,
   LONG_RECOVERY_MICROS,
-  maxBy,
   mayDependOn,
 } from './rule.ts'
 

@@ -1,4 +1,5 @@
 /** A consumer reads each offset once, and commits what it has read. These read records again, or commit too far. */
+import { groupBy, maxBy } from '../../bytes/lists.ts'
 import { ERROR } from '../../catalog/api-keys.ts'
 import { formatCount, formatDuration } from '../../bytes/quantities.ts'
 import type { ClusterModel } from '../model/model.ts'
@@ -11,12 +12,10 @@ import {
   byClientAndTopic,
   type FindingRule,
   formatTimes,
-  groupBy,
   isOnSameRead,
   lengthOf,
   LONG_DELAY_MICROS,
   LONG_RECOVERY_MICROS,
-  maxBy,
   overlaps,
 } from './rule.ts'
 

@@ -1,4 +1,5 @@
 /** An acknowledged record stays at its offset, once. These are producers whose records were lost or stored twice. */
+import { groupBy, maxBy, sumOf, unique } from '../../bytes/lists.ts'
 import { ERROR } from '../../catalog/api-keys.ts'
 import { formatCount, formatNames } from '../../bytes/quantities.ts'
 import { countDeclared } from '../facts/frame-facts.ts'
@@ -11,16 +12,7 @@ import { isDeduplicated, isOutcomeUnknown, type Resend, type Write } from '../mo
 import { hasCode } from './codes.ts'
 import { closeOf, endsOf, inFrame, step } from './evidence.ts'
 import type { Finding, FindingVerdict, RuleResult } from './finding-log.ts'
-import {
-  EFFECT_MARGIN_MICROS,
-  type FindingRule,
-  groupBy,
-  isWithinMargin,
-  maxBy,
-  type RuleContext,
-  sumOf,
-  unique,
-} from './rule.ts'
+import { EFFECT_MARGIN_MICROS, type FindingRule, isWithinMargin, type RuleContext } from './rule.ts'
 import { adviseFor, adviseIdempotence, adviseToAwaitAll } from './settings.ts'
 
 const ACKS_ALL = -1

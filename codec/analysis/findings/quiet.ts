@@ -2,6 +2,7 @@
  * When nothing fails: where each client started and why, how old its records are, what it waits for, and which topics
  * it created. These are lines in the table of clients, and findings where they explain an empty or slow client.
  */
+import { groupBy, maxBy, sumOf, unique } from '../../bytes/lists.ts'
 import { apiName } from '../../catalog/api-keys.ts'
 import { formatCount, formatDuration, formatNames, formatNumber } from '../../bytes/quantities.ts'
 import { traitsOf } from '../api-traits.ts'
@@ -13,16 +14,7 @@ import type { Client } from '../model/parties.ts'
 import type { Reader } from '../model/readers.ts'
 import { inFrame, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
-import {
-  byClientAndTopic,
-  type FindingRule,
-  groupBy,
-  LONG_DELAY_MICROS,
-  LONG_RECOVERY_MICROS,
-  maxBy,
-  sumOf,
-  unique,
-} from './rule.ts'
+import { byClientAndTopic, type FindingRule, LONG_DELAY_MICROS, LONG_RECOVERY_MICROS } from './rule.ts'
 import { adviseFor, adviseToReadFromStart } from './settings.ts'
 
 /** The readers of one client that began on one topic in the same way. */

@@ -1,4 +1,5 @@
 /** A rebalance ends in time. These did not, with the member that they waited for. */
+import { maxBy } from '../../bytes/lists.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { formatDuration } from '../../bytes/quantities.ts'
 import { type Group, type GroupMember, owesRevocation } from '../model/members.ts'
@@ -7,7 +8,7 @@ import { type Reminders, type Round, ROUND_MARGIN_MICROS } from '../model/rounds
 import type { Sight } from '../model/sight.ts'
 import { type Claim, closeOf, inFrame, sentences, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
-import { type FindingRule, formatTimes, isWithinMargin, lengthOf, LONG_RECOVERY_MICROS, maxBy } from './rule.ts'
+import { type FindingRule, formatTimes, isWithinMargin, lengthOf, LONG_RECOVERY_MICROS } from './rule.ts'
 import { adviseFor, adviseOnPolling } from './settings.ts'
 
 /** Members learn of a rebalance at their next heartbeat, and a new group waits some seconds for more of them. */

@@ -1,4 +1,5 @@
 /** Responses that break one of the four rules of rules/response/, and what a client does because of them. */
+import { groupBy } from '../../bytes/lists.ts'
 import { apiName } from '../../catalog/api-keys.ts'
 import { pushBounded, setBounded } from '../../conversation/bounded-collections.ts'
 import { ExchangeChecker, type ListedMismatch, OrderChecker } from '../../conversation/response-checks.ts'
@@ -8,7 +9,7 @@ import { type FindingCode, hasCode } from './codes.ts'
 import { inFrame, step } from './evidence.ts'
 import type { FindingVerdict, ScopedFinding } from './finding-log.ts'
 import { titleOf } from './requests.ts'
-import { type FindingRule, groupBy, isReconnectSymptom, isStormAfter, overlaps, type SeenFrame } from './rule.ts'
+import { type FindingRule, isReconnectSymptom, isStormAfter, overlaps, type SeenFrame } from './rule.ts'
 import type { Target } from './scope.ts'
 import { familyOf } from './settings.ts'
 

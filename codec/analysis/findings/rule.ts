@@ -2,6 +2,7 @@
  * What a rule for a finding sees and how it reports, and the thresholds and helpers that rules share. `rules.ts` says
  * how to add one.
  */
+import { groupBy } from '../../bytes/lists.ts'
 import { ERROR } from '../../catalog/api-keys.ts'
 import { formatNumber } from '../../bytes/quantities.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
@@ -156,23 +157,6 @@ export const isOnSameRead = (a: ScopedFinding, b: ScopedFinding): boolean =>
 
 /** `once`, `twice`, `3 times`. */
 export const formatTimes = (count: number): string => ['once', 'twice'][count - 1] ?? `${formatNumber(count)} times`
-
-export function groupBy<Item>(items: Iterable<Item>, keyOf: (item: Item) => unknown): Item[][] {
-  const groups = new Map<unknown, Item[]>()
-  for (const item of items) {
-    const key = keyOf(item)
-    if (!groups.get(key)?.push(item)) groups.set(key, [item])
-  }
-  return [...groups.values()]
-}
-
-export const maxBy = <Item>(items: readonly Item[], measure: (item: Item) => number): Item =>
-  items.reduce((best, item) => (measure(item) > measure(best) ? item : best))
-
-export const sumOf = <Item>(items: readonly Item[], measure: (item: Item) => number): number =>
-  items.reduce((sum, item) => sum + measure(item), 0)
-
-export const unique = <Item>(items: readonly Item[]): Item[] => [...new Set(items)]
 
 /** One finding covers the partitions of a topic. */
 export const byClientAndTopic = <Item extends { readonly reader: Reader }>(items: readonly Item[]): Item[][] =>

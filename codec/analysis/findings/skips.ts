@@ -1,4 +1,5 @@
 /** Consumers that jump over records. */
+import { groupBy, maxBy, sumOf } from '../../bytes/lists.ts'
 import { formatCount, formatNames, formatNumber } from '../../bytes/quantities.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { fieldPath } from '../model/observed.ts'
@@ -8,7 +9,7 @@ import type { Sight } from '../model/sight.ts'
 import { inFrame, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
 import { isOutOfRange } from './offsets.ts'
-import { byClientAndTopic, type FindingRule, groupBy, isOnSameRead, maxBy, sumOf } from './rule.ts'
+import { byClientAndTopic, type FindingRule, isOnSameRead } from './rule.ts'
 import { adviseFor, adviseToReadFromStart } from './settings.ts'
 
 interface Skip extends Omit<OffsetSkip, 'reason'> {

@@ -1,4 +1,5 @@
 /** A consumer fetches the partitions that it owns. These are live members that do not. */
+import { groupBy, maxBy, sumOf } from '../../bytes/lists.ts'
 import { formatCount, formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { Group, GroupMember } from '../model/members.ts'
 import type { ClusterModel } from '../model/model.ts'
@@ -10,7 +11,7 @@ import type { Sight } from '../model/sight.ts'
 import { hasCode } from './codes.ts'
 import { inFrame, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
-import { type FindingRule, formatTime, groupBy, isOnSameRead, LONG_DELAY_MICROS, maxBy, sumOf } from './rule.ts'
+import { type FindingRule, formatTime, isOnSameRead, LONG_DELAY_MICROS } from './rule.ts'
 import { API } from '../../catalog/api-keys.ts'
 
 /** A partition that a live member owns and does not fetch. Times are in microseconds. */

@@ -1,10 +1,11 @@
 /** A topic keeps its identity while clients use it. This one was deleted, and may have been created again. */
+import { unique } from '../../bytes/lists.ts'
 import { ERROR } from '../../catalog/api-keys.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { MAX_STALE_MICROS, type TopicEnd } from '../model/topic-ends.ts'
 import { type Claim, type Claims, inFrame, sentences, step } from './evidence.ts'
 import type { RuleResult, ScopedFinding } from './finding-log.ts'
-import { EFFECT_MARGIN_MICROS, type FindingRule, formatTime, isStormAfter, isWithinMargin, unique } from './rule.ts'
+import { EFFECT_MARGIN_MICROS, type FindingRule, formatTime, isStormAfter, isWithinMargin } from './rule.ts'
 
 const UNKNOWN_TOPIC_ERRORS: readonly (number | undefined)[] = [ERROR.UNKNOWN_TOPIC_OR_PARTITION, ERROR.UNKNOWN_TOPIC_ID]
 /** What clients get while the topic is gone, and when they bring its offsets and epochs to the new one. */

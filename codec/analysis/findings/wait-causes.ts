@@ -12,13 +12,14 @@
  *
  * If none passes, the finding has the facts and no advice.
  */
+import { groupBy, unique } from '../../bytes/lists.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { traitsOf } from '../api-traits.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Session } from '../model/parties.ts'
 import { sawFramesOn, type Sight } from '../model/sight.ts'
 import { MIN_WAIT_MICROS, type Wait } from '../model/waits.ts'
-import { groupBy, lengthOf, type RuleContext, unique } from './rule.ts'
+import { lengthOf, type RuleContext } from './rule.ts'
 
 /** The requests of one client that got no response, and what they have in common. */
 export interface Losses {

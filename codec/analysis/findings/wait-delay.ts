@@ -1,4 +1,5 @@
 /** How long some waits last together, and what the findings about them have in common. */
+import { maxBy, sumOf, unique } from '../../bytes/lists.ts'
 import { apiName } from '../../catalog/api-keys.ts'
 import { formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { ClusterModel } from '../model/model.ts'
@@ -12,10 +13,7 @@ import {
   isWithinMargin,
   lengthOf,
   LONG_DELAY_MICROS,
-  maxBy,
   mayDependOn,
-  sumOf,
-  unique,
 } from './rule.ts'
 import { type Span, stallsOf } from './wait-causes.ts'
 

@@ -1,9 +1,10 @@
 /** The steps that prove a late or missing response. */
+import { maxBy } from '../../bytes/lists.ts'
 import { API, apiName } from '../../catalog/api-keys.ts'
 import { formatDuration } from '../../bytes/quantities.ts'
 import type { Wait } from '../model/waits.ts'
 import { byTime, type Claim, closeOf, inFrame, step } from './evidence.ts'
-import { formatTime, lengthOf, maxBy } from './rule.ts'
+import { formatTime, lengthOf } from './rule.ts'
 
 /** Its request, and the response or close that ended it. */
 export function proveWait({ session, request, apiKey, isAnswered, response }: Wait): Claim['proofs'] {

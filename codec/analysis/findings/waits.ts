@@ -1,4 +1,5 @@
 /** Findings about late and missing responses. `wait-causes.ts` has the tests for their causes. */
+import { groupBy, maxBy, unique } from '../../bytes/lists.ts'
 import { API, apiName } from '../../catalog/api-keys.ts'
 import {
   capitalise,
@@ -14,16 +15,7 @@ import { type Wait } from '../model/waits.ts'
 import { hasCode } from './codes.ts'
 import { byTime, type Claim, closeOf, endsOf, inFrame, openingOf, sentences, step } from './evidence.ts'
 import type { Finding, RuleResult } from './finding-log.ts'
-import {
-  EFFECT_MARGIN_MICROS,
-  type FindingRule,
-  groupBy,
-  lengthOf,
-  maxBy,
-  overlaps,
-  type RuleContext,
-  unique,
-} from './rule.ts'
+import { EFFECT_MARGIN_MICROS, type FindingRule, lengthOf, overlaps, type RuleContext } from './rule.ts'
 import { claimMeanwhile, claimRepeat, claimWait, proveWait } from './wait-evidence.ts'
 import { adviseFor, hasSetting } from './settings.ts'
 import { ageAt, findEndedAt, idleBefore, type Losses, overlap, sortWaits, stallsOf, topicsOf } from './wait-causes.ts'

@@ -1,4 +1,5 @@
 /** Puts connections on lanes: clients on the left, brokers on the right. A broker that acts as a client stays on its own lane. */
+import { groupBy } from '../../bytes/lists.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import { API } from '../../catalog/api-keys.ts'
 import type { ConversationAnalysis } from '../analysis.ts'
@@ -209,12 +210,6 @@ export class Lanes {
       for (const party of members) Object.assign(party, { lane: index, isShared: members.length > 1 })
     }
   }
-}
-
-function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): Item[][] {
-  const groups = new Map<string, Item[]>()
-  for (const item of items) if (!groups.get(keyOf(item))?.push(item)) groups.set(keyOf(item), [item])
-  return [...groups.values()]
 }
 
 /** Groups share first, then other clients, and producers last. */

@@ -1,5 +1,5 @@
 /** The words for batches, transactions and partitions on the page of a log. */
-import { capitalise, formatCount, formatNumber, formatSize, formatTimestamp } from '../../../../codec/index.ts'
+import { capitalise, formatCount, formatNumber, formatSize, formatTimestamp, sumOf } from '../../../../codec/index.ts'
 import type { TransactionPart } from '../../../workers/conversation/log/log-transactions.ts'
 import type { PartitionLog } from '../../../workers/conversation/log/stored-log.ts'
 import type { ExchangeRow } from '../../../workers/conversation/types.ts'
@@ -38,9 +38,6 @@ export function describeReadable({ records, readable, firstOpen, hasUndecided }:
   if (firstOpen === undefined) return gets
   return `${gets} It waits at offset ${firstOpen}, unless a later segment ends that transaction.`
 }
-
-export const sumOf = (logs: readonly PartitionLog[], pick: (log: PartitionLog) => number): number =>
-  logs.reduce((sum, log) => sum + pick(log), 0)
 
 /** The days of the first and the last timestamp; only one if they are the same, and none without timestamps. */
 export function listDays(logs: readonly PartitionLog[]): string[] {

@@ -1,5 +1,12 @@
 /** The heading of a log with its menu of partitions, and the common filters. Both only edit the filter. */
-import { formatCount, formatNumber, narrowFilter, quoteFilterValue, visibleText } from '../../../../codec/index.ts'
+import {
+  formatCount,
+  formatNumber,
+  narrowFilter,
+  quoteFilterValue,
+  sumOf,
+  visibleText,
+} from '../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { Menu, MenuContent, type MenuLabels } from '../../../ui/menu.tsx'
 import type { BatchState } from '../../../workers/conversation/log/log-transactions.ts'
@@ -7,7 +14,7 @@ import type { LogState, PartitionLog } from '../../../workers/conversation/log/s
 import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { FileHead } from '../capture/file-head.tsx'
 import { FilterField } from '../capture/filter-field.tsx'
-import { describeSegments, sumOf } from './describe-log.ts'
+import { describeSegments } from './describe-log.ts'
 
 interface LogProps {
   readonly state: ConversationState

@@ -1,6 +1,6 @@
 /** The capture page when its files are a broker's log: Overview, Batches and Records, and the selected batch below them. */
 import { type ReactNode, useEffect, useEffectEvent } from 'react'
-import { visibleText } from '../../../../codec/index.ts'
+import { sumOf, visibleText } from '../../../../codec/index.ts'
 import {
   type CaptureTab,
   useConversation,
@@ -17,7 +17,7 @@ import { SearchNotes, type TabProps } from '../capture/conversation-list.tsx'
 import { ExchangeView } from '../capture/exchange-view.tsx'
 import { Overview } from '../capture/overview/overview.tsx'
 import { BatchList, LogStrip } from './batch-list.tsx'
-import { nameRow, sumOf } from './describe-log.ts'
+import { nameRow } from './describe-log.ts'
 import { chosenPartitions, LogChips, LogHead } from './log-head.tsx'
 import { LogTable } from './log-table.tsx'
 import './log-view.css'
