@@ -2,7 +2,7 @@
  * Rules of connecting, quotas and SCRAM credentials: `ApiVersionsRequest`, `AuthHelper`,
  * `ClientQuotasImage`, `ClientQuotaControlManager`, `ScramControlManager`.
  */
-import type { RequestField } from './field.ts'
+import type { Field } from './field.ts'
 import { hasNoElements, inApis, isEmpty, isNotIn, isNull, isRepeatedKey, type BrokerRule } from './rule.ts'
 
 const SOFTWARE = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/
@@ -20,12 +20,12 @@ const MAX_QUOTAS: ReadonlyMap<unknown, number> = new Map([
 const MAX_ROUNDING_ERROR = 1e-6
 
 const isUnknownEntity = isNotIn('user', 'client-id', 'ip')
-const mixesIp = ({ elements }: RequestField): boolean =>
+const mixesIp = ({ elements }: Field): boolean =>
   elements.length > 1 && elements.some((entity) => entity.get('EntityType').value === 'ip')
 
-const isSet = (field: RequestField): boolean => field.sibling('Remove').value === false
+const isSet = (field: Field): boolean => field.sibling('Remove').value === false
 
-function isUnknownQuota(key: RequestField): boolean {
+function isUnknownQuota(key: Field): boolean {
   const isIp = key.parent.sibling('Entity').elements.some((entity) => entity.get('EntityType').value === 'ip')
   return !(isIp ? IP_QUOTAS : CLIENT_QUOTAS).includes(key.value as string)
 }

@@ -1,5 +1,5 @@
 /** Rules of configs: `ConfigHelper`, `ConfigAdminManager`, `ControllerConfigurationValidator`, `RuntimeLoggerManager`. */
-import type { RequestField } from './field.ts'
+import type { Field } from './field.ts'
 import {
   inApis,
   isEmpty,
@@ -19,8 +19,8 @@ const ALTER = 'AlterConfigs IncrementalAlterConfigs'
 const ALL = `DescribeConfigs ${ALTER}`
 
 const isUnknownType = isNotIn(TOPIC, BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP)
-const typeOf = (field: RequestField): number => field.sibling('ResourceType').number
-const isAltering = ({ layout }: RequestField): boolean => layout.subject.schema?.name !== 'DescribeConfigsRequest'
+const typeOf = (field: Field): number => field.sibling('ResourceType').number
+const isAltering = ({ layout }: Field): boolean => layout.subject.schema?.name !== 'DescribeConfigsRequest'
 
 const isRepeatedResource: Condition = (name, isRepeated) =>
   isRepeated(name.body, `${typeOf(name)} ${name.value as string}`)

@@ -1,5 +1,5 @@
 /** Rules of finding a coordinator and of transactions: `KafkaApis`, `SharePartitionKey`, `TransactionCoordinator`. */
-import type { RequestField } from './field.ts'
+import type { Field } from './field.ts'
 import { inApis, isEmpty, isNegative, isNull, type BrokerRule } from './rule.ts'
 
 const SHARE = 2
@@ -7,7 +7,7 @@ const SHARE = 2
 const SHARE_KEY = /[^\0- ][\0- ]*:[\w-]{22}(?:==)?:[+-]?\d+:*$/
 
 /** From v4 on, the error is returned for each key. */
-const hasKeys = (field: RequestField): boolean => field.sibling('CoordinatorKeys').value !== 0
+const hasKeys = (field: Field): boolean => field.sibling('CoordinatorKeys').value !== 0
 
 const inTransactions = (name: string): string[] => [
   ...inApis('AddOffsetsToTxn EndTxn TxnOffsetCommit', name),
@@ -15,7 +15,7 @@ const inTransactions = (name: string): string[] => [
 ]
 
 /** AddPartitionsToTxn and TxnOffsetCommit return their error for each partition. */
-const isReported = ({ body }: RequestField): boolean => {
+const isReported = ({ body }: Field): boolean => {
   const topics = ['V3AndBelowTopics', 'Topics'].map((name) => body.get(name)).find(({ row }) => row >= 0)
   return !topics || topics.elements.some((topic) => topic.get('Partitions').number > 0)
 }

@@ -4,22 +4,22 @@ import type { Layout } from '../layout/layout.ts'
 import { LOG_OVERHEAD } from '../records/value.ts'
 import type { Value } from '../schema/types.ts'
 
-export class RequestField {
-  #elements: readonly RequestField[] | undefined
+export class Field {
+  #elements: readonly Field[] | undefined
   #value: Value | undefined
 
   /** `row` is -1 if this version lacks the field. */
   constructor(
     readonly layout: Layout,
     readonly row: number,
-    private readonly owner?: RequestField,
+    private readonly owner?: Field,
   ) {}
 
   /** The struct around it, also for an element of an array. */
-  get parent(): RequestField {
+  get parent(): Field {
     return this.owner ?? this
   }
-  get body(): RequestField {
+  get body(): Field {
     return this.owner?.body ?? this
   }
   get name(): string {
@@ -46,10 +46,10 @@ export class RequestField {
   }
 
   /** An array's elements, the complete batches and messages of a record set, or the records of a batch. */
-  get elements(): readonly RequestField[] {
+  get elements(): readonly Field[] {
     if (this.#elements) return this.#elements
     const { layout, row } = this
-    const elements: RequestField[] = []
+    const elements: Field[] = []
     const end = row < 0 ? 0 : layout.subtreeEnd(row)
     for (let child = row + 1; child < end; child = layout.subtreeEnd(child)) {
       const { role } = layout.shape(child)
@@ -58,17 +58,17 @@ export class RequestField {
         role === 'record' ||
         ((role === 'batch' || role === 'message') && isWhole(layout, child))
       )
-        elements.push(new RequestField(layout, child, this.owner))
+        elements.push(new Field(layout, child, this.owner))
     }
     return (this.#elements = elements)
   }
 
   /** A field of this struct, tagged or not. */
-  get(name: string): RequestField {
-    return new RequestField(this.layout, this.row < 0 ? -1 : findChild(this.layout, this.row, name), this)
+  get(name: string): Field {
+    return new Field(this.layout, this.row < 0 ? -1 : findChild(this.layout, this.row, name), this)
   }
 
-  sibling(name: string): RequestField {
+  sibling(name: string): Field {
     return this.parent.get(name)
   }
 }

@@ -1,30 +1,29 @@
 /** Rules of classic, consumer, share and streams groups: `GroupCoordinatorService`, `GroupMetadataManager`, `ClassicGroup`. */
-import type { RequestField } from './field.ts'
+import type { Field } from './field.ts'
 import { hasNoElements, inApis, isEmpty, isNegative, isNull, isUnset, type BrokerRule } from './rule.ts'
 import { MAX_SHARE_MEMBER_ID } from './share-rules.ts'
 
 const HEARTBEATS = 'ConsumerGroupHeartbeat ShareGroupHeartbeat StreamsGroupHeartbeat'
 
 /** As Java's `trim` sees it. */
-const isBlank = ({ value }: RequestField): boolean => typeof value === 'string' && !/[^\0- ]/.test(value)
+const isBlank = ({ value }: Field): boolean => typeof value === 'string' && !/[^\0- ]/.test(value)
 
-const epochOf = ({ body }: RequestField): number => body.get('MemberEpoch').number
-const isJoining = (field: RequestField): boolean => epochOf(field) === 0
-const isAnonymous = (memberId: RequestField): boolean =>
-  isEmpty(memberId) && isUnset(memberId.sibling('GroupInstanceId'))
+const epochOf = ({ body }: Field): number => body.get('MemberEpoch').number
+const isJoining = (field: Field): boolean => epochOf(field) === 0
+const isAnonymous = (memberId: Field): boolean => isEmpty(memberId) && isUnset(memberId.sibling('GroupInstanceId'))
 /** A commit without partitions never reaches the coordinator. */
-const hasOffsets = ({ body }: RequestField): boolean =>
+const hasOffsets = ({ body }: Field): boolean =>
   body.get('Topics').elements.some((topic) => topic.get('Partitions').number > 0)
 
 /** `ClassicGroup` counts a repeated protocol as two members' support, and so never chooses it. */
-function repeatsEveryProtocol({ elements }: RequestField): boolean {
+function repeatsEveryProtocol({ elements }: Field): boolean {
   const isRepeated = new Map<unknown, boolean>()
   for (const { value } of elements.map((protocol) => protocol.get('Name'))) isRepeated.set(value, isRepeated.has(value))
   return isRepeated.size > 0 && [...isRepeated.values()].every(Boolean)
 }
 
 /** Only certain mistakes: unbalanced brackets, a repetition of nothing, lookaround and backreferences. */
-function isInvalidRe2({ value }: RequestField): boolean {
+function isInvalidRe2({ value }: Field): boolean {
   if (typeof value !== 'string' || value.includes('\\Q')) return false
   let depth = 0
   let previous = '('

@@ -4,7 +4,7 @@
  */
 import type { Layout } from '../layout/layout.ts'
 import { LOG_APPEND_TIME, LOG_OVERHEAD } from '../records/value.ts'
-import { RequestField } from './field.ts'
+import { Field } from './field.ts'
 import { BATCH, inBatch } from './produce-rules.ts'
 import { inApis, isNull, type BrokerRule } from './rule.ts'
 
@@ -12,22 +12,22 @@ import { inApis, isNull, type BrokerRule } from './rule.ts'
 const MIN_MICROSECONDS = 1e14
 const MAX_BATCH_BYTES = 2 ** 20 + LOG_OVERHEAD
 
-const hasAppendTime = (batch: RequestField): boolean => (batch.get('attributes').number & LOG_APPEND_TIME) !== 0
+const hasAppendTime = (batch: Field): boolean => (batch.get('attributes').number & LOG_APPEND_TIME) !== 0
 
 /** With LogAppendTime, every record has the batch's maxTimestamp. */
-const firstTimestamp = (batch: RequestField): number =>
+const firstTimestamp = (batch: Field): number =>
   batch.get(hasAppendTime(batch) ? 'maxTimestamp' : 'baseTimestamp').number
 
 /**
  * A broker checks each record, and ignores the maxTimestamp that the producer wrote. So that counts only while the records
  * cannot be seen.
  */
-function latestTimestamp(batch: RequestField, decompressed: readonly Layout[]): number {
+function latestTimestamp(batch: Field, decompressed: readonly Layout[]): number {
   const { layout, row } = batch
   const content = decompressed.find(
     ({ origin }) => origin?.layout === layout && origin.row >= row && origin.row < layout.subtreeEnd(row),
   )
-  const records = (content ? new RequestField(content, 0) : batch).elements
+  const records = (content ? new Field(content, 0) : batch).elements
   if (records.length === 0) return batch.get('maxTimestamp').number
   const delta = records.reduce((max, record) => Math.max(max, record.get('timestampDelta').number), -Infinity)
   return batch.get('baseTimestamp').number + delta

@@ -3,7 +3,7 @@
  * `ReplicaManager`, `DescribeTopicPartitionsRequestHandler`.
  */
 import { ZERO_UUID } from '../bytes/uuid.ts'
-import type { RequestField } from './field.ts'
+import type { Field } from './field.ts'
 import { inApis, isEmpty, isIllegalTopic, isNegative, isNull, TOPIC_NAME_SENTENCE, type BrokerRule } from './rule.ts'
 
 const INTERNAL_TOPICS: readonly unknown[] = ['__consumer_offsets', '__transaction_state', '__share_group_state']
@@ -17,22 +17,22 @@ const SESSIONS_PER_SHARD = Math.floor(0x7fffffff / SESSION_SHARDS)
 const TIMESTAMP_VERSIONS: Readonly<Record<number, number>> = { 1: 0, 2: 0, 3: 7, 4: 8, 5: 9, 6: 11 }
 
 /** Brokers report a topic's error for each of its partitions, so a topic without any has none. */
-const hasPartitions = (topic: RequestField): boolean =>
+const hasPartitions = (topic: Field): boolean =>
   ['Partitions', 'PartitionData', 'PartitionIndexes'].some((name) => topic.get(name).number > 0)
 
 /** A ShareFetch that closes its session or renews records fetches nothing. */
-const isIgnored = ({ body }: RequestField): boolean =>
+const isIgnored = ({ body }: Field): boolean =>
   body.layout.subject.schema?.name === 'ShareFetchRequest' &&
   (body.get('ShareSessionEpoch').value === -1 || body.get('IsRenewAck').value === true)
 
 /** With one topic id, Metadata ignores all names. */
-const requestsById = ({ body }: RequestField): boolean =>
+const requestsById = ({ body }: Field): boolean =>
   body.version >= 12 && body.get('Topics').elements.some((topic) => topic.get('TopicId').value !== ZERO_UUID)
 
-const opensShareSession = (field: RequestField): boolean =>
+const opensShareSession = (field: Field): boolean =>
   field.body.get('ShareSessionEpoch').value === 0 && !isIgnored(field)
 
-const isInternal = (name: RequestField): boolean => INTERNAL_TOPICS.includes(name.value) && hasPartitions(name.parent)
+const isInternal = (name: Field): boolean => INTERNAL_TOPICS.includes(name.value) && hasPartitions(name.parent)
 
 export const PARTITION_RULES: readonly BrokerRule[] = [
   {

@@ -1,7 +1,7 @@
 /** Rules of Produce, in the broker's order: `KafkaApis`, `ProduceRequest`, `ReplicaManager`, `UnifiedLog`, `LogValidator`. */
 import { CONTROL, TRANSACTIONAL } from '../records/batch-header.ts'
 import { codecOf } from '../records/compression/codecs.ts'
-import type { RequestField } from './field.ts'
+import type { Field } from './field.ts'
 import { isNull, type BrokerRule } from './rule.ts'
 import { LOG_APPEND_TIME } from '../records/value.ts'
 
@@ -9,11 +9,10 @@ const RECORDS = 'Produce.TopicData[].PartitionData[].Records'
 export const BATCH = `${RECORDS}[]`
 export const inBatch = (name: string): string[] => [`${BATCH}.${name}`]
 
-const lengthOf = ({ layout, row }: RequestField): number =>
-  layout.isLeaf(row) ? NaN : Number(layout.value(row + 1) ?? -1)
-const isBatch = (field: RequestField): boolean => field.sibling('magic').number === 2
-const hasProducerId = (field: RequestField): boolean => field.sibling('producerId').number >= 0
-const isTransactional = (field: RequestField): boolean =>
+const lengthOf = ({ layout, row }: Field): number => (layout.isLeaf(row) ? NaN : Number(layout.value(row + 1) ?? -1))
+const isBatch = (field: Field): boolean => field.sibling('magic').number === 2
+const hasProducerId = (field: Field): boolean => field.sibling('producerId').number >= 0
+const isTransactional = (field: Field): boolean =>
   (field.sibling('attributes').number & TRANSACTIONAL) !== 0 && isBatch(field)
 
 export const PRODUCE_RULES: readonly BrokerRule[] = [

@@ -1,13 +1,13 @@
 /** What a rule of Kafka's request validation consists of, and the conditions that many rules share. */
 import type { Layout } from '../layout/layout.ts'
 import type { Value } from '../schema/types.ts'
-import type { RequestField } from './field.ts'
+import type { Field } from './field.ts'
 
 /** Whether a key has occurred before in the same struct, among the fields that one rule has checked. */
-type IsRepeated = (scope: RequestField, key: unknown) => boolean
+type IsRepeated = (scope: Field, key: unknown) => boolean
 
 /** `decompressed` are the layouts of the request's compressed batches, as far as they are open. */
-export type Condition = (field: RequestField, isRepeated: IsRepeated, decompressed: readonly Layout[]) => boolean
+export type Condition = (field: Field, isRepeated: IsRepeated, decompressed: readonly Layout[]) => boolean
 
 export interface RuleText {
   /** The `code` in JSON output. Related rules share one. */
@@ -23,9 +23,9 @@ export interface RuleText {
   /** Short enough for the page's bar. `$` is the field's name. */
   readonly sentence: string
   /** Replaces the sentence in a violation, if it can say more about this field. */
-  readonly explain?: (field: RequestField) => string
+  readonly explain?: (field: Field) => string
   /** The right value, if it is obvious. */
-  readonly fix?: (field: RequestField) => Value | undefined
+  readonly fix?: (field: Field) => Value | undefined
 }
 
 export interface BrokerRule extends RuleText {
@@ -42,26 +42,26 @@ const TOPIC_NAME = /^(?!\.\.?$)[a-zA-Z0-9._-]{1,249}$/
 export const TOPIC_NAME_SENTENCE =
   'A topic name has 1 to 249 letters, digits, dots, hyphens or underscores, and is not "." or "..".'
 
-export const isIllegalTopic = ({ value }: RequestField): boolean => typeof value === 'string' && !TOPIC_NAME.test(value)
+export const isIllegalTopic = ({ value }: Field): boolean => typeof value === 'string' && !TOPIC_NAME.test(value)
 
-export const isNull = ({ value }: RequestField): boolean => value === null
-export const isEmpty = ({ value }: RequestField): boolean => value === ''
-export const hasNoElements = ({ value }: RequestField): boolean => value === 0
-export const isNegative = ({ number }: RequestField): boolean => number < 0
+export const isNull = ({ value }: Field): boolean => value === null
+export const isEmpty = ({ value }: Field): boolean => value === ''
+export const hasNoElements = ({ value }: Field): boolean => value === 0
+export const isNegative = ({ number }: Field): boolean => number < 0
 /** Null, or not in this version. */
-export const isUnset = ({ value }: RequestField): boolean => value === null || value === undefined
+export const isUnset = ({ value }: Field): boolean => value === null || value === undefined
 
 export const isNotIn =
   (...allowed: readonly unknown[]) =>
-  ({ value }: RequestField): boolean =>
+  ({ value }: Field): boolean =>
     !allowed.includes(value)
 
 /** Whether an element of an array of scalars occurs in it more than once. */
-export const isRepeatedElement = (element: RequestField, isRepeated: IsRepeated): boolean =>
+export const isRepeatedElement = (element: Field, isRepeated: IsRepeated): boolean =>
   isRepeated(element.parent, element.value)
 
 /** Whether the field that identifies an element of an array of structs has the same value in another element. */
-export const isRepeatedKey = (field: RequestField, isRepeated: IsRepeated): boolean =>
+export const isRepeatedKey = (field: Field, isRepeated: IsRepeated): boolean =>
   field.value !== null && isRepeated(field.parent.parent, field.value)
 
 /** The same path in several APIs. */

@@ -1,5 +1,5 @@
 /** Rules of share sessions and acknowledgements (KIP-932, KIP-1222): `KafkaApis`, `SharePartitionManager`. */
-import type { RequestField } from './field.ts'
+import type { Field } from './field.ts'
 import { hasNoElements, inApis, isNull, type BrokerRule } from './rule.ts'
 
 const BOTH = 'ShareFetch ShareAcknowledge'
@@ -7,7 +7,7 @@ const BATCHES = 'Topics[].Partitions[].AcknowledgementBatches'
 export const MAX_SHARE_MEMBER_ID = 36
 const RENEW = 4
 
-const isRenewal = ({ body }: RequestField): boolean => body.get('IsRenewAck').value === true
+const isRenewal = ({ body }: Field): boolean => body.get('IsRenewAck').value === true
 
 export const SHARE_RULES: readonly BrokerRule[] = [
   {

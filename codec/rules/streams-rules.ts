@@ -1,12 +1,12 @@
 /** Rules that only Streams groups have: `GroupCoordinatorService`, `StreamsTopology`, `InternalTopicManager`. */
-import type { RequestField } from './field.ts'
+import type { Field } from './field.ts'
 import { KNOWN_RELEASES } from './frame-rules.ts'
 import { inApis, isNull, isRepeatedKey, type BrokerRule } from './rule.ts'
 
 const TASK_LISTS = ['ActiveTasks', 'StandbyTasks', 'WarmupTasks']
 const SUBTOPOLOGIES = 'StreamsGroupHeartbeat.Topology.Subtopologies'
 
-const hasSources = (subtopology: RequestField): boolean =>
+const hasSources = (subtopology: Field): boolean =>
   ['SourceTopics', 'SourceTopicRegex', 'RepartitionSourceTopics'].some((name) => subtopology.get(name).number > 0)
 
 /** A copartition group names topics by their index in the subtopology's array of the same name. */

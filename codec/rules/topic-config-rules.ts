@@ -2,7 +2,7 @@
 import { quotedText } from '../bytes/visible-text.ts'
 import { type DefinitionRow, formatAllowed, parseValidator } from '../catalog/settings/definition.ts'
 import { TOPIC_DEFINITIONS } from '../catalog/settings/topic-definitions.ts'
-import type { RequestField } from './field.ts'
+import type { Field } from './field.ts'
 import { NEWEST_RELEASE } from './frame-rules.ts'
 import { type BrokerRule, inApis } from './rule.ts'
 
@@ -29,10 +29,10 @@ const inConfigs = (field: string): string[] => [
 ]
 
 // These take any field of a config.
-const isOfTopic = (field: RequestField): boolean => (field.parent.parent.get('ResourceType').value ?? TOPIC) === TOPIC
-const operationOf = (field: RequestField): number => Number(field.sibling('ConfigOperation').value ?? SET)
-const nameOf = (field: RequestField): string => field.sibling('Name').value as string
-const definitionOf = (field: RequestField): DefinitionRow | undefined =>
+const isOfTopic = (field: Field): boolean => (field.parent.parent.get('ResourceType').value ?? TOPIC) === TOPIC
+const operationOf = (field: Field): number => Number(field.sibling('ConfigOperation').value ?? SET)
+const nameOf = (field: Field): string => field.sibling('Name').value as string
+const definitionOf = (field: Field): DefinitionRow | undefined =>
   isOfTopic(field) ? TOPIC_DEFINITIONS.find(([, name]) => name === nameOf(field)) : undefined
 
 const isInteger = (text: string, bits: number): boolean =>
@@ -58,14 +58,14 @@ function isAllowed(text: string, [, , type, , validator]: DefinitionRow): boolea
 /** A condition on a value that is stored, which a deleted or subtracted one is not. */
 const storedValueFails =
   (check: (text: string, definition: DefinitionRow) => boolean) =>
-  (value: RequestField): boolean => {
+  (value: Field): boolean => {
     const definition = definitionOf(value)
     const isStored = typeof value.value === 'string' && [SET, APPEND].includes(operationOf(value))
     return definition !== undefined && isStored && !check(value.value.trim(), definition)
   }
 
 /** `7d` in milliseconds. */
-function convertDuration(value: RequestField): string | undefined {
+function convertDuration(value: Field): string | undefined {
   const [, amount, unit] = /^(\d{1,7}) ?(ms|[smhd])$/.exec(value.value as string) ?? []
   return unit && nameOf(value).endsWith('.ms') ? String(Number(amount) * MILLISECONDS[unit]!) : undefined
 }

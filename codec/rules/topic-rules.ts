@@ -1,6 +1,6 @@
 /** Rules of creating, changing and deleting topics: `ControllerApis`, `ReplicationControlManager`. */
 import { ZERO_UUID } from '../bytes/uuid.ts'
-import type { RequestField } from './field.ts'
+import type { Field } from './field.ts'
 import {
   hasNoElements,
   inApis,
@@ -23,9 +23,9 @@ const REPLICAS = [
   'AlterPartitionReassignments.Topics[].Partitions[].Replicas',
 ]
 
-const hasAssignments = (field: RequestField): boolean => field.sibling('Assignments').number > 0
-const isBadCount = (count: RequestField): boolean => count.number < 1 && count.number !== -1 && !hasAssignments(count)
-const countPartitions = (topic: RequestField): number =>
+const hasAssignments = (field: Field): boolean => field.sibling('Assignments').number > 0
+const isBadCount = (count: Field): boolean => count.number < 1 && count.number !== -1 && !hasAssignments(count)
+const countPartitions = (topic: Field): number =>
   topic.get('Assignments').number || Math.max(1, topic.get('NumPartitions').number)
 
 export const TOPIC_RULES: readonly BrokerRule[] = [

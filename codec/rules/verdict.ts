@@ -4,7 +4,7 @@ import type { Layout } from '../layout/layout.ts'
 import { isBroken } from '../layout/problem.ts'
 import { getApi } from '../catalog/apis.ts'
 import { isValueProblem } from '../nested/values/resolve.ts'
-import { RequestField } from './field.ts'
+import { Field } from './field.ts'
 import { VERSION_CODES } from './frame-rules.ts'
 import { findMalformedReaction, isInRecords, type MalformedReaction } from './malformed.ts'
 import { findViolations, type Violation } from './violations.ts'
@@ -38,7 +38,7 @@ export function judgeLayout(layout: Layout, decompressed: readonly Layout[] = []
 }
 
 export const isInEmptyBatch = (layout: Layout, path: string): boolean =>
-  layout.lineage(layout.row(path)).some((row) => new RequestField(layout, row).get('recordCount').number === 0)
+  layout.lineage(layout.row(path)).some((row) => new Field(layout, row).get('recordCount').number === 0)
 
 /** A request with the header version that its API and version call for. */
 function isReadAsByBroker({ subject }: Layout): boolean {

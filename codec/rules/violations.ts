@@ -19,7 +19,7 @@ import { inRange, parseVersions } from '../schema/versions.ts'
 import { CLUSTER_RULES } from './cluster-rules.ts'
 import { CONFIG_RULES } from './config-rules.ts'
 import { COORDINATOR_RULES } from './coordinator-rules.ts'
-import { RequestField } from './field.ts'
+import { Field } from './field.ts'
 import { findExceededLimits, findSizeRule, findVersionRule, listEnumRules } from './frame-rules.ts'
 import { GROUP_RULES } from './group-rules.ts'
 import { PARTITION_RULES } from './partition-rules.ts'
@@ -98,8 +98,8 @@ function buildPlan(api: string, version: number, rules: readonly BrokerRule[]): 
 }
 
 /** The first field that breaks each rule, in the order of `BROKER_RULES`. */
-export function checkFields(layout: Layout, decompressed: readonly Layout[] = []): Map<BrokerRule, RequestField> {
-  const found = new Map<BrokerRule, RequestField>()
+export function checkFields(layout: Layout, decompressed: readonly Layout[] = []): Map<BrokerRule, Field> {
+  const found = new Map<BrokerRule, Field>()
   const { schema, version = 0, readAs = version } = layout.subject
   const api = schema?.type === 'request' ? getApi(schema.apiKey ?? -1) : undefined
   const body = layout.subject.kind === 'frame' ? layout.row('body') : 0
@@ -113,12 +113,12 @@ export function checkFields(layout: Layout, decompressed: readonly Layout[] = []
 
   const seen = new Map<BrokerRule, Set<string>>()
   let current: BrokerRule
-  const isRepeated = ({ row }: RequestField, value: unknown): boolean => {
+  const isRepeated = ({ row }: Field, value: unknown): boolean => {
     const keys = seen.get(current) ?? new Set()
     seen.set(current, keys)
     return keys.size === keys.add(`${row} ${String(value)}`).size
   }
-  const visit = (field: RequestField, { rules, next }: Step): void => {
+  const visit = (field: Field, { rules, next }: Step): void => {
     if (field.row < 0) return
     for (current of rules) {
       if (!current.isBroken(field, isRepeated, decompressed)) continue
@@ -129,12 +129,12 @@ export function checkFields(layout: Layout, decompressed: readonly Layout[] = []
       if (step.name === ELEMENTS) for (const element of field.elements) visit(element, step)
       else visit(field.get(step.name), step)
   }
-  visit(new RequestField(layout, body), plans.get(key)!)
+  visit(new Field(layout, body), plans.get(key)!)
   const rank = (rule: BrokerRule): number => BROKER_RULES.indexOf(rule) >>> 0
   return new Map([...found].sort(([a], [b]) => rank(a) - rank(b)))
 }
 
-function toViolation(rule: RuleText, field: RequestField): Violation {
+function toViolation(rule: RuleText, field: Field): Violation {
   const { layout, row } = field
   const path = layout.path(row)
   const reaction = resolveReaction(layout, rule)
@@ -155,16 +155,16 @@ function toViolation(rule: RuleText, field: RequestField): Violation {
 export function findViolations(layout: Layout, isReadable: boolean, decompressed: readonly Layout[]): Violation[] {
   const version = findVersionRule(layout)
   if (version) {
-    const violation = toViolation(version, new RequestField(layout, Math.max(0, layout.row('header.apiVersion'))))
+    const violation = toViolation(version, new Field(layout, Math.max(0, layout.row('header.apiVersion'))))
     // The other rules are those of today's brokers, which do not read such a request.
     return [violation]
   }
   if (!isReadable) return []
   const size = findSizeRule(layout)
   return [
-    ...[...findExceededLimits(layout)].map(([rule, row]) => toViolation(rule, new RequestField(layout, row))),
+    ...[...findExceededLimits(layout)].map(([rule, row]) => toViolation(rule, new Field(layout, row))),
     ...[...checkFields(layout, decompressed)].map(([rule, field]) => toViolation(rule, field)),
-    ...(size ? [toViolation(size, new RequestField(layout, Math.max(0, layout.at(0))))] : []),
+    ...(size ? [toViolation(size, new Field(layout, Math.max(0, layout.at(0))))] : []),
   ]
 }
 

@@ -1,10 +1,7 @@
 /** What the rules for a response read, and how they report. */
 import { quotedText } from '../../bytes/visible-text.ts'
 import { apiName } from '../../catalog/api-keys.ts'
-import type { RequestField } from '../field.ts'
-
-/** A row of either side. */
-export type Field = RequestField
+import type { Field } from '../field.ts'
 
 /** A struct of the response, and what asks for it in the request. */
 export interface Pair {

@@ -8,8 +8,8 @@ import type { Range } from '../../bytes/range.ts'
 import { apiName } from '../../catalog/api-keys.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { isBroken } from '../../layout/problem.ts'
-import { RequestField } from '../field.ts'
-import { type Breach, exists, type Field, hasError, isClientApi, type Pair, type Report, show } from './breach.ts'
+import { Field } from '../field.ts'
+import { type Breach, exists, hasError, isClientApi, type Pair, type Report, show } from './breach.ts'
 import { MIRROR_RULES, SubjectMatcher } from './mirror.ts'
 import { OFFSET_RULES } from './offsets.ts'
 import { REFERENCE_RULES } from './reference.ts'
@@ -56,7 +56,7 @@ const listStructArrays = bySchema(({ name, type }) =>
   type.kind === 'array' && type.element.kind === 'struct' ? name : [],
 )
 
-const fieldAt = (layout: Layout, path: string): Field => new RequestField(layout, layout.row(path))
+const fieldAt = (layout: Layout, path: string): Field => new Field(layout, layout.row(path))
 
 /** Checksums are not verified. Fields that a log omits could have any value, and so could those of a newer version. */
 const isReadable = ({ layout: { tape, subject }, row }: Field): boolean =>

@@ -2,7 +2,8 @@
 import { sameBytes } from '../../bytes/byte-arrays.ts'
 import { plural } from '../../bytes/quantities.ts'
 import { API } from '../../catalog/api-keys.ts'
-import type { Field, Pair, Report, RulesByField, StructRule } from './breach.ts'
+import type { Field } from '../field.ts'
+import type { Pair, Report, RulesByField, StructRule } from './breach.ts'
 import { contentOf, exists, hasError, show, wrongValue } from './breach.ts'
 import { identify, isSet, keyOf, listSubjectArrays, type SubjectArray } from './subjects.ts'
 

@@ -4,7 +4,8 @@
  */
 import { plural } from '../../bytes/quantities.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
-import type { Breach, Field, Pair, Report, RulesByField, StructRule } from './breach.ts'
+import type { Field } from '../field.ts'
+import type { Breach, Pair, Report, RulesByField, StructRule } from './breach.ts'
 import { contentOf, exists, show, wrongValue } from './breach.ts'
 
 const CONSUMER_REPLICA_ID = -1

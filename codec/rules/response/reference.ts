@@ -1,5 +1,6 @@
 /** The reference rule: a node or member that a response points to is in its own list, and a topic has the partitions 0 to n-1. */
-import type { Field, Report, RulesByField, StructRule } from './breach.ts'
+import type { Field } from '../field.ts'
+import type { Report, RulesByField, StructRule } from './breach.ts'
 import { contentOf, exists, harmless, isClientApi, show, wrongValue } from './breach.ts'
 import { isPaged } from './mirror.ts'
 

@@ -1,7 +1,8 @@
 /** What the elements of an array are about, such as topics or partitions. The schemas say it, by entity types and field names. */
 import { ZERO_UUID } from '../../bytes/uuid.ts'
 import type { ResolvedField } from '../../schema/types.ts'
-import { type Field, show } from './breach.ts'
+import type { Field } from '../field.ts'
+import { show } from './breach.ts'
 
 /** By the entity type or name of a field that identifies one. The first that an element has is its subject. */
 const SUBJECTS = [
