@@ -15,7 +15,7 @@ export const OTHER_LINE =
 
 const NEXT_HEADER = /,([\w.-]{1,200}):/y
 const STACK_FRAME = /(?<=\n\t{0,20})\t{1,20}(?:at |\.\.\. \d|Suppressed: |Caused by: )/y
-/** The int32 or int64 9. */
+/** A binary header with the value 9, as an int32 or int64, ends in a tab byte, which is not the separator. */
 const NINE = /(?:\0{3}|\0{7})\t(?=[\t,])/y
 const NUMBER_SIZES = [4, 6, 8]
 
