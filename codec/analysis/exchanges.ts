@@ -5,12 +5,13 @@ import type { FrameList } from '../conversation/frame-list.ts'
 import type { Gap } from '../conversation/kafka-stream.ts'
 import { ShortLivedMap } from '../conversation/bounded-collections.ts'
 import { ConversationNotes } from './notes.ts'
+import type { FrameIndex } from './units.ts'
 
 /** The frames of an exchange. The first of them identifies it: a request, or a response whose request is not there. */
 export interface Sides {
   /** Either is -1 if that frame is missing. */
-  readonly request: number
-  readonly response: number
+  readonly request: FrameIndex
+  readonly response: FrameIndex
 }
 
 /** Whether an exchange begins with this frame. */

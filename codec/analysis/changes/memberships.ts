@@ -5,14 +5,15 @@ import type { GroupMember } from '../model/members.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Client, Session } from '../model/parties.ts'
 import type { SeenFrame } from '../model/seen-frame.ts'
+import type { FrameIndex } from '../units.ts'
 
 /** One consumer. It can have several member ids, one after another. */
 export interface Instance {
   memberId: string
   readonly group: string
   /** The first and the latest frame that name it. */
-  readonly first: number
-  last: number
+  readonly first: FrameIndex
+  last: FrameIndex
 }
 
 /** Beyond this, further members of a client share its lane. */

@@ -1,12 +1,13 @@
 /** How transactions ended: by a marker, by EndTxn, by a new epoch, or by the list in a Fetch response (KIP-98). */
 import { API } from '../../catalog/api-keys.ts'
 import { type Batch, listBatches, listRecords, type Long } from '../../records/walk-records.ts'
+import type { FrameIndex } from '../units.ts'
 import type { PartitionData, ScannedFrame } from './scan-frame.ts'
 
 interface Ending {
   /** The offset of a marker, or the frame of the message that ended it. */
   readonly at: Long
-  readonly frame: number
+  readonly frame: FrameIndex
   readonly isAborted: boolean
 }
 

@@ -9,6 +9,7 @@ import { findOutages, type Outage } from '../model/outages.ts'
 import type { Session } from '../model/parties.ts'
 import { type LeaderChange, NO_LEADER, type Partition } from '../model/partitions.ts'
 import type { Wait } from '../model/waits.ts'
+import type { Micros } from '../units.ts'
 import { isReplicaShortage } from '../usual-errors.ts'
 import { hasCode } from './codes.ts'
 import { type Claim, type Claims, closeOf, inFrame, MAX_STEPS, openingOf, sentences, step } from './evidence.ts'
@@ -41,16 +42,16 @@ interface JudgedOutage extends Harm {
   /** Whether partitions were left without a working leader. */
   readonly isOffline: boolean
   /** When the cluster had got over it. */
-  readonly until: number
+  readonly until: Micros
 }
 
 /** A broker that Metadata dropped, while the capture has no connection to it that would show why. */
 interface Delisting extends Harm {
   readonly node: number
   readonly drop: NonNullable<Listing['drop']>
-  readonly time: number
-  readonly start: number
-  readonly end: number | undefined
+  readonly time: Micros
+  readonly start: Micros
+  readonly end: Micros | undefined
   readonly moved: readonly LeaderChange[]
 }
 

@@ -9,6 +9,7 @@ import { type Advertised, advertisedIn, mayBeAt, normaliseAddress } from '../mod
 import { SYN_TIMEOUT_MICROS } from '../model/outages.ts'
 import { type Session } from '../model/parties.ts'
 import { capitalise, formatDuration, formatSize } from '../../bytes/quantities.ts'
+import type { FrameIndex, Micros } from '../units.ts'
 import { titleOf } from './requests.ts'
 import { failureDraft, type FindingRule, overlaps, type RuleContext, type SeenFrame } from './rule.ts'
 import { adviseFor, hasSetting } from './settings.ts'
@@ -26,7 +27,7 @@ const FIX_LISTENERS =
 interface Advertisement extends Advertised {
   readonly path: string | undefined
   /** The responses that advertise this address. */
-  readonly frames: number[]
+  readonly frames: FrameIndex[]
 }
 
 function hostPath(frame: SeenFrame, node: number): string | undefined {
@@ -240,8 +241,8 @@ function draftOversized(model: ClusterModel, session: Session, request: number) 
 
 /** Closes that each took a request of one kind with them. */
 interface Drops {
-  readonly start: number
-  readonly end: number
+  readonly start: Micros
+  readonly end: Micros
   readonly isRepaired: boolean
   /** Whether each request was larger than any of this client that got a response. */
   readonly isTooLarge: boolean

@@ -10,6 +10,7 @@ import type { Group } from '../model/members.ts'
 import type { Client } from '../model/parties.ts'
 import { isRetriable } from '../model/retries.ts'
 import type { Write } from '../model/writes.ts'
+import type { FrameIndex, Micros } from '../units.ts'
 import { isMembershipError, isRoutineError, isTransientError } from '../usual-errors.ts'
 import { adviseOnError, locateError } from './error-text.ts'
 import type { FindingSeverity, FindingVerdict, ScopedFinding } from './finding-log.ts'
@@ -78,7 +79,7 @@ interface ErrorSeries {
   /** Set if the error is about membership in this group. */
   readonly group: string | undefined
   /** The first commit that it sent without being a member, with generation -1; otherwise undefined. */
-  outsiderCommit: number | undefined
+  outsiderCommit: FrameIndex | undefined
   readonly failures: Failure[]
   /** Batches that are lost unless they are sent again. */
   readonly rejected: Write[]
@@ -91,7 +92,7 @@ interface JudgedSeries {
   readonly isRepaired: boolean
   readonly hasLostRecords: boolean
   /** The longest time until a repair, and whether that is long. */
-  readonly delay: number
+  readonly delay: Micros
   readonly isLong: boolean
 }
 
@@ -246,7 +247,7 @@ function judgeSeries(model: ClusterModel, sight: Sight, series: ErrorSeries, cou
 }
 
 interface Sighted {
-  readonly frames: readonly number[]
+  readonly frames: readonly FrameIndex[]
   readonly path: string | undefined
   readonly quote: string
 }

@@ -7,9 +7,10 @@ import { inRange } from '../../schema/versions.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { fieldPath, type FieldRef } from '../model/observed.ts'
 import type { Session } from '../model/parties.ts'
+import type { FrameIndex, Micros } from '../units.ts'
 
 interface FrameProof {
-  readonly frame: number
+  readonly frame: FrameIndex
   readonly paths: readonly string[]
 }
 
@@ -19,7 +20,7 @@ interface EventProof {
 }
 
 interface TimeProof {
-  readonly frame: number
+  readonly frame: FrameIndex
 }
 
 type Proof = FrameProof | TimeProof | FieldRef | EventProof
@@ -67,8 +68,7 @@ export interface ConnectionEvent {
   readonly kind: 'opened' | 'refused' | 'unanswered' | 'closed' | 'reset'
   /** The side that acted, or failed to. */
   readonly by: 'client' | 'broker'
-  /** Microseconds. */
-  readonly time: number
+  readonly time: Micros
 }
 
 export interface EvidenceStep {

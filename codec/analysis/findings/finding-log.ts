@@ -3,6 +3,7 @@ import type { FrameFacts } from '../facts/frame-facts.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Session } from '../model/parties.ts'
 import { Sight } from '../model/sight.ts'
+import type { FrameIndex, Micros } from '../units.ts'
 import { type FindingCode, hasCode } from './codes.ts'
 import {
   type Claims,
@@ -40,8 +41,8 @@ export interface FindingVerdict {
   /** Replaces an empty `advice` if an effect raises the finding to a warning or an error. */
   readonly seriousAdvice?: string
   readonly subject?: FindingSubject
-  readonly start?: number
-  readonly end?: number
+  readonly start?: Micros
+  readonly end?: Micros
   /** The error code that it is about. */
   readonly error?: number | undefined
   /** The partitions or topics that it is about, if not all that its frames name. */
@@ -62,7 +63,7 @@ type Review = (sight: Sight) => Iterable<RuleResult>
 export interface Occurrence {
   readonly connection: number
   /** -1 if the connection has no frame. */
-  readonly frame: number
+  readonly frame: FrameIndex
 }
 
 type Reported = 'severity' | 'outcome' | 'what' | 'advice' | 'subject' | 'start' | 'end'
@@ -110,7 +111,7 @@ export interface RuleResult extends FindingVerdict {
 }
 
 interface Entry extends FindingDraft {
-  frames: number[]
+  frames: FrameIndex[]
 }
 
 type Candidate = { -readonly [Key in keyof ScopedFinding]: ScopedFinding[Key] } & {

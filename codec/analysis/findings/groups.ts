@@ -6,6 +6,7 @@ import { formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { Group, GroupMember } from '../model/members.ts'
 import type { Rebalance } from '../model/rebalances.ts'
+import type { Micros } from '../units.ts'
 import { isMembershipError } from '../usual-errors.ts'
 import type { RuleResult, ScopedFinding } from './finding-log.ts'
 import { type FindingRule, formatTime, formatTimes, overlaps } from './rule.ts'
@@ -170,7 +171,7 @@ function describeTimeouts(list: FrameList, group: Group, members: readonly Group
 /** A member that has ended, with the members before it that it had replaced. */
 interface Ending {
   readonly member: GroupMember
-  readonly time: number
+  readonly time: Micros
   readonly hasVanished: boolean
 }
 
@@ -222,8 +223,8 @@ const MIN_STABLE_MICROS = 600e6
 /** A member and its replacements, which keep ending. Times are in microseconds. */
 interface Restarts {
   readonly chain: readonly Ending[]
-  readonly start: number
-  readonly end: number
+  readonly start: Micros
+  readonly end: Micros
   readonly hasVanished: boolean
   /** Whether they all had one connection. */
   readonly isOneProcess: boolean

@@ -9,6 +9,7 @@ import type { Sighting } from '../model/observed.ts'
 import type { Client, Session } from '../model/parties.ts'
 import { NO_LEADER, type Partition, type Topic } from '../model/partitions.ts'
 import type { Claim, Transaction } from '../model/transactions.ts'
+import type { FrameIndex, Micros } from '../units.ts'
 import { isMembershipError } from '../usual-errors.ts'
 import { hasCode } from './codes.ts'
 import { locateError } from './error-text.ts'
@@ -22,8 +23,8 @@ const FENCING_ERRORS: readonly (number | undefined)[] = [ERROR.INVALID_PRODUCER_
 /** A response that refuses a client. */
 interface Refusal {
   readonly session: Session
-  readonly frame: number
-  readonly time: number
+  readonly frame: FrameIndex
+  readonly time: Micros
   readonly name: string
   readonly path: string | undefined
 }
@@ -218,13 +219,13 @@ const REACTION_MICROS = 1e6
 interface Misrouting {
   readonly client: Client
   readonly apiKey: number
-  readonly request: number
+  readonly request: FrameIndex
   readonly partition: Partition
   readonly node: number
   /** The other leader, if the capture had shown it by then. */
   readonly leader: Sighting<number> | undefined
   /** The Metadata response in which this client had received that leader; -1 without one. */
-  readonly news: number
+  readonly news: FrameIndex
   /** Undefined if only the request was seen. */
   readonly failures: readonly Failure[] | undefined
 }

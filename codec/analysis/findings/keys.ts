@@ -11,6 +11,7 @@ import { forEachKey } from '../../records/walk-records.ts'
 import type { Session } from '../model/parties.ts'
 import type { Partition } from '../model/partitions.ts'
 import type { OpenedBatch } from '../facts/frame-details.ts'
+import type { FrameIndex } from '../units.ts'
 import type { FindingDraft } from './finding-log.ts'
 import type { FindingRule, SeenFrame } from './rule.ts'
 import { inFrame, step } from './evidence.ts'
@@ -21,7 +22,7 @@ interface SeenKey {
   readonly log: Partition
   readonly partition: number
   readonly session: Session
-  readonly frame: number
+  readonly frame: FrameIndex
 }
 
 /** Later keys are compared with these, but not stored. */

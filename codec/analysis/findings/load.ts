@@ -7,6 +7,7 @@ import { countDeclared } from '../facts/frame-facts.ts'
 import { fieldPath, type FieldRef } from '../model/observed.ts'
 import type { Client, Session } from '../model/parties.ts'
 import { Samples } from '../model/samples.ts'
+import type { FrameIndex, Micros } from '../units.ts'
 import type { FindingVerdict, RuleResult } from './finding-log.ts'
 import { type FindingRule, isStormAfter, LONG_DELAY_MICROS, overlaps } from './rule.ts'
 import { hasSetting, settingOf } from './settings.ts'
@@ -38,8 +39,8 @@ interface Sending {
   /** Small requests that closely followed another to the same broker. */
   quick: number
   /** The time of the latest, and the time in which it was sending. */
-  time: number
-  active: number
+  time: Micros
+  active: Micros
 }
 
 const recordsPerBatch = ({ records, batches }: Sending): number => Math.round((10 * records) / batches) / 10
@@ -116,7 +117,7 @@ type Starts = Record<'ids' | 'connections', Samples<number>>
 
 interface Churn {
   readonly clients: readonly Client[]
-  readonly frames: readonly number[]
+  readonly frames: readonly FrameIndex[]
   readonly ids: number
   readonly producers: number
   readonly records: number

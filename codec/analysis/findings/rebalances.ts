@@ -6,6 +6,7 @@ import { type Group, type GroupMember, owesRevocation } from '../model/members.t
 import type { ClusterModel } from '../model/model.ts'
 import { type Reminders, type Round, ROUND_MARGIN_MICROS } from '../model/rounds.ts'
 import type { Sight } from '../model/sight.ts'
+import type { FrameIndex, Micros } from '../units.ts'
 import { type Claim, closeOf, inFrame, sentences, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
 import { type FindingRule, formatTimes, isWithinMargin, lengthOf, LONG_RECOVERY_MICROS } from './rule.ts'
@@ -23,11 +24,11 @@ interface Straggler {
 
 /** Times are in microseconds. */
 interface HeldRebalance {
-  readonly start: number
-  readonly end: number
+  readonly start: Micros
+  readonly end: Micros
   /** The frames at which the wait began and ended; `last` is -1 if it goes on. */
-  readonly first: number
-  readonly last: number
+  readonly first: FrameIndex
+  readonly last: FrameIndex
   readonly straggler: Straggler | undefined
   /** The client whose JoinGroup was the first. */
   readonly joiner?: string

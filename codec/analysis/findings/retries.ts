@@ -6,6 +6,7 @@ import type { FrameError } from '../facts/frame-facts.ts'
 import type { Client } from '../model/parties.ts'
 import { isRetriable } from '../model/retries.ts'
 import type { Resend } from '../model/writes.ts'
+import type { FrameIndex, Micros } from '../units.ts'
 import { isTransientError } from '../usual-errors.ts'
 import { adviseOnError } from './error-text.ts'
 import type { FindingVerdict } from './finding-log.ts'
@@ -30,9 +31,9 @@ interface JudgedRetries {
   readonly isRepaired: boolean
   readonly isSerious: boolean
   readonly isIdempotent: boolean
-  readonly delay: number
+  readonly delay: Micros
   /** The request before the first retry; -1 if unknown. */
-  readonly first: number
+  readonly first: FrameIndex
 }
 
 export const retries: FindingRule = ({ model, report }) => {

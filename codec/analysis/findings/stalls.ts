@@ -8,6 +8,7 @@ import type { Client } from '../model/parties.ts'
 import { logEndOf, NO_LEADER, type Partition } from '../model/partitions.ts'
 import type { Reader } from '../model/readers.ts'
 import type { Sight } from '../model/sight.ts'
+import type { Micros } from '../units.ts'
 import { hasCode } from './codes.ts'
 import { inFrame, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
@@ -21,7 +22,7 @@ interface Stall {
   readonly partition: Partition
   /** Undefined if it has never fetched the partition. */
   readonly reader: Reader | undefined
-  readonly start: number
+  readonly start: Micros
   /** Offsets behind its position; undefined if the capture does not show any. */
   readonly waiting: number | undefined
   /** Whether the capture would have its fetches, whichever replica they went to. */

@@ -4,6 +4,7 @@ import { setBounded } from '../../conversation/bounded-collections.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import type { TopicIndex } from '../facts/topic-index.ts'
+import type { FrameIndex, Micros } from '../units.ts'
 import type { FieldRef } from './observed.ts'
 import { EARLIEST_TIMESTAMP, LATEST_TIMESTAMP, type Partition, type Partitions } from './partitions.ts'
 import type { SeenFrame } from './seen-frame.ts'
@@ -21,17 +22,17 @@ export interface HeldFetches {
   readonly minBytes: number
   readonly maxWaitMs: number
   /** The first of them. */
-  readonly request: number
-  readonly response: number
-  end: number
+  readonly request: FrameIndex
+  readonly response: FrameIndex
+  end: Micros
 }
 
 export interface TopicCreation {
   /** By CreateTopics, or by a Metadata request that allowed it and found no such topic. */
   readonly how: 'requested' | 'automatic'
-  readonly request: number
-  readonly response: number
-  readonly time: number
+  readonly request: FrameIndex
+  readonly response: FrameIndex
+  readonly time: Micros
 }
 
 /** The responses to one API, and the time in which the broker worked on their requests. */

@@ -4,6 +4,7 @@ import { bodyOf } from '../../conversation/message-body.ts'
 import { pushBounded, setBounded } from '../../conversation/bounded-collections.ts'
 import { hostOf, portOf } from '../../net/byte-stream.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
+import type { FrameIndex } from '../units.ts'
 import type { Listener } from './parties.ts'
 import type { SeenFrame } from './seen-frame.ts'
 import { traitsOf } from '../api-traits.ts'
@@ -22,7 +23,7 @@ export interface Listing {
 
 export interface SharedAddress {
   readonly address: string
-  readonly frame: number
+  readonly frame: FrameIndex
   /** Each with its index in the response. */
   readonly brokers: readonly { readonly node: number; readonly at: number }[]
 }

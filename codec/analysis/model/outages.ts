@@ -3,6 +3,7 @@
  * periods is an outage if the broker refused connections in it, or closed them all and the cluster went on without it.
  */
 import { METADATA_TOPIC } from '../facts/topic-index.ts'
+import type { Micros } from '../units.ts'
 import type { ClusterModel } from './model.ts'
 import type { Listener, Session } from './parties.ts'
 import { type LeaderChange, NO_LEADER, type Partition } from './partitions.ts'
@@ -11,9 +12,9 @@ import { type LeaderChange, NO_LEADER, type Partition } from './partitions.ts'
 export interface Outage {
   readonly listener: Listener
   readonly node: number | null
-  readonly start: number
+  readonly start: Micros
   /** The time of the broker's next response; undefined if there is none. */
-  readonly end: number | undefined
+  readonly end: Micros | undefined
   /** Whether the capture has a response from before. */
   readonly hasWorked: boolean
   /** Whether it had handed partitions over before, as in a controlled shutdown. */
@@ -29,7 +30,7 @@ export interface Outage {
   /** Set if it has only closed its connections, which a proxy or an idle timeout can do too. */
   readonly isDoubtful: boolean
   /** For how long clients were evidently still sent to it. */
-  readonly delay: number
+  readonly delay: Micros
 }
 
 /** TCP repeats a SYN after this time (RFC 6298). */
@@ -147,7 +148,7 @@ function toOutage(model: ClusterModel, { after, before, closed, refused: failed 
 
 interface Aftermath extends Pick<Outage, 'start' | 'refused' | 'moved' | 'stuck'> {
   /** The time of the broker's next response. */
-  readonly before: number
+  readonly before: Micros
   readonly served: readonly Session[]
   readonly delisting: { readonly time: number; readonly listed: number } | undefined
 }

@@ -2,6 +2,7 @@
 import { ERROR } from '../../catalog/api-keys.ts'
 import { pushBounded } from '../../conversation/bounded-collections.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
+import type { FrameIndex } from '../units.ts'
 import type { FieldRef } from './observed.ts'
 import type { HeldBack, OffsetSkip, Reader, ReadStart } from './readers.ts'
 import { Samples } from './samples.ts'
@@ -14,7 +15,7 @@ export interface Cursor {
   /** The offset after the last whole batch that was received on this connection; -1 if unknown. */
   delivered: number
   /** The request that has last named the partition, until its response comes. */
-  awaited: number
+  awaited: FrameIndex
   heldBack: HeldBack | undefined
 }
 

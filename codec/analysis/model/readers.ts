@@ -1,4 +1,5 @@
 /** The state of one consumer on one partition. `reads.ts` fills it. */
+import type { Micros } from '../units.ts'
 import type { ListedOffset } from './activity.ts'
 import { type FieldRef, Observed, type Sighting } from './observed.ts'
 import type { Client } from './parties.ts'
@@ -169,7 +170,7 @@ class Fetching {
    */
   waitedBehind = 0
   awayBehind = 0
-  behindSince: number | undefined
+  behindSince: Micros | undefined
   /** The latest response with records; -1 without one. */
   lastDelivery = -1
   /** Whether the latest response had an error. */

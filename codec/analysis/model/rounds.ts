@@ -6,13 +6,14 @@ import { specOf } from '../../conversation/listed-spec.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
 import { decodeAs } from '../../frame/decode.ts'
 import { memberTopics } from '../facts/fact-fields.ts'
+import type { FrameIndex, Micros } from '../units.ts'
 import { type AssignedTopic, type Group, type GroupMember, parseAssignment } from './members.ts'
 import type { SeenFrame } from './seen-frame.ts'
 
 /** A value with the field that has it. */
 export interface Stated<Value> {
   readonly value: Value
-  readonly frame: number
+  readonly frame: FrameIndex
   readonly path: string
 }
 
@@ -24,8 +25,8 @@ export interface Reminders {
 
 export interface Join {
   readonly member: GroupMember
-  readonly request: number
-  readonly time: number
+  readonly request: FrameIndex
+  readonly time: Micros
   readonly reminders: Reminders | undefined
 }
 
@@ -35,19 +36,19 @@ export interface Round {
   readonly leaderId: string
   readonly assignor: string
   /** The first JoinGroup response, and its time. */
-  readonly response: number
-  readonly end: number
+  readonly response: FrameIndex
+  readonly end: Micros
   readonly joins: Join[]
   /** By member id. They cover all members if the leader's frames were seen. */
   readonly subscriptions: Map<string, Stated<readonly string[]>>
   readonly assignments: Map<string, Stated<readonly AssignedTopic[]>>
   /** The leader's SyncGroup request; -1 without one. */
-  plan: number
+  plan: FrameIndex
   /** The first subscription that does not fit its format, by its member id. */
   malformed: Stated<string> | undefined
   /** The latest heartbeat response that confirmed this generation, and its time. */
-  heartbeat: number
-  stableUntil: number
+  heartbeat: FrameIndex
+  stableUntil: Micros
 }
 
 interface Fields {

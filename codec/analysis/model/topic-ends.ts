@@ -5,6 +5,7 @@
 import { API, ERROR } from '../../catalog/api-keys.ts'
 import { pushBounded } from '../../conversation/bounded-collections.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
+import type { FrameIndex, Micros } from '../units.ts'
 import type { FieldRef } from './observed.ts'
 import type { Partition, Topic } from './partitions.ts'
 import type { SeenFrame } from './seen-frame.ts'
@@ -14,11 +15,11 @@ export interface TopicEnd {
   readonly topic: Topic
   readonly deletion: { readonly request: number; readonly response: number } | undefined
   /** The first response with its successor. */
-  renewal: number | undefined
+  renewal: FrameIndex | undefined
   /** The first Produce or Fetch response that no longer knew it. */
   denial?: FieldRef | undefined
   /** When a Produce, a Fetch or a commit last succeeded on it, and whether that was shortly before. */
-  readonly lastUsed: number
+  readonly lastUsed: Micros
   readonly wasInUse: boolean
 }
 

@@ -2,6 +2,7 @@
 import { pushBounded } from '../../conversation/bounded-collections.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
+import type { Micros } from '../units.ts'
 import type { FieldRef } from './observed.ts'
 import type { Session } from './parties.ts'
 import type { Partition, Partitions } from './partitions.ts'
@@ -34,7 +35,7 @@ export interface Truncation {
   readonly partition: Partition
   readonly from: number
   readonly to: number
-  readonly time: number
+  readonly time: Micros
   /** Where these offsets were acknowledged or delivered, and where the log is shorter. */
   readonly before: FieldRef
   readonly after: FieldRef

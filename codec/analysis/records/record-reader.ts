@@ -23,6 +23,7 @@ import { setBounded } from '../../conversation/bounded-collections.ts'
 import { errorName } from '../facts/frame-facts.ts'
 import { TopicIndex } from '../facts/topic-index.ts'
 import { isOutcomeUnknown } from '../model/writes.ts'
+import type { FrameIndex } from '../units.ts'
 import { hasWrongCrc } from './batch-checksums.ts'
 import { areAllLiteral, type BatchContext, isPlainBatch, ListedRecord } from './listed-record.ts'
 import { FrameScanner, messageNameOf, type PartitionData, type ScannedFrame } from '../facts/scan-frame.ts'
@@ -30,7 +31,7 @@ import { TransactionEndings } from '../facts/transaction-endings.ts'
 
 export interface RecordFrame {
   /** Its index in the conversation. */
-  readonly index: number
+  readonly index: FrameIndex
   /** Up to the first byte that is missing. */
   readonly bytes: Uint8Array
   readonly spec: FrameSpec & { readonly topic?: string | undefined; readonly partition?: number | undefined }

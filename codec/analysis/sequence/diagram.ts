@@ -6,6 +6,7 @@
  *
  * Names and values in it are escaped by `visibleText`, and secrets are masked. They are still untrusted text.
  */
+import type { FrameIndex, Micros } from '../units.ts'
 
 export interface Lane {
   /** Stays the same when the scope changes. */
@@ -31,7 +32,7 @@ export interface LabelPart {
 /** The deciding values of a frame. The texts of its parts, joined, are the whole label. */
 export interface ArrowLabel {
   /** -1 if there is no such frame, as for `no response`. */
-  readonly frame: number
+  readonly frame: FrameIndex
   readonly parts: readonly LabelPart[]
 }
 
@@ -49,11 +50,11 @@ export type FrameRange = readonly [first: number, last: number]
 interface RowBase {
   readonly index: number
   /** Microseconds since the start of the list; undefined without times. */
-  readonly time: number | undefined
+  readonly time: Micros | undefined
   /** The time since the row before, if that is seconds in which nothing is drawn or folded. */
-  readonly pause?: number | undefined
+  readonly pause?: Micros | undefined
   /** The state after this row is the model's after this frame. -1 before the first frame. */
-  readonly stateFrame: number
+  readonly stateFrame: FrameIndex
   readonly bars: readonly Bar[]
   /** Exchanges that were folded since the row before, if too little time has passed for a row of their own. */
   readonly folded: number
@@ -65,7 +66,7 @@ export interface ArrowRow extends RowBase {
   /** An `exchange` is a request with its response. A `close` is also a connection that failed. */
   readonly kind: 'exchange' | 'request' | 'response' | 'close'
   /** The first frame of its exchange; -1 for a close. */
-  readonly exchange: number
+  readonly exchange: FrameIndex
   /** Indices of lanes. They are equal if a broker calls itself. */
   readonly from: number
   readonly to: number

@@ -19,6 +19,7 @@ import { isFirst } from '../exchanges.ts'
 import type { TimeRange } from '../filter/filter-text.ts'
 import { lacksResponse } from '../outcome.ts'
 import { foldKindOf, QUIET, SAME } from '../changes/changes.ts'
+import type { FrameIndex } from '../units.ts'
 import { endTimeOf, endTitle, withoutRoutineCloses } from './connection-ends.ts'
 import { DEFAULT_FOLDS, type FoldKind, type Followed, type FrameRange } from './diagram.ts'
 import { type FollowScope, scopeOf } from './follow.ts'
@@ -76,8 +77,8 @@ export class Sequence {
   lanes!: Lanes
   exchanges = 0
   /** The frames that it covers; a live list goes on. */
-  readonly #first: number
-  readonly #end: number
+  readonly #first: FrameIndex
+  readonly #end: FrameIndex
   readonly #marks: Uint8Array
   readonly #folds: ReadonlySet<FoldKind>
   /** By held request: the slot of its bar. */

@@ -11,6 +11,7 @@ import { Quorum, type VoterRole } from '../model/quorum.ts'
 import { SharePartition } from '../model/shares.ts'
 import type { StateSubject } from '../model/state-history.ts'
 import { type Followed, parseFollowed } from '../sequence/diagram.ts'
+import type { FrameIndex, Micros } from '../units.ts'
 import { describeGroup, type GroupView } from './group-state.ts'
 import {
   describePartition,
@@ -46,7 +47,7 @@ export type StateSection =
 
 export interface ModelState {
   /** The time of the step's last frame, in microseconds; undefined if the input has no times. */
-  readonly time: number | undefined
+  readonly time: Micros | undefined
   readonly sections: readonly StateSection[]
   /** The partitions of the step, then recent ones. */
   readonly partitions: readonly PartitionView[]
@@ -58,9 +59,9 @@ export interface StateOptions extends StripOptions {
   /** Shown at every step. */
   readonly followed?: Followed | undefined
   /** The state is that after this frame; by default the step's last. */
-  readonly after?: number
+  readonly after?: FrameIndex
   /** The frames whose changes are marked; by default all of the step. */
-  readonly changedBy?: readonly number[]
+  readonly changedBy?: readonly FrameIndex[]
 }
 
 /** How far back to look for recent groups and partitions, in entries of the history. */

@@ -1,5 +1,6 @@
 /** Turns the runs of a log into a few cells: one for each offset if they fit, else one for each batch, and folds for the rest. */
 import { API } from '../../catalog/api-keys.ts'
+import type { FrameIndex } from '../units.ts'
 import { type LogRuns, RUN_KINDS, type RunKind } from './log-runs.ts'
 import type { StateStep } from './step.ts'
 
@@ -8,7 +9,7 @@ export type OffsetRange = readonly [first: number, end: number]
 
 /** Where the bytes of a record are. */
 export interface CellLocation {
-  readonly frame: number
+  readonly frame: FrameIndex
   readonly batchStart: number
   /** The record's index in its batch; -1 for the whole batch. */
   readonly index: number
