@@ -3,6 +3,7 @@ import type { ApiInfo } from '../catalog/apis.ts'
 import { apiHelp } from '../catalog/help.ts'
 import { encodeFrame } from '../frame/encode-frame.ts'
 import { messageOf } from '../frame/header.ts'
+import { isIdentifyingField } from '../schema/identifying-fields.ts'
 import { resolveMessage } from '../schema/resolve.ts'
 import type { ResolvedField, ResolvedStruct, StructValue, Value } from '../schema/types.ts'
 import { EXAMPLE_CORRELATION_ID, sampleValue } from './samples.ts'
@@ -36,9 +37,6 @@ const FAILS_BY_ELEMENT = new Set([
 ])
 
 const ERROR_FIELD = /^(Partition)?ErrorCode$/
-/** The fields of a failed element that say which one it is. */
-const IDENTIFIES =
-  /^(Name|Topic(Name)?|Partition(Index|Id)?|Index|Group(Instance)?Id|MemberId|Key|Resource(Type|Name)|TransactionalId|User|LogDir|Entity|Feature)$/
 /** Brokers write -1 into these when there is no result, although the schemas' default is 0. */
 const UNKNOWN_NUMBER = /(Offset|Watermark|Timestamp)$|^(ProducerId|ProducerEpoch|NodeId|Port)$/
 
@@ -92,7 +90,8 @@ function isKept(struct: ResolvedStruct, { name }: ResolvedField, isBody: boolean
   if (name === 'TopicId') return !has('Name')
   // The quorum's responses name the current leader.
   if (name === 'LeaderId' || name === 'LeaderEpoch') return has('LeaderId')
-  return IDENTIFIES.test(name)
+  // A resource's name needs its type, and a quota's entity is an array of such pairs.
+  return isIdentifyingField(name) || name === 'ResourceType' || name === 'Entity'
 }
 
 function withoutResult(field: ResolvedField): Value {

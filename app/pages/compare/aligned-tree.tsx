@@ -2,17 +2,18 @@
 import { useEffect, useRef, type KeyboardEvent, type ReactElement } from 'react'
 import { Virtualizer, type VirtualizerHandle } from 'virtua'
 import {
+  type ComparedNode,
   DIFFERENCE_LABELS,
   findSecrets,
   hexDigits,
   hexPairs,
+  isIdentifyingField,
   labelType,
   labelValue,
-  meaningOf,
-  plural,
-  type ComparedNode,
   type Layout,
+  meaningOf,
   type Pair,
+  plural,
 } from '../../../codec/index.ts'
 import { documentSecrets } from '../../document/secret-content.ts'
 import { selectionStore } from '../../document/selection.ts'
@@ -287,10 +288,8 @@ const summarizeHeader = (layout: Layout): string =>
  */
 function summarize({ layout, row, shape }: ComparedNode): string {
   if (shape.role !== 'element' && shape.role !== 'record') return ''
-  const key = layout
-    .children(row)
-    .find((child) =>
-      /^(\w*Name|Topic|Partition(Index)?|Index|key|(Node|Group|Member)Id)$/.test(layout.shape(child).name),
-    )
+  // Any other name will do as a label, and so will a record's key or a broker's id.
+  const isLabel = (name: string): boolean => isIdentifyingField(name) || /Name$|^key$|^NodeId$/.test(name)
+  const key = layout.children(row).find((child) => isLabel(layout.shape(child).name))
   return key === undefined || layout.value(key) === null ? '' : labelValue(layout, key).text
 }

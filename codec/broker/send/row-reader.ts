@@ -4,6 +4,7 @@ import { formatNumber } from '../../bytes/quantities.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { valueMeaningOf } from '../../output/value-meaning.ts'
+import { PARTITION_FIELDS, TOPIC_NAME_FIELDS } from '../../schema/identifying-fields.ts'
 import type { Value } from '../../schema/types.ts'
 
 const MAX_NAMES = 5
@@ -62,7 +63,7 @@ export class RowReader {
   /** By name, by id, or both: a broker may go by either. */
   topic(): string | undefined {
     if (this.layout.isLeaf(this.row)) return this.text()
-    const name = this.text('Name', 'TopicName', 'Topic')
+    const name = this.text(...TOPIC_NAME_FIELDS)
     const id = this.text('TopicId')
     if (id === undefined || (id === ZERO_UUID && name !== undefined)) return name
     const known = this.topicNames?.get(id)
@@ -71,6 +72,6 @@ export class RowReader {
   }
 
   partition(): string | undefined {
-    return this.layout.isLeaf(this.row) ? this.text() : this.text('PartitionIndex', 'Partition', 'PartitionId', 'Index')
+    return this.layout.isLeaf(this.row) ? this.text() : this.text(...PARTITION_FIELDS)
   }
 }

@@ -1,22 +1,23 @@
 /** What the elements of an array are about, such as topics or partitions. The schemas say it, by entity types and field names. */
 import { ZERO_UUID } from '../../bytes/uuid.ts'
+import { MEMBER_FIELDS, PARTITION_FIELDS, TOPIC_NAME_FIELDS } from '../../schema/identifying-fields.ts'
 import type { ResolvedField } from '../../schema/types.ts'
 import type { Field } from '../field.ts'
 import { show } from './breach.ts'
 
 /** By the entity type or name of a field that identifies one. The first that an element has is its subject. */
-const SUBJECTS = [
-  ['topic', /^(?:topicName|TopicId)$/],
-  ['partition', /^(?:Index|Partition(?:s|Id|Index|Indexes)?)$/],
-  ['group', /^groupId$/],
-  ['transaction', /^transactionalId$/],
-  ['producer', /^producerId$/],
-  ['member', /^(?:MemberId|GroupInstanceId)$/],
-  ['resource', /^ResourceName$/],
-  ['key', /^(?:Key|CoordinatorKeys)$/],
-  ['user', /^(?:User|UserName)$/],
-  ['feature', /^Feature$/],
-] as const
+const SUBJECTS: readonly (readonly [noun: string, roles: readonly string[]])[] = [
+  ['topic', ['topicName', 'TopicId']],
+  ['partition', [...PARTITION_FIELDS, 'Partitions', 'PartitionIndexes']],
+  ['group', ['groupId']],
+  ['transaction', ['transactionalId']],
+  ['producer', ['producerId']],
+  ['member', MEMBER_FIELDS],
+  ['resource', ['ResourceName']],
+  ['key', ['Key', 'CoordinatorKeys']],
+  ['user', ['User', 'UserName']],
+  ['feature', ['Feature']],
+]
 
 export interface SubjectArray {
   readonly name: string
@@ -33,8 +34,8 @@ function describeArray(array: ResolvedField): SubjectArray | [] {
   // A plain `Name` says nothing, so the name of its struct stands in.
   const roleOf = (field: ResolvedField): string =>
     field.schema.entityType ?? (field.name === 'Name' ? struct!.name : field.name)
-  for (const [noun, pattern] of SUBJECTS) {
-    const keys = candidates.filter((field) => pattern.test(roleOf(field)))
+  for (const [noun, roles] of SUBJECTS) {
+    const keys = candidates.filter((field) => roles.includes(roleOf(field)))
     if (keys.length > 0) return { name, noun, keys: struct ? keys.map((key) => key.name) : [] }
   }
   return []
@@ -83,8 +84,8 @@ const findSet = (struct: Field, ...names: readonly string[]): Field | undefined 
 export function locate(field: Field): TopicPartition | undefined {
   let partition: number | undefined
   for (let struct = field.parent; struct !== struct.parent; struct = struct.parent) {
-    partition ??= findSet(struct, 'PartitionIndex', 'Partition', 'Index')?.number
-    const topic = findSet(struct, 'Name', 'Topic', 'TopicId')?.value
+    partition ??= findSet(struct, ...PARTITION_FIELDS)?.number
+    const topic = findSet(struct, ...TOPIC_NAME_FIELDS, 'TopicId')?.value
     if (typeof topic === 'string') return { topic, partition }
   }
   return undefined

@@ -1,5 +1,5 @@
 /** Chooses the parts of a frame that a step of a finding shows for the fields that it names. */
-import { frameParts, type FramePart, type Layout } from '../../../../codec/index.ts'
+import { type FramePart, frameParts, type Layout, PARTITION_FIELDS } from '../../../../codec/index.ts'
 
 /** How many parts are shown of a value that has fields of its own. */
 const MAX_PARTS = 12
@@ -13,8 +13,6 @@ export function proofParts(layout: Layout, paths: readonly string[]): FramePart[
   const parts = paths.flatMap((path) => partsAt(layout, path))
   return [...new Map(parts.map((part) => [part.row, part])).values()]
 }
-
-const PARTITION_FIELDS = ['PartitionIndex', 'Index', 'Partition']
 
 /** The number of the partition that a part is about, unless it is shown already. Its place in the array is not that number. */
 export function contextParts(layout: Layout, shown: readonly FramePart[]): FramePart[] {

@@ -1,6 +1,14 @@
 /** An excerpt of an example response, with an error code in the field that carries it. */
 import { useMemo } from 'react'
-import { decodeAs, type ErrorPlace, exampleFrame, getApi, type Layout, spliceEdit } from '../../../../../codec/index.ts'
+import {
+  decodeAs,
+  type ErrorPlace,
+  exampleFrame,
+  getApi,
+  isIdentifyingField,
+  type Layout,
+  spliceEdit,
+} from '../../../../../codec/index.ts'
 import { OpenLink } from '../../../../features/share/open-link.tsx'
 import { drawFields } from '../../../../features/thumbnail/draw-fields.ts'
 import { DrawingView } from '../../../../features/thumbnail/thumbnail.tsx'
@@ -47,14 +55,12 @@ function makeExample({ api: name, version, path }: ErrorPlace, code: number) {
   return { request, response: { bytes, spec }, layout: decodeAs(bytes, spec) }
 }
 
-const IDENTIFIES = /^(?:Name|Topic(?:Name)?|Partition(?:Index)?|Index|GroupId|MemberId|Key)$/
-
 /** The fields before an error code that say what it is about, or else the response's correlation id. */
 function listIdentifyingRows(layout: Layout, errorRow: number): number[] {
   const rows = layout
     .lineage(errorRow)
     .filter((row) => layout.path(row).endsWith(']'))
-    .flatMap((row) => layout.children(row).find((child) => IDENTIFIES.test(layout.name(child))) ?? [])
+    .flatMap((row) => layout.children(row).find((child) => isIdentifyingField(layout.name(child))) ?? [])
     .filter((row) => row < errorRow)
     .sort((a, b) => a - b)
   return rows.length > 0 ? rows : [layout.row('header.correlationId')]
