@@ -51,7 +51,6 @@ export function pasteHref(frames: readonly DocumentState[], view: LinkedView, sh
   if (showsFields) query.set('view', 'fields')
   const url = new URL(bytesHref(...frames.map((frame) => sharedBytes(frame, showSecrets))))
   if (query.size > 0) url.search += `&${query.toString()}`
-  url.hash = url.hash.replaceAll('%20', '%0A')
   return url.href
 }
 

@@ -87,7 +87,7 @@ function jsonOf(layout: Layout, row: number): unknown {
 export function bytesHref(...frames: readonly Uint8Array[]): string {
   const isLong = frames.reduce((sum, { length }) => sum + length, 0) > 1000
   const texts = frames.map((bytes) => (isLong ? base64UrlEncode(bytes) : hexEncode(bytes)))
-  return new URL(`./?paste#${isLong ? 'base64' : 'hex'}=${texts.join('%20')}`, document.baseURI).href
+  return new URL(`./?paste#${isLong ? 'base64' : 'hex'}=${texts.join('%0A')}`, document.baseURI).href
 }
 
 /** The file name for a download, such as `Produce-v9-request.bin`. */
