@@ -6,7 +6,7 @@ import { formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { Group, GroupMember } from '../model/members.ts'
 import type { Rebalance } from '../model/rebalances.ts'
-import type { Micros } from '../units.ts'
+import type { FrameIndex, Micros } from '../units.ts'
 import { isMembershipError } from '../usual-errors.ts'
 import type { RuleResult, ScopedFinding } from './finding-log.ts'
 import { type FindingRule, formatTime, formatTimes, overlaps } from './rule.ts'
@@ -38,7 +38,7 @@ interface LatePoll {
   readonly intervalMs: number
   /** Whether it gave that reason. Other clients give none, but join again without a restart. */
   readonly isCertain: boolean
-  readonly rejoin: number
+  readonly rejoin: FrameIndex
 }
 
 function findLatePolls({ members }: Group): LatePoll[] {

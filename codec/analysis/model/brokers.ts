@@ -16,7 +16,7 @@ export interface Advertised {
 }
 
 export interface Listing {
-  latest: number
+  latest: FrameIndex
   /** The responses before and at the drop, and the one that listed it again. */
   drop?: { readonly listed: number; readonly frame: number; back?: number }
 }

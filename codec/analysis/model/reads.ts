@@ -3,6 +3,7 @@ import { API } from '../../catalog/api-keys.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { groupIndexOf, PartitionRow } from '../facts/partition-rows.ts'
+import type { FrameIndex } from '../units.ts'
 import { Lags } from './lags.ts'
 import { Observed } from './observed.ts'
 import type { Client, Session } from './parties.ts'
@@ -20,7 +21,7 @@ interface Fetcher {
   readonly heldBack: Set<Cursor>
   /** The cursors that fetch from the last known end. If a response omits one, it has no lag. */
   readonly caughtUp: Set<Cursor>
-  lastResponse: number
+  lastResponse: FrameIndex
   run: FetchRun
 }
 

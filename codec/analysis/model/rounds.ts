@@ -19,8 +19,8 @@ export interface Stated<Value> {
 
 /** The first and the latest heartbeat response that told a member to join again. */
 export interface Reminders {
-  readonly first: number
-  last: number
+  readonly first: FrameIndex
+  last: FrameIndex
 }
 
 export interface Join {
@@ -30,7 +30,7 @@ export interface Join {
   readonly reminders: Reminders | undefined
 }
 
-/** One generation. Times are in microseconds. */
+/** One generation. */
 export interface Round {
   readonly generation: number
   readonly leaderId: string
