@@ -1,7 +1,7 @@
 /** Older and other brokers, and events that only coincide. The README of the files says what happens in each. */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import type { Summary } from '../codec/index.ts'
+import { parseInput, type Summary } from '../codec/index.ts'
 import { memoize } from '../codec/testdata/runs.ts'
 import { runWith } from './testing/fake-io.ts'
 
@@ -54,6 +54,14 @@ it.each([
   expect(coverage.requests).toBe(requests)
   expect(findings.filter(({ severity }) => severity !== 'info')).toEqual([])
   expect((await run(name, 'decode')).match(/^(?:warning:|error:|incomplete:|Cause:|Brokers ).*/gm)).toBeNull()
+})
+
+it('gives no length to the fields that a log leaves out, and still reads the former wording', async () => {
+  const lines = await run('newer-client.log', 'frames', '--format', 'jsonl')
+  expect(lines).toContain('The input lacks an unknown number of bytes of the frame at offset 16.')
+  expect(lines).not.toContain('lacks 0')
+  for (const text of [lines, lines.replaceAll('an unknown number of', '0')])
+    expect(parseInput(text)).toMatchObject({ chunks: [{ holes: [{ at: 0 }, { at: 16 }, { at: 16 }] }, { holes: [] }] })
 })
 
 it('names both readings of a high watermark that a race can explain', async () => {

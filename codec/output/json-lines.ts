@@ -219,8 +219,14 @@ function listProblems(list: FrameList, index: number, bytes: Uint8Array, clientI
   return sentences
 }
 
+/** A gap has the length 0 if the input does not say how long it is, as for a field that a log leaves out. */
+const formatGapLength = (length: number): string => (length > 0 ? plural(length, 'byte') : 'an unknown number of bytes')
+
 /** Keep this wording: input/json/frame-lines.ts parses it to find the gaps of saved frames. */
-const listGaps = (gaps: readonly Gap[], missing: number): string[] =>
-  gaps.length === 0
-    ? [`The input lacks the last ${plural(missing, 'byte')} of the frame.`]
-    : gaps.map(({ at, length }) => `The input lacks ${plural(length, 'byte')} of the frame at offset ${String(at)}.`)
+function listGaps(gaps: readonly Gap[], missing: number): string[] {
+  if (gaps.length > 0)
+    return gaps.map(
+      ({ at, length }) => `The input lacks ${formatGapLength(length)} of the frame at offset ${String(at)}.`,
+    )
+  return [`The input lacks the ${missing > 0 ? `last ${plural(missing, 'byte')}` : 'end'} of the frame.`]
+}

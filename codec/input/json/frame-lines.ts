@@ -29,7 +29,7 @@ const FORMATS: ReadonlyMap<unknown, Format> = new Map<unknown, Format>([
 ])
 
 /** Only `problems` says where a frame lacks bytes. */
-const GAP = /^The input lacks (\d+) bytes? of the frame at offset (\d+)/
+const GAP = /^The input lacks (?:(\d+)|an unknown number of) bytes? of the frame at offset (\d+)/
 
 type Line = Readonly<Record<string, unknown>>
 
@@ -181,7 +181,7 @@ function readHoles({ complete, size, problems }: Line, available: number): Input
   for (const problem of Array.isArray(problems) ? (problems as unknown[]) : []) {
     const gap = typeof problem === 'string' ? GAP.exec(problem) : null
     if (!gap) continue
-    const hole = { at: Number(gap[2]), length: Number(gap[1]) }
+    const hole = { at: Number(gap[2]), length: Number(gap[1] ?? 0) }
     if (hole.at > available || hole.at < (holes.at(-1)?.at ?? 0) || hole.length > missing) continue
     holes.push(hole)
     missing -= hole.length
