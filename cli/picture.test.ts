@@ -149,7 +149,7 @@ it('hides a password unless it is asked for', async () => {
 it('draws a slide with legend, brackets and a highlight', async () => {
   const options = ['--slide', '--legend', '--brackets', '--transparent', '--highlight', 'header.clientId']
   const { out } = await runWith(['picture', ...options], '00000010001200000000000100066d792d617070')
-  for (const part of ['viewBox="0 0 1920 1080"', '>rpc header<', '>header<']) expect(out).toContain(part)
+  for (const part of ['viewBox="0 0 1920 1080"', '>frame size<', '>header<']) expect(out).toContain(part)
   expect(out).not.toContain('<rect x="0" y="0"')
 })
 

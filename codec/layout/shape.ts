@@ -14,8 +14,8 @@ export const REGIONS = ['frame', 'header', 'request', 'batch', 'record', 'respon
 export type Region = (typeof REGIONS)[number]
 
 export const REGION_NAMES: Readonly<Record<Region, string>> = {
-  frame: 'frame',
-  header: 'rpc header',
+  frame: 'frame size',
+  header: 'header',
   request: 'request body',
   batch: 'RecordBatch',
   record: 'Record',

@@ -78,9 +78,9 @@ it('the example "Error" shows a failed response at its code, as one step of undo
 
 it('the legend names the regions of the frames in view, with their bytes', async () => {
   const user = await renderApp('api/Heartbeat/?v=1&values=example')
-  expect(legend().slice(0, -2)).toEqual(['frame 4 B', 'rpc header 16 B', 'request body 55 B'])
+  expect(legend().slice(0, -2)).toEqual(['frame size 4 B', 'header 16 B', 'request body 55 B'])
   await user.click(screen.getByRole('tab', { name: 'Both' }))
-  expect(legend().slice(0, -2)).toEqual(['frame 8 B', 'rpc header 20 B', 'request body 55 B', 'response body 6 B'])
+  expect(legend().slice(0, -2)).toEqual(['frame size 8 B', 'header 20 B', 'request body 55 B', 'response body 6 B'])
 })
 
 it('a first visit shows the menus of elements, and tells that bytes can be typed over', async () => {

@@ -14,7 +14,7 @@ describe('the labels of a grid', () => {
 
   test('name regions, and elements as the tree does', () => {
     expect(produce.map(({ text }) => text).join(' ')).toBe(
-      'size header body TopicData[0] PartitionData[0] RecordBatch[0] Record[0] Record[1] Record[2]',
+      'frame size header body TopicData[0] PartitionData[0] RecordBatch[0] Record[0] Record[1] Record[2]',
     )
   })
 

@@ -6,7 +6,7 @@
  *
  * Widths are estimated in cells, so the HTML does not depend on a measurement. The style sheet keeps the font in proportion.
  */
-import { elementName, type Layout, type Region } from '../../../codec/index.ts'
+import { elementName, type Layout, type Region, REGION_NAMES } from '../../../codec/index.ts'
 import type { Columns } from './columns.ts'
 import { firstRowFrom } from './leaves.ts'
 
@@ -24,8 +24,8 @@ export interface PlacedLabel {
 }
 
 const REGION_LABELS: Partial<Record<Region, string>> = {
-  frame: 'size',
-  header: 'header',
+  frame: REGION_NAMES.frame,
+  header: REGION_NAMES.header,
   request: 'body',
   response: 'body',
 }
