@@ -147,7 +147,7 @@ test('each stage of the broker track gives hints in steps, and its answer surviv
     .getByRole('link', { name: /^Stage 1:/ })
     .click()
   const result = page.getByRole('status', { name: 'Result' })
-  const box = page.getByLabel(/^Your program’s response/)
+  const box = page.getByLabel(/^Paste your program’s response/)
   const submit = async (bytes: Uint8Array): Promise<void> => {
     await box.fill(bytesToText(bytes, 'base64'))
     await box.press('ControlOrMeta+Enter')
@@ -206,6 +206,17 @@ test('an exercise keeps the causes for its last hint, and shares itself or the a
   await expect(page.getByRole('status', { name: 'Result' })).toContainText('Correct.')
   await press('Share')
   await expect(link).toHaveValue(/#hex=000000180012/)
+})
+
+test('an exercise of one click has no tools, and its result stays in view below the bytes', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await page.goto('exercises/correlation-id/')
+  const bytes = grid(page, 'request').locator('.run').getByText('00 00 00 07')
+  const { y } = (await bytes.boundingBox())!
+  expect((await page.getByRole('button', { name: 'Check' }).boundingBox())!.y).toBeGreaterThan(y)
+  await expect(page.getByRole('group', { name: 'Edits' })).toBeHidden()
+  await bytes.click()
+  await expect(page.getByText('Correct.')).toBeInViewport()
 })
 
 test('exercises are solved by keyboard alone', { tag: '@main' }, async ({ page }) => {

@@ -3,7 +3,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { BROKER_COMMAND, CLIENT_COMMANDS, TAP_COMMAND } from '../../app/pages/exercises/client-commands.ts'
+import {
+  BROKER_ADDRESS,
+  BROKER_COMMAND,
+  CLIENT_COMMANDS,
+  TAP_ADDRESS,
+  TAP_COMMAND,
+} from '../../app/pages/exercises/client-commands.ts'
 import { javaArguments } from './installed.mjs'
 import { start } from './sessions.mjs'
 
@@ -40,6 +46,8 @@ it('the commands of the last unit print what it says, on the ports 9092 and 1909
     // Only a terminal gets kcat's two streams in the order in which it writes them.
     else expect(printed.toSorted()).toEqual(lines.toSorted())
   }
+  // If a command hangs, the unit says to repeat it through the tap.
+  for (const { command } of CLIENT_COMMANDS) await shell(command.replace(BROKER_ADDRESS, TAP_ADDRESS)).done
   await expect.poll(tap.output).toMatch(/Metadata +v4.*Produce +v3.*ListOffsets +v1.*Fetch +v4/s)
 })
 

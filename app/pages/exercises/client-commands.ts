@@ -1,7 +1,9 @@
 /** The commands of the course's last unit, and their output. scripts/kafka/example-broker.test.ts runs them. */
 
 export const BROKER_COMMAND = 'node examples/broker.mjs'
-export const TAP_COMMAND = 'wirescope tap --open --port 19092 127.0.0.1:9092'
+export const BROKER_ADDRESS = '127.0.0.1:9092'
+export const TAP_ADDRESS = '127.0.0.1:19092'
+export const TAP_COMMAND = `wirescope tap --open --port 19092 ${BROKER_ADDRESS}`
 
 interface ClientCommand {
   readonly name: string
@@ -11,7 +13,7 @@ interface ClientCommand {
   readonly lines: readonly string[]
 }
 
-const KCAT = 'kcat -b 127.0.0.1:19092 -t orders'
+const KCAT = `kcat -b ${BROKER_ADDRESS} -t orders`
 
 export const CLIENT_COMMANDS: readonly ClientCommand[] = [
   {

@@ -195,9 +195,9 @@ function useSolution(original: Exercise) {
 }
 
 function describeInput({ given, around }: Exercise, checkKeys: string): string {
-  if (given !== undefined) return 'Your answer, in hex'
-  if (around) return `The missing bytes at offset 0x${hexDigits(findGapOffset(around[0]))}, in hex`
-  return `The whole frame, in hex. # starts a comment; ${checkKeys} checks.`
+  if (given !== undefined) return 'Write your answer in hex.'
+  if (around) return `Write the missing bytes in hex. They start at offset 0x${hexDigits(findGapOffset(around[0]))}.`
+  return `Write the whole frame in hex. A # starts a comment. Press ${checkKeys} to check it.`
 }
 
 function Attempt({ original }: { readonly original: Exercise }) {
@@ -258,6 +258,17 @@ function Attempt({ original }: { readonly original: Exercise }) {
       }}
     />
   )
+  const result = (
+    <ExerciseResult
+      id={original.id}
+      verdict={verdict}
+      solution={exercise.solution}
+      onCheck={() => void check()}
+      onReset={reset}
+      showsCauses={showsFrame && frames.some(hasCauses)}
+      onReveal={setRevealed}
+    />
+  )
   return (
     <>
       {given !== undefined && <CopiedLine what="The batch" text={given} />}
@@ -270,21 +281,15 @@ function Attempt({ original }: { readonly original: Exercise }) {
         </>
       )}
       {action === 'select' && (
-        <p className="exercise-hex">By keyboard: Tab to the bytes, move with the arrow keys and press Enter.</p>
+        <p className="exercise-hex">
+          Without a mouse, press Tab until you reach the bytes, move with the arrow keys, and press Enter.
+        </p>
       )}
-      <ExerciseResult
-        id={original.id}
-        verdict={verdict}
-        solution={exercise.solution}
-        onCheck={() => void check()}
-        onReset={reset}
-        showsCauses={showsFrame && frames.some(hasCauses)}
-        onReveal={setRevealed}
-      />
+      {action !== 'select' && result}
       <ShareAttempt frames={frames} hasAnswer={showsFrame && text !== original.start} />
       {showsFrame && (
         <div
-          className="exercise-frame"
+          className={action === 'select' ? 'exercise-frame is-for-reading' : 'exercise-frame'}
           data-action={isSolved ? undefined : action}
           onClick={checkSelection}
           onKeyDownCapture={(event) => event.key === 'Enter' && checkSelection(event)}
@@ -293,6 +298,7 @@ function Attempt({ original }: { readonly original: Exercise }) {
           <FramesLegend frames={[{ document }]} />
         </div>
       )}
+      {action === 'select' && result}
     </>
   )
 }

@@ -5,7 +5,7 @@ import { UnitEnd } from '../../features/course/unit-parts.tsx'
 import { exerciseHref, getUnit } from '../../text/course.ts'
 import { articleHref } from '../../text/reference/articles.ts'
 import { CopiedLine } from '../../ui/copied-line.tsx'
-import { BROKER_COMMAND, CLIENT_COMMANDS, TAP_COMMAND } from './client-commands.ts'
+import { BROKER_COMMAND, CLIENT_COMMANDS, TAP_ADDRESS, TAP_COMMAND } from './client-commands.ts'
 import { ShareAttempt } from './share-attempt.tsx'
 import { REAL_CLIENT, STAGES } from './stages.ts'
 
@@ -13,7 +13,7 @@ const DUTIES = [
   ['Keep connections open', ', and serve several at once.'],
   ['Respond in order', ' on each connection.'],
   ['Send no response', ' to a Produce request with Acks 0.'],
-  ['Hold an empty fetch', ' for up to MaxWaitMs.'],
+  ['Delay a Fetch response', ' for up to MaxWaitMs if there are no new records.'],
   [
     'List the older versions',
     ' in ApiVersions: Metadata 4, Produce 3 and Fetch 4. Without them, kcat can fail silently.',
@@ -21,22 +21,18 @@ const DUTIES = [
 ] as const
 
 const SYMPTOMS = [
-  ['No response', 'check the size and the correlation id.', 'broker-correlation-id'],
-  ['Only Metadata', 'check the leader and its address.', 'broker-metadata-v4'],
-  ['No Fetch', 'check the listed versions, and ListOffsets.', 'broker-list-offsets'],
-  ['The same Fetch, again and again', 'check the base offsets and the high watermark.', 'broker-offsets'],
+  ['A request gets no response', 'check the size and the correlation id.', 'broker-correlation-id'],
+  ['kcat sends only Metadata', 'check the leader and its address.', 'broker-metadata-v4'],
+  ['kcat sends no Fetch', 'check the versions that you list, and your ListOffsets response.', 'broker-list-offsets'],
+  ['kcat repeats the same Fetch', 'check the base offsets and the high watermark.', 'broker-offsets'],
 ] as const
 
 export const RealClient = () => (
   <div className="real-client">
     <p className="prose">
-      Start your broker on port 9092, with “orders” empty. Leave <a href={articleHref('manual', 'tap')}>the tap</a>{' '}
-      running in a second terminal: it shows every exchange.
+      kcat is a Kafka client for the command line. Install it with your package manager; on Windows, use WSL. Start your
+      broker on port 9092, with no records in the topic “orders”. Then run these commands in a second terminal.
     </p>
-    <div className="real-client-step">
-      <h2>The tap</h2>
-      <CopiedLine what="The tap command" text={TAP_COMMAND} />
-    </div>
     {CLIENT_COMMANDS.map(({ name, command, verb, lines }, i) => (
       <div key={name} className="real-client-step">
         <h2>{`${i + 1}. ${name}`}</h2>
@@ -57,7 +53,15 @@ export const RealClient = () => (
       </section>
       <section>
         <h2>If a command hangs</h2>
-        <p>Read the findings on the tap’s page, then its last exchanges.</p>
+        <p>
+          <a href={articleHref('manual', 'tap')}>The tap</a> shows every request and response.{' '}
+          <a href="manual/#install">Install Wirescope</a>, and start the tap in a third terminal:
+        </p>
+        <CopiedLine what="The tap command" text={TAP_COMMAND} />
+        <p>
+          Run kcat again with <code>-b {TAP_ADDRESS}</code>. On the tap’s page, read the findings and then the last
+          requests.
+        </p>
         {SYMPTOMS.map(([symptom, advice, stage]) => (
           <p key={symptom}>
             <b>{symptom}:</b> {advice}{' '}

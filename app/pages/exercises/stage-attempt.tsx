@@ -103,7 +103,7 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
     <>
       <div className="exercise-request">
         <p className="exercise-hex">
-          Send {requests} to your program with this command, or from a file.
+          Send {requests} to your program with this command, or from a file. On Windows, work in WSL.
           <Button variant="line" onClick={() => save(sentBytes(stage), fileName)}>
             Download {requests}
           </Button>
@@ -111,7 +111,7 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
         <CopiedLine what="The command" text={bytesToText(sentBytes(stage), 'printf')} />
       </div>
       <label className="exercise-hex">
-        Your program’s response, in hex, as a dump or as a byte literal. {checkKeys} checks.
+        Paste your program’s response in hex, as a dump or as a byte literal. Press {checkKeys} to check it.
         <textarea
           className="code-input"
           rows={4}
@@ -145,7 +145,7 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
       <ShareAttempt frames={frames} hasAnswer={hasBody} />
       {stage.unanswered && (
         <p className="exercise-hex">
-          The second request is shown below. <a href={bytesHref(stage.unanswered.request)}>Decode the first</a>
+          The second request is shown below. <a href={bytesHref(stage.unanswered.request)}>Decode the first request</a>
         </p>
       )}
       <div className="exercise-frame">

@@ -121,7 +121,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
       'A client can send several requests without waiting, so each has a [correlation id](glossary/#correlation-id), and its response repeats it.',
       'Listen on port 9092, read this request, and respond with a size and the request’s correlation id. The body is not checked yet, so you can leave it out.',
     ],
-    hint: 'Read four bytes of size, then that many more. In the [header](headers/#request), the correlation id follows two int16 fields. Your size counts only the bytes after it.',
+    hint: 'Read the size from the first four bytes, and then read that many more bytes. In the [header](headers/#request), the correlation id follows two int16 fields. The size of your response counts only the bytes after it.',
     ...buildExchange(API.ApiVersions, 4, 0x1a2b3c4d, SOFTWARE, {}),
     solution: parseTypedHex('00000004 1a2b3c4d')!,
   },
@@ -129,8 +129,8 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     id: 'broker-unsupported-version',
     about: 'Tell a newer client which versions you know.',
     task: [
-      'A client opens with the newest ApiVersions that it knows, which can be newer than your broker. You cannot respond in a version that you do not know, so both sides fall back to v0 (KIP-511).',
-      `This request has version ${UNSUPPORTED_VERSION}. Respond in v0 with the [error](errors/) UNSUPPORTED_VERSION, and list the versions of ApiVersions that you support, so that the client can retry.`,
+      'A client first sends ApiVersions in the newest version that it knows. That version can be too new for your broker. You cannot respond in a version that you do not know, so both sides fall back to v0 (KIP-511).',
+      `This request has version ${UNSUPPORTED_VERSION}. Respond in v0 with the [error](errors/) UNSUPPORTED_VERSION, which has the code 35. List the versions of ApiVersions that you support, so that the client can retry.`,
     ],
     hint: 'A v0 body is an int16 error code and an array with an int32 count. Each element has three int16 fields: API key, lowest version and highest version. There is no throttle time and no tag buffer.',
     ...unsupportedExchange(0x2b3c4d5e),
@@ -143,7 +143,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
       'For each API, a client picks the highest version that both sides support. It assumes that you lack any API that you do not list.',
       'Respond to this ApiVersions v4 request without an error. List ApiVersions itself, and any other APIs that you like. Stages 4 to 7 use Metadata v12, DescribeTopicPartitions v0, Produce v11 and Fetch v12.',
     ],
-    hint: 'The array is a [compact array](types/#COMPACT_ARRAY). Each element ends with a [tag buffer](types/#TAG_BUFFER), and so does the body, after the throttle time. Only in this API, the [response header](headers/#response) never has one.',
+    hint: 'The array is a [compact array](types/#COMPACT_ARRAY). Each element ends with a [tag buffer](types/#TAG_BUFFER), and so does the body, after the throttle time. ApiVersions is the only API whose [response header](headers/#response) never has a tag buffer.',
     ...buildExchange(API.ApiVersions, 4, 0x3c4d5e6f, SOFTWARE, { apiKeys: API_KEYS }),
     rules: rules.checkApiVersions,
   },
@@ -151,10 +151,10 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     id: 'broker-metadata',
     about: 'Say who leads each partition.',
     task: [
-      'Records go to the leader of their partition. A client finds it in Metadata: the partition names a node id, and the list of brokers gives that node’s host and port.',
-      `Give your broker a topic “${TOPIC}” with at least one partition, and make it the leader. Respond to this Metadata v12 request, which also asks for “${UNKNOWN_TOPIC}”, a topic that does not exist. The ids, the host and the port are up to you.`,
+      'Records go to the leader of their partition. A client finds the leader in the Metadata response: the partition names a node id, and the list of brokers gives that node’s host and port.',
+      `Give your broker a topic “${TOPIC}” with at least one partition, and make the broker the leader of each partition. Respond to this Metadata v12 request, which also asks for “${UNKNOWN_TOPIC}”, a topic that does not exist. The node id, the host and the port are up to you. So is the topic id, a [UUID](types/#UUID) of 16 bytes.`,
     ],
-    hint: 'From here on, the [response header](headers/#response) ends with a tag buffer. An unknown topic is listed too, with an [error](errors/) and no partitions. A leader is one of its partition’s replicas, and is in sync.',
+    hint: 'In stages 4 to 7, the [response header](headers/#response) ends with a tag buffer. An unknown topic is listed too, with the [error](errors/) UNKNOWN_TOPIC_OR_PARTITION and no partitions. List the leader in ReplicaNodes and in IsrNodes too.',
     ...metadataExchange(12, 0x4d5e6f70, TOPICS),
     rules: rules.checkTopics,
   },
@@ -162,10 +162,10 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     id: 'broker-describe-topic-partitions',
     about: 'Describe topics, with ids and a cursor.',
     task: [
-      'Admin clients describe topics with this API (KIP-966). Unlike Metadata, it can split a long result into pages: a cursor says where the next one starts.',
+      'Admin clients describe topics with this API (KIP-966). Unlike Metadata, it can split a long result into pages: a cursor says where the next page starts. The cursor is a struct that can be null: the byte 01 says that it follows, and ff says that it is null.',
       `Describe “${TOPIC}”, with a topic id of your choice, and “${UNKNOWN_TOPIC}”, which still does not exist. Put everything on one page.`,
     ],
-    hint: 'A topic id is a [UUID](types/#UUID) of 16 bytes, and all zeros means none. NextCursor is a nullable struct: one signed byte says whether it follows, and -1 means null.',
+    hint: 'A topic id is a [UUID](types/#UUID) of 16 bytes, and that of an unknown topic is all zeros. No page follows yours, so NextCursor is null.',
     ...buildExchange(API.DescribeTopicPartitions, 0, 0x5e6f7081, { topics: REQUESTED_TOPICS }, { topics: TOPICS }),
     rules: rules.checkDescribeTopicPartitions,
   },
@@ -173,7 +173,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     id: 'broker-produce',
     about: 'Append a batch and return its offset.',
     task: [
-      'A producer does not know which offsets its records will get, so every [batch](record-batch/#batch) arrives with base offset 0. The broker assigns the real one and returns it.',
+      'A producer does not know which offsets its records will get, so every [batch](record-batch/#batch) arrives with base offset 0. The broker assigns the real base offset and returns it.',
       `This Produce v11 request has one record for partition 0 of “${TOPIC}”. Append its batch to your log and acknowledge it. The next stage reads it back.`,
     ],
     hint: 'Repeat the topic name and the partition index. LogAppendTimeMs is -1 unless the broker replaces the timestamps. In this response, the throttle time comes after the topics.',
@@ -191,9 +191,9 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     about: 'Return the batch to a consumer.',
     task: [
       'A broker returns batches as it stored them. The [high watermark](glossary/#high-watermark) tells the consumer how far it can read.',
-      `This Fetch v12 request reads partition 0 of “${TOPIC}” from offset 0, without a fetch session. Return the record of the last stage, with the key “${RECORD.key}” and the value “${RECORD.value}”, at offset 0. More records may follow it.`,
+      `This Fetch v12 request reads partition 0 of “${TOPIC}” from offset 0, without a [fetch session](glossary/#fetch-session). Return the record of the previous stage, with the key “${RECORD.key}” and the value “${RECORD.value}”, at offset 0. More records may follow it.`,
     ],
-    hint: 'Records has a compact length that counts bytes, and then the [batches](record-batch/#batch). The CRC does not cover the base offset, so you can set that without computing it again.',
+    hint: 'The field Records starts with a compact length that counts bytes, and the [batches](record-batch/#batch) follow. You can change a batch’s base offset and keep its CRC, which does not cover that field.',
     ...fetchExchange(12, 0x708192a3, { fetchOffset: 0n, highWatermark: 1n, records: BATCH_BYTES }),
     rules: rules.checkFetch,
   },
@@ -201,9 +201,9 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     id: 'broker-metadata-v4',
     about: 'Respond in a version that older clients know.',
     task: [
-      'Many clients are older than the versions that you have used so far. kcat with librdkafka 2.0 knows Metadata only up to v4. The next six stages use versions that both it and the Java client know.',
-      'From now on, list each stage’s version in ApiVersions as both the lowest and the highest of its API: a client may pick any version in your range. Also accept ApiVersions v3, which kcat sends. It has the same fields as v4.',
-      'Respond to this Metadata v4 request, which asks for the same topics as stage 4. A real client connects to the host and port that you name. It can also send a null array, which asks for all topics.',
+      'Many clients are older than the versions that you have used so far. The command-line client kcat, when built on the library librdkafka 2.0, knows Metadata only up to v4. Stages 8 to 13 use versions that both kcat and the Java client know.',
+      'From now on, advertise only the version that each stage implements, because a client may pick any version in your range. For Metadata, set MinVersion and MaxVersion to 4 in your ApiVersions response. Also accept ApiVersions v3, which kcat sends. It has the same fields as v4.',
+      'Respond to this Metadata v4 request, which asks for the same topics as stage 4. A real client connects to the host and port that you name. It can also send a null array of topics, which asks for all topics.',
     ],
     hint: 'This version is [classic](/learn/classic/): a string has an int16 length, an array has an int32 count, and -1 means null. There are no tag buffers, not even in the headers.',
     ...metadataExchange(4, 0x18293a4b, CLASSIC_TOPICS),
@@ -216,7 +216,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
       'Produce v3 is the first version with record batches. librdkafka 2.0 sends batches only if you list Produce v3 and Fetch v4. Otherwise it falls back to an older format.',
       'This stage sends two requests on one connection. The first has one record and Acks 0: append its batch, and send no response. The second has three records and Acks -1: append its batch too, and return the offset of its first record.',
     ],
-    hint: 'One read from the socket can return both frames, so split them by their sizes. Write the end of your log into each [batch](record-batch/#batch) as its base offset. Then advance the end by lastOffsetDelta + 1.',
+    hint: 'One read from the socket can return both frames, so split them by their sizes. Keep a counter for the next offset, and write it into each [batch](record-batch/#batch) as its base offset. Then add the batch’s lastOffsetDelta + 1 to the counter.',
     unanswered: buildExchange(API.Produce, 3, 0x293a4b5b, produceRequest(0, BATCH_BYTES), {}),
     ...buildExchange(
       API.Produce,
@@ -234,7 +234,7 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
       'Fetch v4 is the first version that returns record batches. It has no fetch sessions, and no error code for the whole response.',
       `This request reads partition 0 of “${TOPIC}” from offset 0. Return at least the first batch, with the key “${RECORD.key}” and the value “${RECORD.value}”. The high watermark is the offset that the next record will get. ${AFTER_RESTART}`,
     ],
-    hint: 'Records now has an int32 length. Without transactions, the [last stable offset](glossary/#last-stable-offset) equals the high watermark, and AbortedTransactions is empty or null.',
+    hint: 'The field Records now has an int32 length. Without transactions, the [last stable offset](glossary/#last-stable-offset) equals the high watermark, and AbortedTransactions is empty or null.',
     ...fetchExchange(4, 0x3a4b5c6d, { fetchOffset: 0n, highWatermark: LOG_END, records: BATCH_BYTES }),
     rules: rules.checkLongerFetch,
   },
@@ -243,9 +243,9 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
     about: 'Fetch from inside a batch, and from an empty partition.',
     task: [
       'A consumer can ask for an offset in the middle of a batch. The broker returns that batch whole, and the consumer skips the records before the offset.',
-      `Give “${TOPIC}” a second partition, list it in Metadata, and leave it empty. This Fetch v4 request reads partition 0 from offset ${INNER_OFFSET}, and partition 1 from offset 0. Respond for both, starting with the batch that holds offset ${INNER_OFFSET}. ${AFTER_RESTART}`,
+      `Give “${TOPIC}” a second partition, list it in Metadata, and leave it empty. This Fetch v4 request reads partition 0 from offset ${INNER_OFFSET}, and partition 1 from offset 0. Respond for both partitions. In partition 0, start with the batch that holds offset ${INNER_OFFSET}. ${AFTER_RESTART}`,
     ],
-    hint: 'A batch holds the offsets from baseOffset to baseOffset + lastOffsetDelta. Each partition has its own high watermark. An empty partition has no error, and its Records has the length 0: it is not null.',
+    hint: 'A batch holds the offsets from baseOffset to baseOffset + lastOffsetDelta. Each partition has its own high watermark. An empty partition has no error, and its field Records has the length 0 instead of being null.',
     ...fetchExchange(
       4,
       0x4b5c6d7e,
@@ -308,7 +308,7 @@ export const TRACK: ArticleInfo = {
   id: 'broker',
   title: 'Write a broker',
   about:
-    'Thirteen stages in any language, and then a real client. Each stage gives you a request to send to your program. Paste its response, and any correct one passes.',
+    'Write a small broker in any language, in thirteen stages, and then try it with a real client. Each stage gives you a request to send to your program, and checks the response that you paste.',
 }
 
 export const REAL_CLIENT: ArticleInfo = {
