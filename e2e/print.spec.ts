@@ -4,6 +4,7 @@ import { encodeFrame, listApis, plural } from '../codec/index.ts'
 import { linkedRequest } from './support/link.ts'
 import { test } from './support/shared-tab.ts'
 import { grid, openApi, row, tree } from './support/editor.ts'
+import { openStory } from './support/stories.ts'
 
 const SIDES = ['request', 'response'] as const
 const SMALL = [
@@ -120,5 +121,16 @@ test('the matrix of releases has all its APIs and columns', async ({ page }) => 
     box.scrollHeight - box.clientHeight,
   ])
   expect(overflow).toEqual([0, 0])
+  expect(await overflowing(page)).toEqual([])
+})
+
+test('the steps of a story share sheets, with their text beside their state', async ({ page }) => {
+  await openStory(page, 'learn/replication/#last-follower')
+  expect(await sheets(page, 'A4')).toBeLessThanOrEqual(8)
+  await layOut(page)
+  await expect(page.locator('.story-panel:has(.field.is-marked:visible)')).toHaveCount(11)
+  const text = (await page.locator('#last-follower .story-text').boundingBox())!
+  const state = (await page.locator('#last-follower .story-state').boundingBox())!
+  expect(state.x).toBeGreaterThan(text.x + text.width)
   expect(await overflowing(page)).toEqual([])
 })

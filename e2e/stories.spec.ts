@@ -1,32 +1,12 @@
 /** Every variant of every story, step by step, and the ways into and out of a story. */
 import { expect, type Page } from '@playwright/test'
-import type { Story } from '../app/pages/story/story.ts'
-import { getUnit, unitsOfKind } from '../app/text/course.ts'
 import { spreadOver } from '../codec/testdata/runs.ts'
 import { findings } from './support/axe.ts'
 import { freshTest, test } from './support/shared-tab.ts'
-
-const STORIES = await Promise.all(
-  unitsOfKind('story').map(
-    async ({ id }) => ((await import(`../app/pages/story/stories/${id}.ts`)) as { default: Story }).default,
-  ),
-)
-const VARIANTS = STORIES.flatMap((story) =>
-  story.variants.map(({ id, steps, recording }, i) => ({
-    path: i === 0 ? `learn/${story.id}/` : `learn/${story.id}/${id}/`,
-    question: getUnit(story.id).name,
-    anchors: steps.map((step) => step.id),
-    recording,
-  })),
-)
+import { openStory, VARIANTS } from './support/stories.ts'
 
 const heading = (page: Page) => page.getByRole('heading', { level: 2 })
 const next = (page: Page) => page.getByRole('navigation', { name: 'Steps' }).getByRole('link', { name: 'Next' })
-
-async function open(page: Page, path: string): Promise<void> {
-  await page.goto(path)
-  await expect(page.locator('.story-page.is-live')).toBeVisible()
-}
 
 /** The labels of the current arrows that are truncated. */
 const truncatedLabels = (page: Page): Promise<string[]> =>
@@ -42,7 +22,7 @@ for (const variant of VARIANTS) {
   const isSample = TEMPLATE_SAMPLES.includes(variant)
 
   test(`${path} steps by keyboard, and fits a phone`, async ({ page }) => {
-    await open(page, path)
+    await openStory(page, path)
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(question)
     if (isSample) expect(await findings(page), 'intro').toEqual([])
     for (const [i, anchor] of anchors.entries()) {
@@ -73,9 +53,9 @@ for (const variant of VARIANTS) {
   if (isSample)
     test(`${path} has enough contrast when dark, and leads to its capture`, async ({ page }) => {
       await page.emulateMedia({ colorScheme: 'dark' })
-      await open(page, `${path}#${anchors[2]!}`)
+      await openStory(page, `${path}#${anchors[2]!}`)
       expect(await findings(page, ['color-contrast'])).toEqual([])
-      await open(page, `${path}#end`)
+      await openStory(page, `${path}#end`)
       await page.getByRole('link', { name: 'Open this capture' }).click()
       await expect(page.getByRole('heading', { level: 1 })).toContainText(recording)
       await expect(page.getByRole('tab', { name: 'Sequence' })).toHaveAttribute('aria-selected', 'true')
@@ -102,7 +82,7 @@ test('the course leads to a story, whose steps have URLs', { tag: '@main' }, asy
 })
 
 test('a value of the state opens its field, and a cell its record', async ({ page }) => {
-  await open(page, 'learn/replication/#high-watermark')
+  await openStory(page, 'learn/replication/#high-watermark')
   await page.getByRole('button', { name: /^high watermark 1, was 0/ }).click()
   await expect(page).toHaveURL(/api\/Fetch\/.*side=response.*at=[^&]*HighWatermark/)
   await expect(page.getByText('"order-1001"').first()).toBeVisible()
@@ -122,7 +102,7 @@ test('a finding in a capture leads to the step that explains it', async ({ page 
 
 test('a presentation has a URL, Space steps, and Escape ends it', async ({ page }) => {
   const { path, anchors } = VARIANTS[0]!
-  await open(page, path)
+  await openStory(page, path)
   await page.getByRole('button', { name: 'Present' }).click()
   await expect.poll(() => page.evaluate(() => document.fullscreenElement !== null)).toBe(true)
   for (const key of ['Space', 'PageDown', 'PageUp']) await page.keyboard.press(key)

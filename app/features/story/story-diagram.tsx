@@ -1,17 +1,20 @@
 /** The arrows of all steps of a story or a finding, with the current step banded and later ones dimmed. */
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import type { Lane, SequenceRow } from '../../../codec/index.ts'
-import { spreadLanes } from '../../viewer/sequence/geometry.ts'
+import { type Lane, type SequenceRow, sumOf } from '../../../codec/index.ts'
+import { extraHeightOf, spreadLanes } from '../../viewer/sequence/geometry.ts'
 import { LaneRoles, ROLES_HEIGHT } from '../../viewer/sequence/lane-heads.tsx'
 import { RowPicture, SequenceLegend } from '../../viewer/sequence/row-picture.tsx'
 import type { LinkTo } from './stepper.tsx'
 import './story-diagram.css'
 
 /** The diagram's size until it is measured, as in the prerendered HTML: its width in a window of 1280 px. */
-const DEFAULT_SIZE = { width: 760, height: 0 }
+const DEFAULT_SIZE = { width: 760, height: 0, recentHeight: 0 }
 /** The space above the first arrow of a step, as a fraction of a row's height. */
 const STEP_GAP = 0.3
 const [MIN_ROW_HEIGHT, MAX_ROW_HEIGHT] = [27, 40]
+const MAX_RECENT_BANDS = 3
+/** In the one-column layout, the arrows of the current and recent steps may take this much of the window's height. */
+const RECENT_SHARE = 0.28
 
 /** Consecutive rows, and the steps that they belong to. The rows of a band without a step are only context. */
 export interface Band {
@@ -42,28 +45,44 @@ function classOf({ steps }: Band, at: number): string | undefined {
   return at > 0 && steps[0]! > at ? 'is-later' : undefined
 }
 
+/** The bands just before the current step that fit into `room` with it. A slide and a tablet show no others. */
+function findRecent(bands: readonly Band[], at: number, room: number, measure: (band: Band) => number): Band[] {
+  const current = bands.filter(({ steps }) => steps.includes(at))
+  if (!current[0]) return []
+  const earlier = bands.slice(0, bands.indexOf(current[0])).slice(-MAX_RECENT_BANDS)
+  return earlier.filter((_, i) => sumOf([...earlier.slice(i), ...current], measure) <= room)
+}
+
 export function StoryDiagram({ lanes, bands, titles, at, go, linkTo, isEven, onUnfold, children }: StoryDiagramProps) {
   const scroller = useRef<HTMLDivElement>(null)
-  const [{ width, height }, setSize] = useState(DEFAULT_SIZE)
+  const [{ width, height, recentHeight }, setSize] = useState(DEFAULT_SIZE)
   const rows = useMemo(() => bands.flatMap((band) => band.rows), [bands])
   const geometry = useMemo(() => spreadLanes(lanes, rows, width, isEven), [lanes, rows, width, isEven])
   const fitting = (height - ROLES_HEIGHT - 4) / (rows.length + STEP_GAP * bands.length)
   const rowHeight = height === 0 ? 30 : Math.min(MAX_ROW_HEIGHT, Math.max(MIN_ROW_HEIGHT, Math.floor(fitting)))
   const heightOf = (isFirst: boolean): number =>
     geometry.isNarrow ? geometry.rowHeight : rowHeight + (isFirst ? Math.floor(STEP_GAP * rowHeight) : 0)
+  const recent = findRecent(bands, at, recentHeight, (band) =>
+    sumOf(band.rows, (row) => heightOf(row === band.rows[0]) + extraHeightOf(row, geometry)),
+  )
   useLayoutEffect(() => {
     const element = scroller.current!
     const measure = (): void => {
       // In the one-column layout the element is as tall as its rows, so its height cannot decide theirs.
       const hasOwnHeight = getComputedStyle(element).flexGrow !== '0'
-      if (element.clientWidth > 0)
-        setSize({ width: element.clientWidth, height: hasOwnHeight ? element.clientHeight : 0 })
+      const { clientWidth, clientHeight } = element
+      if (clientWidth === 0) return
+      setSize({
+        width: clientWidth,
+        height: hasOwnHeight ? clientHeight : 0,
+        recentHeight: hasOwnHeight ? clientHeight - ROLES_HEIGHT : RECENT_SHARE * innerHeight,
+      })
     }
     const observer = new ResizeObserver(measure)
     measure()
     observer.observe(element)
     return () => observer.disconnect()
-  }, [])
+  }, [at])
   useLayoutEffect(() => {
     const element = scroller.current!
     const band = element.querySelector<HTMLElement>('.is-current')
@@ -88,7 +107,9 @@ export function StoryDiagram({ lanes, bands, titles, at, go, linkTo, isEven, onU
             return (
               <li
                 key={i}
-                className={classOf(band, at)}
+                className={
+                  [classOf(band, at), recent.includes(band) && 'is-recent'].filter(Boolean).join(' ') || undefined
+                }
                 onClick={({ target }) => step !== undefined && !(target as Element).closest('a') && go(step)}
               >
                 {band.rows.map((row, n) => (
@@ -123,10 +144,7 @@ export function StoryDiagram({ lanes, bands, titles, at, go, linkTo, isEven, onU
           <SequenceLegend hasFailures={rows.some((row) => row.kind === 'close' && row.isFailed)} />
         </p>
         <p>
-          {children}{' '}
-          <span className="story-keys">
-            <kbd>J</kbd> <kbd>K</kbd> or <kbd>←</kbd> <kbd>→</kbd> step.
-          </span>
+          {children} <span className="story-keys">Use the arrow keys to step.</span>
         </p>
       </footer>
     </section>

@@ -46,18 +46,20 @@ export const IntroPanel = ({ story, variant, linkTo, isCurrent }: IntroProps) =>
       <h2>{getUnit(story.id).about}</h2>
       <Paragraphs texts={variant.intro} lanes={variant.lanes} />
     </div>
-    <div className="story-part">
-      <h3>Steps</h3>
-      <p className="visually-hidden">
-        The parties: {variant.lanes.map(({ name, detail }) => `${name}, ${detail}`).join('; ')}.
-      </p>
-      <ol className="story-steps">
-        {variant.steps.map(({ id, title }, i) => (
-          <li key={id}>
-            <a {...linkTo(i + 1)}>{title}</a>
-          </li>
-        ))}
-      </ol>
+    <div className="story-aside">
+      <div className="story-part">
+        <h3>Steps</h3>
+        <p className="visually-hidden">
+          The parties: {variant.lanes.map(({ name, detail }) => `${name}, ${detail}`).join('; ')}.
+        </p>
+        <ol className="story-steps">
+          {variant.steps.map(({ id, title }, i) => (
+            <li key={id}>
+              <a {...linkTo(i + 1)}>{title}</a>
+            </li>
+          ))}
+        </ol>
+      </div>
     </div>
   </Panel>
 )
@@ -78,21 +80,23 @@ export const StepPanel = ({ step: { id, title, text, rows, state, frames }, numb
       <Paragraphs texts={[text]} lanes={lanes} />
       <StepArrows rows={rows} lanes={lanes} />
     </div>
-    {state.length > 0 && (
-      <div className="story-state">
-        {state.map((section, i) => (
-          <StateSectionView
-            key={i}
-            section={section}
-            note={i === 0 ? 'after this step; italics are inferred' : ''}
-            isBrief
-          />
-        ))}
-      </div>
-    )}
-    {frames.map((frame, i) => (
-      <FrameBytes key={i} frame={frame} />
-    ))}
+    <div className="story-aside">
+      {state.length > 0 && (
+        <div className="story-state">
+          {state.map((section, i) => (
+            <StateSectionView
+              key={i}
+              section={section}
+              note={i === 0 ? 'after this step; italics are inferred' : ''}
+              isBrief
+            />
+          ))}
+        </div>
+      )}
+      {frames.map((frame, i) => (
+        <FrameBytes key={i} frame={frame} />
+      ))}
+    </div>
   </Panel>
 )
 
@@ -163,20 +167,22 @@ export function EndPanel({ story, info, variant: { ending, lanes }, captureHref,
         <h2>What to remember</h2>
         <Paragraphs texts={ending.text} lanes={lanes} />
       </div>
-      <div className="story-part">
-        <h3>The settings that control it</h3>
-        <dl className="story-settings">
-          {ending.settings.map(([name, effect]) => (
-            <div key={name}>
-              <dt>
-                <code>{hasReferenceEntry(name) ? <a href={`reference/settings/#${name}`}>{name}</a> : name}</code>
-              </dt>
-              <dd>
-                <Prose text={effect} />
-              </dd>
-            </div>
-          ))}
-        </dl>
+      <div className="story-aside">
+        <div className="story-part">
+          <h3>The settings that control it</h3>
+          <dl className="story-settings">
+            {ending.settings.map(([name, effect]) => (
+              <div key={name}>
+                <dt>
+                  <code>{hasReferenceEntry(name) ? <a href={`reference/settings/#${name}`}>{name}</a> : name}</code>
+                </dt>
+                <dd>
+                  <Prose text={effect} />
+                </dd>
+              </div>
+            ))}
+          </dl>
+        </div>
       </div>
       <UnitEnd unit={getUnit(story.id)} nextVariant={nextVariant}>
         {otherVariants.map(({ id, label, href }) => (

@@ -19,6 +19,7 @@ import { PendingOverlay } from '../../ui/overlay.ts'
 import { EndPanel, IntroPanel, showSourceIn, StepPanel } from './panels.tsx'
 import type { ResolvedVariant } from './resolved.ts'
 import { shortenRows } from './shorten-rows.ts'
+import { useSlide } from './use-slide.ts'
 import { useStepping } from './use-stepping.ts'
 import { pageTitle } from '../../text/page-title.ts'
 import '../../ui/segmented.css'
@@ -45,6 +46,7 @@ function linksToVariants({ variants }: StoryInfo, info: VariantInfo, search: str
 export function StoryView({ story, info, variant, isEmbedded }: StoryViewProps) {
   const { steps, lanes, recording } = variant
   const unit = getUnit(story.id)
+  const page = useRef<HTMLElement>(null)
   const side = useRef<HTMLDivElement>(null)
   const anchors = ['intro', ...steps.map(({ id }) => id), 'end']
   const titles = ['Introduction', ...steps.map(({ title }, i) => `Step ${i + 1}: ${title}`), 'Summary']
@@ -56,6 +58,7 @@ export function StoryView({ story, info, variant, isEmbedded }: StoryViewProps) 
     side.current?.scrollTo(0, 0)
     scrollTo(0, Math.min(scrollY, document.querySelector<HTMLElement>('.story-head')!.offsetHeight))
   })
+  const isSlide = useSlide(page, isPresenting, at)
   const isInSite = isHydrated && !isEmbedded
   useEffect(() => {
     document.title = pageTitle({ page: 'story', variant: info, step: steps[at - 1]?.title })
@@ -71,11 +74,16 @@ export function StoryView({ story, info, variant, isEmbedded }: StoryViewProps) 
   const bands = useMemo(() => shortenRows(steps).map((rows, i) => ({ steps: [i + 1], rows })), [steps])
   const isSharing = useShare()
   const captureHref = storyCaptureHref(recording)
-  const classes = ['story-page', isHydrated && 'is-live', (isPresenting || isEmbedded) && 'is-presenting']
+  const classes = [
+    'story-page',
+    isHydrated && 'is-live',
+    (isPresenting || isEmbedded) && 'is-presenting',
+    isSlide && 'is-slide',
+  ]
   const siteSearch = isPresenting ? '?present' : ''
   const search = isEmbedded ? '?embed' : siteSearch
   return (
-    <main id="main" className={classes.filter(Boolean).join(' ')} tabIndex={-1}>
+    <main ref={page} id="main" className={classes.filter(Boolean).join(' ')} tabIndex={-1}>
       <header className="story-head">
         <h1 tabIndex={-1}>{unit.name}</h1>
         <UnitPlace unit={unit} />
@@ -129,7 +137,7 @@ export function StoryView({ story, info, variant, isEmbedded }: StoryViewProps) 
       </StoryDiagram>
       {isSharing && (
         <Suspense fallback={<PendingOverlay onLeave={closeShare} />}>
-          <ShareStep title={info.title} step={steps[at - 1]} />
+          <ShareStep title={info.title} variant={variant} at={at} />
         </Suspense>
       )}
     </main>
