@@ -46,24 +46,31 @@ const listFaults = (page: Page, at: number): Promise<string[]> =>
     )
   }, at)
 
-for (const { path, anchors } of someOf(VARIANTS))
-  test(`every slide of ${path} is whole and large, and has no later arrow`, async ({ page }) => {
-    await openStory(page, `${path}?present`)
-    const slides = [...['intro', ...anchors, 'end'].entries()]
-    for (const [i, size] of PROJECTORS.entries()) {
-      const isForward = i % 2 === 0
-      await page.setViewportSize(size)
-      await page.emulateMedia({ colorScheme: isForward ? 'light' : 'dark' })
-      for (const [at, anchor] of isForward ? slides : slides.toReversed()) {
-        await expect(page.locator(`#${anchor} h2`)).toBeVisible()
-        if (anchors.includes(anchor)) await expect(shownSteps(page).last()).toHaveText(String(at))
-        await expect.poll(() => listFaults(page, at), `${anchor} at ${size.width} px`).toEqual([])
-        await page.keyboard.press(isForward ? 'PageDown' : 'PageUp')
-      }
-    }
-  })
+/** It has the most arrows in a step, and the most state. */
+const DENSEST = 'learn/transaction/'
 
-test('a slide has three earlier steps and the state, and passes axe', { tag: '@main' }, async ({ page }) => {
+for (const { path, anchors } of someOf(VARIANTS, (one) => one.path === DENSEST))
+  test(
+    `every slide of ${path} is whole and large, and has no later arrow`,
+    { tag: path === DENSEST ? '@main' : [] },
+    async ({ page }) => {
+      await openStory(page, `${path}?present`)
+      const slides = [...['intro', ...anchors, 'end'].entries()]
+      for (const [i, size] of PROJECTORS.entries()) {
+        const isForward = i % 2 === 0
+        await page.setViewportSize(size)
+        await page.emulateMedia({ colorScheme: isForward ? 'light' : 'dark' })
+        for (const [at, anchor] of isForward ? slides : slides.toReversed()) {
+          await expect(page.locator(`#${anchor} h2`)).toBeVisible()
+          if (anchors.includes(anchor)) await expect(shownSteps(page).last()).toHaveText(String(at))
+          await expect.poll(() => listFaults(page, at), `${anchor} at ${size.width} px`).toEqual([])
+          await page.keyboard.press(isForward ? 'PageDown' : 'PageUp')
+        }
+      }
+    },
+  )
+
+test('a slide has three earlier steps and the state, and passes axe', async ({ page }) => {
   await page.setViewportSize(PROJECTORS[0]!)
   await openStory(page, 'learn/replication/?present#last-follower')
   await expect(shownSteps(page)).toHaveText(['4', '5', '6', '7'])
@@ -91,6 +98,7 @@ test('the picture of a step is the diagram up to it, or else one of its frames',
   const preview = page.getByRole('region', { name: 'Preview' })
   await expect(preview.getByText(/^\d+\. /)).toHaveCount(7)
   await expect(preview).toContainText('7. The slowest follower sets the pace')
+  await expect(preview).not.toContainText('undefined')
   await page.getByRole('button', { name: /^Fetch request/ }).click()
   await expect(preview).toContainText('MaxWaitMs')
 })

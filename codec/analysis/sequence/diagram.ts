@@ -180,7 +180,7 @@ export function withUsedLanes({ lanes, rows }: Diagram): Diagram {
     rows: rows.map((row) => {
       const bars = row.bars.flatMap((bar) => (used.has(bar.lane) ? { ...bar, lane: indexOf(bar.lane) } : []))
       return row.kind === 'fold'
-        ? { ...row, bars, counts: retained.map((lane) => row.counts[lane]!) }
+        ? { ...row, bars, counts: retained.map((lane) => row.counts[lane] ?? 0) }
         : { ...row, bars, from: indexOf(row.from), to: indexOf(row.to) }
     }),
   }
