@@ -1,11 +1,11 @@
 /** Joins the frames of a list to exchanges, with their facts and notes, and says when each is complete. */
+import type { FrameIndex } from '../conversation/units.ts'
 import type { Exchange } from './outcome.ts'
 import type { FrameFacts } from './facts/frame-facts.ts'
 import type { FrameList } from '../conversation/frame-list.ts'
 import type { Gap } from '../conversation/kafka-stream.ts'
 import { ShortLivedMap } from '../conversation/bounded-collections.ts'
 import { ConversationNotes } from './notes.ts'
-import type { FrameIndex } from './units.ts'
 
 /** The frames of an exchange. The first of them identifies it: a request, or a response whose request is not there. */
 export interface Sides {

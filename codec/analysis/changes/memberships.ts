@@ -1,11 +1,11 @@
 /** Tells apart group members that share a client id and a host. Each consumer has connections of its own. */
 import { API } from '../../catalog/api-keys.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
+import type { FrameIndex } from '../../conversation/units.ts'
 import type { GroupMember } from '../model/members.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Client, Session } from '../model/parties.ts'
 import type { SeenFrame } from '../model/seen-frame.ts'
-import type { FrameIndex } from '../units.ts'
 
 /** One consumer. It can have several member ids, one after another. */
 export interface Instance {

@@ -1,7 +1,7 @@
 /** How transactions ended: by a marker, by EndTxn, by a new epoch, or by the list in a Fetch response (KIP-98). */
 import { API } from '../../catalog/api-keys.ts'
+import type { FrameIndex } from '../../conversation/units.ts'
 import { type Batch, listBatches, listRecords, type Long } from '../../records/walk-records.ts'
-import type { FrameIndex } from '../units.ts'
 import type { PartitionData, ScannedFrame } from './scan-frame.ts'
 
 interface Ending {

@@ -1,4 +1,5 @@
 /** Connections that do not open, and closes that no other rule explains. */
+import type { FrameIndex, Micros } from '../../conversation/units.ts'
 import { MAX_FRAME_BYTES } from '../../layout/problem.ts'
 import { API } from '../../catalog/api-keys.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
@@ -9,7 +10,6 @@ import { type Advertised, advertisedIn, mayBeAt, normaliseAddress } from '../mod
 import { SYN_TIMEOUT_MICROS } from '../model/outages.ts'
 import { type Session } from '../model/parties.ts'
 import { capitalise, formatDuration, formatSize } from '../../bytes/quantities.ts'
-import type { FrameIndex, Micros } from '../units.ts'
 import { titleOf } from './requests.ts'
 import { failureDraft, type FindingRule, overlaps, type RuleContext, type SeenFrame } from './rule.ts'
 import { adviseFor, hasSetting } from './settings.ts'

@@ -1,5 +1,6 @@
 /** The evidence of a finding: up to four steps, each with a title, one sentence and the fields or connection events that prove it. */
 import { getApi } from '../../catalog/apis.ts'
+import type { FrameIndex, Micros } from '../../conversation/units.ts'
 import { messageOf } from '../../frame/header.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 import type { FieldSchema, ResolvedField } from '../../schema/types.ts'
@@ -7,7 +8,6 @@ import { inRange } from '../../schema/versions.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { fieldPath, type FieldRef } from '../model/observed.ts'
 import type { Session } from '../model/parties.ts'
-import type { FrameIndex, Micros } from '../units.ts'
 
 interface FrameProof {
   readonly frame: FrameIndex

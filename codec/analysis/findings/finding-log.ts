@@ -1,9 +1,9 @@
 /** Findings, and the log that merges their occurrences and puts effects under their cause. */
+import type { FrameIndex, Micros } from '../../conversation/units.ts'
 import type { FrameFacts } from '../facts/frame-facts.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Session } from '../model/parties.ts'
 import { Sight } from '../model/sight.ts'
-import type { FrameIndex, Micros } from '../units.ts'
 import { type FindingCode, hasCode } from './codes.ts'
 import {
   type Claims,

@@ -2,8 +2,8 @@
  * Finds the periods in which a broker was down. All its connections together show when it was responding. A gap between these
  * periods is an outage if the broker refused connections in it, or closed them all and the cluster went on without it.
  */
+import type { Micros } from '../../conversation/units.ts'
 import { METADATA_TOPIC } from '../facts/topic-index.ts'
-import type { Micros } from '../units.ts'
 import type { ClusterModel } from './model.ts'
 import type { Listener, Session } from './parties.ts'
 import { type LeaderChange, NO_LEADER, type Partition } from './partitions.ts'

@@ -1,8 +1,8 @@
 /** How a consumer's position moves from one fetch to the next: on, back, or over records. `reads.ts` calls it. */
 import { ERROR } from '../../catalog/api-keys.ts'
 import { pushBounded } from '../../conversation/bounded-collections.ts'
+import type { FrameIndex } from '../../conversation/units.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
-import type { FrameIndex } from '../units.ts'
 import type { FieldRef } from './observed.ts'
 import type { HeldBack, OffsetSkip, Reader, ReadStart } from './readers.ts'
 import { Samples } from './samples.ts'

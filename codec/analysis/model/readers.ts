@@ -1,5 +1,5 @@
 /** The state of one consumer on one partition. `reads.ts` fills it. */
-import type { Micros } from '../units.ts'
+import type { Micros } from '../../conversation/units.ts'
 import type { ListedOffset } from './activity.ts'
 import { type FieldRef, Observed, type Sighting } from './observed.ts'
 import type { Client } from './parties.ts'

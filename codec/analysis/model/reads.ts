@@ -1,9 +1,9 @@
 /** Follows fetches and commits: where each consumer and follower is, and what it read again, skipped or waited for. */
 import { API } from '../../catalog/api-keys.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
+import type { FrameIndex } from '../../conversation/units.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { groupIndexOf, PartitionRow } from '../facts/partition-rows.ts'
-import type { FrameIndex } from '../units.ts'
 import { Lags } from './lags.ts'
 import { Observed } from './observed.ts'
 import type { Client, Session } from './parties.ts'

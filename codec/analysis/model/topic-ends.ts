@@ -4,8 +4,8 @@
  */
 import { API, ERROR } from '../../catalog/api-keys.ts'
 import { pushBounded } from '../../conversation/bounded-collections.ts'
+import type { FrameIndex, Micros } from '../../conversation/units.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
-import type { FrameIndex, Micros } from '../units.ts'
 import type { FieldRef } from './observed.ts'
 import type { Partition, Topic } from './partitions.ts'
 import type { SeenFrame } from './seen-frame.ts'

@@ -1,8 +1,8 @@
 /** An acknowledged or delivered record stays at its offset. This finds the logs in which it did not (KIP-101, KIP-320). */
 import { pushBounded } from '../../conversation/bounded-collections.ts'
 import { bodyOf } from '../../conversation/message-body.ts'
+import type { Micros } from '../../conversation/units.ts'
 import type { PartitionRow } from '../facts/partition-rows.ts'
-import type { Micros } from '../units.ts'
 import type { FieldRef } from './observed.ts'
 import type { Session } from './parties.ts'
 import type { Partition, Partitions } from './partitions.ts'

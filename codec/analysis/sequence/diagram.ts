@@ -6,7 +6,7 @@
  *
  * Names and values in it are escaped by `visibleText`, and secrets are masked. They are still untrusted text.
  */
-import type { FrameIndex, Micros } from '../units.ts'
+import type { FrameIndex, Micros } from '../../conversation/units.ts'
 
 export interface Lane {
   /** Stays the same when the scope changes. */

@@ -14,12 +14,12 @@
  */
 import { API } from '../../catalog/api-keys.ts'
 import type { Connection, FrameList } from '../../conversation/frame-list.ts'
+import type { FrameIndex } from '../../conversation/units.ts'
 import type { ConversationAnalysis } from '../analysis.ts'
 import { isFirst } from '../exchanges.ts'
 import type { TimeRange } from '../filter/filter-text.ts'
 import { lacksResponse } from '../outcome.ts'
 import { foldKindOf, QUIET, SAME } from '../changes/changes.ts'
-import type { FrameIndex } from '../units.ts'
 import { endTimeOf, endTitle, withoutRoutineCloses } from './connection-ends.ts'
 import { DEFAULT_FOLDS, type FoldKind, type Followed, type FrameRange } from './diagram.ts'
 import { type FollowScope, scopeOf } from './follow.ts'

@@ -4,6 +4,7 @@
  * before. It needs a model that keeps history. Its cost is proportional to what it shows, apart from one walk over the
  * batches of the partition whose log is drawn as a strip of offsets.
  */
+import type { FrameIndex, Micros } from '../../conversation/units.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { Partition } from '../model/partitions.ts'
 import { Producer } from '../model/producers.ts'
@@ -11,7 +12,6 @@ import { Quorum, type VoterRole } from '../model/quorum.ts'
 import { SharePartition } from '../model/shares.ts'
 import type { StateSubject } from '../model/state-history.ts'
 import { type Followed, parseFollowed } from '../sequence/diagram.ts'
-import type { FrameIndex, Micros } from '../units.ts'
 import { describeGroup, type GroupView } from './group-state.ts'
 import {
   describePartition,

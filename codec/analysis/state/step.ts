@@ -1,7 +1,7 @@
 /** A step of a diagram or story: some frames. It reads the model's values as they were after the last one. */
 import type { FrameList } from '../../conversation/frame-list.ts'
+import type { FrameIndex } from '../../conversation/units.ts'
 import { fieldPath, type Sighting } from '../model/observed.ts'
-import type { FrameIndex } from '../units.ts'
 
 /** The frame and field that a value comes from. */
 export interface ValueSource {

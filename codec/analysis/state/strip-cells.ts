@@ -1,6 +1,6 @@
 /** Turns the runs of a log into a few cells: one for each offset if they fit, else one for each batch, and folds for the rest. */
 import { API } from '../../catalog/api-keys.ts'
-import type { FrameIndex } from '../units.ts'
+import type { FrameIndex } from '../../conversation/units.ts'
 import { type LogRuns, RUN_KINDS, type RunKind } from './log-runs.ts'
 import type { StateStep } from './step.ts'
 

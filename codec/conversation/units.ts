@@ -1,4 +1,4 @@
-/** What the numbers of the analysis are. Published types keep `number`, so that these names stay out of the API. */
+/** What the numbers of a conversation and its analysis are. Published types keep `number`, so that these names stay out of the API. */
 
 /** The position of a frame in its `FrameList`. Where a frame can be missing, -1 stands for none. */
 export type FrameIndex = number
