@@ -17,7 +17,7 @@ import { KIPS } from '../../features/search/kips.ts'
 import { kipHref } from '../../text/kip-links.tsx'
 import { describeNode } from '../../text/schema-location.ts'
 import { WIRE_TYPES } from '../../text/reference/wire-types.ts'
-import { decodeBytes, encodeText, readHex } from './convert.ts'
+import { decodeBytes, encodeText, readHex } from '../../features/calculator/convert.ts'
 
 const typeNamed = (name: string) => WIRE_TYPES.find((wire) => wire.name === name)!
 

@@ -4,6 +4,7 @@ import { capitalise, hexDigits, hexEncode } from '../../../codec/index.ts'
 import type { WireType } from '../../text/reference/wire-types.ts'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { decodeBytes, encodeText, readHex, type BitGroup } from './convert.ts'
+import './calculator.css'
 
 const MAX_SHOWN_BYTES = 32
 const LABELS = { value: 'Value', hex: 'Bytes (hex)' }
@@ -27,8 +28,15 @@ function convert(wire: WireType, from: keyof typeof LABELS, typed: string): Conv
   }
 }
 
-export function Calculator({ wire }: { readonly wire: WireType }) {
-  const [shown, setShown] = useState(() => convert(wire, 'value', wire.example ?? ''))
+interface CalculatorProps {
+  readonly wire: WireType
+  /** Whether it shows the type's example for now, in place of what was typed. */
+  readonly showsExample?: boolean
+}
+
+export function Calculator({ wire, showsExample = false }: CalculatorProps) {
+  const [typed, setTyped] = useState<Conversion>()
+  const shown = typed && !showsExample ? typed : convert(wire, 'value', wire.example ?? '')
   const isHydrated = useIsHydrated()
   return (
     <div className="calculator" role="group" aria-label={`${wire.name} calculator`}>
@@ -42,7 +50,7 @@ export function Calculator({ wire }: { readonly wire: WireType }) {
             spellCheck={false}
             readOnly={!isHydrated}
             value={shown[side]}
-            onChange={({ target }) => setShown(convert(wire, side, target.value))}
+            onChange={({ target }) => setTyped(convert(wire, side, target.value))}
           />
         </label>
       ))}
