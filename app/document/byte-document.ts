@@ -128,6 +128,8 @@ export type NewDocument = Omit<DocumentSource, 'formats'> &
 interface DocumentParts {
   /** A history to share. The default is a new one. */
   readonly history?: UndoHistory
+  /** Compressed rows that are open from the start, so that prerendered HTML has their content. */
+  readonly opened?: readonly OpenedRow[]
   /** Replaces the codec's function in tests. */
   readonly editAndReport?: typeof editAndReport
   /** Called when a field was set or reverted, with the layout from before its first keystroke. */
@@ -168,7 +170,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     ...original,
     layout: layoutOf(original, first.topics?.names, first.printed),
     ...NO_HIGHLIGHTS,
-    opened: [],
+    opened: parts.opened ?? [],
   }))
   let typing: Typing | undefined
   const rows = createRowOpener(store, (path, content) => {

@@ -1,7 +1,6 @@
 /** The front page: a section for each use, which shows the thing itself: a request, the paste box, the course, a finding, the APIs. */
 import { useEffect, useMemo, useState } from 'react'
 import { encodeFrame, frameParts, getApi, type Layout, listApis, listReleases, plural } from '../../../codec/index.ts'
-import { useDocument } from '../../document/shown-bytes.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { PasteBox } from '../../features/paste/paste-box.tsx'
 import { RecentDocuments } from '../../features/recent/recent-documents.tsx'
@@ -10,9 +9,7 @@ import { groupedApis } from '../../features/apis/grouped-apis.ts'
 import { OpenLink } from '../../features/share/open-link.tsx'
 import { excerptLines, type Line } from '../../viewer/fields/field-lines.ts'
 import { FieldsView } from '../../viewer/fields/fields-view.tsx'
-import { useFigure } from '../../viewer/fields/figure.tsx'
-import { FigureInspector } from '../../viewer/inspector/brief-inspector.tsx'
-import { findSideEffects } from '../../viewer/inspector/side-effects.ts'
+import { SelectedField, useFigure } from '../../viewer/fields/figure.tsx'
 import { pageTitle } from '../../text/page-title.ts'
 import { ProjectLinks } from '../../ui/project-links.tsx'
 import { CaptureSection, LearnSection, Section } from './sections.tsx'
@@ -42,9 +39,6 @@ function FirstRequest() {
   const { document, layout, isEdited, reset } = useFigure({ bytes: BYTES, spec: SPEC })
   const lines = useMemo(() => splitAtBody(layout), [layout])
   const [selected, onSelect] = useState<string>()
-  const row = selected === undefined ? -1 : layout.row(selected)
-  const lastEdit = useDocument(document, (state) => state.lastEdit)
-  const effects = lastEdit && lastEdit.path === selected ? findSideEffects(lastEdit, { layout, opened: [] }) : []
   return (
     <figure className="first-request">
       <h2 className="visually-hidden">A first request</h2>
@@ -55,7 +49,7 @@ function FirstRequest() {
         onSelect={onSelect}
         label={`${API} request fields`}
       />
-      {row >= 0 && <FigureInspector layout={layout} row={row} effects={effects} />}
+      <SelectedField document={document} lines={lines} selected={selected} />
       <figcaption>
         <span>
           A client’s first request: {API} v{SPEC.version}, {plural(layout.bytes.length, 'byte')}.{' '}

@@ -12,7 +12,7 @@ import {
 } from '../../../codec/index.ts'
 import { rowEditKind, type EditKind } from '../editors/edit-kind.ts'
 import { listPath } from '../tree/growth.ts'
-import { namingRows, rangeOf, type Line } from './field-lines.ts'
+import { elementsWithSiblings, namingRows, rangeOf, type Line } from './field-lines.ts'
 
 export interface Cell extends Range {
   readonly layout: Layout
@@ -27,6 +27,8 @@ export interface Cell extends Range {
   readonly kind: EditKind | null
   /** For a count: the path of its list. */
   readonly list: string | null
+  /** Whether it is a count of tagged fields to which one can be added. */
+  readonly takesTags: boolean
   /** Whether it stands for several fields or a part of one, in an excerpt. */
   readonly isSummary: boolean
 }
@@ -58,8 +60,10 @@ function describeValue(line: Line, row: number, path: string, showsSecrets: bool
   const { text, encoding } = labelValue(layout, row, showsSecrets)
   if (isMissingRow(layout, row)) return ['missing', '']
   if (secret === true && !showsSecrets) return [text, '']
+  if (line.isFigure && role === 'opaque') return [text, '']
   if (role === 'tagCount' && text === '0') return ['none', '']
   if (path === 'header.apiKey') return [[text, getApi(Number(text))?.name].filter(Boolean).join(', '), '']
+  if (line.isFigure && path.endsWith('.offsetDelta')) return [text, explainValue(layout, row)?.name ?? '']
   if (encoding === 'zigzag') {
     // Note all lengths alike: notes on only some would misalign the records of a frame.
     const isNoted = role === 'measure' || role === 'prefix' || (line.parts !== undefined && text !== '0')
@@ -70,10 +74,9 @@ function describeValue(line: Line, row: number, path: string, showsSecrets: bool
   if (role === 'checksum') return [meaning.endsWith(', matches') ? 'matches' : text, '']
   const date = DATE.exec(meaning)
   if (date) return [`${date[1]!} ${date[2]!}`, '']
-  const note =
-    meaning.length > MAX_NOTE_LENGTH * (line.marked?.has(row) === true ? 2 : 1)
-      ? (/^[A-Z_]{3,}/.exec(meaning)?.[0] ?? '')
-      : meaning
+  const constant = /^[A-Z_]{3,}/.exec(meaning)?.[0] ?? ''
+  const hasRoom = line.isFigure ? constant === '' : line.marked?.has(row) === true
+  const note = meaning.length > MAX_NOTE_LENGTH * (hasRoom ? 2 : 1) ? constant : meaning
   return [text, text.includes(note) ? '' : note.replace(', create time', '')]
 }
 
@@ -93,21 +96,24 @@ export function describeCell(line: Line, row: number, showsSecrets = false): Cel
       note: '',
       kind: null,
       list: null,
+      takesTags: false,
       isSummary: true,
     }
   const from = contentStart(shape, layout.bytes, start)
+  const isScattered = line.marked !== undefined && !line.isFigure
   const [value, note] = describeValue(line, row, path, showsSecrets)
   return {
     ...base,
     name:
-      line.marked && shape.role === 'element' && line.parts?.has(row - 1) === true
+      isScattered && shape.role === 'element' && line.parts?.has(row - 1) === true
         ? `[${layout.indexOf(row)}]`
         : nameOf(layout, row),
     content: LENGTHS.has(shape.role) || from < 0 ? end : from,
     value,
     note,
     kind: rowEditKind(layout, row, path),
-    list: COUNTS.has(shape.role) ? listOf(layout, row) : null,
+    list: COUNTS.has(shape.role) && !line.isFigure ? listOf(layout, row) : null,
+    takesTags: shape.role === 'tagCount' && !line.isFigure,
     isSummary: false,
   }
 }
@@ -142,15 +148,16 @@ export function bracketsOf(
   const around = bracketsAround(layout, row)
   const describe = (outer: number): Bracket => ({
     row: outer,
-    name: nameOf(layout, outer),
+    name: nameOf(layout, outer) + (line?.isFigure && layout.origin ? ', decompressed' : ''),
     region: layout.shape(outer).region,
   })
-  if (line?.marked) {
+  if (line && (line.marked || line.isFigure)) {
     // Among scattered fields, a bracket spans those that are shown.
-    const shown = [...line.parts!.keys()]
+    const shown = line.isFigure ? line.rows : [...line.parts!.keys()]
+    const findOuter = line.isFigure ? elementsWithSiblings : namingRows
     const notAround = (other: number | undefined): Bracket[] =>
-      namingRows(layout, row)
-        .filter((outer) => other === undefined || !namingRows(layout, other).includes(outer))
+      findOuter(layout, row)
+        .filter((outer) => other === undefined || !findOuter(layout, other).includes(outer))
         .map(describe)
     return {
       opens: notAround(shown.findLast((one) => one < row)),

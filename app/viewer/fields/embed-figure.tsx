@@ -5,7 +5,9 @@ import { bySeverity, formatProblem, frameParts, isBroken, type Range } from '../
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { layoutWith, useDocument } from '../../document/shown-bytes.ts'
 import { FramesLegend } from '../legend.tsx'
-import { Excerpt } from './figure.tsx'
+import { excerptLines, locateCell } from './field-lines.ts'
+import { FieldsView } from './fields-view.tsx'
+import { FieldDetails } from './figure.tsx'
 import './embed-figure.css'
 
 interface EmbedFigureProps {
@@ -25,26 +27,28 @@ export function EmbedFigure({ document, path, bytes, isReadOnly = false }: Embed
   const row = Math.max(0, layout.row(path))
   const [selected, onSelect] = useState(!bytes && row > 0 && layout.isLeaf(row) ? path : undefined)
   const { start, end } = bytes ?? { start: layout.start(row), end: layout.end(row) }
-  const parts = useMemo(() => {
+  const lines = useMemo(() => {
     // An empty key or value has no bytes, so its length is shown with it.
     const from = start === end && row > 0 ? layout.start(row - 1) : start
-    return frameParts(layout, { start: from, end })
-  }, [layout, row, start, end])
+    return excerptLines(layout, frameParts(layout, { start: from, end }), selected)
+  }, [layout, row, start, end, selected])
   // Only problems outside the range need a note: the Fields view shows those inside it.
   const [problem] = layout.problems
     .filter((one) => isBroken(one.severity) && (one.start < start || (one.start >= end && end < layout.bytes.length)))
     .sort(bySeverity)
   return (
     <>
-      <Excerpt
+      <FieldsView
         document={document}
-        layout={layout}
-        parts={parts}
+        lines={lines}
         selected={selected}
         onSelect={onSelect}
         label="Fields"
         isReadOnly={isReadOnly || bytes !== undefined}
       />
+      {selected !== undefined && locateCell(lines, selected) && (
+        <FieldDetails layout={layout} row={layout.row(selected)} />
+      )}
       <FramesLegend frames={[{ document }]} />
       {problem && <p className="embed-problem error-note">{withRowLabels(formatProblem(problem))}</p>}
     </>

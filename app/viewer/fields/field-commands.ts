@@ -125,7 +125,7 @@ export class FieldCommands implements EditorHost {
       const index = Math.max(0, Number(layout.value(row)))
       bufferKeys(this.#add(list, index))
     } else if (role === 'opaque') void this.document.open(path)
-    else if (role === 'tagCount' || this.#isEditable(cell)) this.select(path, true)
+    else if (cell.takesTags || this.#isEditable(cell)) this.select(path, true)
     else if (kind !== null) say(`${cell.name} is masked. Show secrets to edit it.`)
   }
 

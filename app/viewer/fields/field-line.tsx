@@ -60,6 +60,16 @@ function CellEditor({ cell, commands, isMasked }: CellEditorProps) {
     editor.style.left = `${-shift}px`
     editor.style.maxWidth = `${Math.min(MAX_WIDTH, bounds.right - left + shift)}px`
   })
+  // A page that keeps the next line in sight needs the editor's height, which its messages change.
+  useLayoutEffect(() => {
+    const editor = box.current!
+    const field = editor.closest<HTMLElement>('.field')!
+    const observer = new ResizeObserver(() =>
+      field.style.setProperty('--editor-height', `${editor.offsetTop + editor.offsetHeight}px`),
+    )
+    observer.observe(editor)
+    return () => observer.disconnect()
+  }, [])
   return (
     <div ref={box} className="field-editor" onClick={(event) => event.stopPropagation()}>
       {kind === null ? (
@@ -84,14 +94,13 @@ function CellEditor({ cell, commands, isMasked }: CellEditorProps) {
   )
 }
 
-/**
- * A value of up to `MAX_BYTES` is shown whole. A longer one is truncated to `TRUNCATED_BYTES`, unless it is selected.
- */
-const MAX_BYTES = 16
-const TRUNCATED_BYTES = 7
+/** A value of up to `whole` bytes is shown whole. Of a longer one, `truncated` are shown, unless it is selected. */
+function findByteLimits({ parts, marked, isFigure }: Line): { whole: number; truncated: number } {
+  if (isFigure) return { whole: 16, truncated: 12 }
+  // An excerpt of adjacent fields has more room.
+  return parts && !marked ? { whole: 32, truncated: 32 } : { whole: 16, truncated: 7 }
+}
 const MAX_SELECTED_BYTES = 64
-/** Replaces `MAX_BYTES` in an excerpt, which has more room. */
-const MAX_EXCERPT_BYTES = 32
 
 /** What all lines share. */
 export interface LineContext {
@@ -133,10 +142,10 @@ export const FieldLine = memo(function FieldLine({
 }: FieldLineProps) {
   const { layout } = line
   const changed = useDocument(context.commands.document, (state) =>
-    state.layout === layout ? state.changed : undefined,
+    state.layout === layout && !line.isFigure ? state.changed : undefined,
   )
   const cells = line.rows.map((row) => describeCell(line, row, context.showsSecrets))
-  const problems = cells.map(problemsOf)
+  const problems = cells.map((cell) => (line.isFigure ? [] : problemsOf(cell)))
   return (
     <div className="field-line" role="row" aria-rowindex={number + 1}>
       {cells.map((cell, index) => (
@@ -155,7 +164,6 @@ export const FieldLine = memo(function FieldLine({
             isEditing={isEditing && index === active}
             isChanged={overlaps(changed ?? [], cell.start, cell.end)}
             isFaulty={problems[index]!.some(({ severity }) => isBroken(severity))}
-            maxBytes={line.parts && !line.marked ? MAX_EXCERPT_BYTES : MAX_BYTES}
           />
         </Fragment>
       ))}
@@ -175,10 +183,9 @@ interface FieldProps extends Pick<FieldLineProps, 'selectedRow' | 'isEditing'> {
   readonly isActive: boolean
   readonly isChanged: boolean
   readonly isFaulty: boolean
-  readonly maxBytes: number
 }
 
-function Field({ cell, line, context, selectedRow, isActive, isEditing, isChanged, isFaulty, maxBytes }: FieldProps) {
+function Field({ cell, line, context, selectedRow, isActive, isEditing, isChanged, isFaulty }: FieldProps) {
   const { ruleMarks } = useShownBytes()
   const { commands, isReadOnly } = context
   const { layout, row, path, start, content, end } = cell
@@ -187,12 +194,13 @@ function Field({ cell, line, context, selectedRow, isActive, isEditing, isChange
   const secrets = context.secretsOf(layout)
   const isMasked = !cell.isSummary && overlaps(secrets, start, end)
   const isSelected = selectedRow !== undefined && selectedRow <= row && row < layout.subtreeEnd(selectedRow)
-  const isTruncated = end - content > maxBytes && row !== selectedRow
-  const limit = isTruncated ? (maxBytes === MAX_BYTES ? TRUNCATED_BYTES : maxBytes) : MAX_SELECTED_BYTES
+  const { whole, truncated } = findByteLimits(line)
+  const isTruncated = end - content > whole && row !== selectedRow
+  const limit = isTruncated ? truncated : MAX_SELECTED_BYTES
   const hex = (from: number, to: number): string =>
     hexPairs(layout.bytes, secrets, from, Math.min(to, from + limit)).join(' ') + (to > from + limit ? ' …' : '')
   const value = isMasked ? MASK : cell.value
-  const canAdd = !isReadOnly && (cell.list !== null || (role === 'tagCount' && isActive && !cell.isSummary))
+  const canAdd = !isReadOnly && (cell.list !== null || (cell.takesTags && isActive))
   const activate = (event: MouseEvent): void => {
     event.stopPropagation()
     if (!canAdd) ignoreSecondClick()
@@ -218,7 +226,14 @@ function Field({ cell, line, context, selectedRow, isActive, isEditing, isChange
       data-region={region}
       onClick={() => commands.select(path)}
     >
-      {opens.length > 0 && <BracketNames cell={cell} opens={opens} selectedRow={selectedRow} context={context} />}
+      {opens.length > 0 && (
+        <BracketNames
+          cell={cell}
+          opens={opens}
+          selectedRow={line.isFigure ? undefined : selectedRow}
+          context={context}
+        />
+      )}
       <div className="field-main">
         {opens.map((bracket) => (
           <i key={bracket.row} className="field-bracket" data-region={bracket.region} />
@@ -274,10 +289,8 @@ function BracketNames({
   context: { commands, isReadOnly },
 }: BracketNamesProps) {
   // A name can reach over the next fields if no other name starts there.
-  const hasRoom =
-    opens.length === 1 &&
-    row + 1 < layout.subtreeEnd(opens[0]!.row) &&
-    layout.end(opens[0]!.row) - layout.start(row) > 12
+  const isWide = layout.end(opens[0]!.row) - layout.start(row) > 12 || layout.shape(row - 1).role === 'record'
+  const hasRoom = opens.length === 1 && row + 1 < layout.subtreeEnd(opens[0]!.row) && isWide
   const click = (act: () => void) => (event: MouseEvent) => {
     event.stopPropagation()
     commands.focus()

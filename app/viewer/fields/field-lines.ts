@@ -2,7 +2,7 @@
  * Splits a frame into the lines of the Fields view. A line only lists rows, so that this pass stays cheap for 10,000 records;
  * names and values are computed for the lines in view.
  */
-import type { FramePart, Layout, Range } from '../../../codec/index.ts'
+import { type FramePart, type Layout, plural, type Range } from '../../../codec/index.ts'
 import type { DocumentState } from '../../document/byte-document.ts'
 import { rowEditKind } from '../editors/edit-kind.ts'
 
@@ -14,6 +14,8 @@ export interface Line {
   readonly parts?: ReadonlyMap<number, FramePart> | undefined
   /** In an excerpt of scattered fields: the rows to outline. */
   readonly marked?: ReadonlySet<number> | undefined
+  /** A figure of the course shows one idea: it cannot grow, and names no problems. */
+  readonly isFigure?: boolean
 }
 
 export interface Position {
@@ -72,18 +74,31 @@ function splitLines(layout: Layout, selected: string | undefined, parts?: Line['
   return lines
 }
 
-/** The lines of a whole frame, including its decompressed records. */
-export function frameLines({ layout, opened }: Pick<DocumentState, 'layout' | 'opened'>, selected?: string): Line[] {
-  const lines = splitLines(layout, selected)
+/** Inserts the lines of decompressed content after the line with its compressed bytes. */
+export function withOpened(
+  lines: Line[],
+  { layout, opened }: Pick<DocumentState, 'layout' | 'opened'>,
+  split: (content: Layout) => Line[],
+): Line[] {
   if (opened.length === 0) return lines
   const contents = new Map(opened.map((one) => [layout.row(one.path), one.layout]))
   return lines.flatMap((line) => [
     line,
     ...line.rows.flatMap((row) => {
       const content = contents.get(row)
-      return content ? splitLines(content, selected) : []
+      return content ? split(content) : []
     }),
   ])
+}
+
+/** The lines of a whole frame, including its decompressed records. */
+export const frameLines = (state: Pick<DocumentState, 'layout' | 'opened'>, selected?: string): Line[] =>
+  withOpened(splitLines(state.layout, selected), state, (content) => splitLines(content, selected))
+
+/** Merges adjacent parts into one. */
+export function foldParts(parts: readonly FramePart[], name: string): FramePart {
+  const [first, { end }] = [parts[0]!, parts.at(-1)!]
+  return { ...first, name, content: first.start, end, value: plural(end - first.start, 'byte') }
 }
 
 /** The lines that show only the given parts of a frame. */
@@ -93,15 +108,24 @@ export const excerptLines = (layout: Layout, parts: readonly FramePart[], select
 /** Struct names that are too generic to help identify a field. */
 const PLAIN_STRUCTS = /^(?:Topics?|Partitions?|Responses?|Groups|body|header)(?:Data|Responses)?$/
 
+/** The enclosing elements of lists that have several. */
+export function elementsWithSiblings(layout: Layout, row: number): number[] {
+  const roleOf = (one: number): string => layout.shape(one).role
+  return layout
+    .lineage(row)
+    .slice(1, -1)
+    .filter(
+      (outer) =>
+        (ELEMENTS.has(roleOf(outer)) || RECORDS.has(roleOf(outer))) &&
+        layout.children(layout.parent(outer)).some((other) => other !== outer && roleOf(other) === roleOf(outer)),
+    )
+}
+
 /** The enclosing rows that identify a field: elements of lists that have several, or else the field's struct. */
 export function namingRows(layout: Layout, row: number): number[] {
   const roleOf = (one: number): string => layout.shape(one).role
   const around = layout.lineage(row).slice(1, -1)
-  const elements = around.filter(
-    (outer) =>
-      (ELEMENTS.has(roleOf(outer)) || RECORDS.has(roleOf(outer))) &&
-      layout.children(layout.parent(outer)).some((other) => other !== outer && roleOf(other) === roleOf(outer)),
-  )
+  const elements = elementsWithSiblings(layout, row)
   const struct = around.findLast((outer) => !/array$/i.test(layout.shape(outer).code))
   if (elements.length > 0 || struct === undefined || !['element', 'field'].includes(roleOf(struct))) return elements
   const named = roleOf(struct) === 'element' ? layout.parent(struct) : struct

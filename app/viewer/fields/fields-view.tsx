@@ -117,7 +117,7 @@ export function FieldsView({
         secretsOf={secretsOf}
         selectedRow={isInside ? row : undefined}
         isEditing={active !== undefined && editing !== undefined && line.rows[active] === row}
-        previousEnd={before && rangeOf(before, before.rows.at(-1)!).end}
+        previousEnd={before && (before.layout === line.layout ? rangeOf(before, before.rows.at(-1)!).end : 0)}
       />
     )
   }

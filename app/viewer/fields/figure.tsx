@@ -1,11 +1,13 @@
 /** The Fields view inside a text: an excerpt of a frame, and the explanation of its selected field. */
 import { useMemo } from 'react'
-import { sameBytes, type FramePart, type FrameSpec, type Layout } from '../../../codec/index.ts'
+import { frameParts, sameBytes, type FramePart, type FrameSpec, type Layout } from '../../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
+import { FigureInspector } from '../inspector/brief-inspector.tsx'
 import { NodeDetails } from '../inspector/node-details.tsx'
-import { excerptLines, locateCell, scatteredLines } from './field-lines.ts'
+import { findSideEffects } from '../inspector/side-effects.ts'
+import { excerptLines, type Line, locateCell, scatteredLines, withOpened } from './field-lines.ts'
 import { FieldsView, type FieldSelection } from './fields-view.tsx'
 import '../inspector/inspector.css'
 import './figure.css'
@@ -27,7 +29,7 @@ export function useFigure({ bytes, spec }: { readonly bytes: Uint8Array; readonl
 
 interface ExcerptProps extends FieldSelection {
   readonly document: ByteDocument
-  /** The document's current layout, or that of one of its opened rows. */
+  /** The document's current layout. */
   readonly layout: Layout
   /** The parts of the frame to show. Gaps between them are marked. */
   readonly parts: readonly FramePart[]
@@ -39,21 +41,38 @@ interface ExcerptProps extends FieldSelection {
 }
 
 export function Excerpt({ layout, parts, marked, ...view }: ExcerptProps) {
-  const { selected } = view
-  const lines = useMemo(
-    () => (marked ? scatteredLines(layout, parts, marked) : excerptLines(layout, parts, selected)),
-    [layout, parts, selected, marked],
-  )
-  const row = selected !== undefined && locateCell(lines, selected) ? layout.row(selected) : -1
+  const { document, selected } = view
+  const opened = useDocument(document, (state) => state.opened)
+  const lines = useMemo(() => {
+    if (marked) return scatteredLines(layout, parts, marked)
+    const split = (content: Layout): Line[] => excerptLines(content, frameParts(content), selected)
+    return withOpened(excerptLines(layout, parts, selected), { layout, opened }, split)
+  }, [layout, opened, parts, selected, marked])
   return (
     <>
       <FieldsView lines={lines} {...view} />
-      {row >= 0 && <FieldDetails layout={layout} row={row} />}
+      <SelectedField document={document} lines={lines} selected={selected} />
     </>
   )
 }
 
-/** How the bytes of a field become its value, since when it exists, and what it is for. */
+interface SelectedFieldProps extends Pick<ExcerptProps, 'document' | 'selected'> {
+  readonly lines: readonly Line[]
+  /** Needed where several figures can have a selection. */
+  readonly label?: string
+}
+
+/** Explains the selected field and what its edit changed, if the lines show that field. */
+export function SelectedField({ document, lines, selected, label = 'About this field' }: SelectedFieldProps) {
+  const state = useDocument(document, (all) => all)
+  const position = locateCell(lines, selected)
+  if (!position || selected === undefined) return null
+  const { layout } = lines[position.line]!
+  const effects = state.lastEdit?.path === selected ? findSideEffects(state.lastEdit, state) : []
+  return <FigureInspector layout={layout} row={layout.row(selected)} effects={effects} label={label} />
+}
+
+/** For an embed and for Present: how the bytes of a field become its value, since when it exists, and what it is for. */
 export function FieldDetails({ layout, row }: { readonly layout: Layout; readonly row: number }) {
   return (
     <div

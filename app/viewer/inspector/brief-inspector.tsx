@@ -97,10 +97,12 @@ export interface InspectorContent extends InspectedNode {
   readonly effects: readonly SideEffect[]
 }
 
+const useIsMasked = (layout: Layout, row: number): boolean =>
+  !useView((view) => view.secretsShown) && secretsIn(layout, row).length > 0
+
 export function BriefInspector({ isPreview, note, fault, effects, ...node }: InspectorContent) {
   const { layout, row } = node
-  const secretsShown = useView((view) => view.secretsShown)
-  const masked = !secretsShown && secretsIn(layout, row).length > 0
+  const masked = useIsMasked(layout, row)
   const heading = (
     <>
       <ShortCrumbs {...node} /> <NodeExtent layout={layout} row={row} /> {isPreview && <span>Preview</span>}
@@ -120,22 +122,24 @@ export function BriefInspector({ isPreview, note, fault, effects, ...node }: Ins
 
 interface FigureInspectorProps extends Omit<InspectedNode, 'bytes'> {
   readonly effects: readonly SideEffect[]
+  readonly label: string
 }
 
 /** The same below a figure. That shows the bytes, so the description takes their place. */
-export function FigureInspector({ layout, row, effects }: FigureInspectorProps) {
-  const meaning = useMeaning(layout, row, false)
+export function FigureInspector({ layout, row, effects, label }: FigureInspectorProps) {
+  const masked = useIsMasked(layout, row)
+  const meaning = useMeaning(layout, row, masked)
   const heading = (
     <>
       <b>{elementName(layout, row)}</b> <NodeExtent layout={layout} row={row} />
     </>
   )
   return (
-    <div className="inspector-brief is-below-figure" role="region" aria-label="About this field">
+    <div className="inspector-brief is-below-figure" role="region" aria-label={label}>
       <Column title={heading} className="node-meaning">
         <MeaningText {...meaning} />
       </Column>
-      <Encoding layout={layout} row={row} masked={false} />
+      <Encoding layout={layout} row={row} masked={masked} />
       {effects.length > 0 && <SideEffectsColumn effects={effects} />}
     </div>
   )
