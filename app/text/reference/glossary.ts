@@ -4,6 +4,9 @@ export const termId = (term: string): string => term.toLowerCase().replaceAll(' 
 
 export const GLOSSARY: Readonly<Record<string, string>> = {
   ACL: 'An access control entry: it allows or denies a principal an operation on a resource, such as READ on a topic. It takes effect only if the cluster has an authorizer.',
+  API: 'One kind of request, together with its response. Produce stores records, Fetch reads them, and Metadata says which broker has them. Each API has its own versions.',
+  'API key':
+    'The number with which a request names its API, such as 0 for Produce. It is the first field of the request header. It is not a password or any other credential.',
   Assignor:
     'The algorithm that divides a group’s partitions among its members. In a classic group one member runs it, and under the consumer protocol the coordinator.',
   'At least once':
@@ -40,7 +43,7 @@ export const GLOSSARY: Readonly<Record<string, string>> = {
   Frame:
     'One request or response on the TCP stream: an int32 size, a header and a body. The size does not count itself.',
   Generation:
-    'The number of a classic group’s rebalance. Members send it with heartbeats and commits, and an old one gets ILLEGAL_GENERATION.',
+    'The number of a classic group’s rebalance. Members send it with heartbeats and commits, and a member that is still in the group gets ILLEGAL_GENERATION for an old one. A member that was removed gets UNKNOWN_MEMBER_ID.',
   'High watermark': 'The offset before which all in-sync replicas have every record. Consumers cannot read past it.',
   'Idempotent producer':
     'A producer that marks its batches with a producer id, an epoch and a sequence number, so that retries create no duplicates (KIP-98).',
@@ -86,6 +89,10 @@ export const GLOSSARY: Readonly<Record<string, string>> = {
     'Consumers that read the same partitions together. Each record is locked for one member at a time, and acknowledged on its own (KIP-932).',
   'Static member':
     'A consumer with a group.instance.id. It can restart within the session timeout without causing a rebalance (KIP-345).',
+  Struct:
+    'A group of fields that follow each other in a fixed order. A header, a body and each topic in an array of topics are structs.',
+  'Tag buffer':
+    'The end of every struct in a flexible version: the count of its tagged fields, and then these fields. Most tag buffers are empty, which is the single byte 00.',
   'Tagged field':
     'An optional field of a flexible version, sent with its tag and size. A reader skips the tags that it does not know (KIP-482).',
   'Throttle time': 'How long a client should pause because it exceeded a quota (KIP-219).',
