@@ -30,7 +30,11 @@ export const PAGES: Readonly<Record<Visit['route']['page'], ComponentType<PagePr
     api: ApiPage,
     front: lazyPart(async () => (await import('./pages/front/front-page.tsx')).default, 'The front page', asPage),
     course: lazyPart(async () => (await import('./pages/course/course-page.tsx')).CoursePage, 'The course', asPage),
-    lesson: lazyPart(async () => (await import('./pages/lesson/lesson-page.tsx')).default, 'This lesson', asPage),
+    lesson: lazyPart(
+      async () => (await import('./pages/lesson/lesson-page.tsx')).loadLessonPage(),
+      'This lesson',
+      asPage,
+    ),
     story: lazyPart(async () => (await import('./pages/story/story-page.tsx')).loadStoryPage(), 'This story', asPage),
     paste: lazyPart(
       async () => (await import('./pages/conversation/conversation-page.tsx')).default,

@@ -86,8 +86,8 @@ test('“Click a boxed value to edit it”, in the course', async ({ page }) => 
   const units = pagesWith('learn', /click a boxed value/i)
   expect(units.length).toBeGreaterThan(0)
   for (const unit of someOf(units)) {
-    await page.goto(`learn/${unit}/`)
-    const field = page.locator('.field:has(.field-box):visible').first()
+    await page.goto(`learn/${unit}/#${unit === 'connection' ? 'produce' : 'frame'}`)
+    const field = page.locator('.frame-text .field:has(.field-box):visible').first()
     await field.locator('.field-box').click()
     await page.keyboard.type('119')
     await expect(field.locator('.field-bytes'), unit).toContainText(/77|31 31 39/)

@@ -22,20 +22,47 @@ test(
   },
 )
 
+test('the first screen has the figure and the whole conversation, and Next leads through it', async ({ page }) => {
+  await page.goto('learn/connection/')
+  await page.getByRole('button', { name: 'ping!', exact: true }).click()
+  await expect(page.locator('.live-figure .is-marked')).toHaveCount(7)
+  await expect(page.locator('.connection-foot')).toBeInViewport({ ratio: 1 })
+  await expect(page.getByRole('heading', { level: 1 })).toBeInViewport()
+  await page.getByRole('button', { name: 'Start with request 1' }).click()
+  const first = page.locator('#versions-of-the-writer')
+  await expect(first.getByText('FinalizedFeaturesEpoch')).toHaveCount(0)
+  await first.getByText('feature flags', { exact: true }).click()
+  await expect(first.getByRole('gridcell', { name: /^FinalizedFeaturesEpoch/ })).toBeVisible()
+  await first.getByRole('button', { name: 'Next: Which broker leads the partition?' }).click()
+  const second = page.locator('#leader-for-the-writer').getByRole('button', { expanded: true })
+  await expect(second).toBeFocused()
+  await expect(second).toBeInViewport()
+})
+
+for (const url of [
+  'connection/#versions-of-the-writer/response/body.FinalizedFeaturesEpoch',
+  'connection/#versions-of-the-reader/response/body.FinalizedFeaturesEpoch',
+  'tags/#frame/response/body.FinalizedFeaturesEpoch',
+])
+  test(`the anchor of learn/${url} unfolds its field`, async ({ page }) => {
+    await page.goto(`learn/${url}`)
+    await expect(page.getByRole('gridcell', { name: /^FinalizedFeaturesEpoch/, selected: true })).toBeInViewport()
+  })
+
 test('a URL, also an old one, opens an exchange and explains one of its fields', async ({ page }) => {
   await page.goto('learn/#produce/request/body.Acks')
   const about = page.getByRole('region', { name: 'About this field' })
-  await expect(about).toContainText('body.Acks')
+  await expect(about).toContainText(/^Acks/)
   await expect(about).toContainText(/all in-sync replicas/)
   await expect(about).toBeInViewport()
   await page
     .getByRole('gridcell', { name: /^TimeoutMs/ })
     .getByText('TimeoutMs')
     .click()
-  await expect(about).toContainText('body.TimeoutMs')
+  await expect(about).toContainText(/^TimeoutMs/)
   await expect(page).toHaveURL(/#produce\/request\/body\.TimeoutMs$/)
   await page.reload()
-  await expect(about).toContainText('body.TimeoutMs')
+  await expect(about).toContainText(/^TimeoutMs/)
 })
 
 test('by keyboard, J and K go through the story', async ({ page }) => {
@@ -63,7 +90,7 @@ test('J goes on from the exchange that the reader has scrolled to', async ({ pag
   await page.getByRole('button', { name: 'Open all' }).click()
   await page.locator('#offsets').evaluate((exchange) => exchange.scrollIntoView())
   await page.keyboard.press('j')
-  await expect(page.getByRole('button', { name: /What is stored from there on/ })).toBeFocused()
+  await expect(page.getByRole('button', { name: /^What is stored from there on/ })).toBeFocused()
 })
 
 test('a URL shows a field far below', async ({ page }) => {
@@ -80,7 +107,7 @@ test('exchanges stay open when the reader comes back', async ({ page }) => {
   await page.getByRole('link', { name: 'Run it yourself' }).click()
   await expect(page.getByRole('heading', { name: 'Run it yourself' })).toBeInViewport()
   await expect(open).toHaveCount(7)
-  await page.getByRole('listitem').filter({ hasText: 'Please store' }).getByText('Open in editor').click()
+  await page.locator('#produce').getByText('Open in editor').click()
   await expect(page).toHaveURL(/api\/Produce\//)
   await page.goBack()
   await expect(open).toHaveCount(7)
@@ -105,7 +132,7 @@ test.describe('without scripts', () => {
     await link.click()
     await expect(page).toHaveURL(/learn\/connection\/#produce$/)
     await expect(page.getByText('Every message begins with its size.')).toBeVisible()
-    await expect(page.getByRole('gridcell', { name: /^value 70 69 6e 67/ })).toHaveCount(2)
+    await expect(page.getByRole('gridcell', { name: /^value 70 69 6e 67/ })).toHaveCount(3)
     await expect(page.getByRole('gridcell', { name: /^value 70 69 6e 67/ }).last()).toBeVisible()
     await expect(page.getByRole('button', { name: 'Open all' })).toBeHidden()
   })

@@ -27,3 +27,9 @@ declare module 'virtual:thumbnails/*' {
   const drawn: unknown
   export default drawn
 }
+
+/** The bytes of every preset of the course's figures. */
+declare module 'virtual:figure-frames' {
+  const encoded: unknown
+  export default encoded
+}

@@ -8,6 +8,7 @@ import { drawSamples } from './samples.ts'
 import { drawUnits } from './units.ts'
 
 /** The build runs the codec once, for the stories and for their thumbnails. */
+export { encodeFigures } from '../../app/pages/lesson/figure/preset-frames.ts'
 export * from '../stories/load-stories.ts'
 
 /** The steps that explain an error, by their URL. */

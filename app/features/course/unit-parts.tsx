@@ -1,5 +1,5 @@
 /** What every unit's page has of the course: its place in it, Back and Next, and the ending that leads on. */
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import { lessonHref, PASTE_HREF } from '../../routing/router.ts'
 import { type Unit, unitAfter, unitBefore, UNITS } from '../../text/course.ts'
 import { Icon } from '../../ui/icons.tsx'
@@ -29,14 +29,16 @@ export function linksAround(unit: Unit) {
 
 interface BackAndNextProps extends ReturnType<typeof linksAround> {
   readonly onNext?: () => void
+  /** Whether these skip a long page, whose end has the main pair. */
+  readonly isShortcut?: boolean
 }
 
-export const BackAndNext = ({ back, next, nextLabel, onNext }: BackAndNextProps) => (
-  <nav className="unit-steps" aria-label="Steps">
+export const BackAndNext = ({ back, next, nextLabel, onNext, isShortcut = false }: BackAndNextProps) => (
+  <nav className="unit-steps" aria-label={isShortcut ? 'Units' : 'Steps'}>
     <a className="button button-line" href={back}>
       <Icon name="left" /> Back
     </a>
-    <a className="button button-solid" href={next} onClick={onNext}>
+    <a className={`button ${isShortcut ? 'button-line' : 'button-solid'}`} href={next} onClick={onNext}>
       {nextLabel} <Icon name="right" />
     </a>
   </nav>
@@ -76,10 +78,11 @@ interface NextCardProps extends Pick<Unit, 'href' | 'name' | 'about'> {
   /** The unit whose thumbnail is shown. A variant has none. */
   readonly id?: string
   readonly place: string
+  readonly onClick?: (() => void) | undefined
 }
 
-const NextCard = ({ id, href, place, name, about }: NextCardProps) => (
-  <a className="next-unit" href={href}>
+const NextCard = ({ id, href, place, name, about, onClick }: NextCardProps) => (
+  <a className="next-unit" href={href} onClick={onClick}>
     {id !== undefined && <UnitThumbnail id={id} />}
     <span>
       <span>Next: {place}</span> <b>{name}</b> <span>{about}</span>
@@ -102,6 +105,8 @@ function CourseEnd({ progress: { current } }: { readonly progress: Progress }) {
 interface UnitEndProps extends UnitProps {
   /** Back and Next, if the page has them nowhere else. */
   readonly steps?: ReactNode
+  /** Called when the reader follows the card of the next unit. */
+  readonly onNext?: () => void
   /** The story's variant that comes before the next unit. */
   readonly nextVariant?: { readonly label: string; readonly href: string }
   /** More links, before the one to the course. */
@@ -114,7 +119,7 @@ function findNextCard(unit: Unit, variant: UnitEndProps['nextVariant']): NextCar
   return next && { ...next, place: `unit ${next.number}` }
 }
 
-export function UnitEnd({ unit, steps, nextVariant, children }: UnitEndProps) {
+export function UnitEnd({ unit, steps, onNext, nextVariant, children }: UnitEndProps) {
   const progress = useProgress()
   const next = findNextCard(unit, nextVariant)
   return (
@@ -123,7 +128,7 @@ export function UnitEnd({ unit, steps, nextVariant, children }: UnitEndProps) {
         <ProgressBar progress={progress} />
         {steps}
       </div>
-      {next ? <NextCard {...next} /> : <CourseEnd progress={progress} />}
+      {next ? <NextCard {...next} onClick={onNext} /> : <CourseEnd progress={progress} />}
       <p className="unit-links">
         {children}
         <a href={lessonHref()}>The whole course</a>
@@ -132,21 +137,13 @@ export function UnitEnd({ unit, steps, nextVariant, children }: UnitEndProps) {
   )
 }
 
-/** The ending of a unit that is one long page. The unit is done when the reader has scrolled here. */
+/** The ending of a unit that is one long page. The unit is done when the reader goes on from here. */
 export function PageEnd({ unit }: UnitProps) {
-  const element = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    markOpened(unit)
-    const observer = new IntersectionObserver((entries) => {
-      if (entries.some(({ isIntersecting }) => isIntersecting)) markDone(unit)
-    })
-    observer.observe(element.current!)
-    return () => observer.disconnect()
-  }, [unit])
-  // A key can follow Next before the observer has seen the scroll.
+  useEffect(() => markOpened(unit), [unit])
+  const finish = (): void => markDone(unit)
   return (
-    <div ref={element} className="page-end" onFocus={() => markDone(unit)}>
-      <UnitEnd unit={unit} steps={<BackAndNext {...linksAround(unit)} />} />
+    <div className="page-end">
+      <UnitEnd unit={unit} steps={<BackAndNext {...linksAround(unit)} onNext={finish} />} onNext={finish} />
     </div>
   )
 }

@@ -47,7 +47,7 @@ const CLAIMS: Readonly<Record<string, Readonly<Record<string, Readonly<Record<st
       'body._tags': '0',
     },
   },
-  'produce/response': { 'No error': { 'body.Responses[0].PartitionResponses[0].ErrorCode': '0' } },
+  'produce/response': { 'no error': { 'body.Responses[0].PartitionResponses[0].ErrorCode': '0' } },
   'versions-of-the-reader/response': { 'no error': { 'body.ErrorCode': '0' } },
   'offsets/request': {
     'no replica id': { 'body.ReplicaId': '-1, a consumer, not a replica' },
@@ -102,10 +102,12 @@ describe.each(Object.entries(CLAIMS))('%s', (name, claims) => {
 it('says “as before” only where the bytes are the same', () => {
   const known = EXPLAINED_FRAMES.flatMap(({ name, frame, passages }) =>
     splitIntoPassages(layoutOf(findFrame(name)), passages).flatMap((parts, i) =>
-      passages[i]!.isRepeated === true ? parts.map(({ start, end }) => ({ name, bytes: frame.bytes, start, end })) : [],
+      passages[i]!.foldAs === 'as before'
+        ? [{ name, bytes: frame.bytes, start: parts[0]!.start, end: parts.at(-1)!.end }]
+        : [],
     ),
   )
-  expect(known).toHaveLength(3)
+  expect(known).toHaveLength(2)
   for (const { name, bytes, start, end } of known) {
     const before = findFrame(name.replace('reader', 'writer')).frame.bytes
     expect(hexEncode(bytes.subarray(start, end)), name).toBe(hexEncode(before.subarray(start, end)))
@@ -128,7 +130,7 @@ it('says in which responses the header has tagged fields', () => {
 })
 
 it('names the first versions with compact lengths, and the header versions', () => {
-  const changes = [...findFrame('classic').otherTexts[0]!.matchAll(/(\w+)(?: changed)? in version (\d+)/g)]
+  const changes = [...findFrame('classic').passages[0]!.text.matchAll(/(\w+)(?: changed)? in version (\d+)/g)]
   expect(changes).toHaveLength(4)
   for (const [, name = '', version] of changes) {
     const api = getApi(name)!
@@ -140,8 +142,8 @@ it('names the first versions with compact lengths, and the header versions', () 
 })
 
 it('names the methods of compression and the Kafka that responded', () => {
-  const named = [...textOf(findFrame('compression')).matchAll(/(\d) is (?:no compression|(\w+))[,.]/g)]
-  expect(compressionsFor(2)).toMatchObject(named.map(([, id, name = 'none']) => ({ id: Number(id), name })))
+  const named = [...textOf(findFrame('compression')).matchAll(/(\d)\sis (\w+)/g)]
+  expect(compressionsFor(2)).toMatchObject(named.map(([, id, name]) => ({ id: Number(id), name })))
   expect(hexAt(layoutOf(findFrame('compression')), `${PRODUCED}.compressedRecords`)).toMatch(/^1f8b/)
   const [, kafka] = /<version>(\d+\.\d+\.\d+)<\/version>/.exec(readFileSync('scripts/kafka/pom.xml', 'utf8')) ?? []
   expect(textOf(findFrame('versions'))).toContain(`Apache Kafka ${String(kafka)}`)

@@ -1,14 +1,18 @@
 /** The illustrated connection: one program writes a word, another reads it, and every byte between them is explained. */
-import { useEffect, useEffectEvent, useState } from 'react'
+import { useEffect, useEffectEvent, useState, type ReactNode } from 'react'
+import { flushSync } from 'react-dom'
 import { formatNumber, REGIONS } from '../../../codec/index.ts'
+import { Prose } from '../../features/article/prose.tsx'
 import { lessonHref, type Visit } from '../../routing/router.ts'
 import { Legend } from '../../viewer/legend.tsx'
 import { ExampleProgram } from '../../features/course/example-program.tsx'
 import { ExchangeItem } from './exchange-item.tsx'
 import { fillText } from '../../text/fill-text.ts'
+import { Icon } from '../../ui/icons.tsx'
 import { recordedLayout } from './frame-text.tsx'
 import { recordedExchanges } from './recording.ts'
-import { CONNECTION_TEXT } from './connection-text.ts'
+import { CONNECTION_TEXT, CONNECTION_LEAD, PING_FIGURE } from './connection-text.ts'
+import { LiveFigure } from './figure/live-figure.tsx'
 import { useAnchor } from './use-anchor.ts'
 import { RecordingLink } from './recording-link.tsx'
 
@@ -30,14 +34,11 @@ const TOTAL_BYTES = RECORDED.reduce(
   0,
 )
 
-/** The record's value, from the last response. */
-const RECORD_VALUE = fillText(
-  '{body.Responses[0].Partitions[0].Records.batch[0].records[0].value}',
-  recordedLayout(RECORDED.at(-1)!.response),
-)
+const questionOf = (index: number): string =>
+  fillText(CONNECTION_TEXT[index]!.requestSummary, recordedLayout(RECORDED[index]!.request))
 
 /** The ids of the exchanges that were open when the reader left the page. They open again on return. */
-let lastOpen: ReadonlySet<string> = new Set([CONNECTION_TEXT[0]!.id])
+let lastOpen: ReadonlySet<string> = new Set()
 
 /** The top of an exchange that has been scrolled to is less than this far from the top of the window. */
 const SCROLL_TOP_PX = 150
@@ -75,14 +76,25 @@ export function ConnectionPage({ visit }: { readonly visit: Visit }) {
     setOpen(next)
     setAnchor(next.has(id) ? { id } : null)
   }
-  const step = useEffectEvent((by: number): void => {
-    const next = CONNECTION_TEXT[Math.min(Math.max(exchangeInView() + by, 0), CONNECTION_TEXT.length - 1)]!
-    setOpen(new Set([...open, next.id]))
-    setAnchor({ id: next.id })
-    const element = document.getElementById(next.id)
+  const goTo = (index: number): void => {
+    const { id } = CONNECTION_TEXT[index]!
+    // The page is long enough to scroll there only once the exchange is open.
+    flushSync(() => {
+      setOpen(new Set([...CONNECTION_TEXT.map((one) => one.id).filter(isOpen), id]))
+      setAnchor({ id })
+    })
+    const element = document.getElementById(id)
     element?.querySelector('button')?.focus({ preventScroll: true })
     element?.scrollIntoView({ block: 'start' })
-  })
+  }
+  const step = useEffectEvent((by: number): void =>
+    goTo(Math.min(Math.max(exchangeInView() + by, 0), CONNECTION_TEXT.length - 1)),
+  )
+  const buttonTo = (index: number, label: string): ReactNode => (
+    <button type="button" className="button button-solid" onClick={() => goTo(index)}>
+      {label} <Icon name="right" />
+    </button>
+  )
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return
@@ -98,34 +110,36 @@ export function ConnectionPage({ visit }: { readonly visit: Visit }) {
   return (
     <>
       <p className="lesson-lead">
-        A producer sends the record “{RECORD_VALUE}” to Apache Kafka, and a consumer fetches it. These are all the
-        messages that they exchange with the broker: {CONNECTION_TEXT.length} requests, {CONNECTION_TEXT.length}{' '}
-        responses, {formatNumber(TOTAL_BYTES)} bytes. Open an exchange, and click a boxed value to edit it.
+        <Prose text={CONNECTION_LEAD} />
       </p>
-      <p className="lesson-actions">
-        <button
-          type="button"
-          onClick={() => {
-            setOpen(new Set(isAllOpen ? [] : CONNECTION_TEXT.map(({ id }) => id)))
-            setAnchor(null)
-          }}
-        >
-          {isAllOpen ? 'Close all' : 'Open all'}
-        </button>
-        <RecordingLink name="ping" />
-        <a href={`${lessonHref('connection')}#run`} onClick={unfoldRun}>
-          Run it yourself
-        </a>
-        <span className="lesson-keys">
-          <kbd>J</kbd> <kbd>K</kbd> next, previous
-        </span>
-      </p>
-      <Legend regions={REGIONS} />
-      <p className="lanes-head" aria-hidden="true">
-        <span>producer</span>
-        <span>broker</span>
-        <span>consumer</span>
-      </p>
+      <h2 className="visually-hidden">One record on the wire</h2>
+      <LiveFigure figure={PING_FIGURE} />
+      <div className="connection-head">
+        <h2>The whole conversation</h2>
+        <p>
+          {RECORDED.length} requests, {RECORDED.length} responses, {formatNumber(TOTAL_BYTES)} bytes
+        </p>
+        <p className="lesson-actions">
+          <button
+            type="button"
+            onClick={() => {
+              setOpen(new Set(isAllOpen ? [] : CONNECTION_TEXT.map(({ id }) => id)))
+              setAnchor(null)
+            }}
+          >
+            {isAllOpen ? 'Close all' : 'Open all'}
+          </button>
+          <RecordingLink name="ping" />
+          <a href={`${lessonHref('connection')}#run`} onClick={unfoldRun}>
+            Run it yourself
+          </a>
+        </p>
+        <p className="lanes-head" aria-hidden="true">
+          <span>producer</span>
+          <span>broker</span>
+          <span>consumer</span>
+        </p>
+      </div>
       <ol className="connection-exchanges">
         {CONNECTION_TEXT.map((exchange, i) => (
           <ExchangeItem
@@ -134,6 +148,7 @@ export function ConnectionPage({ visit }: { readonly visit: Visit }) {
             number={i + 1}
             recorded={RECORDED[i]!}
             isOpen={isOpen(exchange.id)}
+            next={i + 1 < RECORDED.length && buttonTo(i + 1, `Next: ${questionOf(i + 1)}`)}
             onToggle={() => toggle(exchange.id)}
             anchor={anchor?.id === exchange.id ? anchor : null}
             setAnchor={(next) => {
@@ -143,6 +158,10 @@ export function ConnectionPage({ visit }: { readonly visit: Visit }) {
           />
         ))}
       </ol>
+      <div className="connection-foot">
+        {!CONNECTION_TEXT.some(({ id }) => isOpen(id)) && buttonTo(0, 'Start with request 1')}
+        <Legend regions={REGIONS} />
+      </div>
       <details id="run" className="lesson-run">
         <summary>
           <h2>Run it yourself</h2>
@@ -168,9 +187,9 @@ node examples/read.mjs localhost:9092 letters`}</code>
         </pre>
         <p>
           In another language, open a TCP connection to the broker, send the bytes of a request, and read the response:
-          first four bytes with the size, then as many bytes as it says. Begin with the versions of this story. A topic
-          that is missing is created by the Metadata request; retry until its error code is 0. If Produce then fails
-          with error 6, the broker is not ready yet: send it again after a moment.
+          first four bytes with the size, then as many bytes as it says. Begin with the API versions that this page
+          shows. A topic that is missing is created by the Metadata request; retry until its error code is 0. If Produce
+          then fails with error 6, the broker is not ready yet: send it again after a moment.
         </p>
         <p>
           If the broker closes the connection without a response, it could not decode your request: check the size, the

@@ -1,4 +1,6 @@
 /** The text of the illustrated connection. All values in its sentences come from the recording. */
+import { utf8Encode } from '../../../codec/index.ts'
+import { type Figure, set } from './figure/figure.ts'
 
 /** A calculation that a reader can repeat. */
 export interface Calculation {
@@ -15,8 +17,8 @@ export interface Passage {
   readonly from: string
   readonly text: string
   readonly calculation?: Calculation
-  /** Set if an earlier frame has the same bytes. The fields are then collapsed into one, named "as before". */
-  readonly isRepeated?: boolean
+  /** The name of one cell that stands for all its fields, until the reader selects it. */
+  readonly foldAs?: string
 }
 
 export interface ExchangeText {
@@ -39,12 +41,12 @@ const SIZE: Calculation = {
 
 const HEADER: Passage = {
   from: 'header',
-  text: 'The [request header](headers/#request) has the API key, the API version and a [correlation id](glossary/#correlation-id), which the broker echoes in its response. The client id, “{header.clientId}”, appears in logs and quotas; it is a [string](types/#NULLABLE_STRING) with a two-byte length. The last byte counts tagged fields: this request has none.',
+  text: 'The [request header](headers/#request) has the API key, the API version and a [correlation id](glossary/#correlation-id), a number that the broker repeats in its response. The client id, “{header.clientId}”, names the client in the broker’s logs and quotas. It is a [string](types/#NULLABLE_STRING): two bytes give its length, and then each letter takes a byte. The last byte counts tagged fields: this request has none of these optional extras.',
 }
 
 const RESPONSE_HEADER: Passage = {
   from: 'size',
-  text: 'The size, and the [response header](headers/#response) with correlation id {header.correlationId}. A response does not name its API or version, so the client must remember what it sent.',
+  text: 'After the size comes the [response header](headers/#response), which repeats the request’s correlation id, {header.correlationId}. A response does not name its API or version, so the client must remember what it sent.',
 }
 
 const RECORD = 'Records.batch[0].records[0]'
@@ -53,7 +55,7 @@ const FETCHED = 'body.Responses[0].Partitions[0]'
 
 const crc = (partition: string): Calculation => ({
   title: 'The checksum',
-  text: 'CRC-32C of all bytes from the attributes to the end of the batch.',
+  text: 'This program computes the CRC-32C of all bytes from the attributes to the end of the batch.',
   command: `python3 -c '
 name = "FILE"
 data = open(name, "rb").read()
@@ -70,6 +72,44 @@ print(hex(crc ^ 0xffffffff))'`,
 
 const TIME = `${PRODUCED}.Records.batch[0].baseTimestamp`
 
+export const CONNECTION_LEAD =
+  'A producer sends the record “ping” to Kafka, and a consumer fetches it. Both talk to a [broker](glossary/#broker), a server that stores records. Each kind of request that a broker answers is called an [API](glossary/#api). A request names its API with a number, the [API key](glossary/#api-key), which has nothing to do with passwords.'
+
+export const PING_FIGURE: Figure = {
+  id: 'ping',
+  question: 'Here is “ping” on its way to the broker. Add one character: how many fields change?',
+  rows: [
+    {
+      exchange: 'ping-3',
+      base: `${PRODUCED}.Records.batch[0]`,
+      fields: [
+        'size..header.apiKey',
+        `${PRODUCED}.Records.length`,
+        '~.batchLength',
+        '~.crc',
+        '~.records[0].length',
+        '~.records[0].valueLength',
+        '~.records[0].value',
+      ],
+    },
+  ],
+  presets: [
+    {
+      label: 'ping',
+      answer:
+        'Two hex digits are one byte. The four bytes on the right spell “ping”, and the rest of the request is their envelope.',
+    },
+    {
+      label: 'ping!',
+      edits: [set('~.records[0].value', utf8Encode('ping!'))],
+      answer:
+        'Seven: the value, a checksum and five lengths. Each layer says how long it is. Units 5 and 9 explain N+1 and zigzag.',
+    },
+  ],
+}
+
+const SIZE_AND_HEADER: Passage = { from: 'size', text: 'The size and the header come first, as in every frame.' }
+
 export const CONNECTION_TEXT: readonly ExchangeText[] = [
   {
     id: 'versions-of-the-writer',
@@ -78,19 +118,13 @@ export const CONNECTION_TEXT: readonly ExchangeText[] = [
     request: [
       {
         from: 'size',
-        text: 'Every message begins with its size. Size and message together are a [frame](glossary/#frame); nothing else separates them on the TCP stream. Integers are [big-endian](types/#big-endian): the most significant byte comes first.',
+        text: 'Every message begins with its size. Size and message together are a [frame](glossary/#frame); nothing else separates them on the TCP stream. Integers are [big-endian](types/#big-endian): the most significant byte comes first. The bytes are shown in hex, which counts in sixteens, so `{size:all}` is {size}.',
         calculation: SIZE,
       },
       HEADER,
       {
         from: 'body.ClientSoftwareName',
-        text: 'The [producer](glossary/#producer), the client that sends records, names its software and version. Neither may be empty or contain spaces. This is a [flexible version](glossary/#flexible-version) of the API, so they are [compact strings](types/#COMPACT_STRING): the length is stored plus one, which leaves zero for null. That length is an [unsigned varint](types/#UNSIGNED_VARINT), an integer that takes only as many bytes as it needs.',
-        calculation: {
-          title: 'A compact length',
-          text: 'The first byte, minus one. From length 127 on, the varint takes more bytes: each holds 7 bits, least significant first, and its top bit says that another byte follows.',
-          command: 'echo $(({body.ClientSoftwareName:first} - 1))',
-          result: '{body.ClientSoftwareName:length}',
-        },
+        text: 'The [producer](glossary/#producer) names its software and version. A string begins with its length, which here is stored plus one: `{body.ClientSoftwareName:compact}` stands for {body.ClientSoftwareName:length} bytes. The unit [Classic and compact](/learn/classic/) explains why.',
       },
     ],
     response: [
@@ -100,11 +134,12 @@ export const CONNECTION_TEXT: readonly ExchangeText[] = [
       },
       {
         from: 'body.ErrorCode',
-        text: 'There is no error: the [error code](errors/) is zero. An [array](types/#COMPACT_ARRAY) follows: a count, again stored plus one, and then the elements. Each has an API key and the range of versions that the broker supports. A client usually takes the highest version that both sides support. This small producer implements only a few older ones.',
+        text: 'There is no error: the [error code](errors/) is zero. An [array](types/#COMPACT_ARRAY) follows: a count, again stored plus one, and then the elements. Each element has an API key and the range of versions that the broker supports. A client usually takes the highest version that both sides support. This small producer implements only a few older versions.',
       },
       {
         from: 'body._tags',
-        text: 'At the end are the [tagged fields](types/#TAG_BUFFER). They are optional, and each has a tag and a size, so a client can skip those that it does not know. Their count is not stored plus one.',
+        text: 'At the end are [tagged fields](/learn/tags/), which are optional. Here they list the features that the cluster has turned on. This producer skips them, and so can you. A click unfolds them.',
+        foldAs: 'feature flags',
       },
     ],
   },
@@ -116,29 +151,29 @@ export const CONNECTION_TEXT: readonly ExchangeText[] = [
     request: [
       {
         from: 'size',
-        text: 'The size and the header, as before. The correlation id is now {header.correlationId}.',
+        text: 'The size and the header come first, as before. The correlation id is now {header.correlationId}.',
       },
       {
         from: 'body.Topics',
-        text: 'The producer requests metadata for {body.Topics:word} topic: “{body.Topics[0].Name}”. The topic id, a sixteen-byte [UUID](types/#UUID), is all zeros because the producer does not know it yet. Each struct in an array ends with its own tagged fields.',
+        text: 'The producer requests metadata for {body.Topics:word} topic: “{body.Topics[0].Name}”. The topic id, a sixteen-byte [UUID](types/#UUID), is all zeros because the producer does not know it yet. Each topic in the array ends with its own count of tagged fields.',
       },
       {
         from: 'body.AllowAutoTopicCreation',
-        text: 'The broker may create the topic if it is missing, provided that [auto.create.topics.enable](settings/#auto.create.topics.enable) is on. The first response then has an error and no partitions, and the producer retries. With the last field, it could ask for its permissions.',
+        text: 'The broker may create the topic if it is missing, provided that [auto.create.topics.enable](settings/#auto.create.topics.enable) is on. The first response then has an error and no partitions, and the producer retries. With IncludeTopicAuthorizedOperations, the producer could ask for its permissions on the topic.',
       },
     ],
     response: [
       {
         from: 'size',
-        text: 'The size and the header. The [throttle time](glossary/#throttle-time) is the delay for exceeding a quota; the producer is not throttled.',
+        text: 'After the size and the header comes the [throttle time](glossary/#throttle-time): how long a client must pause because it has exceeded a quota. This producer is not throttled.',
       },
       {
         from: 'body.Brokers',
-        text: 'The running [brokers](glossary/#broker), each with its node id and the host and port that it advertises. This cluster has only {body.Brokers:word}.',
+        text: 'The response lists the running [brokers](glossary/#broker), each with its node id and the host and port at which clients should reach it. This cluster has only {body.Brokers:word}.',
       },
       {
         from: 'body.Topics',
-        text: 'A topic is split into ordered logs called [partitions](glossary/#partition); this one has {body.Topics[0].Partitions:word}. Its [leader](glossary/#leader), the only replica that accepts new records, is broker {body.Topics[0].Partitions[0].LeaderId}.',
+        text: 'A topic is split into ordered logs called [partitions](glossary/#partition); this one has {body.Topics[0].Partitions:word}. Several brokers can hold a copy of a partition, but only its [leader](glossary/#leader) accepts new records. Here the leader is broker {body.Topics[0].Partitions[0].LeaderId}.',
       },
     ],
   },
@@ -147,20 +182,14 @@ export const CONNECTION_TEXT: readonly ExchangeText[] = [
     requestSummary: `Please store “{${PRODUCED}.${RECORD}.value}”.`,
     responseSummary: 'Stored, at offset {body.Responses[0].PartitionResponses[0].BaseOffset}.',
     request: [
-      { from: 'size', text: 'The size and the header.', calculation: SIZE },
+      { ...SIZE_AND_HEADER, calculation: SIZE },
       {
         from: 'body.TransactionalId',
-        text: 'The producer uses no transaction. With [acks](settings/#acks)=all, the broker responds once all [in-sync replicas](glossary/#in-sync-replicas), the copies that keep up with the leader, have the record. It waits for them for at most {body.TimeoutMs} ms.',
+        text: 'The producer uses no transaction. With [acks](settings/#acks)=all, the broker responds once all [in-sync replicas](glossary/#in-sync-replicas), the copies that keep up with the leader, have the record. The broker waits for these copies for at most {body.TimeoutMs} ms.',
       },
       {
         from: 'body.TopicData',
-        text: 'For the topic “{body.TopicData[0].Name}”, partition {body.TopicData[0].PartitionData[0].Index}. The last byte is the length of the records plus one.',
-        calculation: {
-          title: 'The length of a name',
-          text: 'Again the first byte, minus one.',
-          command: 'echo $(({body.TopicData[0].Name:first} - 1))',
-          result: '{body.TopicData[0].Name:length}',
-        },
+        text: 'The record goes to partition {body.TopicData[0].PartitionData[0].Index} of the topic “{body.TopicData[0].Name}”. The last byte is the length of the records plus one.',
       },
       {
         from: `${PRODUCED}.Records.batch[0]`,
@@ -169,10 +198,10 @@ export const CONNECTION_TEXT: readonly ExchangeText[] = [
       },
       {
         from: `${PRODUCED}.Records.batch[0].attributes`,
-        text: 'The rest of the batch header holds what the records share, and the first and the largest timestamp. Producer id, epoch and sequence let the broker drop duplicates from an [idempotent producer](glossary/#idempotent-producer). This producer does not use them.',
+        text: 'The rest of the batch header holds what the records share, such as their compression and the time of the first record. An [idempotent producer](glossary/#idempotent-producer) fills in producerId, producerEpoch and baseSequence, so that the broker can recognise a batch that is sent twice. This producer does not use them.',
         calculation: {
           title: 'A timestamp',
-          text: 'Milliseconds since the Unix epoch, in UTC.',
+          text: 'A timestamp counts the milliseconds since the Unix epoch, in UTC.',
           command: `python3 -c '
 import time
 ms = {${TIME}:all}
@@ -183,10 +212,10 @@ print(time.strftime("%F %T", t))'`,
       },
       {
         from: `${PRODUCED}.${RECORD}`,
-        text: 'The [record](record-batch/#record) has no key and no headers, only a value. It begins with its length. Inside a record, lengths are not stored plus one: they are signed [varints](types/#VARINT) in zigzag encoding, where the lowest bit is the sign. A negative length means null.',
+        text: 'The [record](record-batch/#record) has no key and no headers, only a value. It begins with its length. Inside a record, lengths are not stored plus one, but doubled. This is called zigzag encoding, and [the unit on batches](/learn/batch/) explains it.',
         calculation: {
           title: 'Zigzag',
-          text: 'Zigzag maps 0, −1, 1, −2, 2 to 0, 1, 2, 3, 4, so that small negative numbers take one byte too. The result is written as an unsigned varint.',
+          text: 'Zigzag maps 0, −1, 1, −2, 2 to 0, 1, 2, 3, 4, so that small negative numbers take one byte too. This command decodes the byte of valueLength.',
           command: `n=$(({${PRODUCED}.${RECORD}.valueLength:first}))\necho $((n >> 1 ^ -(n & 1)))`,
           result: `{${PRODUCED}.${RECORD}.valueLength}`,
         },
@@ -197,10 +226,10 @@ print(time.strftime("%F %T", t))'`,
       },
     ],
     response: [
-      { from: 'size', text: 'The size and the header.' },
+      SIZE_AND_HEADER,
       {
         from: 'body.Responses',
-        text: 'No error. The record is now in partition {body.Responses[0].PartitionResponses[0].Index} of “{body.Responses[0].Name}”. Its [offset](glossary/#offset), its position in that partition, is {body.Responses[0].PartitionResponses[0].BaseOffset}.',
+        text: 'There is no error. The record is now in partition {body.Responses[0].PartitionResponses[0].Index} of “{body.Responses[0].Name}”. Its [offset](glossary/#offset), its position in that partition, is {body.Responses[0].PartitionResponses[0].BaseOffset}.',
       },
     ],
   },
@@ -211,17 +240,17 @@ print(time.strftime("%F %T", t))'`,
     request: [
       {
         from: 'size',
-        text: 'A [consumer](glossary/#consumer), a client that fetches records, connects with the client id “{header.clientId}”. Correlation ids belong to a connection, so its own start at {header.correlationId}.',
+        text: 'A [consumer](glossary/#consumer), a client that fetches records, connects with the client id “{header.clientId}”. Each connection has its own correlation ids, so the consumer starts again at {header.correlationId}.',
       },
     ],
     response: [
-      { from: 'size', text: 'The size, the header, and no error.' },
-      { from: 'body.ApiKeys', text: 'The same array as before.', isRepeated: true },
+      { from: 'size', text: 'After the size and the header, the response reports no error.' },
+      { from: 'body.ApiKeys', text: 'The array of APIs is the same as before.', foldAs: 'as before' },
       {
-        from: 'body.FinalizedFeaturesEpoch',
-        text: 'This epoch can be higher than before: it grows while the cluster runs.',
+        from: 'body._tags',
+        text: 'The feature flags follow again, and the consumer skips them too.',
+        foldAs: 'feature flags',
       },
-      { from: 'body._tags[2]', text: 'The rest is the same again.', isRepeated: true },
     ],
   },
   {
@@ -230,11 +259,11 @@ print(time.strftime("%F %T", t))'`,
     responseSummary: 'Still broker {body.Topics[0].Partitions[0].LeaderId}.',
     request: [{ from: 'size', text: 'The consumer must find the leader too.' }],
     response: [
-      { from: 'size', text: 'The size and the header.' },
+      SIZE_AND_HEADER,
       {
         from: 'body.Brokers',
-        text: 'The same metadata as before. Clients cache it, and refresh it after an error such as [NOT_LEADER_OR_FOLLOWER](errors/#NOT_LEADER_OR_FOLLOWER).',
-        isRepeated: true,
+        text: 'The metadata is the same as before. Clients cache it, and refresh it after an error such as [NOT_LEADER_OR_FOLLOWER](errors/#NOT_LEADER_OR_FOLLOWER).',
+        foldAs: 'as before',
       },
     ],
   },
@@ -243,10 +272,10 @@ print(time.strftime("%F %T", t))'`,
     requestSummary: 'Where does the partition begin?',
     responseSummary: 'At offset {body.Topics[0].Partitions[0].Offset}.',
     request: [
-      { from: 'size', text: 'The size and the header.' },
+      SIZE_AND_HEADER,
       {
         from: 'body.ReplicaId',
-        text: 'A consumer is not a broker, so it has no replica id. Its [isolation level](glossary/#isolation-level) is read_uncommitted: it also sees records of transactions that are still open or were aborted.',
+        text: 'Brokers send this request too, and name themselves in ReplicaId. A consumer has no replica id. Its [isolation level](glossary/#isolation-level) is read_uncommitted: it also sees records of transactions that are still open or were aborted.',
       },
       {
         from: 'body.Topics',
@@ -254,7 +283,10 @@ print(time.strftime("%F %T", t))'`,
       },
     ],
     response: [
-      { from: 'size', text: 'The size and the header. The consumer is not throttled.' },
+      {
+        from: 'size',
+        text: 'After the size and the header, a throttle time of zero says that the consumer is not throttled.',
+      },
       {
         from: 'body.Topics',
         text: 'The first record of partition {body.Topics[0].Partitions[0].PartitionIndex} has the offset {body.Topics[0].Partitions[0].Offset}.',
@@ -266,14 +298,14 @@ print(time.strftime("%F %T", t))'`,
     requestSummary: 'What is stored from there on?',
     responseSummary: `“{${FETCHED}.${RECORD}.value}”.`,
     request: [
-      { from: 'size', text: 'The size and the header.' },
+      SIZE_AND_HEADER,
       {
         from: 'body.ReplicaId',
-        text: 'Fetch is a long poll. The broker responds as soon as it has {body.MinBytes} byte ([fetch.min.bytes](settings/#fetch.min.bytes)), or else after {body.MaxWaitMs} ms ([fetch.max.wait.ms](settings/#fetch.max.wait.ms)).',
+        text: 'A Fetch request can wait for new records. The broker responds as soon as it has {body.MinBytes} byte ([fetch.min.bytes](settings/#fetch.min.bytes)), or else after {body.MaxWaitMs} ms ([fetch.max.wait.ms](settings/#fetch.max.wait.ms)).',
       },
       {
         from: 'body.SessionId',
-        text: 'A long-running consumer opens a [fetch session](glossary/#fetch-session), and then lists only the partitions that changed. This one needs no session.',
+        text: 'A long-running consumer opens a [fetch session](glossary/#fetch-session), and then lists only the partitions that changed. This consumer fetches only once, and needs no session.',
       },
       {
         from: 'body.Topics',
@@ -281,26 +313,26 @@ print(time.strftime("%F %T", t))'`,
       },
       {
         from: 'body.ForgottenTopicsData',
-        text: 'These fields remove partitions from a session, and name the consumer’s rack so that it can fetch from a nearby replica.',
+        text: 'This consumer leaves both fields empty. ForgottenTopicsData would remove partitions from a session. RackId would say where the consumer runs, so that it can fetch from a nearby broker.',
       },
     ],
     response: [
-      { from: 'size', text: 'The size, the header, and no error.' },
+      { from: 'size', text: 'After the size and the header, the response reports no error.' },
       {
         from: 'body.Responses',
         text: 'The [high watermark](glossary/#high-watermark) is {body.Responses[0].Partitions[0].HighWatermark}: all in-sync replicas have the records before this offset, and consumers get only those. So this consumer has caught up.',
       },
       {
         from: `${FETCHED}.Records.batch[0]`,
-        text: 'This is the batch that the producer sent. The broker set only the base offset and the leader epoch, which the CRC does not cover. A response can hold several batches. The first can begin before the requested offset: skip those records. The last can be truncated: fetch it again.',
+        text: 'This is the batch that the producer sent. The broker filled in only baseOffset and partitionLeaderEpoch, which the CRC does not cover. A response can hold several batches. If the first batch begins before the requested offset, the consumer skips the earlier records. If the last batch is truncated, the consumer fetches it again.',
         calculation: crc(FETCHED),
       },
       {
         from: `${FETCHED}.${RECORD}`,
-        text: 'The record, as the producer sent it. The consumer’s next Fetch would start at the offset after it.',
+        text: 'Here is the record, exactly as the producer sent it. The consumer’s next Fetch would start at the offset after it.',
         calculation: {
           title: 'The offset of the record',
-          text: 'The base offset of the batch, plus the zigzag-encoded offsetDelta of the record.',
+          text: 'Decode the record’s offsetDelta, and add it to the base offset of the batch.',
           command: `n=$(({${FETCHED}.${RECORD}.offsetDelta:first}))\necho $(({${FETCHED}.Records.batch[0].baseOffset} + (n >> 1 ^ -(n & 1))))`,
           result: `{${FETCHED}.Records.batch[0].baseOffset}`,
         },

@@ -1,4 +1,5 @@
 /** One exchange of the illustrated connection: a line that expands into the bytes of its request and response. */
+import type { ReactNode } from 'react'
 import type { Side } from '../../../codec/index.ts'
 import { OpenLink } from '../../features/share/open-link.tsx'
 import { Icon } from '../../ui/icons.tsx'
@@ -18,6 +19,8 @@ interface ExchangeItemProps extends ExchangeText {
   /** The URL's anchor, if it is in this exchange. */
   readonly anchor: LessonAnchor | null
   readonly setAnchor: (anchor: LessonAnchor) => void
+  /** The button that opens the next exchange. */
+  readonly next: ReactNode
 }
 
 export function ExchangeItem({
@@ -28,6 +31,7 @@ export function ExchangeItem({
   onToggle,
   anchor,
   setAnchor,
+  next,
   ...text
 }: ExchangeItemProps) {
   const { request, response } = recorded
@@ -41,7 +45,6 @@ export function ExchangeItem({
       frame={recorded[side]}
       title={side === 'request' ? `${upper(client)} to broker` : `Broker to ${client}`}
       passages={text[side]}
-      heading="h3"
       selected={anchor?.side === side ? anchor.path : undefined}
       onSelect={(path) => setAnchor(path === undefined ? { id } : { id, side, path })}
     />
@@ -65,11 +68,20 @@ export function ExchangeItem({
           <SizedStrip frame={request} />
           <SizedStrip frame={response} />
         </span>
-        <OpenLink {...edited} />
       </div>
       <div className="exchange-text">
+        <p className="exchange-actions">
+          <span>Click a boxed value to edit it.</span>
+          <OpenLink {...edited} />
+        </p>
         {frameText('request')}
         {frameText('response')}
+        <p className="exchange-actions">
+          {next}
+          <span className="lesson-keys">
+            <kbd>J</kbd> opens the next exchange, and <kbd>K</kbd> the previous one.
+          </span>
+        </p>
       </div>
     </li>
   )

@@ -1,5 +1,5 @@
 /** A frame explained in passages: each has a few sentences, the bytes that they describe, and perhaps a calculation. */
-import { useMemo } from 'react'
+import { type ComponentProps, useMemo, useState } from 'react'
 import { decodeAs, type FramePart, frameParts, type Layout, plural } from '../../../codec/index.ts'
 import { Prose } from '../../features/article/prose.tsx'
 import { save } from '../../ui/save-bytes.ts'
@@ -7,6 +7,7 @@ import type { FieldSelection } from '../../viewer/fields/fields-view.tsx'
 import { Excerpt, useFigure } from '../../viewer/fields/figure.tsx'
 import { StripPicture, useStretches } from '../../viewer/grid/strip-picture.tsx'
 import { fillText } from '../../text/fill-text.ts'
+import { foldParts } from '../../viewer/fields/field-lines.ts'
 import type { Calculation, Passage } from './connection-text.ts'
 import type { RecordedFrame } from './recording.ts'
 import './frame-text.css'
@@ -20,19 +21,8 @@ export function splitIntoPassages(layout: Layout, passages: readonly Passage[]):
   })
   const groups: FramePart[][] = passages.map(() => [])
   for (const part of frameParts(layout)) groups[starts.findLastIndex((start) => start <= part.start)]?.push(part)
-  return groups.map((parts, i) =>
-    passages[i]!.isRepeated === true && parts.length > 0 ? [mergeRepeated(parts[0]!, parts.at(-1)!.end)] : parts,
-  )
+  return groups
 }
-
-/** Merges the bytes from the start of `first` to `end` into one part. */
-const mergeRepeated = (first: FramePart, end: number): FramePart => ({
-  ...first,
-  name: 'as before',
-  content: first.start,
-  end,
-  value: plural(end - first.start, 'byte'),
-})
 
 const layouts = new WeakMap<RecordedFrame, Layout>()
 
@@ -48,18 +38,16 @@ interface FrameTextProps extends FieldSelection {
   /** Such as `Producer to broker`. */
   readonly title: string
   readonly passages: readonly Passage[]
-  /** The element of the title: one level below the preceding heading of the page. */
-  readonly heading: 'h2' | 'h3'
 }
 
-export function FrameText({ frame, title, passages, heading: Heading, ...selection }: FrameTextProps) {
+export function FrameText({ frame, title, passages, ...selection }: FrameTextProps) {
   const recorded = recordedLayout(frame)
   const { document, layout, isEdited, reset } = useFigure(frame)
   const groups = useMemo(() => splitIntoPassages(layout, passages), [layout, passages])
   const strip = useStretches(layout, 40)
   return (
     <section className="frame-text" aria-label={title.startsWith(`${frame.api} `) ? title : `${title}: ${frame.api}`}>
-      <Heading className="frame-title">
+      <h3 className="frame-title">
         <span>{title}</span>
         <span className="region-strip">
           <StripPicture {...strip} />
@@ -67,14 +55,15 @@ export function FrameText({ frame, title, passages, heading: Heading, ...selecti
         <button type="button" title="Save these bytes" onClick={() => save(layout.bytes, savedFileName(frame))}>
           {plural(layout.bytes.length, 'byte')}
         </button>
-      </Heading>
-      {passages.map(({ from, text, calculation }, i) => (
+      </h3>
+      {passages.map(({ from, text, calculation, foldAs }, i) => (
         <div key={from} className="passage">
           <div>
             <p>
               <Prose text={fillText(text, recorded)} />
             </p>
-            <Excerpt
+            <PassageBytes
+              foldAs={foldAs}
               document={document}
               layout={layout}
               parts={groups[i] ?? []}
@@ -87,13 +76,23 @@ export function FrameText({ frame, title, passages, heading: Heading, ...selecti
       ))}
       <p className="frame-edited" data-edited={isEdited || undefined}>
         {isEdited &&
-          `Edited: ${plural(layout.bytes.length, 'byte')}. The text describes the original ${frame.bytes.length}.`}
+          `Edited: ${plural(layout.bytes.length, 'byte')}. The text describes the original ${frame.bytes.length} bytes.`}
         <button type="button" className="figure-reset" aria-disabled={!isEdited} onClick={reset}>
           Reset
         </button>
       </p>
     </section>
   )
+}
+
+/** A folded passage unfolds once one of its fields is selected, by a click, a key or the URL. */
+function PassageBytes({ foldAs, parts, ...excerpt }: ComponentProps<typeof Excerpt> & Pick<Passage, 'foldAs'>) {
+  const { layout, selected } = excerpt
+  const [isUnfolded, setUnfolded] = useState(false)
+  const folded = foldAs === undefined || isUnfolded || parts.length === 0 ? undefined : foldParts(parts, foldAs)
+  const row = selected === undefined ? -1 : layout.row(selected)
+  if (folded && row >= 0 && folded.start <= layout.start(row) && layout.start(row) < folded.end) setUnfolded(true)
+  return <Excerpt {...excerpt} parts={folded ? [folded] : parts} />
 }
 
 /** The file name of a saved frame. Each frame has its own, because a reader saves them all in one folder. */

@@ -1,5 +1,6 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
+import { readCourseProgress } from '../../features/course/progress.ts'
 import { hex, renderApp } from '../../testing/render-app.tsx'
 import { unitsOfKind } from '../../text/course.ts'
 
@@ -24,7 +25,7 @@ test('an exchange opens in the editor', async () => {
 })
 
 test.each(unitsOfKind('chapter'))('the chapter $id has its name and its frame', async ({ href, name }) => {
-  await renderApp(href)
+  await renderApp(`${href}#frame`)
   await screen.findByRole('region', { name: /^\w+ (request|response)$/ })
   expect(heading()).toBe(name)
 })
@@ -39,3 +40,80 @@ test.each(['50%', 'nowhere', 'produce/request/body.Nowhere'])(
     await user.click(screen.getByText('Close all'))
   },
 )
+
+async function openFigure(unit: string, id: string) {
+  const user = await renderApp(`learn/${unit}/`)
+  await screen.findByRole('navigation', { name: 'Units' })
+  const figure = document.querySelector<HTMLElement>(`[data-figure=${id}]`)!
+  const all = (selector: string) => [...figure.querySelectorAll(selector)]
+  const texts = (selector: string) => all(selector).map(({ textContent }) => textContent.trim())
+  // A figure stays as an earlier test left it.
+  await user.click(all('figcaption button')[0]!)
+  return {
+    user,
+    figure,
+    texts,
+    clickBox: (name: string, row = 0) => user.click(all(`[data-path$="${name}"] .field-box`)[row]!),
+    expectBytes: (name: string, ...rows: string[]) =>
+      waitFor(() => expect(texts(`[data-path$="${name}"] .field-bytes`)).toEqual(rows)),
+  }
+}
+
+test('typing changes both rows and releases the preset, and undo brings it back', async () => {
+  const { user, texts, clickBox, expectBytes } = await openFigure('classic', 'string-length')
+  await clickBox('Name', 1)
+  await user.keyboard('d{Enter}')
+  await expectBytes('Name', '00 01 64', '02 64')
+  expect(texts('.is-marked .field-name')).toEqual(['Name', 'Name'])
+  expect(texts('figcaption [aria-pressed=true], .figure-foot [role=status]')).toEqual([''])
+  expect(texts('.side-effects')[0]).toContain('size')
+  expect(document.querySelector('[data-figure=array-count] .is-marked')).toBeNull()
+  await user.keyboard('{Control>}z{/Control}')
+  await waitFor(() => expect(texts('figcaption [aria-pressed=true]')).toEqual(['letters']))
+  expect(texts('.is-marked, .field-action')).toEqual([])
+})
+
+test('null and Escape reach the other row too', async () => {
+  const { user, clickBox, expectBytes } = await openFigure('headers', 'request-header')
+  await clickBox('clientId')
+  await user.keyboard('x')
+  await expectBytes('clientId', '00 01 78', '00 01 78')
+  await user.keyboard('{Escape}')
+  await expectBytes('clientId', '00 06 72 65 61 64 65 72', '00 06 72 65 61 64 65 72')
+  await user.keyboard('{Delete}')
+  await expectBytes('clientId', 'ff ff', 'ff ff')
+})
+
+test('a field is linked where its path differs, and the link opens the current bytes', async () => {
+  const { user, figure, clickBox, expectBytes } = await openFigure('assignment', 'passed-on')
+  await clickBox('.Partitions[0]')
+  await user.keyboard('9{Enter}')
+  await expectBytes('.Partitions[0]', '00 00 00 09', '00 00 00 09')
+  await user.click(within(figure).getByText('SyncGroup v5 response'))
+  await waitFor(() => expect(hex('response')).toContain('00000009ffffffff'))
+})
+
+test('a value keeps its box while it is empty, and while it becomes JSON', async () => {
+  const { user, clickBox, expectBytes } = await openFigure('marker', 'marker-type')
+  await clickBox('.value')
+  await user.keyboard('{Backspace}')
+  await expectBytes('.value', '')
+  await user.keyboard('{{"a":1} ')
+  await expectBytes('.value', '7b 22 61 22 3a 31 7d 20')
+})
+
+test('Decompress shows the records of the whole frame', async () => {
+  const user = await renderApp('learn/compression/#frame')
+  await user.click(await screen.findByText('Decompress'))
+  expect(await within(document.getElementById('frame')!).findAllByText('"ping"')).toHaveLength(3)
+})
+
+test.each([
+  ['Units', 0],
+  ['Steps', 1],
+])('Next unit in the navigation %s marks %i units as done', async (name, doneCount) => {
+  const user = await renderApp('learn/classic/')
+  await user.click(within(await screen.findByRole('navigation', { name })).getByText('Next unit'))
+  await waitFor(() => expect(heading()).toBe('Tagged fields'))
+  expect(readCourseProgress()).toMatchObject({ doneCount })
+})

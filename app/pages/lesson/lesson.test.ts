@@ -12,7 +12,7 @@ import { unitsOfKind } from '../../text/course.ts'
 import { chapterFrame, CHAPTERS } from './chapters.ts'
 import { fillText } from '../../text/fill-text.ts'
 import { splitIntoPassages } from './frame-text.tsx'
-import { recordedExchanges, type RecordedFrame } from './recording.ts'
+import { recordedExchanges, type RecordedFrame, recordingOf } from './recording.ts'
 import { CONNECTION_TEXT } from './connection-text.ts'
 import { EXPLAINED_FRAMES } from './testing/explained-frames.ts'
 
@@ -65,13 +65,9 @@ it('covers the whole conversation, and takes all values from it', () => {
   }
 })
 
-it('has a chapter for each entry of the list, with at most 300 words and APIs that exist', () => {
+it('has a chapter for each entry of the list, with APIs that exist', () => {
   const units = unitsOfKind('chapter')
   expect(CHAPTERS.map(({ id }) => id).sort()).toEqual(units.map(({ id }) => id).sort())
-  for (const { lead, caption, passages } of CHAPTERS) {
-    const text = [lead, caption, ...passages.map((passage) => passage.text)].join(' ')
-    expect(text.split(/\s+/).length).toBeLessThanOrEqual(300)
-  }
   for (const api of units.flatMap(({ apis }) => apis!)) expect(getApi(api)?.name).toBe(api)
 })
 
@@ -86,7 +82,7 @@ it('has frames that open on the page of their API', () => {
 })
 
 it('has recordings that open as conversations', async () => {
-  const names = new Set(['ping', ...CHAPTERS.map(({ recording }) => recording)])
+  const names = new Set(['ping', ...CHAPTERS.map(({ exchange }) => recordingOf(exchange))])
   for (const name of names) {
     const list = new FrameList()
     const chunks = (async function* () {

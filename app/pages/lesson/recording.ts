@@ -55,6 +55,15 @@ export function recordedExchanges(name: string): RecordedExchange[] {
   return exchanges
 }
 
+export const recordingOf = (exchange: string): string => exchange.replace(/-\d+$/, '')
+
+/** The exchange with a name such as `ping-3`. */
+export function findExchange(name: string): RecordedExchange {
+  const exchange = recordedExchanges(recordingOf(name)).find(({ request }) => request.exchange === name)
+  if (!exchange) throw new RangeError(`There is no recorded exchange ${name}.`)
+  return exchange
+}
+
 const frameOf = (bytes: Uint8Array, spec: Omit<RecordedFrame['spec'], 'format'>, exchange: string): RecordedFrame => ({
   spec: { ...spec, format: 'size+header+body' },
   api: getApi(spec.apiKey)?.name ?? '',

@@ -8,7 +8,7 @@ export interface ExplainedFrame {
   readonly name: string
   readonly frame: RecordedFrame
   readonly passages: readonly Passage[]
-  /** The texts outside the passages: a chapter's lead and caption. */
+  /** The texts outside the passages: a chapter's lead, caption and ideas. */
   readonly otherTexts: readonly string[]
 }
 
@@ -23,6 +23,6 @@ export const EXPLAINED_FRAMES: readonly ExplainedFrame[] = [
     name: chapter.id,
     frame: chapterFrame(chapter).frame,
     passages: chapter.passages,
-    otherTexts: [chapter.lead, chapter.caption],
+    otherTexts: [chapter.lead, chapter.caption, ...chapter.ideas.map(({ text }) => text)],
   })),
 ]

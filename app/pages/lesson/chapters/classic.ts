@@ -1,0 +1,109 @@
+import { type FigureRow, set } from '../figure/figure.ts'
+import type { Chapter } from './chapter.ts'
+
+const NAME = 'body.Topics[0].Name'
+
+const bothEncodings = (...fields: string[]): FigureRow[] => [
+  { label: 'Classic', about: 'Metadata v8', exchange: 'classic-1', fields },
+  { label: 'Compact', about: 'Metadata v9', exchange: 'classic-2', fields },
+]
+
+export const CLASSIC: Chapter = {
+  id: 'classic',
+  lead: 'Every string and array begins with its length. Kafka has two ways to write that length, and the version of the request decides which one is used.',
+  ideas: [
+    {
+      heading: 'The same topic in both encodings',
+      text: 'Both requests ask about one topic.',
+      figure: {
+        id: 'string-length',
+        question: 'Change its name, and watch both lengths.',
+        rows: bothEncodings('body.Topics'),
+        linked: ['body.Topics'],
+        presets: [
+          {
+            label: 'letters',
+            answer: 'The name has seven letters. Its classic length is `00 07`, and its compact length is `08`.',
+          },
+          { label: 'Empty', edits: [set(NAME, '')], answer: 'Only the lengths are left: `00 00` and `01`.' },
+          {
+            label: '126 letters',
+            edits: [set(NAME, 'a'.repeat(126))],
+            answer:
+              'The lengths are `00 7e` and `7f`. This is the longest name whose compact length fits into one byte.',
+          },
+          {
+            label: '127 letters',
+            edits: [set(NAME, 'a'.repeat(127))],
+            answer: 'The lengths are `00 7f` and `80 01`. In the compact string, one more letter has cost two bytes.',
+          },
+        ],
+      },
+      after:
+        'A classic length has a fixed size: four bytes for an array, two for a string. A compact length usually takes one byte. It is stored plus one, so that `00` can mean null: seven letters give `08`.',
+    },
+    {
+      heading: 'When one byte is not enough',
+      text: 'A compact length is a [varint](types/#UNSIGNED_VARINT). Each byte carries seven bits of the number, lowest bits first. The boxed bit is 1 if another byte follows.',
+      figure: {
+        id: 'varint',
+        question: 'Try 127, and then 128.',
+        wireType: 'UNSIGNED_VARINT',
+        answers: [
+          { label: '127', answer: '127 fills all the bits that one byte can carry: `7f`.' },
+          { label: '128', answer: '128 takes two bytes, `80 01`. The low bits come first.' },
+        ],
+      },
+    },
+    {
+      heading: 'Empty is not null',
+      text: 'An array begins with the number of its elements. Some arrays can also be null, which means that there is no array at all. A classic count writes null as −1, but a compact count cannot be negative.',
+      figure: {
+        id: 'array-count',
+        question: 'Take the topic away. How do empty and null differ?',
+        rows: bothEncodings('body.Topics'),
+        linked: ['body.Topics'],
+        presets: [
+          {
+            label: 'One topic',
+            answer:
+              'The classic count is `00 00 00 01`. The compact count is stored plus one, so one topic gives `02`.',
+          },
+          {
+            label: 'Empty',
+            edits: [set('body.Topics', [])],
+            answer: 'The counts are `00 00 00 00` and `01`. An empty array asks the broker about no topic.',
+          },
+          {
+            label: 'Null',
+            edits: [set('body.Topics', null)],
+            answer:
+              'Null is `ff ff ff ff` and `00`, and it asks about all topics. That is why one is added to a compact count: it keeps `00` free for null.',
+          },
+        ],
+      },
+      after: 'A version that uses compact lengths is called a [flexible version](glossary/#flexible-version).',
+    },
+  ],
+  exchange: 'classic-1',
+  side: 'request',
+  caption: 'This Metadata request has version 8, the last classic one.',
+  passages: [
+    {
+      from: 'size',
+      text: 'The version in the header decides the encoding. Most of the older APIs began with classic versions, and later got flexible ones (KIP-482). ApiVersions changed in version 3, Metadata in version 9, Produce in version 9, and Fetch in version 12. Newer APIs are flexible from version 0.',
+    },
+    {
+      from: 'body.Topics',
+      text: 'A classic [array](types/#ARRAY) begins with an int32 count, and −1 means null. A [compact array](types/#COMPACT_ARRAY) begins with an unsigned varint of the count plus one, and 0 means null.',
+    },
+    {
+      from: NAME,
+      text: 'A classic [string](types/#STRING) has an int16 length. As a [compact string](types/#COMPACT_STRING), “{body.Topics[0].Name}” would begin with the single byte `{body.Topics[0].Name:compact}`.',
+    },
+    {
+      from: 'body.AllowAutoTopicCreation',
+      text: 'Integers and booleans are the same in both encodings. A flexible version would also end with a count of tagged fields, which the next unit explains.',
+    },
+  ],
+}
