@@ -20,7 +20,7 @@ const COST_UNIT = /^([µm]?s|Mi?B|MB of memory)$/
 /** Milliseconds for one call. @typedef {{ cpu: number, wall: number }} Times */
 /**
  * A line of the table. `goal` is the highest good value, or with `isLeast` the lowest; without it the line is only for
- * information. `maxRatio` is a goal against commit a19d1d6d: how many times its time or memory this build may take. `clock` is
+ * information. `maxRatio` is a goal against the last release: how many times its time or memory this build may take. `clock` is
  * the same figure in wall time. `cost` is Wirescope's own time, where `value` is a ratio or a speed. A row that `isControl` measures
  * another program, so its ratio between the builds shows the noise.
  *

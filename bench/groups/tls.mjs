@@ -1,4 +1,4 @@
-/** Lists 100 MB of TLS 1.3 traffic with the CLI and with tshark: once with small frames, once with full batches. Needs openssl. */
+/** Lists TLS 1.3 traffic with the CLI and with tshark: small frames, and full batches at two sizes, to show the start's share. Needs openssl. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { createCipheriv, createDecipheriv, createSecretKey } from 'node:crypto'
 import { appendFileSync, closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs'
@@ -9,7 +9,6 @@ import { sendOverTls } from '../../codec/testdata/traffic/tls-pair.mjs'
 import { CLI, encodeFrame, encodeRecords, FrameList, PcapngWriter } from '../build.mjs'
 import { compareWithTshark, measureUsage } from '../commands.mjs'
 
-const SIZE = 100e6
 const FRAMES_PER_CONNECTION = 2000
 const CERTIFICATE = 'req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout -'
 
@@ -17,24 +16,25 @@ export async function rows() {
   const folder = mkdtempSync(join(tmpdir(), 'wirescope-bench-'))
   try {
     return [
-      ...(await measure(join(folder, 'batches'), '16 kB batches', await produceBatch(100))),
-      ...(await measure(join(folder, 'small'), 'small frames', await produceBatch(1))),
+      ...(await measure(join(folder, 'batches'), 100e6, '16 kB batches', await produceBatch(100))),
+      ...(await measure(join(folder, 'more-batches'), 500e6, '16 kB batches', await produceBatch(100))),
+      ...(await measure(join(folder, 'small'), 100e6, 'small frames', await produceBatch(1))),
     ]
   } finally {
     rmSync(folder, { recursive: true })
   }
 }
 
-async function measure(file, name, frames) {
+async function measure(file, size, name, frames) {
   const keyLog = `${file}.keylog`
-  const requests = await writeEncrypted(file, keyLog, frames)
+  const requests = await writeEncrypted(file, size, keyLog, frames)
   const options = ['--keylog', keyLog]
   const listed = execFileSync(process.execPath, [CLI, 'frames', file, ...options], {
     encoding: 'utf8',
-    maxBuffer: SIZE,
+    maxBuffer: size,
   })
   if (listed.match(/ → 10\.0\.0\.1:9092/g)?.length !== requests) throw new Error(`${name}: exchanges are missing`)
-  const input = `100 MB of TLS, ${name}`
+  const input = `${size / 1e6} MB of TLS, ${name}`
   const tsharkOptions = ['-o', `tls.keylog_file:${keyLog}`, '-d', 'tcp.port==9092,tls', '-d', 'tls.port==9092,kafka']
   const { maxRSS } = measureUsage(['frames', file, ...options])
   const check = (tshark) => {
@@ -54,20 +54,20 @@ function countDissected([tshark, ...args]) {
 }
 
 /** Repeats pairs of request and response, and returns their number. */
-async function writeEncrypted(file, keyLog, frames) {
+async function writeEncrypted(file, size, keyLog, frames) {
   const pem = execFileSync('openssl', CERTIFICATE.split(' '), { stdio: 'pipe' })
   const server = createServer({ key: pem, cert: pem })
   const [list, writer, output] = [new FrameList(), new PcapngWriter(), openSync(file, 'w')]
   let [written, time, sent] = [writeSync(output, writer.head), Date.now() * 1000, 0]
   function* repeat() {
-    for (let i = 0; i < FRAMES_PER_CONNECTION && (written < SIZE || i % 2 === 1); i++) {
+    for (let i = 0; i < FRAMES_PER_CONNECTION && (written < size || i % 2 === 1); i++) {
       const frame = frames[sent++ % frames.length]
       // The correlation id.
       frame.bytes.writeInt32BE(i >> 1, frame.isResponse ? 4 : 8)
       yield frame
     }
   }
-  while (written < SIZE) {
+  while (written < size) {
     const connection = list.connect()
     const result = await sendOverTls(server, { ca: pem }, repeat(), (isResponse, bytes) => {
       written += writeSync(output, writer.frame(connection, isResponse, (time += 100), bytes))

@@ -63,11 +63,20 @@ export async function decompress(
 export function decompressLoaded(
   codec: AnyCodec,
   bytes: Uint8Array,
-  { limit = DECOMPRESSED_LIMIT, magic = 2 }: DecompressOptions = {},
+  options: DecompressOptions = {},
+): Decompressed | undefined {
+  return decompressInto(undefined, codec, bytes, options)
+}
+
+function decompressInto(
+  scratch: Uint8Array | undefined,
+  codec: AnyCodec,
+  bytes: Uint8Array,
+  { limit = DECOMPRESSED_LIMIT, magic = 2 }: DecompressOptions,
 ): Decompressed | undefined {
   const read = loaded.get(codec)?.decompress
   if (!read) return undefined
-  const output = new Output(limit, bytes.length * 4)
+  const output = scratch ? Output.into(scratch, limit) : new Output(limit, bytes.length * 4)
   const form: StreamForm = {}
   let problem: StreamProblem | undefined
   try {
@@ -78,7 +87,8 @@ export function decompressLoaded(
     problem = { code, offset, expected, actual }
   }
   const { deviations } = output
-  return { bytes: output.finish(), ...form, ...(deviations.length > 0 && { deviations }), ...(problem && { problem }) }
+  const content = scratch ? output.view() : output.finish()
+  return { bytes: content, ...form, ...(deviations.length > 0 && { deviations }), ...(problem && { problem }) }
 }
 
 /**
@@ -90,6 +100,8 @@ export type Decompressors = Readonly<Partial<Record<Codec, Decompressor>>>
 
 export interface ContentOptions extends DecompressOptions {
   readonly decompressors?: Decompressors | undefined
+  /** A buffer that our decoders overwrite. Content that fits is returned as a view of it. */
+  readonly scratch?: Uint8Array | undefined
 }
 
 /**
@@ -110,7 +122,7 @@ export function decompressContent(
       // Our decoder finds the same problem below.
     }
   }
-  return decompressLoaded(codec, bytes, options)
+  return decompressInto(options.scratch, codec, bytes, options)
 }
 
 export interface CompressOptions {

@@ -172,14 +172,20 @@ export function everyRecord(records: Uint8Array, count: number, testPart: PartTe
   return cursor.at === records.length
 }
 
+/** Twice the default of max.request.size. Longer content gets a buffer of its own. */
+const SCRATCH_BYTES = 2 << 20
+/** A search skips most batches. With a new buffer for each, Node 24 spends a fifth of its time on garbage collection. */
+let searchScratch: Uint8Array | undefined
+
 function inflate(
   { attributes, magic }: Batch,
   bytes: Uint8Array,
   decompressors?: Decompressors,
+  scratch?: Uint8Array,
 ): { bytes: Uint8Array; fault?: BatchFault } {
   if ((attributes & 7) === 0) return { bytes }
   const codec = codecOf(attributes)
-  const content = codec && decompressContent(codec, bytes, { magic, decompressors })
+  const content = codec && decompressContent(codec, bytes, { magic, decompressors, scratch })
   if (content && !content.problem) return content
   return {
     bytes: content?.bytes ?? new Uint8Array(0),
@@ -203,9 +209,12 @@ function* readBatch(
   decompressors?: Decompressors,
   skip?: SkipRecords,
 ): Generator<PlainRecord, BatchFault | undefined> {
-  const { bytes, fault } = inflate(batch, batch.bytes.subarray(BATCH_HEADER), decompressors)
+  const scratch = skip && (searchScratch ??= new Uint8Array(SCRATCH_BYTES))
+  const { bytes: content, fault } = inflate(batch, batch.bytes.subarray(BATCH_HEADER), decompressors, scratch)
   const count = int32At(batch.bytes, BATCH_OFFSETS.recordCount)
-  if (skip?.(bytes, count) === true) return fault
+  if (skip?.(content, count) === true) return fault
+  // Records are views of these bytes, and outlast the next batch.
+  const bytes = content.buffer === scratch?.buffer ? content.slice() : content
   const isAppendTime = (batch.attributes & LOG_APPEND_TIME) !== 0
   const baseTimestamp = longAt(batch.bytes, isAppendTime ? BATCH_OFFSETS.maxTimestamp : BATCH_OFFSETS.baseTimestamp)
   const cursor = new RecordCursor(bytes)

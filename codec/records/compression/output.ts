@@ -52,6 +52,14 @@ export class Output {
     this.#view = new DataView(this.#bytes.buffer)
   }
 
+  /** An output that overwrites `scratch` until it outgrows it. @internal */
+  static into(scratch: Uint8Array, limit: number): Output {
+    const output = new Output(limit, 0)
+    output.#bytes = scratch.subarray(0, limit)
+    output.#view = new DataView(scratch.buffer, scratch.byteOffset, output.#bytes.length)
+    return output
+  }
+
   /** Makes room for `count` more bytes, or for those that fit before the limit. */
   reserve(count: number): void {
     const needed = Math.min(this.limit, this.length + count)
