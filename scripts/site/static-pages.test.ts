@@ -44,7 +44,14 @@ describe('pageFrom', () => {
 
   it('names each style sheet once, before the script that blocks the parser', () => {
     const page = pageFrom(TEMPLATE, { ...text, styles: ['assets/index-1.css', 'assets/front-1.css'] })
-    expect(page.match(/[\w-]+\.(css|js)/g)).toEqual(['index-1.js', 'index-1.css', 'front-1.css', 'before-paint.js'])
+    expect(page.match(/[\w-]+\.(css|js)/g)).toEqual([
+      'before-paint.js',
+      'index-1.js',
+      'index-1.css',
+      'front-1.css',
+      'before-paint.js',
+    ])
+    expect(page).toContain('<script src="./before-paint.js"></script></head>')
     expect(policyViolations(page)).toEqual([])
   })
 })
