@@ -5,7 +5,6 @@ import { decodePlain } from '../frame/decode.ts'
 import { hexEncode, listApis } from '../index.ts'
 import type { FrameSpec } from '../index.ts'
 import { bytesOf, messageVectors, nameOf } from '../testdata/fixtures.ts'
-import { someOf } from '../testdata/runs.ts'
 import { int32Bytes } from './change-bytes.ts'
 import { diagnose } from './diagnose.ts'
 import { formatRootCause } from './format-diagnosis.ts'
@@ -40,7 +39,7 @@ it.each([
 ])('a missing tag count is never located wrongly and called certain, with the size %s', (_, sized) => {
   const wrong: string[] = []
   let certain = 0
-  for (const { name, bytes, spec, at } of someOf(subjects)) {
+  for (const { name, bytes, spec, at } of subjects) {
     const broken = sized(spliced(bytes, [{ start: at, end: at + 1, bytes: NOTHING }]))
     const { rootCause, explanations } = diagnose(broken, spec)
     const [best] = explanations

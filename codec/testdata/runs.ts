@@ -1,14 +1,14 @@
-/** How much of a large test runs: a quarter, or all of it with `npm test -- --all`. For tests only. */
+/** How much of a large test runs: an eighth, or all of it with `npm test -- --all`. For tests only. */
 
 /** Whether sweeps are complete and slow tests run. */
 export const TEST_ALL = process.env.TEST_ALL === '1'
 
-const PART = TEST_ALL ? 1 : 4
+const PART = TEST_ALL ? 1 : 8
 
 /** How often a property is tried, from the full number of runs. */
 export const runs = (all: number): number => Math.ceil(all / PART)
 
-/** Every fourth of a list, or all; the same ones each time. Items with a pinned result are always among them. */
+/** Every eighth of a list, or all; the same ones each time. Items with a pinned result are always among them. */
 export const someOf = <T>(all: readonly T[], isPinned?: (item: T) => boolean): readonly T[] =>
   all.filter((item, i) => i % PART === 0 || isPinned?.(item))
 

@@ -2,7 +2,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { hexDecode, loadSchemas, resolveValue } from '../../index.ts'
-import { runs } from '../../testdata/runs.ts'
 import { avroRecord, mutationsOf, schemaFiles, schemasOf, trueRecords } from '../../testdata/values.ts'
 import { tryDecode } from '../values/try-schemas.ts'
 import { readPrefix } from './framing.ts'
@@ -47,7 +46,7 @@ it('lists every schema that uses all bytes', async () => {
         expect(exact.filter((schema) => !listed.includes(schema)).map(({ file }) => file)).toEqual([])
       },
     ),
-    { numRuns: runs(600), seed: 1 },
+    { numRuns: 600, seed: 1 },
   )
   expect(fits).toBeGreaterThan(100)
 })
