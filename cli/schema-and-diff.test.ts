@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { listApis, listMessages, parseSchema, schemaToJson } from '../codec/index.ts'
+import { getMessage, listApis, listMessages, parseSchema, schemaToJson } from '../codec/index.ts'
 import { runWith } from './testing/fake-io.ts'
 
 describe('diff', () => {
@@ -58,7 +58,9 @@ describe('schema', () => {
   })
 
   it('prints a sample without --version if there is only one', async () => {
-    const { status, out } = await runWith(['schema', 'OffsetDelete', '--side', 'request', '--sample', 'populated'])
+    const hasGroupId = (message: string) => getMessage(message).fields.some(({ name }) => name === 'GroupId')
+    const api = listApis().find(({ versions, request }) => versions.hi === 0 && hasGroupId(request))!
+    const { status, out } = await runWith(['schema', api.name, '--side', 'request', '--sample', 'populated'])
     expect(status).toBe(0)
     expect(JSON.parse(out)).toHaveProperty('groupId')
   })

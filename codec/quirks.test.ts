@@ -22,6 +22,7 @@ import {
   valueOf,
 } from './index.ts'
 import { bytesOf, recordSets } from './testdata/fixtures.ts'
+import { pinnedVersion } from './testdata/pinned-versions.ts'
 
 const encoded = (name: string, version: number, value: Value): string =>
   hexEncode(encodeMessage(getMessage(name), version, value))
@@ -86,7 +87,8 @@ describe('nullable structs', () => {
 it('some messages are flexible at no version', () => {
   const never = listMessages()
     .filter(({ name, validVersions, flexibleVersions }) => {
-      const { hi } = validVersions
+      const api = getApi(name)
+      const hi = api ? pinnedVersion(api) : validVersions.hi
       expect(resolveMessage(getMessage(name), hi).flexible).toBe(flexibleVersions !== null && flexibleVersions.lo <= hi)
       return flexibleVersions === null || flexibleVersions.lo > hi
     })

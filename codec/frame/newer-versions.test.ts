@@ -10,13 +10,13 @@ describe('a request that is newer than the catalog', () => {
     {
       id: 'newer-find-coordinator-v7',
       hex: '0000001e000a000700000004000576616e2d340000030576616e730662696b657300',
-      readAs: 6,
+      ahead: 1,
       values: { 'body.KeyType': 0, 'body.CoordinatorKeys[0]': 'vans', 'body.CoordinatorKeys[1]': 'bikes' },
     },
     {
       id: 'newer-heartbeat-v5-header-v3',
       hex: '00000038000c000500000017000576616e2d34010010bd9dd09b485347578b93bb987365d6740576616e73000000060b76616e2d342d376431650000',
-      readAs: 4,
+      ahead: 1,
       values: {
         'body.GroupId': 'vans',
         'body.GenerationId': 6,
@@ -27,11 +27,15 @@ describe('a request that is newer than the catalog', () => {
     {
       id: 'newer-list-groups-v7',
       hex: '0000002a001000070000001300066b6166626174000307537461626c6506456d7074790209636f6e73756d657200',
-      readAs: 5,
+      ahead: 2,
       values: { 'body.StatesFilter[0]': 'Stable', 'body.TypesFilter[0]': 'consumer' },
     },
-  ])('is read with the newest layout that is known: $id', ({ hex, readAs, values }) => {
-    const layout = decodeFrame(bytesOf(hex), { side: 'request' })
+  ])('is read with the newest layout that is known: $id', ({ hex, ahead, values }) => {
+    const bytes = bytesOf(hex)
+    // The request stays this far ahead when the catalog gets its version.
+    const readAs = getApi(bytes[5]!)!.versions.hi
+    bytes[7] = readAs + ahead
+    const layout = decodeFrame(bytes, { side: 'request' })
     const found = Object.keys(values).map((path) => [path, layout.value(layout.row(path))])
     expect(Object.fromEntries(found)).toEqual(values)
     expect(layout.subject).toMatchObject({ version: layout.value(layout.row('header.apiVersion')), readAs })

@@ -29,7 +29,8 @@ describe('an exchange', () => {
   afterEach(() => vi.useRealTimers())
 
   test('opens the smallest instance on both sides and brings a version into range', () => {
-    const exchange = open(OFFSET_DELETE, 7)
+    expect(open(OFFSET_DELETE, 99).version()).toBe(getApi(OFFSET_DELETE)!.versions.hi)
+    const exchange = open(OFFSET_DELETE, 0)
     expect(exchange.version()).toBe(0)
     expect(now(exchange).bytes.length).toBe(30)
     expect(now(exchange, 'response').bytes.length).toBe(30)

@@ -237,11 +237,11 @@ describe('importing a newer Kafka', () => {
   })
 
   it('writes nothing in a dry run', () => {
-    const newer = { ...ours('messages/OffsetDeleteRequest.json'), validVersions: '0-1' }
+    const newer = { ...ours('messages/SaslHandshakeRequest.json'), validVersions: '0-2' }
     give(newer)
     const before = contents(catalog)
     const { stdout } = run('--dry-run')
-    expect(stdout).toContain('version 1 is new: same layout as version 0')
+    expect(stdout).toContain('version 2 is new: same layout as version 1')
     expect(contents(catalog)).toEqual(before)
     const command = spawnSync(process.execPath, [tool, folder, '--catalog', catalog, '--dry-run'], { encoding: 'utf8' })
     expect(command).toMatchObject({ status: 0, stdout: `${stdout}\n`, stderr: '' })

@@ -57,7 +57,7 @@ const RESPONSE = '#hex=0000000c000000020000000000000000'
 
 it('completes the part of a spec that an embed states', async () => {
   const href = siteHrefOfEmbed(absoluteUrl(`?embed&side=response&apiKey=${getApi('Heartbeat')!.apiKey}${RESPONSE}`))
-  expect(await open(href)).toMatchObject([{ side: 'response', apiKey: 12, version: 4 }])
+  expect(await open(href)).toMatchObject([{ side: 'response', apiKey: 12, version: getApi('Heartbeat')!.versions.hi }])
 })
 
 it.each(['format=none', 'format=reading:none', 'frame=9&at=none', 'as=none~none&open=none', 'apiKey=x'])(
