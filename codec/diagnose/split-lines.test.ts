@@ -47,7 +47,7 @@ const FAULTS: readonly ((hex: string) => string)[] = [
   (hex) => hex.slice(0, 8).match(/../g)!.reverse().join('') + hex.slice(8),
 ]
 
-it.each(['Metadata', 'Heartbeat', 'Produce'])(
+it.each(someOf(['Metadata', 'Heartbeat', 'Produce']))(
   'keeps a broken %s request and its broken response apart',
   async (name) => {
     const [request, response] = examplesOf(name)

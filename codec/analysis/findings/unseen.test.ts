@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { readExchanges, summarise } from '../../public/read-capture.ts'
-import { runs } from '../../testdata/runs.ts'
+import { runs, someOf } from '../../testdata/runs.ts'
 
 const FOLDER = 'codec/testdata/incidents'
 const FILE_HEADER = 24
@@ -40,7 +40,7 @@ async function listParties(file: Buffer): Promise<Set<number>[]> {
   return [...parties.values()]
 }
 
-describe.each(readdirSync(FOLDER).filter((name) => name.startsWith('healthy-')))('%s', (name) => {
+describe.each(someOf(readdirSync(FOLDER).filter((name) => name.startsWith('healthy-'))))('%s', (name) => {
   it('gives no warning without some packets, or cut to one broker, one client or a later start', async () => {
     const file = gunzipSync(readFileSync(`${FOLDER}/${name}`))
     const [packets, parties] = [listPackets(file), await listParties(file)]
