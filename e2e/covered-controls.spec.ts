@@ -26,8 +26,10 @@ function findCovered(): string[] {
   return [...controls].flatMap((control) => {
     const box = control.getClientRects()[0]
     if (!box) return []
+    // A point between two pixel rows would hit both a row at the edge of its tree and the bar below.
+    const y = Math.floor(box.y + box.height / 2)
     for (const share of [0.2, 0.5, 0.8]) {
-      const stack = document.elementsFromPoint(box.x + box.width * share, box.y + box.height / 2)
+      const stack = document.elementsFromPoint(box.x + box.width * share, y)
       // A control that is scrolled out of view is not in the stack.
       if (stack.includes(control) && !control.contains(stack[0]!) && !isScrolledBehind(control, stack[0]!))
         return `${control.ariaLabel ?? control.textContent} is under ${stack[0]!.outerHTML.slice(0, 80)}`
