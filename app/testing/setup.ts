@@ -8,6 +8,9 @@ configure({ asyncUtilTimeout: Number(process.env['TEST_WAIT_MS'] ?? 60_000) })
 
 Object.assign(globalThis, { Worker: InThreadWorker })
 
+// happy-dom loads no fonts.
+Object.assign(document, { fonts: new EventTarget() })
+
 // happy-dom ignores the page's base element.
 Object.defineProperty(HTMLAnchorElement.prototype, 'href', {
   get(this: HTMLAnchorElement) {
