@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { decodeFrame } from '../../../../codec/index.ts'
+import { decodeFrame, exampleFrame, getApi } from '../../../../codec/index.ts'
 import { analyseCapture, incidentBytes } from '../../../../codec/testdata/sequences.ts'
 import { contextParts, proofParts } from './proof-parts.ts'
 
@@ -57,4 +57,11 @@ it.each([
   ['latest-nothing', /SessionEpoch=21 Topics=0 elements/],
 ])('shows what decides the last step of %s', async (name, pattern) => {
   expect((await showSteps(name)).at(-1)![0]).toMatch(pattern)
+})
+
+it('adds the number of a partition that is called PartitionId', () => {
+  const api = getApi('ElectLeaders')!
+  const layout = decodeFrame(exampleFrame(api, 'response', 2), { side: 'response', apiKey: api.apiKey, version: 2 })
+  const shown = proofParts(layout, ['body.ReplicaElectionResults[0].PartitionResult[0].ErrorCode'])
+  expect(contextParts(layout, shown).map(({ row }) => layout.name(row))).toEqual(['PartitionId'])
 })
