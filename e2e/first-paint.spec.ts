@@ -51,11 +51,14 @@ test('every kind of page starts with only the scripts that its HTML names', asyn
 })
 
 test('the decoder shows a paste with only the scripts that its HTML names', async ({ page }) => {
+  const requested: string[] = []
+  page.on('request', (request) => requested.push(request.url()))
   await holdLaterScripts(page, 'decode/')
   await page.goto('decode/')
   await page.getByRole('textbox', { name: 'Bytes in any form' }).fill('0000000f 0012 0000 00000001 0005 68656c6c6f')
   await expect(heading(page, 'ApiVersions request v0')).toBeVisible()
   await expect(page.locator('[role=grid] .run').first()).toBeVisible()
+  expect(requested.flatMap((url) => /([\w-]+)-\w+\.css$/.exec(url)?.[1] ?? [])).toEqual(['index', 'joined'])
 })
 
 test('the first script alone opens another API', async ({ page }) => {

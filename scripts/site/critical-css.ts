@@ -32,3 +32,15 @@ export function withSheetsLast(page: string, file: string): string {
     .replaceAll(LINK, (link) => (link === links[0] ? link.replace(/href="[^"]*"/, `href="./${file}"`) : ''))
     .replace('</body>', () => `${links.join('')}</body>`)
 }
+
+/**
+ * Puts `file`, which joins `sheets`, in their place. Their links stay, but disabled: a browser does not load those, and
+ * Vite does not load a sheet that has a link.
+ */
+export function withSheetsJoined(page: string, sheets: readonly string[], file: string): string {
+  return page.replaceAll(/<link rel="stylesheet"[^>]* href="\.\/([^"]*)">/g, (link, sheet: string) => {
+    if (!sheets.includes(sheet)) return link
+    const joined = sheet === sheets[0] ? link.replace(sheet, file) : ''
+    return joined + link.replace(' href', ' disabled href')
+  })
+}
