@@ -215,3 +215,12 @@ test('“Hello World!” in a gzip batch is no secret, and survives a reload', a
   await page.reload()
   await expectValue(page, 'request', `${RECORD}.value`, 'Hello World!')
 })
+
+test('typing into a frame that is shown as it was meant says why nothing changes', async ({ page }) => {
+  await page.goto('decode/')
+  await page.getByText('A typical mistake').click()
+  await expect(page.getByRole('button', { name: 'Apply fix' })).toBeVisible()
+  await page.getByRole('tree').getByText('MaxVersion', { exact: true }).click()
+  await page.keyboard.type('5')
+  await expect(page.getByText('Apply the fix to edit values.').first()).toBeVisible()
+})

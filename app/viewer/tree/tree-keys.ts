@@ -1,7 +1,8 @@
 /** The keyboard of a tree, as desktop trees have it, and the keys that edit. */
 import type { ClipboardEvent, KeyboardEvent } from 'react'
+import { READ_ONLY_NOTE } from '../../document/shown-bytes.ts'
 import { commandLetter, isCharacter } from '../../ui/keys.ts'
-import { warn } from '../../ui/messages.ts'
+import { warn, say } from '../../ui/messages.ts'
 import { pasteIntoSelection, typeIntoSelection } from '../editors/type-to-edit.ts'
 import { withOpen } from './expansion.ts'
 import type { FlatTree } from './flat-tree.ts'
@@ -141,6 +142,9 @@ export function treeKey(
     const found = typeAhead(text, flat.length, active, (entry) => rowName(flat, entry))
     Object.assign(typed, { text, time: timeStamp, entry: found < 0 ? active : found })
     if (found >= 0 || isSearching) event.preventDefault()
+    // A single letter can be a shortcut of the page.
+    const isMeantAsValue = found < 0 && (isSearching || /\d/.test(key))
+    if (isMeantAsValue && flat.layout.subject.fixed) say(READ_ONLY_NOTE)
     commands.go(found)
   }
 }
