@@ -1,6 +1,6 @@
 /** One exchange of the illustrated connection: a line that expands into the bytes of its request and response. */
 import type { ReactNode } from 'react'
-import type { Side } from '../../../codec/index.ts'
+import { capitalise, type Side } from '../../../codec/index.ts'
 import { OpenLink } from '../../features/share/open-link.tsx'
 import { Icon } from '../../ui/icons.tsx'
 import { useFigure } from '../../viewer/fields/figure.tsx'
@@ -43,7 +43,7 @@ export function ExchangeItem({
   const frameText = (side: Side) => (
     <FrameText
       frame={recorded[side]}
-      title={side === 'request' ? `${upper(client)} to broker` : `Broker to ${client}`}
+      title={side === 'request' ? `${capitalise(client)} to broker` : `Broker to ${client}`}
       passages={text[side]}
       selected={anchor?.side === side ? anchor.path : undefined}
       onSelect={(path) => setAnchor(path === undefined ? { id } : { id, side, path })}
@@ -86,8 +86,6 @@ export function ExchangeItem({
     </li>
   )
 }
-
-const upper = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 /** A frame's region strip. Its width grows with the logarithm of the frame's size, so that every strip fits. */
 function SizedStrip({ frame }: { readonly frame: RecordedFrame }) {
