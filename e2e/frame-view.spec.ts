@@ -30,7 +30,7 @@ test('a narrow description has one line, and the inspector has all of it', async
   await page.setViewportSize({ width: 1100, height: 720 })
   await openApi(page, 'Produce', '?values=example')
   const description = row(page, 'request', 'body.Acks').locator('.row-description')
-  await expect(description).toContainText('acknowledge')
+  await expect(description).toContainText('0 gets no response')
   const { width, height } = (await description.boundingBox())!
   expect(width).toBeLessThan(260)
   expect(height).toBeLessThan(30)
