@@ -13,7 +13,7 @@ test('by keyboard, a preset answers, and typing changes both rows', { tag: '@mai
   const figure = figureOf(page, 'string-length')
   const names = figure.locator('[data-path$=Name] .field-bytes')
   await figure.getByRole('button', { name: '127 letters' }).press('Enter')
-  await expect(figure.getByRole('status')).toContainText('00 7f and 80 01')
+  await expect(figure.getByRole('status')).toContainText('00 7f, and the compact length is 80 01')
   for (const key of ['Tab', 'End']) await page.keyboard.press(key)
   await page.keyboard.type('abc')
   await expect(names).toHaveText(['00 03 61 62 63', '04 61 62 63'])

@@ -41,7 +41,7 @@ const SIZE: Calculation = {
 
 const HEADER: Passage = {
   from: 'header',
-  text: 'The [request header](headers/#request) has the API key, the API version and a [correlation id](glossary/#correlation-id), a number that the broker repeats in its response. The client id, “{header.clientId}”, names the client in the broker’s logs and quotas. It is a [string](types/#NULLABLE_STRING): two bytes give its length, and then each letter takes a byte. The last byte counts tagged fields: this request has none of these optional extras.',
+  text: 'The [request header](headers/#request) has the API key, the API version and a [correlation id](glossary/#correlation-id), a number that the broker repeats in its response. The client id, “{header.clientId}”, names the client in the broker’s logs and quotas. It is a [string](types/#NULLABLE_STRING): two bytes give its length, and its text follows in UTF-8. The last byte counts tagged fields: this request has none of these optional extras.',
 }
 
 const RESPONSE_HEADER: Passage = {
@@ -130,7 +130,7 @@ export const CONNECTION_TEXT: readonly ExchangeText[] = [
     response: [
       {
         ...RESPONSE_HEADER,
-        text: `${RESPONSE_HEADER.text} This header ends here. In the responses of the other APIs below, a count of tagged fields follows.`,
+        text: `${RESPONSE_HEADER.text} The header of an ApiVersions response has nothing else. The other responses on this page add a count of tagged fields to it.`,
       },
       {
         from: 'body.ErrorCode',
@@ -159,7 +159,7 @@ export const CONNECTION_TEXT: readonly ExchangeText[] = [
       },
       {
         from: 'body.AllowAutoTopicCreation',
-        text: 'The broker may create the topic if it is missing, provided that [auto.create.topics.enable](settings/#auto.create.topics.enable) is on. The first response then has an error and no partitions, and the producer retries. With IncludeTopicAuthorizedOperations, the producer could ask for its permissions on the topic.',
+        text: 'The broker may create the topic if it is missing, provided that [auto.create.topics.enable](settings/#auto.create.topics.enable) is on. While the topic is being created, the response has an error, and the producer must ask again. With IncludeTopicAuthorizedOperations, the producer could ask for its permissions on the topic.',
       },
     ],
     response: [
@@ -193,7 +193,7 @@ export const CONNECTION_TEXT: readonly ExchangeText[] = [
       },
       {
         from: `${PRODUCED}.Records.batch[0]`,
-        text: 'Records travel in a [record batch](record-batch/). The broker appends the batch to its log and by default serves the same records to every consumer, so the batch has its own checksum, the CRC. batchLength counts the bytes after it.',
+        text: 'Records travel in a [record batch](record-batch/). The broker appends the batch to its log and by default serves the same records to every consumer, so the batch has its own checksum, the CRC. The field batchLength says how many bytes of the batch follow it.',
         calculation: crc(PRODUCED),
       },
       {
@@ -212,7 +212,7 @@ print(time.strftime("%F %T", t))'`,
       },
       {
         from: `${PRODUCED}.${RECORD}`,
-        text: 'The [record](record-batch/#record) has no key and no headers, only a value. It begins with its length. Inside a record, lengths are not stored plus one, but doubled. This is called zigzag encoding, and [the unit on batches](/learn/batch/) explains it.',
+        text: 'The [record](record-batch/#record) has no key and no headers, only a value. The record begins with its own length. Inside a record, lengths are not stored plus one, but doubled. This is called zigzag encoding, and [the unit on batches](/learn/batch/) explains it.',
         calculation: {
           title: 'Zigzag',
           text: 'Zigzag maps 0, −1, 1, −2, 2 to 0, 1, 2, 3, 4, so that small negative numbers take one byte too. This command decodes the byte of valueLength.',

@@ -94,8 +94,10 @@ test('a field is linked where its path differs, and the link opens the current b
 })
 
 test('a value keeps its box while it is empty, and while it becomes JSON', async () => {
-  const { user, clickBox, expectBytes } = await openFigure('marker', 'marker-type')
+  const { user, texts, clickBox, expectBytes } = await openFigure('marker', 'marker-type')
+  expect(texts('.field-name')).toEqual(['crc', 'value', 'crc', 'key: version', 'key: Type'])
   await clickBox('.value')
+  expect(texts('.node-extent')[0]).toMatch(/^4 bytes/)
   await user.keyboard('{Backspace}')
   await expectBytes('.value', '')
   await user.keyboard('{{"a":1} ')

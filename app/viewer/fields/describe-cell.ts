@@ -54,6 +54,17 @@ function nameOf(layout: Layout, row: number): string {
   return layout.shape(parent).role === 'record' ? name : nameOf(layout, parent)
 }
 
+function nameCell({ layout, parts, marked, isFigure }: Line, row: number): string {
+  const name = nameOf(layout, row)
+  if (isFigure) {
+    // A figure has no bracket around the fields of a record's key or value.
+    const outer = layout.shape(layout.parent(row)).name
+    return outer === 'key' || outer === 'value' ? `${outer}: ${name}` : name
+  }
+  const followsItsArray = layout.shape(row).role === 'element' && parts?.has(row - 1) === true
+  return marked && followsItsArray ? `[${layout.indexOf(row)}]` : name
+}
+
 function describeValue(line: Line, row: number, path: string, showsSecrets: boolean): [value: string, note: string] {
   const { layout } = line
   const { role, secret } = layout.shape(row)
@@ -100,14 +111,10 @@ export function describeCell(line: Line, row: number, showsSecrets = false): Cel
       isSummary: true,
     }
   const from = contentStart(shape, layout.bytes, start)
-  const isScattered = line.marked !== undefined && !line.isFigure
   const [value, note] = describeValue(line, row, path, showsSecrets)
   return {
     ...base,
-    name:
-      isScattered && shape.role === 'element' && line.parts?.has(row - 1) === true
-        ? `[${layout.indexOf(row)}]`
-        : nameOf(layout, row),
+    name: nameCell(line, row),
     content: LENGTHS.has(shape.role) || from < 0 ? end : from,
     value,
     note,

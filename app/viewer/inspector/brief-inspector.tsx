@@ -131,7 +131,7 @@ export function FigureInspector({ layout, row, effects, label }: FigureInspector
   const meaning = useMeaning(layout, row, masked)
   const heading = (
     <>
-      <b>{elementName(layout, row)}</b> <NodeExtent layout={layout} row={row} />
+      <b>{elementName(layout, row)}</b> <NodeExtent layout={layout} row={row} start={layout.start(row)} />
     </>
   )
   return (

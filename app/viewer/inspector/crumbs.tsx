@@ -80,8 +80,11 @@ export function ShortCrumbs({ bytes, layout, row }: InspectedNode) {
 }
 
 /** The size and offset of a field, including its length prefix. */
-export function NodeExtent({ layout, row }: Omit<InspectedNode, 'bytes'>) {
-  const start = fieldStart(layout, row)
+export function NodeExtent({
+  layout,
+  row,
+  start = fieldStart(layout, row),
+}: Omit<InspectedNode, 'bytes'> & { readonly start?: number }) {
   return (
     <span className="node-extent">
       {plural(layout.end(row) - start, 'byte')} at <code>0x{hexDigits(start)}</code>

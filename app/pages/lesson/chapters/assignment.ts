@@ -6,7 +6,7 @@ const PARTITIONS = '~.AssignedPartitions[0].Partitions'
 
 export const ASSIGNMENT: Chapter = {
   id: 'assignment',
-  lead: 'In a classic [consumer group](glossary/#consumer-group), one member is the leader, and decides who reads which partition. It sends this assignment in a SyncGroup request to the [coordinator](glossary/#coordinator), the broker that manages the group.',
+  lead: 'In the original protocol of [consumer groups](glossary/#consumer-group), one member is the leader, and decides who reads which partition. The leader sends this assignment in a SyncGroup request to the [coordinator](glossary/#coordinator), the broker that manages the group.',
   ideas: [
     {
       heading: 'A message inside a message',
@@ -18,13 +18,14 @@ export const ASSIGNMENT: Chapter = {
         presets: [
           {
             label: 'consumer',
-            answer: 'The length `1c` announces 27 bytes. A consumer reads them as partition 0 of “letters”.',
+            answer:
+              'The length `1c` is stored plus one, so 27 bytes follow. A consumer reads them as partition 0 of “letters”.',
           },
           {
             label: 'my-own',
             edits: [set('body.ProtocolType', 'my-own')],
             answer:
-              'Seven fields become one, with the same `1c` and the same 27 bytes. To SyncGroup they are only bytes. The members agree on their format.',
+              'Seven fields become one, with the same `1c` and the same 27 bytes. SyncGroup only carries these bytes. The members must agree among themselves on what the bytes mean.',
           },
         ],
       },
@@ -42,7 +43,7 @@ export const ASSIGNMENT: Chapter = {
             label: 'letters',
             edits: [set('body.GroupId', 'letters')],
             answer:
-              'No, one word has two encodings in one frame. Its length is `08` outside, and `00 07` inside, where the format is still classic.',
+              'No, one word has two encodings in one frame. Outside the assignment, it has the compact length `08`. Inside, it has the classic length `00 07`.',
           },
         ],
       },
@@ -71,7 +72,7 @@ export const ASSIGNMENT: Chapter = {
             label: '3 partitions',
             edits: [set(PARTITIONS, [0, 1, 2])],
             answer:
-              'No. Both lengths grow to hex `24`, which stands for 35 bytes. The coordinator of a classic group passes on whatever the leader wrote.',
+              'No. Both lengths grow to hex `24`, which is 35 bytes plus one. The coordinator passes on whatever the leader wrote.',
           },
         ],
       },

@@ -26,7 +26,7 @@ export const BATCH: Chapter = {
             label: 'Null',
             edits: [set(VALUE, null)],
             answer:
-              'Null is the length −1, which zigzag writes as `01`. So null and empty are the reverse of a compact string’s.',
+              'Null is the length −1, which zigzag writes as `01`. A compact string uses the same bytes for null and empty, but the other way round.',
           },
           {
             label: '64 letters',
@@ -47,6 +47,8 @@ export const BATCH: Chapter = {
           { label: '64', answer: '64 takes two bytes, `80 01`.' },
         ],
       },
+      after:
+        'So a positive number is doubled. A negative number loses its sign and is doubled, and then one is subtracted.',
     },
     {
       heading: 'One header for all records',
@@ -94,7 +96,8 @@ export const BATCH: Chapter = {
         presets: [
           {
             label: 'As sent',
-            answer: 'The producer cannot know where its batch will land, so its records have the offsets 0 and 1.',
+            answer:
+              'The producer cannot know where in the log its batch will land. It sets baseOffset to 0, so the records have the offsets 0 and 1.',
           },
           {
             label: 'At offset 5000',

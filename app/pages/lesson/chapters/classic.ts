@@ -25,17 +25,22 @@ export const CLASSIC: Chapter = {
             label: 'letters',
             answer: 'The name has seven letters. Its classic length is `00 07`, and its compact length is `08`.',
           },
-          { label: 'Empty', edits: [set(NAME, '')], answer: 'Only the lengths are left: `00 00` and `01`.' },
+          {
+            label: 'Empty',
+            edits: [set(NAME, '')],
+            answer: 'Only the lengths are left. The classic length is `00 00`, and the compact length is `01`.',
+          },
           {
             label: '126 letters',
             edits: [set(NAME, 'a'.repeat(126))],
             answer:
-              'The lengths are `00 7e` and `7f`. This is the longest name whose compact length fits into one byte.',
+              'The classic length is `00 7e`, and the compact length is `7f`. This is the longest name whose compact length fits into one byte.',
           },
           {
             label: '127 letters',
             edits: [set(NAME, 'a'.repeat(127))],
-            answer: 'The lengths are `00 7f` and `80 01`. In the compact string, one more letter has cost two bytes.',
+            answer:
+              'The classic length is `00 7f`, and the compact length is `80 01`. In the compact string, one more letter has cost two bytes.',
           },
         ],
       },
@@ -72,13 +77,14 @@ export const CLASSIC: Chapter = {
           {
             label: 'Empty',
             edits: [set('body.Topics', [])],
-            answer: 'The counts are `00 00 00 00` and `01`. An empty array asks the broker about no topic.',
+            answer:
+              'The classic count is `00 00 00 00`, and the compact count is `01`. An empty array asks the broker about no topic.',
           },
           {
             label: 'Null',
             edits: [set('body.Topics', null)],
             answer:
-              'Null is `ff ff ff ff` and `00`, and it asks about all topics. That is why one is added to a compact count: it keeps `00` free for null.',
+              'Null asks about all topics. Its classic count is `ff ff ff ff`, and its compact count is `00`. That is why one is added to a compact count: it keeps `00` free for null.',
           },
         ],
       },

@@ -28,7 +28,7 @@ export const HEADERS: Chapter = {
             label: 'Null',
             edits: [set('header.clientId', null)],
             answer:
-              'No, null is `ff ff` in both. This string never becomes compact, so that a broker of any age can read it.',
+              'No, null is `ff ff` in both headers. This string never becomes compact, so that a broker of any age can read it.',
           },
         ],
       },
@@ -42,12 +42,16 @@ export const HEADERS: Chapter = {
         isReadOnly: true,
         rows: [{ exchange: 'classic-2', fields: ['header._tags', 'body.Topics..body.AllowAutoTopicCreation'] }],
         presets: [
-          { label: 'Header v2', answer: 'The first `00` ends the header. The count `02` then asks about one topic.' },
+          {
+            label: 'Header v2',
+            answer:
+              'The first `00` ends the header. The body then begins with the compact count `02`, so the request asks about one topic.',
+          },
           {
             label: 'Header v1',
             readAs: { request: { headerVersion: 1 } },
             answer:
-              'The same bytes get other names. The `00` becomes a null array, which asks about all topics. The count `02` becomes “true”, and the rest is misread too.',
+              'The same bytes get other names. The `00` becomes a null array, which asks about all topics. The count `02` becomes the value “true” of the next field.',
           },
         ],
       },
@@ -69,7 +73,7 @@ export const HEADERS: Chapter = {
             label: 'Header v1',
             readAs: { response: { headerVersion: 1 } },
             answer:
-              'It seems to have failed with `00 4e`, OFFSET_NOT_AVAILABLE. But ApiVersions is the exception: its response always has header v0, because the client does not yet know how old the broker is.',
+              'The request now seems to have failed with the error code `00 4e`, OFFSET_NOT_AVAILABLE. But ApiVersions is the exception: its response always has header v0, because the client does not yet know how old the broker is.',
           },
         ],
       },

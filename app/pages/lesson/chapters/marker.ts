@@ -30,7 +30,7 @@ export const MARKER: Chapter = {
             label: 'Abort',
             edits: ABORT,
             answer:
-              'Nothing: `70 61 69 64` stays in the log, and is still sent. One bit of the marker decides. Its Type is now `00 00`, and so its checksum becomes `38 f5 f0 22`.',
+              'Nothing happens to it: “paid” (`70 61 69 64`) stays in the log, and the broker still sends it to consumers. One bit decides the outcome: the marker’s Type is now `00 00`. The marker’s checksum therefore becomes `38 f5 f0 22`.',
           },
         ],
       },
@@ -57,25 +57,25 @@ export const MARKER: Chapter = {
             label: 'Control bit off',
             edits: [set(`${CONTROL}.attributes`, 0x10)],
             answer:
-              'With `00 10`, it is an ordinary record with the key `00 00 00 01`. A marker is stored like any record, and that is why it uses up offset 24.',
+              'With the attributes `00 10`, the marker is an ordinary record with the key `00 00 00 01`. A marker is stored like any record, and that is why it uses up offset 24.',
           },
         ],
       },
     },
     {
       heading: 'Who drops an aborted record',
-      text: 'A consumer with the [isolation level](glossary/#isolation-level) read_committed must not deliver aborted records. But the marker comes after them, perhaps in a much later response. So the response to such a consumer has an array before the records.',
+      text: 'A consumer with the [isolation level](glossary/#isolation-level) read_committed must not deliver aborted records. But the marker comes after them, perhaps in a much later response. So the response to such a consumer lists the aborted transactions before the records.',
       figure: {
         id: 'aborted-list',
         question: 'Abort the transaction. How does the consumer find out in time?',
         rows: fetched(ABORTED),
         presets: [
-          { label: 'Commit', answer: 'Nothing was aborted, so the array is empty: `01`.' },
+          { label: 'Commit', answer: 'Nothing was aborted, so the array is empty, and its compact count is `01`.' },
           {
             label: 'Abort',
             edits: ABORT,
             answer:
-              'The count becomes `02`, and the entry names producer 0 and the first offset of its transaction. The broker only warns. The consumer drops offset 23 itself.',
+              'The array gets one entry, so its compact count is `02`. The entry names producer 0 and the offset at which its transaction began. The broker only warns: the consumer itself drops the record at offset 23.',
           },
         ],
       },

@@ -30,7 +30,7 @@ export const TAGS: Chapter = {
           {
             label: 'Defaults',
             answer:
-              'The empty RackId still takes a byte, `01`. ClusterId takes none: it is left out, and the count is `00`.',
+              'RackId is empty by default, and still takes a byte, `01`. ClusterId is null by default, and is then left out, so the count of tagged fields is `00`.',
           },
         ],
       },
@@ -53,7 +53,7 @@ export const TAGS: Chapter = {
             label: 'Tag 99, then tag 7',
             edits: [TAG_99, addTag(7, 0x01)],
             answer:
-              'It still does, and the count is `02`. Tag 7 goes before tag 99, because tags are written in ascending order.',
+              'The next field still survives, and the count is `02`. Tag 7 goes before tag 99, because tags are written in ascending order.',
           },
         ],
       },

@@ -52,14 +52,14 @@ export const VERSIONS: Chapter = {
           {
             label: 'Version 3',
             answer:
-              'The broker lists 77 APIs; their count, `4e`, is stored plus one. The first API is Produce, up to version 13, which is `00 0d`.',
+              'The broker lists 77 APIs. Their count is stored plus one, as `4e`. The first API is Produce, which this broker supports up to version 13 (`00 0d`).',
           },
           {
             label: 'Version 99',
             exchange: 'versions-1',
             readAs: { response: { version: 0 } },
             answer:
-              'Yes, in version 0, which every client can read. It has the error `00 23` and a single entry, `00 12 00 00 00 05`. So the client can retry ApiVersions with a version from 0 to 5.',
+              'Yes. The broker responds in version 0, which every client can read. Its error code, `00 23`, means UNSUPPORTED_VERSION. The only entry, `00 12 00 00 00 05`, tells the client to retry ApiVersions with a version from 0 to 5.',
           },
         ],
       },

@@ -157,7 +157,7 @@ const MEASURES: Record<string, Measure[]> = {
       a('~.batchLength').value,
     ],
   ],
-  'base-offset': [([a]) => [offsetOf(a, 0), offsetOf(a, 1)], nothing],
+  'base-offset': [([a]) => [a('~.baseOffset').value, offsetOf(a, 0), offsetOf(a, 1)], nothing],
   codecs: [batchSizes, batchSizes, nothing],
   stream: [
     ([a]) => [a('~.compressedRecords').size, a('~.recordCount').value, a.state.opened[0]!.layout!.bytes.length],

@@ -133,6 +133,9 @@ export function LiveFigure({ figure }: { readonly figure: Figure }) {
         <p role="status">
           <Prose text={preset?.answer} />
         </p>
+        {!preset && (
+          <p className="figure-hint">The outlines show what you changed. Choose a button above to read its answer.</p>
+        )}
         <FrameLinks states={states} selection={selection} />
       </div>
       {selection && (
