@@ -90,7 +90,7 @@ const elements = (facts: ExplanationDetails): string => (facts.of === 'array' ? 
 const SENTENCES: Record<ExplanationCode, (context: SentenceContext) => string> = {
   'header-tags-surplus': ({ facts, at, api, side, apiKey }) =>
     apiKey === 18 && side === 'response'
-      ? `An ApiVersions response always has header v0, with only the correlation id, even in flexible versions (KIP-511). These bytes have header v${facts.other}, with a tag buffer. Remove the byte 00 at ${at}`
+      ? `An ApiVersions response always has header v0, with only the correlation id, even in flexible versions (KIP-511). This response has header v${facts.other}, which adds a tag buffer: a byte that counts tagged fields. Remove the byte 00 at ${at}`
       : `The ${api} ${side} has header v${facts.usual}, but these bytes have header v${facts.other}, which ends in a tag buffer. Remove the byte 00 at ${at}`,
   'header-tags-missing': ({ facts, at, api, side }) =>
     `The ${api} ${side} has header v${facts.usual}, which ends in a tag buffer, but these bytes have header v${facts.other}, without one. Insert a byte 00 at ${at}`,

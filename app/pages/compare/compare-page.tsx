@@ -111,8 +111,8 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
               `${shown[0]!.title} is ready. Add the other frame.`
             ) : (
               <>
-                Paste two requests or responses to compare them field by field. Open one or two captures to compare
-                their clients.{' '}
+                Paste two requests or responses to compare them field by field. To compare two clients, open a capture
+                that holds both, or one capture of each.{' '}
                 <Button variant="line" onClick={showSample}>
                   {' '}
                   Try Fetch v11 against v13{' '}
