@@ -41,7 +41,7 @@ const SIZE: Calculation = {
 
 const HEADER: Passage = {
   from: 'header',
-  text: 'The [request header](headers/#request) has the API key, the API version and a [correlation id](glossary/#correlation-id), a number that the broker repeats in its response. The client id, “{header.clientId}”, names the client in the broker’s logs and quotas. It is a [string](types/#NULLABLE_STRING): two bytes give its length, and its text follows in UTF-8. The last byte counts tagged fields: this request has none of these optional extras.',
+  text: 'The [request header](headers/#request) has the API key, the API version and a [correlation id](glossary/#correlation-id), a number that the broker repeats in its response. The client id, “{header.clientId}”, names the client in the broker’s logs and quotas. It is a [string](types/#NULLABLE_STRING): two bytes give its length, and its text follows. The last byte counts tagged fields: this request has none of these optional extras.',
 }
 
 const RESPONSE_HEADER: Passage = {
