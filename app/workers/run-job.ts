@@ -19,9 +19,12 @@ interface JobOptions {
 const startPasteWorker = (): WorkerClient<PasteApi, string> =>
   new WorkerClient(new Worker(new URL('./paste-worker.ts', import.meta.url), { type: 'module' }))
 
+let runningJobs = 0
+
 /** Starts a worker ahead of the first paste, which then need not wait for its download. */
 export function preparePasteWorker(): void {
-  if (idle.length === 0) idle.push(startPasteWorker())
+  // A second worker would only compete with the one that reads an early paste.
+  if (idle.length === 0 && runningJobs === 0) idle.push(startPasteWorker())
 }
 
 async function run<T>(job: (api: Remote<PasteApi>) => Promise<T>, { signal, onStep }: JobOptions): Promise<T> {
@@ -29,9 +32,11 @@ async function run<T>(job: (api: Remote<PasteApi>) => Promise<T>, { signal, onSt
   idle = idle.filter(({ isClosed }) => !isClosed)
   const client = idle.pop() ?? startPasteWorker()
   client.onUpdate = onStep
+  runningJobs++
   try {
     return await client.call(job, signal)
   } finally {
+    runningJobs--
     if (!client.isClosed && idle.length < MAX_IDLE) idle.push(client)
     else client.close()
   }
