@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { decodeAs, FrameList, getApi, readConversation, type Layout } from '../../../codec/index.ts'
+import { HAS_SH } from '../../../codec/testdata/shell.ts'
 import { NO_FORMATS } from '../../document/source.ts'
 import { isWholeFrame } from '../../features/share/open-exchange.ts'
 import { unitsOfKind } from '../../text/course.ts'
@@ -18,7 +19,7 @@ import { EXPLAINED_FRAMES } from './testing/explained-frames.ts'
 
 const exchanges = recordedExchanges('ping')
 const HAS_PYTHON = spawnSync('python3', ['--version']).status === 0
-const HAS_BASH = spawnSync('bash', ['--version']).status === 0
+const HAS_BASH = HAS_SH && spawnSync('bash', ['--version']).status === 0
 const layoutOf = ({ bytes, spec }: RecordedFrame): Layout => decodeAs(bytes, spec)
 
 let folder = ''
