@@ -13,7 +13,7 @@ import type { ResolvedStep, ResolvedVariant } from './resolved.ts'
 function drawSteps(lanes: readonly Lane[], steps: readonly ResolvedStep[]): Diagram {
   const rows = steps.flatMap((step, i) => step.rows.map((row) => ({ row, steps: [i + 1] })))
   const titles = steps.map(({ title }) => ({ text: title }))
-  return withUsedLanes(withStepTexts({ lanes, rows }, titles))
+  return { ...withUsedLanes(withStepTexts({ lanes, rows }, titles)), hasRoles: true }
 }
 
 interface ShareStepProps {

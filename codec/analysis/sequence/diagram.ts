@@ -154,6 +154,8 @@ export const DEFAULT_FOLDS: readonly FoldKind[] = ['heartbeats', 'polls', 'hands
 
 /** All that a picture or a text shows. */
 export interface Diagram {
+  /** Whether each lane's `detail` is its role in a story, which a picture shows below the name. */
+  readonly hasRoles?: boolean
   readonly lanes: readonly Lane[]
   readonly rows: readonly SequenceRow[]
 }
@@ -168,10 +170,7 @@ export function withUsedLanes({ lanes, rows }: Diagram): Diagram {
       row.kind === 'fold' ? row.counts.flatMap((count, lane) => (count > 0 ? lane : [])) : [row.from, row.to],
     ),
   )
-  // A picture has its labels between clients and brokers, whereas a story can have clients on both sides.
-  const usedOf = (kind: Lane['kind']) =>
-    [...lanes.keys()].filter((lane) => used.has(lane) && lanes[lane]!.kind === kind)
-  const retained = [...usedOf('client'), ...usedOf('broker')]
+  const retained = [...lanes.keys()].filter((lane) => used.has(lane))
   const indexOf = (lane: number): number => retained.indexOf(lane)
   return {
     lanes: retained

@@ -60,3 +60,25 @@ it('keeps everything within the picture', () => {
     expect([left >= 0, left + own <= width, shape.y <= height]).toEqual([true, true, true])
   }
 })
+
+const story = withUsedLanes({
+  lanes: [lane('A', 'client'), { ...lane('B', 'broker'), detail: 'leader' }, lane('C', 'broker'), lane('D', 'client')],
+  rows: [
+    arrow({ from: 0, to: 1 }),
+    arrow({ from: 2, to: 1, title: 'Fetch' }),
+    arrow({ from: 3, to: 1, title: 'Heartbeat' }),
+  ],
+})
+const textsFromLeft = (shown: Diagram): string[] =>
+  sequencePicture(shown)
+    .shapes.flatMap((shape) => ('text' in shape ? shape : []))
+    .sort((a, b) => a.x - b.x)
+    .map(({ text }) => text)
+
+it('keeps the order of the lanes, puts each label over its arrow, and gives times a unit', () => {
+  expect([...new Set(textsFromLeft(story))]).toEqual(['1.500 s', 'A', 'Produce', 'B', 'Fetch', 'C', 'Heartbeat', 'D'])
+})
+
+it('shows the roles of a story', () => {
+  expect(textsFromLeft({ ...story, hasRoles: true })).toContain('leader')
+})

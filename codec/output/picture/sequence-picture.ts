@@ -1,4 +1,4 @@
-/** Draws a sequence diagram as the page does: clients left, brokers right, and the labels in the gap between them. */
+/** Draws a sequence diagram with its lanes in the page's order. Each label stands in a gap that its arrow crosses. */
 import { formatDuration } from '../../bytes/quantities.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import {
@@ -8,6 +8,7 @@ import {
   type FoldRow,
   labelText,
   type Lane,
+  type SequenceRow,
 } from '../../analysis/sequence/diagram.ts'
 import { COLOURS, type Colours, darkColours, type Theme } from './colours.ts'
 import {
@@ -26,19 +27,21 @@ export interface SequencePictureOptions {
 }
 
 const MARGIN = 20
-const TIME_WIDTH = 52
+const TIME_WIDTH = 64
 const HEAD_HEIGHT = 28
+const ROLE_HEIGHT = 15
 const ROW_HEIGHT = 30
 /** The height of an arrow above the bottom of its row. */
 const ARROW_BOTTOM = 8
 const [MIN_PITCH, MAX_PITCH] = [64, 170]
-const [MIN_GAP, MAX_GAP] = [200, 720]
+const [MIN_GAP, MAX_GAP] = [120, 720]
 const TIP = 8
 const LOOP = 22
 const BAR_WIDTH = 8
 const BAR_PITCH = 10
 const NAME = { font: 'sans', size: 13, isBold: true } as const
 const LABEL = { font: 'sans', size: 13 } as const
+const ROLE = { font: 'sans', size: 12 } as const
 const TIME = { font: 'mono', size: 11 } as const
 const CAPTION_LINE = 20
 
@@ -46,7 +49,7 @@ interface Sheet {
   readonly colours: Colours
   /** By lane. */
   readonly x: readonly number[]
-  readonly lanes: readonly Lane[]
+  /** The gap for the label of the row that is drawn. */
   readonly labelStart: number
   readonly labelWidth: number
 }
@@ -64,25 +67,38 @@ function valuesText({ kind, request, response }: ArrowRow): string {
     : `${requestText}${responseText && ` → ${responseText}`}`.trim()
 }
 
+const measureLabel = (row: SequenceRow): number =>
+  row.kind === 'fold'
+    ? textWidth(row.title, LABEL)
+    : textWidth(titleOf(row), NAME) + textWidth(` ${valuesText(row)}`, LABEL)
+
+/** The gap for a row's label, if possible between a client and a broker. Gap n is to the left of lane n. */
+function findGap(lanes: readonly Lane[], row: SequenceRow): number {
+  const ends = row.kind === 'fold' ? [0, Math.max(1, lanes.length - 1)] : [row.from, row.to]
+  const [first, last] = [Math.min(...ends), Math.max(...ends)]
+  const border = lanes.findIndex(({ kind }, lane) => lane > first && lane <= last && kind !== lanes[first]!.kind)
+  return border >= 0 ? border : Math.min(first + 1, last, lanes.length)
+}
+
 export function sequencePicture(
-  { lanes, rows }: Diagram,
+  { lanes, rows, hasRoles = false }: Diagram,
   { theme = 'light', caption = '' }: SequencePictureOptions = {},
 ): Picture {
   const colours = COLOURS[theme === 'both' ? 'light' : theme]
-  const widths = rows.map((row) =>
-    row.kind === 'fold'
-      ? textWidth(row.title, LABEL)
-      : textWidth(titleOf(row), NAME) + textWidth(` ${valuesText(row)}`, LABEL),
+  const gaps = Array.from({ length: lanes.length + 1 }, (_, gap) => {
+    const widths = rows.filter((row) => findGap(lanes, row) === gap).map(measureLabel)
+    return widths.length === 0 ? 0 : clamp(Math.max(...widths), MIN_GAP, MAX_GAP)
+  })
+  const roles = lanes.map(({ detail }) => (hasRoles ? detail : ''))
+  const pitches = lanes.map(({ name }, lane) =>
+    clamp(Math.max(textWidth(name, NAME), textWidth(roles[lane]!, ROLE)) + 8, MIN_PITCH, MAX_PITCH),
   )
-  const labelWidth = clamp(Math.max(0, ...widths), MIN_GAP, MAX_GAP)
-  const pitches = lanes.map(({ name }) => clamp(textWidth(name, NAME) + 8, MIN_PITCH, MAX_PITCH))
-  const clients = lanes.filter(({ kind }) => kind === 'client').length
   const left = MARGIN + (rows.some(({ time }) => time !== undefined) ? TIME_WIDTH : 0)
-  const edge = (lane: number): number => pitches.slice(0, lane).reduce((sum, pitch) => sum + pitch, left)
-  const x = pitches.map((pitch, lane) => Math.round(edge(lane) + (lane < clients ? 0 : labelWidth) + pitch / 2))
-  const sheet = { colours, x, lanes, labelStart: edge(clients), labelWidth }
-  const width = edge(lanes.length) + labelWidth + MARGIN
-  const top = MARGIN + HEAD_HEIGHT
+  const gapStart = (gap: number): number =>
+    pitches.slice(0, gap).reduce((sum, pitch, i) => sum + gaps[i]! + pitch, left)
+  const x = pitches.map((pitch, lane) => Math.round(gapStart(lane) + gaps[lane]! + pitch / 2))
+  const width = gapStart(lanes.length) + gaps.at(-1)! + MARGIN
+  const top = MARGIN + HEAD_HEIGHT + (hasRoles ? ROLE_HEIGHT : 0)
   const bottom = top + rows.length * ROW_HEIGHT
   const captionLines = caption.trim() === '' ? [] : textLines(visibleText(caption), width - 2 * MARGIN, LABEL)
   const height = bottom + captionLines.length * CAPTION_LINE + MARGIN
@@ -100,12 +116,18 @@ export function sequencePicture(
         ...NAME,
         text: fittingText(name, pitches[lane]!, NAME),
         x: x[lane]!,
-        y: top - 14,
+        y: MARGIN + HEAD_HEIGHT - 14,
         fill: colours.ink,
         isCentred: true,
       },
     ]),
+    ...roles.flatMap((role, lane): Text[] => {
+      const text = fittingText(role, pitches[lane]!, ROLE)
+      return role === '' ? [] : [{ ...ROLE, text, x: x[lane]!, y: top - 14, fill: colours.dim, isCentred: true }]
+    }),
     ...rows.flatMap((row, i): PictureShape[] => {
+      const gap = findGap(lanes, row)
+      const sheet = { colours, x, labelStart: gapStart(gap), labelWidth: gaps[gap]! }
       const y = top + (i + 1) * ROW_HEIGHT - ARROW_BOTTOM
       const bars = row.bars.map(({ lane, slot, part }): PictureBox => {
         const [from, to] = [part === 'start' ? y : y + ARROW_BOTTOM - ROW_HEIGHT, part === 'end' ? y : y + ARROW_BOTTOM]
@@ -115,7 +137,15 @@ export function sequencePicture(
       const time =
         row.time === undefined
           ? []
-          : [{ ...TIME, text: (row.time / 1e6).toFixed(row.time < 1e9 ? 3 : 0), x: MARGIN, y, fill: colours.dim }]
+          : [
+              {
+                ...TIME,
+                text: `${(row.time / 1e6).toFixed(row.time < 1e9 ? 3 : 0)} s`,
+                x: MARGIN,
+                y,
+                fill: colours.dim,
+              },
+            ]
       const pause = row.pause === undefined ? [] : drawPause(colours, row.pause, top + i * ROW_HEIGHT, width)
       return [...pause, ...bars, ...time, ...(row.kind === 'fold' ? drawFold(sheet, row, y) : drawArrow(sheet, row, y))]
     }),
@@ -159,7 +189,7 @@ function drawFold(
   ]
 }
 
-function drawArrow({ colours, x, lanes, labelStart, labelWidth }: Sheet, row: ArrowRow, y: number): PictureShape[] {
+function drawArrow({ colours, x, labelStart, labelWidth }: Sheet, row: ArrowRow, y: number): PictureShape[] {
   const { kind, from, to, isFailed } = row
   const isResponse = kind === 'response'
   const region = isFailed
@@ -178,11 +208,10 @@ function drawArrow({ colours, x, lanes, labelStart, labelWidth }: Sheet, row: Ar
   const cross = `M${stop - 5} ${y - 4}l1 -1l9 10l-1 1zM${stop + 4} ${y - 5}l1 1l-9 10l-1 -1z`
   const title = fittingText(titleOf(row), labelWidth, NAME)
   const values = fittingText(valuesText(row), labelWidth - textWidth(title, NAME), LABEL)
-  // An arrow between brokers is far from its label.
-  const isAmongBrokers = lanes[from]!.kind === 'broker' && lanes[to]!.kind === 'broker'
+  // A loop crosses no gap, so a line leads to it from its label.
   const leader = { x: labelStart, y, width: min - TIP - labelStart, height: 1, fill: colours.regions.frame.prefix }
   return [
-    ...(isAmongBrokers ? [leader] : []),
+    ...(isLoop ? [leader] : []),
     { x: min, y, width: length, height: 1, fill, ...(isResponse && { path: dashes }) },
     ...(isLoop
       ? [{ x: start, y: y - 9, width: LOOP, height: 9, fill, path: `M${start} ${y}v-9h${LOOP}v1h${1 - LOOP}v8z` }]
