@@ -36,11 +36,15 @@ const COURSE = [
   'learn/connection/',
   'learn/batch/',
   'learn/crash/',
+  'exercises/',
+  'exercises/broker-client/',
   'exercises/crc/',
   'exercises/broker-fetch/',
 ]
 
-test('every kind of page starts with only the scripts that its HTML names', async ({ page }) => {
+test('every kind of page hydrates without an error, with only the scripts that its HTML names', async ({ page }) => {
+  const errors: string[] = []
+  page.on('pageerror', ({ message }) => errors.push(`${page.url()}: ${message}`))
   const isHydrated = (title: Element) => Object.keys(title).some((key) => key.startsWith('__reactFiber'))
   for (const url of [...ROUTES, ...COURSE]) {
     await holdLaterScripts(page, url)
@@ -48,6 +52,7 @@ test('every kind of page starts with only the scripts that its HTML names', asyn
     await expect.poll(() => page.locator('main h1').first().evaluate(isHydrated), { message: url }).toBe(true)
     await page.unrouteAll({ behavior: 'ignoreErrors' })
   }
+  expect(errors.filter((error) => error.includes('React error'))).toEqual([])
 })
 
 test('the decoder shows a paste with only the scripts that its HTML names', async ({ page }) => {

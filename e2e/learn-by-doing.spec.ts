@@ -293,3 +293,30 @@ test('a teacher previews an embed, copies a slide and presents the frame', async
   await page.keyboard.press('End')
   await expect(page.locator('.presentation .field.is-active')).toBeInViewport()
 })
+
+test('the tombstone is made as its task says', async ({ page }) => {
+  await page.goto('exercises/tombstone/')
+  await expect(page.getByText(/right-click the name “value”.*“Set to null”/)).toBeVisible()
+  await page
+    .getByRole('tree')
+    .locator('.row-name')
+    .getByText('value', { exact: true })
+    .first()
+    .click({ button: 'right' })
+  await page.getByRole('menuitem', { name: 'Set to null' }).click()
+  await page.getByRole('button', { name: 'Check' }).click()
+  await expect(page.getByRole('status', { name: 'Result' })).toContainText('Correct.')
+})
+
+test('a presented story hides the times together with the note on their unit', async ({ page }) => {
+  await page.goto('learn/replication/')
+  await page
+    .locator('.is-live .story-rows')
+    .getByRole('link', { name: /^Step 4:/ })
+    .click()
+  const time = page.locator('.is-current .step-time').first()
+  await expect(time).toBeVisible()
+  await page.locator('.story-present').click()
+  await expect(page.locator('.is-slide .story-rows .is-current')).toBeVisible()
+  await expect(time).toBeHidden()
+})

@@ -91,18 +91,18 @@ export function readResponse(stage: Stage, text: string): PastedResponse {
 function checkHead(stage: Stage, bytes: Uint8Array): SolutionMistake | undefined {
   const { correlationId, request, unanswered } = stage
   if (bytes.length === 0) return { cause: 'Paste your program’s response first.' }
-  if (isSent(stage, bytes)) return { cause: 'That is the request. Paste what your program responds to it.' }
+  if (isSent(stage, bytes)) return { cause: 'That is the request. Paste your program’s response instead.' }
   const atSize = (cause: string): SolutionMistake => ({ cause, location: describeLocation('size', 0) })
   const atId = (cause: string): SolutionMistake => ({
     cause,
     location: describeLocation('header.correlationId', SIZE_BYTES),
   })
   if (bytes.length >= SIZE_BYTES && int32At(bytes, 0) === correlationId)
-    return atSize('The size is missing. Every frame starts with one.')
+    return atSize('The size is missing. Every frame starts with its size.')
   if (bytes.length < HEAD_BYTES) return atSize('The response is too short for a size and a correlation id.')
   const id = int32At(bytes, SIZE_BYTES)
   if (id === unanswered?.correlationId)
-    return atId('That is a response to the first request. With Acks 0, a broker sends none.')
+    return atId('That is a response to the first request. With Acks 0, a broker sends no response.')
   const rest = bytes.length - SIZE_BYTES
   const size = int32At(bytes, 0)
   if (size === bytes.length)
@@ -152,7 +152,7 @@ export async function findResponseMistake(stage: Stage, bytes: Uint8Array): Prom
   if (problem && stage.spec.version === 0 && stage.spec.apiKey === API.ApiVersions && fitsNewerVersion(stage, bytes))
     return {
       cause:
-        'These bytes fit a newer version, but the response must be v0: a client cannot know which other one you chose.',
+        'These bytes fit a newer version, but the response must be v0: a client cannot know which other version you chose.',
       location: describeLocation(problem.path, problem.start),
     }
   if (problem) return explainDiagnosis(diagnose(bytes, stage.spec), problem)

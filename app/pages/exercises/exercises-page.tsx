@@ -146,7 +146,7 @@ function Task({ page }: { readonly page: Exercise | Stage }) {
         <Prose text={page.hint} />
       </details>
       {isHydrated && ('request' in page ? <StageAttempt stage={page} /> : <Attempt original={page} />)}
-      <noscript>The exercises need JavaScript to check your solution.</noscript>
+      <p className="exercise-no-script">The exercises need JavaScript to check your solution.</p>
       {isHydrated && page.id === pagesOf(unit).at(-1) && <UnitEnd unit={unit} />}
     </>
   )

@@ -38,7 +38,7 @@ const TOPIC = 'body.Topics[0].Name'
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 
 const NO_TERMINATOR = 'A Kafka string needs no terminator such as 00, because its length says where it ends.'
-const NO_LENGTH = 'Those are the right characters. Their length goes in front.'
+const NO_LENGTH = 'Those are the right characters. Their length goes in front of them.'
 
 /** A Produce v3 request for partition 0 of "orders", up to its batch. */
 const produceHead = (batch: readonly string[]): string =>
@@ -60,7 +60,7 @@ const UNNUMBERED: readonly Exercise[] = [
     about: 'Read a request header.',
     action: 'select',
     task: 'Click the bytes of the [correlation id](glossary/#correlation-id) in this Metadata request.',
-    hint: 'The size takes four bytes. The [header](headers/#request) follows, with two bytes for the API key, two for the API version, and then four for the correlation id.',
+    hint: 'A request starts with its size, which takes four bytes. The [header](headers/#request) follows, with two bytes for the API key, two for the API version, and then four for the correlation id.',
     start: `00000019 ${METADATA_V1} 00000001 0006 6f7264657273`,
     field: 'header.correlationId',
   },
@@ -70,7 +70,7 @@ const UNNUMBERED: readonly Exercise[] = [
     about: 'Find the start of a compact array.',
     action: 'select',
     task: 'This Metadata v9 request names two topics. Click the byte that holds the number of topics.',
-    hint: 'A [compact array](types/#COMPACT_ARRAY) stores its count plus one. The array of topics is the first field of the body.',
+    hint: 'A [compact array](types/#COMPACT_ARRAY) starts with the number of its elements plus one. The array of topics is the first field of the body.',
     start: `0000001b ${METADATA_V9} 03 036575 00 037573 ${METADATA_V9_END}`,
     field: 'body.Topics.length',
   },
@@ -86,7 +86,7 @@ const UNNUMBERED: readonly Exercise[] = [
     solution: '00 00 03 e8',
     values: { 'header.correlationId': 1000, 'header.clientId': 'lab' },
     commonMistakes: [
-      [/^e803/, 'That is little-endian, so it is not 1000 to Kafka. Put the most significant byte first.'],
+      [/^e803/, 'That is little-endian, so Kafka reads another number, not 1000. Put the most significant byte first.'],
       [/^(00)?03e8$/, 'That is the right number, but an INT32 always takes four bytes.'],
       [/^(00)*1000$/, 'The bytes are hex, and 0x1000 is 4096. Convert 1000 to hex first.'],
     ],
@@ -96,8 +96,8 @@ const UNNUMBERED: readonly Exercise[] = [
     title: 'Encode a string',
     about: 'Write a length, and then the text in UTF-8.',
     action: 'type',
-    task: 'This request lacks its client id. Encode “café” as a [STRING](types/#STRING): a length of two bytes, and then the text. In UTF-8, c is 63, a is 61, f is 66 and é is c3 a9.',
-    hint: 'The length counts the bytes of the text, not its characters. Nothing is added to it.',
+    task: 'This request lacks its client id. Encode “café” as a [STRING](types/#STRING): two bytes that hold the length of the text, and then the text itself. In UTF-8, c is 63, a is 61, f is 66 and é is c3 a9.',
+    hint: 'The length counts the bytes of the text, not its characters. “café” has four characters, but é takes two bytes.',
     start: '',
     around: ['0012 0000 00000007', ''],
     solution: '00 05 63 61 66 c3 a9',
@@ -114,10 +114,10 @@ const UNNUMBERED: readonly Exercise[] = [
   {
     id: 'compact-string',
     title: 'Encode a compact string',
-    about: 'Write a string as flexible versions do.',
+    about: 'Write a string in the shorter form that newer API versions use.',
     action: 'type',
     task: 'This Metadata v9 request lacks its topic name. Encode “feed” as a [COMPACT_STRING](types/#COMPACT_STRING). In UTF-8, f is 66, e is 65 and d is 64.',
-    hint: 'One byte holds the length plus one, and the four letters follow.',
+    hint: 'Add one to the length of the text, and write the result as one byte. Then write the bytes of the four letters.',
     start: '',
     around: [`${METADATA_V9} 02`, METADATA_V9_END],
     solution: '05 66 65 65 64',
@@ -132,8 +132,8 @@ const UNNUMBERED: readonly Exercise[] = [
     title: 'Write a varint',
     about: 'Write a length that needs two bytes.',
     action: 'type',
-    task: 'The topic name in this request is 200 bytes long. The name is already there. Write the [compact length](types/#compact-length) that goes before it.',
-    hint: 'The length is stored plus one, and 201 is 73 + 1 × 128. The first byte holds the 73, plus 128 to say that another byte follows. The second byte holds the 1.',
+    task: 'The topic name in this request is 200 bytes long. The name is already there. Write the [compact length](types/#compact-length) that goes before the name.',
+    hint: 'A compact length is the real length plus one, so write 201. It is written as a varint, in which each byte holds 7 bits of the number. 201 is 73 + 1 × 128. The first byte holds the 73, plus 128 to say that another byte follows. The second byte holds the 1.',
     start: '',
     around: [`${METADATA_V9} 02`, `${'61'.repeat(200)} ${METADATA_V9_END}`],
     solution: 'c9 01',
@@ -141,7 +141,7 @@ const UNNUMBERED: readonly Exercise[] = [
     commonMistakes: [
       [
         /^[89a-f].$/,
-        'A varint byte holds only 7 bits. Its top bit says that another byte follows, so this length needs two.',
+        'A varint byte holds only 7 bits. Its top bit says that another byte follows, so this length needs two bytes.',
       ],
       [/^(01c[89]|814[89])$/, 'A varint is not big-endian: the least significant 7 bits come first.'],
       [/^c801$/, 'A compact length is stored plus one.'],
@@ -151,10 +151,10 @@ const UNNUMBERED: readonly Exercise[] = [
   {
     id: 'tagged-field',
     title: 'Add a tagged field',
-    about: 'Write a count, a tag, a size and the data.',
+    about: 'Write an optional field at the end of a request.',
     action: 'type',
     task: 'This request lacks its last [tag buffer](types/#TAG_BUFFER), the list of tagged fields that ends the body. Write a tag buffer with one field: tag 5, with the two bytes 68 69 as its data.',
-    hint: 'Write the number of fields. Then write the field’s tag, the size of its data, and the data. Nothing here is stored plus one.',
+    hint: 'Write the number of fields. Then write the field’s tag, the size of its data, and the data. Each of the three numbers takes one byte here. Unlike with a compact length, do not add one to them.',
     start: '',
     around: [`${METADATA_V9} 01 01 00 00`, ''],
     solution: '01 05 02 68 69',
@@ -170,10 +170,10 @@ const UNNUMBERED: readonly Exercise[] = [
   {
     id: 'tombstone',
     title: 'Make a tombstone',
-    about: 'Edit a record inside a batch.',
+    about: 'Edit a record so that it marks its key as deleted.',
     action: 'edit',
-    task: 'Turn the first record of this Produce request into a [tombstone](glossary/#tombstone) for its key. The editor updates the lengths and the CRC for you.',
-    hint: 'A tombstone is a record whose value is null. Select the value of Record[0] in the tree, and switch it to null. An empty value is not null.',
+    task: 'Turn the first record of this Produce request into a [tombstone](glossary/#tombstone), which is a record whose value is null. In the tree of fields below, right-click the name “value” under Record[0], and choose “Set to null”. The menu button at the end of that row has the same command. The editor updates the lengths and the batch’s checksum for you.',
+    hint: 'Deleting the value’s text is not enough: an empty value has the length 0, and a null value has the length -1. Leave the key as it is. With a keyboard, select the value’s row and press Shift+F10 to open its menu.',
     start: hexEncode(exampleFrame(getApi('Produce')!, 'request', 9)),
     values: { [`${BATCH}.records[0].value`]: null, [`${BATCH}.records[0].key`]: 'order-1001' },
   },
@@ -182,8 +182,8 @@ const UNNUMBERED: readonly Exercise[] = [
     title: 'Repair a frame',
     about: 'Find the mistake of a home-made client.',
     action: 'type',
-    task: 'A broker cannot decode this ApiVersions v3 request from the software “demo”, version “1.0”. Repair it, and keep its API version.',
-    hint: 'Version 3 is flexible, so its [header](headers/#request) ends with a tag buffer. Without tagged fields, that is the single byte 00. If you add a byte, correct the size too.',
+    task: 'A broker cannot decode this ApiVersions v3 request from the software “demo”, version “1.0”. Repair the request without changing its API version.',
+    hint: 'Version 3 is flexible, so its [header](headers/#request) ends with a tag buffer. An empty tag buffer is the single byte 00. If you add a byte, also correct the size at the start of the frame.',
     start: `00000017 0012 0003 ${IDS} 05 64656d6f 04 312e30 00`,
     solution: `00000018 0012 0003 ${IDS} 00 05 64656d6f 04 312e30 00`,
     values: {
@@ -199,7 +199,7 @@ const UNNUMBERED: readonly Exercise[] = [
     about: 'Write every byte of an ApiVersions request.',
     action: 'type',
     task: 'Write a whole ApiVersions request (API key 18), including its size. The version, the correlation id and the client id are up to you. Version 0 is the simplest, because it has no body.',
-    hint: 'Start with the size, an int32 that counts the bytes after it. The [header](headers/#request) follows: the API key and the version as an int16 each, the correlation id as an int32, and the client id as a classic string.',
+    hint: 'Start with the size, an int32 that counts the bytes after it. The [header](headers/#request) follows: the API key and the version as an int16 each, the correlation id as an int32, and the client id as an int16 length followed by the text.',
     start: '',
     solution: '0000000a 0012 0000 00000001 ffff',
     values: { 'header.apiKey': 18 },
@@ -213,8 +213,8 @@ const UNNUMBERED: readonly Exercise[] = [
     title: 'Write a zigzag varint',
     about: 'Write a negative number inside a record.',
     action: 'type',
-    task: 'This record is 150 ms older than the base timestamp of its batch. Write its timestamp delta, -150, as a [zigzag varint](types/#VARINT).',
-    hint: 'Zigzag maps 0, -1, 1, -2, 2 to 0, 1, 2, 3, 4. Write the result as an unsigned varint: seven bits in each byte, the low ones first.',
+    task: 'A record stores its time as a timestamp delta: the difference from the base timestamp of its batch. The record in this request is 150 ms older than the base timestamp. Write the delta, -150, as a [zigzag varint](types/#VARINT).',
+    hint: 'Zigzag maps 0, -1, 1, -2, 2 to 0, 1, 2, 3, 4. So a negative number -n becomes 2 × n - 1. Write the result as an unsigned varint: each byte holds seven bits, and the lowest seven bits come first.',
     start: '',
     around: [`${produceHead(ZIGZAG_BATCH)} ${ZIGZAG_BATCH.join(' ').replace(ZIGZAG_END, '')}`, RECORD_END],
     solution: 'ab 02',
@@ -234,8 +234,8 @@ const UNNUMBERED: readonly Exercise[] = [
     title: 'Compute a CRC',
     about: 'Find out which bytes the checksum covers.',
     action: 'type',
-    task: 'This [record batch](record-batch/#batch) has zeros in place of its CRC. Kafka uses the variant CRC-32C. Compute it with a program or a library, and write its four bytes.',
-    hint: 'CRC-32C is also called Castagnoli, and differs from the CRC-32 of zlib. It covers everything after the CRC field, from the attributes to the end of the batch.',
+    task: 'This [record batch](record-batch/#batch) has zeros in place of its CRC, the checksum that reveals damaged bytes. Kafka uses the variant CRC-32C. Compute the batch’s CRC with a program or a library, and write its four bytes.',
+    hint: 'CRC-32C is also called Castagnoli, and differs from the CRC-32 of zlib. The checksum covers everything after the CRC field, from the attributes to the end of the batch.',
     start: '',
     around: [`${produceHead(BATCH_PARTS)} ${BATCH_HEAD}`, COVERED],
     given: `${BATCH_HEAD} 00000000 ${COVERED}`,
@@ -271,7 +271,7 @@ export const EXERCISE_PAGES: readonly (ArticleInfo | Exercise | Stage)[] = [
     id: '',
     title: 'Exercises',
     about:
-      'There are twelve short tasks on Kafka requests, and thirteen stages for writing a broker. Your bytes are decoded, so every correct solution passes. Answers stay in this browser.',
+      'There are twelve short tasks on Kafka requests, and thirteen stages for writing a broker. The page checks your bytes by decoding them, so every correct solution passes. Your answers stay in this browser.',
   },
   ...EXERCISES,
   TRACK,

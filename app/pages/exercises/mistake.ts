@@ -29,7 +29,8 @@ const CAUSES: Partial<Record<ProblemCode, string>> = {
   'count-exceeds': 'An array declares more elements than the bytes can hold.',
   'negative-length': 'A length is negative. A field before it may be missing, or have the wrong size.',
   'null-not-allowed': 'A field that cannot be null is null. A field before it may be missing, or have the wrong size.',
-  'bad-null-marker': 'The byte before a nullable struct says neither that it is null nor that it follows.',
+  'bad-null-marker':
+    'The byte before a nullable struct must say whether the struct is null or present, but has another value.',
   'varint-too-long': 'A varint has too many bytes.',
   'unknown-api': 'No API has this key.',
   'unknown-version': 'The API has no such version.',
@@ -38,7 +39,7 @@ const CAUSES: Partial<Record<ProblemCode, string>> = {
   'tags-out-of-order': 'The tags of a tag buffer are not in ascending order.',
   'partial-batch': 'A record batch is shorter than its length says.',
   'unknown-magic': 'The records do not start with a batch of a known format.',
-  'zero-padding': 'Zeros are where a record batch should start.',
+  'zero-padding': 'There are zeros where a record batch should start.',
   'trailing-bytes': 'Bytes are left over after the last field.',
   'size-mismatch': 'The size is not the number of bytes that follow it.',
   'inner-length-mismatch': 'A length does not match its content.',

@@ -10,7 +10,7 @@ import { ShareAttempt } from './share-attempt.tsx'
 import { REAL_CLIENT, STAGES } from './stages.ts'
 
 const DUTIES = [
-  ['Keep connections open', ', and serve several at once.'],
+  ['Keep connections open', ', and serve several connections at once.'],
   ['Respond in order', ' on each connection.'],
   ['Send no response', ' to a Produce request with Acks 0.'],
   ['Delay a Fetch response', ' for up to MaxWaitMs if there are no new records.'],
@@ -22,8 +22,12 @@ const DUTIES = [
 
 const SYMPTOMS = [
   ['A request gets no response', 'check the size and the correlation id.', 'broker-correlation-id'],
-  ['kcat sends only Metadata', 'check the leader and its address.', 'broker-metadata-v4'],
-  ['kcat sends no Fetch', 'check the versions that you list, and your ListOffsets response.', 'broker-list-offsets'],
+  ['kcat sends only Metadata', 'check the leader and its address in your Metadata response.', 'broker-metadata-v4'],
+  [
+    'kcat sends no Fetch',
+    'check the versions that you list in ApiVersions, and your ListOffsets response.',
+    'broker-list-offsets',
+  ],
   ['kcat repeats the same Fetch', 'check the base offsets and the high watermark.', 'broker-offsets'],
 ] as const
 
@@ -54,7 +58,7 @@ export const RealClient = () => (
       <section>
         <h2>If a command hangs</h2>
         <p>
-          <a href={articleHref('manual', 'tap')}>The tap</a> shows every request and response.{' '}
+          <a href={articleHref('manual', 'tap')}>The tap</a> is a proxy that shows every request and response.{' '}
           <a href="manual/#install">Install Wirescope</a>, and start the tap in a third terminal:
         </p>
         <CopiedLine what="The tap command" text={TAP_COMMAND} />

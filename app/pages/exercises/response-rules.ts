@@ -58,7 +58,8 @@ function* checkThrottle(fields: ResponseFields): Faults {
 }
 
 function* checkKnownOrUnknown(fields: ResponseFields, path: string, subject: string): Faults {
-  if (fields.number(path) < -1) yield [path, `${subject} cannot be negative, except for the value that means unknown.`]
+  if (fields.number(path) < -1)
+    yield [path, `${subject} cannot be negative, except for the one value that stands for “unknown”.`]
 }
 
 const findOwnRange = (fields: ResponseFields): string | undefined =>
@@ -82,7 +83,10 @@ export function* checkUnsupportedVersion(fields: ResponseFields): Faults {
   const [min, max] = [fields.number(`${own}.MinVersion`), fields.number(`${own}.MaxVersion`)]
   if (min < 0 || min > max) yield [`${own}.MinVersion`, 'The client cannot retry: this is not a range of versions.']
   if (max >= 99)
-    yield [`${own}.MaxVersion`, 'The client retries with your highest version, so it must be below the refused one.']
+    yield [
+      `${own}.MaxVersion`,
+      'The client retries with your highest version, so that version must be below the refused version.',
+    ]
 }
 
 export function* checkApiVersions(fields: ResponseFields): Faults {
@@ -128,11 +132,11 @@ export function* checkTopics(fields: ResponseFields): Faults {
 
 export function* checkDescribeTopicPartitions(fields: ResponseFields): Faults {
   if (fields.value('body.NextCursor.TopicName') !== undefined)
-    yield ['body.NextCursor', 'A cursor makes the client ask for another page, but everything fits on one.']
+    yield ['body.NextCursor', 'A cursor makes the client ask for another page, but everything fits on one page.']
   yield* checkTopics(fields)
   const topic = fields.elements('body.Topics').find((path) => fields.value(`${path}.Name`) === TOPIC)!
   if (fields.value(`${topic}.TopicId`) === ZERO_UUID)
-    yield [`${topic}.TopicId`, `“${TOPIC}” needs a topic id, and all zeros means none.`]
+    yield [`${topic}.TopicId`, `“${TOPIC}” needs a topic id, and an id of all zeros means that the topic has no id.`]
 }
 
 const PRODUCED = 'body.Responses[0].PartitionResponses[0]'
@@ -157,7 +161,7 @@ export function* checkProduce(fields: ResponseFields): Faults {
   if (time !== -1 && time <= 0)
     yield [
       at('LogAppendTimeMs'),
-      'The producer would take the append time as its record’s timestamp, and it is no real time.',
+      'The producer would take the append time as its record’s timestamp, but this value is no real time.',
     ]
   if (time >= UNIX_SECONDS.min && time < UNIX_SECONDS.max)
     yield [at('LogAppendTimeMs'), 'The append time looks like seconds. Kafka’s timestamps are in milliseconds.']
@@ -184,7 +188,10 @@ function* checkRecordsFrom(fields: ResponseFields, offset: number, partitionCoun
   const partition = findPartition(fields, 'body.Responses', 0)
   const at = (name: string): string => `${partition}.${name}`
   if (fields.number(at('ErrorCode')) === ERROR.OFFSET_OUT_OF_RANGE)
-    yield [at('ErrorCode'), 'The offset is out of range, but the log has it once the earlier stages are appended.']
+    yield [
+      at('ErrorCode'),
+      'Your response says that the offset is out of range. Send the Produce requests of the earlier stages first, so that your log has this offset.',
+    ]
   yield* checkServed(fields, partition)
   // A consumer drops a batch that is shorter than its length says, even if its records are there.
   const batches = fields.elements(at('Records.batch')).filter((batch) => {
@@ -206,9 +213,15 @@ function* checkRecordsFrom(fields: ResponseFields, offset: number, partitionCoun
   for (const name of ['LastStableOffset', 'LogStartOffset']) yield* checkKnownOrUnknown(fields, at(name), 'An offset')
   const stable = fields.number(at('LastStableOffset'))
   if (stable >= 0 && stable < offsetAfter(fields, first))
-    yield [at('LastStableOffset'), 'The batch is in no transaction, so the last stable offset is past it.']
+    yield [
+      at('LastStableOffset'),
+      'The batch is in no transaction, so the last stable offset is past the batch’s last record.',
+    ]
   if (fields.numbers(at('AbortedTransactions'), '.FirstOffset').some((aborted) => aborted <= offset))
-    yield [at('AbortedTransactions'), 'The first batch is in no transaction, so no aborted one can include it.']
+    yield [
+      at('AbortedTransactions'),
+      'The first batch is in no transaction, so no aborted transaction can include that batch.',
+    ]
 }
 
 export function* checkFetch(fields: ResponseFields): Faults {
@@ -221,7 +234,7 @@ export function* checkFetch(fields: ResponseFields): Faults {
 
 function* checkLogEnd(fields: ResponseFields, path: string): Faults {
   if (fields.number(path) <= INNER_OFFSET)
-    yield [path, 'The log ends too early. Stage 9 appended four records, and each takes an offset.']
+    yield [path, 'The log ends too early. Stage 9 appended four records, and each record takes an offset.']
 }
 
 export function* checkLongerFetch(fields: ResponseFields): Faults {

@@ -103,7 +103,8 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
     <>
       <div className="exercise-request">
         <p className="exercise-hex">
-          Send {requests} to your program with this command, or from a file. On Windows, work in WSL.
+          Send {requests} to your program with the command below, or download the bytes and send them yourself. On
+          Windows, run the command in WSL.
           <Button variant="line" onClick={() => save(sentBytes(stage), fileName)}>
             Download {requests}
           </Button>

@@ -111,15 +111,16 @@ const [LONG_BATCH_OFFSET, LOG_END] = [2n, 5n]
 const STORED_LONG_BATCH = Uint8Array.from(LONG_BATCH_BYTES)
 new DataView(STORED_LONG_BATCH.buffer).setBigInt64(0, LONG_BATCH_OFFSET)
 
-const AFTER_RESTART = 'If a restart has emptied your log, send [stage 9](/exercises/broker-produce-v3/) again first.'
+const AFTER_RESTART =
+  'If your broker has lost its records in a restart, first send it the requests of [stage 9](/exercises/broker-produce-v3/) again.'
 
 const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
   {
     id: 'broker-correlation-id',
-    about: 'Read a frame and send one back.',
+    about: 'Read a request, and send a response with the same correlation id.',
     task: [
-      'A client can send several requests without waiting, so each has a [correlation id](glossary/#correlation-id), and its response repeats it.',
-      'Listen on port 9092, read this request, and respond with a size and the request’s correlation id. The body is not checked yet, so you can leave it out.',
+      'A client can send several requests without waiting for the responses. Each request has a number, the [correlation id](glossary/#correlation-id). The broker copies that number into the response, so that the client can match the two.',
+      'Write a program that listens on TCP port 9092 and reads the request below. Respond with four bytes for the size of the response, followed by the request’s correlation id. The response’s body is not checked yet, so you can leave it out.',
     ],
     hint: 'Read the size from the first four bytes, and then read that many more bytes. In the [header](headers/#request), the correlation id follows two int16 fields. The size of your response counts only the bytes after it.',
     ...buildExchange(API.ApiVersions, 4, 0x1a2b3c4d, SOFTWARE, {}),
@@ -127,9 +128,9 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
   },
   {
     id: 'broker-unsupported-version',
-    about: 'Tell a newer client which versions you know.',
+    about: 'Refuse a request whose version is too new, and say which versions your broker supports.',
     task: [
-      'A client first sends ApiVersions in the newest version that it knows. That version can be too new for your broker. You cannot respond in a version that you do not know, so both sides fall back to v0 (KIP-511).',
+      'A client starts with an ApiVersions request, which asks what the broker supports. The client writes this request in the newest version that it knows. That version can be too new for your broker. You cannot respond in a version that you do not know, so you respond in v0, which every client can read (KIP-511).',
       `This request has version ${UNSUPPORTED_VERSION}. Respond in v0 with the [error](errors/) UNSUPPORTED_VERSION, which has the code 35. List the versions of ApiVersions that you support, so that the client can retry.`,
     ],
     hint: 'A v0 body is an int16 error code and an array with an int32 count. Each element has three int16 fields: API key, lowest version and highest version. There is no throttle time and no tag buffer.',
@@ -138,21 +139,21 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
   },
   {
     id: 'broker-api-versions',
-    about: 'List your APIs in a flexible version.',
+    about: 'Tell a client which APIs and versions your broker supports.',
     task: [
-      'For each API, a client picks the highest version that both sides support. It assumes that you lack any API that you do not list.',
+      'For each API, a client picks the highest version that both sides support. If your response does not list an API, the client assumes that your broker does not support that API.',
       'Respond to this ApiVersions v4 request without an error. List ApiVersions itself, and any other APIs that you like. Stages 4 to 7 use Metadata v12, DescribeTopicPartitions v0, Produce v11 and Fetch v12.',
     ],
-    hint: 'The array is a [compact array](types/#COMPACT_ARRAY). Each element ends with a [tag buffer](types/#TAG_BUFFER), and so does the body, after the throttle time. ApiVersions is the only API whose [response header](headers/#response) never has a tag buffer.',
+    hint: 'The list of APIs is a [compact array](types/#COMPACT_ARRAY). Each element ends with a [tag buffer](types/#TAG_BUFFER). After the array come the throttle time, which can be 0, and the tag buffer of the body. ApiVersions is the only API whose [response header](headers/#response) never has a tag buffer.',
     ...buildExchange(API.ApiVersions, 4, 0x3c4d5e6f, SOFTWARE, { apiKeys: API_KEYS }),
     rules: rules.checkApiVersions,
   },
   {
     id: 'broker-metadata',
-    about: 'Say who leads each partition.',
+    about: 'Tell a client which broker leads each partition.',
     task: [
-      'Records go to the leader of their partition. A client finds the leader in the Metadata response: the partition names a node id, and the list of brokers gives that node’s host and port.',
-      `Give your broker a topic “${TOPIC}” with at least one partition, and make the broker the leader of each partition. Respond to this Metadata v12 request, which also asks for “${UNKNOWN_TOPIC}”, a topic that does not exist. The node id, the host and the port are up to you. So is the topic id, a [UUID](types/#UUID) of 16 bytes.`,
+      'A producer sends records to the broker that leads their partition. A client finds the leader in the Metadata response: each partition has the node id of its leader, and the list of brokers gives the host and port for each node id.',
+      `Give your broker a topic “${TOPIC}” with at least one partition, and make the broker the leader of each partition. Respond to this Metadata v12 request, which asks for “${TOPIC}” and also for “${UNKNOWN_TOPIC}”, a topic that does not exist. The node id, the host and the port are up to you. So is the topic id, a [UUID](types/#UUID) of 16 bytes.`,
     ],
     hint: 'In stages 4 to 7, the [response header](headers/#response) ends with a tag buffer. An unknown topic is listed too, with the [error](errors/) UNKNOWN_TOPIC_OR_PARTITION and no partitions. List the leader in ReplicaNodes and in IsrNodes too.',
     ...metadataExchange(12, 0x4d5e6f70, TOPICS),
@@ -160,23 +161,23 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
   },
   {
     id: 'broker-describe-topic-partitions',
-    about: 'Describe topics, with ids and a cursor.',
+    about: 'Describe your topics and their partitions to an admin client.',
     task: [
-      'Admin clients describe topics with this API (KIP-966). Unlike Metadata, it can split a long result into pages: a cursor says where the next page starts. The cursor is a struct that can be null: the byte 01 says that it follows, and ff says that it is null.',
-      `Describe “${TOPIC}”, with a topic id of your choice, and “${UNKNOWN_TOPIC}”, which still does not exist. Put everything on one page.`,
+      'Admin clients, the tools that manage a cluster, ask for the details of topics with DescribeTopicPartitions (KIP-966). Unlike Metadata, this API can split a long result into pages: a cursor says where the next page starts. The cursor is a struct that can be null. It starts with one byte: 01 if the cursor’s fields follow, or ff if the cursor is null.',
+      `This request asks for two topics. In your response, describe “${TOPIC}” with a topic id of your choice, and report that “${UNKNOWN_TOPIC}” does not exist. Put both topics on one page.`,
     ],
-    hint: 'A topic id is a [UUID](types/#UUID) of 16 bytes, and that of an unknown topic is all zeros. No page follows yours, so NextCursor is null.',
+    hint: 'A topic id is a [UUID](types/#UUID) of 16 bytes. For an unknown topic, all 16 bytes are zero. Your response is the last page, so NextCursor is null.',
     ...buildExchange(API.DescribeTopicPartitions, 0, 0x5e6f7081, { topics: REQUESTED_TOPICS }, { topics: TOPICS }),
     rules: rules.checkDescribeTopicPartitions,
   },
   {
     id: 'broker-produce',
-    about: 'Append a batch and return its offset.',
+    about: 'Store a producer’s record, and respond with the offset that the record got.',
     task: [
-      'A producer does not know which offsets its records will get, so every [batch](record-batch/#batch) arrives with base offset 0. The broker assigns the real base offset and returns it.',
-      `This Produce v11 request has one record for partition 0 of “${TOPIC}”. Append its batch to your log and acknowledge it. The next stage reads it back.`,
+      'A producer does not know which offsets its records will get, so every [batch](record-batch/#batch) arrives with base offset 0. The base offset is the offset of the batch’s first record. The broker assigns the real base offset, and returns that offset in the response.',
+      `This Produce v11 request has one record for partition 0 of “${TOPIC}”. Append the request’s batch to the partition’s log, which can be a list in memory. Respond with the base offset that you gave the batch. In the next stage, a consumer asks for this batch.`,
     ],
-    hint: 'Repeat the topic name and the partition index. LogAppendTimeMs is -1 unless the broker replaces the timestamps. In this response, the throttle time comes after the topics.',
+    hint: 'Copy the topic name and the partition index from the request. LogAppendTimeMs is -1 unless the broker replaces the timestamps. In this response, the throttle time comes after the topics.',
     ...buildExchange(
       API.Produce,
       11,
@@ -188,9 +189,9 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
   },
   {
     id: 'broker-fetch',
-    about: 'Return the batch to a consumer.',
+    about: 'Return the stored record to a consumer that asks for it.',
     task: [
-      'A broker returns batches as it stored them. The [high watermark](glossary/#high-watermark) tells the consumer how far it can read.',
+      'A consumer asks for records with a Fetch request, and the broker returns the stored batches unchanged. The response’s [high watermark](glossary/#high-watermark) tells the consumer where the readable records end. In your broker, the high watermark is the offset that the next record will get.',
       `This Fetch v12 request reads partition 0 of “${TOPIC}” from offset 0, without a [fetch session](glossary/#fetch-session). Return the record of the previous stage, with the key “${RECORD.key}” and the value “${RECORD.value}”, at offset 0. More records may follow it.`,
     ],
     hint: 'The field Records starts with a compact length that counts bytes, and the [batches](record-batch/#batch) follow. You can change a batch’s base offset and keep its CRC, which does not cover that field.',
@@ -199,11 +200,11 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
   },
   {
     id: 'broker-metadata-v4',
-    about: 'Respond in a version that older clients know.',
+    about: 'Respond to a Metadata request in a version that older clients know.',
     task: [
       'Many clients are older than the versions that you have used so far. The command-line client kcat, when built on the library librdkafka 2.0, knows Metadata only up to v4. Stages 8 to 13 use versions that both kcat and the Java client know.',
-      'From now on, advertise only the version that each stage implements, because a client may pick any version in your range. For Metadata, set MinVersion and MaxVersion to 4 in your ApiVersions response. Also accept ApiVersions v3, which kcat sends. It has the same fields as v4.',
-      'Respond to this Metadata v4 request, which asks for the same topics as stage 4. A real client connects to the host and port that you name. It can also send a null array of topics, which asks for all topics.',
+      'From now on, list only one version of each stage’s API in your ApiVersions response: the version that the stage uses. A client may pick any version in a range that you list. For Metadata, set MinVersion and MaxVersion to 4. Also accept ApiVersions v3, which kcat sends. ApiVersions v3 has the same fields as v4.',
+      'Respond to this Metadata v4 request, which asks for the same topics as stage 4. A real client connects to the host and port in your response, so they must be those of your broker. A client can also send a null array of topics, which asks for all topics.',
     ],
     hint: 'This version is [classic](/learn/classic/): a string has an int16 length, an array has an int32 count, and -1 means null. There are no tag buffers, not even in the headers.',
     ...metadataExchange(4, 0x18293a4b, CLASSIC_TOPICS),
@@ -211,12 +212,13 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
   },
   {
     id: 'broker-produce-v3',
-    about: 'Append two batches, and acknowledge only one.',
+    about:
+      'Store the records of two Produce requests. The first request asks for no response, so respond only to the second.',
     task: [
-      'Produce v3 is the first version with record batches. librdkafka 2.0 sends batches only if you list Produce v3 and Fetch v4. Otherwise it falls back to an older format.',
-      'This stage sends two requests on one connection. The first has one record and Acks 0: append its batch, and send no response. The second has three records and Acks -1: append its batch too, and return the offset of its first record.',
+      'Produce v3 is the first version with record batches. librdkafka 2.0 sends batches only if your ApiVersions response lists Produce v3 and Fetch v4. Otherwise librdkafka sends its records in an older format.',
+      'This stage sends two requests on one connection. The first request has one record and Acks 0, which means that the producer wants no response. Append the batch to your log, and send nothing. The second request has three records and Acks -1, so the producer waits for a response. Append this batch too, and respond with the offset of the batch’s first record.',
     ],
-    hint: 'One read from the socket can return both frames, so split them by their sizes. Keep a counter for the next offset, and write it into each [batch](record-batch/#batch) as its base offset. Then add the batch’s lastOffsetDelta + 1 to the counter.',
+    hint: 'One read from the socket can return both frames, so split them by their sizes. Keep a counter for the next offset, and write the counter’s value into each [batch](record-batch/#batch) as its base offset. Then add the batch’s lastOffsetDelta + 1 to the counter.',
     unanswered: buildExchange(API.Produce, 3, 0x293a4b5b, produceRequest(0, BATCH_BYTES), {}),
     ...buildExchange(
       API.Produce,
@@ -229,10 +231,10 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
   },
   {
     id: 'broker-fetch-v4',
-    about: 'Return batches in a classic version.',
+    about: 'Respond to a Fetch request in a version that older clients know.',
     task: [
       'Fetch v4 is the first version that returns record batches. It has no fetch sessions, and no error code for the whole response.',
-      `This request reads partition 0 of “${TOPIC}” from offset 0. Return at least the first batch, with the key “${RECORD.key}” and the value “${RECORD.value}”. The high watermark is the offset that the next record will get. ${AFTER_RESTART}`,
+      `This request reads partition 0 of “${TOPIC}” from offset 0. Return at least the first batch, whose record has the key “${RECORD.key}” and the value “${RECORD.value}”. The high watermark is the offset that the next record will get. ${AFTER_RESTART}`,
     ],
     hint: 'The field Records now has an int32 length. Without transactions, the [last stable offset](glossary/#last-stable-offset) equals the high watermark, and AbortedTransactions is empty or null.',
     ...fetchExchange(4, 0x3a4b5c6d, { fetchOffset: 0n, highWatermark: LOG_END, records: BATCH_BYTES }),
@@ -240,10 +242,11 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
   },
   {
     id: 'broker-offsets',
-    about: 'Fetch from inside a batch, and from an empty partition.',
+    about:
+      'Respond to a consumer that asks for an offset in the middle of a batch, and for records of an empty partition.',
     task: [
       'A consumer can ask for an offset in the middle of a batch. The broker returns that batch whole, and the consumer skips the records before the offset.',
-      `Give “${TOPIC}” a second partition, list it in Metadata, and leave it empty. This Fetch v4 request reads partition 0 from offset ${INNER_OFFSET}, and partition 1 from offset 0. Respond for both partitions. In partition 0, start with the batch that holds offset ${INNER_OFFSET}. ${AFTER_RESTART}`,
+      `Give “${TOPIC}” a second partition, list that partition in your Metadata response, and store no records in it. This Fetch v4 request reads partition 0 from offset ${INNER_OFFSET}, and partition 1 from offset 0. Respond for both partitions. In partition 0, start with the batch that holds offset ${INNER_OFFSET}. ${AFTER_RESTART}`,
     ],
     hint: 'A batch holds the offsets from baseOffset to baseOffset + lastOffsetDelta. Each partition has its own high watermark. An empty partition has no error, and its field Records has the length 0 instead of being null.',
     ...fetchExchange(
@@ -256,12 +259,12 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
   },
   {
     id: 'broker-list-offsets',
-    about: 'Say where a log starts and ends.',
+    about: 'Tell a consumer at which offsets a partition starts and ends.',
     task: [
-      'Fetch needs an offset, so a consumer that starts at the beginning or at the end [first asks where that is](/learn/lag/). The timestamp -2 asks for the start of the log, and -1 for the offset that the next record will get.',
+      'A Fetch request must name an offset. A consumer that wants to start at the beginning or at the end of a partition [first asks for that offset](/learn/lag/) with ListOffsets. In this request, the field Timestamp has two special values: -2 asks for the first offset of the log, and -1 asks for the offset that the next record will get.',
       `This ListOffsets v1 request asks for the end of partition 0, and for the start of the empty partition 1. Return both offsets. ${AFTER_RESTART}`,
     ],
-    hint: 'Each partition has two int64 fields: first Timestamp, which is -1 for a start or an end, and then Offset. A log that never had a record starts and ends at 0.',
+    hint: 'In the response, each partition ends with two int64 fields: first Timestamp, which is -1 when the request asks for the start or the end, and then Offset. A log that never had a record starts and ends at 0.',
     ...buildExchange(
       API.ListOffsets,
       1,
@@ -282,12 +285,12 @@ const UNNUMBERED: readonly Omit<Stage, 'title'>[] = [
   },
   {
     id: 'broker-init-producer-id',
-    about: 'Give a producer its id.',
+    about: 'Give a producer the id that it needs before it sends records.',
     task: [
-      'The Java producer is [idempotent](glossary/#idempotent-producer) by default, and sends no record until it has a producer id. Kafka uses the id to [recognise a retry](/learn/retry/). Your broker can skip that, but then stores a retried batch twice.',
-      'This InitProducerId v0 request has no transactional id. Respond with a producer id of your choice, and its first epoch.',
+      'The Java producer is [idempotent](glossary/#idempotent-producer) by default, and sends no record until it has a producer id. Kafka uses the id to [recognise a retry](/learn/retry/). Your broker does not have to recognise retries, but will then store a retried batch twice.',
+      'This InitProducerId v0 request has no transactional id, because the producer uses no transactions. Respond with a producer id of your choice and the producer epoch 0. The epoch is a counter that tells newer uses of the same id from older ones.',
     ],
-    hint: 'The throttle time comes before the error code. The id is an int64, for which a counter will do. The epoch is an int16, and starts at 0.',
+    hint: 'The throttle time comes before the error code. The producer id is an int64. You can simply number the producers in the order in which they ask. The epoch is an int16, and starts at 0.',
     ...buildExchange(
       API.InitProducerId,
       0,
