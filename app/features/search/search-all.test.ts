@@ -201,3 +201,13 @@ it.each([
 ])('finds the error in %s', (query, match) => {
   expect(first(query)).toBe(match)
 })
+
+it.each([
+  ['fetch v12 vs v13', 'api/Fetch/?v=13&values=example'],
+  ['what changed in offset fetch version 8?', 'api/OffsetFetch/?v=8&values=example'],
+  ['Produce 9 versus 8', 'api/Produce/?v=9&values=example'],
+  ['fetch me 3 coffees', undefined],
+  ['fetch v12 vs v99', undefined],
+])('finds the API and the later version in “%s”', (query, href) => {
+  expect(searchAll(query, index)[0]?.href).toBe(href)
+})

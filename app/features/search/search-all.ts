@@ -55,11 +55,11 @@ const RETIRED_PENALTY = 10
 
 /**
  * All matches, the kind with the best match first. Without an index only APIs are found. If nothing matches, it
- * corrects one typo and searches again.
+ * searches again with one typo corrected, or for only the API and version that the query names.
  */
 export function searchAll(typed: string, index: SearchIndex | null): SearchMatch[] {
   const found = matchesFor(typed, index)
-  const corrected = found.length === 0 && index ? correctTypo(typed, index) : undefined
+  const corrected = found.length === 0 && index ? (correctTypo(typed, index) ?? findApiVersion(typed)) : undefined
   return corrected === undefined ? found : matchesFor(corrected, index)
 }
 
@@ -136,6 +136,17 @@ function correctTypo(typed: string, { errors, fields }: SearchIndex): string | u
     if (form !== undefined) return name.slice(0, same) + form
   }
   return undefined
+}
+
+/** `fetch v12 vs v13` gives `Fetch v13`: the pages of the later version say what it changed. */
+function findApiVersion(typed: string): string | undefined {
+  const [api] = listApis()
+    .filter(({ name }) => normalize(typed).includes(normalize(name)))
+    .sort((a, b) => b.name.length - a.name.length)
+  const versions = Array.from(typed.matchAll(/\bv?(\d{1,2})\b/gi), ([, digits]) => Number(digits))
+  const namesVersions = versions.length === 2 || /\bv(?:ersions? )?\d{1,2}\b/i.test(typed)
+  const version = Math.max(...versions)
+  return api && namesVersions && version <= api.versions.hi ? `${api.name} v${version}` : undefined
 }
 
 /** Ranks a name and its search terms against the query; undefined if they do not match. */

@@ -22,8 +22,10 @@ async function search(text: string) {
 }
 
 test('a search without a result says what to do', async () => {
-  await search('zzzz')
+  const user = await search('zzzz')
   await screen.findByText(/^No API, field, error code or concept matches “zzzz”. Try/)
+  await user.keyboard('{Enter}')
+  expect(screen.getByText(/matches “zzzz”/).closest('[hidden]')).toBeNull()
 })
 
 test('the list has only what was found for the text as it is now', async () => {

@@ -44,11 +44,15 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
     initialIsOpen: true,
     defaultHighlightedIndex: 0,
     itemToString: (match) => match?.name ?? '',
-    // Leaving the field, by Tab for instance, closes the list and chooses nothing.
-    stateReducer: (state, { type, changes }) =>
-      type === useCombobox.stateChangeTypes.InputBlur
+    stateReducer(state, { type, changes }) {
+      const { InputBlur, InputKeyDownEnter } = useCombobox.stateChangeTypes
+      // The note that nothing matches stays.
+      if (type === InputKeyDownEnter && matches.length === 0) return state
+      // Leaving the field, by Tab for instance, closes the list and chooses nothing.
+      return type === InputBlur
         ? { ...changes, selectedItem: state.selectedItem, inputValue: state.inputValue }
-        : changes,
+        : changes
+    },
     onSelectedItemChange: ({ selectedItem }) => {
       if (!selectedItem) return
       setText('')
