@@ -163,7 +163,7 @@ test('recent documents open again in any tab, and are removed one by one or all 
   await editGroup(page, 'shop')
   await goHome(page)
   await expect(recent(page).getByRole('listitem')).toHaveText([
-    /^Heartbeat v\d+request edited\d+ bytesjust now$/,
+    /^Heartbeat v\d+request edited\d+ bytes storedjust now$/,
     /^OffsetDelete v0request edited34 bytes/,
   ])
 

@@ -53,7 +53,7 @@ export function RecentDocuments() {
             <a href={storedDocumentHref(info.href, info.id)}>
               <b>{info.title}</b>
               <span className="recent-about">{info.about}</span>
-              <span>{formatNumber(info.size)} bytes</span>
+              <span>{formatNumber(info.size)} bytes stored</span>
               <time dateTime={new Date(info.changedAt).toISOString()}>{formatAge(now - info.changedAt)}</time>
             </a>
             <IconButton icon="close" label={`Remove ${info.title}`} onClick={() => remove([info])} />

@@ -27,7 +27,7 @@ test('an edit of the client id is explained briefly, against the value before ty
   await user.keyboard('my-first-client')
   const about = (): string => textOf(screen.getByRole('region', { name: 'About this field' }))
   await waitFor(() => expect(about()).toContain('Your edit also changed client_id length 3 → 15 size 29 → 41'))
-  expect(about()).toContain('The length comes first: 00 0f is 15, big-endian.')
+  expect(about()).toContain('The length comes first: hex 00 0f is 15, big-endian.')
   expect(about()).not.toContain('int64')
 })
 

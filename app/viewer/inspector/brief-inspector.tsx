@@ -54,7 +54,7 @@ function describeLength(layout: Layout, row: number, isMasked: boolean): string 
     start,
     start < layout.start(row) ? layout.start(row) : start + prefixLength(layout, row),
   )
-  const lead = `${LENGTH_LEADS[kind]}: \`${hexText(prefix)}\``
+  const lead = `${LENGTH_LEADS[kind]}: hex \`${hexText(prefix)}\``
   if (content === null) return `${lead} means null. No bytes follow.`
   const value =
     kind === 'fixed'

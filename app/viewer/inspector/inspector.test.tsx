@@ -24,9 +24,13 @@ describe('the inspector', () => {
   })
 
   test.each([
-    [`${BATCH}.records[0].key`, 'Record[0] / key 11 bytes at 0x0075', 'zigzag varint: 14 is 20, which stands for 10.'],
-    ['header.clientId', 'client_id 8 bytes at 0x000c', 'The length comes first: 00 06 is 6, big-endian.'],
-    ['body.TransactionalId', 'Request / TransactionalId', 'stored plus one, as a varint: 00 means null.'],
+    [
+      `${BATCH}.records[0].key`,
+      'Record[0] / key 11 bytes at 0x0075',
+      'zigzag varint: hex 14 is 20, which stands for 10.',
+    ],
+    ['header.clientId', 'client_id 8 bytes at 0x000c', 'The length comes first: hex 00 06 is 6, big-endian.'],
+    ['body.TransactionalId', 'Request / TransactionalId', 'stored plus one, as a varint: hex 00 means null.'],
     ['body.TopicData.length', 'TopicData / length 1 byte at 0x001c', '2 − 1 = 1 element'],
     ['header._tags', 'tagged_fields 1 byte at 0x0014', 'No tagged field follows.'],
   ])('explains the bytes of %s, with More as its only button', async (path, extent, encoding) => {
