@@ -26,7 +26,10 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   ],
   'blocked-loop': ['error session-timed-out', /^thumbnailer-b was removed .* 3 times.* session timeout of 6\.0 s/],
   'broker-frozen': ['warning slow-broker', /^Broker 2 stalled for 4\.8 s/],
-  'broker-killed': ['warning broker-down', /^Broker 3 .* at 9\.3 s.* stalled for 12\.0 s\. orders-2 moved to broker 1/],
+  'broker-killed': [
+    'warning broker-down',
+    /^Broker 3 .* at 9\.3 s.* stalled for 12\.0 s\. Partition orders-2 moved to broker 1/,
+  ],
   'broker-killed-go': ['warning broker-down', /^Broker 3 .* trips-2 moved to broker 1/],
   'broker-killed-java': ['warning broker-down', /^Broker 2 .* rides-1 moved to broker 3/],
   'broker-killed-followers': ['warning broker-down', /^The broker at 127\.0\.0\.1:42275 went down/],

@@ -171,7 +171,7 @@ function describeMoves(moved: readonly LeaderChange[], start: number | undefined
   const more = others.length > 0 ? `, and so did ${formatCount(others.length, 'more partition')}` : ''
   return step(
     `${first.partition.name} gets a new leader`,
-    `${first.partition.name} moved to broker ${first.to}${when}${more}.`,
+    `Partition ${first.partition.name} moved to broker ${first.to}${when}${more}.`,
     first.source,
     others[0]?.source,
   )

@@ -50,7 +50,7 @@ it('proves each claim about a dead broker in a step of its own', async () => {
   expect(evidence.map(({ text }) => text)).toEqual([
     'order-api writes with acks=all, and waits for the response.',
     expect.stringMatching(/^Broker 3 .* went down at 9\.3 s/),
-    'orders-2 moved to broker 1 after 11.2 s.',
+    'Partition orders-2 moved to broker 1 after 11.2 s.',
     'Writes with acks=all stalled for 12.0 s.',
   ])
   expect(evidence[3]!.frames[0]!.paths).toEqual([])

@@ -116,7 +116,7 @@ export const BATCH: Chapter = {
     PRODUCE_START,
     {
       from: PRODUCED,
-      text: `The records count their offsets from the base offset. The producer writes {${PRODUCED}.baseOffset}, and the broker assigns the real one. The broker also fills in partitionLeaderEpoch. The checksum, a CRC-32C, covers neither field, so by default the broker stores the rest of the batch unchanged.`,
+      text: `Each record stores its offset as a distance from baseOffset. The producer writes {${PRODUCED}.baseOffset}, and the broker assigns the real one. The broker also fills in partitionLeaderEpoch. The checksum, a CRC-32C, covers neither field, so by default the broker stores the rest of the batch unchanged.`,
     },
     {
       from: `${PRODUCED}.attributes`,
