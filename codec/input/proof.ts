@@ -1,4 +1,5 @@
 /** What bytes themselves show about whether a text was read as it was meant. */
+import { utf8Decode } from '../bytes/utf8.ts'
 import { decodePlain } from '../frame/decode.ts'
 import type { Format } from '../frame/frame-spec.ts'
 import { measureRecordsLength, startsValidRecords } from '../records/valid-records.ts'
@@ -28,6 +29,13 @@ export const isProven = (bytes: Uint8Array): boolean => proofOf(bytes) === PROOF
 
 export const decodesAsRequest = (bytes: Uint8Array, format: Format): boolean =>
   decodePlain(bytes, { format, side: 'request' }).problems.every(({ severity }) => severity === 'info')
+
+/** Whether the bytes have a name behind its int16 length, as a subscription or an assignment has its topic. */
+export const hasString = (bytes: Uint8Array): boolean =>
+  bytes.some((length, at) => {
+    const end = at + 1 + length
+    return bytes[at - 1] === 0 && end < bytes.length && /^[a-z_][\w.-]*$/i.test(utf8Decode(bytes.subarray(at + 1, end)))
+  })
 
 /** Zero bytes in hex, in a list, in escapes or in base64. Text without them holds no frame or batch. */
 export const ZERO_BYTES = /00\W{0,3}(?:x|0x)?00|\b0(?:x0|uy)?\W{1,3}0(?:x0|uy)?\b|\\0|\\u0000|AAA/

@@ -142,3 +142,17 @@ it.each(['0000004e', '4f'])('reads batches after their length %s', async (length
   expect(found[0]).toMatchObject({ spec: { format: 'recordset' }, start: length.length / 2, worst: 'none' })
   expect(notes).toContain('follow their length')
 })
+
+describe.each(['2026-12-30 10:01:02 DEBUG [main] got assignment=', 'DEBUG got assignment: '])('after %s', (words) => {
+  it('reads a list that holds an assignment', async () => {
+    const hex = '00010000000100066f7264657273000000020000000000000003ffffffff'
+    const list = `[${numbers(hex).replaceAll('255', '-1')}]`
+    const result = await read(words + list)
+    expect(result.hex).toEqual([hex])
+    expect(result.found[0]!.spec).toEqual((await read(list)).found[0]!.spec)
+  })
+
+  it.each(['0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11', '0, 3, 100, 101, 102, 4, 5, 6, 7, 8'])('leaves %s', async (ids) => {
+    expect((await read(`${words}[${ids}]`)).hex).toEqual([])
+  })
+})

@@ -1,7 +1,7 @@
 /** Reads bytes written as lists of numbers: literals of programming languages, and what programs print. */
 import type { InputChunk, InputDirection, InputForm, InputProblem } from '../parsed-input.ts'
 import { chunkOf, guessFields, joinLiterals, type Literal, type LiteralGroup, splitWhere } from '../join-literals.ts'
-import { isProven, PROOF, proofOf } from '../proof.ts'
+import { hasString, isProven, PROOF, proofOf } from '../proof.ts'
 import { isCounted, isLabelledAsBytes, isReadable } from '../prose/not-bytes.ts'
 import { directionOf } from '../packets/sides.ts'
 import { ByteSink, type FormReader, problemAt, type ReaderResult, Skips } from '../form-reader.ts'
@@ -197,6 +197,12 @@ function choose(source: SourceText, lists: readonly ListWithLanguage[], forced: 
   return [all.reduce((longest, item) => (item.list.count > longest.list.count ? item : longest))]
 }
 
+/** Whether values have a version, a small int32 and a string. A list of partitions or brokers never repeats 0. */
+function looksSerialised(bytes: Uint8Array): boolean {
+  const hasSmallInt32 = bytes.some((byte, at) => byte === 0 && bytes[at + 1] === 0 && bytes[at + 2] === 0)
+  return bytes[0] === 0 && hasSmallInt32 && hasString(bytes)
+}
+
 const MIN_POINTER_DIGITS = 6
 
 /** Whether numbers among words are partitions, brokers, the arguments in a stack trace or the like. */
@@ -205,6 +211,7 @@ function countsThings(source: SourceText, list: NumberList): boolean {
   if (based > 0) return maxDigits >= MIN_POINTER_DIGITS && minDigits < maxDigits
   if (list.count < 4 || isBareHex(list.traits)) return false
   const values = valuesOf(source, list, 'decimal-list')
+  if (values && looksSerialised(values)) return false
   return values ? isCounted(source.text, list.start, values) && !isProven(values) : isCounted(source.text, list.start)
 }
 
@@ -214,7 +221,7 @@ function showsBytes(source: SourceText, list: NumberList): boolean {
   if (!bytes) return false
   if (bytes.length >= MIN_FRAME_BYTES && proofOf(bytes) !== PROOF.none) return true
   if (list.bracket === '') return false
-  if (bytes.length >= MIN_FRAME_BYTES && hasOwnSize(bytes)) return true
+  if (bytes.length >= MIN_FRAME_BYTES && (hasOwnSize(bytes) || looksSerialised(bytes))) return true
   const isBinary = bytes.length >= MIN_RESPONSE_BYTES && (list.traits.negative || (bytes[0] === 0 && bytes[1] === 0))
   return isReadable(bytes) || (isBinary && isLabelledAsBytes(source.text, list.start))
 }
