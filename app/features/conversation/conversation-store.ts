@@ -210,6 +210,14 @@ export class Conversation {
     this.#steps = this.#steps.then(move).catch(this.#fail)
   }
 
+  selectSlowest(): void {
+    this.#send(async (reader) => {
+      const found = await reader.slowest()
+      if (found) await this.select(found.frame, found)
+      else warn('No listed exchange has a latency.')
+    })
+  }
+
   /** Brings the selected exchange into view, or the one after it if the filter leaves it out and `onlyItself` is not set. */
   showSelected(onlyItself = false): void {
     const { selected } = this.store.getState()

@@ -191,3 +191,14 @@ it('has each exchange of the list once, whatever the file is', async () => {
     expect(seen.size).toBe(list.length)
   }
 })
+
+it('finds the slowest of the listed exchanges', async () => {
+  const page = await opened(fileOf('java-client.pcap'))
+  for (const filter of ['', 'Metadata']) {
+    const rows = await page.filtered(filter)
+    const latencies = rows.map((row) => (row.kind === 'exchange' ? (row.latency ?? -1) : -1))
+    expect(page.reader.slowest()?.row).toBe(latencies.indexOf(Math.max(...latencies)))
+  }
+  await page.filtered('topic:absent')
+  expect(page.reader.slowest()).toBeNull()
+})

@@ -229,6 +229,10 @@ export class ConversationReader {
     return this.#shown.rows.step(frame, by)
   }
 
+  slowest(): FoundRow | null {
+    return this.#shown.rows.slowest()
+  }
+
   /** The exchanges of the list as a file, or only one of them. */
   async export(format: ExportForm, frame?: number, showSecrets = false): Promise<Blob> {
     const { rows } = this.#shown

@@ -1,5 +1,5 @@
 /** The rows of a list in order: exchanges, and between them idle gaps, rebalances, closes and failed connections. */
-import { type FrameList, Ints, isFirst } from '../../../codec/index.ts'
+import { type FrameList, Ints, isFirst, latencyOf, sidesOf } from '../../../codec/index.ts'
 import type { ListAnalysis } from './list-analysis.ts'
 import type { FoundRow } from './types.ts'
 
@@ -175,6 +175,21 @@ export class RowList {
   find(frame: number): FoundRow | null {
     const row = this.rowOf(frame)
     return row < 0 ? null : { row, frame: this.frameOf(row) }
+  }
+
+  /** The exchange with the highest latency; null if none has one. */
+  slowest(): FoundRow | null {
+    const list = this.#list
+    if (!list.hasTimes) return null
+    let found: FoundRow | null = null
+    let highest = -Infinity
+    for (let row = 0; row < this.length; row++) {
+      const frame = this.frameOf(row)
+      if (frame < 0) continue
+      const latency = latencyOf({ list, ...sidesOf(list, frame) }) ?? -Infinity
+      if (latency > highest) [found, highest] = [{ row, frame }, latency]
+    }
+    return found
   }
 
   /** The exchange `by` exchanges after `frame`; before it if `by` is negative. */

@@ -68,16 +68,33 @@ export function ConversationList({ state, onOpen }: TabProps) {
   const onScroll = useCallback((first: number, visible: number) => setView({ first, visible }), [])
   return (
     <section className="conversation-list" aria-label="Exchanges">
-      <div className="exchange-heads" aria-hidden="true">
-        <span className="exchange-time">Time (s)</span>
-        <span>Client</span>
-        <span className="exchange-broker">Broker</span>
-        <span>API</span>
-        <span>Topic or group</span>
-        <span className="exchange-bytes">Request</span>
-        <span className="exchange-bytes">Response</span>
-        <span className="exchange-latency">Latency</span>
-        <span className="exchange-error">Error</span>
+      <div className="exchange-heads">
+        <span aria-hidden="true" className="exchange-time">
+          Time (s)
+        </span>
+        <span aria-hidden="true">Client</span>
+        <span aria-hidden="true" className="exchange-broker">
+          Broker
+        </span>
+        <span aria-hidden="true">API</span>
+        <span aria-hidden="true">Topic or group</span>
+        <span aria-hidden="true" className="exchange-bytes">
+          Request
+        </span>
+        <span aria-hidden="true" className="exchange-bytes">
+          Response
+        </span>
+        <button
+          type="button"
+          className="exchange-latency"
+          title="Go to the slowest exchange"
+          onClick={() => conversation.selectSlowest()}
+        >
+          Latency
+        </button>
+        <span aria-hidden="true" className="exchange-error">
+          Error
+        </span>
       </div>
       <div className="exchange-body" data-filter={state.filter}>
         <ConversationRows
