@@ -18,7 +18,7 @@ describe('the inspector', () => {
     expect(legend.slice(0, 6).map(textOf).join(', ')).toBe(
       'frame size 4 B, header 16 B, request body 31 B, RecordBatch 61 B, Record 138 B, tagged_fields 4 B',
     )
-    expect(text()).toContain('Flexible: a string or array begins with its length plus one')
+    expect(text()).toContain('Flexible: lengths are stored plus one')
     await user.click(within(inspector()).getByRole('button', { name: 'key' }))
     expect(selectionStore.getState().selected?.path).toBe(`${BATCH}.records[0].key`)
   })
