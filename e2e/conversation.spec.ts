@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect } from '@playwright/test'
 import { FrameList, readConversation } from '../codec/index.ts'
-import { captureBytes, drop, exchanges, frame, selected, showFrame, startDrop } from './support/conversation.ts'
+import { captureBytes, drop, exchanges, frame, selected, showExchanges, showFrame, startDrop } from './support/conversation.ts'
 import { expectStored } from './support/stored-documents.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 
@@ -224,4 +224,12 @@ freshTest('decompression shows progress and can be cancelled, and all gzip membe
   await expect(page.getByRole('progressbar')).toHaveCount(0)
   await drop(page, 'second.pcap.gz', members)
   await expect(page.getByRole('button', { name: 'All 38' })).toBeVisible()
+})
+
+test('the Latency header leads to the slowest exchange', async ({ page }) => {
+  await page.goto('?capture=broker-killed')
+  await expect(page.getByRole('tab', { name: 'Exchanges' })).toContainText('408')
+  await showExchanges(page)
+  await page.getByRole('button', { name: 'Latency' }).press('Enter')
+  await expect(selected(page)).toContainText('12.0 s')
 })
