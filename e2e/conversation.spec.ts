@@ -3,7 +3,16 @@ import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect } from '@playwright/test'
 import { FrameList, readConversation } from '../codec/index.ts'
-import { captureBytes, drop, exchanges, frame, selected, showExchanges, showFrame, startDrop } from './support/conversation.ts'
+import {
+  captureBytes,
+  drop,
+  exchanges,
+  frame,
+  selected,
+  showExchanges,
+  showFrame,
+  startDrop,
+} from './support/conversation.ts'
 import { expectStored } from './support/stored-documents.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 

@@ -7,6 +7,7 @@ it.each([
   ['0.4.0-bd29b11f', 100],
   ['1.0.0', 40],
   ['1.1.0', 3],
+  ['1.2.0', 5],
 ] as const)('each page has the ids that it had in %s', (release, minPages) => {
   const pages = readFixture(release, 'anchors.txt').toString().trim().split(/\r?\n/)
   expect(pages.length).toBeGreaterThan(minPages)
