@@ -3,6 +3,7 @@ import type { MouseEvent, ReactNode } from 'react'
 import { Icon } from '../../ui/icons.tsx'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import './story.css'
+import './story-print.css'
 
 interface LinkProps {
   readonly href: string
