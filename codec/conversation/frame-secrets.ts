@@ -9,6 +9,7 @@ import { decodeAs } from '../frame/decode.ts'
 import type { Layout } from '../layout/layout.ts'
 import { findSecrets, maskBytes } from '../layout/secrets.ts'
 import { KnownSecrets } from '../nested/secrets/echoed-secrets.ts'
+import { findLoginHeader } from '../nested/secrets/login-rows.ts'
 import { SASL_FRAME } from '../nested/sasl/frame.ts'
 import { CONFIG_MESSAGES, SECRET_FIELDS } from '../nested/secrets/secret-fields.ts'
 import { isSecretTopic, mayHaveSecretRecords, RECORD_MESSAGES } from '../nested/secrets/secret-records.ts'
@@ -47,7 +48,8 @@ export function findFrameSecrets(
   bytes: Uint8Array,
   gaps: readonly Gap[] = [],
 ): Range[] {
-  const layout = decodeIfSuspect(list, index, bytes)
+  const found = list.specsWithSecrets.get(index)
+  const layout = found ? decodeAs(bytes, found) : decodeIfSuspect(list, index, bytes)
   if (!layout) return []
   const known = knownSecretsOf(list)
   // In an error message, only the secrets are masked.
@@ -76,6 +78,10 @@ export const frameHasSecrets = (list: FrameList, index: number, bytes: Uint8Arra
 export const maskFrame = (list: FrameList, index: number, bytes: Uint8Array, gaps?: readonly Gap[]): Uint8Array =>
   maskBytes(bytes, findFrameSecrets(list, index, bytes, gaps))
 
+/** The bytes to read names from. In a broken login, the token can be where a client id or a topic is expected. */
+export const maskLogin = (list: FrameList, index: number, bytes: Uint8Array): Uint8Array =>
+  findLoginHeader(bytes) === undefined ? bytes : maskFrame(list, index, bytes)
+
 function decodeIfSuspect(list: FrameList, index: number, bytes: Uint8Array): Layout | undefined {
   const kind = list.kind(index)
   const spec = specOf(list, index, bytes)
@@ -89,6 +95,8 @@ function decodeIfSuspect(list: FrameList, index: number, bytes: Uint8Array): Lay
   const isKnown = api !== undefined && version >= 0 && version <= api.versions.hi
   // A token of a login whose handshake was not captured.
   if (!isKnown && SASL_FRAME.fits(bytes)) return decodeAs(bytes, { format: 'reading:sasl-frame' })
+  // A broken login can be listed as a response.
+  if (list.isResponse(index) && findLoginHeader(bytes) !== undefined) return decodeAs(bytes, spec)
   if (!list.isResponse(index)) {
     // A request with a wrong API key or size can hold a login.
     const isSuspect = !isKnown || canHaveSecrets(api.request, bytes) || !mayFit(bytes, spec)

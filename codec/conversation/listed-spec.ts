@@ -78,6 +78,7 @@ export function clientIdOf(
   bytes: Uint8Array,
   gaps: readonly Gap[],
 ): string | undefined {
+  if (list.kind(index) !== 'message') return undefined
   // A gap at 0 is the missing size.
   const end = gaps.find(({ at }) => at > 0)?.at ?? bytes.length
   return lacksSize(list, index, bytes) ? clientIdInHeader(bytes, 0, end) : clientIdAt(bytes, 0, end)

@@ -6,6 +6,7 @@ import { MAX_PENDING } from '../analysis/exchanges.ts'
 import type { FrameFacts } from '../analysis/facts/frame-facts.ts'
 import { topicIndexOf } from '../analysis/facts/topic-index.ts'
 import type { Connection, FrameKind, FrameList } from '../conversation/frame-list.ts'
+import { maskLogin } from '../conversation/frame-secrets.ts'
 import { clientIdOf, specOf } from '../conversation/listed-spec.ts'
 import type { Gap } from '../conversation/kafka-stream.ts'
 import { diagnose } from '../diagnose/diagnose.ts'
@@ -92,7 +93,7 @@ export class JsonLines {
     for (let frame = Math.max(this.#next, list.first); frame < index; frame++) this.#count(frame)
     this.#next = index + 1
     const connection = list.connection(index)
-    const own = list.isResponse(index) ? '' : (clientIdOf(list, index, bytes, gaps) ?? '')
+    const own = list.isResponse(index) ? '' : (clientIdOf(list, index, maskLogin(list, index, bytes), gaps) ?? '')
     if (own !== '') this.#clientIds.set(connection, own)
     const clientId = this.#clientIds.get(connection) ?? list.connections[connection]!.clientId ?? ''
     return { ...this.#count(index), clientId }

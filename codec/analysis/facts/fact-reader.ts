@@ -31,6 +31,7 @@ import { newDetails, resetDetails } from './frame-details.ts'
 import { FACT_CODES, FactKey, FactTable, NO_FACTS, type FrameFacts } from './frame-facts.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { lacksSize, partitionOfFile, specOf } from '../../conversation/listed-spec.ts'
+import { maskLogin } from '../../conversation/frame-secrets.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
 import { hashOf, Names } from '../../conversation/names.ts'
 import { summariseInternalRecords } from './own-records.ts'
@@ -92,8 +93,9 @@ export class FactReader {
   }
 
   /** Reads a frame up to the first missing byte. */
-  read(index: number, bytes: Uint8Array, gaps: readonly Gap[] = []): FrameFacts {
+  read(index: number, frame: Uint8Array, gaps: readonly Gap[] = []): FrameFacts {
     const list = this.#list
+    const bytes = maskLogin(list, index, frame)
     const end = gaps[0]?.at ?? bytes.length
     if (end === 0 && gaps.length > 0 && lacksSize(list, index, bytes))
       return this.#readUnsized(index, bytes, gaps.slice(1))

@@ -38,8 +38,7 @@ type MayBeSecret = (shape: NodeShape, start: number) => boolean
 export function loginRows(tape: Tape, isDecodedAsLogin: boolean): MayBeSecret | undefined {
   const { problems, bytes } = tape
   const broken = problems.some(({ severity }) => severity !== 'info')
-  // The header follows no size, a size, or a size that was written twice or as an int64.
-  const login = [0, 4, 8].find((at) => startsRequest(bytes, at, AUTHENTICATE))
+  const login = findLoginHeader(bytes)
   if (login === undefined) return broken && containsLogin(bytes) ? isUndecoded : undefined
   if (startsValidRecords(bytes)) return undefined
   if (!broken && (isDecodedAsLogin || !isMisreadLogin(tape, login))) return undefined
@@ -47,6 +46,13 @@ export function loginRows(tape: Tape, isDecodedAsLogin: boolean): MayBeSecret | 
   return ({ region, code }, start) =>
     CONTENT_CODES.has(code) ? start !== clientId : region !== 'header' && region !== 'frame' && code !== 'none'
 }
+
+/** A header follows no size, a size, or a size that was written twice or as an int64. */
+const HEADER_OFFSETS = [0, 4, 8]
+
+/** The offset at which the bytes can have the header of a SaslAuthenticate request. */
+export const findLoginHeader = (bytes: Uint8Array): number | undefined =>
+  HEADER_OFFSETS.find((at) => startsRequest(bytes, at, AUTHENTICATE))
 
 /** Where a header has its client id. Everything before it is a number. */
 const CLIENT_ID_OFFSET = 8

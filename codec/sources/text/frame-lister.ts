@@ -1,6 +1,7 @@
 /** Adds the frames that were found in a text to a list, with their connections, times and partners. */
 import { int32At } from '../../bytes/numbers.ts'
 import type { Connection, FrameKind, FrameList } from '../../conversation/frame-list.ts'
+import { maskLogin } from '../../conversation/frame-secrets.ts'
 import { clientIdOf, kindOfFormat } from '../../conversation/listed-spec.ts'
 import type { FoundFrame } from '../../diagnose/find/found-frame.ts'
 import { decodePlain } from '../../frame/decode.ts'
@@ -106,6 +107,7 @@ export class FrameLister {
     const isShort = spec.format === 'size+header+body' && int32At(bytes, 0) + 4 > bytes.length
     if (isListed && isShort && frame.holes.length === 0)
       list.addCaveat(hasAllFields(frame) ? 'wrong-size' : 'truncated-frame')
+    if (frame.hasSecrets && !printed) list.specsWithSecrets.set(index, spec)
     if (frame.isResponseOmitted) list.loggedAlone.add(index)
     if (spec.holes || spec.hasStandIns) list.omissions?.set(index, { spec, leftOut: frame.leftOut })
     if (frame.omitsRecords || frame.leftOut.length > 0) {
@@ -120,7 +122,7 @@ export class FrameLister {
     if (request >= 0) list.pair(request, index)
     if (request >= 0 && time === undefined && list.hasTimes) list.untimed.add(index)
     if (frame.connection && kind === 'message' && !list.isResponse(index))
-      connection.clientId ??= clientIdOf(list, index, bytes, gaps)
+      connection.clientId ??= clientIdOf(list, index, maskLogin(list, index, bytes), gaps)
     sink?.(index, bytes, gaps)
     if (closed) this.#close(connection, closed)
     for (const end of frame.ends ?? []) this.#end(end)
