@@ -3,7 +3,7 @@
  * are at its right end.
  */
 import { useMemo, type ReactNode } from 'react'
-import { formatSize, REGION_NAMES, REGIONS, type Layout, type Region } from '../../codec/index.ts'
+import { formatSize, nameRegion, REGION_NAMES, REGIONS, type Layout, type Region } from '../../codec/index.ts'
 import type { DocumentState } from '../document/byte-document.ts'
 import { type ShownBytes, shownLayouts, useDocument } from '../document/shown-bytes.ts'
 import { GridStatus } from './grid/grid-status.tsx'
@@ -42,7 +42,8 @@ export function FramesLegend({ frames, ...legend }: FramesLegendProps) {
     [shares, decompressed].some((parts) => parts.some(({ region }) => region === one)),
   )
   const isChanged = [useDocument(first.document, hasChanges), useDocument(last.document, hasChanges)].includes(true)
-  return <Legend {...legend} regions={regions} shares={shares} isChanged={isChanged} />
+  const subjects = both.map(({ layout }) => layout.subject)
+  return <Legend {...legend} subjects={subjects} regions={regions} shares={shares} isChanged={isChanged} />
 }
 
 interface LegendProps {
@@ -52,11 +53,14 @@ interface LegendProps {
   readonly isChanged?: boolean
   readonly regions: readonly Region[]
   readonly shares?: readonly Share[]
+  /** What the bytes are. Without it, they are frames. */
+  readonly subjects?: readonly Layout['subject'][]
   /** Key hints, shown while no grid is in use. */
   readonly children?: ReactNode
 }
 
-export function Legend({ hasMarks = false, isChanged = false, regions, shares = [], children }: LegendProps) {
+export function Legend(props: LegendProps) {
+  const { hasMarks = false, isChanged = false, regions, shares = [], subjects, children } = props
   const sizeOf = (region: Region | null): ReactNode => {
     const share = shares.find((one) => one.region === region)
     return share && <b>{formatSize(share.size)}</b>
@@ -66,7 +70,7 @@ export function Legend({ hasMarks = false, isChanged = false, regions, shares = 
       <ul aria-label="Legend">
         {regions.map((region) => (
           <li key={region} data-region={region}>
-            {REGION_NAMES[region]} {sizeOf(region)}
+            {subjects ? nameRegion(region, subjects) : REGION_NAMES[region]} {sizeOf(region)}
           </li>
         ))}
         {sizeOf(null) && <li className="legend-undecoded">not decoded {sizeOf(null)}</li>}

@@ -1,6 +1,7 @@
 /** The shape of a row: its name, how its bytes are read, and its role among its neighbours. */
 import type { ResolvedField, ResolvedMessage, ResolvedStruct, ResolvedType, Value } from '../schema/types.ts'
 import type { Tape } from './tape.ts'
+import type { LayoutSubject } from './layout.ts'
 
 /**
  * The message whose fields are a row's children: a body, a header or a nested structure. Undefined for structs that are
@@ -21,6 +22,12 @@ export const REGION_NAMES: Readonly<Record<Region, string>> = {
   record: 'Record',
   response: 'response body',
   tags: 'tagged_fields',
+}
+
+/** Bytes that are no message, such as a metadata record or an assignment, have the colour of a request's body. */
+export function nameRegion(region: Region, subjects: readonly LayoutSubject[]): string {
+  const hasBody = subjects.some(({ kind, schema }) => kind === 'frame' || schema?.type === region)
+  return (region === 'request' || region === 'response') && !hasBody ? 'data' : REGION_NAMES[region]
 }
 
 /**

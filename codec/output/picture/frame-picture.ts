@@ -2,8 +2,8 @@
 import type { Range } from '../../bytes/range.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
-import type { Layout } from '../../layout/layout.ts'
-import { REGION_NAMES } from '../../layout/shape.ts'
+import type { Layout, LayoutSubject } from '../../layout/layout.ts'
+import { nameRegion } from '../../layout/shape.ts'
 import { plural } from '../../bytes/quantities.ts'
 import { specLabel } from '../spec-label.ts'
 import { addBrackets } from './brackets.ts'
@@ -94,7 +94,7 @@ export function framePicture(layout: Layout, options: PictureOptions = {}): Pict
   if (highlight)
     parts = parts.map((part) => ({ ...part, isHighlighted: part.start < highlight.end && part.end > highlight.start }))
   const title = visibleText(caption.trim())
-  const draw = (width?: number): Drawing => drawContent(parts, colours, title, { ...options, width })
+  const draw = (width?: number): Drawing => drawContent(parts, layout.subject, colours, title, { ...options, width })
   const wanted = options.width === undefined ? undefined : Math.max(MIN_PICTURE_WIDTH, options.width)
   const { width, height, shapes } = options.slide ? fitSlide(draw, wanted) : draw(wanted)
   const paper = { x: 0, y: 0, width, height, fill: colours.paper }
@@ -102,7 +102,13 @@ export function framePicture(layout: Layout, options: PictureOptions = {}): Pict
   return { width, height, title, shapes: visible, ...(theme === 'both' && { darkFills: darkColours() }) }
 }
 
-function drawContent(parts: readonly ShownPart[], colours: Colours, title: string, options: PictureOptions): Drawing {
+function drawContent(
+  parts: readonly ShownPart[],
+  subject: LayoutSubject,
+  colours: Colours,
+  title: string,
+  options: PictureOptions,
+): Drawing {
   const { look = 'fields', slide = false } = options
   let width = options.width ?? DEFAULT_WIDTH
   const area = {
@@ -119,7 +125,7 @@ function drawContent(parts: readonly ShownPart[], colours: Colours, title: strin
     width = Math.ceil(Math.min(width, Math.max(MIN_PICTURE_WIDTH, needed + 2 * MARGIN)))
     area.width = width - 2 * MARGIN
   }
-  if (options.legend ?? slide) bottom = drawLegend(parts, colours, { ...area, top: bottom + 10 }, shapes)
+  if (options.legend ?? slide) bottom = drawLegend(parts, subject, colours, { ...area, top: bottom + 10 }, shapes)
   if (title !== '') {
     bottom += 14
     shapes.push({ x: MARGIN, y: bottom, width: area.width, height: 1, fill: colours.rule })
@@ -134,10 +140,16 @@ function drawContent(parts: readonly ShownPart[], colours: Colours, title: strin
 const LEGEND_LINE = 2
 
 /** Returns where the legend ends. */
-function drawLegend(parts: readonly ShownPart[], colours: Colours, area: Area, shapes: PictureShape[]): number {
+function drawLegend(
+  parts: readonly ShownPart[],
+  subject: LayoutSubject,
+  colours: Colours,
+  area: Area,
+  shapes: PictureShape[],
+): number {
   let [x, y] = [area.left, area.top]
   for (const region of new Set(parts.map((part) => part.region))) {
-    const text = REGION_NAMES[region]
+    const text = nameRegion(region, [subject])
     const width = textWidth(text, CAPTION) + 8
     if (x + width > area.left + area.width) [x, y] = [area.left, y + CAPTION_LINE + 4]
     // With a highlight, the other regions have only a line, and so has their entry.
