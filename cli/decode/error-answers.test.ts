@@ -117,3 +117,14 @@ it('explains only the errors of a text that is said to have no bytes', async () 
   const { notes } = await runWith(['decode', '--form', 'text'], `${VERSIONS}UNKNOWN_MEMBER_ID`)
   expect(notes).toMatch(/^This text has 1 error message, and no bytes\./)
 })
+
+it.each(['ERROR: the flux capacitor is not aligned', 'kafka server: the flux capacitor is not aligned'])(
+  'says that an error message is not known, and does not ask for one: %s',
+  async (line) => {
+    for (const command of ['decode', 'frames']) {
+      const { notes } = await runWith([command], line)
+      expect(notes).toContain('it is not known to Wirescope. The list of errors is at reference/errors/')
+      expect(notes).not.toMatch(/Paste [^.]*error message/)
+    }
+  },
+)

@@ -4,9 +4,9 @@ import {
   plural,
   describeCaveats,
   describeReading,
-  formatInputProblem,
   formatSkipReason,
   formatUnderstood,
+  formatUnexplained,
   hexDigits,
   isAnsweredByErrors,
   isInputProblem,
@@ -21,7 +21,7 @@ export function inputNotes({ input, refused, leftOut }: FoundInput, isExplained 
   if (isInputProblem(input)) {
     const also =
       input.alternatives.length === 0 ? [] : [`It can be read as: ${input.alternatives.join(', ')} (--form).`]
-    return [formatInputProblem(input), ...also]
+    return [formatUnexplained(input), ...also]
   }
   return [
     ...refused.map(

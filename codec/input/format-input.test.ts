@@ -38,6 +38,16 @@ describe('a size that is no size', () => {
     expect(sentencesOn(`Invalid receive (size = ${size} larger than 104857600)`)).toContain(meaning)
   })
 
+  it.each([
+    ['kiln', true],
+    ['GET ', false],
+    ['SSH-', false],
+  ])('can follow a frame with a wrong size, unless it begins a protocol: %j', (characters, isMidFrame) => {
+    const sentences = sentencesOn(`Invalid receive (size = ${Buffer.from(characters).readInt32BE()})`)
+    for (const cause of ['an earlier frame', 'a program that does not use'])
+      expect(sentences.includes(cause)).toBe(isMidFrame)
+  })
+
   it.each(['hey\u007f', 'he\u0001y', '\u0016\u0004\u0001\u0002'])('may be a number after all: %j', (characters) => {
     const size = Buffer.from(characters, 'latin1').readInt32BE()
     expect(sentencesOn(`Invalid receive (size = ${size})`)).toContain('nothing here looks like bytes')

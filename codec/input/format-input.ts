@@ -30,13 +30,20 @@ function nameNoBytes({ actual, mentions, client }: InputProblem): string {
   const subject = client ? `output of ${CLIENT_LABELS[client]}` : 'text'
   if (mentions) return `this ${subject} names ${mentions.join(', ')}, but holds no bytes, so no frame can be shown`
   if (client !== undefined) return `this ${subject} holds no bytes, so no frame can be shown`
-  return `nothing here looks like bytes, beginning with ${quoted(String(actual))}. Paste hex, a dump, base64, a byte literal or an error message, or choose the input format`
+  return `nothing here looks like bytes, beginning with ${quoted(String(actual))}. Paste hex, a dump, base64 or a byte literal, or choose the input format`
 }
 
-/** For a page, which has looked for error messages too, and shows the way to the bytes itself. */
-export function describeNoBytes(problem: InputProblem): string {
-  const sentence = `${capitalise(nameNoBytes(problem))}.`
-  return visibleText(isAboutKafka(problem) ? `${sentence} It has no error message that Wirescope knows.` : sentence)
+const NO_KNOWN_ERROR = 'If this is an error message, it is not known to Wirescope.'
+
+/** For a page, which has looked for error messages too, and has links to the errors and the way to the bytes. */
+export const describeNoBytes = (problem: InputProblem): string =>
+  visibleText(`${capitalise(nameNoBytes(problem))}. ${NO_KNOWN_ERROR}`)
+
+/** The problem of a text in which no error message was found either. */
+export function formatUnexplained(problem: InputProblem): string {
+  const sentences = formatInputProblem(problem)
+  if (problem.problem !== 'no-bytes') return sentences
+  return `${sentences} ${NO_KNOWN_ERROR} The list of errors is at reference/errors/ on the site, which "wirescope serve" opens.`
 }
 
 const isAboutKafka = ({ mentions, client }: InputProblem): boolean => mentions !== undefined || client !== undefined
@@ -242,6 +249,6 @@ function whatItIs({ protocol, text, version }: SizeMeaning): string {
     case 'line-breaks':
       return 'two line breaks, CR LF CR LF. A program sends lines of text, such as telnet or a health check'
     default:
-      return `the text ${quoted(text)}. A program that does not use the Kafka protocol is using this port`
+      return `the text ${quoted(text)}. Either an earlier frame on this connection had a wrong size or was sent only in part, so that these bytes are from the middle of a frame, or a program that does not use the Kafka protocol is using this port`
   }
 }

@@ -3,7 +3,7 @@ import type { FrameList } from '../../conversation/frame-list.ts'
 import { LogClock } from '../../diagnose/find/log-timeline.ts'
 import type { TextExplanation } from '../../explain/explain-text.ts'
 import { isAnsweredByErrors } from '../../explain/load-explainer.ts'
-import { describeCaveats, describeReading, formatInputProblem, formatUnderstood } from '../../input/format-input.ts'
+import { describeCaveats, describeReading, formatUnderstood, formatUnexplained } from '../../input/format-input.ts'
 import { isInputProblem } from '../../input/parsed-input.ts'
 import { DumpedCapture } from '../capture/capture.ts'
 import { InputError, openContent } from '../read-file.ts'
@@ -70,7 +70,7 @@ export async function readTextFrames(
     const { input: found, frames, refused, count, skippedLines, damagedLines, explanation } = section
     if (explanation && section.isLast) onRemark?.(pointToDecode(explanation, list.length > 0 || count !== 0))
     if (isInputProblem(found)) {
-      if (!explanation || !isAnsweredByErrors(found)) onRemark?.(formatInputProblem(found))
+      if (!explanation || !isAnsweredByErrors(found)) onRemark?.(formatUnexplained(found))
       list.skip(
         ['no-bytes', 'tls-key-log', 'private-key'].includes(found.problem) ? 'text-line' : 'unparsed-line',
         skippedLines,

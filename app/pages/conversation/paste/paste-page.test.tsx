@@ -190,3 +190,19 @@ it.each([
   expect(texts('.causes h3')).toEqual([heading])
   expect(details.textContent.includes('depends on how the text was read')).toBe(isGuess)
 })
+
+it('says that an error message is not known, and links to the list of errors', async () => {
+  await paste('ERROR: the flux capacitor is not aligned')
+  expect((await screen.findByRole('link', { name: 'List of errors' })).getAttribute('href')).toBe('reference/errors/')
+  expect(texts('.paste-without-bytes .paste-remark')[0]).toMatch(/it is not known to Wirescope\.$/)
+})
+
+it.each([
+  ['a metadata record', '01 0c 00 11 6d657461646174612e76657273696f6e 0014 00'],
+  ['an assignment', '0001 00000001 0006 6f7264657273 00000002 00000000 00000001 ffffffff'],
+])('names no request body in the legend of %s', async (_, hex) => {
+  await paste(hex)
+  const legend = await screen.findByRole('list', { name: 'Legend' })
+  expect(legend.textContent).toMatch(/data \d+\sB/)
+  expect(legend.textContent).not.toContain('body')
+})

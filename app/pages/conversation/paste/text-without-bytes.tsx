@@ -17,6 +17,8 @@ export function TextWithoutBytes({ found: { parsed } }: { readonly found: InputR
       {isAboutKafka && <WayToBytes client={parsed.client ?? null} />}
       <p>
         <a href="manual/input-formats/">All input formats</a>
+        {' · '}
+        <a href="reference/errors/">List of errors</a>
         {!isAboutKafka && (
           <>
             {' · '}
