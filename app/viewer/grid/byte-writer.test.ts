@@ -9,7 +9,9 @@ const open = (name = 'Produce', version = 9): { document: ByteDocument; writer: 
   const bytes = exampleFrame(api, 'request', version)
   const spec = { format: 'size+header+body', side: 'request', apiKey: api.apiKey, version } as const
   const document = createByteDocument({ id: 'request', bytes, spec })
-  return { document, writer: new ByteWriter(document) }
+  const writer = new ByteWriter(document)
+  writer.watch()
+  return { document, writer }
 }
 const now = (document: ByteDocument) => document.store.getState()
 const startOf = (document: ByteDocument, path: string): number =>

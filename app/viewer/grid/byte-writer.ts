@@ -50,9 +50,14 @@ export class ByteWriter {
   /** The layout of the repaired bytes before the current write. */
   #repairedLayout: Layout | undefined
 
-  constructor(readonly document: ByteDocument) {
-    // After an undo, an edit in the tree or a version change, the recorded state no longer applies.
-    document.store.subscribe(({ bytes }, before) => {
+  constructor(readonly document: ByteDocument) {}
+
+  /**
+   * Forgets the current write when it no longer applies: after an undo, an edit in the tree or a version change.
+   * Returns a cleanup function, without which the document would keep the grid in memory.
+   */
+  watch(): () => void {
+    return this.document.store.subscribe(({ bytes }, before) => {
       const { writing, repaired } = this.store.getState()
       if (bytes === before.bytes || bytes === writing?.bytes) return
       if (writing || repaired) this.#forget()
@@ -117,7 +122,7 @@ export class ByteWriter {
     if (!sameBytes(repaired, written.bytes)) repairedBytes.set(written.bytes, repaired)
     typedBytes.set(written.bytes, { base, change })
     const path = base.at(change.start)
-    // Update this store before the document, so that the subscriber above recognises the new bytes as its own.
+    // Update this store before the document, so that `watch` recognises the new bytes as its own.
     this.store.setState({
       writing: { ...next, ...written },
       repaired: sameBytes(repaired, written.bytes) ? null : repaired,

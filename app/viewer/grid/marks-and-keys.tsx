@@ -94,6 +94,7 @@ export function MarksAndKeys({ cursor, scroller, length, offsetAt, show, onReady
   const [editor] = useState(
     () => new GridEditor(shown, cursor, shown.row === undefined ? new ByteWriter(shown.document) : undefined),
   )
+  useLayoutEffect(() => editor.writer?.watch(), [editor])
   useLayoutEffect(() => {
     const element = scroller.current
     const pageRows = (): number => Math.max(1, Math.floor((element?.clientHeight ?? 0) / rowHeight) - 1)
