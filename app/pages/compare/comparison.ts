@@ -34,7 +34,7 @@ export class ComparisonModel {
   readonly history = createHistory()
   /** Why the link could not be opened. */
   readonly problem: string | undefined
-  /** The frames of the side that is not shown. */
+  /** The frames of each side as it was last left. An undo can return to either. */
   #otherSide: readonly DocumentSource[]
 
   constructor(handover: Visit['handover'], url: Pick<URL, 'search' | 'hash'>) {
@@ -70,7 +70,7 @@ export class ComparisonModel {
     const { apiKey } = compared
     const side = compared.side === 'request' ? 'response' : 'request'
     const known = this.#otherSide.filter(({ spec }) => spec.apiKey === apiKey && spec.side === side)
-    this.#otherSide = [a, b]
+    this.#otherSide = [a, b, ...known]
     this.history.group(() => {
       for (const slot of SLOTS) {
         const version = compared[slot]
