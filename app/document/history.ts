@@ -28,6 +28,8 @@ export interface UndoHistory {
   join(document: Undoable, before: DocumentSource): void
   /** Forgets the newest step: the document is as it was before it. */
   drop(): void
+  /** Forgets all steps: what the documents show now is their start. */
+  clear(): void
   /** Ends a run of keystrokes, so that the next one is a step of its own. */
   endRun(): void
   /** Sets a checkpoint. The returned function removes the steps that `document` has made since. */
@@ -90,6 +92,12 @@ export function createHistory(steps = 200, byteLimit = 64 << 20): UndoHistory {
     },
     drop() {
       past.pop()
+      run = undefined
+      updateStore()
+    },
+    clear() {
+      past = []
+      future = []
       run = undefined
       updateStore()
     },

@@ -9,7 +9,8 @@ import { announce } from '../../ui/messages.ts'
 import { PendingOverlay } from '../../ui/overlay.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
-import { ExchangeProvider, useExchange, useExchangeState, useVersion } from './exchange.ts'
+import { findNotice } from './notice.ts'
+import { ExchangeProvider, useDerived, useExchange, useExchangeState, useVersion } from './exchange.ts'
 import { followVersion } from './follow-version.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { beginExchange, syncUrl } from './sync-url.ts'
@@ -22,7 +23,8 @@ import './api-page.css'
 /** A notice about something that the page could not do, such as opening a truncated link. */
 function Notice() {
   const { store } = useExchange()
-  const notice = useExchangeState((state) => state.notice)
+  const notice = useDerived(findNotice)
+  const dismiss = (): void => store.setState(({ conversions }) => ({ dismissed: conversions, linkNotice: undefined }))
   const hasSecrets = useExchangeState((state) => state.hasSecrets)
   return (
     <>
@@ -31,7 +33,7 @@ function Notice() {
         {notice !== null && (
           <>
             <p>{notice}</p>
-            <IconButton icon="close" label="Dismiss" onClick={() => store.setState({ notice: null })} />
+            <IconButton icon="close" label="Dismiss" onClick={dismiss} />
           </>
         )}
       </div>

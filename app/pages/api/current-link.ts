@@ -10,7 +10,8 @@ import type { EditorExchange } from './exchange.ts'
 /** What a link to the current page contains. `side` is used if nothing is selected. */
 export function currentState(exchange: EditorExchange, side?: Side, showSecrets = false): LinkState {
   const { selected } = selectionStore.getState()
-  const { filling, isImported, shownSide } = exchange.store.getState()
+  const { filling, opened, shownSide } = exchange.store.getState()
+  const isImported = opened !== undefined
   const { isBoth, isEveryField, mode } = exchange.view.store.getState()
   // The URL only says what the page would not choose by itself.
   const opensSmall = exchange.isSmall && !isImported
@@ -25,12 +26,12 @@ export function currentState(exchange: EditorExchange, side?: Side, showSecrets 
     mode,
   }
   const states = SIDES.map((side) => ({ side, ...exchange[side].store.getState() }))
-  const open = states.flatMap(({ side, opened }) =>
-    linkedRows(opened, selected?.path).map(({ path }) => ({ side, path })),
+  const open = states.flatMap(({ side, opened: rows }) =>
+    linkedRows(rows, selected?.path).map(({ path }) => ({ side, path })),
   )
   const chosen = states.flatMap(({ side, formats }) => [...formats].map(([path, format]) => ({ side, path, format })))
   const bytesOf = (side: Side): Uint8Array | undefined =>
-    exchange.isEdited(side) ? sharedBytes(exchange[side].store.getState(), showSecrets) : undefined
+    exchange.hasOwnBytes(side) ? sharedBytes(exchange[side].store.getState(), showSecrets) : undefined
   const request = bytesOf('request')
   const response = bytesOf('response')
   return {

@@ -12,6 +12,7 @@ import {
 import { HIGHLIGHT_MS } from '../../document/byte-document.ts'
 import { KEYSTROKE_PAUSE_MS } from '../../document/history.ts'
 import { createExchange, type EditorExchange } from './exchange.ts'
+import { findNotice } from './notice.ts'
 
 const OFFSET_DELETE = 47
 const PRODUCE = 0
@@ -155,7 +156,7 @@ describe('an exchange', () => {
     const exchange = open(PRODUCE, 8)
     exchange.request.replace({ bytes: Uint8Array.of(0, 0, 0, 9, 0, 0, 0, 8, 1) })
     exchange.setVersion(9)
-    expect(exchange.store.getState().notice).toMatch(/request at v8/)
+    expect(findNotice(exchange)).toMatch(/request at v8/)
     expect(exchange.isEdited('request')).toBe(false)
     exchange.history.undo()
     expect(hexEncode(now(exchange).bytes)).toBe('000000090000000801')
@@ -202,11 +203,11 @@ describe('changing the version and changing back', () => {
     await exchange.request.edit(set('body.TopicData[0].Name', 'letters'))
     exchange.setVersion(13)
     expect(valueAt(exchange, 'body.TopicData[0].TopicId')).not.toBe('vC5xQ0gMTWGnWl1KsLr4Wg')
-    expect(exchange.store.getState().notice).toContain('The v13 request cannot carry Name.')
+    expect(findNotice(exchange)).toContain('The v13 request cannot carry Name.')
     await exchange.request.edit(set('body.Acks', 1))
     exchange.setVersion(9)
     expect([valueAt(exchange, 'body.TopicData[0].Name'), valueAt(exchange, 'body.Acks')]).toEqual(['letters', 1])
-    expect(exchange.store.getState().notice).toBeNull()
+    expect(findNotice(exchange)).toBeNull()
   })
 
   test('forgets the hidden values after a reset', async () => {

@@ -31,9 +31,13 @@ export function followVersion({ api, store, ...sides }: EditorExchange): () => v
       if (isStep) store.setState({ steps: { ...steps, [side]: rowSteps(getMessage(api[side]), { from, to }) } })
       else if (steps[side]) store.setState({ steps: { ...steps, [side]: undefined } })
       const { selected, select } = selectionStore.getState()
-      if (!isStep || selected?.document !== sides[side].id || now.layout.row(selected.path) >= 0) return
-      const next = successorOf(before.layout, now.layout, selected.path, { from, to })
+      if (selected?.document !== sides[side].id) return
+      const isGone = isStep && now.layout.row(selected.path) < 0
+      const next = isGone ? successorOf(before.layout, now.layout, selected.path, { from, to }) : undefined
       if (next) select(sides[side].id, next.path, 'link', false, next.note)
+      // A note is about the frame for which it was written.
+      else if (selected.note !== undefined && now.lastEdit === null)
+        select(sides[side].id, selected.path, selected.from)
     }
     return sides[side].store.subscribe(follow)
   })

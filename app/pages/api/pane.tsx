@@ -43,13 +43,13 @@ async function sendExchange(exchange: EditorExchange): Promise<void> {
   const { response } = (await sendRequest(exchange.request)) ?? {}
   // If the version has changed meanwhile, the response no longer fits the page. It is still in the conversation.
   if (!response || exchange.version() !== version) return
-  exchange.response.replace(sourceOfResponse(bytes, response))
+  exchange.replace('response', sourceOfResponse(bytes, response))
   exchange.view.resetTree()
   // Outside Both the request is hidden next, and must keep neither the focus nor the selection.
   const tab = document.querySelector<HTMLElement>('.frame-pane:not([data-both]) [role="tab"]:nth-child(2)')
   if (document.activeElement?.closest('.pane[data-side="request"]')) tab?.focus()
   if (tab) selectionStore.getState().clear()
-  exchange.store.setState({ shownSide: 'response', notice: null })
+  exchange.store.setState({ shownSide: 'response' })
   await exchange.response.openSmall()
 }
 
@@ -64,24 +64,20 @@ function followStep(next: NextStep, exchange: EditorExchange, side: Side): void 
     pasteStore.getState().show({ ...found, candidates: [], holes: [], leftOut: [], ...next })
     openPaste()
   } else if (frame.spec.apiKey !== exchange.api.apiKey || frame.spec.side !== side) openExchange(frame)
-  else {
-    exchange.setVersion(frame.spec.version)
-    exchange[side].replace({ bytes: next.bytes })
-    // The converted bytes have just been replaced, so the notice about lost values no longer applies.
-    exchange.store.setState({ notice: null })
-  }
+  else if (frame.spec.version === exchange.version()) exchange[side].replace({ bytes: next.bytes })
+  else exchange.replace(side, { bytes: next.bytes }, frame.spec.version)
 }
 
 /** Editing the request must not blame a response that the visitor has left alone. */
 function isResponseChecked(exchange: EditorExchange): boolean {
   const has = (side: Side, bytes: Uint8Array | undefined): boolean =>
     bytes !== undefined && sameBytes(exchange[side].store.getState().bytes, bytes)
-  if (exchange.hasSampleResponse()) return false
+  if (exchange.isSample('response')) return false
   // A received or imported response belongs to the request that it came with.
   const attempt = brokerStore.getState().attempts.get(exchange.request)
   if (has('response', attempt?.result?.response?.bytes)) return has('request', attempt?.bytes)
   if (!has('response', exchange.original('response').bytes)) return true
-  return exchange.isEdited('request') && has('request', exchange.original('request').bytes)
+  return exchange.hasOwnBytes('request') && has('request', exchange.original('request').bytes)
 }
 
 function useSide(side: Side): PaneFrame {

@@ -9,14 +9,14 @@ import { currentUrl } from '../../routing/browser-history.ts'
 import { claimDocument, storedDocuments } from '../../features/recent/site-storage.ts'
 import { isShown, noteEdited, renameDocument } from '../../features/recent/open-documents.ts'
 import { apiHref, type Visit } from '../../routing/router.ts'
-import type { EditorExchange } from './exchange.ts'
+import { type EditorExchange, mapSides } from './exchange.ts'
 import type { Filling } from '../../document/examples.ts'
-import type { DocumentSource } from '../../document/source.ts'
-
-type StoredSide = Pick<DocumentSource, 'bytes' | 'formats'>
+import { MAX_DOCUMENT_BYTES } from '../../document/stored-documents.ts'
+import { isStoredSide, readBasis, type StoredBasis, type StoredSide, toSource, writeBasis } from './stored-basis.ts'
 
 /**
- * The stored form of an exchange: its version, its filling, and the edited sides. Its property names must not change.
+ * The stored form of an exchange: its version, its filling, and the sides that differ from it. Its property names must
+ * not change.
  */
 export interface StoredExchange extends Partial<Readonly<Record<Side, StoredSide>>> {
   readonly version: number
@@ -24,6 +24,8 @@ export interface StoredExchange extends Partial<Readonly<Record<Side, StoredSide
   readonly filling?: Filling
   /** The checksum of the URL's fragment when this was stored. The name is part of the stored format. */
   readonly addressed: number
+  /** Releases up to 1.2.0 neither write nor read it. */
+  readonly basis?: StoredBasis
 }
 
 /** The checksum of the bytes in a URL; 0 where it has none. */
@@ -42,10 +44,9 @@ export function parseStoredExchange(
   { versions }: Pick<ApiInfo, 'versions'>,
 ): StoredExchange | undefined {
   const stored = content as Partial<StoredExchange> | null
-  const isSide = (side?: Partial<StoredSide>): boolean =>
-    side === undefined || (side.bytes instanceof Uint8Array && side.formats instanceof Map)
   const version = Number(stored?.version)
-  const isWhole = version >= versions.lo && version <= versions.hi && SIDES.every((side) => isSide(stored?.[side]))
+  const isWhole =
+    version >= versions.lo && version <= versions.hi && SIDES.every((side) => isStoredSide(stored?.[side]))
   return isWhole ? (stored as StoredExchange) : undefined
 }
 
@@ -64,32 +65,51 @@ export async function restoreExchange(
   hash: string,
 ): Promise<number | undefined> {
   if (!visit.isReturn) return undefined
+  const linked = mapSides((side) => (exchange.hasOwnBytes(side) ? exchange[side].source() : undefined))
+  const inUrl = { version: exchange.version(), filling: exchange.store.getState().filling, ...linked }
   const found = await storedDocuments.read(visit.document)
   const stored = found && parseStoredExchange(found.content, exchange.api)
   if (!stored) return undefined
-  // The URL already has the same content, so there is nothing to restore.
-  if (isSame(exchange, stored)) return found.info.changedAt
+  const isInUrl = isSame(inUrl, stored)
   // An earlier release can have stored what is now masked in the URL.
-  if (!isUpToDate(stored, hash) && !isSame(exchange, stored, isMaskedCopy)) return undefined
-  const { filling = 'smallest' } = stored
-  if (filling !== exchange.store.getState().filling) exchange.begin(filling)
-  exchange.setVersion(stored.version)
-  exchange.history.group(() => {
-    for (const side of SIDES) if (stored[side]) exchange[side].replace(stored[side])
-  })
-  return found.info.changedAt
+  const isNewest = isInUrl || isUpToDate(stored, hash) || isSame(inUrl, stored, isMaskedCopy)
+  if (isNewest && !isInUrl) showStored(exchange, stored)
+  else if (stored.basis) addBasis(exchange, stored.basis)
+  return isNewest ? found.info.changedAt : undefined
+}
+
+function showStored(exchange: EditorExchange, stored: StoredExchange): void {
+  const { version, filling = 'smallest' } = stored
+  const shown = { version, ...mapSides((side) => toSource(stored[side], exchange.api, side, version)) }
+  const { opened, conversions } = readBasis(stored.basis, exchange.api, shown)
+  // Imported frames that were stored without their start are their own.
+  const isImported = filling === 'smallest' && exchange.store.getState().opened !== undefined
+  exchange.load({ ...shown, filling, opened: opened ?? (isImported ? shown : undefined), conversions })
+}
+
+/** The page keeps the frames of its URL, which has no room for their basis. */
+function addBasis(exchange: EditorExchange, basis: StoredBasis): void {
+  const { filling, opened: linked } = exchange.store.getState()
+  const shown = { version: exchange.version(), ...mapSides((side) => exchange[side].source()) }
+  const { opened = linked, conversions } = readBasis(basis, exchange.api, shown)
+  exchange.load({ ...shown, filling, opened: linked && opened, conversions })
 }
 
 const isMaskedCopy = (original: Uint8Array, copy: Uint8Array): boolean =>
   original.length === copy.length && copy.every((byte, i) => byte === original[i] || byte === ASTERISK)
 
-const isSame = (exchange: EditorExchange, stored: StoredExchange, matches = sameBytes): boolean =>
-  exchange.version() === stored.version &&
-  exchange.store.getState().filling === (stored.filling ?? 'smallest') &&
+type StoredFrames = Omit<StoredExchange, 'addressed'>
+
+const isSame = (inUrl: StoredFrames, stored: StoredFrames, matches = sameBytes): boolean =>
+  inUrl.version === stored.version &&
+  inUrl.filling === (stored.filling ?? 'smallest') &&
   SIDES.every((side) => {
-    const { bytes } = stored[side] ?? {}
-    return bytes ? matches(bytes, exchange[side].store.getState().bytes) : !exchange.isEdited(side)
+    const [original, copy] = [stored[side], inUrl[side]]
+    return original && copy ? matches(original.bytes, copy.bytes) : original === copy
   })
+
+/** Whether the exchange holds more than a plain link to its page shows. */
+const hasOwnContent = (exchange: EditorExchange): boolean => SIDES.some(exchange.hasOwnBytes) || exchange.hasEdits()
 
 /**
  * Stores the exchange after each change, also one that finishes after its page was left. `readAt` is the result of
@@ -106,7 +126,7 @@ export function autosaveExchange(
   const noteFragment = (): void => {
     if (isShown(document)) addressed = fragmentChecksum(currentUrl().hash)
   }
-  const note = (): void => noteEdited(apiHref(exchange.api.name), document, SIDES.some(exchange.isEdited))
+  const note = (): void => noteEdited(apiHref(exchange.api.name), document, hasOwnContent(exchange))
   const changed = createAutosave(document, {
     documents: storedDocuments,
     ...(readAt !== undefined && { readAt }),
@@ -124,41 +144,55 @@ export function autosaveExchange(
     onWritten: (isStored) => exchange.store.setState({ isStored }),
   })
   if (readAt !== undefined) exchange.store.setState({ isStored: true })
+  const onChange = (): void => {
+    noteFragment()
+    note()
+    exchange.store.setState({ isStored: undefined })
+    changed()
+  }
   for (const side of SIDES)
     exchange[side].store.subscribe((now, before) => {
-      if (now.bytes === before.bytes && now.formats === before.formats) return
-      noteFragment()
-      note()
-      exchange.store.setState({ isStored: undefined })
-      changed()
+      if (now.bytes !== before.bytes || now.formats !== before.formats) onChange()
     })
+  exchange.store.subscribe((now, before) => {
+    if (now.conversions !== before.conversions || now.opened !== before.opened) onChange()
+  })
   note()
-  const unchanged = [...openExchanges].filter(([, { history }]) => !history.store.getState().canUndo)
+  const unchanged = [...openExchanges].filter(([, one]) => !one.history.store.getState().canUndo && !hasOwnContent(one))
   for (const [id] of unchanged.slice(0, -MAX_UNEDITED_EXCHANGES)) openExchanges.delete(id)
   // Opens the storage, so that the first edit can be written even when the page is closed right after it.
   void storedDocuments.list()
-  if (isNew && SIDES.some(exchange.isEdited)) changed()
+  if (isNew && hasOwnContent(exchange)) changed()
 }
 
-/** The snapshot to store: null if nothing is edited, `secret` if it must not be stored. */
-function createSnapshot(exchange: EditorExchange, addressed: number): DocumentSnapshot | null | 'secret' {
-  const edited = SIDES.filter(exchange.isEdited)
-  const states = edited.map((side) => exchange[side].store.getState())
-  const hasSecrets = states.some(documentHasSecrets)
+/** The snapshot to store: null if there is nothing, `secret` if it must not be stored. */
+export function createSnapshot(exchange: EditorExchange, addressed: number): DocumentSnapshot | null | 'secret' {
+  const own = SIDES.filter(exchange.hasOwnBytes)
+  const states = own.map((side) => exchange[side].store.getState())
+  const size = states.reduce((sum, { bytes }) => sum + bytes.length, 0)
+  const { filling, opened } = exchange.store.getState()
+  const basis = writeBasis(exchange.store.getState(), MAX_DOCUMENT_BYTES - size)
+  const edited = SIDES.filter((side) => own.includes(side) || basis.sides.includes(side))
+  const hasSecrets = states.some(documentHasSecrets) || (edited.length === 0 && basis.hasSecrets)
   exchange.store.setState({ hasSecrets })
   if (hasSecrets) return 'secret'
   if (edited.length === 0) return null
   const version = exchange.version()
   const { name } = exchange.api
-  const sides = states.map(({ bytes, formats }, i) => [edited[i]!, { bytes, formats }] as const)
-  const { filling, isImported } = exchange.store.getState()
-  const values = filling === 'example' ? '&values=example' : isImported ? '&values=imported' : ''
-  const content: StoredExchange = { version, filling, addressed, ...Object.fromEntries(sides) }
+  const sides = states.map(({ bytes, formats }, i) => [own[i]!, { bytes, formats }] as const)
+  const values = filling === 'example' ? '&values=example' : opened ? '&values=imported' : ''
+  const content: StoredExchange = {
+    version,
+    filling,
+    addressed,
+    ...Object.fromEntries(sides),
+    ...(basis.sides.length > 0 && { basis: basis.content }),
+  }
   return {
     href: `api/${name}/?v=${version}${values}`,
     title: `${name} v${version}`,
     about: `${edited.join(' and ')} edited`,
-    size: states.reduce((sum, { bytes }) => sum + bytes.length, 0),
+    size: size + basis.size,
     content,
   }
 }

@@ -1,16 +1,17 @@
 /** Applies the URL to the editor when the page opens, and from then on writes the editor's state into the URL. */
 import { shallow } from 'zustand/shallow'
-import { isMasked, SIDES, type ApiInfo, type Side } from '../../../codec/index.ts'
+import { isMasked, SIDES, type ApiInfo } from '../../../codec/index.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
 import { onFlushWrites } from '../../ui/flush-writes.ts'
 import { FILLING_LABELS, frameOf, type Filling } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { type Formats } from '../../document/source.ts'
+import { type DocumentSource } from '../../document/source.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { requestsExample, defaultVersion } from '../../routing/route-of.ts'
 import { replacePageUrl, type Visit } from '../../routing/router.ts'
 import { currentState } from './current-link.ts'
-import { createExchange, type EditorExchange } from './exchange.ts'
+import { createExchange, type EditorExchange, mapSides } from './exchange.ts'
+import { watchSecrets } from './stored-basis.ts'
 import { autosaveExchange, openExchanges, restoreExchange } from './stored-exchange.ts'
 import {
   decodeLink,
@@ -24,6 +25,8 @@ import { readStoredView } from '../../features/pane/pane-view.ts'
 import { MAX_URL_BYTES } from '../../document/link-fragment.ts'
 
 const URL_DELAY_MS = 300
+/** The parts of the page's state that its URL depends on. */
+const URL_STATE = ['isStored', 'filling', 'opened', 'shownSide'] as const
 
 /**
  * The exchange for a visit: the one that this tab already has for its document, or a new one from the handover and URL.
@@ -35,17 +38,15 @@ export function beginExchange({ route, document, handover }: Visit): EditorExcha
   const { api } = route
   const query = new URLSearchParams(currentUrl().search)
   const shownSide = SIDES.find((side) => side === query.get('side')) ?? (query.has('at') ? 'request' : undefined)
+  const isImported = query.get('values') === 'imported' || SIDES.some((side) => handover[side])
   const exchange = createExchange(api, statedVersion(api) ?? defaultVersion(api), {
     filling: statedFilling(),
-    opened: handover,
-    isImported: query.get('values') === 'imported',
+    opened: isImported ? mapSides((side) => handover[side]) : undefined,
     // A side opens in its own tab, unless the URL or the visitor wants Both.
     view: { ...(shownSide && { isBoth: readStoredView().isBoth ?? false }), ...decodeView(query) },
   })
   if (shownSide) exchange.store.setState({ shownSide })
-  exchange.history.group(() => {
-    for (const side of SIDES) if (handover[side]) exchange[side].replace(handover[side])
-  })
+  watchSecrets(exchange)
   openExchanges.set(document, exchange)
   return exchange
 }
@@ -103,8 +104,11 @@ type Link = LinkState | BrokenLink
 async function begin(exchange: EditorExchange, visit: Visit, hash: string, link?: Link): Promise<void> {
   if (link) showBytes(exchange, link)
   const readAt = await restoreExchange(exchange, visit, hash)
-  if (link && SIDES.some((side) => isMasked(exchange[side].store.getState().layout)))
-    exchange.store.setState({ notice: 'The secrets in this link are masked: asterisks have replaced their bytes.' })
+  const hasMasks = (): boolean => SIDES.some((side) => isMasked(exchange[side].store.getState().layout))
+  if (link && hasMasks()) {
+    const text = 'The secrets in this link are masked: asterisks have replaced their bytes.'
+    exchange.store.setState({ linkNotice: { text, isTrue: hasMasks } })
+  }
   if (link && !('broken' in link))
     await Promise.all((link.open ?? []).map(({ side, path }) => exchange[side].open(path)))
   await Promise.all(SIDES.map((side) => exchange[side].openSmall()))
@@ -118,25 +122,29 @@ async function begin(exchange: EditorExchange, visit: Visit, hash: string, link?
 }
 
 function showBytes(exchange: EditorExchange, link: Link): void {
+  const { filling, opened } = exchange.store.getState()
+  const version = exchange.version()
   if ('broken' in link) {
-    exchange.store.setState({
-      notice: `${link.broken} What you see is ${FILLING_LABELS[exchange.store.getState().filling]} instead.`,
-    })
+    const text = `${link.broken} What you see is ${FILLING_LABELS[filling]} instead.`
+    const isTrue = (): boolean =>
+      exchange.version() === version &&
+      exchange.store.getState().filling === filling &&
+      !SIDES.some(exchange.hasOwnBytes)
+    exchange.store.setState({ linkNotice: { text, isTrue } })
     return
   }
-  const { filling = 'smallest', side: shownSide = 'request', at } = link
-  if (filling !== exchange.store.getState().filling) exchange.begin(filling)
-  const formatsOf = (side: Side): Formats =>
-    new Map((link.formats ?? []).filter((chosen) => chosen.side === side).map(({ path, format }) => [path, format]))
-  exchange.history.group(() => {
-    for (const side of SIDES) {
-      const formats = formatsOf(side)
-      // The link can select an optional field, which the ordinary example does not have.
-      const isExample = filling === 'example' && side === shownSide && !exchange.isEdited(side)
-      const bytes = link[side] ?? (isExample ? frameOf(filling, exchange.api, side, exchange.version(), at) : undefined)
-      exchange[side].replace({ ...(bytes && { bytes }), ...(formats.size > 0 && { formats }) })
-    }
+  const frames = mapSides((side): DocumentSource => {
+    const shown = exchange[side].source()
+    const chosen = (link.formats ?? []).filter((one) => one.side === side)
+    const formats = chosen.length > 0 ? new Map(chosen.map(({ path, format }) => [path, format])) : shown.formats
+    // The link can select an optional field, which the ordinary example does not have.
+    const isShownExample = filling === 'example' && side === (link.side ?? 'request')
+    const bytes = link[side] ?? (isShownExample ? frameOf(filling, exchange.api, side, version, link.at) : shown.bytes)
+    return { ...shown, bytes, formats }
   })
+  // A link cannot tell an opened frame from its edits, so its bytes are the start.
+  const start = opened && { version, ...mapSides((side) => (link[side] ? frames[side] : opened[side])) }
+  exchange.load({ filling, opened: start, conversions: {}, version, ...frames })
 }
 
 function showSelection(exchange: EditorExchange, link: Link): void {
@@ -194,8 +202,7 @@ function writeUrlOnChange(exchange: EditorExchange, visit: Visit): () => void {
       }),
     ),
     exchange.store.subscribe((now, before) => {
-      if (now.isStored !== before.isStored || now.filling !== before.filling || now.shownSide !== before.shownSide)
-        scheduleWrite()
+      if (URL_STATE.some((key) => now[key] !== before[key])) scheduleWrite()
     }),
     exchange.view.store.subscribe((now, before) => {
       if (!shallow(now, before)) scheduleWrite()
@@ -210,7 +217,7 @@ function writeUrlOnChange(exchange: EditorExchange, visit: Visit): () => void {
     moved ||
     exchange.store.getState().filling !== statedFilling() ||
     selectionStore.getState().selected !== null ||
-    SIDES.some(exchange.isEdited)
+    SIDES.some(exchange.hasOwnBytes)
   )
     scheduleWrite()
   return () => {

@@ -1,6 +1,6 @@
 import { screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { choose, expectHex, hex, renderApp, row, textOf, valuesMenu } from '../../testing/render-app.tsx'
+import { choose, expectHex, hex, renderApp, row, textOf, type, valuesMenu } from '../../testing/render-app.tsx'
 
 test('presets fill a side: nulls, example values, and the smallest again', async () => {
   const user = await renderApp('api/Metadata/?v=1')
@@ -24,4 +24,16 @@ test("Kafka's defaults are a preset, and undo brings back what was there", async
   await waitFor(() => expect(textOf(row('request', 'body.SessionEpoch'))).toContain('-1'))
   await user.click(screen.getByRole('button', { name: 'Undo' }))
   await expectHex('request', smallest)
+})
+
+test('a frame that was opened in the editor is where undo stops, and where Reset returns', async () => {
+  const frame = '0000001c000300090000000100046d696e650002076f72646572730001000000'
+  const user = await renderApp(`?paste#hex=${frame}`)
+  await user.click(await screen.findByRole('button', { name: 'Open in editor' }))
+  await screen.findByRole('button', { name: 'Values: imported' })
+  await user.keyboard('{Control>}z{/Control}')
+  await expectHex('request', frame)
+  await type(user, 'request', 'body.Topics[0].Name', 'abc')
+  await choose(user, await screen.findByRole('button', { name: 'Values: imported edited' }), 'Reset my edits')
+  await expectHex('request', frame)
 })

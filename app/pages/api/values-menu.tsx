@@ -1,13 +1,12 @@
 /** The menu that fills request and response with ready-made values. It is named after the current choice. */
-import type { SampleKind } from '../../../codec/index.ts'
+import { type SampleKind, SIDES } from '../../../codec/index.ts'
 import { FILLING_LABELS } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { useDocument } from '../../document/shown-bytes.ts'
 import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
 import { Menu, MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { announce } from '../../ui/messages.ts'
 import { loadApiErrors } from '../../viewer/editors/named-values.ts'
-import { useEdited, useExchange, useExchangeState, type EditorExchange } from './exchange.ts'
+import { useDerived, useExchange, useExchangeState, type EditorExchange } from './exchange.ts'
 
 const KINDS: readonly { readonly kind: SampleKind; readonly label: string; readonly hint?: string }[] = [
   { kind: 'smallest', label: 'Smallest', hint: 'zeros, one element in each array' },
@@ -16,23 +15,21 @@ const KINDS: readonly { readonly kind: SampleKind; readonly label: string; reado
   { kind: 'nulls', label: 'Nulls' },
 ]
 
-const useIsEdited = (): boolean => [useEdited('request'), useEdited('response')].includes(true)
+const useIsEdited = (): boolean => useDerived(({ hasEdits }) => hasEdits())
+
+const hasOpenedFrame = ({ store }: EditorExchange): boolean => SIDES.some((side) => store.getState().opened?.[side])
 
 /** Whether the page shows the example "Error", without edits. */
-function useIsError(): boolean {
-  const errorResponse = useExchangeState((state) => state.errorResponse)
-  const isErrorShown = useDocument(useExchange().response, ({ bytes }) => bytes === errorResponse)
-  return !useEdited('request') && isErrorShown
-}
+const isErrorShown = ({ store, response, isEdited }: EditorExchange): boolean =>
+  !isEdited('request') && response.store.getState().bytes === store.getState().errorResponse
 
-/** What the frames hold, and whether they were edited since. */
+/** What the frames started from, and whether they were edited since. */
 function useValuesLabel(): { readonly label: string; readonly note?: string } {
   const filling = useExchangeState((state) => state.filling)
-  const isImported = useExchangeState((state) => state.isImported)
-  const [isEdited, isError] = [useIsEdited(), useIsError()]
+  const [isEdited, isError, isImported] = [useIsEdited(), useDerived(isErrorShown), useDerived(hasOpenedFrame)]
   if (isError) return { label: 'Error' }
-  if (isImported && isEdited) return { label: 'Imported' }
-  return { label: filling === 'example' ? 'Example' : 'Smallest', ...(isEdited && { note: 'edited' }) }
+  const label = isImported ? 'Imported' : filling === 'example' ? 'Example' : 'Smallest'
+  return { label, ...(isEdited && { note: 'edited' }) }
 }
 
 async function showError(exchange: EditorExchange): Promise<void> {
@@ -91,7 +88,7 @@ function useValueGroups(): readonly MenuGroup[] {
   }))
   const reset = (): void => {
     exchange.reset()
-    announce(`Both sides are ${FILLING_LABELS[filling]} again`)
+    announce(`Both sides are ${hasOpenedFrame(exchange) ? 'as they were opened' : FILLING_LABELS[filling]} again`)
   }
   return [
     { title: 'Fill request and response with', items: [...both.slice(0, 2), error, ...both.slice(2)] },

@@ -1,4 +1,4 @@
-import { waitFor } from '@testing-library/react'
+import { screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { chooseVersion, find, findAll, inspector, renderApp, row, textOf, type } from '../../testing/render-app.tsx'
 
@@ -39,4 +39,13 @@ test('where the selected field is gone, what came in its place is selected, and 
   await chooseVersion(user, 11)
   await expectSelected('body.Topics[0].Partitions[0]')
   await waitFor(() => expect(textOf(find('.inspector-note', inspector()))).toBe('v11 does not have LastFetchedEpoch.'))
+})
+
+test('undo takes back the notice of a step, and its note in the inspector', async () => {
+  const user = await renderApp('api/Heartbeat/?values=example')
+  await type(user, 'request', 'body.GroupInstanceId', 'i1')
+  await chooseVersion(user, 2)
+  await waitFor(() => expect(findAll('.notice, .inspector-note')).toHaveLength(2))
+  await user.click(screen.getByRole('button', { name: 'Undo' }))
+  await waitFor(() => expect(findAll('.notice, .inspector-note')).toEqual([]))
 })

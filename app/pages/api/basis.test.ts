@@ -1,0 +1,202 @@
+/** Undo, Reset, the notice and the storage agree on what the editor started from, and on what a version step set aside. */
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { type ApiInfo, encodeFrame, getApi, type Side, SIDES, type StructValue } from '../../../codec/index.ts'
+import { type DocumentSource, NO_FORMATS } from '../../document/source.ts'
+import type { StoredDocument } from '../../document/stored-documents.ts'
+import { storedDocuments } from '../../features/recent/site-storage.ts'
+import { createExchange, type EditorExchange } from './exchange.ts'
+import { findNotice } from './notice.ts'
+import { watchSecrets } from './stored-basis.ts'
+import { createSnapshot, restoreExchange } from './stored-exchange.ts'
+
+const HEARTBEAT = getApi('Heartbeat')!
+const CONFIGS = getApi('IncrementalAlterConfigs')!
+
+function requestOf({ apiKey }: ApiInfo, version: number, body: StructValue): DocumentSource {
+  const spec = { format: 'size+header+body', side: 'request', apiKey, version } as const
+  return { bytes: encodeFrame({ ...spec, header: { clientId: 'mine' }, body }), spec, formats: NO_FORMATS }
+}
+
+const MINE = requestOf(HEARTBEAT, 4, { groupId: 'pay', groupInstanceId: 'i1' })
+
+function open(api: ApiInfo, version: number, request?: DocumentSource): EditorExchange {
+  const exchange = createExchange(api, version, request ? { opened: { request } } : { filling: 'example' })
+  watchSecrets(exchange)
+  return exchange
+}
+
+const bytesOf = (exchange: EditorExchange, side: Side = 'request') => exchange[side].store.getState().bytes
+const canUndo = ({ history }: EditorExchange) => history.store.getState().canUndo
+
+async function set({ request }: EditorExchange, path: string, value: string): Promise<void> {
+  await request.edit({ op: 'set', path, value })
+  request.settle()
+}
+
+function valueAt({ request }: EditorExchange, path: string) {
+  const { layout } = request.store.getState()
+  return layout.value(layout.row(path))
+}
+
+function breakRequest(exchange: EditorExchange): Uint8Array {
+  exchange.request.replace({ bytes: bytesOf(exchange).slice(0, 20) })
+  return bytesOf(exchange)
+}
+
+function store(exchange: EditorExchange): StoredDocument {
+  const snapshot = createSnapshot(exchange, 0)
+  if (snapshot === null || snapshot === 'secret') throw new Error(`Nothing is stored: ${snapshot}`)
+  const { content, ...info } = snapshot
+  return { info: { ...info, id: 'one', changedAt: 1 }, content: structuredClone(content) }
+}
+
+/** Opens a stored document as the list of recent documents does. */
+async function reopen({ api, version }: EditorExchange, stored: StoredDocument): Promise<EditorExchange> {
+  vi.spyOn(storedDocuments, 'read').mockResolvedValue(stored)
+  const exchange = createExchange(api, version(), stored.info.href.includes('imported') ? { opened: {} } : {})
+  await restoreExchange(
+    exchange,
+    { id: 0, document: 'one', isReturn: true, route: { page: 'api', api }, handover: {} },
+    '',
+  )
+  return exchange
+}
+
+const reload = (exchange: EditorExchange): Promise<EditorExchange> => reopen(exchange, store(exchange))
+
+afterEach(() => vi.restoreAllMocks())
+
+describe('an opened frame', () => {
+  it('is no edit and no undo step, but a link has to carry it', () => {
+    const exchange = open(HEARTBEAT, 4, MINE)
+    expect(bytesOf(exchange)).toBe(MINE.bytes)
+    expect([canUndo(exchange), exchange.hasEdits(), exchange.hasOwnBytes('request')]).toEqual([false, false, true])
+  })
+
+  it('is what Reset returns to, also from another version and from a sample', async () => {
+    const exchange = open(HEARTBEAT, 4, MINE)
+    await set(exchange, 'body.GroupId', 'ship')
+    exchange.setVersion(1)
+    exchange.fillBoth('nulls')
+    exchange.reset()
+    expect([exchange.version(), bytesOf(exchange), exchange.hasEdits()]).toEqual([4, MINE.bytes, false])
+  })
+
+  it('gives way to the example, until that is undone', async () => {
+    const exchange = open(HEARTBEAT, 4, MINE)
+    await set(exchange, 'body.GroupId', 'ship')
+    exchange.fillBoth('example')
+    expect(exchange.hasEdits()).toBe(false)
+    exchange.history.undo()
+    exchange.reset()
+    expect(bytesOf(exchange)).toEqual(MINE.bytes)
+  })
+
+  it('is still the start after a reload, one undo before all edits', async () => {
+    const exchange = open(HEARTBEAT, 4, MINE)
+    expect(canUndo(await reload(exchange))).toBe(false)
+    await set(exchange, 'body.GroupId', 'ship')
+    exchange.setVersion(3)
+    const again = await reload(exchange)
+    expect(bytesOf(again)).toEqual(bytesOf(exchange))
+    again.history.undo()
+    expect([again.version(), bytesOf(again), canUndo(again)]).toEqual([4, MINE.bytes, false])
+  })
+
+  it.each([undefined, { formatVersion: 2 }])('is its own start if it was stored with the basis %o', async (basis) => {
+    const exchange = open(HEARTBEAT, 4, MINE)
+    await set(exchange, 'body.GroupId', 'ship')
+    const { info, content } = store(exchange)
+    const again = await reopen(exchange, { info, content: { ...(content as object), basis } })
+    expect([bytesOf(again), canUndo(again), again.hasEdits()]).toEqual([bytesOf(exchange), false, false])
+  })
+})
+
+describe('what a version step sets aside', () => {
+  it('comes and goes with undo and redo, and so does its notice', async () => {
+    const exchange = open(HEARTBEAT, 4)
+    await set(exchange, 'body.GroupInstanceId', 'i1')
+    exchange.setVersion(2)
+    const notice = 'The v2 request cannot carry GroupInstanceId. Changing back restores the values.'
+    expect(findNotice(exchange)).toBe(notice)
+    exchange.history.undo()
+    expect(findNotice(exchange)).toBeNull()
+    exchange.history.redo()
+    exchange.reset()
+    expect(findNotice(exchange)).toBeNull()
+    exchange.history.undo()
+    expect(findNotice(exchange)).toBe(notice)
+    exchange.setVersion(4)
+    expect(valueAt(exchange, 'body.GroupInstanceId')).toBe('i1')
+  })
+
+  it('is not promised once an edit has given it up', async () => {
+    const exchange = open(HEARTBEAT, 4)
+    breakRequest(exchange)
+    exchange.setVersion(3)
+    expect(findNotice(exchange)).toMatch(/cannot be converted, so v3 shows the example/)
+    await set(exchange, 'body.GroupId', 'ship')
+    expect(findNotice(exchange)).toBeNull()
+  })
+
+  it('survives a reload although the page shows only the example', async () => {
+    const exchange = open(HEARTBEAT, 4)
+    const broken = breakRequest(exchange)
+    exchange.setVersion(3)
+    expect(SIDES.some(exchange.hasOwnBytes)).toBe(false)
+    const again = await reload(exchange)
+    expect(findNotice(again)).toBe(findNotice(exchange))
+    again.setVersion(4)
+    expect(bytesOf(again)).toEqual(broken)
+  })
+
+  it('survives reloads between edits at several versions', async () => {
+    let exchange = open(HEARTBEAT, 4)
+    await set(exchange, 'body.GroupInstanceId', 'i1')
+    for (const [version, path] of [
+      [2, 'body.GroupId'],
+      [1, 'body.MemberId'],
+      [0, 'header.clientId'],
+    ] as const) {
+      exchange.setVersion(version)
+      await set(exchange, path, `at-${version}`)
+      exchange = await reload(exchange)
+    }
+    exchange.setVersion(4)
+    const paths = ['body.GroupInstanceId', 'body.GroupId', 'body.MemberId', 'header.clientId']
+    expect(paths.map((path) => valueAt(exchange, path))).toEqual(['i1', 'at-2', 'at-1', 'at-0'])
+  })
+})
+
+describe('a secret that is no longer shown', () => {
+  const CONFIG = 'body.Resources[0].Configs[0]'
+  const configure = (name: string): DocumentSource =>
+    requestOf(CONFIGS, 1, { resources: [{ resourceName: '1', configs: [{ name, value: 'hunter2' }] }] })
+  const storedText = (exchange: EditorExchange): string =>
+    JSON.stringify(store(exchange).content, (_, value: unknown) =>
+      ArrayBuffer.isView(value) ? new TextDecoder().decode(value) : value,
+    )
+
+  it('is not stored as the start, or as the frame before a version step', async () => {
+    const exchange = open(CONFIGS, 1, configure('ssl.key.password'))
+    exchange.setVersion(0)
+    await exchange.request.edit({ op: 'remove', path: CONFIG })
+    expect(storedText(exchange)).toContain('mine')
+    expect(storedText(exchange)).not.toContain('hunter2')
+  })
+
+  it('is not stored if it was recognised only after the step', async () => {
+    const exchange = open(CONFIGS, 1, configure('ssl.key'))
+    exchange.setVersion(0)
+    await set(exchange, `${CONFIG}.Name`, 'ssl.key.password')
+    await exchange.request.edit({ op: 'remove', path: CONFIG })
+    expect(storedText(exchange)).not.toContain('hunter2')
+  })
+
+  it('keeps a document out of the storage that has nothing else', () => {
+    const exchange = open(CONFIGS, 1)
+    exchange.request.replace({ bytes: configure('ssl.key.password').bytes.slice(0, -3) })
+    exchange.setVersion(0)
+    expect(createSnapshot(exchange, 0)).toBe('secret')
+  })
+})

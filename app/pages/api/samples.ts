@@ -1,0 +1,65 @@
+/** The ready-made frames of one API. Each is encoded once, so that comparing with them costs a keystroke little. */
+import {
+  type ApiInfo,
+  decodeFrame,
+  encodeFrame,
+  getMessage,
+  type Layout,
+  type SampleKind,
+  sampleValue,
+  type Side,
+  type StructValue,
+  valueOf,
+} from '../../../codec/index.ts'
+import { type Filling, frameOf } from '../../document/examples.ts'
+import { type DocumentSource, NO_FORMATS } from '../../document/source.ts'
+
+const FILLINGS = ['smallest', 'example'] as const
+const OTHER_KINDS = ['defaults', 'nulls', 'populated'] as const
+
+/** The header of a frame that decodes, or undefined. */
+function headerOf(layout: Layout): StructValue | undefined {
+  try {
+    return (valueOf(layout) as unknown as { header: StructValue }).header
+  } catch {
+    return undefined
+  }
+}
+
+function getOrCreate<T>(known: Map<string, T>, key: string, create: () => T): T {
+  if (!known.has(key)) known.set(key, create())
+  return known.get(key)!
+}
+
+export class Samples {
+  readonly #fillings = new Map<string, DocumentSource>()
+  readonly #lists = new Map<string, Uint8Array[]>()
+
+  constructor(readonly api: ApiInfo) {}
+
+  filling(filling: Filling, side: Side, version: number): DocumentSource {
+    return getOrCreate(this.#fillings, `${filling} ${side} ${version}`, () => ({
+      bytes: frameOf(filling, this.api, side, version),
+      spec: { format: 'size+header+body', side, apiKey: this.api.apiKey, version },
+      formats: NO_FORMATS,
+    }))
+  }
+
+  /** A sample in place of the frame with this layout. Its header stays, except for a filling. */
+  replacing(layout: Layout, kind: SampleKind, side: Side, version: number): Uint8Array {
+    if (kind === 'smallest' || kind === 'example') return this.filling(kind, side, version).bytes
+    const body = sampleValue(getMessage(this.api[side]), version, kind)
+    return encodeFrame({ side, apiKey: this.api.apiKey, version, header: headerOf(layout), body })
+  }
+
+  /** Every frame that choosing samples can give without an edit. */
+  list(side: Side, version: number): readonly Uint8Array[] {
+    return getOrCreate(this.#lists, `${side} ${version}`, () =>
+      FILLINGS.flatMap((filling) => {
+        const { bytes } = this.filling(filling, side, version)
+        const layout = decodeFrame(bytes, { side, apiKey: this.api.apiKey, version })
+        return [bytes, ...OTHER_KINDS.map((kind) => this.replacing(layout, kind, side, version))]
+      }),
+    )
+  }
+}
