@@ -1,5 +1,6 @@
 /** The request and the response of an API in the frame pane, and what only this page does with them. */
 import { useCallback, useMemo, useState } from 'react'
+import { useStore } from 'zustand'
 import { sameBytes, SIDES, type Side } from '../../../codec/index.ts'
 import { brokerStore } from '../../document/broker-store.ts'
 import { selectionStore } from '../../document/selection.ts'
@@ -7,11 +8,17 @@ import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { NO_FORMATS, sourceOfResponse } from '../../document/source.ts'
 import { isWholeFrame, openExchange } from '../../features/share/open-exchange.ts'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
+import { ONE_SIDE, useMedia } from '../../ui/use-media.ts'
 import { pasteStore } from '../../features/paste/paste-store.ts'
 import { openPaste } from '../../features/paste/show-paste-box.ts'
 import { sendRequest } from '../../features/send/broker-client.ts'
 import { ResponseOrigin } from '../../features/send/response-origin.tsx'
-import { useVerdicts, type JudgedFrame, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
+import {
+  useVerdicts,
+  type JudgedFrame,
+  type PaneFrame,
+  type ResponseCheck,
+} from '../../viewer/diagnosis/use-verdicts.ts'
 import type { NextStep } from '../../viewer/diagnosis/verdict.ts'
 import { FramePane } from '../../features/pane/frame-pane.tsx'
 import { useExchange, useExchangeState, type EditorExchange } from './exchange.ts'
@@ -80,23 +87,42 @@ function isResponseChecked(exchange: EditorExchange): boolean {
   return exchange.hasOwnBytes('request') && has('request', exchange.original('request').bytes)
 }
 
+/** A sample that the visitor has neither touched, sent nor in view says nothing about the response that they build. */
+function chooseCheck(exchange: EditorExchange, isRequestShown: boolean): ResponseCheck {
+  if (!isResponseChecked(exchange)) return 'none'
+  const isOpened = exchange.store.getState().opened?.request !== undefined
+  const isSent = brokerStore.getState().attempts.has(exchange.request)
+  return isRequestShown || isOpened || isSent || !exchange.isSample('request') ? 'request' : 'itself'
+}
+
+function useIsRequestShown(): boolean {
+  const isBoth = useStore(useExchange().view.store, (view) => view.isBoth)
+  const fitsBoth = !useMedia(ONE_SIDE)
+  return useExchangeState((state) => state.shownSide === 'request') || (isBoth && fitsBoth)
+}
+
 function useSide(side: Side): PaneFrame {
   const exchange = useExchange()
   const stepOf = useExchangeState((state) => state.steps[side])
+  const isRequestShown = useIsRequestShown()
   // Prerendered rows have been painted, and must not move.
   const [unfoldsHeader] = useState(useIsHydrated())
+  const shown = useMemo(
+    () => ({ ...shownSide(exchange, side), stepOf, unfoldsHeader }),
+    [exchange, side, stepOf, unfoldsHeader],
+  )
   return useMemo(
     () => ({
-      shown: { ...shownSide(exchange, side), stepOf, unfoldsHeader },
+      shown,
       name: SIDE_LABELS[side],
       heading: <code className="pane-message">{exchange.api[side]}</code>,
       badge: side === 'response' && <ResponseOrigin request={exchange.request} />,
       partner: exchange[side === 'request' ? 'response' : 'request'],
-      isChecked: () => isResponseChecked(exchange),
+      getCheck: () => chooseCheck(exchange, isRequestShown),
       onStep: (next) => followStep(next, exchange, side),
       findOriginal: () => exchange.original(side),
     }),
-    [exchange, side, stepOf, unfoldsHeader],
+    [exchange, side, shown, isRequestShown],
   )
 }
 

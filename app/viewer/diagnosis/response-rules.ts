@@ -31,7 +31,8 @@ export function withMismatches(
     return field ? { path: field.path, label: field.label, number, isWrong: isResponse, wrongPath: one.path } : []
   })
   if (!isResponse) return { ...frame, shown: { ...frame.shown, ruleMarks } }
-  const verdict = mismatches.every(({ kind }) => kind === 'reference') ? INCONSISTENT : MISMATCHED
+  const isOwnFault = frame.getCheck?.() === 'itself' || mismatches.every(({ kind }) => kind === 'reference')
+  const verdict = isOwnFault ? INCONSISTENT : MISMATCHED
   return { ...frame, mismatches: told, verdict, shown: { ...frame.shown, fault: undefined, ruleMarks } }
 }
 

@@ -33,8 +33,10 @@ function watchMismatches(frame: PaneFrame | undefined, check: typeof checkRespon
       const now = [layout, request.layout, newElement]
       if (now.every((input, i) => input === inputs[i])) return result
       inputs = now
+      const against = frame?.getCheck?.() ?? 'request'
+      const asked = against === 'request' ? request.layout : undefined
+      const all = against === 'none' ? NONE : check?.(layout, asked, { races: 'remark' })
       // The rules wait until the user has left an element that was just added.
-      const all = frame?.isChecked?.() === false ? NONE : check?.(layout, request.layout, { races: 'remark' })
       const found = all?.filter(({ path }) => !newElement || !path.startsWith(newElement))
       if (JSON.stringify(found) !== JSON.stringify(result)) result = found
       return result

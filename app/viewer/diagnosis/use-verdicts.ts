@@ -65,6 +65,8 @@ function useDiagnosis(bytes: Uint8Array | null, spec: FrameSpec, expectedCorrela
   return known !== null && known.bytes === bytes && known.spec === spec ? known : NO_DIAGNOSIS
 }
 
+export type ResponseCheck = 'request' | 'itself' | 'none'
+
 /** One frame of a pane, and what its page knows about it. */
 export interface PaneFrame {
   readonly shown: ShownBytes
@@ -103,8 +105,8 @@ export interface PaneFrame {
   readonly findOriginal?: () => DocumentSource
   /** The request of a response, or the response of a request. */
   readonly partner?: ByteDocument | undefined
-  /** Whether a response, as it is now, is checked against its partner. By default it is. */
-  readonly isChecked?: () => boolean
+  /** What a response, as it is now, is checked against. By default, its request. */
+  readonly getCheck?: () => ResponseCheck
 }
 
 /** A layout as it was meant, and the mistakes with their rows in it. */

@@ -42,6 +42,15 @@ it('accepts the example of every API and version, so that an edit is blamed only
   expect(MESSAGES.flatMap((one) => check(one, 'example', 'example').map((found) => `${one} ${found}`))).toEqual([])
 })
 
+it('accepts every example without its request, and still finds what a response contradicts in itself', () => {
+  const checkAlone = (message: string, response: Body | SampleKind): string[] =>
+    checkResponse(layOut(message, 'response', response), undefined).map(({ path }) => `${message} ${path}`)
+  expect(MESSAGES.flatMap((one) => checkAlone(one, 'example'))).toEqual([])
+  for (const kind of ['smallest', 'defaults', 'nulls', 'populated'] as const)
+    for (const one of someOf(MESSAGES)) expect(() => checkAlone(one, kind)).not.toThrow()
+  expect(checkAlone('Metadata v12', { controllerId: 7 })).toEqual(['Metadata v12 body.ControllerId'])
+})
+
 it.each([
   ['DeleteTopics v6', 'responses'],
   ['Metadata v12', 'topics'],

@@ -89,7 +89,7 @@ function checkPairing({ request, response }: Pair, report: Report): void {
 function checkBodies(bodies: Pair, add: (kind: Kind, breach: Breach) => void): void {
   const { api, request } = bodies
   const matcher = new SubjectMatcher(bodies, (breach) => add('mirror', breach))
-  matcher.match({ asked: [request], listed: [bodies.response] })
+  if (exists(request)) matcher.match({ asked: [request], listed: [bodies.response] })
   const visit = (response: Field, outerKey?: Field): void => {
     // Beside an error code, the other fields are placeholders.
     if (hasError(response)) return
@@ -125,16 +125,17 @@ const RACE_READING =
 
 /**
  * The rules that a response breaks, in the order pairing, mirror, reference, offsets. If either body does not decode, or
- * the versions differ, only pairing is checked. Compressed batches need not be open.
+ * the versions differ, only pairing is checked. Compressed batches need not be open. Without a request, only the rules
+ * within the response apply.
  */
 export function checkResponse(
   response: Layout,
-  request: Layout,
+  request: Layout | undefined,
   { races = 'omit' }: CheckOptions = {},
 ): ResponseMismatch[] {
   const { side, apiKey, version } = response.subject
-  const isExchange = side === 'response' && request.subject.side === 'request' && request.subject.apiKey === apiKey
-  if (!isExchange || apiKey === undefined) return []
+  const fitsRequest = !request || (request.subject.side === 'request' && request.subject.apiKey === apiKey)
+  if (side !== 'response' || !fitsRequest || apiKey === undefined) return []
   const found: ResponseMismatch[] = []
   const counts = { harmless: 0, others: 0 }
   const add = (kind: Kind, { field, asked, label, code, ...texts }: Breach): void => {
@@ -153,10 +154,11 @@ export function checkResponse(
       ...(inRequest && { request: inRequest }),
     })
   }
-  const asked = fieldAt(request, 'body')
+  const asked = request ? fieldAt(request, 'body') : new Field(response, -1)
   const bodies = { api: apiName(apiKey), request: asked, asked, response: fieldAt(response, 'body') }
-  checkPairing(bodies, (breach) => add('pairing', breach))
-  if (version === request.subject.version && isReadable(asked) && isReadable(bodies.response)) checkBodies(bodies, add)
+  if (request) checkPairing(bodies, (breach) => add('pairing', breach))
+  const isComparable = !request || (version === request.subject.version && isReadable(asked))
+  if (isComparable && isReadable(bodies.response)) checkBodies(bodies, add)
   return found.sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))
 }
 

@@ -223,7 +223,7 @@ export const MIRROR_RULES: RulesByField = {
   Mechanisms({ request, response }, report) {
     const [asked, field] = [request.get('Mechanism'), response.get('Mechanisms')]
     // After a success nobody needs the list, and some brokers leave it empty.
-    if (field.value === 0 || field.elements.some(({ value }) => value === asked.value)) return
+    if (!exists(asked) || field.value === 0 || field.elements.some(({ value }) => value === asked.value)) return
     report({
       field,
       asked,
