@@ -24,6 +24,8 @@ export type Handover = Partial<Readonly<Record<Side | 'a' | 'b', DocumentSource>
   readonly attempt?: SendAttempt | undefined
   /** For a comparison of two versions: the responses if `a` and `b` are requests, and the reverse. */
   readonly otherSide?: readonly DocumentSource[]
+  /** For a comparison: whether its boxes are open although it has both frames. */
+  readonly showsInputs?: true
   /** For the paste page: whether the paste store has its input. Otherwise it starts empty. */
   readonly hasPaste?: true
 }

@@ -2,7 +2,7 @@
 import { createStore, useStore } from 'zustand'
 import { changeVersion, exampleFrame, getApi, specLabel, type VersionChange } from '../../../codec/index.ts'
 import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'
-import type { MenuGroup, MenuItem } from '../../ui/menu-content.tsx'
+import type { MenuItem } from '../../ui/menu-content.tsx'
 import { say, warn } from '../../ui/messages.ts'
 import { isWholeFrame, type WholeFrame } from '../share/open-exchange.ts'
 import { COMPARE_HREF, navigate } from '../../routing/router.ts'
@@ -45,21 +45,38 @@ export function compareVersions(frame: WholeFrame, partner?: DocumentSource): vo
   navigate(COMPARE_HREF, isFirst ? { a: frame, b: other, otherSide } : { a: other, b: frame, otherSide })
 }
 
-/** The submenu "Compare with". `original` is the frame before any edit. */
-export function useCompareGroups(frame: DocumentSource, original: DocumentSource): MenuGroup[] {
+/** Another frame of the page that has the same API and side. */
+export interface PeerFrame {
+  /** Such as `The frame in line 3`. */
+  readonly label: string
+  readonly source: DocumentSource
+  /** Whether it comes first on the page, and so becomes A. */
+  readonly isEarlier: boolean
+}
+
+/** The items that compare a frame. `original` is the frame before any edit. */
+export function useCompareItems(
+  frame: DocumentSource,
+  original: DocumentSource,
+  peers: readonly PeerFrame[],
+): MenuItem[] {
   const { marked } = useStore(markStore)
   const compareWith = (a: DocumentSource): void => navigate(COMPARE_HREF, { a, b: frame })
   const mark = (): void => {
     markStore.setState({ marked: frame })
     say('This frame is marked. Now choose Compare with on the other frame')
   }
+  const compareWithPeer = ({ source, isEarlier }: PeerFrame): void =>
+    navigate(COMPARE_HREF, isEarlier ? { a: source, b: frame } : { a: frame, b: source })
+  const onlyPeer = peers.length === 1 ? peers[0] : undefined
   const others: MenuItem[] = [
+    ...(onlyPeer ? [] : peers.map((peer) => ({ label: peer.label, onSelect: () => compareWithPeer(peer) }))),
     ...(marked
       ? [{ label: 'The marked frame', hint: specLabel(marked.spec), onSelect: () => compareWith(marked) }]
       : []),
     {
       label: 'Another frame…',
-      onSelect: () => navigate(COMPARE_HREF, { a: frame }),
+      onSelect: () => navigate(COMPARE_HREF, { a: frame, b: onlyPeer?.source, showsInputs: true }),
     },
     { label: 'The unedited original', onSelect: () => compareWith(original) },
   ]
@@ -75,5 +92,8 @@ export function useCompareGroups(frame: DocumentSource, original: DocumentSource
       others.push({ label: 'Another version', onSelect: () => compareVersions(frame) })
   }
   const marking = { label: 'Mark this frame', onSelect: mark }
-  return [{ items: others }, { items: [marking] }]
+  const submenu = { label: 'Compare with', groups: [{ items: others }, { items: [marking] }] }
+  return onlyPeer
+    ? [{ label: `Compare the two ${frame.spec.side ?? 'frame'}s`, onSelect: () => compareWithPeer(onlyPeer) }, submenu]
+    : [submenu]
 }

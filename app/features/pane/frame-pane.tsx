@@ -5,6 +5,7 @@ import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { ShownBytesProvider } from '../../document/shown-bytes.ts'
 import { usePageCommands } from '../../routing/page-commands.ts'
+import type { PeerFrame } from '../compare/compare-menu.tsx'
 import { BrokerBar } from '../send/broker-bar.tsx'
 import { SendButton } from '../send/send-button.tsx'
 import type { MenuItem } from '../../ui/menu-content.tsx'
@@ -50,6 +51,8 @@ export interface FramePaneProps {
   readonly tools?: ReactNode
   /** Returns the page's own items for the "…" menu. It is called as a hook while that menu exists. */
   readonly usePageItems?: (isPhone: boolean) => readonly MenuItem[]
+  /** Lists the page's other frames that the current one can be compared with. */
+  readonly listPeers?: () => readonly PeerFrame[]
   /** Renders the message schema of a frame, in place of its grid. */
   readonly renderSchema?: (index: number) => ReactNode
 }

@@ -7,7 +7,7 @@ import { getApi } from '../../../codec/index.ts'
 import { useBroker } from '../../document/broker-store.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
-import { useCompareGroups } from '../compare/compare-menu.tsx'
+import { useCompareItems } from '../compare/compare-menu.tsx'
 import { sendOrExplain } from '../send/send-button.tsx'
 import { IconButton } from '../../ui/button.tsx'
 import { lazyPart } from '../../ui/lazy-part.tsx'
@@ -115,7 +115,7 @@ function MoreMenu(labels: MenuLabels) {
   const hasBroker = useBroker(({ isEnabled }) => isEnabled)
   const isPhone = useMedia(NARROW)
   const pageItems = usePageItems(isPhone)
-  const compare = useCompareGroups(state, frame.findOriginal?.() ?? document.original)
+  const compare = useCompareItems(state, frame.findOriginal?.() ?? document.original, tools.listPeers?.() ?? [])
   const copyFrame = useCopyGroups('frame')
   const copySelection = useCopyGroups('selection')
   // The grid's state is read when the menu opens, because the style sheet and the selection can change it too.
@@ -156,7 +156,7 @@ function MoreMenu(labels: MenuLabels) {
     groupOf(
       { label: 'Find in the bytes', keys: 'Ctrl F', movesFocus: true, onSelect: inGrid((one) => one.find()) },
       { label: 'Go to offset', keys: 'G', movesFocus: true, onSelect: inGrid((one) => one.goTo()) },
-      { label: 'Compare with', groups: compare },
+      ...compare,
       hasBatches && { label: 'Record table', movesFocus: true, onSelect: tools.onRecords },
       storyHref !== undefined && { label: 'See it in a story', href: storyHref },
     ),

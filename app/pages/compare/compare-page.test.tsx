@@ -44,3 +44,18 @@ test('"Another frame" shows the bytes of A in its box, and puts the focus into B
   expect(a.value.replaceAll(' ', '')).toBe(request)
   await waitFor(() => expect(document.activeElement).toBe(screen.getByRole('textbox', { name: 'Input B' })))
 })
+
+const metadata = (topic: string): string => `0000001c000300090000000100046d696e65000207${topic}0001000000`
+const [ORDERS, OTHERS, ORDER1] = [metadata('6f7264657273'), metadata('6f7468657273'), metadata('6f7264657231')]
+
+test.each([
+  [[ORDERS, OTHERS], ['Compare the two requests'], OTHERS],
+  [[ORDERS, OTHERS], ['Compare with', 'Another frame…'], OTHERS],
+  [[ORDERS, OTHERS, ORDER1], ['Compare with', 'The frame in line 3'], ORDER1],
+])('a pasted frame is compared with another one of its API (%#)', async (frames, items, expected) => {
+  await PAGES.compare.preload?.()
+  const user = await renderApp(`?paste#hex=${frames.join('%0A')}`)
+  await choose(user, await screen.findByRole('button', { name: 'More actions' }), ...items)
+  await waitFor(() => expect(summary()).toContain('1 changed'))
+  expect(bytesOfB().replace(/\s/g, '')).toBe(expected)
+})

@@ -40,7 +40,7 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
   const clientsA = useStore(conversations.a.store, ({ overview }) => overview?.profiles)
   const clientsB = useStore(conversations.b.store, ({ overview }) => overview?.profiles)
   const clients = clientsA ?? clientsB
-  const [showsInputs, showInputs] = useState(!a || !b)
+  const [showsInputs, showInputs] = useState(!a || !b || visit.handover.showsInputs === true)
   const shown = useMemo(
     () => [a, b].flatMap((document) => (document ? { document, title: document.id.toUpperCase() } : [])),
     [a, b],

@@ -32,7 +32,7 @@ import { OmittedRecords, OtherCandidates } from './other-candidates.tsx'
 import { ShareFrames } from '../../features/share/share-frames.tsx'
 import { useView } from '../../ui/view-store.ts'
 
-interface FramesPaneProps extends Pick<FramePaneProps, 'current' | 'onCurrent' | 'split' | 'hasTabs'> {
+interface FramesPaneProps extends Pick<FramePaneProps, 'current' | 'onCurrent' | 'split' | 'hasTabs' | 'listPeers'> {
   /** One or two, the request first. */
   readonly frames: readonly FoundFrame[]
   readonly shown: readonly ShownBytes[]

@@ -4,15 +4,18 @@ import { createPortal } from 'react-dom'
 import { describePrinted, specLabel } from '../../../../codec/index.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import { type ShownBytes, useDocument } from '../../../document/shown-bytes.ts'
+import type { PeerFrame } from '../../../features/compare/compare-menu.tsx'
 import { pasteStore } from '../../../features/paste/paste-store.ts'
 import type { FoundFrame, InputResult, PasteItem } from '../../../workers/paste-types.ts'
-import { documentOf } from '../frame-documents.ts'
+import { documentOf, withEdits } from '../frame-documents.ts'
 import { FramesPane } from '../frames-pane.tsx'
 import { isPair } from './describe-paste.ts'
 import { showFaults } from './live-paste.ts'
 import { goToConversation } from './pasted-conversation.tsx'
 import { PastedRecords } from './pasted-records.tsx'
+import { showText } from './shown-text.ts'
 
+const MAX_PEERS = 8
 const SPLIT = { name: 'paste-panes', label: 'Width of the request' }
 const PAIR_ITEMS = [{ label: 'Open as a conversation', onSelect: goToConversation }]
 
@@ -69,10 +72,27 @@ function Sides(props: SelectedFrameProps & Readonly<Record<'left' | 'right', num
       isStale={isStale}
       prefersBoth={isPair(found)}
       menuItems={isPair(found) ? PAIR_ITEMS : []}
+      listPeers={() => listPeers(found, selected)}
       onJudged={showFaults}
       wrapInspector={(inspector) => inspectorContainer && createPortal(inspector, inspectorContainer)}
     />
   )
+}
+
+/** The other frames of the selected one's API and side, with their edits. */
+function listPeers({ frames, items }: InputResult, selected: number): PeerFrame[] {
+  const { apiKey, side } = withEdits(frames[selected]!).spec
+  const peers = items.flatMap(({ kind, index, ranges: [range] }, position) => {
+    if (kind !== 'frame' || index === selected || apiKey === undefined) return []
+    const { spec } = withEdits(frames[index]!)
+    return spec.apiKey === apiKey && spec.side === side ? { index, range, position } : []
+  })
+  const text = showText(pasteStore.getState())
+  return peers.slice(0, MAX_PEERS).map(({ index, range, position }) => ({
+    label: range ? `The frame in line ${text.linesOf(range)[0]}` : `Frame ${position + 1}`,
+    source: documentOf(frames[index]!).source(),
+    isEarlier: index < selected,
+  }))
 }
 
 function useShown(frame: FoundFrame): ShownBytes {
