@@ -3,6 +3,7 @@ import type { Fix, Explanation, Severity } from '../../codec/index.ts'
 import {
   plural,
   describePrinted,
+  describeRecognition,
   explanationTitle,
   findSecrets,
   formatExplanation,
@@ -73,6 +74,7 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
     ]),
     ...others.slice(0, MAX_ALTERNATIVES).map(({ what, why }) => [`${paint('bold', what)}: ${why}`]),
   ]
+  const recognition = describeRecognition(found)
   const lines = [...problems, ...inside].map(({ severity }, i) => line(severity, sentences[i]!))
   const independent = lines.filter((_, i) => !consequences.includes(i))
   const folded = foldConsequences(
@@ -80,6 +82,7 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
     paint,
   )
   return [
+    ...(recognition === undefined ? [] : [recognition]),
     ...(mistake === '' ? [] : [isPossible ? mistake : `${paint('bold', label)}: ${mistake}`]),
     ...(mistake === '' ? [...independent, ...folded] : [...folded, ...independent]),
     ...(isMistake && found.isTextGuessed ? [DEPENDS_ON_READING] : []),

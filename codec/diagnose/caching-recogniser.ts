@@ -34,7 +34,8 @@ export class CachingRecogniser {
     const isKey = this.hasValues && part.value && isPlainText(bytes)
     const value = isKey ? { ...part.value, score: PROVEN_VALUE } : part.value
     const framed = sized && (!alone || part.newline !== undefined)
-    const found = recognise(bytes, chosen, meter, { framed, seen: this.#seen, value })
+    const isSent = framed || part.connection !== undefined || typeof part.direction === 'number'
+    const found = recognise(bytes, chosen, meter, { framed, isSent, seen: this.#seen, value })
     this.meter.use(meter)
     if (key !== undefined) this.#known.set(key, found)
     if (found.candidates[0]?.clean === true)

@@ -23,8 +23,10 @@ import type { Layout } from '../layout/layout.ts'
 import { isBroken } from '../layout/problem.ts'
 import { int16Bytes, int32Bytes } from './change-bytes.ts'
 import { decodesCleanly, severeProblems } from './severe-problems.ts'
+import { MAX_SPARE_BYTES } from './hypotheses/size.ts'
 import { mayFit } from './may-fit.ts'
 import type { Meter } from './meter.ts'
+import { scoreWithoutEnd, scoreWithSpareBytes } from './near-end.ts'
 import { TRUNCATION_CODES, evidence, hasAbsurdValues, plausibility } from './plausibility.ts'
 import type { Chosen, SizeMatch } from './possible-specs.ts'
 import {
@@ -57,9 +59,11 @@ import {
   HEADER_TAGS_PENALTY,
   MIN_HEADER_SCORE,
   MIN_SCORE_WITH_VALID_SIZE,
+  MIN_START_SCORE,
   MIN_SURE_RESPONSE,
   MISREAD_LENGTH_PENALTY,
   MISTAKE_PENALTY,
+  NEAR_END_BONUS,
   PARTIAL_BATCH_BONUS,
   SIZE_PRIORS,
   STRONG_EVIDENCE,
@@ -133,7 +137,29 @@ export function candidatesFor(
   const context = { bytes, meter, sizeMatch: matchSize(bytes) }
   if (chosen.format !== undefined && !isFrame({ format: chosen.format }))
     return [candidate(context, { ...chosen, format: chosen.format })]
-  const known = chosen.apiKey !== undefined && chosen.version !== undefined
+  const search = (keepsBroken: boolean): Candidate[] => {
+    const candidates = listCandidates(context, chosen, seen, keepsBroken)
+    return repairs ? withRepaired(context, candidates, chosen, keepsBroken).sort(byRank) : candidates
+  }
+  const fitting = search(chosen.apiKey !== undefined && chosen.version !== undefined)
+  const needsBrokenVersions = chosen.apiKey !== undefined && chosen.version === undefined && !isGoodEnough(fitting[0])
+  const ranked = needsBrokenVersions ? mergeCandidates(fitting, search(true)) : fitting
+  // Next to a request with a client id, a lower-ranked response is a coincidence.
+  return ranked[0]?.named ? ranked.filter((one) => one.named) : ranked.slice(0, MAX_CANDIDATES)
+}
+
+const isGoodEnough = (best: Candidate | undefined): boolean =>
+  best !== undefined && (best.named === true || (best.clean && !best.isAbsurd))
+
+/** Both lists, with the better score for each spec. */
+const mergeCandidates = (some: readonly Candidate[], others: readonly Candidate[]): Candidate[] =>
+  [...some, ...others]
+    .sort(byRank)
+    .filter(({ spec }, i, all) => all.findIndex((other) => sameSpec(other.spec, spec)) === i)
+
+/** Sorted. `known`: whether the API is known, so that broken readings of it count too. */
+function listCandidates(context: Context, chosen: Chosen, seen: readonly FrameSpec[], known: boolean): Candidate[] {
+  const { bytes } = context
   const candidates = [
     ...[...requestSpecs(bytes)].filter((spec) => allowed(spec, chosen)).flatMap((spec) => fromHeader(context, spec)),
     ...[...recordSpecs(bytes)]
@@ -146,14 +172,11 @@ export function candidatesFor(
   const named = context.sizeMatch !== 'whole' && candidates.some((one) => one.named)
   if (known || (context.sizeMatch !== 'none' && !named)) {
     candidates.push(...findFitting(context, new Set([...before, ...specsOfEveryApi(chosen, SIZED_FORMATS)]), known))
-    if (!known && chosen.side !== 'request') candidates.push(...withHeaderTags(context))
+    if (!known) candidates.push(...withHeaderTags(context, chosen))
   }
   if (known || !candidates.some(({ clean, spec, score }) => hasSize(spec) && (clean || score > FRAMED_SCORE)))
     candidates.push(...findFitting(context, specsOfEveryApi(chosen, BARE_FORMATS), known))
-  candidates.sort(byRank)
-  const ranked = repairs ? withRepaired(context, candidates, chosen).sort(byRank) : candidates
-  // Next to a request with a client id, a lower-ranked response is a coincidence.
-  return ranked[0]?.named ? ranked.filter((one) => one.named) : ranked.slice(0, MAX_CANDIDATES)
+  return candidates.sort(byRank)
 }
 
 /** For longer responses, repairs are not tried with every API. */
@@ -161,11 +184,10 @@ const MAX_GUESSED_BYTES = 4096
 const MAX_REPAIRED = 6
 
 /** Lets broken candidates compete by what they are after their best fix. The candidates are sorted. */
-function withRepaired(context: Context, candidates: Candidate[], chosen: Chosen): Candidate[] {
+function withRepaired(context: Context, candidates: Candidate[], chosen: Chosen, isKnown: boolean): Candidate[] {
   const { bytes, meter, sizeMatch } = context
   const [best] = candidates
   if (best?.named || (best?.clean && hasSize(best.spec) && best.score >= CONVINCING_SCORE)) return candidates
-  const isKnown = chosen.apiKey !== undefined && chosen.version !== undefined
   // With the API known and the size right, only an exact fit of another part of a frame could compete.
   const sized = candidates.filter(({ spec }) => hasSize(spec))
   const isFramed = isKnown && (sizeMatch === 'whole' || hasSwappedSize(bytes)) && !candidates.some(({ clean }) => clean)
@@ -238,22 +260,25 @@ function findFitting(context: Context, specs: Iterable<FrameSpec>, keepAll: bool
       ? [{ start: 0, end: 4, bytes: int32Bytes(bytes.length - 4) }]
       : []
   const mayBeTruncated = !hasSwappedSize(bytes)
+  const mayLackSize = sizeMatch === 'none' || sizeMatch === 'truncated'
   const resized = spliced(bytes, size)
   for (const spec of shortlist) {
     if (!meter.mayTry) break
     const isSized = hasSize(spec) && sizeMatch !== 'whole'
     const shown = isSized ? resized : bytes
-    if (!keepAll && !mayFit(shown, spec, isSized && mayBeTruncated ? int32At(bytes, 0) : undefined)) {
+    const maxSpare = !hasSize(spec) && (mayLackSize || keepAll) ? MAX_SPARE_BYTES : 0
+    if (!keepAll && !mayFit(shown, spec, isSized && mayBeTruncated ? int32At(bytes, 0) : undefined, maxSpare)) {
       meter.spend(0)
       continue
     }
     const layout = meter.count(decodePlain(shown, spec))
     const fits = decodesCleanly(layout)
-    const truncated =
-      !fits &&
-      (isSized
-        ? mayBeTruncated && isOnlyTruncated(layout, int32At(bytes, 0))
-        : keepAll && !hasSize(spec) && isOnlyTruncated(layout, MAX_UNSIZED_LENGTH))
+    const unevenScore = fits || maxSpare === 0 ? -Infinity : scoreUnevenEnd(context, spec, layout, keepAll)
+    if (unevenScore > -Infinity) {
+      if (keepAll || unevenScore >= MIN_START_SCORE) found.push({ spec, clean: false, score: unevenScore })
+      continue
+    }
+    const truncated = !fits && isSized && mayBeTruncated && isOnlyTruncated(layout, int32At(bytes, 0))
     if (!fits && !truncated && !keepAll) continue
     const judgement = scoreLayout(context, spec, layout, truncated)
     // For a known API, a body that reads to its last byte outweighs a wrong size, and a truncated one fits too easily.
@@ -264,15 +289,27 @@ function findFitting(context: Context, specs: Iterable<FrameSpec>, keepAll: bool
   return found
 }
 
+/** For a message without a size. Truncation is tried only for a known API, because nearly any bytes begin some message. */
+function scoreUnevenEnd(context: Context, spec: FrameSpec, layout: Layout, isKnown: boolean): number {
+  const mayBeTruncated = isKnown && isOnlyTruncated(layout, MAX_UNSIZED_LENGTH)
+  const score = mayBeTruncated ? scoreWithoutEnd(context.bytes, spec, context.meter) : scoreWithSpareBytes(layout)
+  // A size that is nearly right explains an uneven end better.
+  return score + priorOf(context, spec) - (context.sizeMatch === 'near' ? NEAR_END_BONUS : 0)
+}
+
 /** ApiVersions responses with the tag buffer of header v1, which they never have: the most common mistake of new brokers. */
-function withHeaderTags(context: Context): Candidate[] {
+function withHeaderTags(context: Context, chosen: Chosen): Candidate[] {
   const { bytes } = context
   if (bytes[8] !== 0) return []
   const { lo, hi } = getApi(API.ApiVersions)!.versions
   const specs = Array.from({ length: hi - lo + 1 }, (_, i): FrameSpec => {
     return { format: 'size+header+body', side: 'response', apiKey: API.ApiVersions, version: hi - i, headerVersion: 1 }
   })
-  return findFitting(context, specs, false).map(({ spec: { headerVersion: _, ...spec }, score }) => {
+  return findFitting(
+    context,
+    specs.filter((spec) => allowed(spec, chosen)),
+    false,
+  ).map(({ spec: { headerVersion: _, ...spec }, score }) => {
     return { spec, clean: false, score: score + CLEAN_BONUS - HEADER_TAGS_PENALTY }
   })
 }

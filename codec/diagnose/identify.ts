@@ -5,26 +5,28 @@
  */
 import { int32At } from '../bytes/numbers.ts'
 import { PendingByConnection } from '../frame/pairing.ts'
-import { type Candidate, candidatesFor, mayBeOtherResponse, rankOf } from './candidates.ts'
+import type { Candidate } from './candidates.ts'
 import type { Chosen } from './possible-specs.ts'
-import { allowed, requestAt } from './possible-specs.ts'
+import { requestAt } from './possible-specs.ts'
 import type { Foreign } from './diagnosis.ts'
 import { decodesCleanly } from './severe-problems.ts'
 import type { Meter } from './meter.ts'
 import { plausibility } from './plausibility.ts'
 import { SASL_FRAME } from '../nested/sasl/frame.ts'
-import type { FrameSpec } from '../frame/frame-spec.ts'
+import type { Format, FrameSpec } from '../frame/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
 import { decodePlain } from '../frame/decode.ts'
-import { hasHeader, hasSize, headerStart, sameSpec, UNRECOGNISED_FORMAT } from '../frame/frame-spec.ts'
+import { hasHeader, hasSize, headerStart } from '../frame/frame-spec.ts'
 import type { Recognised } from './recognise.ts'
 import { CachingRecogniser } from './caching-recogniser.ts'
 import { startsValidRecords } from '../records/valid-records.ts'
 import { isHandshakeResponse, SASL_HANDSHAKE_V0 } from './split-frames.ts'
 import { type Chunk, type ChunkPart, splitChunks } from './split-chunks.ts'
 import { isRequestWithoutSize } from './split-lines.ts'
-import { isValueSpec } from './value-reading.ts'
-import { FOLLOWS_BONUS, LABELLED_RESPONSE_BONUS, PROVEN_VALUE, WEAK_SCORE } from './weights.ts'
+import { asResponseTo } from './following-response.ts'
+import { preferHinted } from './hinted-readings.ts'
+import { findLayout, findUnsizedLayout } from './response-layout.ts'
+import { PROVEN_VALUE, WEAK_SCORE } from './weights.ts'
 
 /** One frame, or another piece of a chunk. */
 export interface IdentifiedFrame extends FrameSpec {
@@ -43,6 +45,11 @@ export interface IdentifiedFrame extends FrameSpec {
   readonly expectedCorrelationId?: number
   /** Whether the bytes or their request show it; otherwise it is the best of `candidates`. */
   readonly sure: boolean
+  /**
+   * Whether a name in the text decided among the candidates.
+   * @internal
+   */
+  readonly isHinted?: true
   /** All candidates, best first, to choose from. */
   readonly candidates: readonly Candidate[]
   readonly foreign?: Foreign
@@ -100,6 +107,7 @@ interface Reading extends Recognised {
   /** The rows, if it is a clean request or has the correlation id of a request. */
   readonly layout?: Layout
   readonly isToken?: boolean
+  readonly isHinted?: true
   /** The request that it is the response to only because it follows it. */
   readonly follows?: PreviousRequest
 }
@@ -140,8 +148,11 @@ class Identifier {
     const side = this.chosen.side ?? sideOf(part, this.#clients)
     const meter = this.#recogniser.meter.part()
     this.#dropEarlierAttempts(position)
+    const unsized = side === 'request' ? undefined : this.#findUnsized(position, meter)
     const reading =
-      this.#readByHeader(part, side, meter) ?? this.#readAsToken(part) ?? this.#readByContent(position, side, meter)
+      this.#readByHeader(part, side, meter, unsized !== undefined) ??
+      this.#readAsToken(part) ??
+      this.#readByContent(position, side, meter, unsized)
     this.#trackLogin(part, reading)
     const correlationId = reading.foreign ? undefined : correlationOf(part, reading.spec)
     const partner = this.#pair(part, reading, correlationId)
@@ -175,11 +186,43 @@ class Identifier {
     return connection === undefined && lastRequest?.id === id ? lastRequest : undefined
   }
 
+  /** The request to which a part would be the response without a size, if that layout fits it best. */
+  #findUnsized(position: number, meter: Meter): Expectation | undefined {
+    const part = this.parts[position]!
+    const { bytes, connection } = part
+    const { format: chosenFormat } = this.chosen
+    if (chosenFormat === 'size+header+body' || isRequestWithoutSize(bytes)) return undefined
+    const id = int32At(bytes, 0)
+    const pending = bytes.length >= 4 ? this.state.connections.of(connection).peek(id) : undefined
+    if (pending && findUnsizedLayout(bytes, { ...pending.spec, id }) === 'header+body')
+      return { request: { ...pending, id, connection }, format: 'header+body' }
+    const request = this.#findPreceding(part)
+    if (!request || connection !== undefined) return undefined
+    const asked = { ...request.spec, id: request.id }
+    const format =
+      chosenFormat ??
+      (this.#isAnsweredLater(request, position) ? findUnsizedLayout(bytes, asked) : findLayout(bytes, asked, meter))
+    return format && format !== 'size+header+body' ? { request, format } : undefined
+  }
+
+  /** The request directly before a part, also if that was logged as text. */
+  #findPreceding({ connection }: ChunkPart): PreviousRequest | undefined {
+    const { lastRequest, count } = this.state
+    if (this.#previous?.index === count - 1)
+      return this.#previous.connection === connection ? this.#previous : undefined
+    const id = lastRequest?.index === count - 1 && connection === undefined ? lastRequest.id : undefined
+    return id === undefined ? undefined : { ...lastRequest!, id, connection }
+  }
+
+  #isAnsweredLater({ id }: PreviousRequest, position: number): boolean {
+    return (this.#lastWithId.get(id) ?? 0) > position
+  }
+
   /** As a request, or as the response to the request with its correlation id. */
-  #readByHeader(part: ChunkPart, side: Chosen['side'], meter: Meter): Reading | undefined {
+  #readByHeader(part: ChunkPart, side: Chosen['side'], meter: Meter, lacksSize: boolean): Reading | undefined {
     const request = side === 'response' ? undefined : (this.#requests.get(part) ?? readAsRequest(part, this.chosen))
     this.#requests.delete(part)
-    const paired = side === 'request' ? undefined : readAsResponse(part, this.#findRequest(part))
+    const paired = side === 'request' || lacksSize ? undefined : readAsResponse(part, this.#findRequest(part))
     for (const one of [request, paired]) if (one) meter.count(one.layout)
     // A request without its size has its correlation id where a response does.
     const read = choose(request, paired?.clean === false && isRequestWithoutSize(part.bytes) ? undefined : paired)
@@ -198,18 +241,29 @@ class Identifier {
     return token && { ...token, isToken: true }
   }
 
-  /** As the best of all candidates, or as a faulty response to the request before it. */
-  #readByContent(position: number, side: Chosen['side'], meter: Meter): Reading {
-    const { chosen } = this
+  /** As the response to a request before it, as the API that the text names, or as the best of all candidates. */
+  #readByContent(position: number, side: Chosen['side'], meter: Meter, unsized: Expectation | undefined): Reading {
     const part = this.parts[position]!
-    const alone = this.#recogniser.recognise(part, side === undefined ? chosen : { ...chosen, side }, meter)
-    const follows = this.#previous
-    if (!follows || follows.connection !== part.connection || side === 'request') return alone
-    if (isRequestWithoutSize(part.bytes)) return alone
-    // Only if no later frame has the request's correlation id can this one be its response.
-    if ((this.#lastWithId.get(follows.id) ?? 0) > position) return alone
-    const response = asResponseTo(follows, part.bytes, { ...chosen, side }, alone, meter)
-    return response ? { ...response, follows } : alone
+    const chosen = side === undefined ? this.chosen : { ...this.chosen, side }
+    const alone = this.#recogniser.recognise(part, chosen, meter)
+    const expected = unsized ?? (side === 'request' ? undefined : this.#expectFaulty(position))
+    if (expected) {
+      const { request: follows, format } = expected
+      const response = asResponseTo({ ...follows.spec, id: follows.id, format }, part.bytes, chosen, alone, meter)
+      if (response) return { ...response, follows }
+    }
+    const hinted = part.hinted && preferHinted(alone, part.hinted)
+    return hinted ? { ...hinted, isHinted: true } : alone
+  }
+
+  /** Only if no later frame has the correlation id of the request before it can a part be its response. */
+  #expectFaulty(position: number): Expectation | undefined {
+    const { bytes, connection } = this.parts[position]!
+    const request = this.#previous
+    if (!request || request.connection !== connection) return undefined
+    if (isRequestWithoutSize(bytes) || this.#isAnsweredLater(request, position)) return undefined
+    const lacksSize = bytes.length >= 4 && int32At(bytes, 0) === request.id && request.id !== bytes.length - 4
+    return { request, format: lacksSize && connection !== undefined ? 'header+body' : 'size+header+body' }
   }
 
   #trackLogin(part: ChunkPart, { spec, isToken }: Reading): void {
@@ -224,7 +278,7 @@ class Identifier {
     const pending = this.state.connections.of(connection)
     this.#previous = spec.side === 'request' && sure && id !== undefined ? { index, spec, id, connection } : undefined
     if (spec.side === 'request') this.state.lastRequest = this.#previous
-    if (follows) return pending.take(follows.id)?.index
+    if (follows) return pending.take(follows.id)?.index ?? follows.index
     if (id === undefined) return undefined
     if (spec.side === 'request') pending.add(id, { index, spec })
     else if (hasSize(spec) || pending.peek(id)?.spec.apiKey === spec.apiKey) return pending.take(id)?.index
@@ -237,7 +291,7 @@ const isBare = ({ connection, direction }: ChunkPart): boolean => connection ===
 
 function toFrame(part: ChunkPart, reading: Reading, correlationId?: number, partner?: number): IdentifiedFrame {
   const { chunk, start, end, newline } = part
-  const { spec, sure, candidates, foreign, follows } = reading
+  const { spec, sure, candidates, foreign, follows, isHinted } = reading
   return {
     chunk,
     start,
@@ -246,9 +300,10 @@ function toFrame(part: ChunkPart, reading: Reading, correlationId?: number, part
     ...(!foreign && namedIn(part, spec)),
     correlationId,
     ...(partner !== undefined && { partner }),
-    ...(follows && follows.id !== correlationId && { expectedCorrelationId: follows.id }),
+    ...(follows && hasHeader(spec) && follows.id !== correlationId && { expectedCorrelationId: follows.id }),
     sure,
     candidates,
+    ...(isHinted && { isHinted }),
     ...(foreign && { foreign }),
     ...(newline !== undefined && { newline }),
   }
@@ -264,43 +319,10 @@ interface PreviousRequest extends PendingRequest {
   readonly connection: number | undefined
 }
 
-/** The bytes as the faulty response to the request before them, unless they are more plausible as what they are `alone`. */
-function asResponseTo(
-  preceding: PreviousRequest,
-  bytes: Uint8Array,
-  chosen: Chosen,
-  alone: Recognised,
-  meter: Meter,
-): Recognised | undefined {
-  const rival = alone.spec.format === UNRECOGNISED_FORMAT ? undefined : alone.candidates[0]
-  const lacksSize = bytes.length >= 4 && int32At(bytes, 0) === preceding.id && preceding.id !== bytes.length - 4
-  const { apiKey, version } = preceding.spec
-  const spec: FrameSpec = { format: lacksSize ? 'header+body' : 'size+header+body', side: 'response', apiKey, version }
-  if (!allowed(spec, chosen) || (alone.sure && !rival) || rival?.named) return undefined
-  const [own] = candidatesFor(bytes, spec, meter)
-  if (!own) return undefined
-  const isStated = chosen.side === 'response'
-  const isWhole = int32At(bytes, 0) === bytes.length - 4
-  // A registry's prefix begins with zeros, which are neither a size nor, by themselves, the correlation id 0.
-  const isFramedValue = rival !== undefined && isValueSpec(rival.spec) && rival.score >= 0 && !isWhole && !own.clean
-  // Bytes too short for a header are no evidence against it.
-  const isUnopposed = lacksSize || bytes.length <= 8 || (rival ? mayBeChance(rival, spec) : isWhole)
-  const isLikely =
-    (isUnopposed && !isFramedValue) ||
-    (rival
-      ? rankOf(own) + (isStated ? LABELLED_RESPONSE_BONUS : FOLLOWS_BONUS) >= rankOf(rival)
-      : isStated || own.score > 0)
-  const others = alone.candidates.filter((other) => !sameSpec(other.spec, spec))
-  return isLikely ? { spec, sure: lacksSize || isStated, candidates: [own, ...(isStated ? [] : others)] } : undefined
-}
-
-/** Whether a rival is too weak to rule out the response: it has the same API, or it may fit by chance. */
-function mayBeChance(rival: Candidate, { apiKey }: FrameSpec): boolean {
-  const { spec, score } = rival
-  if (!hasHeader(spec)) return score < WEAK_SCORE
-  return spec.side === 'request'
-    ? spec.apiKey === 0 && score < WEAK_SCORE
-    : spec.apiKey === apiKey || mayBeOtherResponse(rival)
+/** A request, and the layout that its response would have. */
+interface Expectation {
+  readonly request: PreviousRequest
+  readonly format: Format
 }
 
 /** Names one direction of one connection. */

@@ -221,14 +221,18 @@ function startsRecords(bytes: Uint8Array): boolean {
   if (bytes.length <= MAGIC_OFFSET || bytes[MAGIC_OFFSET]! > 2) return false
   const length = int32At(bytes, 8)
   // The shortest entry, a message of magic 0 without key and value, has 14 bytes.
-  return length >= 14 && length <= Math.max(bytes.length, 2 ** 20)
+  if (length < 14 || length > Math.max(bytes.length, 2 ** 20)) return false
+  // Two numbers and a short name, as many responses begin, look like an offset and a length.
+  return length <= bytes.length || !isClientId(bytes, 10, length >> 16)
 }
 
 /** An unsigned varint, which should be 1, then the key of a record type and a version. */
 function startsMetadata(bytes: Uint8Array): boolean {
   let at = 0
   while (at < 5 && bytes[at]! >= 0x80) at++
-  return bytes.length >= at + 3 && (bytes[0] === 1 || at > 0) && bytes[at + 1]! < 64 && bytes[at + 2]! < 8
+  // A consumer's request begins with the replica id -1, which looks like a varint too.
+  const isFrameVersion = at === 0 ? bytes[0] === 1 : int32At(bytes, 0) !== -1 || bytes[at] === 0x0f
+  return bytes.length >= at + 3 && isFrameVersion && bytes[at + 1]! < 64 && bytes[at + 2]! < 8
 }
 
 /** Which part of a frame the bytes are, and which side sends it. */

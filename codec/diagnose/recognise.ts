@@ -13,9 +13,10 @@ import { isOfUnknownApi, mayBeBrokenRequest, mayBeKeyAndVersion, requestAt } fro
 import { type OddSize, oddSizeOf, withRightSize } from './hypotheses/size.ts'
 import type { Meter } from './meter.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
+import { findRequestHeader, isDoubtfulRequest } from './request-header.ts'
 import { hasSize, isFrame, UNRECOGNISED_FORMAT } from '../frame/frame-spec.ts'
 import { isValueSpec } from './value-reading.ts'
-import { MIN_SCORES, MIN_SCORE_AGAINST_VALUE, PROVEN_VALUE, VALID_SIZE_PENALTY } from './weights.ts'
+import { MIN_CHOSEN_SCORE, MIN_SCORES, MIN_SCORE_AGAINST_VALUE, PROVEN_VALUE, VALID_SIZE_PENALTY } from './weights.ts'
 import { isText } from './value-scores.ts'
 import { isMarkerKey, MARKER_KEY_FORMAT } from '../frame/nested-formats.ts'
 
@@ -32,6 +33,8 @@ export interface Recognised {
 export interface RecognitionContext {
   /** Whether they are one of several frames, so that their size is certain. */
   readonly framed: boolean
+  /** Whether the text shows that they were sent over a connection. */
+  readonly isSent?: boolean
   /** Specs of earlier frames, which are tried first. */
   readonly seen: readonly FrameSpec[]
   /** The bytes as a key or value, if they can be one. */
@@ -40,13 +43,13 @@ export interface RecognitionContext {
 
 /** What the bytes are, without the request that they may belong to. The first stage that has a result decides. */
 export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, context: RecognitionContext): Recognised {
-  const { framed, seen, value } = context
+  const { framed, isSent = false, seen, value } = context
   const evident = asOtherProtocol(bytes, chosen, value) ?? asStated(bytes, chosen) ?? asFragment(bytes, chosen, value)
   if (evident) return evident
   const others = candidatesFor(bytes, framed ? { format: 'size+header+body', ...chosen } : chosen, meter, seen)
   const candidates = value ? withValue(bytes, others, value) : others
   const odd = chosen.apiKey === undefined ? oddSizeOf(bytes) : undefined
-  const ranking = { bytes, chosen, value, candidates, odd }
+  const ranking = { bytes, chosen, value, candidates, odd, isSent }
   return behindOddSize(ranking, meter, seen) ?? asBestCandidate(ranking)
 }
 
@@ -57,6 +60,7 @@ interface Ranking {
   readonly value: Candidate | undefined
   readonly candidates: readonly Candidate[]
   readonly odd: OddSize | undefined
+  readonly isSent: boolean
 }
 
 /** HTTP, TLS and the like. Plain text can also be a key or value. */
@@ -131,7 +135,7 @@ function behindOddSize(
 
 /** The best candidate that is likely enough, or else the closest spec. */
 function asBestCandidate(ranking: Ranking): Recognised {
-  const { bytes, chosen, value, candidates } = ranking
+  const { chosen, value, candidates } = ranking
   const [best] = candidates
   const accepted = candidates.find(
     (one) => ((one === best || isValueSpec(one.spec)) && isLikely(one, ranking)) || one.named,
@@ -143,9 +147,8 @@ function asBestCandidate(ranking: Ranking): Recognised {
     const sure = accepted === best?.spec && best.score >= PROVEN_VALUE && isSure(candidates)
     return { spec: accepted, sure, candidates }
   }
-  if (value && !accepted && !startsLikeFrame(bytes))
-    return { spec: { format: UNRECOGNISED_FORMAT }, sure: false, candidates }
-  const spec = { ...chosen, ...(accepted ?? fallbackSpec(bytes, chosen)) }
+  if (!accepted && !isMeantAsFrame(ranking)) return { spec: { format: UNRECOGNISED_FORMAT }, sure: false, candidates }
+  const spec = { ...chosen, ...(accepted ?? closestSpec(ranking)) }
   const sure = isSettledByChoice(ranking) || (accepted !== undefined && isSettledByBytes(accepted, ranking))
   return { spec, sure: sure && !mayHaveSize(spec, ranking), candidates }
 }
@@ -160,8 +163,11 @@ function hasBatchInside({ bytes, chosen }: Ranking): boolean {
 const namesMessage = ({ apiKey, version }: Chosen): boolean => apiKey !== undefined && version !== undefined
 
 /** A candidate that may fit by chance is offered, but not used. */
-function isLikely({ spec, score }: Candidate, { bytes, chosen, value }: Ranking): boolean {
+function isLikely({ spec, score, clean }: Candidate, { bytes, chosen, value }: Ranking): boolean {
   if (namesMessage(chosen)) return true
+  if (!clean && isFrame(spec) && isDoubtfulRequest(bytes, spec)) return false
+  if (isFrame(spec) && chosen.apiKey !== undefined)
+    return clean || score > Math.min(MIN_CHOSEN_SCORE.max, MIN_CHOSEN_SCORE.perByte * bytes.length)
   if (value && isFrame(spec) && !hasSize(spec)) return score > MIN_SCORE_AGAINST_VALUE
   if (spec.format === 'size+header+body' || (sizeIsRight(bytes) && isFrame(spec))) return score > MIN_SCORES.frame
   return score > (spec.format.startsWith('reading:') ? MIN_SCORES.nestedFormat : MIN_SCORES.other)
@@ -190,13 +196,18 @@ function withValue(bytes: Uint8Array, others: readonly Candidate[], value: Candi
 
 const PLAIN_FORMATS = /^reading:(?:text|json|json-members|protobuf)$/
 
-/** Whether bytes that fit nothing still have a size or a header, so that it helps to show where they break as a frame. */
-function startsLikeFrame(bytes: Uint8Array): boolean {
-  if (bytes.length < 8) return [0, 1, 4].every((at) => (bytes[at] ?? 0) === 0)
-  const sized = requestAt(bytes, 4)
-  // Behind a negative size, only a client id shows a request.
-  if (sizeIsRight(bytes) || requestAt(bytes, 0) || (sized && (sized.hasClientId || int32At(bytes, 0) >= 0))) return true
-  return matchSize(bytes) === 'near' || (bytes[0] === 0 && bytes[4] === 0 && mayBeKeyAndVersion(bytes, 4))
+/** Whether it helps to show where bytes that fit nothing break as a frame: the user, their connection, a size or a header says that they are one. */
+function isMeantAsFrame({ bytes, chosen, isSent }: Ranking): boolean {
+  if (chosen.format !== undefined || isSent || bytes.length === 0) return true
+  const hasUnknownKey = matchSize(bytes) === 'near' && bytes[5] !== 0 && mayBeKeyAndVersion(bytes, 4)
+  return sizeIsRight(bytes) || findRequestHeader(bytes) !== undefined || hasUnknownKey
+}
+
+/** With the API known, the version that fits a response best. */
+function closestSpec({ bytes, chosen, candidates }: Ranking): FrameSpec {
+  const fallback = fallbackSpec(bytes, chosen)
+  const isSameLayout = ({ spec }: Candidate): boolean => spec.format === fallback.format && spec.side === fallback.side
+  return (chosen.apiKey === undefined ? undefined : candidates.find(isSameLayout)?.spec) ?? fallback
 }
 
 /** Bytes that the user chose to read as something other than a frame are not checked for other protocols. */
@@ -222,7 +233,9 @@ const sizeIsRight = (bytes: Uint8Array): boolean => bytes.length >= 8 && int32At
 
 /** How to read bytes that fit nothing. */
 function fallbackSpec(bytes: Uint8Array, chosen: Chosen): FrameSpec {
-  const [bare, sized] = [requestAt(bytes, 0) !== undefined, requestAt(bytes, 4) !== undefined]
-  const side = chosen.side ?? (namesMessage(chosen) || (sizeIsRight(bytes) && !sized) ? 'response' : 'request')
-  return { format: bare && !sized && side === 'request' ? 'header+body' : 'size+header+body', side, ...chosen }
+  const request = findRequestHeader(bytes)
+  const isResponse = namesMessage(chosen) || (sizeIsRight(bytes) && !(request && hasSize(request)))
+  const side = chosen.side ?? (isResponse ? 'response' : 'request')
+  const format = side === 'request' && request ? request.format : 'size+header+body'
+  return { format, side, ...chosen }
 }

@@ -13,6 +13,12 @@ export const isStructural = ({ code }: Problem): boolean => code !== 'crc-mismat
 /** Whether a strict read uses up all bytes; checksums do not count. */
 export const decodesCleanly = (layout: Layout): boolean => !severeProblems(layout).some(isStructural)
 
+/** The number of bytes after the last field, if they are the only severe problem; otherwise 0. */
+export function countSpareBytes(layout: Layout): number {
+  const [first, second] = severeProblems(layout)
+  return first?.code === 'trailing-bytes' && !second ? first.end - first.start : 0
+}
+
 /** Whether truncation is the only severe problem. */
 export const lacksOnlyItsEnd = (layout: Layout): boolean =>
   severeProblems(layout).every(({ severity }) => severity === 'incomplete')

@@ -2,15 +2,18 @@
 import { int32At } from '../bytes/numbers.ts'
 import { plainBytes } from '../bytes/plain-bytes.ts'
 import { hasSize } from '../frame/frame-spec.ts'
+import type { ApiHint } from '../input/parsed-input.ts'
 import { areFrames } from '../input/whole-frames.ts'
 import { NO_SCHEMAS } from '../nested/values/types.ts'
 import { type Candidate, candidatesFor, rankOf } from './candidates.ts'
+import { readAsHinted } from './hinted-readings.ts'
 import { oddSizeOf } from './hypotheses/size.ts'
 import { Meter } from './meter.ts'
 import { type Chosen, matchSize, requestAt } from './possible-specs.ts'
 import { startsValidRecords } from '../records/valid-records.ts'
 import { splitFrames, type SplitPiece } from './split-frames.ts'
 import { findOwnLines } from './split-lines.ts'
+import { askedBy, findUnsizedLayout } from './response-layout.ts'
 import { findResponseStarts } from './response-start.ts'
 import { readAsValue, splitValues } from './value-reading.ts'
 import { PROVEN_VALUE } from './weights.ts'
@@ -32,6 +35,8 @@ export interface Chunk {
    * @internal
    */
   readonly lineStarts?: { readonly indexes: readonly number[] }
+  /** @internal */
+  readonly apiHints?: readonly ApiHint[]
 }
 
 /** A piece of a chunk, which may be a frame. */
@@ -46,6 +51,8 @@ export interface ChunkPart extends SplitPiece {
   readonly value: Candidate | undefined
   /** Its readings as the start of a response, if they beat all others. */
   readonly responseStarts?: readonly Candidate[]
+  /** Its clean reading as an API that the text names. */
+  readonly hinted?: Candidate | undefined
 }
 
 /** For all truncated chunks of an input: enough for about ten. */
@@ -57,27 +64,35 @@ export function splitChunks(chunks: readonly Chunk[], chosen: Chosen, schemas = 
   const isOpen = [chosen.format, chosen.side, chosen.apiKey, chosen.version].every((one) => one === undefined)
   let previous: Uint8Array | undefined
   const meter = new Meter(TRUNCATED_BUDGET)
-  const split = ({ bytes: given, direction, connection, holes }: Chunk, chunk: number): ChunkPart[] => {
+  const split = ({ bytes: given, direction, connection, holes, apiHints = [] }: Chunk, chunk: number): ChunkPart[] => {
     const bytes = plainBytes(given)
     const whole = bytes.length > 0 && (format !== 'size+header+body' || startsValidRecords(bytes))
     // What was sent over a connection is no key or value, and neither is a request with a client id.
     const mayBeValue = isOpen && !whole && direction === undefined && !connection && !startsRequest(bytes)
-    const values = mayBeValue ? splitValues(bytes, schemas) : []
-    // One complete value can hold such bytes too.
     const value = mayBeValue ? readAsValue(bytes, schemas) : undefined
+    const hinted = startsRequest(bytes) ? undefined : readAsHinted(bytes, apiHints, chosen)
+    const asked = previous && !connection ? askedBy(previous) : undefined
+    const isOneMessage =
+      (hinted !== undefined && !areFrames(bytes)) || (asked && findUnsizedLayout(bytes, asked)) !== undefined
+    const values = mayBeValue && !isOneMessage ? splitValues(bytes, schemas) : []
+    // One complete value can hold such bytes too.
     if (values.length > 1 && value!.score <= PROVEN_VALUE)
       return values.map(({ start, end }): ChunkPart => {
         const one = bytes.subarray(start, end)
         const location = { start, end, chunk, direction, connection: undefined }
         return { ...location, sized: false, alone: true, value: readAsValue(one, schemas), bytes: one }
       })
-    const pieces: SplitPiece[] = whole
-      ? [{ start: 0, end: bytes.length, sized: false }]
-      : splitFrames(bytes, chosen, previous, value)
+    const pieces: SplitPiece[] =
+      whole || isOneMessage
+        ? [{ start: 0, end: bytes.length, sized: false }]
+        : splitFrames(bytes, chosen, previous, value)
     const lacksEnd = holes?.some(({ at, isReplaced }) => at === bytes.length && !isReplaced) === true
     const followsRequest = previous !== undefined && requestAt(previous, 4)?.hasClientId === true
     const mayBeStart =
-      value && !followsRequest && (lacksEnd ? !startsValue(bytes, value) : mayLackSizeAndEnd(bytes, value))
+      value &&
+      !followsRequest &&
+      !isOneMessage &&
+      (lacksEnd ? !startsValue(bytes, value) : mayLackSizeAndEnd(bytes, value))
     const responseStarts = mayBeStart ? readAsResponseStart(bytes, pieces, value, meter, lacksEnd) : undefined
     previous = bytes.subarray(pieces.at(-1)?.start)
     if (responseStarts) {
@@ -92,6 +107,7 @@ export function splitChunks(chunks: readonly Chunk[], chosen: Chosen, schemas = 
       connection: connection?.id,
       alone,
       value: alone && !piece.newline ? value : undefined,
+      hinted: alone && !piece.newline ? hinted : undefined,
       bytes: bytes.subarray(piece.start, piece.end),
     }))
   }
@@ -159,6 +175,7 @@ function readAsResponseStart(
   if (!starts[0]) return undefined
   const bestFor = (part: Uint8Array): Candidate => candidatesFor(part, {}, new Meter(), [], false)[0] ?? value
   const frame = bestFor(bytes.subarray(0, pieces[0]!.end))
-  if (!lacksEnd && (frame.clean || bestFor(bytes).clean)) return undefined
-  return starts[0].score > Math.max(rankOf(frame), rankOf(value)) ? starts : undefined
+  const rivals = lacksEnd ? [frame] : [frame, bestFor(bytes)]
+  if (!lacksEnd && rivals.some(({ clean }) => clean)) return undefined
+  return starts[0].score > Math.max(...[...rivals, value].map(rankOf)) ? starts : undefined
 }

@@ -2,15 +2,24 @@
 import { int32At } from '../bytes/numbers.ts'
 import { isBroken, MAX_FRAME_BYTES } from '../layout/problem.ts'
 import { decodePlain } from '../frame/decode.ts'
-import { type FrameSpec, hasSize } from '../frame/frame-spec.ts'
+import { type FrameSpec, hasSize, isFrame } from '../frame/frame-spec.ts'
 import { SASL_FRAME } from '../nested/sasl/frame.ts'
 import { countNewlineBytes } from '../nested/values/damage.ts'
 import { type Candidate, candidatesFor, rankOf } from './candidates.ts'
 import { decodesCleanly } from './severe-problems.ts'
 import { hasSizeTwice, withRightSize } from './hypotheses/size.ts'
 import { Meter } from './meter.ts'
-import { type Chosen, isOfUnknownApi, requestAt, startsPartialBatch, MAX_SIZE_ERROR } from './possible-specs.ts'
-import { MIN_UNSIZED_SCORE, PROVEN_VALUE } from './weights.ts'
+import {
+  type Chosen,
+  isOfUnknownApi,
+  matchSize,
+  requestAt,
+  startsPartialBatch,
+  MAX_SIZE_ERROR,
+} from './possible-specs.ts'
+import { askedBy, findUnsizedLayout } from './response-layout.ts'
+import { findRequestHeader } from './request-header.ts'
+import { CONVINCING_SCORE, MIN_UNSIZED_SCORE, PROVEN_VALUE } from './weights.ts'
 
 /** A range of bytes that is one frame, or that no size divides. */
 export interface SplitPiece {
@@ -85,9 +94,16 @@ function followSizes(bytes: Uint8Array): SplitPiece[] {
     const end = at + 4 + size
     const newline = countNewlineAfter(bytes, end)
     pieces.push({ start: at, end, sized: true, ...(newline > 0 && { newline }) })
+    if (precedesUnsizedResponse(bytes, at, end)) break
     at = end + newline
   }
   return pieces
+}
+
+/** Whether a frame is a request, and all bytes after it are its response without a size. */
+function precedesUnsizedResponse(bytes: Uint8Array, start: number, end: number): boolean {
+  const asked = bytes.length - end <= MAX_COMPARED_BYTES ? askedBy(bytes.subarray(start, end)) : undefined
+  return asked !== undefined && findUnsizedLayout(bytes.subarray(end), asked) !== undefined
 }
 
 /** No size begins with a line break: it would exceed the largest frame. */
@@ -162,13 +178,25 @@ function lacksSize(
   if (spec ? decodesCleanly(decodePlain(first, spec)) : bytes.length > MAX_COMPARED_BYTES) return false
   if (!spec && isChain && pieces.length > MAX_CHANCE_PIECES) return false
   const [best] = candidatesFor(bytes, chosen, new Meter())
-  if (!best || hasSize(best.spec)) return false
-  if (spec) return best.clean || (!isChain && spec.side === 'response')
-  if (!best.clean || best.score <= MIN_UNSIZED_SCORE) return false
+  const isUnsized = best !== undefined && !hasSize(best.spec)
+  if (spec) return isUnsized && (best.clean || (!isChain && spec.side === 'response'))
+  const isChosenFit = isUnsized && best.clean && chosen.apiKey !== undefined
+  const fits = isUnsized && (isChosenFit || (best.score > MIN_UNSIZED_SCORE && (best.clean || isFrame(best.spec))))
+  const rest = bytes.subarray(first.length)
+  const isFrameNext = pieces.length > 1 || isChain || matchSize(rest) !== 'none'
+  if (!fits) return !isFrameNext && rest.length > MAX_SIZE_ERROR && fitsNothing(first)
+  if (!best.clean) return !isChain && rankOf(best) > scoreFrame(first, isFrameNext ? {} : chosen)
   return (
     !isChain ||
     best.score > pieces.reduce((sum, { start, end }) => sum + scoreFrame(bytes.subarray(start, end), chosen), 0)
   )
+}
+
+/** Whether nothing but its size makes a piece a frame. */
+function fitsNothing(piece: Uint8Array): boolean {
+  if (findRequestHeader(piece)) return false
+  const [best] = candidatesFor(piece, { format: 'size+header+body' }, new Meter())
+  return !best || best.score <= CONVINCING_SCORE
 }
 
 /** More sizes than this do not lead to the end by chance. */

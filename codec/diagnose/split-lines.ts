@@ -13,8 +13,9 @@ import { areFrames, hasOwnSize, hasRequestHeader } from '../input/whole-frames.t
 import { candidatesFor } from './candidates.ts'
 import { Meter } from './meter.ts'
 import { matchSize, MAX_SIZE_ERROR, requestAt } from './possible-specs.ts'
-import { decodeAsTruncated } from './response-start.ts'
+import { askedBy, findUnsizedLayout, MAX_COMMON_NUMBER } from './response-layout.ts'
 import { decodesCleanly, lacksOnlyItsEnd } from './severe-problems.ts'
+import { decodeAsTruncated } from './truncated-message.ts'
 
 const FORMAT = 'size+header+body'
 
@@ -27,18 +28,20 @@ export function findOwnLines(bytes: Uint8Array, lineStarts: readonly number[]): 
   return [...new Set(cuts)].filter((at) => at < bytes.length).sort((a, b) => a - b)
 }
 
-/** Both ends of each line that answers the line above without a size. Its correlation id would be taken for one. */
+/** Both ends of each line that answers the line above without a size. Its first field would be taken for one. */
 const findUnsizedResponses = (bytes: Uint8Array, lineStarts: readonly number[]): number[] =>
   lineStarts.flatMap((start, line) => {
     const [above, end = bytes.length] = [lineStarts[line - 1], lineStarts[line + 1]]
     if (above === undefined || int32At(bytes, start) === end - start - 4) return []
-    const header = [above + 4, above].find(
-      (at) => int32At(bytes, at + 4) === int32At(bytes, start) && hasRequestHeader(bytes, at),
-    )
-    const request = header === undefined ? undefined : requestAt(bytes, header)
-    if (!request) return []
-    const spec = { format: 'header+body', side: 'response', apiKey: request.apiKey, version: request.version } as const
-    return decodesCleanly(decodePlain(bytes.subarray(start, end), spec)) ? [start, end] : []
+    const [request, own] = [bytes.subarray(above, start), bytes.subarray(start, end)]
+    const asked = askedBy(request)
+    const format = asked && findUnsizedLayout(own, asked)
+    if (!format) return []
+    // Without its correlation id, the line could be the next row of the request, or the first of a frame.
+    const hasId = format !== 'body' && int32At(own, 0) === asked.id
+    const isApart = (): boolean =>
+      !areFrames(bytes.subarray(start)) && (areFrames(request) || isRequestWithoutSize(request))
+    return hasId || isApart() ? [start, end] : []
   })
 
 function findAfterBroken(bytes: Uint8Array, lineStarts: readonly number[]): number[] {
@@ -100,8 +103,6 @@ const startsMessage = (bytes: Uint8Array, spec: FrameSpec): boolean =>
 const MAX_WRAPPED_BYTES = 4096
 /** Fewer bytes from the middle of a request can begin its response by chance. */
 const MIN_DISTINCT_BYTES = 24
-/** Counts, partitions and node ids often equal a correlation id up to this. */
-const MAX_COMMON_NUMBER = 3
 
 /** Whether the line at `start` answers the request before it, although neither has the length that its size says. */
 function isBrokenResponse(bytes: Uint8Array, start: number, followsOneLine: boolean): boolean {

@@ -106,6 +106,11 @@ export const HEADER_PRIORS = { zeros: 0, zeroKey: 6, other: 20 } as const
 /** For a response that directly follows a request, and if the input also labels it as a response. */
 export const FOLLOWS_BONUS = 12
 export const LABELLED_RESPONSE_BONUS = 30
+/** For a layout of a response: if it has its request's correlation id, which is a common number, and if it fits that version. */
+export const CORRELATION_ID_BONUS = 6
+export const REQUESTED_VERSION_BONUS = 6
+/** Bytes that fit what a request or a name suggests are something else only if that leads by more. */
+export const CLEAR_LEAD = 30
 
 // Ranking the candidates.
 
@@ -115,6 +120,8 @@ export const CLEAN_BONUS = 14
 export const MISTAKE_PENALTY = 2
 /** For a key or value with a length that truncation does not explain. It offsets the undecoded end of a truncated one. */
 export const MISREAD_LENGTH_PENALTY = 20
+/** For a message without a size that ends near the last byte, less one for each byte in between. */
+export const NEAR_END_BONUS = 8
 /** For being one of hundreds of responses, some of which always fit after a fix. */
 export const GUESS_PENALTY = 6
 /** For an ApiVersions response with a tag buffer in its header. */
@@ -143,8 +150,10 @@ export const MIN_SCORE_AGAINST_VALUE = -10
 export const MIN_SCORE_WITH_VALID_SIZE = -10
 /** From this score on, bytes that sizes seem to divide are one message without a size. */
 export const MIN_UNSIZED_SCORE = 0
-/** What the start of a response needs where the text omits its end. */
+/** What a message without a size needs if it does not end with the bytes, so that no end confirms it. */
 export const MIN_START_SCORE = 24
+/** What a broken message needs to count as the API that the user chose. Most bytes begin some version of any API. */
+export const MIN_CHOSEN_SCORE = { perByte: 0.4, max: 20 } as const
 /** The lead over the next candidate that makes the best one sure. */
 export const SURE_MARGIN = 12
 /** A response does not name its API. With less evidence, it can as well be another response with one mistake. */

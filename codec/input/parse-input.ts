@@ -4,6 +4,7 @@
  * The text is unwrapped (`unwrap/`). Then the chosen form's reader runs, or `read-all.ts` lets all readers claim their
  * parts of it. Each change to the text is a `ChangedText`, which maps positions back. `forms.ts` lists the steps to add a form.
  */
+import { withApiHints } from './api-hints.ts'
 import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } from './parsed-input.ts'
 import { asKafkaProse } from './prose/no-bytes.ts'
 import { type EarlierSections, readAll, readAfterEntries } from './read-all.ts'
@@ -30,7 +31,7 @@ export function parseInput(
       ? asKafkaProse(pasted, readUnwrapped(pasted, readAll))
       : readUnwrapped(pasted, (source) => readChosen(source, form), form === 'console-consumer')
   if (isInputProblem(found)) return maskProblem(pasted, found)
-  return spans === true ? found : withoutSpans(found)
+  return withApiHints(pasted, spans === true ? found : withoutSpans(found))
 }
 
 /** A later section of a long log or of a tool's output. It can have nothing to read. */

@@ -233,6 +233,11 @@ export interface InputChunk extends InputContext {
    * @internal
    */
   readonly recordsLengthWidth?: number
+  /**
+   * The APIs that the text names beside the bytes, the most likely first.
+   * @internal
+   */
+  readonly apiHints?: readonly ApiHint[]
   /** @internal */
   readonly logged?: LineContext
   /** For a chunk of several packets: where each ends, and its time. */
@@ -250,6 +255,13 @@ export interface InputChunk extends InputContext {
     /** @internal */
     readonly isApiGuessed?: true
   }
+}
+
+/** @internal */
+export interface ApiHint {
+  readonly apiKey: number
+  readonly side?: Side | undefined
+  readonly version?: number | undefined
 }
 
 /** A dumped packet with its headers. */

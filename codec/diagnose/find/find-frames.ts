@@ -20,7 +20,7 @@ import {
 import { textInBytes } from '../../input/text-in-bytes.ts'
 import { withEchoes } from '../../frame/choose-format.ts'
 import { decodePlain } from '../../frame/decode.ts'
-import { bareSpec, type FrameSpec } from '../../frame/frame-spec.ts'
+import { bareSpec, type FrameSpec, UNRECOGNISED_FORMAT } from '../../frame/frame-spec.ts'
 import { KnownSecrets } from '../../nested/secrets/echoed-secrets.ts'
 import { isJsonDocument } from '../../nested/values/is-json.ts'
 import { LOGGED_PROBLEM } from '../../input/prose/no-bytes.ts'
@@ -258,6 +258,8 @@ function frameOf(
     leftOut: [],
     ...(direction !== undefined && { direction }),
     ...(foreign && { foreign }),
+    ...(frame.isHinted && { isHinted: true }),
+    ...(spec.format === UNRECOGNISED_FORMAT && stated.apiKey !== undefined && { unfitApiKey: stated.apiKey }),
     ...(input.isGuess && { isTextGuessed: true }),
     ...(correlationId !== undefined && { correlationId }),
     ...(expectedCorrelationId !== undefined && { expectedCorrelationId }),

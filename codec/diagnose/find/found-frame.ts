@@ -40,6 +40,16 @@ export interface FoundFrame extends InputContext {
    * @internal
    */
   readonly isTextGuessed?: true
+  /**
+   * Whether it has its API from a name in the text beside it.
+   * @internal
+   */
+  readonly isHinted?: true
+  /**
+   * For bytes that are not recognised: the API that the user chose, of which no version fits.
+   * @internal
+   */
+  readonly unfitApiKey?: number
   /** Possible ways to read it, best first. */
   readonly candidates: readonly Candidate[]
   readonly correlationId?: number

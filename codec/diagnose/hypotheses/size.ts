@@ -6,7 +6,7 @@ import { int32Bytes } from '../change-bytes.ts'
 import type { FixAttempt, Probe } from '../probe.ts'
 import { hasSize, isFrame } from '../../frame/frame-spec.ts'
 import type { Cause } from '../diagnosis.ts'
-import { severeProblems } from '../severe-problems.ts'
+import { countSpareBytes, severeProblems } from '../severe-problems.ts'
 import { hasSwappedSize, requestAt } from '../possible-specs.ts'
 import { LENGTH_FORMS, describeLengthForm, writtenAt } from '../../bytes/written-length.ts'
 import { resolvedSpec } from './header.ts'
@@ -35,14 +35,14 @@ export function sizeCause(bytes: Uint8Array): Cause {
   return { code, at: SIZE, facts: { size, rest } }
 }
 
-const MAX_SURPLUS_BYTES = 8
+/** With more bytes after its last field, a message is rather something else. */
+export const MAX_SPARE_BYTES = 8
 
 /** The frame is right except for a few bytes after its last field. */
 export function* surplusBytes(probe: Probe): Iterable<FixAttempt> {
-  const [first, second] = severeProblems(probe.layout)
-  if (first?.code !== 'trailing-bytes' || second || !isFrame(probe.spec) || first.end - first.start > MAX_SURPLUS_BYTES)
-    return
-  const { start, end, path } = first
+  const count = countSpareBytes(probe.layout)
+  if (count === 0 || count > MAX_SPARE_BYTES || !isFrame(probe.spec)) return
+  const { start, end, path } = severeProblems(probe.layout)[0]!
   const cost =
     SURPLUS_COSTS.any + SURPLUS_COSTS.nonZeroByte * probe.bytes.subarray(start, end).filter((byte) => byte !== 0).length
   const changes = [{ start, end, bytes: NOTHING }]
@@ -52,7 +52,7 @@ export function* surplusBytes(probe: Probe): Iterable<FixAttempt> {
     changes,
     cost,
     at: { offset: start, end, path },
-    facts: { count: end - start },
+    facts: { count },
   }
 }
 

@@ -1,0 +1,15 @@
+/** Says what a name in the text, or the API that the user chose, did to the way a frame is read. */
+import { getApi } from '../../catalog/apis.ts'
+import type { FoundFrame } from './found-frame.ts'
+
+const nameApi = (apiKey = -1): string => getApi(apiKey)?.name ?? `API ${apiKey}`
+
+/** Undefined if neither had an effect that the frame does not show by itself. */
+export function describeRecognition({
+  spec,
+  isHinted,
+  unfitApiKey,
+}: Pick<FoundFrame, 'spec' | 'isHinted' | 'unfitApiKey'>): string | undefined {
+  if (unfitApiKey !== undefined) return `No version of ${nameApi(unfitApiKey)} fits these bytes.`
+  return isHinted && `Read as ${nameApi(spec.apiKey)} because the text beside the bytes names that API.`
+}

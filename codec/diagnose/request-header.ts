@@ -1,0 +1,49 @@
+/** Tells the header of a broken request from numbers that only look like one. */
+import { API } from '../catalog/api-keys.ts'
+import { type FrameSpec, hasHeader, hasSize, headerStart } from '../frame/frame-spec.ts'
+import type { Layout } from '../layout/layout.ts'
+import { findValidBatch } from '../records/unaligned.ts'
+import { hasAbsurdValues, TRUNCATION_CODES } from './plausibility.ts'
+import { matchSize, requestAt, requestSpecs } from './possible-specs.ts'
+import { severeProblems } from './severe-problems.ts'
+import { decodeAsTruncated } from './truncated-message.ts'
+
+/** The request that the bytes begin with, unless its header is a coincidence. */
+export const findRequestHeader = (bytes: Uint8Array): FrameSpec | undefined =>
+  [...requestSpecs(bytes)].find((spec) => !isDoubtfulRequest(bytes, spec))
+
+/**
+ * Whether neither a size nor a client id supports the API key in broken bytes. Produce needs more: a throttle time of 0, a
+ * count and a topic read as its key and version, a correlation id and a client id.
+ */
+export function isDoubtfulRequest(bytes: Uint8Array, spec: FrameSpec): boolean {
+  if (spec.side !== 'request' || !hasHeader(spec)) return false
+  const at = headerStart(spec)
+  const sizeMatch = hasSize(spec) ? matchSize(bytes) : 'none'
+  const hasNullClientId = bytes[at + 8] === 0xff && bytes[at + 9] === 0xff
+  const hasClientId = hasNullClientId || requestAt(bytes, at)?.hasClientId === true
+  if (spec.apiKey !== API.Produce) return !hasClientId && sizeMatch === 'none'
+  if (hasClientId && sizeMatch === 'whole') return false
+  const request = bytes.subarray(at)
+  if (findValidBatch(request, 0, request.length) < request.length) return false
+  const isHeaderDistinct = hasClientId && spec.version !== 0
+  if (isHeaderDistinct && sizeMatch === 'near') return false
+  const layout = decodeAsTruncated(request, { ...spec, format: 'header+body' })
+  if (hasUsualSettings(layout)) return !hasClientId && sizeMatch === 'none'
+  return !(isHeaderDistinct && sizeMatch === 'truncated' && isSoundSoFar(layout))
+}
+
+/** Clients set it in whole tenths of a second. */
+const TIMEOUT_STEP_MS = 100
+
+/** Whether a Produce request has a valid Acks and a timeout that a client would set. */
+function hasUsualSettings(layout: Layout): boolean {
+  const [acks, timeoutMs] = ['body.Acks', 'body.TimeoutMs'].map((path) => {
+    const row = layout.row(path)
+    return row < 0 ? NaN : Number(layout.value(row))
+  }) as [number, number]
+  return Math.abs(acks) <= 1 && timeoutMs > 0 && timeoutMs % TIMEOUT_STEP_MS === 0
+}
+
+const isSoundSoFar = (layout: Layout): boolean =>
+  severeProblems(layout).every(({ code }) => TRUNCATION_CODES.has(code)) && !hasAbsurdValues(layout)
