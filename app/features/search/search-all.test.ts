@@ -21,6 +21,14 @@ const has = (query: string, kind: SearchMatch['kind'], name: string): boolean =>
   find(query).some((match) => match.kind === kind && match.name === name)
 
 describe('the search', () => {
+  it('shows the version that it opens', () => {
+    const newest = `v${getApi('Metadata')!.versions.hi}`
+    expect(find('metadata v12')[0]).toMatchObject({ about: 'v12', href: expect.stringContaining('v=12') as string })
+    expect(find('metadata response v0')[0]?.about).toBe('v0')
+    expect(['metadata', 'metadata v99'].map((query) => find(query)[0]?.about)).toEqual([newest, newest])
+    expect(find('LeaderAndIsr v3')[0]?.about).toBe('v3, retired')
+  })
+
   it('takes no version and no address for an error code, and no single letter for a plural', () => {
     for (const query of ['3.5', '127.0.0.1']) expect(find(query).filter(({ kind }) => kind === 'error')).toEqual([])
     expect(find('s').filter(({ kind, name }) => kind === 'concept' && !/s/i.test(name))).toEqual([])

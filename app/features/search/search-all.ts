@@ -69,9 +69,17 @@ function matchesFor(typed: string, index: SearchIndex | null): SearchMatch[] {
     .replace(/\bkip[\s_]*(?=\d)/i, 'kip-')
     .replace(/^ ?0x[\da-f]{1,4} ?$/i, (hex) => String((Number(hex) << 16) >> 16))
   const [, name = query, side, version] = /^(.+?)(?:\s*(request|response))?(?:\s+v(\d+))?$/i.exec(query.trim()) ?? []
+  const hasVersion = ({ versions: { lo, hi } }: ApiInfo): boolean => Number(version) >= lo && Number(version) <= hi
+  const describeVersion = (api: ApiInfo): string => {
+    if (hasVersion(api)) return `v${Number(version)}${api.brokerVersions ? '' : ', retired'}`
+    return api.brokerVersions ? `v${api.versions.hi}` : 'retired'
+  }
   const search = (api: ApiInfo): string => {
-    const has = version !== undefined && Number(version) >= api.versions.lo && Number(version) <= api.versions.hi
-    const parts = [has && `v=${version}`, 'values=example', side !== undefined && `side=${side.toLowerCase()}`]
+    const parts = [
+      hasVersion(api) && `v=${version}`,
+      'values=example',
+      side !== undefined && `side=${side.toLowerCase()}`,
+    ]
     return `?${parts.filter(Boolean).join('&')}`
   }
   // A negative number is an error code.
@@ -81,7 +89,7 @@ function matchesFor(typed: string, index: SearchIndex | null): SearchMatch[] {
     number: api.apiKey,
     name: api.name,
     letters,
-    about: api.brokerVersions ? `v${String(api.versions.hi)}` : 'retired',
+    about: describeVersion(api),
     href: apiHref(api.name, search(api)),
     // A retired API comes first only for its whole name or key.
     rank: api.brokerVersions || rank === 0 ? rank : rank + RETIRED_PENALTY,
