@@ -6,14 +6,20 @@ import { viewStore } from '../ui/view-store.ts'
 import { pageCommands } from '../routing/page-commands.ts'
 import { showPasteBox } from '../features/paste/show-paste-box.ts'
 import { listenForPasteAndDrop } from '../features/paste/paste-and-drop.ts'
-import { isCharacter, isTextField, undoDirection } from '../ui/keys.ts'
-import { isFieldSelected, pasteIntoSelection, typeIntoSelection } from '../viewer/editors/type-to-edit.ts'
+import { hasOwnUndo, isCharacter, isTextField, undoDirection } from '../ui/keys.ts'
+import {
+  isFieldSelected,
+  isValueSelected,
+  pasteIntoSelection,
+  typeIntoSelection,
+} from '../viewer/editors/type-to-edit.ts'
 
 /** Listens for the page's keys. Returns a cleanup function. */
 export function listenForShortcuts(): () => void {
   const onKey = (event: KeyboardEvent): void => {
-    if (event.defaultPrevented || isOverlayOpen() || isTextField(event.target)) return
+    if (event.defaultPrevented || isOverlayOpen() || hasOwnUndo(event.target)) return
     undoOrRedo(event)
+    if (isTextField(event.target)) return
     // No preventDefault: other parts of the page also close on Escape.
     if (event.key === 'Escape') {
       selectionStore.getState().clear()
@@ -23,8 +29,8 @@ export function listenForShortcuts(): () => void {
     if (event.key === '/') document.getElementById('search')?.focus()
     else if (event.key === 'v' && !isFieldSelected()) showPasteBox()
     else if (event.key === '?') viewStore.getState().openDialog('help')
-    else if (event.key === ',') pageCommands().stepVersion?.(-1)
-    else if (event.key === '.') pageCommands().stepVersion?.(1)
+    else if (event.key === ',') stepVersion(-1)
+    else if (event.key === '.') stepVersion(1)
     else if (event.key === 'm') pageCommands().toggleBoth?.()
     else return
     event.preventDefault()
@@ -35,6 +41,13 @@ export function listenForShortcuts(): () => void {
   document.addEventListener('paste', pasteIntoSelection, { signal: stop.signal })
   listenForPasteAndDrop(isTextField, stop.signal)
   return () => stop.abort()
+}
+
+/** On an editable value, a comma or a full stop is more likely the start of a text than a wish for another version. */
+function stepVersion(by: number): void {
+  const { stepVersion: step } = pageCommands()
+  if (step && isValueSelected()) say('Press Enter to edit the value, or Escape first to change the version.')
+  else step?.(by)
 }
 
 function undoOrRedo(event: KeyboardEvent): void {

@@ -25,13 +25,27 @@ export function undoDirection(keystroke: Keystroke): 'undo' | 'redo' | undefined
   return letter === 'y' && !keystroke.shiftKey ? 'redo' : undefined
 }
 
-/** Whether the target is a text field or a select, which handles characters and undo itself. */
+/** The `keyCode` of every keystroke that an input method has processed. */
+const IME_KEY_CODE = 229
+
+/**
+ * Whether a keystroke belongs to an input method. Safari ends the composition before it sends the Enter that confirms it
+ * (WebKit bug 165004), so `isComposing` is not enough.
+ */
+export const isComposing = (event: { readonly isComposing: boolean; readonly keyCode: number }): boolean =>
+  event.isComposing || event.keyCode === IME_KEY_CODE
+
+/** Whether the target is a text field or a select, which handles characters itself. */
 export function isTextField(target: EventTarget | null): boolean {
   if (!(target instanceof HTMLElement)) return false
   if (target.isContentEditable || target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement)
     return true
   return target instanceof HTMLInputElement && !['checkbox', 'radio', 'button', 'range'].includes(target.type)
 }
+
+/** Whether undo is left to the browser: in a search or a form, but not in a list or in the editor of a value. */
+export const hasOwnUndo = (target: EventTarget | null): boolean =>
+  isTextField(target) && !(target as HTMLElement).matches('select, [data-editor]')
 
 const APPLE_KEYS: Readonly<Record<string, string>> = { Ctrl: '⌘', Alt: '⌥', Del: 'fn ⌫' }
 

@@ -106,7 +106,8 @@ export function AlignedTree(props: AlignedTreeProps) {
   }
   useTypeToEdit(element, selected, () => {
     const editor = element.current?.querySelector<HTMLElement>('[data-editor]')
-    return editor ? () => focusAndSelect(editor) : undefined
+    const node = selected?.[slot]
+    return editor && node ? { ...node, focusEditor: () => focusAndSelect(editor) } : undefined
   })
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.target !== event.currentTarget) return

@@ -10,6 +10,7 @@ import type { MenuGroup, MenuSubject } from '../../ui/menu-content.tsx'
 import { MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { say, warn } from '../../ui/messages.ts'
 import { useView } from '../../ui/view-store.ts'
+import { rememberCopy } from './copied-part.ts'
 import { copyOf, fileNameOf, partOfFrame, type CopyForm } from './copy-forms.ts'
 
 /** The languages that the menu offers: those of common clients. The CLI has more. */
@@ -53,7 +54,9 @@ export function useCopyGroups(subject: string): CopyGroups {
   const copy = async (form: CopyForm, label: string): Promise<void> => {
     if (refuses('copied', partHasSecret())) return
     try {
-      await copyAndSay(label, copyOf(form, layout, part, spec))
+      const text = copyOf(form, layout, part, spec)
+      rememberCopy(text, layout.bytes.subarray(part.start, part.end), layout)
+      await copyAndSay(label, text)
     } catch (error) {
       warn(error instanceof Error ? error.message : `${label} is not copied.`)
     }

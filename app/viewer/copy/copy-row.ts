@@ -1,6 +1,7 @@
 /** The copy actions of a row: its path, its value, and its bytes as hex. */
 import { hexText, printable, secretsIn, type Layout, type Value } from '../../../codec/index.ts'
 import { copyAndSay } from '../../ui/copy-text.ts'
+import { rememberCopy } from './copied-part.ts'
 
 export interface RowCopy {
   readonly name: 'path' | 'value' | 'hex'
@@ -14,7 +15,11 @@ export function rowCopies(layout: Layout, row: number, showSecrets: boolean): Ro
   const bytes = layout.bytes.subarray(layout.start(row), layout.end(row))
   const offer = (name: RowCopy['name'], text: () => string): RowCopy => ({
     name,
-    copy: () => void copyAndSay(`The ${name}`, text()),
+    copy() {
+      const copied = text()
+      if (name !== 'path') rememberCopy(copied, bytes, layout)
+      void copyAndSay(`The ${name}`, copied)
+    },
   })
   return [
     offer('path', () => layout.path(row)),

@@ -1,6 +1,7 @@
 /** The list of names that match what is being typed into a value. The focus stays in the input. */
 import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactElement } from 'react'
 import type { MeaningChoice } from '../../../codec/index.ts'
+import { isComposing } from '../../ui/keys.ts'
 import { matchNames } from './named-values.ts'
 import type { FieldDraft } from './use-draft.ts'
 
@@ -20,9 +21,9 @@ export function useCompletions(draft: FieldDraft, choices: readonly MeaningChoic
   const isOpen = matches.length > 0 && (draft.text === typed || chosen >= 0)
   const active = chosen < 0 && takesFirst ? 0 : chosen
 
-  const onKeyDown = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent<HTMLInputElement | HTMLTextAreaElement>): void => {
     const isArrow = (event.key === 'ArrowDown' || event.key === 'ArrowUp') && !event.altKey
-    if (!isOpen || !isArrow || event.nativeEvent.isComposing) return draft.onKeyDown(event)
+    if (!isOpen || !isArrow || isComposing(event.nativeEvent)) return draft.onKeyDown(event)
     event.preventDefault()
     const next = event.key === 'ArrowDown' ? (active + 1) % matches.length : active <= 0 ? -1 : active - 1
     draft.change(textOf(matches.at(next)!))

@@ -1,4 +1,5 @@
 /** The editor of a selected row: the null switch where the row is nullable, and what fits its type. */
+import { useEffectEvent, useLayoutEffect } from 'react'
 import { compressionsFor, type NodeShape, type Value } from '../../../codec/index.ts'
 import { handleSwitchKey, useEditorHost } from './editor-host.ts'
 import { BitSwitches } from './bit-switches.tsx'
@@ -130,8 +131,23 @@ interface FieldEditorProps {
 
 const EMPTY_VALUES: Partial<Record<EditKind, Value>> = { bytes: new Uint8Array(0) }
 
+/** An undo can remove the row whose editor has the focus. The focus then goes to the host, not to the page. */
+function useFocusReturn(): void {
+  const host = useEditorHost()
+  const returnLostFocus = useEffectEvent(() => {
+    if (document.activeElement === document.body) host.leaveEditor()
+  })
+  useLayoutEffect(
+    () => () => {
+      if (document.activeElement?.matches('[data-editor]')) queueMicrotask(() => returnLostFocus())
+    },
+    [],
+  )
+}
+
 /** Renders the null switch and the editor side by side. Typing replaces a null. */
 export function FieldEditor({ kind, shape, path, label, value: given, isMasked, onNull }: FieldEditorProps) {
+  useFocusReturn()
   const isNull = given === null
   const value = isNull ? (EMPTY_VALUES[kind] ?? '') : given
   return (

@@ -9,11 +9,6 @@ import {
   type Value,
   zeroOf,
 } from '../../../codec/index.ts'
-import { isTyped, type EditKind } from './edit-kind.ts'
-
-/** Whether a null has to be replaced before it can be edited. Plain text or bytes stay null until something is typed. */
-export const needsStartValue = (kind: EditKind | null, layout: Layout, row: number): boolean =>
-  !isTyped(kind) || startValue(layout, row) !== undefined
 
 /** The edit that sets a field to null, or from null to its smallest value. */
 export function nullEdit(layout: Layout, row: number, isNull: boolean): Edit {

@@ -1,6 +1,7 @@
 /**
  * The one rule for keys, shared by the trees, the tables and the Fields view: while an editable field is selected, a
- * character, Backspace or a paste that is no frame goes into its value, as in a spreadsheet.
+ * character, Backspace or a paste that is no frame goes into its value, as in a spreadsheet. Keys that people press while
+ * they only read, such as Space, start no edit.
  *
  * The editor gets the focus during `keydown`, so the browser itself types the character, also with a dead key or an input
  * method. A view calls the rule for its own keys. The page calls it for keys that no widget has taken, because a field
@@ -8,18 +9,27 @@
  */
 import { useEffectEvent, useLayoutEffect, type RefObject } from 'react'
 import { flushSync } from 'react-dom'
-import { looksLikeSchema } from '../../../codec/index.ts'
+import { looksLikeSchema, printable, type Layout } from '../../../codec/index.ts'
 import { bufferKeys, pasteText, pressKey } from '../../ui/input-buffer.ts'
 import { isCharacter, isTextField } from '../../ui/keys.ts'
 import { say } from '../../ui/messages.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { pasteOnPage } from '../../ui/page-paste.ts'
 import { holdsFrame } from '../../workers/run-job.ts'
+import { findCopiedPart, hasBytes, SAME_BYTES_NOTE } from '../copy/copied-part.ts'
+import { showsSecret } from './edit-kind.ts'
+
+/** A selected field that has an editor. */
+export interface SelectedValue {
+  readonly layout: Layout
+  readonly row: number
+  readonly focusEditor: () => void
+}
 
 interface SelectingView {
   readonly element: HTMLElement
-  /** Returns the function that focuses the editor of the selected field; undefined if it has none. */
-  readonly findEditor: () => (() => void) | undefined
+  /** Returns undefined if the selected field has no editor. */
+  readonly findValue: () => SelectedValue | undefined
 }
 
 /** The views that have a selection, the latest last. */
@@ -29,12 +39,12 @@ const views = new Set<SelectingView>()
 export function useTypeToEdit(
   ref: RefObject<HTMLElement | null>,
   selection: unknown,
-  findEditor: SelectingView['findEditor'],
+  findValue: SelectingView['findValue'],
 ): void {
-  const find = useEffectEvent(findEditor)
+  const find = useEffectEvent(findValue)
   useLayoutEffect(() => {
     if (selection === undefined || selection === null || !ref.current) return undefined
-    const view = { element: ref.current, findEditor: () => find() }
+    const view = { element: ref.current, findValue: () => find() }
     views.add(view)
     return () => void views.delete(view)
   }, [ref, selection])
@@ -45,8 +55,10 @@ const findLatestView = (): SelectingView | undefined =>
 
 export const isFieldSelected = (): boolean => findLatestView() !== undefined
 
+export const isValueSelected = (): boolean => findLatestView()?.findValue() !== undefined
+
 /** Focuses the editor of the selected field, if it has one. */
-export const editSelectedField = (): void => findLatestView()?.findEditor()?.()
+export const editSelectedField = (): void => findLatestView()?.findValue()?.focusEditor()
 
 /** The view that an event is meant for: the focused one, or the latest if the focus is in nothing that takes keys. */
 function findView({ defaultPrevented }: Event): SelectingView | undefined {
@@ -59,8 +71,25 @@ function findView({ defaultPrevented }: Event): SelectingView | undefined {
   return isOverlayOpen() ? undefined : findLatestView()
 }
 
-/** While the focus is outside the view, these press a button or are the page's shortcuts. */
-const PAGE_CHARACTERS = /^[ /?,.[\]]$/
+/** These scroll, search, open the help or step the version, and hardly any value begins with them. */
+const READING_KEYS = /^[ /?,.]$/
+/** While the focus is outside the view, these select the previous and the next field. */
+const FIELD_KEYS = /^[[\]]$/
+
+const SLASH = 0x2f
+
+/** Such as the host `/10.0.0.7`, or a path. */
+function beginsWithSlash({ layout, row }: SelectedValue): boolean {
+  const content = layout.content(row)
+  return content?.[0] === SLASH && printable(content) !== null && !showsSecret(layout, row)
+}
+
+function startsEdit(key: string, value: SelectedValue, isViewFocused: boolean): boolean {
+  if (FIELD_KEYS.test(key)) return isViewFocused
+  if (!READING_KEYS.test(key)) return true
+  const isBoolean = value.layout.shape(value.row).code === 'bool'
+  return isViewFocused && (key === ' ' ? isBoolean : key === '/' && beginsWithSlash(value))
+}
 
 const isTextBox = (element: unknown): element is HTMLInputElement | HTMLTextAreaElement =>
   element instanceof HTMLInputElement || element instanceof HTMLTextAreaElement
@@ -76,10 +105,10 @@ export function typeIntoSelection(event: KeyboardEvent): boolean {
   const { key, target } = event
   const isTyping = isCharacter(event) || ['Backspace', 'Dead', 'Process'].includes(key)
   const view = isTyping ? findView(event) : undefined
-  const focusEditor = view?.findEditor()
-  if (!focusEditor || (target !== view?.element && PAGE_CHARACTERS.test(key))) return false
+  const value = view?.findValue()
+  if (!value || !startsEdit(key, value, target === view?.element)) return false
   event.stopImmediatePropagation()
-  flushSync(focusEditor)
+  flushSync(value.focusEditor)
   const editor = document.activeElement
   const isSwitch = editor instanceof HTMLButtonElement && editor !== target
   const isShortening = key === 'Backspace' && isTextBox(editor)
@@ -95,17 +124,20 @@ export function typeIntoSelection(event: KeyboardEvent): boolean {
 /** Returns whether the paste was taken. A frame is handed on to the page, and a schema is left to it. */
 export function pasteIntoSelection(event: ClipboardEvent): boolean {
   const text = event.clipboardData?.getData('text/plain') ?? ''
-  const focusEditor = findView(event)?.findEditor()
-  if (!focusEditor || text === '' || looksLikeSchema(text)) return false
+  const value = findView(event)?.findValue()
+  const part = findCopiedPart(text)
+  if (!value || text === '' || (!part && looksLikeSchema(text))) return false
   event.preventDefault()
   const deliver = (isFrame: boolean): void => {
     if (isFrame && pasteOnPage(text)) return
-    flushSync(focusEditor)
+    flushSync(value.focusEditor)
     // A line that is copied from a terminal or a spreadsheet ends with a line break.
     if (isTextBox(document.activeElement)) pasteText(text.replace(/\r?\n$/, ''))
     else say('Nothing was pasted, because this value is chosen from a list.')
   }
-  bufferKeys(holdsFrame(text).then(deliver))
+  if (!part) bufferKeys(holdsFrame(text).then(deliver))
+  else if (hasBytes(value.layout, value.row, part)) say(SAME_BYTES_NOTE)
+  else bufferKeys(Promise.resolve(false).then(deliver))
   return true
 }
 

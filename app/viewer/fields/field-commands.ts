@@ -4,14 +4,14 @@ import { overlaps, type Edit, type Layout, type Range, type Value } from '../../
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { layoutWith } from '../../document/shown-bytes.ts'
 import { bufferKeys } from '../../ui/input-buffer.ts'
-import { undoDirection } from '../../ui/keys.ts'
+import { hasOwnUndo, undoDirection } from '../../ui/keys.ts'
 import { announce, say } from '../../ui/messages.ts'
 import { isTyped } from '../editors/edit-kind.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
 import { addElement, splitElementPath, removeElement, siblingPath } from '../editors/element-edits.ts'
 import { beginElement, findFirstValue, finishElement } from '../editors/new-element.ts'
-import { needsStartValue, nullEdit } from '../editors/new-value.ts'
-import { typeIntoSelection, focusAndSelect } from '../editors/type-to-edit.ts'
+import { nullEdit } from '../editors/new-value.ts'
+import { typeIntoSelection, focusAndSelect, type SelectedValue } from '../editors/type-to-edit.ts'
 import { bracketsAround, describeCell, type Cell } from './describe-cell.ts'
 import { locateCell, neighbour, type Line, type Position } from './field-lines.ts'
 
@@ -50,17 +50,18 @@ export class FieldCommands implements EditorHost {
     return isTyped(cell.kind) || !overlaps(secretsOf(cell.layout), cell.start, cell.end)
   }
 
-  /** The function that opens the editor of the selected field; undefined if it has none. */
-  findEditor(): (() => void) | undefined {
+  /** Undefined if the selected field has no editor. */
+  findValue(): SelectedValue | undefined {
     const position = this.#position()
     const cell = position && this.#cellAt(position)
     if (!cell || cell.path !== this.#state.selected || cell.kind === 'null' || !this.#isEditable(cell)) return undefined
-    return () => {
+    const focusEditor = (): void => {
       this.select(cell.path, true)
       // It is still open after a click beside the view.
       const open = this.#state.element?.querySelector<HTMLElement>('[data-editor]')
       if (open) focusAndSelect(open)
     }
+    return { layout: cell.layout, row: cell.row, focusEditor }
   }
 
   focus(): void {
@@ -151,7 +152,7 @@ export class FieldCommands implements EditorHost {
     const value = this.#isEditable(cell) ? cell.layout.value(cell.row) : undefined
     if (typeof value === 'boolean') return bufferKeys(this.set(cell.path, !value))
     this.activate(cell)
-    if (value === null && needsStartValue(cell.kind, cell.layout, cell.row)) bufferKeys(this.setNull(cell, false))
+    if (value === null && cell.kind === 'null') bufferKeys(this.setNull(cell, false))
   }
 
   async setNull({ layout, row, path }: Cell, isNull: boolean): Promise<void> {
@@ -175,12 +176,11 @@ export class FieldCommands implements EditorHost {
     else if (nullable === true) bufferKeys(this.edit({ op: 'null', path }))
   }
 
-  /** Undo and redo where no page provides them: in a figure, an embed or a dialog. An editor has its own. */
+  /** Undo and redo where no page provides them: in a figure, an embed or a dialog. */
   onUndoKey = (event: KeyboardEvent): void => {
     const { target, defaultPrevented } = event
     const direction = undoDirection(event)
-    const isInEditor = target instanceof Element && target.closest('.field-editor') !== null
-    if (!direction || isInEditor || defaultPrevented || this.#state.isReadOnly) return
+    if (!direction || hasOwnUndo(target) || defaultPrevented || this.#state.isReadOnly) return
     event.preventDefault()
     const isRedo = direction === 'redo'
     if (isRedo ? this.document.redo() : this.document.undo()) announce(isRedo ? 'Redone' : 'Undone')

@@ -80,7 +80,7 @@ export function FieldsView({
   useLayoutEffect(() => {
     commands.update({ lines, selected, element: element.current, isReadOnly, secretsOf, select: onSelect, setEditing })
   }, [commands, lines, selected, isReadOnly, secretsOf, onSelect])
-  useTypeToEdit(element, position && selected, () => commands.findEditor())
+  useTypeToEdit(element, position && selected, () => commands.findValue())
   useImperativeHandle(ref, () => commands, [commands])
 
   useEffect(() => {
@@ -134,8 +134,10 @@ export function FieldsView({
           aria-rowcount={lines.length}
           aria-readonly={isReadOnly || undefined}
           aria-activedescendant={position && activeId}
-          onKeyDownCapture={hasPageUndo ? undefined : commands.onUndoKey}
-          onKeyDown={commands.onKeyDown}
+          onKeyDown={(event) => {
+            if (!hasPageUndo) commands.onUndoKey(event)
+            commands.onKeyDown(event)
+          }}
           onPaste={(event) => pasteIntoSelection(event.nativeEvent)}
           onBlur={({ relatedTarget }) => {
             if (relatedTarget && !relatedTarget.closest('.field-editor')) setEditing(undefined)

@@ -6,61 +6,16 @@ import { selectionStore, useSelection } from '../../document/selection.ts'
 import { useShownBytes } from '../../document/shown-bytes.ts'
 import { ByteWriter } from './byte-writer.ts'
 import type { GridCursor } from './grid-cursor.ts'
-import { formatNumber, hexText, printable, secretsIn, utf8Encode } from '../../../codec/index.ts'
 import { bufferKeys } from '../../ui/input-buffer.ts'
 import { LoadFailure } from '../../ui/load-code.ts'
-import { say, warn } from '../../ui/messages.ts'
-import { pasteOnPage } from '../../ui/page-paste.ts'
-import { viewStore } from '../../ui/view-store.ts'
-import { bytesInWorker, holdsFrame } from '../../workers/run-job.ts'
+import { warn } from '../../ui/messages.ts'
+import { copyFromGrid, pasteIntoGrid } from './grid-clipboard.ts'
 import { GridEditor } from './grid-editor.ts'
 import { GridFoot } from './grid-foot.tsx'
 import { activeGrid } from './grid-status.tsx'
 import { type MarkArea, Marks } from './marks.tsx'
 import { selectByPointer } from './select-by-pointer.ts'
 import './marks-and-keys.css'
-
-/** Copies the selected bytes, or those of the selected field. False if the browser should copy its own text selection. */
-function copyFromGrid(editor: GridEditor, data: DataTransfer): boolean {
-  const { layout } = editor.getView()
-  const { selected } = selectionStore.getState()
-  const row = selected?.document === editor.shown.document.id ? layout.row(selected.path) : -1
-  const range = editor.range() ?? (row < 0 ? null : { start: layout.start(row), end: layout.end(row) })
-  if (!range || document.getSelection()?.isCollapsed === false) return false
-  const isSecret = secretsIn(layout, 0).some(({ start, end }) => start < range.end && end > range.start)
-  if (isSecret && !viewStore.getState().secretsShown)
-    say('Not copied: these bytes hold a password or a token. Choose Show secrets first')
-  else {
-    const bytes = layout.bytes.subarray(range.start, range.end)
-    const text = editor.mode.getState().isText ? printable(bytes) : null
-    data.setData('text/plain', text ?? hexText(bytes))
-  }
-  return true
-}
-
-/**
- * Writes the bytes of a text in any form, or in text mode the text itself. A whole frame goes to the page as a new one,
- * unless it can replace the selected bytes without overwriting their neighbours.
- */
-async function pasteIntoGrid(editor: GridEditor, text: string): Promise<void> {
-  const range = editor.writer && editor.range()
-  const isAllSelected = range?.start === 0 && range.end === editor.getView().length
-  const isFrame = await holdsFrame(text)
-  if (isFrame && !range && pasteOnPage(text)) return
-  if (!editor.canWrite()) return
-  editor.endWrite()
-  const isText = editor.mode.getState().isText && !isFrame
-  const bytes = isText ? utf8Encode(text) : await bytesInWorker(text, new AbortController())
-  const overruns = range && !isAllSelected && !editor.mode.getState().inserts && bytes.length > range.end - range.start
-  if (isFrame && overruns && pasteOnPage(text)) return
-  if (isFrame && isAllSelected) {
-    // Overwriting would keep the end of a longer frame, and correct the size.
-    editor.go(0)
-    editor.shown.document.replace({ bytes })
-  } else editor.writeBytes(bytes)
-  editor.endWrite()
-  say(`${formatNumber(bytes.length)} ${bytes.length === 1 ? 'byte is' : 'bytes are'} written`)
-}
 
 function reportFailure(error: unknown): void {
   if (!(error instanceof LoadFailure)) warn(error instanceof Error ? error.message : String(error))

@@ -109,7 +109,7 @@ function classifyFocus(focused: EventTarget | null): keyof typeof KEY_HINTS {
   return focused.matches('[role=tree], .fields') ? 'selection' : 'page'
 }
 
-/** Key hints for the legend. They follow the focus: on a selected value, `?` would be typed. */
+/** Key hints for the legend. They follow the focus. */
 function KeyHints() {
   const [place, setPlace] = useState<keyof typeof KEY_HINTS>('page')
   const hasSelection = useSelection(({ selected }) => selected !== null)

@@ -177,10 +177,11 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
     // A row that the page has selected by itself takes keys only once the tree has the focus.
     const isChosen = located?.from !== 'page' || document.activeElement === element.current
     if (!isChosen || selected < 0 || !commands.isTypable(selected)) return undefined
-    return () => {
+    const focusEditor = (): void => {
       element.current?.focus({ preventScroll: true })
       commands.focusEditor(selected)
     }
+    return { layout: flat.layoutOf(selected), row: flat.row(selected), focusEditor }
   })
   const was = useDocument(bytes.document, (state) => state.was)
   const changed = useDocument(bytes.document, (state) => state.changed)

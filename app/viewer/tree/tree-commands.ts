@@ -10,7 +10,6 @@ import { viewStore } from '../../ui/view-store.ts'
 import type { EditorHost } from '../editors/editor-host.ts'
 import { rowEditKind, showsSecret, takesTyping, type EditKind } from '../editors/edit-kind.ts'
 import { beginElement, findFirstValue, finishElement } from '../editors/new-element.ts'
-import { needsStartValue } from '../editors/new-value.ts'
 import { focusAndSelect } from '../editors/type-to-edit.ts'
 import { holdsScalars } from './compact-rules.ts'
 import { withOpen, type Expansion } from './expansion.ts'
@@ -127,7 +126,7 @@ export class TreeCommands implements EditorHost {
     const [layout, row] = [flat.layoutOf(entry), flat.row(entry)]
     const value = layout.value(row)
     if (shape.role === 'tagCount' && kind === null) this.open('tags', entry)
-    else if (kind !== null && value === null && needsStartValue(kind, layout, row)) void this.setNull(entry, false)
+    else if (kind === 'null' && value === null) void this.setNull(entry, false)
     else if (kind === 'bool') bufferKeys(this.set(path, value !== true))
     else if (kind !== null && kind !== 'null') this.focusEditor(entry)
     else if (shape.role === 'opaque' && flat.expanded(entry) === undefined && !flat.layout.subject.fixed)

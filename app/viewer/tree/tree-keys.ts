@@ -82,8 +82,10 @@ function actionOf(
     case 'ContextMenu':
       return () => commands.open('menu', active)
     case 'F2':
-    case ' ':
       return () => commands.activate(active)
+    case ' ':
+      // On any other row it scrolls.
+      return open === undefined || commands.isTypable(active) ? undefined : () => commands.toggle(active)
     case 'Delete':
     case 'Backspace':
       return () => commands.remove(active)
