@@ -68,7 +68,8 @@ export function planTable(layout: Layout, row: number, width: number): TablePlan
 }
 
 const isErrorCode = ({ name }: ResolvedField): boolean => name.endsWith('ErrorCode')
-const isWordy = (field: ResolvedField): boolean => field.type.kind === 'string' || isErrorCode(field)
+/** These columns get more of the spare room. */
+const isWordy = (field: ResolvedField): boolean => ['string', 'array'].includes(field.type.kind) || isErrorCode(field)
 
 function valueWidth(field: ResolvedField): number {
   // Tagged fields are mostly absent, and error messages null.
