@@ -14,7 +14,7 @@ import { Splitter } from '../../ui/splitter.tsx'
 import { Tabs } from '../../ui/tabs.tsx'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { NARROW, ONE_SIDE, useMedia } from '../../ui/use-media.ts'
-import { MismatchBar } from '../../viewer/diagnosis/mismatch-bar.tsx'
+import { MismatchBar, useMismatchBar } from '../../viewer/diagnosis/mismatch-bar.tsx'
 import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { VerdictSlot } from '../../viewer/diagnosis/verdict-slot.tsx'
 import { FrameSide, type SideHandle } from './frame-side.tsx'
@@ -112,6 +112,8 @@ export function FramePane(props: FramePaneProps) {
   // On a phone the bar has no room for the badge.
   const isBadgeBelow = useMedia(NARROW) && send !== undefined
   const isHydrated = useIsHydrated()
+  const mismatchBar = useMismatchBar(frames)
+  const mismatched = mismatchBar === 'none' ? frames.find(({ mismatches }) => mismatches) : undefined
 
   return (
     <div
@@ -147,14 +149,14 @@ export function FramePane(props: FramePaneProps) {
               />
             )}
           </div>
-          <VerdictSlot frame={judged} namesFrame={isBoth} />
+          <VerdictSlot frame={judged} namesFrame={isBoth} mismatched={mismatched} />
           {!isBoth && !isBadgeBelow && frame.badge}
           <PaneTools {...props} frame={frame} side={current === 0 ? first : second} />
           {send && <SendButton {...send} verdict={request.verdict} />}
         </div>
         {send && <BrokerBar {...send}>{isBadgeBelow && frame.badge}</BrokerBar>}
       </ShownBytesProvider>
-      <MismatchBar frames={frames} />
+      {mismatchBar !== 'none' && <MismatchBar frames={frames} isHeld={mismatchBar === 'held'} />}
       <div
         id="side-panel"
         className="panes"

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { renderApp, type } from '../../testing/render-app.tsx'
 import { openExchanges } from './stored-exchange.ts'
 
-const MISMATCHED = 'does not match its request'
+const MISMATCHED = 'The correlation id is 77, but the request'
 
 const readVerdict = (): string => {
   const verdict = screen.getByRole('group', { name: 'Verdict' })
@@ -44,8 +44,8 @@ it('compares with a hidden request that was edited', async () => {
   await expectVerdict(MISMATCHED)
 })
 
-it('says that a response contradicts itself if its records pass its own high watermark', async () => {
+it('warns of a response whose records pass its own high watermark', async () => {
   const user = await renderApp('api/Fetch/?v=12&values=example&side=response')
   await type(user, 'response', 'body.Responses[0].Partitions[0].HighWatermark', '-5')
-  await expectVerdict('the response contradicts itself')
+  await expectVerdict('HighWatermark is -5.')
 })

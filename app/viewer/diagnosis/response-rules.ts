@@ -21,10 +21,10 @@ export function withMismatches(
   mismatches: readonly ResponseMismatch[],
 ): JudgedFrame {
   // A remark leaves the verdict as it is, and marks no row as wrong.
-  const isRemark = mismatches.every((one) => severityOfMismatch(one) === 'info')
+  const firstWarning = mismatches.find((one) => severityOfMismatch(one) !== 'info')
   // The same mistake in many partitions is told once, and marked in each.
   const told = mismatches.filter((one) => one === mismatches.find(({ title }) => title === one.title))
-  if (isRemark) return isResponse ? { ...frame, mismatches: told } : frame
+  if (!firstWarning) return isResponse ? { ...frame, mismatches: told } : frame
   const ruleMarks = mismatches.flatMap((one): RuleMark | [] => {
     const field = isResponse ? one : one.request
     const number = told.length > 1 ? told.findIndex(({ title }) => title === one.title) + 1 : undefined
@@ -33,7 +33,7 @@ export function withMismatches(
   if (!isResponse) return { ...frame, shown: { ...frame.shown, ruleMarks } }
   const isOwnFault = frame.getCheck?.() === 'itself' || mismatches.every(({ kind }) => kind === 'reference')
   const verdict = isOwnFault ? INCONSISTENT : MISMATCHED
-  return { ...frame, mismatches: told, verdict, shown: { ...frame.shown, fault: undefined, ruleMarks } }
+  return { ...frame, mismatches: told, firstWarning, verdict, shown: { ...frame.shown, fault: undefined, ruleMarks } }
 }
 
 /** A malformed frame, or one with a fix for another mistake, says that first. */

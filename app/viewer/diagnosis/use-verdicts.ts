@@ -116,6 +116,8 @@ export interface JudgedFrame extends PaneFrame, DiagnosisState {
   readonly verdict: FrameVerdict
   /** The rules that a response breaks, if there are any. */
   readonly mismatches?: readonly ResponseMismatch[]
+  /** The first of them that is more than a remark. */
+  readonly firstWarning?: ResponseMismatch | undefined
   /** Whether the worker is still looking for the cause. */
   readonly isPending: boolean
   /** Switches between the frame as it was meant and as it is read; undefined if there is only the latter. */

@@ -6,6 +6,7 @@ import { Button } from '../../ui/button.tsx'
 import { Icon } from '../../ui/icons.tsx'
 import { say } from '../../ui/messages.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
+import { MismatchButton, selectMismatch } from './mismatch-bar.tsx'
 import { type JudgedFrame, WITHHELD } from './use-verdicts.ts'
 import type { FrameVerdict } from './verdict.ts'
 import './verdict-slot.css'
@@ -33,15 +34,18 @@ interface VerdictSlotProps {
   readonly frame: JudgedFrame
   /** Whether a problem has to name its frame, because two are shown. */
   readonly namesFrame: boolean
+  /** A response whose broken rules have no bar. */
+  readonly mismatched?: JudgedFrame | undefined
 }
 
-export function VerdictSlot({ frame, namesFrame }: VerdictSlotProps) {
+export function VerdictSlot({ frame, namesFrame, mismatched }: VerdictSlotProps) {
   const { verdict, isPending } = frame
   const { level, title, note, fix } = verdict
   const sentence = useRef<HTMLParagraphElement>(null)
   // There the panel has the button.
   const isPhone = useMedia(NARROW)
   const isOk = level === 'ok'
+  const warning = mismatched === frame ? frame.firstWarning : undefined
   const onFix = (): void => {
     if (fix) applyFix(frame, fix)
     // The button is about to unmount, which would lose the focus.
@@ -53,9 +57,23 @@ export function VerdictSlot({ frame, namesFrame }: VerdictSlotProps) {
       <Icon name={verdict.isCalm ? 'info' : level} />
       <p ref={sentence} role="status" tabIndex={-1} title={verdict.mistakes ? note : (verdict.fault?.cause ?? note)}>
         {namesFrame && !frame.mismatches && (!isOk || verdict.isCalm) && `${frame.name}: `}
-        <b>{title}</b> {note}
+        {warning ? (
+          <button
+            type="button"
+            tabIndex={isPhone ? -1 : undefined}
+            title={warning.rule}
+            onClick={() => selectMismatch(frame, warning)}
+          >
+            <b>{warning.title}</b>
+          </button>
+        ) : (
+          <>
+            <b>{title}</b> {note}
+          </>
+        )}
       </p>
       <b className="verdict-short" aria-hidden="true" data-text={verdict.shortTitle ?? SHORT_TITLES[level]} />
+      {mismatched && <MismatchButton response={mismatched} />}
       {fix !== undefined && !isPhone && (
         <Button variant="solid" className="verdict-fix" onClick={onFix}>
           Apply fix
