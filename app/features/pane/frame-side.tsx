@@ -5,7 +5,7 @@
 import { memo, type ReactNode, type Ref, useEffect, useImperativeHandle, useMemo, useRef, useState } from 'react'
 import { type ShownBytes, ShownBytesProvider, useDocument } from '../../document/shown-bytes.ts'
 import { Splitter } from '../../ui/splitter.tsx'
-import { LOW, NARROW, useMedia } from '../../ui/use-media.ts'
+import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { Diagnosis, MeantNote, Remarks } from '../../viewer/diagnosis/diagnosis-slots.tsx'
 import { blamesNothing, hasCauses, type JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { PaneFields } from '../../viewer/fields/pane-fields.tsx'
@@ -117,7 +117,7 @@ export function FrameSide({ frame, schema, showsFields, hasTree, ref, ...props }
           ) : (
             <div className={hasTree || diagnosis ? 'parts-inside' : 'parts-inside is-grid-only'}>
               <div className={hasContents || schema ? 'grid-part is-steady' : 'grid-part'}>
-                <div ref={keepTreeInPlace} className="grid-box">
+                <div className="grid-box">
                   {schema ?? (
                     <Grid key={content} ref={grid} shown={shown} content={content} showsText={props.showsText} />
                   )}
@@ -145,28 +145,6 @@ export function FrameSide({ frame, schema, showsFields, hasTree, ref, ...props }
 }
 
 const Tree = memo(ObjectTree)
-
-/**
- * A ref callback for the grid's box. When a grid above its tree grows, it scrolls the tree by as much, so that the
- * field being edited stays in place.
- */
-function keepTreeInPlace(box: HTMLElement | null): (() => void) | undefined {
-  if (!box) return undefined
-  let before = 0
-  const observer = new ResizeObserver(([entry]) => {
-    const { height } = entry!.contentRect
-    const grown = height - before
-    before = height
-    const tree = document.activeElement?.closest('.tree')
-    const isAbove = tree && box.getBoundingClientRect().bottom <= tree.getBoundingClientRect().top
-    if (!isAbove || !box.closest('.pane')?.contains(tree)) return
-    if (matchMedia(LOW).matches) return scrollBy(0, grown)
-    if (tree.scrollHeight - tree.clientHeight < tree.scrollTop + grown) tree.setAttribute('data-has-room', '')
-    tree.scrollTop += grown
-  })
-  observer.observe(box)
-  return () => observer.disconnect()
-}
 
 interface GridProps {
   readonly shown: ShownBytes

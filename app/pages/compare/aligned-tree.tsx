@@ -216,7 +216,7 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSel
   const path = pathOf(node)
   const name = shape.role === 'element' ? `[${layout.indexOf(row)}]` : layout.name(row)
   const isSizeAndHeader = isFolded !== undefined
-  const { text, encoding } = labelValue(layout, row, secretsShown)
+  const { text, look, encoding } = labelValue(layout, row, secretsShown)
   const isMasked = !secretsShown && showsSecret(layout, row)
   const ownKind = isEditable ? editKind(shape, path) : null
   const kind = isMasked && !isTyped(ownKind) ? null : ownKind
@@ -261,7 +261,9 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSel
           onNull={(isNull) => void host.edit(nullEdit(layout, row, isNull))}
         />
       ) : (
-        <span className={kind === null || kind === 'null' ? 'row-value' : 'row-value is-typable'}>
+        <span
+          className={`row-value${look === 'null' ? ' is-null' : ''}${kind === null || kind === 'null' ? '' : ' is-typable'}`}
+        >
           {isFolded ? summarizeHeader(layout) : text || summarize(node)}
         </span>
       )}

@@ -200,6 +200,8 @@ function Field({ cell, line, context, selectedRow, isActive, isEditing, isChange
   const hex = (from: number, to: number): string =>
     hexPairs(layout.bytes, secrets, from, Math.min(to, from + limit)).join(' ') + (to > from + limit ? ' …' : '')
   const value = isMasked ? MASK : cell.value
+  // A text has quotes.
+  const nullClass = value === 'null' ? ' is-null' : ''
   const canAdd = !isReadOnly && (cell.list !== null || (cell.takesTags && isActive))
   const activate = (event: MouseEvent): void => {
     event.stopPropagation()
@@ -245,11 +247,11 @@ function Field({ cell, line, context, selectedRow, isActive, isEditing, isChange
           </code>{' '}
           <div className="field-value">
             {cell.kind !== null && !isReadOnly ? (
-              <span className="field-box" onClick={activate}>
+              <span className={`field-box${nullClass}`} onClick={activate}>
                 {value}
               </span>
             ) : (
-              <span className="field-text">{value}</span>
+              <span className={`field-text${nullClass}`}>{value}</span>
             )}{' '}
             {!isMasked && cell.note !== '' && <span className="field-note">{cell.note}</span>}
             {canAdd && (

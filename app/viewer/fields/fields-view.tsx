@@ -18,6 +18,7 @@ import { ShownBytesProvider } from '../../document/shown-bytes.ts'
 import { usePrinting } from '../../ui/use-printing.ts'
 import { EditorHostProvider } from '../editors/editor-host.ts'
 import { pasteIntoSelection, useTypeToEdit } from '../editors/type-to-edit.ts'
+import { SteadyRow } from '../steady-row.tsx'
 import { FieldCommands } from './field-commands.ts'
 import { FieldLine } from './field-line.tsx'
 import { countCells, locateCell, rangeOf, type Line } from './field-lines.ts'
@@ -127,7 +128,7 @@ export function FieldsView({
       <EditorHostProvider value={commands}>
         <div
           ref={element}
-          className={scrolls ? 'fields is-scrolling' : 'fields'}
+          className={scrolls ? 'fields is-scrolling steady-rows' : 'fields'}
           role="grid"
           tabIndex={0}
           aria-label={label}
@@ -151,6 +152,7 @@ export function FieldsView({
             lines.map(renderLine)
           )}
         </div>
+        {scrolls && <SteadyRow list={element} selected={selected} isVirtual={isVirtual} />}
       </EditorHostProvider>
     </ShownBytesProvider>
   )

@@ -4,7 +4,6 @@
  */
 import {
   type MouseEvent,
-  type PointerEvent,
   type ReactElement,
   type Ref,
   type RefObject,
@@ -28,86 +27,38 @@ import { useView } from '../../ui/view-store.ts'
 import { EditorHostProvider } from '../editors/editor-host.ts'
 import { finishElement } from '../editors/new-element.ts'
 import { offsetDigits } from '../grid/columns.ts'
+import { SteadyRow } from '../steady-row.tsx'
 import { ALL_CLOSED, ALL_OPEN } from './expansion.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { usePrinting } from '../../ui/use-printing.ts'
 import { useTypeToEdit } from '../editors/type-to-edit.ts'
-import { measureColumns } from './row-labels.ts'
 import { TableLine } from './table-line.tsx'
 import { type RowPopup, TreeCommands, TreeCommandsProvider } from './tree-commands.ts'
 import { TreeHead } from './tree-head.tsx'
 import type { TreeMarks } from './tree-item.ts'
 import { treeKey, treePaste } from './tree-keys.ts'
 import { TreeRow } from './tree-row.tsx'
+import { useColumns } from './use-columns.ts'
 import { useListing } from './use-listing.ts'
 import './tree.css'
 import './tree-responsive.css'
 import './tree-widths.css'
 import './row-value.css'
 
-/** The row that this event is about to select. */
-const findNewRow = ({ target }: MouseEvent): Element | null =>
-  (target as Element).closest('select, input, textarea')
-    ? null
-    : (target as Element).closest('.tree-row:not(.is-selected)')
+/** Whether a press is about to select another row while an editor has the focus. */
+function leavesEditor({ target, currentTarget }: MouseEvent): boolean {
+  const pressed = target as Element
+  const isNewRow =
+    !pressed.closest('select, input, textarea') && pressed.closest('.tree-row:not(.is-selected)') !== null
+  return isNewRow && currentTarget.querySelector('.is-editing:focus-within') !== null
+}
 
-/**
- * Adds empty space before the first row (negative pixels) or after the last, where scrolling alone cannot keep a row in
- * place.
- */
-const setSlack = (tree: HTMLElement, slack: number): void => tree.style.setProperty('--slack', `${slack}px`)
-
-/**
- * Keeps a clicked row under the pointer while the editor of another row closes and gives its height back. `handlers` go
- * on the tree. Call `restore` when a new selection is rendered; `reveal` runs after each correction.
- */
-function usePinnedRow(element: RefObject<HTMLElement | null>) {
-  const pinned = useRef<{ row: Element; top: number }>(null)
-  const leavesEditor = (event: MouseEvent): boolean =>
-    findNewRow(event) !== null && event.currentTarget.querySelector('.is-editing:focus-within') !== null
-
-  const restore = (reveal: () => void): void => {
-    const [tree, pin] = [element.current!, pinned.current]
-    pinned.current = null
-    setSlack(tree, 0)
-    if (!pin?.row.matches('.is-selected')) return reveal()
-    const drift = (): number => Math.round(pin.row.getBoundingClientRect().top - pin.top)
-    const correct = (): void => {
-      setSlack(tree, 0)
-      tree.scrollBy(0, drift())
-      setSlack(tree, drift())
-      tree.scrollBy(0, drift())
-      reveal()
-    }
-    correct()
-    if (pin.row.parentElement === tree) return
-    // A virtualised tree moves its rows in its own ResizeObserver, which runs before this one.
-    const observer = new ResizeObserver(() => {
-      observer.disconnect()
-      if (pin.row.isConnected && pin.row.matches('.is-selected')) correct()
-    })
-    observer.observe(pin.row)
-  }
-
-  const handlers = {
-    // The editor keeps the focus until the click. Otherwise its error message would disappear, and the release would
-    // hit another row.
-    onMouseDown: (event: MouseEvent): void => {
-      if (leavesEditor(event)) event.preventDefault()
-    },
-    onClickCapture: (event: MouseEvent<HTMLElement>): void => {
-      const row = findNewRow(event)
-      pinned.current = row && { row, top: row.getBoundingClientRect().top }
-      if (leavesEditor(event)) event.currentTarget.focus({ preventScroll: true })
-    },
-    onKeyDownCapture: (): void => void (pinned.current = null),
-    onPointerLeave: (event: PointerEvent<HTMLElement>): void => {
-      pinned.current = null
-      // A touch fires `pointerleave` before its click, when the slack is still needed.
-      if (event.pointerType === 'mouse') setSlack(event.currentTarget, 0)
-    },
-  }
-  return { handlers, restore }
+/** Tells the style sheet how much room a row had before it was selected, so that its editor changes no height. */
+function noteRestingSize(row: HTMLElement): void {
+  const description = row.querySelector('.row-description > span')
+  const lines = description ? description.clientHeight / parseFloat(getComputedStyle(description).lineHeight) : 1
+  row.style.setProperty('--resting-height', `${row.getBoundingClientRect().height}px`)
+  row.style.setProperty('--resting-lines', String(Math.round(lines) || 1))
 }
 
 /** The estimated height of a row in pixels, until it is measured. */
@@ -169,7 +120,8 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
   const listing = useListing(!isEveryField, element)
   const { flat, problems, wrong, located, selected, isExact, maxLength, setExpansion, point } = listing
   const lines = useMemo(() => flat.lines(), [flat])
-  const columns = useMemo(() => measureColumns(flat, lines), [flat, lines])
+  const columns = useColumns(flat, lines)
+  const isVirtual = flat.length > MAX_RENDERED_ENTRIES
   // The page deselects on Escape. The arrow keys then go on from the row that was selected.
   const [deselectedKey, setDeselectedKey] = useState<string>()
   const active = Math.max(selected < 0 && deselectedKey !== undefined ? findEntry(flat, deselectedKey) : selected, 0)
@@ -218,16 +170,13 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
     commands.setView({ ...view, changeExpansion: setExpansion })
   }, [commands, flat, active, wrong, point, setExpansion, scrollTo])
 
-  const pin = usePinnedRow(element)
-  const follow = useEffectEvent((to: Selection) =>
-    pin.restore(() => {
-      // A row that was clicked in the tree is not scrolled, unless its editor would be clipped.
-      const isHere = to.from === 'tree'
-      if (selected < 0 || (isHere && !element.current?.querySelector('.is-editing'))) return
-      if (to.focusTree) element.current?.focus({ preventScroll: true })
-      scrollTo(selected, !isHere, !isHere && to.from !== 'page')
-    }),
-  )
+  const follow = useEffectEvent((to: Selection) => {
+    // A row that was clicked in the tree is not scrolled, unless its editor would be clipped.
+    const isHere = to.from === 'tree'
+    if (selected < 0 || (isHere && !element.current?.querySelector('.is-editing'))) return
+    if (to.focusTree) element.current?.focus({ preventScroll: true })
+    scrollTo(selected, !isHere, !isHere && to.from !== 'page')
+  })
   useEffect(() => {
     if (located !== null) follow(located)
   }, [located, isEveryField])
@@ -272,6 +221,7 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
           data-size-digits={String(maxLength).length}
           data-name-width={columns.name}
           data-type-width={columns.type}
+          {...columns.handlers}
         >
           <TreeHead flat={flat} marks={marks} selected={selected} tree={element} />
           <p id={`tree-${id}-keys`} className="visually-hidden">
@@ -281,7 +231,7 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
             ref={element}
             role="tree"
             tabIndex={0}
-            className="tree"
+            className="tree steady-rows"
             aria-label={`${flat.layout.rowCount > 0 ? flat.layout.name(0) : bytes.title} object tree`}
             aria-describedby={`tree-${id}-keys`}
             aria-activedescendant={flat.length > 0 ? `tree-${id}-${active}` : undefined}
@@ -291,19 +241,29 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
               if (event.key === 'Escape') setDeselectedKey(flat.key(active))
               else treeKey(event, flat, active, commands, typed.current)
             }}
-            {...pin.handlers}
+            // The editor keeps the focus until the click. Otherwise its error message would disappear, and the release would
+            // hit another row.
+            onMouseDown={(event) => leavesEditor(event) && event.preventDefault()}
+            onClickCapture={(event) => leavesEditor(event) && event.currentTarget.focus({ preventScroll: true })}
             onBlur={({ currentTarget, relatedTarget }) => {
               if (relatedTarget && !currentTarget.contains(relatedTarget)) finishElement(bytes.document)
             }}
             onPaste={(event) => flat.length > 0 && treePaste(event, flat, active, commands)}
             onMouseLeave={() => selectionStore.getState().hover(bytes.document.id, null)}
           >
-            {flat.length > MAX_RENDERED_ENTRIES ? (
+            {isVirtual ? (
               <LongTree ref={scroller} entries={lines} row={line} active={lines.indexOf(flat.lineOf(active))} />
             ) : (
               lines.map(line)
             )}
           </div>
+          <SteadyRow
+            list={element}
+            selected={selected < 0 ? undefined : flat.path(selected)}
+            isVirtual={isVirtual}
+            onSelecting={noteRestingSize}
+            reveal={() => element.current?.querySelector('.is-editing') && scrollTo(selected)}
+          />
         </div>
       </EditorHostProvider>
     </TreeCommandsProvider>

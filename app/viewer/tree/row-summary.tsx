@@ -127,7 +127,7 @@ export function RowSummary({ flat, entry }: RowSummaryProps): ReactElement {
     row === undefined ? (
       text
     ) : (
-      <span key={row} onClick={(event) => edit(event, row)}>
+      <span key={row} className={text === 'null' ? 'is-null' : undefined} onClick={(event) => edit(event, row)}>
         {text}
       </span>
     )

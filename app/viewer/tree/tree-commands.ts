@@ -165,7 +165,8 @@ export class TreeCommands implements EditorHost {
     this.#wanted = null
     const { activeElement, body } = document
     if (activeElement !== body && !this.getView().element?.contains(activeElement)) return
-    focusAndSelect(input)
+    // The tree scrolls to its selection, by no more than it must.
+    focusAndSelect(input, { preventScroll: true })
   }
 
   leaveEditor(by: 0 | 1 | -1 = 0): void {
@@ -227,17 +228,21 @@ export class TreeCommands implements EditorHost {
     return layoutWith(this.bytes.document.store.getState(), path).row(path) >= 0
   }
 
-  /** Selects a row at or below `path`, and scrolls to it. A new element is opened, and shown whole if it fits. */
+  /**
+   * Selects a row at or below `path`, and scrolls to it. A new element is opened, and shown whole if it fits, unless
+   * that would move Add from under the pointer.
+   */
   #reveal(path: string, selected: string, isNew: boolean): void {
     this.getView().point(null)
     if (isNew && !/batch\[\d+\]$/.test(path))
       this.getView().changeExpansion((expansion) => withOpen(expansion, [path], true))
     this.select(selected)
     requestAnimationFrame(() => {
-      const { flat, scrollTo } = this.getView()
+      const { flat, element, scrollTo } = this.getView()
       const entry = flat.find(path)
+      const showsWhole = isNew && !element?.querySelector('.row-add:hover')
       let last = entry
-      while (isNew && entry >= 0 && last + 1 < flat.length && flat.level(last + 1) > flat.level(entry)) last++
+      while (showsWhole && entry >= 0 && last + 1 < flat.length && flat.level(last + 1) > flat.level(entry)) last++
       for (const one of new Set([last, entry])) scrollTo(one)
       if (selected !== path) scrollTo(flat.find(selected))
     })

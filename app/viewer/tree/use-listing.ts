@@ -124,7 +124,7 @@ export function useListing(isCompact: boolean, element: RefObject<HTMLElement | 
 
 /** The height of a row whose description takes two lines. */
 const TALL_ROW_HEIGHT = 34
-/** For a warning above the frames, which comes a moment later. */
+/** For the bar of a pair that arrives with warnings, which comes a moment later. */
 const RESERVED_HEIGHT = 56
 
 function countSpareRows(tree: HTMLElement): number {

@@ -1,0 +1,134 @@
+/** The row that the user works in stays where it is, and Add stays under the pointer. */
+import { expect, type Locator, type Page } from '@playwright/test'
+import { encodeFrame, hexEncode } from '../codec/index.ts'
+import { expectValue, openApi, row, showView } from './support/editor.ts'
+import { verdict } from './support/paste.ts'
+import { test } from './support/shared-tab.ts'
+
+const METADATA = '?v=12&values=example&side=response'
+const LAPTOP = { width: 1366, height: 650 }
+const WINDOWS = [LAPTOP, { width: 1920, height: 950 }, { width: 1280, height: 585 }, { width: 800, height: 900 }]
+
+/** The box of an element, after the observers of the last change have run. */
+const measure = (element: Locator) =>
+  element.evaluate(async (node) => {
+    for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame)
+    const { left, top, height } = node.getBoundingClientRect()
+    return { left, top, height }
+  })
+
+async function expectTop(element: Locator, top: number): Promise<void> {
+  expect(Math.abs((await measure(element)).top - top)).toBeLessThanOrEqual(1)
+}
+
+const centre = (element: Locator) => element.evaluate((node) => node.scrollIntoView({ block: 'center' }))
+const warnings = (page: Page) => verdict(page).getByRole('button', { name: /^\d+ warnings?$/ })
+
+for (const size of WINDOWS) {
+  test(`at ${size.width}x${size.height} a warning that comes or goes does not move the edited cell`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(size)
+    await openApi(page, 'Metadata', METADATA)
+    // The warning about the controller is below the first, and the one about the leader beside the second.
+    for (const path of ['body.Brokers[0].NodeId', 'body.Topics[0].Partitions[1].LeaderId']) {
+      const cell = row(page, 'response', path)
+      await centre(cell)
+      const { top } = await measure(cell)
+      await cell.click()
+      await page.keyboard.type('77')
+      await expect(warnings(page)).toBeVisible()
+      await expectTop(cell, top)
+      await page.keyboard.press('Escape')
+      await expect(warnings(page)).toBeHidden()
+      await expectTop(cell, top)
+    }
+  })
+
+  test(`at ${size.width}x${size.height} an error code keeps its height when it is selected`, async ({ page }) => {
+    await page.setViewportSize(size)
+    await openApi(page, 'Fetch', '?v=12&values=example&side=response')
+    const code = row(page, 'response', 'body.ErrorCode')
+    await centre(code)
+    const before = await measure(code)
+    await code.locator('.row-name').click()
+    await expect(code.getByRole('combobox')).toBeVisible()
+    expect(await measure(code)).toEqual(before)
+  })
+}
+
+for (const [api, query, path] of [
+  ['ListOffsets', '?values=example', 'body.Topics[0].Partitions'],
+  ['Fetch', '?v=12&values=example', 'body.Topics[0].Partitions'],
+  ['CreateTopics', '?v=7&values=example', 'body.Topics[0].Assignments'],
+] as const)
+  test(`Add stays under the pointer in ${api}`, async ({ page }) => {
+    await page.setViewportSize({ width: 1440, height: 1100 })
+    await openApi(page, api, query)
+    const add = row(page, 'request', path).getByRole('button', { name: /^Add/ })
+    const { left, top } = await measure(add)
+    for (let click = 0; click < 2; click++) {
+      const label = (await row(page, 'request', path).getAttribute('aria-label'))!
+      await page.mouse.click(left + 20, top + 12)
+      await expect(row(page, 'request', path)).not.toHaveAttribute('aria-label', label)
+      expect(await measure(add)).toMatchObject({ left, top })
+    }
+  })
+
+test('the bar of a pasted pair keeps its place when an edit ends the mismatch', async ({ page }) => {
+  const message = { apiKey: 42, version: 2, header: { correlationId: 2 } }
+  const request = encodeFrame({ ...message, side: 'request', body: { groupsNames: ['audit'] } })
+  const response = encodeFrame({ ...message, side: 'response', body: { results: [{ groupId: 'other' }] } })
+  await page.goto(`?paste#hex=${hexEncode(request)}%20${hexEncode(response)}`)
+  await expect(page.getByRole('list', { name: 'Broken rules' })).toBeVisible()
+  const group = page.locator('[data-path="body.Results[0].GroupId"]')
+  await group.locator('.row-name').click()
+  const { top } = await measure(group)
+  await page.keyboard.type('audit')
+  await expect(page.getByText('No warning is left.')).toBeVisible()
+  await expectTop(group, top)
+})
+
+test('a field stays in place while its bytes grow beyond the end of its line', async ({ page }) => {
+  await page.setViewportSize({ width: 800, height: 700 })
+  await openApi(page, 'Metadata', METADATA)
+  await showView(page, 'Fields')
+  const rack = page.locator('.is-current .field[data-path="body.Brokers[0].Rack"]')
+  const { top } = await measure(rack)
+  await rack.locator('.field-box').click()
+  await page.keyboard.type('a rack with a name that fills a line')
+  await expect(rack).toContainText('fills a line"')
+  await expectTop(rack, top)
+})
+
+test('a null differs from the text null by more than colour', async ({ page }) => {
+  await openApi(page, 'Metadata', METADATA)
+  for (const path of ['body.ClusterId', 'body.Brokers[0].Rack']) {
+    const field = row(page, 'response', path)
+    const isDashed = () =>
+      field.evaluate((node) =>
+        [node, ...node.querySelectorAll('*')]
+          .map((one) => getComputedStyle(one))
+          .some(({ borderStyle, outlineStyle }) => [borderStyle, outlineStyle].includes('dashed')),
+      )
+    await field.locator('.row-value').click()
+    await page.keyboard.type('null\n')
+    await expectValue(page, 'response', path, '"null"')
+    expect(await isDashed()).toBe(false)
+    await page.keyboard.press('Delete')
+    await expect.poll(isDashed).toBe(true)
+    await page.keyboard.press('Escape')
+    await expect(field.locator('.row-value')).toHaveCSS('font-style', 'italic')
+  }
+})
+
+test('a table shows three replicas whole', async ({ page }) => {
+  // The narrower window stands for a scrollbar.
+  for (const width of [1366, 1351, 1440]) {
+    await page.setViewportSize({ width, height: 768 })
+    await openApi(page, 'Metadata', METADATA)
+    const value = row(page, 'response', 'body.Topics[0].Partitions[0].IsrNodes').locator('.row-value > span')
+    await expect(value).toHaveText(/^\[\d, \d, \d\]$/)
+    expect(await value.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0)
+  }
+})
