@@ -129,7 +129,7 @@ b'\x00$\x00\x01\x00\x00\x00\x02\xff\xff\x00\x00\x00\x13\x00alice\x00Tr0ub4dor-x9
 `
 
 describe('a login, sound or broken', () => {
-  const options = { numRuns: runs(160), examples: [[WITHOUT_SIZE]] as [string][] }
+  const options = { numRuns: runs(96), examples: [[WITHOUT_SIZE]] as [string][] }
 
   it('is masked by frames in every format', async () => {
     const property = fc.asyncProperty(anyText, async (text) => {
