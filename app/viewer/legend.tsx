@@ -3,7 +3,15 @@
  * are at its right end.
  */
 import { useMemo, type ReactNode } from 'react'
-import { formatSize, nameRegion, REGION_NAMES, REGIONS, type Layout, type Region } from '../../codec/index.ts'
+import {
+  formatSize,
+  nameRegion,
+  REGION_NAMES,
+  REGIONS,
+  type Layout,
+  type Region,
+  UNRECOGNISED_FORMAT,
+} from '../../codec/index.ts'
 import type { DocumentState } from '../document/byte-document.ts'
 import { type ShownBytes, shownLayouts, useDocument } from '../document/shown-bytes.ts'
 import { GridStatus } from './grid/grid-status.tsx'
@@ -26,6 +34,8 @@ function useLayouts({ document, meant }: LegendFrame): Pick<DocumentState, 'layo
 
 const hasChanges = ({ changed }: DocumentState): boolean => changed.length > 0
 
+const isRecognised = ({ spec }: DocumentState): boolean => spec.format !== UNRECOGNISED_FORMAT
+
 interface FramesLegendProps extends Pick<LegendProps, 'hasMarks' | 'children'> {
   /** The one or two frames that are in view. */
   readonly frames: readonly LegendFrame[]
@@ -34,7 +44,8 @@ interface FramesLegendProps extends Pick<LegendProps, 'hasMarks' | 'children'> {
 /** The legend of frames that can be edited. */
 export function FramesLegend({ frames, ...legend }: FramesLegendProps) {
   const [first, last] = [frames[0]!, frames.at(-1)!]
-  const both = [useLayouts(first), useLayouts(last)].slice(0, frames.length)
+  const areRecognised = [useDocument(first.document, isRecognised), useDocument(last.document, isRecognised)]
+  const both = [useLayouts(first), useLayouts(last)].slice(0, frames.length).filter((_, i) => areRecognised[i])
   const shares = countShares(...both.map(({ layout }) => layout))
   // Sizes are those on the wire, so a region that only decompressed bytes have is listed without one.
   const decompressed = both.flatMap(({ opened }) => opened.flatMap(({ layout }) => layout ?? [])).flatMap(listParts)
@@ -61,6 +72,7 @@ interface LegendProps {
 
 export function Legend(props: LegendProps) {
   const { hasMarks = false, isChanged = false, regions, shares = [], subjects, children } = props
+  const isDecoded = subjects?.length !== 0
   const sizeOf = (region: Region | null): ReactNode => {
     const share = shares.find((one) => one.region === region)
     return share && <b>{formatSize(share.size)}</b>
@@ -74,10 +86,12 @@ export function Legend(props: LegendProps) {
           </li>
         ))}
         {sizeOf(null) && <li className="legend-undecoded">not decoded {sizeOf(null)}</li>}
-        <li className="legend-shades" data-region="request">
-          length, then content
-        </li>
-        {hasMarks && <li className="legend-tick">start of an element</li>}
+        {isDecoded && (
+          <li className="legend-shades" data-region="request">
+            length, then content
+          </li>
+        )}
+        {hasMarks && isDecoded && <li className="legend-tick">start of an element</li>}
         {hasMarks && isChanged && <li className="legend-corner">changed</li>}
       </ul>
       <GridStatus>{children}</GridStatus>

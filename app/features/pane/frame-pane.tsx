@@ -63,11 +63,12 @@ export function FramePane(props: FramePaneProps) {
   const current = Math.min(props.current ?? 0, frames.length - 1)
   const state = useStore(view.store)
   const canShowBoth = !useMedia(ONE_SIDE) && frames.length > 1
-  const showsText = state.showsText
   const isBoth = state.isBoth && canShowBoth
   const [first, second] = [useRef<SideHandle>(null), useRef<SideHandle>(null)]
   const element = useRef<HTMLDivElement>(null)
   const frame = frames[current]!
+  // In bytes that are not recognised, names are the best clue.
+  const showsText = state.showsText ?? (frame.question && !isBoth ? true : undefined)
   const idOf = (index: number): string => frames[index]!.shown.document.id
 
   useLayoutEffect(

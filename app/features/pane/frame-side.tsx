@@ -111,11 +111,16 @@ export function FrameSide({ frame, schema, showsFields, hasTree, ref, ...props }
           {props.showsBadge && frame.badge}
         </header>
         {isDiagnosisOnTop && diagnosis}
+        {isDiagnosisOnTop && frame.question}
         <div className="parts">
           {showsFields ? (
             <PaneFields />
           ) : (
-            <div className={hasTree || diagnosis ? 'parts-inside' : 'parts-inside is-grid-only'}>
+            <div
+              className={
+                (hasTree || diagnosis) && !(isPhone && frame.question) ? 'parts-inside' : 'parts-inside is-grid-only'
+              }
+            >
               <div className={hasContents || schema ? 'grid-part is-steady' : 'grid-part'}>
                 <div className="grid-box">
                   {schema ?? (
@@ -128,7 +133,8 @@ export function FrameSide({ frame, schema, showsFields, hasTree, ref, ...props }
               <Splitter name="grid-width" label="Grid width" orientation="vertical" />
               <div className="tree-part">
                 {!isDiagnosisOnTop && diagnosis}
-                {hasTree && <Tree ref={tree} isEveryField={props.isEveryField} />}
+                {!isDiagnosisOnTop && frame.question}
+                {hasTree && !frame.question && <Tree ref={tree} isEveryField={props.isEveryField} />}
               </div>
             </div>
           )}

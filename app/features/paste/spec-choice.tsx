@@ -1,7 +1,6 @@
 /** "Decode as": the user's choice of format, and for a frame also of side, API, version and header version. */
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import {
-  bareSpec,
   labelOfFormat,
   getApi,
   getMessage,
@@ -10,14 +9,23 @@ import {
   listApis,
   listFormats,
   type Format,
-  type FrameSpec,
   type Side,
   UNRECOGNISED_FORMAT,
+  type VersionRange,
   versionsOf,
 } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
-import { defaultVersion } from '../../routing/route-of.ts'
+import { warn } from '../../ui/messages.ts'
+import {
+  type ChoiceKey,
+  chooseSpec,
+  type ChosenSpec,
+  type FoundReading,
+  isGuessed,
+  listChoices,
+  type SpecChoices,
+} from './chosen-spec.ts'
 
 const PARTS: readonly Format[] = ['size+header+body', 'header+body', 'body', 'recordset', 'metadata-record-value']
 /** Groups of nested formats, the most often pasted ones first. */
@@ -33,115 +41,134 @@ const GROUPS: readonly (readonly [id: string, label: string])[] = [
 ]
 const HEADERS: Readonly<Record<Side, string>> = { request: 'RequestHeader', response: 'ResponseHeader' }
 
-interface SpecChoiceProps {
-  readonly document: ByteDocument
-  /** How the frame was found to decode, and whether that is certain. */
-  readonly found?: { readonly spec: FrameSpec; readonly sure: boolean }
+/** The choices of a document, and a function that changes them. They show at once, while the rest is still searched. */
+export function useChoices(document: ByteDocument, found: FoundReading) {
+  const spec: ChosenSpec = useDocument(document, (state) => state.spec)
+  const [pending, setPending] = useState<SpecChoices>()
+  const chosen = pending ?? listChoices(spec, found)
+  const choose = (change: SpecChoices): void => {
+    // What a link or a fix says of one API means nothing for another.
+    const replacesWholeSpec = change.apiKey !== undefined && !('version' in change) && !pending && !spec.chosen
+    const next = withinApi({ ...(!replacesWholeSpec && chosen), ...change })
+    setPending(next)
+    void chooseSpec(document, next, found)
+      .catch((error: unknown) => warn(`The bytes could not be decoded this way: ${String(error)}`))
+      .finally(() => setPending((last) => (last === next ? undefined : last)))
+  }
+  return { spec, chosen, choose, isPending: pending !== undefined }
 }
 
-/** The selects; each choice is a step that can be undone. */
-export function SpecChoice({ document, found }: SpecChoiceProps) {
-  const spec = useDocument(document, (state) => state.spec)
-  const onChoose = (next: FrameSpec): void => document.replace({ spec: bareSpec(next) })
-  const { format, side = 'request', apiKey, version, headerVersion } = spec
-  const api = apiKey === undefined ? undefined : getApi(apiKey)
-  const framed = isFramed(spec)
-  const chooseLayout = (layout: Format): void => {
-    if (!isFramed({ format: layout })) onChoose({ format: layout })
-    else onChoose({ ...withApi(side, apiKey, version), format: layout })
-  }
-  const choose = (part: Partial<FrameSpec>): void => onChoose({ format, side, apiKey, version, ...part })
-  const originOf = (key: 'format' | 'side' | 'apiKey' | 'version'): string => {
-    if (!found) return ''
-    if (spec[key] !== found.spec[key]) return 'chosen'
+/** Drops a chosen version that the chosen API lacks, or that has no API left. */
+function withinApi(choices: SpecChoices): SpecChoices {
+  const { apiKey = -1, version } = choices
+  const api = getApi(apiKey)
+  return api && inRange(api.versions, version) === version ? choices : { ...choices, version: undefined }
+}
+
+export const ApiOptions = () =>
+  listApis().map(({ apiKey, name }) => (
+    <option key={apiKey} value={apiKey}>
+      {name} ({apiKey})
+    </option>
+  ))
+
+interface SpecChoiceProps {
+  readonly document: ByteDocument
+  /** Without it, the document's first spec holds until another API is chosen. */
+  readonly found?: FoundReading
+}
+
+const toNumber = (value: string): number | undefined => (value === '' ? undefined : Number(value))
+
+/** The selects. Each choice fixes only its own part, is a step that can be undone, and can be taken back. */
+export function SpecChoice({
+  document,
+  found = { ...document.original, sure: true, isStated: true },
+}: SpecChoiceProps) {
+  const { spec, chosen, choose, isPending } = useChoices(document, found)
+  const shown = (key: ChoiceKey): string => String(chosen[key] ?? spec[key] ?? '')
+  const format = chosen.format ?? spec.format
+  const side = chosen.side ?? spec.side
+  const api = getApi(chosen.apiKey ?? spec.apiKey ?? -1)
+  const version = toNumber(shown('version'))
+  const isUnrecognised = spec.format === UNRECOGNISED_FORMAT
+  const isGuess = isGuessed(spec, found)
+  const mayBeMessage = isFramed({ format }) || isUnrecognised || isGuess
+  const originOf = (key: ChoiceKey): string => {
+    if (found.isStated) return ''
+    if (chosen[key] !== undefined) return 'chosen'
+    if (key === 'headerVersion') return 'from the version'
+    if (spec[key] === undefined || isUnrecognised) return ''
     const isInHeader = side === 'request' && format !== 'body' && (key === 'apiKey' || key === 'version')
     if (isInHeader) return 'from the header'
-    return found.sure ? 'detected' : 'a guess'
+    if (key === 'apiKey' && found.isHinted && spec.apiKey === found.spec.apiKey) return 'from the text'
+    return isGuess ? 'a guess' : 'detected'
   }
+  const emptyOption = (key: ChoiceKey): ReactNode =>
+    chosen[key] === undefined ? (
+      spec[key] === undefined && <option value="">unknown</option>
+    ) : (
+      <option value="">Detect automatically</option>
+    )
   return (
-    <div className="spec" role="group" aria-label="Decode as">
+    <div className="spec" role="group" aria-label="Decode as" aria-busy={isPending}>
       <Choice
         label="Decode as"
         origin={originOf('format')}
         value={format}
-        onChoose={(value) => chooseLayout(value as Format)}
+        onChoose={(value) => choose({ format: (value || undefined) as Format | undefined })}
       >
-        {format === UNRECOGNISED_FORMAT && <option value={format}>{labelOfFormat(format)}</option>}
-        {PARTS.map((part) => (
-          <option key={part} value={part}>
-            {labelOfFormat(part)}
-          </option>
-        ))}
-        {GROUPS.map(([id, title]) => (
-          <optgroup key={id} label={title}>
-            {listFormats()
-              .filter(({ group, name }) => group === id && name !== 'metadata-record')
-              .map(({ name, label }) => (
-                <option key={name} value={valueOf(name, format)}>
-                  {label}
-                </option>
-              ))}
-          </optgroup>
-        ))}
+        {emptyOption('format')}
+        <FormatOptions format={format} />
       </Choice>
-      {framed && (
+      {mayBeMessage && (
         <>
           <Choice
             label="Side"
             origin={originOf('side')}
-            value={side}
-            onChoose={(value) => choose({ side: value as Side })}
+            value={shown('side')}
+            onChoose={(value) => choose({ side: (value || undefined) as Side | undefined, headerVersion: undefined })}
           >
+            {emptyOption('side')}
             <option value="request">Request</option>
             <option value="response">Response</option>
           </Choice>
           <Choice
             label="API"
             origin={originOf('apiKey')}
-            value={api ? String(apiKey) : ''}
-            onChoose={(value) => onChoose({ ...withApi(side, Number(value), version), format })}
+            value={shown('apiKey')}
+            onChoose={(value) => choose({ apiKey: toNumber(value) })}
           >
-            {!api && <option value="">unknown</option>}
-            {listApis().map(({ apiKey: key, name }) => (
-              <option key={key} value={key}>
-                {name} ({key})
-              </option>
-            ))}
+            {emptyOption('apiKey')}
+            {!api && shown('apiKey') !== '' && <option value={shown('apiKey')}>unknown</option>}
+            <ApiOptions />
           </Choice>
           {api && (
             <Choice
               label="Version"
               origin={originOf('version')}
-              value={String(version ?? '')}
-              onChoose={(value) => choose({ version: Number(value) })}
+              value={shown('version')}
+              // A version is one of this API, so it fixes the API too.
+              onChoose={(value) => choose({ ...(value !== '' && { apiKey: api.apiKey }), version: toNumber(value) })}
             >
-              {(version === undefined || version < api.versions.lo || version > api.versions.hi) && (
-                <option value={String(version ?? '')}>{version ?? 'unknown'}</option>
-              )}
-              {Array.from({ length: api.versions.hi - api.versions.lo + 1 }, (_, i) => api.versions.lo + i).map(
-                (one) => (
-                  <option key={one} value={one}>
-                    v{one}
-                  </option>
-                ),
-              )}
+              {emptyOption('version')}
+              {version !== undefined && inRange(api.versions, version) !== version && <option>{version}</option>}
+              <VersionOptions versions={api.versions} />
             </Choice>
           )}
-          {format !== 'body' && (
+          {side && format.endsWith('header+body') && (
             <Choice
               label="Header"
-              origin={found && headerVersion === undefined ? 'from the version' : ''}
-              value={String(headerVersion ?? '')}
-              onChoose={(value) => choose({ ...(value !== '' && { headerVersion: Number(value) }) })}
+              origin={originOf('headerVersion')}
+              value={shown('headerVersion')}
+              onChoose={(value) => choose({ ...(value !== '' && { side }), headerVersion: toNumber(value) })}
             >
               <option value="">
-                {api ? `v${String(headerVersionOf(api, side, inRange(api.versions, version)))}` : 'Automatic'}
+                {api && chosen.headerVersion === undefined
+                  ? `v${String(headerVersionOf(api, side, inRange(api.versions, version)))}`
+                  : 'Detect automatically'}
               </option>
-              {versionsOf(getMessage(HEADERS[side]).validVersions).map((one) => (
-                <option key={one} value={one}>
-                  v{one}
-                </option>
-              ))}
+              <VersionOptions versions={getMessage(HEADERS[side]).validVersions} />
             </Choice>
           )}
         </>
@@ -150,18 +177,42 @@ export function SpecChoice({ document, found }: SpecChoiceProps) {
   )
 }
 
+const VersionOptions = ({ versions }: { readonly versions: VersionRange }) =>
+  versionsOf(versions).map((one) => (
+    <option key={one} value={one}>
+      v{one}
+    </option>
+  ))
+
+function FormatOptions({ format }: { readonly format: Format }) {
+  return (
+    <>
+      {format === UNRECOGNISED_FORMAT && <option value={format}>{labelOfFormat(format)}</option>}
+      {PARTS.map((part) => (
+        <option key={part} value={part}>
+          {labelOfFormat(part)}
+        </option>
+      ))}
+      {GROUPS.map(([id, title]) => (
+        <optgroup key={id} label={title}>
+          {listFormats()
+            .filter(({ group, name }) => group === id && name !== 'metadata-record')
+            .map(({ name, label }) => (
+              <option key={name} value={valueOf(name, format)}>
+                {label}
+              </option>
+            ))}
+        </optgroup>
+      ))}
+    </>
+  )
+}
+
 /** The value of a format's option. `value:NAME` and `reading:NAME` are the same format, so the name in use is kept. */
 const valueOf = (name: string, now: Format): Format => (now === `value:${name}` ? now : `reading:${name}`)
 
 const inRange = ({ lo, hi }: { readonly lo: number; readonly hi: number }, version = hi): number =>
   Math.min(Math.max(version, lo), hi)
-
-/** A spec for this API, with the version clamped to its range. */
-function withApi(side: Side, apiKey = 18, version?: number): Omit<FrameSpec, 'format'> {
-  const api = getApi(apiKey)
-  if (!api) return { side, apiKey, ...(version !== undefined && { version }) }
-  return { side, apiKey, version: version === undefined ? defaultVersion(api) : inRange(api.versions, version) }
-}
 
 interface ChoiceProps {
   readonly label: string

@@ -1,5 +1,5 @@
 /** The editable documents of a conversation's frames. Each is created when its frame is first shown. */
-import { type ProblemCode, sameBytes, sameSpec, worstOf } from '../../../codec/index.ts'
+import { hasSecrets, type ProblemCode, sameBytes, sameSpec, worstOf } from '../../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
 import type { UndoHistory } from '../../document/history.ts'
 import { formatsOf } from '../../document/source.ts'
@@ -35,7 +35,7 @@ export function shareDocument(earlier: FoundFrame, frame: FoundFrame): void {
   // Edits are detected by comparing these two by identity.
   Object.assign(frame, {
     bytes: sameBytes(frame.bytes, bytes) ? bytes : earlier.bytes,
-    spec: sameSpec(frame.spec, spec) ? spec : earlier.spec,
+    spec: [spec, earlier.spec].find((one) => !('chosen' in one) && sameSpec(frame.spec, one)) ?? frame.spec,
   })
 }
 
@@ -43,7 +43,8 @@ export function shareDocument(earlier: FoundFrame, frame: FoundFrame): void {
 export function withEdits(frame: FoundFrame): FoundFrame {
   const now = knownDocument(frame)?.store.getState()
   if (!now || (now.bytes === frame.bytes && now.spec === frame.spec)) return frame
-  return { ...frame, bytes: now.bytes, spec: now.spec, worst: worstOf(now.layout.problems) }
+  const { bytes, spec, layout } = now
+  return { ...frame, bytes, spec, worst: worstOf(layout.problems), hasSecrets: frame.hasSecrets || hasSecrets(layout) }
 }
 
 /** The bytes of a frame with its edits. */

@@ -1,18 +1,21 @@
 /** A pasted or captured frame and its partner in the frame pane, with the inspector and the Share dialog. */
-import { type ReactNode, useEffect, useLayoutEffect, useMemo, useState } from 'react'
+import { type ComponentType, type ReactNode, useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import {
   DEPENDS_ON_READING,
   describePrinted,
+  describeRecognition,
   formatForeign,
   formatNumber,
   isBroken,
   isFramed,
   type Layout,
   specTitle,
+  UNRECOGNISED_FORMAT,
 } from '../../../codec/index.ts'
 import { brokerStore } from '../../document/broker-store.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { type ShownBytes, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
+import { isGuessed } from '../../features/paste/chosen-spec.ts'
 import { isWholeFrame, openDocument, openSentExchange } from '../../features/share/open-exchange.ts'
 import { sendRequest } from '../../features/send/broker-client.ts'
 import { decodeView } from '../../features/share/link.ts'
@@ -46,6 +49,8 @@ interface FramesPaneProps extends Pick<FramePaneProps, 'current' | 'onCurrent' |
   readonly menuItems?: readonly MenuItem[]
   /** Gets the frames whose verdict is final, whenever that may have changed. */
   readonly onJudged?: (shown: readonly ShownBytes[]) => void
+  /** Asks what a frame is that is not recognised. */
+  readonly Question?: ComponentType<{ readonly frame: FoundFrame }>
   /** Wraps the inspector, for example in a portal. */
   readonly wrapInspector?: (inspector: ReactNode) => ReactNode
 }
@@ -59,6 +64,7 @@ export function FramesPane({
   menuItems = [],
   wrapInspector,
   onJudged,
+  Question,
   ...pane
 }: FramesPaneProps) {
   const [view] = useState(() => {
@@ -67,8 +73,8 @@ export function FramesPane({
     return new PaneView(choice.mode === 'schema' ? { ...choice, mode: 'grid' } : choice)
   })
   useLayoutEffect(() => view.preferBoth(prefersBoth), [view, prefersBoth])
-  const first = usePaneFrame(frames[0]!, shown[0]!, shown[1], { isListed, isStale })
-  const second = usePaneFrame(frames.at(-1)!, shown.at(-1)!, shown[0], { isListed, isStale })
+  const first = usePaneFrame(frames[0]!, shown[0]!, shown[1], { isListed, isStale, Question })
+  const second = usePaneFrame(frames.at(-1)!, shown.at(-1)!, shown[0], { isListed, isStale, Question })
   const judged = useVerdicts(frames.length > 1 ? [first, second] : [first])
   const isSharing = useShare()
   const current = judged[pane.current ?? 0] ?? judged[0]!
@@ -123,7 +129,7 @@ function usePaneFrame(
   frame: FoundFrame,
   shown: ShownBytes,
   other: ShownBytes | undefined,
-  { isListed, isStale }: Readonly<Record<'isListed' | 'isStale', boolean>>,
+  { isListed, isStale, Question }: Pick<FramesPaneProps, 'isListed' | 'isStale' | 'Question'>,
 ): PaneFrame {
   const spec = useDocument(shown.document, (state) => state.spec)
   const partner = other?.document
@@ -133,6 +139,7 @@ function usePaneFrame(
     // A value alone is no frame, and the notes below it name its problems.
     const isValue = spec.format === 'reading:record-value'
     const part = frame.printed?.part
+    const recognition = isAsFound && describeRecognition(frame)
     return {
       shown,
       partner: part ? undefined : partner,
@@ -148,6 +155,8 @@ function usePaneFrame(
       heading: <Heading />,
       notes: frame.printed ? (
         <p className="pane-record">{describePrinted(frame.printed)}</p>
+      ) : recognition ? (
+        <p className="pane-record">{recognition}</p>
       ) : (
         frame.leftOut.length > 0 && <OmittedRecords paths={frame.leftOut} />
       ),
@@ -157,13 +166,14 @@ function usePaneFrame(
       findMeant: isListed ? undefined : (state, verdict) => findMeant(state, verdict, secretsShown),
       startsNoFrame: !isListed && startsNoFrame(frame),
       lacksEnd: !isListed && isAsFound && lacksEnd(frame),
-      isGuess: !frame.sure && isAsFound,
+      isGuess: isGuessed(spec, frame),
+      question: Question && spec.format === UNRECOGNISED_FORMAT && <Question frame={frame} />,
       foreign: isAsFound && frame.foreign ? formatForeign(frame.foreign) : undefined,
       caveat: frame.isTextGuessed && DEPENDS_ON_READING,
       alternatives:
         frame.candidates.length > 0 ? <OtherCandidates frame={frame} document={shown.document} /> : undefined,
     }
-  }, [frame, shown, partner, spec, isListed, isStale, secretsShown])
+  }, [frame, shown, partner, spec, isListed, isStale, secretsShown, Question])
 }
 
 /** A frame's heading: its API, and how many of its bytes decode. */

@@ -1,5 +1,5 @@
 /** What there is to say about a frame besides its verdict and its causes. */
-import { type Explanation, formatProblem, sameBytes } from '../../../codec/index.ts'
+import { type Explanation, formatProblem, sameBytes, UNRECOGNISED_FORMAT } from '../../../codec/index.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
 import type { JudgedFrame } from './use-verdicts.ts'
 import { afterFix, describeViolation, type JudgedState, judgeState, listProblems } from './verdict.ts'
@@ -16,6 +16,7 @@ export function listRemarks(
   { verdict, diagnosis, isGuess, mismatches = [] }: JudgedFrame,
   state: JudgedState,
 ): FrameRemark[] {
+  if (state.spec.format === UNRECOGNISED_FORMAT) return []
   const { title, note, fault, mistakes = [] } = verdict
   const told = [title, note, fault?.cause, ...mistakes.map(({ text }) => text)].join(' ')
   const { violations } = judgeState(state, isGuess)

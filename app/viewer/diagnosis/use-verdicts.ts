@@ -97,6 +97,8 @@ export interface PaneFrame {
   readonly caveat?: string | undefined
   /** Lays the frame out as it was meant, if its page shows that. */
   readonly findMeant?: ((state: JudgedState, verdict: FrameVerdict) => MeantFrame | undefined) | undefined
+  /** Shown in place of the tree, for bytes that are not recognised. */
+  readonly question?: ReactNode
   /** Other ways to decode the bytes. */
   readonly alternatives?: ReactNode
   /** Called when the user applies an explanation or a fix. By default, the document's content is replaced. */
@@ -154,6 +156,14 @@ const STALE: FrameVerdict = {
   title: 'Out of date.',
   shortTitle: 'Out of date',
   note: 'These bytes are from before your last change to the text.',
+}
+
+const NOT_RECOGNISED: FrameVerdict = {
+  level: 'ok',
+  isCalm: true,
+  title: 'Not recognised.',
+  shortTitle: 'Unknown',
+  note: 'The bytes may still be valid.',
 }
 
 const NO_FRAME = {
@@ -241,9 +251,9 @@ function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
     if (foreign !== undefined) return withCaveat(judgeForeign(foreign), caveat)
     if (diagnoses === 'never') return WITHHELD
     if (!state) return withCaveat(ofRules, caveat)
+    if (state.spec.format === UNRECOGNISED_FORMAT) return NOT_RECOGNISED
     const typing = { repaired: repairedBytes.get(state.bytes), typed: typedBytes.get(state.bytes) }
     const found = judge(state, { diagnosis, isGuess, ...typing })
-    if (state.spec.format === UNRECOGNISED_FORMAT) return withCaveat(found, caveat)
     const isAsPasted = state.bytes === document.original.bytes
     if (lacksEnd && isAsPasted && isOnlyTruncated(state)) return judgeTruncated(state, isGuess === true)
     if (isPending && found.level === 'error' && !found.fix) return SEARCHING
@@ -292,7 +302,8 @@ export const nameReader = ({ shown }: PaneFrame): string =>
   shown.document.store.getState().spec.side === 'response' ? 'a client' : 'a broker'
 
 /** Whether grid and tree must not mark where decoding fails. */
-export const blamesNothing = ({ verdict }: JudgedFrame): boolean => verdict === SEARCHING || verdict === WITHHELD
+export const blamesNothing = ({ verdict }: JudgedFrame): boolean =>
+  [SEARCHING, WITHHELD, NOT_RECOGNISED].includes(verdict)
 
 /** Whether the frame is malformed, with causes that are known or are being looked for. */
 export const hasCauses = ({ verdict }: JudgedFrame): boolean => verdict === SEARCHING || verdict.mistakes !== undefined

@@ -31,7 +31,6 @@ import {
   type Range,
   type Splice,
   type Violation,
-  UNRECOGNISED_FORMAT,
 } from '../../../codec/index.ts'
 import type { DocumentState } from '../../document/byte-document.ts'
 import { listLayouts } from '../../document/schema-store.ts'
@@ -134,7 +133,6 @@ export function judge(state: JudgedState, evidence: Evidence): FrameVerdict {
     const ofRule = judgeViolations(state, violations)
     return ofRule.isCalm && ofBytes.level !== 'ok' ? ofBytes : ofRule
   }
-  if (state.spec.format === UNRECOGNISED_FORMAT) return { ...ofBytes, shortTitle: 'Unknown' }
   if (!malformed) return ofBytes
   const verdict = ofBytes.fault ? ofBytes : judgeProblem(state, malformed.problem)
   const { fault, note } = verdict

@@ -13,6 +13,7 @@ import {
   summarisePrinted,
   UNRECOGNISED_FORMAT,
 } from '../../../../codec/index.ts'
+import { isGuessed } from '../../../features/paste/chosen-spec.ts'
 import { foreignProtocolName } from '../../../text/foreign-protocol.ts'
 import { isTruncated } from '../../../viewer/diagnosis/mistakes.ts'
 import { outlineFrame } from '../../../workers/frame-outline.ts'
@@ -82,7 +83,7 @@ function describeFrame({ index, partner = index }: PasteItem, { found, linesOf }
   if (spec.format === UNRECOGNISED_FORMAT) return { name, origin }
   const request = partner < index ? items.find((one) => one.kind === 'frame' && one.index === partner) : undefined
   const notes = [
-    !frame.sure && isAsFound && 'best guess',
+    isGuessed(spec, frame) && 'best guess',
     request?.ranges[0] && `answers line ${linesOf(request.ranges[0])[0]}`,
   ]
   const layout = layoutNow(frame)

@@ -13,6 +13,7 @@ import {
   specTitle,
   UNRECOGNISED_FORMAT,
 } from '../../../../codec/index.ts'
+import { type ChosenSpec, isGuessed } from '../../../features/paste/chosen-spec.ts'
 import type { Pasted } from '../../../features/paste/paste-store.ts'
 import { lacksBytes } from '../../../features/paste/recognised.tsx'
 import { asPartOfSentence } from '../../../viewer/diagnosis/verdict.ts'
@@ -69,7 +70,10 @@ function nameFrame(selected: FoundFrame): string {
   const isAsFound = sameSpec(spec, selected.spec)
   if (isAsFound && selected.foreign) return 'Not Kafka'
   if (spec.format === UNRECOGNISED_FORMAT || startsNoFrame(selected)) return 'Not recognised'
-  const isGuess = isAsFound && !selected.sure && bytes.length > 0 && (spec.apiKey !== undefined || !isFramed(spec))
+  const { chosen }: ChosenSpec = spec
+  const hasName = bytes.length > 0 && (spec.apiKey !== undefined || !isFramed(spec))
+  const isGuess =
+    hasName && (chosen ? isGuessed(spec, selected) && chosen.apiKey === undefined : isAsFound && !selected.sure)
   return isGuess ? `Probably ${asPartOfSentence(nameSpec(spec))}` : nameSpec(spec)
 }
 

@@ -11,6 +11,7 @@ import {
 import type { UndoHistory } from '../../../document/history.ts'
 import { selectionStore } from '../../../document/selection.ts'
 import { layoutWith } from '../../../document/shown-bytes.ts'
+import { inferSpec } from '../../../features/paste/chosen-spec.ts'
 import { EMPTY_PASTE, pasteStore } from '../../../features/paste/paste-store.ts'
 import { type LinkedReading, parseReading } from '../../../features/share/paste-link.ts'
 import { currentUrl, replaceUrl } from '../../../routing/browser-history.ts'
@@ -73,7 +74,7 @@ async function applyQuery(query: URLSearchParams, frames: readonly FoundFrame[])
 export const isLinkedSpec = (spec: FrameSpec): boolean => 'isLinked' in spec
 
 async function applyReading(frame: FoundFrame, { spec: stated, formats, open }: LinkedReading): Promise<void> {
-  const linked = { ...completeSpec(stated, frame), isLinked: true }
+  const linked = { ...(completeSpec(stated, frame) ?? (await searchSpec(stated, frame))), isLinked: true }
   const spec = sameSpec(linked, frame.spec) ? frame.spec : linked
   if (spec !== frame.spec || formats.size > 0) {
     const document = documentOf(frame)
@@ -88,14 +89,22 @@ async function applyReading(frame: FoundFrame, { spec: stated, formats, open }: 
 }
 
 /** Share states a whole spec. A link that was written by hand can state a part, such as the API. */
-function completeSpec(stated: Partial<FrameSpec>, { spec, candidates }: FoundFrame): FrameSpec {
+function completeSpec(stated: Partial<FrameSpec>, { spec, candidates }: FoundFrame): FrameSpec | undefined {
   const { format, side, apiKey, version } = stated
   const namesMessage = [side, apiKey, version].every((part) => part !== undefined)
   if (format !== undefined && (namesMessage || !isFramed({ format }))) return { ...stated, format }
   const fitting = [spec, ...candidates.map((one) => one.spec)].find((one) => sameSpec(one, { ...one, ...stated }))
   if (fitting) return bareSpec(fitting)
+  if (!isFramed(spec)) return undefined
   const newest = getApi(apiKey ?? -1)?.versions.hi ?? Infinity
   return bareSpec({ ...spec, version: Math.min(spec.version ?? 0, newest), ...stated })
+}
+
+/** For bytes that are no message without the link. If it names their version, it holds even where nothing fits. */
+async function searchSpec(stated: Partial<FrameSpec>, frame: FoundFrame): Promise<FrameSpec> {
+  const spec = await inferSpec(frame.bytes, stated, frame)
+  const namesVersion = stated.apiKey !== undefined && stated.version !== undefined
+  return bareSpec(isFramed(spec) || !namesVersion ? spec : { format: 'size+header+body', side: 'response', ...stated })
 }
 
 /** Takes a link's bytes out of the URL once the page shows something else. Returns a cleanup function. */

@@ -3,6 +3,7 @@ import { createStore } from 'zustand/vanilla'
 import { sameBytes, sameSpec } from '../../../../codec/index.ts'
 import type { ByteDocument } from '../../../document/byte-document.ts'
 import type { ShownBytes } from '../../../document/shown-bytes.ts'
+import { inferAgain } from '../../../features/paste/chosen-spec.ts'
 import { type Pasted, pasteStore } from '../../../features/paste/paste-store.ts'
 import { isRetyped } from '../../../features/paste/text-change.ts'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
@@ -60,7 +61,7 @@ export function commitText(isTyped = false): void {
 }
 
 /**
- * Gives unchanged frames their documents, and retyped ones the format that was chosen for them. Returns a document
+ * Gives unchanged frames their documents, and retyped ones the choices that were made for them. Returns a document
  * whose edits are lost, if there is one.
  */
 function carryOver(before: Pasted | null, after: readonly FoundFrame[], isNew: boolean): ByteDocument | undefined {
@@ -77,9 +78,12 @@ function carryOver(before: Pasted | null, after: readonly FoundFrame[], isNew: b
         (sameSpec(other.spec, frame.spec) || sameSpec(other.spec, spec)) &&
         other.printed?.record.topic === frame.printed?.record.topic,
     )
+    const isChosen = 'chosen' in spec || !sameSpec(spec, frame.spec)
     if (same) shareDocument(frame, same)
-    else if (retyped && !knownDocument(retyped) && !sameSpec(spec, frame.spec) && isRetyped(bytes, retyped.bytes))
+    else if (retyped && !knownDocument(retyped) && isChosen && isRetyped(bytes, retyped.bytes)) {
       documentOf(retyped).restore({ ...documentOf(retyped).source(), spec })
+      void inferAgain(documentOf(retyped), retyped)
+    }
     return !same && !isInText && !(retyped && sameBytes(bytes, bytesNow(retyped)))
   })
   return lost?.map(knownDocument)[0]

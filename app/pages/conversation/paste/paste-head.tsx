@@ -1,6 +1,7 @@
 /** The heading of a paste: what it is and how its text was read, the control that changes both, and the page's actions. */
 import { useEffect, useRef, useState } from 'react'
-import { describeReading, type InputForm, isInputProblem, sameSpec } from '../../../../codec/index.ts'
+import { describeReading, type InputForm, isInputProblem, sameBytes, sameSpec } from '../../../../codec/index.ts'
+import { chooseSpec } from '../../../features/paste/chosen-spec.ts'
 import { type Pasted, pasteStore, usePaste } from '../../../features/paste/paste-store.ts'
 import { FormChoice, Skipped } from '../../../features/paste/recognised.tsx'
 import { showPasteBox } from '../../../features/paste/show-paste-box.ts'
@@ -37,17 +38,18 @@ export function PasteHead({ shown, frame }: PasteHeadProps) {
   const isFormChosen = usePaste(({ form }) => form !== null)
   const hasPart = usePaste(({ part }) => part !== null)
   const chosenClient = useChosenClient()
-  const isEdited = frames.some((one) => bytesNow(one) !== one.bytes)
+  const isEdited = frames.some((one) => bytesNow(one) !== one.bytes && !sameBytes(bytesNow(one), one.bytes))
   useEffect(() => pasteStore.setState({ isEdited }), [isEdited, shown])
   const isOutdated = shown !== null && showText(shown).outdated.length > 0
   const state = frame && documentOf(frame).store.getState()
   // A fix can change the format too, but that is no choice of the user's.
   const hasOtherSpec = frame !== undefined && state?.bytes === frame.bytes && !sameSpec(state.spec, frame.spec)
-  const isSpecChosen = hasOtherSpec && !isLinkedSpec(state.spec)
+  const hasChoices = state !== undefined && 'chosen' in state.spec && state.bytes === frame?.bytes
+  const isSpecChosen = hasChoices || (hasOtherSpec && !isLinkedSpec(state.spec))
   const isChosen = isFormChosen || isSpecChosen
   const reset = (): void => {
     pasteHistory().group(() => {
-      if (isSpecChosen) documentOf(frame).replace({ spec: frame.spec })
+      if (frame && isSpecChosen) void chooseSpec(documentOf(frame), {}, frame)
       if (isFormChosen) chooseForm(null)
     })
     focusChange()
@@ -74,6 +76,7 @@ export function PasteHead({ shown, frame }: PasteHeadProps) {
         {explanation && frames.length === 0 && (
           <p>{describeErrorSource(chosenClient ?? explanation.client, chosenClient !== null)}</p>
         )}
+        <span className="paste-edited">{isEdited && 'edited'}</span>
         {isChosen && <Button onClick={reset}>Reset</Button>}
         {hasPart && <Button onClick={readAllText}>Use all text</Button>}
         {found && <Change found={found} frame={frame} />}

@@ -9,6 +9,7 @@ import { pasteStore } from '../../../features/paste/paste-store.ts'
 import type { FoundFrame, InputResult, PasteItem } from '../../../workers/paste-types.ts'
 import { documentOf, withEdits } from '../frame-documents.ts'
 import { FramesPane } from '../frames-pane.tsx'
+import { ApiQuestion } from './api-question.tsx'
 import { isPair } from './describe-paste.ts'
 import { showFaults } from './live-paste.ts'
 import { goToConversation } from './pasted-conversation.tsx'
@@ -73,6 +74,7 @@ function Sides(props: SelectedFrameProps & Readonly<Record<'left' | 'right', num
       prefersBoth={isPair(found)}
       menuItems={isPair(found) ? PAIR_ITEMS : []}
       listPeers={() => listPeers(found, selected)}
+      Question={ApiQuestion}
       onJudged={showFaults}
       wrapInspector={(inspector) => inspectorContainer && createPortal(inspector, inspectorContainer)}
     />
