@@ -20,7 +20,7 @@ const keys = [
   ...batch.map((name) => `batch.${name}`),
   'record',
   ...record.map((name) => `record.${name}`),
-  'header.keyLength', 'header.key', 'header.valueLength', 'header.value', 'undecoded', 'undecoded.other',
+  'header.keyLength', 'header.key', 'header.valueLength', 'header.value', 'undecoded', 'undecoded.other', 'undecoded.unknown',
   'bytes.length', 'plain.text', 'plain.json', 'plain.number', 'plain.uuid',
   'registry.magic', 'registry.schemaId', 'registry.payload', 'registry.indexes', 'registry.index', 'opaque.compressed', 'opaque.fragment', 'opaque.later', 'opaque.unknown',
   'value', 'value.recordType', 'value.version', 'value.frameVersion', 'value.apiKey',

@@ -45,7 +45,7 @@ const UNRECOGNISED: NestedFormat = {
   fits: () => false,
   read: (tape, start, end, region) => {
     note(tape, 'not-recognised', start, end, '', end > start && end - start <= 4 ? end - start : '')
-    if (end > start) tape.leaf(tape.use([undecodedShape(region)]), start, end)
+    if (end > start) tape.leaf(tape.use([{ ...undecodedShape(region), words: 'undecoded.unknown' }]), start, end)
     return { label: 'Not recognised' }
   },
 }

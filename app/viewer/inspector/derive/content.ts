@@ -59,6 +59,7 @@ export function extentStep({ layout, row }: DerivationInput): DerivationStep | u
   const before = row > 0 ? layout.shape(row - 1) : undefined
   const size = formatQuantity(layout.end(row) - layout.start(row), 'byte')
   if (words === 'undecoded.other') return { about: size, text: 'in which no batch with a valid CRC begins.' }
+  if (words === 'undecoded.unknown') return { about: size, text: 'were not decoded, because their format is unknown.' }
   if (role === 'undecoded') return { about: size, text: 'were not decoded because of the error before them.' }
   if (role === 'padding') return { about: size, text: 'of zero padding, to the end of the record set.' }
   if (role === 'opaqueMessage') return { about: size, text: 'in an unknown record format.' }
