@@ -1,50 +1,10 @@
-/**
- * The rules that a response breaks. A pair that arrives with them has a bar above both sides. An edit must not move the rows, so
- * what it breaks is listed behind a button in the verdict.
- */
+/** The rules that a response breaks, as a bar or behind a button. mismatch-slots.ts chooses between them. */
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
-import { plural, sameBytes, type ResponseMismatch } from '../../../codec/index.ts'
-import { useBroker } from '../../document/broker-store.ts'
+import { plural, type ResponseMismatch } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
-import { useDocument } from '../../document/shown-bytes.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { useOverlay } from '../../ui/overlay.ts'
 import type { JudgedFrame } from './use-verdicts.ts'
-
-export const selectMismatch = ({ shown }: JudgedFrame, { path }: ResponseMismatch): void =>
-  selectionStore.getState().select(shown.document.id, path, 'inspector')
-
-const useHasBytes = ({ shown }: JudgedFrame, wanted: Uint8Array | undefined): boolean =>
-  useDocument(shown.document, ({ bytes }) => wanted !== undefined && sameBytes(bytes, wanted))
-
-const useIsOriginal = (frame: JudgedFrame): boolean =>
-  useHasBytes(frame, (frame.findOriginal?.() ?? frame.shown.document.original).bytes)
-
-const useIsEdited = ({ shown }: JudgedFrame): boolean =>
-  useDocument(shown.document, ({ lastEdit }) => lastEdit !== null)
-
-/** A bar is `held` at its height once the pair is edited, even if the edit leaves no warning. */
-type BarState = 'none' | 'fitted' | 'held'
-
-export function useMismatchBar(frames: readonly JudgedFrame[]): BarState {
-  const [first, last] = [frames[0]!, frames.at(-1)!]
-  const sent = useBroker(({ attempts }) => attempts.get(first.shown.document))
-  const isReceived = [useHasBytes(first, sent?.bytes), useHasBytes(last, sent?.result?.response?.bytes)].every(Boolean)
-  const isOriginal = [useIsOriginal(first), useIsOriginal(last)].every(Boolean)
-  const isEdited = [useIsEdited(first), useIsEdited(last)].some(Boolean)
-  // A lone response, as in an exercise, is checked only when the user asks.
-  const isAsArrived = isOriginal || isReceived || frames.length === 1
-  const hasMismatches = frames.some(({ mismatches }) => mismatches)
-  const [ownerOfBar, setOwnerOfBar] = useState<unknown>()
-  const chooseState = (): BarState => {
-    if (isAsArrived) return hasMismatches ? 'fitted' : 'none'
-    return ownerOfBar === last.shown.document && (hasMismatches || isEdited) ? 'held' : 'none'
-  }
-  const state = chooseState()
-  const owner = state === 'none' ? undefined : last.shown.document
-  if (owner !== ownerOfBar) setOwnerOfBar(owner)
-  return state
-}
 
 export function MismatchBar({ frames, isHeld }: { readonly frames: readonly JudgedFrame[]; readonly isHeld: boolean }) {
   const box = useRef<HTMLDivElement>(null)
@@ -74,8 +34,8 @@ interface MismatchListProps {
 /** Choosing a rule selects its field. */
 function MismatchList({ response, onChosen }: MismatchListProps) {
   const { mismatches = [] } = response
-  const choose = (mismatch: ResponseMismatch): void => {
-    selectMismatch(response, mismatch)
+  const choose = ({ path }: ResponseMismatch): void => {
+    selectionStore.getState().select(response.shown.document.id, path, 'inspector')
     onChosen?.()
   }
   return (

@@ -5,6 +5,7 @@ import type { JudgedFrame } from './use-verdicts.ts'
 import type { FrameVerdict } from './verdict.ts'
 
 export { checkResponse } from '../../../codec/index.ts'
+export { MismatchBar, MismatchButton } from './mismatch-bar.tsx'
 
 const MISMATCHED: FrameVerdict = {
   level: 'warning',

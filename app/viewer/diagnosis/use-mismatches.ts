@@ -5,6 +5,7 @@ import { createStore } from 'zustand/vanilla'
 import type { checkResponse, Layout, ResponseMismatch } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { loadCode } from '../../ui/load-code.ts'
+import { MismatchBar, MismatchButton } from './mismatch-slots.ts'
 import type * as Rules from './response-rules.ts'
 import type { JudgedFrame, PaneFrame } from './use-verdicts.ts'
 
@@ -13,7 +14,10 @@ const NONE: readonly ResponseMismatch[] = []
 const rulesStore = createStore<Partial<typeof Rules>>()(() => ({}))
 
 async function loadRules(): Promise<void> {
-  rulesStore.setState(await loadCode(() => import('./response-rules.ts')))
+  const rules = await loadCode(() => import('./response-rules.ts'))
+  // So that neither suspends when the first mismatch is drawn.
+  await Promise.all([MismatchBar.preload(), MismatchButton.preload()])
+  rulesStore.setState(rules)
 }
 
 /** A store whose value is undefined until the rules have loaded. Equal results are one object, so typing causes no render. */

@@ -6,7 +6,7 @@ import { Button } from '../../ui/button.tsx'
 import { Icon } from '../../ui/icons.tsx'
 import { say } from '../../ui/messages.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
-import { MismatchButton, selectMismatch } from './mismatch-bar.tsx'
+import { MismatchButton } from './mismatch-slots.ts'
 import { type JudgedFrame, WITHHELD } from './use-verdicts.ts'
 import type { FrameVerdict } from './verdict.ts'
 import './verdict-slot.css'
@@ -62,7 +62,7 @@ export function VerdictSlot({ frame, namesFrame, mismatched }: VerdictSlotProps)
             type="button"
             tabIndex={isPhone ? -1 : undefined}
             title={warning.rule}
-            onClick={() => selectMismatch(frame, warning)}
+            onClick={() => selectionStore.getState().select(frame.shown.document.id, warning.path, 'inspector')}
           >
             <b>{warning.title}</b>
           </button>
