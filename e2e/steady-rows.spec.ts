@@ -1,7 +1,8 @@
 /** The row that the user works in stays where it is, and Add stays under the pointer. */
 import { expect, type Locator, type Page } from '@playwright/test'
 import { encodeFrame, hexEncode } from '../codec/index.ts'
-import { expectValue, openApi, row, showView } from './support/editor.ts'
+import { severeFindings } from './support/axe.ts'
+import { expectValue, openApi, row, showView, type } from './support/editor.ts'
 import { verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
 
@@ -99,6 +100,39 @@ test('a field stays in place while its bytes grow beyond the end of its line', a
   await page.keyboard.type('a rack with a name that fills a line')
   await expect(rack).toContainText('fills a line"')
   await expectTop(rack, top)
+})
+
+test('in a comparison, a clicked row stays in place when the editor above it closes', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 1400 })
+  await page.goto('compare/', { waitUntil: 'networkidle' })
+  const message = { side: 'request', apiKey: 12, version: 4, header: { correlationId: 1 } } as const
+  for (const [name, generationId] of [
+    ['A', 1],
+    ['B', 2],
+  ] as const) {
+    const body = { groupId: name.repeat(300), generationId }
+    await page.getByRole('textbox', { name: `Input ${name}` }).fill(hexEncode(encodeFrame({ ...message, body })))
+  }
+  await expect(page.locator('.aligned-row[data-kind] [data-path="body.GenerationId"]')).toHaveCount(2)
+  const side = (name: string) => page.locator(`.aligned [data-path="body.${name}"]`).first()
+  await side('GroupId').locator('.row-name').click()
+  await expect(side('GroupId').getByRole('textbox')).toBeVisible()
+  const { top } = await measure(side('GenerationId'))
+  await side('GenerationId').locator('.row-name').click()
+  await expect(side('GenerationId').getByRole('textbox')).toBeVisible()
+  await expectTop(side('GenerationId'), top)
+})
+
+test('the list of warnings is accessible, also on a phone', async ({ page }) => {
+  for (const width of [1366, 390]) {
+    await page.setViewportSize({ width, height: 800 })
+    await openApi(page, 'Metadata', METADATA)
+    await type(page, 'response', 'body.ControllerId', '9')
+    await warnings(page).press('Enter')
+    await page.keyboard.press('Tab')
+    await expect(page.getByRole('list', { name: 'Broken rules' }).getByRole('button')).toBeFocused()
+    expect(await severeFindings(page)).toEqual([])
+  }
 })
 
 test('a null differs from the text null by more than colour', async ({ page }) => {

@@ -39,7 +39,7 @@ const findScroller = (list: HTMLElement): Element =>
 const countScrollLeft = ({ scrollHeight, clientHeight, scrollTop }: Element): number =>
   scrollHeight - clientHeight - scrollTop
 
-/** Render it after the list. It is a class, because only those can measure the page just before React changes it. */
+/** Render it after the rows. It is a class, because only those can measure the page just before React changes it. */
 export class SteadyRow extends Component<SteadyRowProps> {
   /** The row under the last press, until the next key. */
   #pressed: Pin | undefined

@@ -1,5 +1,5 @@
 /** The trees of two frames as one list of rows, with the editors of the ordinary tree. */
-import { useEffect, useRef, type KeyboardEvent, type ReactElement } from 'react'
+import { useCallback, useEffect, useRef, type KeyboardEvent, type ReactElement } from 'react'
 import { Virtualizer, type VirtualizerHandle } from 'virtua'
 import {
   type ComparedNode,
@@ -31,6 +31,7 @@ import {
   useTypeToEdit,
 } from '../../viewer/editors/type-to-edit.ts'
 import { fieldStart } from '../../viewer/grid/leaves.ts'
+import { SteadyRow } from '../../viewer/steady-row.tsx'
 import { fieldWireType } from '../../viewer/tree/row-labels.ts'
 import { SIZE_AND_HEADER_PATHS, summaryText } from '../../viewer/tree/row-summary.tsx'
 import { otherSlot, type Slot } from './comparison.ts'
@@ -67,9 +68,10 @@ export function AlignedTree(props: AlignedTreeProps) {
   /** Whether N or P has made the selection. They then go on stepping, also from a value. */
   const isStepping = useRef(false)
   const active = selected ? pairs.indexOf(selected) : -1
-  useEffect(() => {
+  const reveal = useCallback(() => {
     if (active >= 0) scroller.current?.scrollToIndex(active, { align: 'nearest' })
   }, [active])
+  useEffect(() => reveal(), [reveal])
   // Scroll to the first difference, because the ancestors of one in a record would fill a laptop's screen.
   const first = active < 0 ? pairs.findIndex(isRealDifference) : -1
   useEffect(() => {
@@ -178,7 +180,7 @@ export function AlignedTree(props: AlignedTreeProps) {
   return (
     <div
       ref={element}
-      className="aligned"
+      className="aligned steady-rows"
       role="tree"
       tabIndex={0}
       aria-label="Aligned fields"
@@ -192,6 +194,7 @@ export function AlignedTree(props: AlignedTreeProps) {
           {renderRow}
         </Virtualizer>
       </EditorHostProvider>
+      <SteadyRow list={element} selected={selected?.[slot] && pathOf(selected[slot])} isVirtual reveal={reveal} />
     </div>
   )
 }
