@@ -207,6 +207,6 @@ it.each(['java-client', 'clients/failing-clients'])(
       expect(out).toMatch(/^\d+ requests/)
       expect(out).not.toMatch(/NaN|undefined|Infinity/)
     })
-    await fc.assert(property, { seed: 1, numRuns: runs(20) })
+    await fc.assert(property, { numRuns: runs(20) })
   },
 )

@@ -85,7 +85,7 @@ test('one edit of a value that is neither incidental nor a key is the only real 
       ).toEqual([`changed ${path}`])
     },
   )
-  await fc.assert(property, { seed: 35, numRuns: runs(5000) })
+  await fc.assert(property, { numRuns: runs(5000) })
 })
 
 test.each([

@@ -171,5 +171,5 @@ it('covers every byte of mutated samples, in every format', () => {
       expect(layoutFault(decodeAs(mutated, { format: `reading:${name}` }))).toBeUndefined()
     },
   )
-  fc.assert(property, { seed: 45, numRuns: runs(3000) })
+  fc.assert(property, { numRuns: runs(3000) })
 })

@@ -81,7 +81,7 @@ describe('damaged headers', () => {
         const { steps, notes } = await read(packets)
         if (notes === '') expect(steps.toSorted()).toEqual(TEXTS.toSorted())
       }),
-      { numRuns: runs(2000), seed: 46 },
+      { numRuns: runs(2000) },
     )
   })
 
@@ -91,7 +91,7 @@ describe('damaged headers', () => {
       fc.asyncProperty(fc.nat(2), anyField, anyChange, async (at, field, by) => {
         expect(await read(change(connect(), at, field, by))).toEqual({ steps: TEXTS, notes: '' })
       }),
-      { numRuns: runs(400), seed: 46 },
+      { numRuns: runs(400) },
     )
   })
 
@@ -104,7 +104,7 @@ describe('damaged headers', () => {
         expect(steps).toEqual(expect.arrayContaining(TEXTS.toSpliced(step, 1)))
         expect(notes).not.toMatch(/\d,\d{3}/)
       }),
-      { numRuns: runs(400), seed: 46 },
+      { numRuns: runs(400) },
     )
   })
 })

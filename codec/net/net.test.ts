@@ -270,7 +270,7 @@ describe('everything is accounted for', () => {
         )
         expect([list.length, list.skipped]).toEqual([kafka * TALK.length, skipped])
       }),
-      { numRuns: runs(50), seed: 1 },
+      { numRuns: runs(50) },
     )
   })
 
@@ -296,7 +296,7 @@ describe('everything is accounted for', () => {
           else expect(framed + (list.skipped['unframed-bytes'] ?? 0)).toBe(captured)
         },
       ),
-      { numRuns: runs(300), seed: 1 },
+      { numRuns: runs(300) },
     )
   })
 

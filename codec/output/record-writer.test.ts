@@ -37,7 +37,7 @@ it('reads the records that were encoded, and copies the same text that it would 
         expect(utf8Decode(writer.output())).toBe(formatRecord(record, 'text', ORIGIN))
       }
     }),
-    { numRuns: runs(800), seed: 1 },
+    { numRuns: runs(800) },
   )
 })
 
@@ -55,6 +55,6 @@ it.each([
       for (const listed of read(bytes))
         expect(JSON.parse(formatRecord(listed, 'jsonl', ORIGIN))).toHaveProperty('value')
     }),
-    { numRuns: runs(1200), seed: 1 },
+    { numRuns: runs(1200) },
   )
 })

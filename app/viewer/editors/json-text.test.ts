@@ -8,7 +8,7 @@ test('formats as JSON.stringify does, and an unchanged view gives the same text 
     expect(formatJson(text)).toBe(JSON.stringify(value, null, 2))
     expect(restoreWhitespace(text, formatJson(text))).toBe(text)
   })
-  fc.assert(property, { seed: 31 })
+  fc.assert(property)
 })
 
 test.each([

@@ -44,7 +44,7 @@ it('counts the records of whole batches', async () => {
       length,
     )
   })
-  await fc.assert(property, { seed: 47, numRuns: 200 })
+  await fc.assert(property, { numRuns: 200 })
 })
 
 it('gives a minimum for a compressed message that cannot be opened', async () => {

@@ -60,6 +60,6 @@ describe.each(someOf(readdirSync(FOLDER).filter((name) => name.startsWith('healt
       expect(findings.filter(({ severity }) => severity !== 'info').map(({ message }) => message)).toEqual([])
       expect(coverage.skipped).not.toHaveProperty('failed-rule')
     })
-    await fc.assert(property, { seed: 1, numRuns: runs(24), plugins: [fc.unbiased()] })
+    await fc.assert(property, { numRuns: runs(24), plugins: [fc.unbiased()] })
   })
 })

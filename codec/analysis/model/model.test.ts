@@ -69,7 +69,7 @@ it('keeps the values from a frame on when it drops the earlier ones', () => {
     history.dropBefore(first)
     expect(values.map((_, frame) => observed.at(frame)?.value).slice(first)).toEqual(values.slice(first))
   })
-  fc.assert(property, { seed: 1 })
+  fc.assert(property)
 })
 
 it.each([1, 64, 65, 100_000])('samples %i items in order, with the first and the last', (count) => {

@@ -175,7 +175,7 @@ it('covers each offset once, whatever the order of the batches', () => {
       expect(total(/data|removed/)).toBe(3 * seen.size)
       expect(total(/./)).toBe(cells.at(-1)!.end - cells[0]!.first)
     }),
-    { seed: 48, numRuns: 20 },
+    { numRuns: 20 },
   )
 })
 

@@ -165,5 +165,5 @@ it('keeps pending entries like a Map, also where keys share a slot', () => {
     expect(keys.map((key) => maps[0].get(key))).toEqual(keys.map((key) => maps[1].get(key)))
     expect(maps[0].listKeys()).toEqual([...maps[1].keys()].sort((a, b) => a - b))
   })
-  fc.assert(property, { seed: 1 })
+  fc.assert(property)
 })

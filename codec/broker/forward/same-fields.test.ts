@@ -66,5 +66,5 @@ it('finds the same field ends for random schemas and truncated bytes', () => {
       expect(resumed).toEqual(skimmed)
     }
   })
-  fc.assert(property, { seed: 1, numRuns: 200, endOnFailure: true })
+  fc.assert(property, { numRuns: 200, endOnFailure: true })
 })

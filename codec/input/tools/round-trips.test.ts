@@ -183,7 +183,7 @@ function expectSame(found: readonly PrintedRecord[], sent: readonly Sent[], omit
   )
 }
 
-const RUNS = { seed: 45, numRuns: 150 }
+const RUNS = { numRuns: 150 }
 
 it.each(Object.entries(TOOLS))('gets the same bytes back from %s', (_, { form, print, omits }) => {
   fc.assert(

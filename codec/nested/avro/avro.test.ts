@@ -97,7 +97,7 @@ it('reads what avsc writes, and writes what avsc reads', async () => {
         toJson({ a: second }),
       )
     }),
-    { numRuns: runs(600), seed: 1 },
+    { numRuns: runs(600) },
   )
 })
 

@@ -157,7 +157,7 @@ it.each(['proto2', 'proto3', 'editions'])(
             )
         expect(byOracle(layout.bytes)).toEqual(byOracle(target.bytes))
       }),
-      { numRuns: runs(160), seed: 1 },
+      { numRuns: runs(160) },
     )
   },
 )

@@ -46,7 +46,7 @@ it('lists every schema that uses all bytes', async () => {
         expect(exact.filter((schema) => !listed.includes(schema)).map(({ file }) => file)).toEqual([])
       },
     ),
-    { numRuns: 600, seed: 1 },
+    { numRuns: 600 },
   )
   expect(fits).toBeGreaterThan(100)
 })

@@ -44,7 +44,7 @@ function expectMutationsCovered(samples: Uint8Array[], format: string) {
     for (const layout of [await inBatch(mutated), decodeAs(mutated, { format: `reading:${format}` })])
       for (const space of await openAllCompressed(layout)) expect(layoutFault(space)).toBeUndefined()
   })
-  return fc.assert(property, { seed: 45, numRuns: runs(1500) })
+  return fc.assert(property, { numRuns: runs(1500) })
 }
 
 describe('MessagePack', () => {
@@ -66,7 +66,7 @@ describe('MessagePack', () => {
         value.n,
       ])
     })
-    await fc.assert(property, { seed: 45, numRuns: runs(500) })
+    await fc.assert(property, { numRuns: runs(500) })
   })
 
   it('writes bytes in hex, long integers as strings, and times as ISO text', () => {

@@ -135,7 +135,7 @@ describe('a value alone', () => {
         expect(layoutFault(layout)).toBeUndefined()
         expect(layout.value(layout.row('payload.é'))).toBe('z')
       }),
-      { numRuns: runs(400), seed: 1 },
+      { numRuns: runs(400) },
     )
   })
 })
@@ -208,7 +208,7 @@ describe('mutated input', () => {
           if (format !== 'bytes' && format !== 'text') expect(() => JSON.parse(text!) as unknown).not.toThrow()
         },
       ),
-      { numRuns: runs(600), seed: 1 },
+      { numRuns: runs(600) },
     )
   })
 
@@ -224,7 +224,7 @@ describe('mutated input', () => {
         const parses = expect(() => JSON.parse(text) as unknown)
         ;(isValidJson(utf8Encode(text)) ? parses.not : parses).toThrow()
       }),
-      { numRuns: runs(4000), seed: 1 },
+      { numRuns: runs(4000) },
     )
   })
 
@@ -238,7 +238,7 @@ describe('mutated input', () => {
         expect(loaded.all.length + loaded.problems.length).toBeGreaterThan(0)
         expect(layoutFault(decodeAlone(value, loaded))).toBeUndefined()
       }),
-      { numRuns: runs(400), seed: 1 },
+      { numRuns: runs(400) },
     )
   })
 })

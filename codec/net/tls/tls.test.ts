@@ -247,7 +247,7 @@ describe.each([
       const found = [frames, await readEachAgain(stored)].flat()
       expect(found.filter((part) => !right.some((frame) => isPartOf(part, frame)))).toEqual([])
     })
-    await fc.assert(property, { numRuns: runs(200), seed: 37 })
+    await fc.assert(property, { numRuns: runs(200) })
   })
 })
 
