@@ -135,7 +135,7 @@ test('binary data that is too large for the box is read as well', async ({ page 
 })
 
 test('bytes at which no frame starts say so, and are given no name', async ({ page }) => {
-  await paste(page, '9092 000000f1 0000 0009 00000007 0006 73686f702d31 00 00 ffff 00007530')
+  await paste(page, String.raw`write(3, "\x90\x92\x00\x00\xf1\xe0\x00\x09\x00\x00\x00\x07\xa1\xb2\xc3\xd4", 16) = 16`)
   await expect(verdict(page).getByRole('status')).toHaveText(/^No frame starts here\./)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Not recognised')
 })

@@ -8,13 +8,13 @@ import {
   formatCauses,
   formatRemark,
   formatRootCause,
-  hasHeader,
   isBroken,
   findDamagedLines,
   findFrames,
   formatDamagedLine,
   formatInputProblem,
   isInputProblem,
+  isMeantAsMessage,
   loadExplainer,
   findProse,
   KEY_LOG_LINE,
@@ -126,24 +126,8 @@ const UUID = /^\W*[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\W*$/i
 /** Whether a text in any form holds a request or response, even a broken one, rather than a value or a few bytes. */
 export async function holdsFrame(text: string): Promise<boolean> {
   if (UUID.test(text)) return false
-  for await (const frame of (await findFrames(text)).frames) {
-    const isMessage = hasHeader(frame.spec) && !frame.foreign && !frame.printed
-    if (isMessage && (frame.sure || hasPlausibleSize(frame))) return true
-  }
+  for await (const frame of (await findFrames(text)).frames) if (isMeantAsMessage(frame)) return true
   return false
-}
-
-/** Fewer bytes are a frame only if their size is right. */
-const MIN_BROKEN_FRAME_BYTES = 14
-const MAX_WRONG_SIZE = 0xffff
-
-/** A response does not name its API, so only its size sets it apart from other bytes. That may be wrong, or little-endian. */
-function hasPlausibleSize({ bytes, layout }: FrameWithRows): boolean {
-  if (!layout.subject.hasSize || bytes.length <= 8) return false
-  const view = new DataView(bytes.buffer, bytes.byteOffset)
-  const sizes = [view.getUint32(0), view.getUint32(0, true)]
-  if (sizes.includes(bytes.length - 4) || sizes.includes(bytes.length)) return true
-  return bytes.length >= MIN_BROKEN_FRAME_BYTES && Math.min(...sizes) <= MAX_WRONG_SIZE
 }
 
 /**

@@ -21,14 +21,15 @@ import { API } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isBroken } from '../layout/problem.ts'
+import { type Context, priorOf, scoreLayout } from './candidate-scores.ts'
 import { int16Bytes, int32Bytes } from './change-bytes.ts'
 import { decodesCleanly, severeProblems } from './severe-problems.ts'
 import { MAX_SPARE_BYTES } from './hypotheses/size.ts'
 import { mayFit } from './may-fit.ts'
 import type { Meter } from './meter.ts'
 import { scoreWithoutEnd, scoreWithSpareBytes } from './near-end.ts'
-import { TRUNCATION_CODES, evidence, hasAbsurdValues, plausibility } from './plausibility.ts'
-import type { Chosen, SizeMatch } from './possible-specs.ts'
+import { TRUNCATION_CODES, evidence } from './plausibility.ts'
+import type { Chosen } from './possible-specs.ts'
 import {
   allowed,
   BARE_FORMATS,
@@ -45,17 +46,13 @@ import {
 import { findRepairable, scoreRepaired } from './repaired-specs.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import { decodePlain } from '../frame/decode.ts'
-import { formatNamed } from '../frame/nested-formats.ts'
 import { hasHeader, hasSize, headerStart, isFrame, sameSpec } from '../frame/frame-spec.ts'
 import {
-  API_PRIORS,
   BROKEN_BODY_PENALTY,
   CLEAN_BONUS,
   CONVINCING_SCORE,
-  FORMAT_PRIORS,
   FRAMED_SCORE,
   GUESS_PENALTY,
-  HEADER_PRIORS,
   HEADER_TAGS_PENALTY,
   MIN_HEADER_SCORE,
   MIN_SCORE_WITH_VALID_SIZE,
@@ -65,10 +62,8 @@ import {
   MISTAKE_PENALTY,
   NEAR_END_BONUS,
   PARTIAL_BATCH_BONUS,
-  SIZE_PRIORS,
   STRONG_EVIDENCE,
   SURE_MARGIN,
-  VALID_SIZE_PENALTY,
 } from './weights.ts'
 
 /** One way to read the bytes. */
@@ -80,6 +75,11 @@ export interface Candidate {
   readonly score: number
   /** Whether it would be clean if the size were right, or if the frame were not truncated. */
   readonly nearly?: true
+  /**
+   * For a broken one: whether its message ends within a few bytes of the last one, which is seldom chance.
+   * @internal
+   */
+  readonly endsNear?: true
   /** Whether the bytes name the API and version themselves, in a request header with a client id. */
   readonly named?: true
   /**
@@ -98,33 +98,6 @@ export interface Candidate {
 const PREFIX_BYTES = 2048
 const MAX_FULL_DECODES = 32
 const MAX_CANDIDATES = 400
-
-interface Context {
-  readonly bytes: Uint8Array
-  readonly meter: Meter
-  readonly sizeMatch: SizeMatch
-}
-
-/** How likely each format is to be pasted. */
-function formatPrior({ format }: FrameSpec, { sizeMatch }: Context): number {
-  if (format === 'size+header+body') return SIZE_PRIORS[sizeMatch]
-  return unsizedPrior(format) - (sizeMatch === 'whole' ? VALID_SIZE_PENALTY.format : 0)
-}
-
-function unsizedPrior(format: FrameSpec['format']): number {
-  if (format === 'header+body') return FORMAT_PRIORS.headerAndBody
-  if (format === 'body') return FORMAT_PRIORS.body
-  if (format.endsWith('-index')) return FORMAT_PRIORS.index
-  if (COMMONLY_PASTED_FORMATS.test(format)) return FORMAT_PRIORS.commonlyPasted
-  const group = formatNamed(format.slice(format.indexOf(':') + 1))?.group
-  return group === undefined || KAFKA_FORMAT_GROUPS.has(group) ? FORMAT_PRIORS.ofKafka : FORMAT_PRIORS.other
-}
-
-/** Clients log these when a rebalance fails. */
-const COMMONLY_PASTED_FORMATS = /:ConsumerProtocol(?:Subscription|Assignment)$/
-
-/** Groups of nested formats that belong to Kafka; some of the others accept nearly any bytes. */
-const KAFKA_FORMAT_GROUPS = new Set(['topics', 'groups', 'control'])
 
 /** The candidates that fit, best first. If none fits, the closest ones. `seen`: specs of earlier frames, to try first. */
 export function candidatesFor(
@@ -187,7 +160,9 @@ const MAX_REPAIRED = 6
 function withRepaired(context: Context, candidates: Candidate[], chosen: Chosen, isKnown: boolean): Candidate[] {
   const { bytes, meter, sizeMatch } = context
   const [best] = candidates
-  if (best?.named || (best?.clean && hasSize(best.spec) && best.score >= CONVINCING_SCORE)) return candidates
+  const isFrameFit = best?.clean === true && hasSize(best.spec)
+  const isOfChosenApi = chosen.apiKey !== undefined && chosen.version === undefined && best?.isAbsurd !== true
+  if (best?.named || (isFrameFit && (isOfChosenApi || best.score >= CONVINCING_SCORE))) return candidates
   // With the API known and the size right, only an exact fit of another part of a frame could compete.
   const sized = candidates.filter(({ spec }) => hasSize(spec))
   const isFramed = isKnown && (sizeMatch === 'whole' || hasSwappedSize(bytes)) && !candidates.some(({ clean }) => clean)
@@ -221,7 +196,7 @@ function withRepaired(context: Context, candidates: Candidate[], chosen: Chosen,
     score: repaired(spec).score - GUESS_PENALTY,
   }))
   // Beside an exact fit, a guess needs evidence of its own, and not only fewer oddities.
-  const hasFit = best?.clean === true && hasSize(best.spec) && best.score > 0
+  const hasFit = isFrameFit && best.score > 0
   return [...scored, ...guesses.filter(({ spec, score }) => score > (hasFit ? prior(spec) + CLEAN_BONUS : 0))]
 }
 
@@ -273,9 +248,9 @@ function findFitting(context: Context, specs: Iterable<FrameSpec>, keepAll: bool
     }
     const layout = meter.count(decodePlain(shown, spec))
     const fits = decodesCleanly(layout)
-    const unevenScore = fits || maxSpare === 0 ? -Infinity : scoreUnevenEnd(context, spec, layout, keepAll)
-    if (unevenScore > -Infinity) {
-      if (keepAll || unevenScore >= MIN_START_SCORE) found.push({ spec, clean: false, score: unevenScore })
+    const uneven = fits || maxSpare === 0 ? undefined : withUnevenEnd(context, spec, layout, keepAll)
+    if (uneven) {
+      if (keepAll || uneven.score >= MIN_START_SCORE) found.push(uneven)
       continue
     }
     const truncated = !fits && isSized && mayBeTruncated && isOnlyTruncated(layout, int32At(bytes, 0))
@@ -284,17 +259,24 @@ function findFitting(context: Context, specs: Iterable<FrameSpec>, keepAll: bool
     // For a known API, a body that reads to its last byte outweighs a wrong size, and a truncated one fits too easily.
     const bonus = !keepAll ? 0 : isSized && fits ? CLEAN_BONUS : truncated ? -MISTAKE_PENALTY : 0
     const one = { ...judgement, score: judgement.score + bonus }
-    found.push(isSized ? { ...one, clean: false, ...((fits || truncated) && { nearly: true }) } : one)
+    const endsNear = fits || (truncated && sizeMatch === 'near')
+    found.push(
+      isSized
+        ? { ...one, clean: false, ...((fits || truncated) && { nearly: true }), ...(endsNear && { endsNear }) }
+        : one,
+    )
   }
   return found
 }
 
 /** For a message without a size. Truncation is tried only for a known API, because nearly any bytes begin some message. */
-function scoreUnevenEnd(context: Context, spec: FrameSpec, layout: Layout, isKnown: boolean): number {
+function withUnevenEnd(context: Context, spec: FrameSpec, layout: Layout, isKnown: boolean): Candidate | undefined {
   const mayBeTruncated = isKnown && isOnlyTruncated(layout, MAX_UNSIZED_LENGTH)
-  const score = mayBeTruncated ? scoreWithoutEnd(context.bytes, spec, context.meter) : scoreWithSpareBytes(layout)
+  const end = mayBeTruncated ? scoreWithoutEnd(context.bytes, spec, context.meter) : scoreWithSpareBytes(layout)
+  if (!end) return undefined
   // A size that is nearly right explains an uneven end better.
-  return score + priorOf(context, spec) - (context.sizeMatch === 'near' ? NEAR_END_BONUS : 0)
+  const score = end.score + priorOf(context, spec) - (context.sizeMatch === 'near' ? NEAR_END_BONUS : 0)
+  return { spec, clean: false, score, ...(end.isNear && { endsNear: true }) }
 }
 
 /** ApiVersions responses with the tag buffer of header v1, which they never have: the most common mistake of new brokers. */
@@ -329,26 +311,6 @@ function candidate(context: Context, spec: FrameSpec): Candidate {
 
 const hasMisreadLength = (layout: Layout): boolean =>
   severeProblems(layout).some(({ code, actual }) => TRUNCATION_CODES.has(code) && Number(actual) > MAX_UNSIZED_LENGTH)
-
-function scoreLayout(context: Context, spec: FrameSpec, layout: Layout, truncated = false): Candidate {
-  return {
-    spec,
-    clean: severeProblems(layout).length === 0 || (decodesCleanly(layout) && !isFrame(spec)),
-    score: plausibility(layout, truncated) + priorOf(context, spec),
-    ...(decodesCleanly(layout) && hasAbsurdValues(layout) && { isAbsurd: true }),
-  }
-}
-
-function priorOf(context: Context, spec: FrameSpec): number {
-  const apiPrior = spec.apiKey === undefined ? 0 : (API_PRIORS[spec.apiKey] ?? 0)
-  const fromApiKey = spec.side === 'request' && hasHeader(spec) ? headerPrior(spec) : 0
-  return formatPrior(spec, context) + apiPrior + fromApiKey
-}
-
-function headerPrior({ apiKey, version }: FrameSpec): number {
-  if (apiKey !== 0) return HEADER_PRIORS.other
-  return version === 0 ? HEADER_PRIORS.zeros : HEADER_PRIORS.zeroKey
-}
 
 /**
  * The candidate for the request that a header names. A broken or missing body does not count against a header with a

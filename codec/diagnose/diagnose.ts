@@ -12,13 +12,14 @@
  * values minus the cost of the mistake. Without a convincing explanation, the root cause comes from the decoder's first
  * severe problem (root-cause.ts). A `Meter` limits the number of decodes, so that no input takes long.
  */
+import { MAX_SIZE_ERROR } from '../input/whole-frames.ts'
 import { plainBytes } from '../bytes/plain-bytes.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'
 import { worstOf } from '../layout/problem.ts'
 import { hasSecrets, secretsIn } from '../layout/secrets.ts'
 import { type Candidate, candidatesFor } from './candidates.ts'
-import { type Chosen, requestAt, MAX_SIZE_ERROR } from './possible-specs.ts'
+import { type Chosen, requestAt } from './possible-specs.ts'
 import type { Diagnosis, Explanation, FixChange, Foreign } from './diagnosis.ts'
 import { plausibility } from './plausibility.ts'
 import { type Hypothesis, Probe } from './probe.ts'

@@ -8,24 +8,35 @@ import type { Meter } from './meter.ts'
 import { plausibility } from './plausibility.ts'
 import { countSpareBytes } from './severe-problems.ts'
 import { scoreAsTruncated } from './truncated-message.ts'
-import { MISTAKE_PENALTY, NEAR_END_BONUS, SEVERITY_PENALTIES } from './weights.ts'
+import { CLASSIC_LENGTH_BONUS, MISTAKE_PENALTY, NEAR_END_BONUS, SEVERITY_PENALTIES } from './weights.ts'
 
-/** The plausibility of a whole message before a few spare bytes; -Infinity for any other layout. */
-export function scoreWithSpareBytes(layout: Layout): number {
-  const count = countSpareBytes(layout)
-  if (count === 0 || count > MAX_SPARE_BYTES) return -Infinity
-  return plausibility(layout) + SEVERITY_PENALTIES.error + scoreNearEnd(count)
+export interface UnevenEnd {
+  /** The plausibility of the message. */
+  readonly score: number
+  /** Whether it ends within a few bytes of the last one. */
+  readonly isNear: boolean
 }
 
-/** The plausibility of a message that lacks its end; -Infinity if more is wrong. */
-export function scoreWithoutEnd(bytes: Uint8Array, spec: FrameSpec, meter: Meter): number {
-  const score = scoreAsTruncated(bytes, spec, meter)
-  if (score === -Infinity) return score
+/** For a whole message before a few spare bytes; undefined for any other layout. */
+export function scoreWithSpareBytes(layout: Layout): UnevenEnd | undefined {
+  const count = countSpareBytes(layout)
+  if (count === 0 || count > MAX_SPARE_BYTES) return undefined
+  return nearEnd(plausibility(layout) + SEVERITY_PENALTIES.error, count)
+}
+
+/** For a message that lacks its end; undefined if more is wrong. */
+export function scoreWithoutEnd(bytes: Uint8Array, spec: FrameSpec, meter: Meter): UnevenEnd | undefined {
+  // The size that it is decoded with is not in the bytes, and earns nothing.
+  const score = scoreAsTruncated(bytes, spec, meter) - CLASSIC_LENGTH_BONUS
+  if (score === -Infinity) return undefined
   const padded = concat([bytes, new Uint8Array(MAX_SPARE_BYTES)])
   for (let missing = 1; missing <= MAX_SPARE_BYTES; missing++)
-    if (mayFit(padded.subarray(0, bytes.length + missing), spec)) return score + scoreNearEnd(missing)
-  return score - MISTAKE_PENALTY
+    if (mayFit(padded.subarray(0, bytes.length + missing), spec)) return nearEnd(score, missing)
+  return { score: score - MISTAKE_PENALTY, isNear: false }
 }
 
 /** The closer a message ends to the last byte, the less likely it fits by chance. */
-const scoreNearEnd = (distance: number): number => NEAR_END_BONUS - distance
+const nearEnd = (score: number, distance: number): UnevenEnd => ({
+  score: score + NEAR_END_BONUS - distance,
+  isNear: true,
+})

@@ -12,6 +12,7 @@ import { type LengthForm, LENGTH_FORMS, writtenAt } from '../bytes/written-lengt
 import type { Format, FrameSpec } from '../frame/frame-spec.ts'
 import { hasHeader, hasSize, headerStart } from '../frame/frame-spec.ts'
 import { allFormats } from '../frame/nested-formats.ts'
+import { MAX_SIZE_ERROR } from '../input/whole-frames.ts'
 import { MAX_FRAME_BYTES } from '../layout/problem.ts'
 
 /** What the user knows or chose; every field is optional. */
@@ -66,8 +67,6 @@ export type SizeMatch =
   | 'near' // nearly as many follow: it counts itself, or a few bytes were lost or added on the way
   | 'none' // hardly a size
 
-/** Largest difference between a size and the bytes after it that still counts as a wrong size. */
-export const MAX_SIZE_ERROR = 8
 /** The fraction of a frame that must be present to recognise it by its size, unless a header identifies it. */
 const MIN_FRAME_FRACTION = 1 / 16
 
@@ -230,8 +229,9 @@ function startsRecords(bytes: Uint8Array): boolean {
 function startsMetadata(bytes: Uint8Array): boolean {
   let at = 0
   while (at < 5 && bytes[at]! >= 0x80) at++
-  // A consumer's request begins with the replica id -1, which looks like a varint too.
-  const isFrameVersion = at === 0 ? bytes[0] === 1 : int32At(bytes, 0) !== -1 || bytes[at] === 0x0f
+  // No varint ends in a zero. A consumer's request begins with the replica id -1, which looks like the start of one.
+  const isVarint = bytes[at] !== 0 && (int32At(bytes, 0) !== -1 || bytes[at] === 0x0f)
+  const isFrameVersion = at === 0 ? bytes[0] === 1 : isVarint
   return bytes.length >= at + 3 && isFrameVersion && bytes[at + 1]! < 64 && bytes[at + 2]! < 8
 }
 

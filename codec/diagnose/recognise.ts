@@ -9,7 +9,7 @@ import { type Chosen, matchSize } from './possible-specs.ts'
 import { byRank, candidatesFor, isSure, mayBeTruncatedFrame, mayBeOtherResponse } from './candidates.ts'
 import type { Foreign } from './diagnosis.ts'
 import { foreignProtocol } from './foreign.ts'
-import { isOfUnknownApi, mayBeBrokenRequest, mayBeKeyAndVersion, requestAt } from './possible-specs.ts'
+import { isOfUnknownApi, mayBeBrokenRequest, requestAt } from './possible-specs.ts'
 import { type OddSize, oddSizeOf, withRightSize } from './hypotheses/size.ts'
 import type { Meter } from './meter.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
@@ -163,11 +163,13 @@ function hasBatchInside({ bytes, chosen }: Ranking): boolean {
 const namesMessage = ({ apiKey, version }: Chosen): boolean => apiKey !== undefined && version !== undefined
 
 /** A candidate that may fit by chance is offered, but not used. */
-function isLikely({ spec, score, clean }: Candidate, { bytes, chosen, value }: Ranking): boolean {
+function isLikely({ spec, score, clean, endsNear }: Candidate, { bytes, chosen, value }: Ranking): boolean {
   if (namesMessage(chosen)) return true
   if (!clean && isFrame(spec) && isDoubtfulRequest(bytes, spec)) return false
-  if (isFrame(spec) && chosen.apiKey !== undefined)
-    return clean || score > Math.min(MIN_CHOSEN_SCORE.max, MIN_CHOSEN_SCORE.perByte * bytes.length)
+  if (isFrame(spec) && chosen.apiKey !== undefined) {
+    const { nearEnd, perByte, max } = MIN_CHOSEN_SCORE
+    return clean || score > (endsNear ? nearEnd : Math.min(max, perByte * bytes.length))
+  }
   if (value && isFrame(spec) && !hasSize(spec)) return score > MIN_SCORE_AGAINST_VALUE
   if (spec.format === 'size+header+body' || (sizeIsRight(bytes) && isFrame(spec))) return score > MIN_SCORES.frame
   return score > (spec.format.startsWith('reading:') ? MIN_SCORES.nestedFormat : MIN_SCORES.other)
@@ -199,8 +201,7 @@ const PLAIN_FORMATS = /^reading:(?:text|json|json-members|protobuf)$/
 /** Whether it helps to show where bytes that fit nothing break as a frame: the user, their connection, a size or a header says that they are one. */
 function isMeantAsFrame({ bytes, chosen, isSent }: Ranking): boolean {
   if (chosen.format !== undefined || isSent || bytes.length === 0) return true
-  const hasUnknownKey = matchSize(bytes) === 'near' && bytes[5] !== 0 && mayBeKeyAndVersion(bytes, 4)
-  return sizeIsRight(bytes) || findRequestHeader(bytes) !== undefined || hasUnknownKey
+  return sizeIsRight(bytes) || findRequestHeader(bytes) !== undefined
 }
 
 /** With the API known, the version that fits a response best. */
@@ -234,7 +235,9 @@ const sizeIsRight = (bytes: Uint8Array): boolean => bytes.length >= 8 && int32At
 /** How to read bytes that fit nothing. */
 function fallbackSpec(bytes: Uint8Array, chosen: Chosen): FrameSpec {
   const request = findRequestHeader(bytes)
-  const isResponse = namesMessage(chosen) || (sizeIsRight(bytes) && !(request && hasSize(request)))
+  const hasZeroKey = bytes.length >= 8 && int32At(bytes, 4) >>> 16 === 0
+  const isResponse =
+    namesMessage(chosen) || (sizeIsRight(bytes) ? !(request && hasSize(request)) : !request && hasZeroKey)
   const side = chosen.side ?? (isResponse ? 'response' : 'request')
   const format = side === 'request' && request ? request.format : 'size+header+body'
   return { format, side, ...chosen }

@@ -1,11 +1,12 @@
 /** Tells the header of a broken request from numbers that only look like one. */
 import { API } from '../catalog/api-keys.ts'
+import { decodePlain } from '../frame/decode.ts'
 import { type FrameSpec, hasHeader, hasSize, headerStart } from '../frame/frame-spec.ts'
 import type { Layout } from '../layout/layout.ts'
 import { findValidBatch } from '../records/unaligned.ts'
 import { hasAbsurdValues, TRUNCATION_CODES } from './plausibility.ts'
 import { matchSize, requestAt, requestSpecs } from './possible-specs.ts'
-import { severeProblems } from './severe-problems.ts'
+import { decodesCleanly, severeProblems } from './severe-problems.ts'
 import { decodeAsTruncated } from './truncated-message.ts'
 
 /** The request that the bytes begin with, unless its header is a coincidence. */
@@ -25,13 +26,15 @@ export function isDoubtfulRequest(bytes: Uint8Array, spec: FrameSpec): boolean {
   if (spec.apiKey !== API.Produce) return !hasClientId && sizeMatch === 'none'
   if (hasClientId && sizeMatch === 'whole') return false
   const request = bytes.subarray(at)
-  if (findValidBatch(request, 0, request.length) < request.length) return false
+  if (hasBatch(request) && decodesCleanly(decodePlain(request, { ...spec, format: 'header+body' }))) return false
   const isHeaderDistinct = hasClientId && spec.version !== 0
   if (isHeaderDistinct && sizeMatch === 'near') return false
   const layout = decodeAsTruncated(request, { ...spec, format: 'header+body' })
   if (hasUsualSettings(layout)) return !hasClientId && sizeMatch === 'none'
   return !(isHeaderDistinct && sizeMatch === 'truncated' && isSoundSoFar(layout))
 }
+
+const hasBatch = (bytes: Uint8Array): boolean => findValidBatch(bytes, 0, bytes.length) < bytes.length
 
 /** Clients set it in whole tenths of a second. */
 const TIMEOUT_STEP_MS = 100

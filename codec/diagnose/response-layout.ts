@@ -10,6 +10,7 @@
 import { int32At } from '../bytes/numbers.ts'
 import { decodePlain } from '../frame/decode.ts'
 import { type Format, type FrameSpec, hasHeader, headerStart } from '../frame/frame-spec.ts'
+import { MIN_FRAME_BYTES } from '../input/proof.ts'
 import { type Candidate, candidatesFor, rankOf } from './candidates.ts'
 import { mayFit } from './may-fit.ts'
 import type { Meter } from './meter.ts'
@@ -54,7 +55,8 @@ export function findLayout(bytes: Uint8Array, asked: Asked, meter: Meter): Forma
   if (matchSize(bytes) === 'whole' || hasSizeField(bytes, asked)) return 'size+header+body'
   const usual = startsWithId ? 'header+body' : 'size+header+body'
   const isIdDistinct = Math.abs(asked.id) > MAX_COMMON_NUMBER
-  if (isIdDistinct && (startsWithId || hasIdAt(bytes, 4, asked))) return usual
+  const hasDistinctId = isIdDistinct && (startsWithId || hasIdAt(bytes, 4, asked))
+  if (hasDistinctId || bytes.length < MIN_FRAME_BYTES) return usual
   const rankAsResponse = (one: Candidate): number =>
     rankOf(one) +
     (one.spec.version === asked.version ? REQUESTED_VERSION_BONUS : 0) +

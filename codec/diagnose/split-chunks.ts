@@ -1,6 +1,7 @@
 /** Divides pasted chunks into the parts that `identify.ts` reads: frames by their sizes, and values by their prefixes. */
 import { int32At } from '../bytes/numbers.ts'
 import { plainBytes } from '../bytes/plain-bytes.ts'
+import { API } from '../catalog/api-keys.ts'
 import { hasSize } from '../frame/frame-spec.ts'
 import type { ApiHint } from '../input/parsed-input.ts'
 import { areFrames } from '../input/whole-frames.ts'
@@ -13,6 +14,7 @@ import { type Chosen, matchSize, requestAt } from './possible-specs.ts'
 import { startsValidRecords } from '../records/valid-records.ts'
 import { splitFrames, type SplitPiece } from './split-frames.ts'
 import { findOwnLines } from './split-lines.ts'
+import { findRequestHeader } from './request-header.ts'
 import { askedBy, findUnsizedLayout } from './response-layout.ts'
 import { findResponseStarts } from './response-start.ts'
 import { readAsValue, splitValues } from './value-reading.ts'
@@ -87,12 +89,8 @@ export function splitChunks(chunks: readonly Chunk[], chosen: Chosen, schemas = 
         ? [{ start: 0, end: bytes.length, sized: false }]
         : splitFrames(bytes, chosen, previous, value)
     const lacksEnd = holes?.some(({ at, isReplaced }) => at === bytes.length && !isReplaced) === true
-    const followsRequest = previous !== undefined && requestAt(previous, 4)?.hasClientId === true
     const mayBeStart =
-      value &&
-      !followsRequest &&
-      !isOneMessage &&
-      (lacksEnd ? !startsValue(bytes, value) : mayLackSizeAndEnd(bytes, value))
+      value && !asked && !isOneMessage && (lacksEnd ? !startsValue(bytes, value) : mayLackSizeAndEnd(bytes, value))
     const responseStarts = mayBeStart ? readAsResponseStart(bytes, pieces, value, meter, lacksEnd) : undefined
     previous = bytes.subarray(pieces.at(-1)?.start)
     if (responseStarts) {
@@ -171,6 +169,7 @@ function readAsResponseStart(
   const requests = [0, ...pieces.map(({ start }) => start + 4)].map((at) => requestAt(bytes, at))
   // Small numbers before a string also look like the header of Produce, whose key is 0.
   if (requests.some((request) => request?.hasClientId === true && request.apiKey > 0)) return undefined
+  if (findRequestHeader(bytes)?.apiKey === API.Produce && !lacksEnd) return undefined
   const starts = findResponseStarts(bytes, meter).filter(({ spec }) => lacksEnd || !hasSize(spec))
   if (!starts[0]) return undefined
   const bestFor = (part: Uint8Array): Candidate => candidatesFor(part, {}, new Meter(), [], false)[0] ?? value

@@ -1,4 +1,5 @@
 /** Splits bytes into frames by the sizes before them, where each size leads to the next. */
+import { MAX_SIZE_ERROR } from '../input/whole-frames.ts'
 import { int32At } from '../bytes/numbers.ts'
 import { isBroken, MAX_FRAME_BYTES } from '../layout/problem.ts'
 import { decodePlain } from '../frame/decode.ts'
@@ -9,14 +10,7 @@ import { type Candidate, candidatesFor, rankOf } from './candidates.ts'
 import { decodesCleanly } from './severe-problems.ts'
 import { hasSizeTwice, withRightSize } from './hypotheses/size.ts'
 import { Meter } from './meter.ts'
-import {
-  type Chosen,
-  isOfUnknownApi,
-  matchSize,
-  requestAt,
-  startsPartialBatch,
-  MAX_SIZE_ERROR,
-} from './possible-specs.ts'
+import { type Chosen, isOfUnknownApi, matchSize, requestAt, startsPartialBatch } from './possible-specs.ts'
 import { askedBy, findUnsizedLayout } from './response-layout.ts'
 import { findRequestHeader } from './request-header.ts'
 import { CONVINCING_SCORE, MIN_UNSIZED_SCORE, PROVEN_VALUE } from './weights.ts'

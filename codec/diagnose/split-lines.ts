@@ -9,10 +9,11 @@ import { int32At } from '../bytes/numbers.ts'
 import { decodePlain } from '../frame/decode.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import { decodesAsRequest, MIN_FRAME_BYTES } from '../input/proof.ts'
-import { areFrames, hasOwnSize, hasRequestHeader } from '../input/whole-frames.ts'
+import { areFrames, hasOwnSize, hasRequestHeader, MAX_SIZE_ERROR } from '../input/whole-frames.ts'
 import { candidatesFor } from './candidates.ts'
 import { Meter } from './meter.ts'
-import { matchSize, MAX_SIZE_ERROR, requestAt } from './possible-specs.ts'
+import { matchSize, requestAt } from './possible-specs.ts'
+import { findRequestHeader } from './request-header.ts'
 import { askedBy, findUnsizedLayout, MAX_COMMON_NUMBER } from './response-layout.ts'
 import { decodesCleanly, lacksOnlyItsEnd } from './severe-problems.ts'
 import { decodeAsTruncated } from './truncated-message.ts'
@@ -85,8 +86,11 @@ const isRequest = (frame: Uint8Array): boolean =>
   requestAt(frame, 4)?.hasClientId === true ||
   (Boolean(requestAt(frame, 4)?.apiKey) && decodesCleanly(decodePlain(frame, { format: FORMAT, side: 'request' })))
 
-export const isRequestWithoutSize = (line: Uint8Array): boolean =>
-  hasRequestHeader(line, 0) && decodesAsRequest(line, 'header+body')
+/** The body of many responses decodes as Produce v0 too, so that needs usual values. */
+export function isRequestWithoutSize(line: Uint8Array): boolean {
+  const isDistinct = hasRequestHeader(line, 0) && int32At(line, 0) !== 0
+  return (isDistinct || findRequestHeader(line)?.format === 'header+body') && decodesAsRequest(line, 'header+body')
+}
 
 function isResponseTo(before: Uint8Array, frame: Uint8Array): boolean {
   const request = requestAt(before, 4)

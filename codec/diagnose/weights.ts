@@ -153,7 +153,7 @@ export const MIN_UNSIZED_SCORE = 0
 /** What a message without a size needs if it does not end with the bytes, so that no end confirms it. */
 export const MIN_START_SCORE = 24
 /** What a broken message needs to count as the API that the user chose. Most bytes begin some version of any API. */
-export const MIN_CHOSEN_SCORE = { perByte: 0.4, max: 20 } as const
+export const MIN_CHOSEN_SCORE = { nearEnd: -10, perByte: 0.4, max: 20 } as const
 /** The lead over the next candidate that makes the best one sure. */
 export const SURE_MARGIN = 12
 /** A response does not name its API. With less evidence, it can as well be another response with one mistake. */

@@ -10,9 +10,10 @@
 import { hexDecode } from '../bytes/hex.ts'
 import { int32At } from '../bytes/numbers.ts'
 import { applyTextChanges, type ChangedText, type TextChange, type TextStep } from './changed-text.ts'
-import { isProven, ZERO_BYTES } from './proof.ts'
+import { base64Value } from './plain/base64-decoder.ts'
+import { isProven, resemblesFrame, ZERO_BYTES } from './proof.ts'
 import type { SourceText } from './source-text.ts'
-import { hasOwnSize, hasRequestHeader, resemblesFrame } from './whole-frames.ts'
+import { hasOwnSize, hasRequestHeader } from './whole-frames.ts'
 
 export const LABEL_STEPS: readonly TextStep[] = [withoutPointers, withoutLabelMarks, withoutLabelNumbers]
 
@@ -36,14 +37,30 @@ const ROW_OF_DUMP = /^\W*(?:0x)?0[\da-f]{3,15}[:|\s]|\s{2}\\0(?:\s|$)/i
 /** An indented arrow with words points at the line above, unless other arrows show a dialogue. */
 const HANGING_NOTE = /^\s+(?:<-+|←)\s*[a-z]+ /i
 
+const isBase64At = (text: string, at: number): boolean => base64Value(text.charCodeAt(at)) >= 0
+
+/** `//` and `--` are digits of base64 too. Between other digits they are no marks. */
+const findMarks = (head: string): RegExpExecArray[] =>
+  [...head.matchAll(MARKS)].filter(
+    ({ 0: mark, index }) =>
+      ![index - 1, index, index + mark.length - 1, index + mark.length].every((at) => isBase64At(head, at)),
+  )
+
+/** Bytes that show themselves in the middle of base64 begin where that does. */
+function startOfRun(head: string, at: number): number {
+  while (isBase64At(head, at) && isBase64At(head, at - 1)) at--
+  return at
+}
+
 /** What a line has before its bytes, if that has a mark and is no comment. */
 function findMarkedLabel(head: string): string | undefined {
-  const firstMark = head.search(MARKS)
-  const length = firstMark < 0 ? -1 : head.search(BYTES)
-  if (length <= firstMark || ROW_OF_DUMP.test(head)) return undefined
+  const firstMark = findMarks(head)[0]?.index ?? -1
+  const length = firstMark < 0 ? -1 : startOfRun(head, head.search(BYTES))
+  if (length <= firstMark) return undefined
+  const before = head.slice(0, firstMark)
+  if (before.trim() !== '' && ROW_OF_DUMP.test(head)) return undefined
   // A string can begin with a mark, before its first escape.
   const label = head[length] === '\\' ? head.slice(0, length).replace(/["'`][^"'`]*$|\S$/, '') : head.slice(0, length)
-  const before = head.slice(0, firstMark)
   const isNote = CODE_COMMENT.test(label) || (ENDS_WITH_BYTES.test(before) && !NAMES_NUMBER.test(before))
   return isNote || !ZERO_BYTES.test(head.slice(length).replaceAll('(byte)', '')) ? undefined : label
 }
@@ -61,7 +78,7 @@ function withoutLabelMarks(source: SourceText): ChangedText | undefined {
     const isNextRow = label !== undefined && head.startsWith(label) && /^[\da-fx\s,:]+$/i.test(head.slice(label.length))
     if (!isNextRow) label = findMarkedLabel(head)
     if (label === undefined || (!isDialogue && HANGING_NOTE.test(label))) continue
-    for (const { 0: mark, index } of head.matchAll(MARKS))
+    for (const { 0: mark, index } of findMarks(head))
       if (index < label.length)
         changes.push({ start: start + index, end: start + index + mark.length, by: ' '.repeat(mark.length) })
   }

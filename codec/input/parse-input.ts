@@ -2,10 +2,13 @@
  * Turns pasted text into frames and records. The entry to this folder.
  *
  * The text is unwrapped (`unwrap/`). Then the chosen form's reader runs, or `read-all.ts` lets all readers claim their
- * parts of it. Each change to the text is a `ChangedText`, which maps positions back. `forms.ts` lists the steps to add a form.
+ * parts of it. Plain hex and base64 stay exact (`plain/plain-first.ts`).
+ * Each change to the text is a `ChangedText`, which maps positions back. `forms.ts` lists the steps to add a form.
  */
 import { withApiHints } from './api-hints.ts'
 import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } from './parsed-input.ts'
+import { preferPlainAfterLabel } from './plain/after-label.ts'
+import { preferPlain, readPlain } from './plain/plain-first.ts'
 import { asKafkaProse } from './prose/no-bytes.ts'
 import { type EarlierSections, readAll, readAfterEntries } from './read-all.ts'
 import { alternativesTo, readBytes } from './read-bytes.ts'
@@ -26,10 +29,13 @@ export function parseInput(
   { form, spans }: { form?: InputForm; spans?: boolean } = {},
 ): ParsedInput | InputProblem {
   const pasted = new SourceText(text, spans)
-  const found =
-    form === undefined
-      ? asKafkaProse(pasted, readUnwrapped(pasted, readAll))
-      : readUnwrapped(pasted, (source) => readChosen(source, form), form === 'console-consumer')
+  const read = (source: SourceText): ParsedInput | InputProblem =>
+    form === undefined ? preferPlainAfterLabel(source, readAll(source)) : readChosen(source, form)
+  // A text can be plain inside its wrapping, and what looks like wrapping can be part of plain bytes.
+  const readInside = (source: SourceText): ParsedInput | InputProblem =>
+    source === pasted || readPlain(pasted, form) ? read(source) : preferPlain(source, read(source), form)
+  const exact = preferPlain(pasted, readUnwrapped(pasted, readInside, form === 'console-consumer'), form)
+  const found = form === undefined ? asKafkaProse(pasted, exact) : exact
   if (isInputProblem(found)) return maskProblem(pasted, found)
   return withApiHints(pasted, spans === true ? found : withoutSpans(found))
 }

@@ -1,31 +1,60 @@
-/** What bytes themselves show about whether a text was read as it was meant. */
+/** What bytes themselves show about whether they are meant as a frame, and so whether a text was read as it was meant. */
+import { int32At } from '../bytes/numbers.ts'
 import { utf8Decode } from '../bytes/utf8.ts'
 import { decodePlain } from '../frame/decode.ts'
 import type { Format } from '../frame/frame-spec.ts'
 import { measureRecordsLength, startsValidRecords } from '../records/valid-records.ts'
 import { guessLink } from './packets/dumped-packet.ts'
-import { areFrames, beginWithFrame, hasRequestHeader } from './whole-frames.ts'
+import { areFrames, endOfFrames, hasOwnSize, hasRequestHeader, sizesOf } from './whole-frames.ts'
 
-/** A larger value is stronger. */
-export const PROOF = { none: 0, likely: 1, proven: 2 } as const
+/** The grades of evidence. A larger value is stronger, and the comment names the least that a grade takes. */
+export const PROOF = {
+  none: 0,
+  /** The first four bytes are a small number, as a size or a correlation id is. */
+  smallNumber: 1,
+  /** A size leads to the end of a first frame, and other bytes follow. */
+  firstFrame: 2,
+  /** The header of Produce v0, which is zeros, a number and a string. */
+  zeroHeader: 3,
+  /** The size is off by a few bytes. */
+  nearSize: 4,
+  /** The size would be right, but it counts itself or is little-endian. */
+  mistakenSize: 5,
+  /** Any other request header with a client id. */
+  header: 6,
+  /** A right size, a valid CRC, a request that decodes to its last byte, or an IP header. */
+  proven: 7,
+} as const
 export type Proof = (typeof PROOF)[keyof typeof PROOF]
 
 /** The shortest frame is a size and a correlation id. */
 export const MIN_FRAME_BYTES = 8
+/** Shorter bytes begin with a small number too often. */
+export const MIN_UNSIZED_BYTES = 14
+export const MAX_SMALL_NUMBER = 0xffff
 
-/**
- * Proof is a size that matches, a valid CRC, a request that decodes to its last byte, or an IP header. Bytes that only begin
- * with a frame or with a request header are likely.
- */
+/** How surely bytes are meant as frames, batches or a packet, sound or broken. */
 export function proofOf(bytes: Uint8Array): Proof {
   if (bytes.length < MIN_FRAME_BYTES) return PROOF.none
   if (areFrames(bytes) || startsValidRecords(bytes) || measureRecordsLength(bytes) > 0) return PROOF.proven
   if (hasRequestHeader(bytes, 0) && decodesAsRequest(bytes, 'header+body')) return PROOF.proven
-  if (beginWithFrame(bytes)) return PROOF.likely
-  return guessLink(bytes) === undefined ? PROOF.none : PROOF.proven
+  const headers = [0, 4].filter((at) => hasRequestHeader(bytes, at))
+  if (headers.some((at) => int32At(bytes, at) !== 0)) return PROOF.header
+  const hasFirstFrame = endOfFrames(bytes) > 0
+  if (!hasFirstFrame && headers.length === 0 && guessLink(bytes) !== undefined) return PROOF.proven
+  const sizes = sizesOf(bytes)
+  if (sizes.includes(bytes.length) || sizes.includes(bytes.length - 4)) return PROOF.mistakenSize
+  if (hasOwnSize(bytes)) return PROOF.nearSize
+  if (headers.length > 0) return PROOF.zeroHeader
+  if (hasFirstFrame) return PROOF.firstFrame
+  const isSmall = bytes.length >= MIN_UNSIZED_BYTES && sizes.some((size) => size >= 0 && size <= MAX_SMALL_NUMBER)
+  return isSmall ? PROOF.smallNumber : PROOF.none
 }
 
 export const isProven = (bytes: Uint8Array): boolean => proofOf(bytes) === PROOF.proven
+
+/** Whether the bytes show by themselves that they are meant as a frame, sound or broken. */
+export const resemblesFrame = (bytes: Uint8Array): boolean => proofOf(bytes) >= PROOF.zeroHeader
 
 export const decodesAsRequest = (bytes: Uint8Array, format: Format): boolean =>
   decodePlain(bytes, { format, side: 'request' }).problems.every(({ severity }) => severity === 'info')

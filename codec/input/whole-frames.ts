@@ -39,19 +39,15 @@ export function hasRequestHeader(bytes: Uint8Array, at: number): boolean {
   return id.length > 0 && id.every((byte) => byte >= 0x20 && byte < 0x7f)
 }
 
-/** How far a size is off if it counts itself, or omits a header. */
-const MAX_SIZE_SLIP = 8
+/** The largest difference between a size and the bytes after it that counts as a wrong size: it can count itself, or omit a header. */
+export const MAX_SIZE_ERROR = 8
+
+/** The first four bytes as a number, big-endian and little-endian. */
+export const sizesOf = (bytes: Uint8Array): number[] => [int32At(bytes, 0), int32At(bytes.slice(0, 4).reverse(), 0)]
 
 /** Whether the first four bytes are about the length of the rest, in either byte order. */
-export function hasOwnSize(bytes: Uint8Array): boolean {
-  if (bytes.length < 8) return false
-  const sizes = [int32At(bytes, 0), int32At(bytes.slice(0, 4).reverse(), 0)]
-  return sizes.some((size) => size >= 4 && Math.abs(size + 4 - bytes.length) <= MAX_SIZE_SLIP)
-}
-
-/** Whether the bytes show by themselves that they are meant as a frame, sound or broken. */
-export const resemblesFrame = (bytes: Uint8Array): boolean =>
-  areFrames(bytes) || hasOwnSize(bytes) || beginWithRequest(bytes)
+export const hasOwnSize = (bytes: Uint8Array): boolean =>
+  bytes.length >= 8 && sizesOf(bytes).some((size) => size >= 4 && Math.abs(size + 4 - bytes.length) <= MAX_SIZE_ERROR)
 
 /** Whether bytes begin with the correlation id of a request. Either can have any size, or none. */
 export function repeatsCorrelationId(request: Uint8Array, response: Uint8Array): boolean {

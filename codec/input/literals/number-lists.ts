@@ -6,7 +6,7 @@ import { isCounted, isLabelledAsBytes, isReadable } from '../prose/not-bytes.ts'
 import { directionOf } from '../packets/sides.ts'
 import { ByteSink, type FormReader, problemAt, type ReaderResult, Skips } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
-import { areFrames, hasOwnSize } from '../whole-frames.ts'
+import { areFrames } from '../whole-frames.ts'
 import { findLists, type NumberList, type Traits } from './find-lists.ts'
 import { Tokens } from './tokens.ts'
 
@@ -219,9 +219,9 @@ function countsThings(source: SourceText, list: NumberList): boolean {
 function showsBytes(source: SourceText, list: NumberList): boolean {
   const bytes = list.count >= 4 ? valuesOf(source, list, formOf(source, list)) : undefined
   if (!bytes) return false
-  if (bytes.length >= MIN_FRAME_BYTES && proofOf(bytes) !== PROOF.none) return true
+  if (proofOf(bytes) >= PROOF.firstFrame) return true
   if (list.bracket === '') return false
-  if (bytes.length >= MIN_FRAME_BYTES && (hasOwnSize(bytes) || looksSerialised(bytes))) return true
+  if (bytes.length >= MIN_FRAME_BYTES && looksSerialised(bytes)) return true
   const isBinary = bytes.length >= MIN_RESPONSE_BYTES && (list.traits.negative || (bytes[0] === 0 && bytes[1] === 0))
   return isReadable(bytes) || (isBinary && isLabelledAsBytes(source.text, list.start))
 }

@@ -1,6 +1,6 @@
 /** Reads base64 and base64url: a whole text of it, with or without line breaks, or long words of it among others. */
-import type { InputChunk } from '../parsed-input.ts'
-import { ByteSink, type FormReader, problemAt, type ReaderResult, Skips } from '../form-reader.ts'
+import type { InputChunk, InputForm } from '../parsed-input.ts'
+import { ByteSink, type FormReader, problemAt, type ReaderResult, type Reading, Skips } from '../form-reader.ts'
 import { hexValue, isDecimal, isSpace, skipSpace, type SourceText, trimEnd } from '../source-text.ts'
 import { HEX_FRAME, isProven } from '../proof.ts'
 import { isLabelledAsBytes, isLabelledAsId } from '../prose/not-bytes.ts'
@@ -9,6 +9,8 @@ import { base64Value, decodeBase64 } from './base64-decoder.ts'
 import { findTypoInBase64 } from './typos.ts'
 
 const PADDING = 0x3d
+/** For a whole text, and for a word among others. */
+const MIN_LENGTH = 6
 const MIN_WORD_LENGTH = 12
 /** A name before its value, such as `throttleTimeMs=`: the mark is no padding. Or a function, such as `decodeBase64(`. */
 const NAME = /^(?:[a-z]{1,30}(?:[A-Z][a-z]{1,30}){1,9}=(?!=)|(?!AA)\w+\()/
@@ -18,7 +20,8 @@ const MAX_NAME_LENGTH = 80
 export const readBase64: FormReader = (source, forced) => {
   const { text } = source
   const { start, end } = wholeRange(text)
-  if (forced === undefined && !(isOneBlock(source, start, end) && looksEncoded(text, start, end, 6))) return undefined
+  if (forced === undefined && !(isOneBlock(source, start, end) && looksEncoded(text, start, end, MIN_LENGTH)))
+    return undefined
   const outcome = decodeBase64(text, start, end, new ByteSink(source))
   if ('problem' in outcome) {
     if (forced === undefined && outcome.problem === 'base64-character') return undefined
@@ -34,6 +37,27 @@ export const readBase64: FormReader = (source, forced) => {
   const chunks = [outcome.sink.chunk()]
   return { form: forced ?? (outcome.urlSafe ? 'base64url' : 'base64'), chunks, skipped: skips.list() }
 }
+
+/** Reads a text of nothing but base64. Unless that form is chosen, it must be one block, and no word. */
+export function readPlainBase64(source: SourceText, form?: InputForm): Reading | undefined {
+  const { text } = source
+  const start = skipSpace(text, 0, text.length)
+  const end = trimEnd(text, start, text.length)
+  if (form === undefined && !isOneBlock(source, start, end)) return undefined
+  const outcome = decodeBase64(text, start, end, new ByteSink(source))
+  if ('problem' in outcome || outcome.sink.length === 0) return undefined
+  const { sink, urlSafe } = outcome
+  const isEncoded = form !== undefined || looksEncoded(text, start, end, MIN_LENGTH) || looksStructured(sink.view())
+  return isEncoded
+    ? { form: form ?? (urlSafe ? 'base64url' : 'base64'), chunks: [sink.chunk()], skipped: [] }
+    : undefined
+}
+
+/** Kafka's structures have zeros: beside a 0 or a -1 of 16 bits, or among ASCII. A word decodes to random bytes. */
+const looksStructured = (bytes: Uint8Array): boolean =>
+  bytes.includes(0) &&
+  (bytes.some((byte, i) => (byte === 0 || byte === 0xff) && bytes[i + 1] === byte) ||
+    (bytes.length >= MIN_LENGTH && bytes.every((byte) => byte < 0x80)))
 
 /** `payload:`, `payload=` and `print(`: their letters are not base64. */
 const LABEL = /^(?:[A-Za-z]?[a-z]{1,40}[:=]|(?!AA)\w{1,40}[.("'`])$/

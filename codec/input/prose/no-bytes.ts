@@ -54,6 +54,6 @@ function mayBeChance(text: string, found: ParsedInput | InputProblem): boolean {
 
 /** Frames and batches have pairs of zero bytes, a framed value starts with one, and other values are text. */
 function isChanceChunk({ bytes, isGuess, printed }: InputChunk): boolean {
-  if (!isGuess || printed || proofOf(bytes) !== PROOF.none || isReadable(bytes)) return false
+  if (!isGuess || printed || proofOf(bytes) >= PROOF.firstFrame || isReadable(bytes)) return false
   return bytes.length < MIN_FRAME_BYTES || !bytes.some((byte, i) => byte === 0 && (i === 0 || bytes[i - 1] === 0))
 }

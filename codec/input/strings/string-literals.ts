@@ -5,7 +5,8 @@ import type { InputForm, InputProblem, InputSkip, SkipReason } from '../parsed-i
 import { chunkOf, guessFields, joinLiterals, type Literal, splitWhere } from '../join-literals.ts'
 import { ByteSink, type FormReader, problemAt, Skips } from '../form-reader.ts'
 import { isWordPart, type SourceText } from '../source-text.ts'
-import { repeatsCorrelationId, resemblesFrame } from '../whole-frames.ts'
+import { PROOF, proofOf } from '../proof.ts'
+import { repeatsCorrelationId } from '../whole-frames.ts'
 import { type EscapeMode, REPLACEMENT_IN_TEXT } from './escapes.ts'
 import { type QuotedExtent, quotedExtent, readInner } from './read-quoted.ts'
 
@@ -184,9 +185,6 @@ function isPrefix(text: string, at: number): boolean {
 const isOfBytes = (text: string, { bytes, innerStart, innerEnd }: QuotedLiteral): boolean =>
   innerEnd > innerStart && (bytes || NUMERIC_ESCAPE.test(text.slice(innerStart, innerEnd)))
 
-/** Hex that begins like a size or a correlation id, and is longer than a decimal id. */
-const STARTS_LIKE_FRAME = /^0000.{17}/
-
 /** Without those that have the hex digits of a frame, as Python's `hexlify` returns them. A key such as `b'1234'` is text. */
 function withoutHexFrames(text: string, literals: readonly QuotedLiteral[]): QuotedLiteral[] {
   let previous: Uint8Array | undefined
@@ -196,7 +194,7 @@ function withoutHexFrames(text: string, literals: readonly QuotedLiteral[]): Quo
     if (!bytes) return true
     const isResponse = previous !== undefined && repeatsCorrelationId(previous, bytes)
     previous = bytes
-    return !(isResponse || resemblesFrame(bytes) || STARTS_LIKE_FRAME.test(digits))
+    return !isResponse && proofOf(bytes) === PROOF.none
   })
 }
 

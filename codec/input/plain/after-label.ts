@@ -1,0 +1,68 @@
+/**
+ * Plain bytes stay exact behind a label too. The readers of bytes among words pick runs line by line, and can lose a short
+ * first or last row:
+ *
+ *     <- 00 00 00 0a            payload: AAAAHAAAAAgAAAAAAABg
+ *     00 00 00 07 00 00         EHVua25vd24gZg==
+ */
+import { sameBytes } from '../../bytes/byte-arrays.ts'
+import { textHasSecrets } from '../../nested/secrets/text-secrets.ts'
+import { applyTextChanges, readChanged } from '../changed-text.ts'
+import { extentOf } from '../claims.ts'
+import { directionOf } from '../packets/sides.ts'
+import { isInputProblem } from '../parsed-input.ts'
+import { isProven, PROOF, proofOf } from '../proof.ts'
+import { isWhollyProven, MAX_MIXED_LENGTH } from '../rank-readings.ts'
+import { endOfHex, isSpace, skipSpace, type SourceText, trimEnd } from '../source-text.ts'
+import { bytesOf, hasOwnStructure, isBetterThanPlain, type Parsed, readPlain } from './plain-first.ts'
+
+/** What the readers found, or all that follows a label if that is plain, begins like a frame, and is no worse. */
+export function preferPlainAfterLabel(source: SourceText, found: Parsed): Parsed {
+  const other = isInputProblem(found) ? undefined : found
+  if (source.text.length > MAX_MIXED_LENGTH || (other && (hasOwnStructure(other) || isWhollyProven(other))))
+    return found
+  for (const start of findLabelEnds(source)) {
+    if (other?.chunks.some((chunk) => extentOf(chunk).start < start)) continue
+    const removed = [{ start: 0, end: start, by: '' }]
+    const plain = readChanged(source, { ...applyTextChanges(source.text, removed), removed }, readPlain)
+    if (!plain) continue
+    const bytes = bytesOf(plain)
+    // Where the readers saw no bytes, a small number is rather an id.
+    if (proofOf(bytes) < (other ? PROOF.smallNumber : PROOF.nearSize)) continue
+    if (other && (isBetterThanPlain(source, other, bytes) || onlyAddsNumbers(bytesOf(other), bytes, plain.form)))
+      return found
+    if (textHasSecrets(source.text)) return found
+    const direction = directionOf(bytes, source.text.slice(0, start))
+    const chunk = {
+      ...plain.chunks[0]!,
+      ...(direction !== undefined && { direction }),
+      ...(!isProven(bytes) && { isGuess: true as const }),
+    }
+    return { ...plain, form: plain.form === 'hex' ? 'hex-in-text' : plain.form, chunks: [chunk], alternatives: [] }
+  }
+  return found
+}
+
+/** Below a sentence and its bytes, a last line of digits can be a number. It counts only if it makes them more of a frame. */
+const onlyAddsNumbers = (found: Uint8Array, plain: Uint8Array, form: string): boolean =>
+  form === 'hex' && sameBytes(found, plain.subarray(0, found.length)) && proofOf(plain) <= proofOf(found)
+
+/** Where plain bytes can begin: at the words of hex that end the first line, at its last word, or on the next line. */
+function findLabelEnds(source: SourceText): number[] {
+  const { text } = source
+  const first = skipSpace(text, 0, text.length)
+  const lineEnd = trimEnd(text, first, source.lineEnd(source.lineAt(first)))
+  const startOfWord = (end: number): number => {
+    while (end > first && !isSpace(text.charCodeAt(end - 1))) end--
+    return end
+  }
+  let hexStart = lineEnd
+  for (
+    let end = lineEnd;
+    end > first && endOfHex(text, startOfWord(end), end) === end;
+    end = trimEnd(text, first, hexStart)
+  )
+    hexStart = startOfWord(end)
+  const starts = [hexStart, startOfWord(lineEnd), lineEnd].filter((start) => start > first)
+  return hexStart === first ? [] : [...new Set(starts)].sort((a, b) => a - b)
+}

@@ -1,0 +1,153 @@
+/** Plain is exact: a text of nothing but hex or base64 gives all its bytes in the order written, sound or broken. */
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { base64Encode, base64UrlEncode } from '../../bytes/base64.ts'
+import { hexEncode } from '../../bytes/hex.ts'
+import { listApis } from '../../catalog/apis.ts'
+import { anyOf, RECORDED, type RecordedFrame, STATES } from '../../testdata/paste/recorded.ts'
+import { runs } from '../../testdata/runs.ts'
+import { type InputForm, isInputProblem, parseInput } from '../parse-input.ts'
+
+function read(text: string, form?: InputForm): string {
+  const input = parseInput(text, { form })
+  return isInputProblem(input) ? input.problem : input.chunks.map(({ bytes }) => hexEncode(bytes)).join('|')
+}
+
+const pieces = (text: string, width: number): string[] => text.match(new RegExp(`.{1,${width}}`, 'g')) ?? []
+
+const inRows = (groups: readonly string[], perRow: number, separator = ' '): string[] =>
+  Array.from({ length: Math.ceil(groups.length / perRow) }, (_, row) =>
+    groups.slice(row * perRow, (row + 1) * perRow).join(separator),
+  )
+
+const LINE_BREAK = anyOf(['\n', '\r\n'])
+
+const HEX_WRITER = fc
+  .tuple(
+    anyOf([1, 2, 4, 8, 30]),
+    anyOf([2, 4, 8, 16, 1000]),
+    anyOf([' ', ' ', '  ', '-', ', ']),
+    LINE_BREAK,
+    fc.boolean(),
+  )
+  .map(([groupBytes, perRow, separator, lineBreak, isUpperCase]) => (bytes: Uint8Array) => {
+    const groups = pieces(hexEncode(bytes), 2 * groupBytes)
+    const text = inRows(groups, perRow, groupBytes > 8 ? ' ' : separator).join(lineBreak)
+    return isUpperCase ? text.toUpperCase() : text
+  })
+
+const BASE64_WRITER = fc.tuple(anyOf([base64Encode, base64UrlEncode]), anyOf([20, 64, 76, 100_000]), LINE_BREAK).map(
+  ([encode, width, lineBreak]) =>
+    (bytes: Uint8Array) =>
+      pieces(encode(bytes), width).join(lineBreak),
+)
+
+/** Shorter bytes are read as a number or a word as well. */
+const MIN_BYTES = 8
+
+const FRAME = fc
+  .tuple(anyOf(RECORDED), anyOf(Object.values(STATES)))
+  .map(([frame, damage]) => ({ frame, bytes: damage(frame) }))
+  .filter(({ bytes }) => bytes.length >= MIN_BYTES)
+
+/** The fields of a frame, of which the first or the last can be missing. */
+function fieldsOf({ bytes: whole, ends }: RecordedFrame, bytes: Uint8Array): string[] {
+  const shift = hexEncode(whole).endsWith(hexEncode(bytes)) ? whole.length - bytes.length : 0
+  const cuts = [0, ...ends.map((end) => end - shift).filter((end) => end > 0 && end < bytes.length)]
+  return cuts.map((start, i) => hexEncode(bytes.subarray(start, cuts[i + 1])))
+}
+
+/** A known gap: nearly all zeros, in base64 that is valid hex too. */
+const isAlsoHex = (text: string): boolean => /^[\da-f\s]+$/i.test(text)
+
+describe('a recorded frame, sound or broken', () => {
+  it('comes back from hex in any groups and rows', () => {
+    const property = fc.property(FRAME, HEX_WRITER, ({ bytes }, write) => {
+      expect(read(write(bytes)), write(bytes)).toBe(hexEncode(bytes))
+    })
+    fc.assert(property, { numRuns: runs(4000) })
+  })
+
+  it('comes back from hex with a group for each field', () => {
+    const property = fc.property(FRAME, anyOf([1, 2, 3, 4, 6, 1000]), ({ frame, bytes }, perRow) => {
+      const text = inRows(fieldsOf(frame, bytes), perRow).join('\n')
+      expect(read(text), text).toBe(hexEncode(bytes))
+    })
+    fc.assert(property, { numRuns: runs(4000) })
+  })
+
+  it('comes back from base64', () => {
+    const property = fc.property(FRAME, BASE64_WRITER, ({ bytes }, write) => {
+      fc.pre(!isAlsoHex(write(bytes)))
+      expect(read(write(bytes)), write(bytes)).toBe(hexEncode(bytes))
+    })
+    fc.assert(property, { numRuns: runs(4000) })
+  })
+
+  it('keeps the marks inside base64 behind a label or a time', () => {
+    const withMarks = RECORDED.map(STATES['without its last byte']).filter((bytes) =>
+      base64Encode(bytes).includes('//'),
+    )
+    expect(withMarks.length).toBeGreaterThan(20)
+    for (const bytes of withMarks)
+      for (const label of ['payload: ', '<- ', 'tcp://kafka:9092 got ', '2026-03-02 10:15:10 INFO ', 'The frame:\n'])
+        for (const encode of [base64Encode, base64UrlEncode])
+          expect(read(label + encode(bytes)), label + encode(bytes)).toBe(hexEncode(bytes))
+  })
+})
+
+describe('any bytes rich in 00 and ff', () => {
+  const BYTES = fc
+    .array(fc.oneof(fc.constant(0), fc.constant(0xff), fc.nat(0xff)), { minLength: 1, maxLength: 120, size: 'max' })
+    .map((values) => Uint8Array.from(values))
+
+  it.each([
+    ['hex', HEX_WRITER],
+    ['base64', BASE64_WRITER],
+  ] as const)('come back from %s if that form is chosen', (form, writer) => {
+    const property = fc.property(BYTES, writer, (bytes, write) => {
+      expect(read(write(bytes), form), write(bytes)).toBe(hexEncode(bytes))
+    })
+    fc.assert(property, { numRuns: runs(4000) })
+  })
+})
+
+it('keeps the marks in base64 of over 512 KiB', () => {
+  const bytes = Uint8Array.from({ length: 420_000 }, (_, i) => (i % 19 < 9 ? 0xff : i % 19 < 15 ? 0 : i % 251))
+  expect(read(pieces(base64Encode(bytes), 76).join('\n')) === hexEncode(bytes)).toBe(true)
+})
+
+it.each([
+  [
+    'fields whose last row begins with zeros',
+    '00000010 00000007 00 00000000\n0000 00',
+    '00000010000000070000000000000000',
+  ],
+  ['a little-endian size in words', '0c000000 00000007 00000000 00000000', '0c000000000000070000000000000000'],
+  ['a byte across a line break', '00 00 00 0b 00 00 0\n0 07 00 00 00 00 00 00', '0000000b00000007000000000000'],
+  ['base64 of zeros without a small letter', 'AAAAAAAAAAEAAAAB', '000000000000000100000001'],
+  ['short rows behind an arrow', '<- 00 00 00 0e\n00 00 00 07\n00 00 00 00\n00 00', '0000000e00000007000000000000'],
+  [
+    'a short last row of base64 behind a label',
+    'got: AAAAHAAAAAgAAAAAAABg\nEHVua25vd24gZg',
+    '0000001c000000080000000000006010756e6b6e6f776e2066',
+  ],
+])('reads %s exactly', (_, text, hex) => expect(read(text)).toBe(hex))
+
+it.each([
+  ['addresses that rise', '000000 00 00 00 09\n000004 00 00 00 07\n000008 00 1b', '0000000900000007001b'],
+  ['a closing address', '000000 00 00 00 07 00 00 00 00 00 1b\n00000a', '0000000700000000001b'],
+  ['one row behind an address', '00000000  00 00 00 07 00 00 00 1b', '000000070000001b'],
+  ['little-endian words with a right size', ' 08000000 07000000 1b000000', '00000008000000070000001b'],
+  ['the columns of tshark', '12\t9092\t0000000700000000001b', '0000000700000000001b'],
+  ['columns with spaces', '12 9092 0000000600000007001b', '0000000600000007001b'],
+  ['a time', '10:15:10 00 00 00 07 00 00 00 00 00 1b', '0000000700000000001b'],
+  ['decimal numbers', '0 0 0 19 0 18 0 0 0 0 0 1', '000000130012000000000001'],
+  ['a filling of hex', 'AAAAAAAAAAAAAAAA', 'aaaaaaaaaaaaaaaa'],
+  ['a typing error in hex', '12345678abcdefO012345678', 'bad-character'],
+])('leaves %s alone', (_, text, result) => expect(read(text)).toBe(result))
+
+it('takes no name for base64', () => {
+  for (const { name } of listApis())
+    for (const word of [name, `${name}Request`, `${name}Response`]) expect(read(word), word).toBe('no-bytes')
+})
