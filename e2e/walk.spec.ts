@@ -12,7 +12,7 @@ const LENGTH = Number(WALK_STEPS ?? 50)
 /** It only ends a walk that hangs. */
 const TIMEOUT_PER_STEP_MS = 20_000
 
-test.use({ contextOptions: { reducedMotion: 'reduce' } })
+test.use({ actionTimeout: 60_000, contextOptions: { reducedMotion: 'reduce' } })
 
 /** Walks from `url`. If a rule breaks, it saves the start and each step as a line of JSON. */
 async function runWalk(context: BrowserContext, url: string, takeSteps: (walk: Walk) => Promise<void>): Promise<void> {

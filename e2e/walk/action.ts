@@ -80,6 +80,9 @@ export const partOf = ({ pane, path }: RowRef, part: 'name' | 'value' | 'add'): 
   selector: `${selectorOf(path)} .row-${part}${part === 'add' ? '' : `, ${selectorOf(path)}.table-cell`}`,
 })
 
+/** A list scrolls by whole pixels, but its rows can have fractions. */
+const ROUNDING_PX = 1
+
 /** Clicks a part of a row. Returns the check that the row, or its Add button, is still where it was. */
 export async function clickRow(tab: Tab, row: RowRef, part: 'name' | 'value' | 'add'): Promise<() => Promise<void>> {
   const target = partOf(row, part)
@@ -89,7 +92,7 @@ export async function clickRow(tab: Tab, row: RowRef, part: 'name' | 'value' | '
     tab.check('nothing jumps', async () => {
       const { y, hasLeftPointer } = await tab.page.evaluate(() => probe.measureJump())
       if (part === 'add' && hasLeftPointer) return `Add of ${row.path} is no longer under the pointer`
-      return y !== 0 && `${row.path} has moved by ${y} pixels`
+      return Math.abs(y) > ROUNDING_PX && `${row.path} has moved by ${y} pixels`
     })
   await checkSteady()
   return checkSteady

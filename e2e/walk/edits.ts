@@ -44,6 +44,8 @@ async function typeValue(tab: Tab, { text, part, end, ...row }: Typing): Promise
   const before = tab.now
   need(before.focus === 'value' || before.focus === 'tree')
   const old = await readValue(before)
+  // A click into an input that was open already only places the caret.
+  if (before.focus === 'value') await tab.page.keyboard.press('ControlOrMeta+a')
   await tab.type(text)
   await checkSteady()
   const isRefused = tab.now.refusal !== ''
@@ -119,12 +121,12 @@ export const EDITS: Readonly<Record<string, Action>> = {
   ),
   compress: action(
     ({ hasCodecs }) => hasCodecs && 10,
-    oneOf('gzip', 'snappy', 'lz4', 'zstd', 'none'),
-    async (tab, codec) => {
+    (random) => random.below(5),
+    async (tab, nth) => {
       // A list that the browser draws takes no input from Playwright's mouse.
       const list = tab.page.getByRole('combobox', { name: /^Compression of/ }).first()
       await list.focus()
-      await list.selectOption(codec)
+      await list.selectOption({ index: nth % (await list.locator('option').count()) })
       await tab.settle()
     },
   ),

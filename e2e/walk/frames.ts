@@ -17,7 +17,7 @@ export async function decodePane(state: PageState, { hex, side, title }: PaneSta
 /** The value at a path, if it is a string or an integer. */
 export function findValue(layouts: readonly Layout[], path: string): string | number | bigint | undefined {
   const layout = layouts.find((one) => one.row(path) >= 0)
-  if (!layout?.isLeaf(layout.row(path)) && layout?.shape(layout.row(path)).role !== 'field') return undefined
+  if (!layout || layout.shape(layout.row(path)).element) return undefined
   const value = layout.value(layout.row(path))
   return typeof value === 'string' || typeof value === 'number' || typeof value === 'bigint' ? value : undefined
 }
@@ -46,8 +46,7 @@ export function isSameContent(a: PageState, b: PageState): boolean {
   if (a.kind !== b.kind || a.version !== b.version || a.text !== b.text) return false
   const keepsBytesInUrl = a.kind === 'editor' || a.kind === 'compare'
   if (keepsBytesInUrl && a.fragment !== b.fragment) return false
-  const isStale = a.isTextCurrent !== b.isTextCurrent
-  return a.kind === 'other' || a.selectedItem !== b.selectedItem || isStale || haveSameFrames(a, b)
+  return a.kind === 'other' || a.selectedItem !== b.selectedItem || a.isStale || b.isStale || haveSameFrames(a, b)
 }
 
 /** For `Tab.check`. */

@@ -26,8 +26,11 @@ export interface PageState {
   readonly api: string | undefined
   readonly version: string | undefined
   readonly fragment: string
-  /** The text on Decode, and whether the frames are those of this text. */
+  /** On Decode. */
   readonly text: string | undefined
+  /** Whether the frames are those of an earlier text. */
+  readonly isStale: boolean
+  /** Whether the text has the frames with their edits. */
   readonly isTextCurrent: boolean
   /** The texts on Compare. */
   readonly boxes: readonly string[]
@@ -124,6 +127,7 @@ export function installProbe(): void {
       version: all('main.api-editor .stepper')[0]?.dataset['text'],
       fragment: location.hash,
       text: all<HTMLTextAreaElement>('main.paste-page textarea:not(.editor-input)')[0]?.value,
+      isStale: has('main[data-age=stale]'),
       isTextCurrent: has('main[data-age=current]') && !has('.paste-original'),
       boxes: all<HTMLTextAreaElement>('.compare-input textarea').map(({ value }) => value),
       itemCount: items.length,
@@ -209,10 +213,10 @@ export function installProbe(): void {
       const focused =
         document.activeElement!.closest('[role=treeitem]') ?? all('.pane.is-current .tree .is-selected')[0]
       const focus = (focused ?? element).getBoundingClientRect()
-      const revealsBelow = y < 0 && focus.bottom - y > pinned.view.bottom - MARGIN.bottom
+      const view = element.closest('.tree-part')!.getBoundingClientRect()
+      const revealsBelow = y < 0 && focus.bottom - y > Math.min(view.bottom, innerHeight) - MARGIN.bottom
       const revealsAbove = y > 0 && focus.top - y < pinned.view.top + MARGIN.top
-      const hasTreeMoved = element.closest('.tree-part')!.getBoundingClientRect().top !== pinned.view.top
-      const isReveal = !hasTreeMoved && (revealsBelow || revealsAbove)
+      const isReveal = revealsBelow || (revealsAbove && view.top === pinned.view.top)
       return { y: isReveal ? 0 : Math.round(y), hasLeftPointer: pointerX < left || pointerX > right }
     },
   }
