@@ -37,9 +37,9 @@ export interface RowRef {
 
 type RowFilter = (row: RowState) => boolean
 
-/** Space and Enter are meant to toggle a boolean. */
+/** Space and Enter are meant to toggle a boolean, and attributes and magic are chosen, not typed. */
 export const isTypable: RowFilter = ({ value, path }) =>
-  value !== undefined && !/^(true|false)$/.test(value) && !/attributes/i.test(path)
+  value !== undefined && !/^(true|false)$/.test(value) && !/attributes|magic/i.test(path)
 
 const listRows = ({ panes }: PageState, filter: RowFilter): RowRef[] =>
   panes.flatMap(({ isShown, rows }, pane) =>

@@ -37,8 +37,8 @@ const ACTIONS: Readonly<Record<string, Action>> = { ...LOOKS, ...EDITS, ...MOVES
 /** These can make an undo step that changes nothing that the walk can see. */
 const QUIET_EDITS = new Set(['chooseValues', 'replaceText', 'typeText', 'swap', 'startAgain', 'updateText', 'applyFix'])
 
-/** A new page starts without a focus, and Escape in the search box gives it up. */
-const FOCUS_MOVERS = new Set([...Object.keys(MOVES), 'pressReadingKey'])
+/** A new page starts without a focus, Escape in the search box gives it up, and a narrow window hides parts. */
+const FOCUS_MOVERS = new Set([...Object.keys(MOVES), 'pressReadingKey', 'resize'])
 
 /** What the walk expects of a document's history. */
 class ExpectedHistory {

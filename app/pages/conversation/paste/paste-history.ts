@@ -51,14 +51,20 @@ export function recordText(isTyped = false): void {
 
 export const undoPaste = (isRedo: boolean): boolean => (isRedo ? current.redo() : current.undo())
 
-/** A step can remove the row or the frame that has the focus, which then goes to the text. Returns a cleanup function. */
+/** A step can remove or hide the row or the frame that has the focus, which then goes to the text. Returns a cleanup function. */
 export function keepFocusThroughSteps(): () => void {
   return current.store.subscribe(({ canRedo }, before) => {
     const focused = document.activeElement
     if (!canRedo && !before.canRedo) return
     requestAnimationFrame(() => {
-      const isLost = focused?.isConnected === false && document.activeElement === document.body
-      if (isLost) document.getElementById(PASTE_FIELD)?.focus({ preventScroll: true })
+      const isRemoved = focused?.isConnected === false && document.activeElement === document.body
+      // Safari has `checkVisibility` only from 17.4 on.
+      const isHidden =
+        focused &&
+        'checkVisibility' in focused &&
+        focused.isConnected &&
+        !focused.checkVisibility({ visibilityProperty: true })
+      if (isRemoved || isHidden) document.getElementById(PASTE_FIELD)?.focus({ preventScroll: true })
     })
   })
 }
