@@ -1,5 +1,6 @@
 /** What the editor holds besides its frames outlives a reload, and a page that was left holds nothing. */
 import { expect, type Page } from '@playwright/test'
+import { encodeFrame, hexEncode } from '../codec/index.ts'
 import { choose, chooseVersion, expectHex, expectValue, hex, openApi, type, valuesMenu } from './support/editor.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 import { expectStored } from './support/stored-documents.ts'
@@ -34,6 +35,18 @@ test('a value that a version lacks returns after a reload', async ({ page }) => 
   await expect(page.getByRole('alert').getByText('The v2 request cannot carry GroupInstanceId.')).toBeVisible()
   await chooseVersion(page, 4)
   await expectHex(page, 'request', edited)
+})
+
+test('an undo that shows the other side of a pasted pair leaves the focus on the page', async ({ page }) => {
+  const response = hexEncode(
+    encodeFrame({ side: 'response', apiKey: 3, version: 9, header: { correlationId: 1 }, body: {} }),
+  )
+  await page.goto(`?paste#hex=${METADATA}%0A${response}`)
+  await page.getByRole('tab', { name: /^Request/ }).click()
+  await type(page, 'request', 'body.Topics[0].Name', 'abc')
+  await page.getByRole('tab', { name: /^Response/ }).click()
+  await page.getByRole('tree').press('ControlOrMeta+z')
+  await expect(page.locator('textarea:focus')).toHaveValue(/6f7264657273/)
 })
 
 freshTest('going back and forth between the editor and Decode leaves no pages in memory', async ({ page, context }) => {

@@ -105,6 +105,7 @@ test('a replaced text has no verdict, and a half-typed one is out of date', asyn
   await decode(page, REQUEST)
   await page.keyboard.type('0')
   await expect(verdict(page)).toContainText('Out of date.')
+  await expect(page.getByRole('tree')).toHaveCSS('pointer-events', 'none')
   await box(page).fill('hello, why is my consumer not working?')
   await expect(verdict(page)).toBeHidden()
   await expect(page.getByRole('grid')).toBeHidden()

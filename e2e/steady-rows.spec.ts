@@ -76,6 +76,17 @@ for (const [api, query, path] of [
     }
   })
 
+test('Add stays under the pointer when it unfolds the headers of a record', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 1100 })
+  await openApi(page, 'Produce', '?v=9&values=example')
+  const headers = row(page, 'request', 'body.TopicData[0].PartitionData[0].Records.batch[0].records[0].headerCount')
+  const add = headers.getByRole('button', { name: /^Add/ })
+  const { left, top } = await measure(add)
+  await add.click()
+  await expect(headers).toHaveAttribute('aria-expanded', 'true')
+  expect(await measure(add)).toMatchObject({ left, top })
+})
+
 test('the bar of a pasted pair keeps its place when an edit ends the mismatch', async ({ page }) => {
   const message = { apiKey: 42, version: 2, header: { correlationId: 2 } }
   const request = encodeFrame({ ...message, side: 'request', body: { groupsNames: ['audit'] } })

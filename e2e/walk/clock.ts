@@ -35,7 +35,8 @@ export function installClock(): void {
   Object.assign(window, {
     setTimeout(callback: (...args: unknown[]) => void, delay = 0, ...args: unknown[]): number {
       const id = ++lastId
-      timers.set(id, { delay, due: now + delay, run: () => callback(...args) })
+      // The site makes ids of the time, so it must stay an integer.
+      timers.set(id, { delay, due: now + Math.ceil(delay), run: () => callback(...args) })
       if (delay <= 0) {
         pending.add(id)
         realTimeout(() => fire(id))
