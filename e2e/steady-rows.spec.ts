@@ -76,6 +76,15 @@ for (const [api, query, path] of [
     }
   })
 
+test('Add stays under the pointer when it adds an absent array', async ({ page }) => {
+  await openApi(page, 'ApiVersions', '?v=3&side=response&tree=compact')
+  const add = row(page, 'response', 'body.SupportedFeatures').getByRole('button', { name: /^Add/ })
+  const { left } = await measure(add)
+  await add.click()
+  await expectValue(page, 'response', 'body.SupportedFeatures', '1 element')
+  expect(await measure(add)).toMatchObject({ left })
+})
+
 test('Add stays under the pointer when it unfolds the headers of a record', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 1100 })
   await openApi(page, 'Produce', '?v=9&values=example')
