@@ -7,6 +7,7 @@ import { absentTagged } from './absent-tagged.ts'
 import { addTagged } from './new-value.ts'
 import { parseText } from './parse-text.ts'
 import { FormButtons } from './form-buttons.tsx'
+import { useFormKeys } from './use-form-keys.ts'
 import { bytesOfText } from './text-of-bytes.ts'
 
 interface TagFormProps {
@@ -32,6 +33,8 @@ export function TagForm({ layout, path, row, onClose }: TagFormProps) {
     onClose()
     host.leaveEditor()
   }
+  const [isTouched, setTouched] = useState(false)
+  const onKeyDown = useFormKeys(isTouched, close)
   const inStruct = (name: string): string => (path === '' ? name : `${path}.${name}`)
 
   const submit = (event: SubmitEvent): void => {
@@ -63,9 +66,7 @@ export function TagForm({ layout, path, row, onClose }: TagFormProps) {
       aria-label="Add a tagged field"
       onClick={(event) => event.stopPropagation()}
       onDoubleClick={(event) => event.stopPropagation()}
-      onKeyDown={(event) => {
-        if (event.key === 'Escape') close()
-      }}
+      onKeyDown={onKeyDown}
     >
       {absent.map((field) => (
         <button
@@ -84,7 +85,7 @@ export function TagForm({ layout, path, row, onClose }: TagFormProps) {
           </span>
         </button>
       ))}
-      <form onSubmit={submit}>
+      <form onSubmit={submit} onInput={() => setTouched(true)}>
         <label>
           {absent.length > 0 ? 'or tag' : 'Tag'}
           <input

@@ -5,6 +5,7 @@ import { listOf } from './growth.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { useTreeCommands } from './tree-commands.ts'
 import { FormButtons } from '../editors/form-buttons.tsx'
+import { useFormKeys } from '../editors/use-form-keys.ts'
 import { addSeveral } from './tree-edits.ts'
 
 /** A larger count is probably a typo. */
@@ -28,6 +29,8 @@ export function SeveralForm({ flat, entry }: SeveralFormProps) {
     commands.closePopup()
     commands.leaveEditor()
   }
+  const [isTouched, setTouched] = useState(false)
+  const onKeyDown = useFormKeys(isTouched, close)
   const add = (what: number | string): void => {
     addSeveral(commands, flat, entry, what).then(close, (error: unknown) =>
       setMessage(error instanceof Error ? error.message : String(error)),
@@ -45,11 +48,12 @@ export function SeveralForm({ flat, entry }: SeveralFormProps) {
       className="tag-form"
       aria-label="Add several"
       onSubmit={submit}
+      onInput={() => setTouched(true)}
       onClick={(event) => event.stopPropagation()}
       onDoubleClick={(event) => event.stopPropagation()}
       onKeyDown={(event) => {
         event.stopPropagation()
-        if (event.key === 'Escape') close()
+        onKeyDown(event)
       }}
     >
       <label>
