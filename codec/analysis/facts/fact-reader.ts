@@ -93,9 +93,9 @@ export class FactReader {
   }
 
   /** Reads a frame up to the first missing byte. */
-  read(index: number, frame: Uint8Array, gaps: readonly Gap[] = []): FrameFacts {
+  read(index: number, bytes: Uint8Array, gaps: readonly Gap[] = []): FrameFacts {
     const list = this.#list
-    const bytes = maskLogin(list, index, frame)
+    bytes = maskLogin(list, index, bytes)
     const end = gaps[0]?.at ?? bytes.length
     if (end === 0 && gaps.length > 0 && lacksSize(list, index, bytes))
       return this.#readUnsized(index, bytes, gaps.slice(1))
