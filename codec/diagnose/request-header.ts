@@ -26,7 +26,7 @@ export function isDoubtfulRequest(bytes: Uint8Array, spec: FrameSpec): boolean {
   if (spec.apiKey !== API.Produce) return !hasClientId && sizeMatch === 'none'
   if (hasClientId && sizeMatch === 'whole') return false
   const request = bytes.subarray(at)
-  if (hasBatch(request) && decodesCleanly(decodePlain(request, { ...spec, format: 'header+body' }))) return false
+  if (decodesCleanly(decodePlain(request, { ...spec, format: 'header+body' })) && hasBatch(request)) return false
   const isHeaderDistinct = hasClientId && spec.version !== 0
   if (isHeaderDistinct && sizeMatch === 'near') return false
   const layout = decodeAsTruncated(request, { ...spec, format: 'header+body' })

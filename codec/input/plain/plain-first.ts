@@ -3,11 +3,13 @@
  * have no proof, so the readers' order would decide for them. Here, any other reading must have evidence.
  */
 import { concat, sameBytes } from '../../bytes/byte-arrays.ts'
+import { hexEncode } from '../../bytes/hex.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { extentOf } from '../claims.ts'
 import { hasDumpShape } from '../dumps/dump-shape.ts'
 import { DUMP_FORMS } from '../dumps/hex-dump.ts'
 import type { Reading } from '../form-reader.ts'
+import { LIST_FORMS } from '../literals/number-lists.ts'
 import { type InputForm, type InputProblem, isInputProblem, type ParsedInput } from '../parsed-input.ts'
 import { MAX_SMALL_NUMBER, PROOF, type Proof, proofOf } from '../proof.ts'
 import { isStructured } from '../rank-readings.ts'
@@ -90,12 +92,14 @@ function isWholeHex(source: SourceText): boolean {
 export function isBetterThanPlain(source: SourceText, other: Reading, plain: Uint8Array, form?: InputForm): boolean {
   if (sameBytes(bytesOf(other), plain)) return true
   const [first] = other.chunks
-  // As a list, the two halves of a byte at a line break would be two bytes.
-  if (!first || other.form === 'hex-list') return false
+  if (!first) return false
   const isDump = other.chunks.some(
     (chunk) => DUMP_FORMS.includes(chunk.form ?? other.form) && hasDumpShape(source, extentOf(chunk)),
   )
   if (isDump) return true
+  // The readers of lists and of hex among words pick their runs. Without some from the middle, a size can fit by chance.
+  const isPicked = other.form === 'hex-in-text' || LIST_FORMS.includes(other.form)
+  if (isPicked && !hexEncode(plain, ' ').includes(hexEncode(first.bytes, ' '))) return false
   const [proof, ownProof] = [proofOf(first.bytes), proofOf(plain)]
   if (proof <= ownProof || proof < minProof(source, other, form)) return false
   if (ownProof === PROOF.header) return hasRequestHeader(first.bytes, 4)
