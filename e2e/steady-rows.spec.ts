@@ -76,6 +76,21 @@ for (const [api, query, path] of [
     }
   })
 
+test('rows stay when the pointer returns to them from the space of removed rows', async ({ page }) => {
+  await page.setViewportSize(LAPTOP)
+  await openApi(page, 'Produce', '?v=9&values=example&tree=every')
+  const records = row(page, 'request', 'body.TopicData[0].PartitionData[0].Records')
+  await records.evaluate((node) => node.scrollIntoView({ block: 'start' }))
+  await records.locator('.row-name').click()
+  await page.keyboard.press('Delete')
+  await expect(records).toContainText('null')
+  const { left, top } = await measure(records)
+  await page.mouse.move(left + 300, top + 250)
+  await measure(records)
+  await page.mouse.move(left + 300, top + 10)
+  await expectTop(records, top)
+})
+
 test('Add stays under the pointer when it adds an absent array', async ({ page }) => {
   await openApi(page, 'ApiVersions', '?v=3&side=response&tree=compact')
   const add = row(page, 'response', 'body.SupportedFeatures').getByRole('button', { name: /^Add/ })

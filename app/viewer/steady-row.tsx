@@ -55,10 +55,14 @@ export class SteadyRow extends Component<SteadyRowProps> {
       const isInList = target instanceof Element && this.props.list.current?.contains(target) === true
       this.#pressed = this.#pin(isInList ? target.closest<HTMLElement>('[data-path]') : undefined)
     }
-    const onLeave = ({ target, pointerType }: PointerEvent): void => {
-      const isTyping = document.activeElement?.matches('[data-editor]') === true
+    const onLeave = ({ target, pointerType, clientX, clientY }: PointerEvent): void => {
+      const list = this.props.list.current
       // A touch leaves before its click, when the slack is still needed.
-      if (target === this.props.list.current && pointerType === 'mouse' && !isTyping) this.#setSlack(0)
+      if (!list || target !== list || pointerType !== 'mouse') return
+      const isTyping = document.activeElement?.matches('[data-editor]') === true
+      // Chromium also sends this event when the pointer goes from the slack to a row.
+      const isInside = list.contains(document.elementFromPoint(clientX, clientY))
+      if (!isTyping && !isInside) this.#setSlack(0)
     }
     document.addEventListener('pointerdown', onPress, options)
     document.addEventListener('pointerleave', onLeave, options)
