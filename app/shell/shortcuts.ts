@@ -8,6 +8,7 @@ import { showPasteBox } from '../features/paste/show-paste-box.ts'
 import { listenForPasteAndDrop } from '../features/paste/paste-and-drop.ts'
 import { hasOwnUndo, isCharacter, isTextField, undoDirection } from '../ui/keys.ts'
 import {
+  copyFromSelection,
   isFieldSelected,
   isValueSelected,
   pasteIntoSelection,
@@ -38,6 +39,7 @@ export function listenForShortcuts(): () => void {
   const stop = new AbortController()
   // On the window, so that a page's own keys, such as J and K, come first.
   addEventListener('keydown', onKey, { signal: stop.signal })
+  document.addEventListener('copy', copyFromSelection, { signal: stop.signal })
   document.addEventListener('paste', pasteIntoSelection, { signal: stop.signal })
   listenForPasteAndDrop(isTextField, stop.signal)
   return () => stop.abort()

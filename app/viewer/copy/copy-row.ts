@@ -6,6 +6,8 @@ import { rememberCopy } from './copied-part.ts'
 export interface RowCopy {
   readonly name: 'path' | 'value' | 'hex'
   readonly copy: () => void
+  /** For a copy event, which has the clipboard already. */
+  readonly copyTo: (data: DataTransfer) => void
 }
 
 /** Lists what can be copied from a row. A masked secret offers only its path, and a group has no value. */
@@ -13,14 +15,18 @@ export function rowCopies(layout: Layout, row: number, showSecrets: boolean): Ro
   const isMasked = !showSecrets && secretsIn(layout, row).length > 0
   const hasValue = Boolean(layout.content(row)) || layout.value(row) !== undefined
   const bytes = layout.bytes.subarray(layout.start(row), layout.end(row))
-  const offer = (name: RowCopy['name'], text: () => string): RowCopy => ({
-    name,
-    copy() {
-      const copied = text()
-      if (name !== 'path') rememberCopy(copied, bytes, layout)
-      void copyAndSay(`The ${name}`, copied)
-    },
-  })
+  const offer = (name: RowCopy['name'], getText: () => string): RowCopy => {
+    const take = (): string => {
+      const text = getText()
+      if (name !== 'path') rememberCopy(text, bytes, layout)
+      return text
+    }
+    return {
+      name,
+      copy: () => void copyAndSay(`The ${name}`, take()),
+      copyTo: (data) => data.setData('text/plain', take()),
+    }
+  }
   return [
     offer('path', () => layout.path(row)),
     ...(isMasked || !hasValue ? [] : [offer('value', () => valueToCopy(layout.value(row)))]),

@@ -163,3 +163,18 @@ describe('what the page has copied', () => {
     },
   )
 })
+
+test.each(VIEWS)('Ctrl+C copies the selected value in the %s view, so that Ctrl+V changes nothing', async (view) => {
+  const user = await renderApp(PRODUCE)
+  const before = await readBytes()
+  await select(user, TOPIC, view)
+  const data = new DataTransfer()
+  fireEvent(
+    document.activeElement!,
+    new ClipboardEvent('copy', { clipboardData: data, bubbles: true, cancelable: true }),
+  )
+  expect(data.getData('text/plain')).toBe('orders')
+  await user.paste(data)
+  await screen.findAllByText('The pasted bytes are already there')
+  expect(await readBytes()).toBe(before)
+})

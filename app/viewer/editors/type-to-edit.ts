@@ -15,8 +15,10 @@ import { isCharacter, isTextField } from '../../ui/keys.ts'
 import { say } from '../../ui/messages.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { pasteOnPage } from '../../ui/page-paste.ts'
+import { viewStore } from '../../ui/view-store.ts'
 import { holdsFrame } from '../../workers/run-job.ts'
 import { findCopiedPart, hasBytes, SAME_BYTES_NOTE } from '../copy/copied-part.ts'
+import { rowCopies } from '../copy/copy-row.ts'
 import { showsSecret } from './edit-kind.ts'
 
 /** A selected field that has an editor. */
@@ -119,6 +121,18 @@ export function typeIntoSelection(event: KeyboardEvent): boolean {
     pressKey(event)
   }
   return true
+}
+
+/** Copies the selected value, so that a paste does not replace it with what was copied before. Selected text comes first. */
+export function copyFromSelection(event: ClipboardEvent): void {
+  const value = document.getSelection()?.isCollapsed === false ? undefined : findView(event)?.findValue()
+  if (!value || !event.clipboardData) return
+  const copies = rowCopies(value.layout, value.row, viewStore.getState().secretsShown)
+  const copy = copies.find(({ name }) => name === 'value')
+  if (!copy) return
+  event.preventDefault()
+  copy.copyTo(event.clipboardData)
+  say('The value is copied')
 }
 
 /** Returns whether the paste was taken. A frame is handed on to the page, and a schema is left to it. */
