@@ -164,7 +164,7 @@ function* wordsInLines(source: SourceText): Generator<TextChange> {
   }
 }
 
-const MORE_GROUPS = /^(?: +(?:[\da-f]{2})+\b){2}/i
+const MORE_GROUPS = /^(?:(?: +|:)(?:[\da-f]{2})+\b){2}/i
 /** A number or a letter that labels other bytes on its line, or the marker of their claim. */
 const LABEL_OF_BYTES = /^(?:[1-9]\d{0,6}|[A-Z])[^\w\n"'`=].{0,50}(?:0000|00 00|AAA|x00|0,? 0|\ufffc)/
 const STARTS_SENTENCE = /^[\w-]{4,}(?: +|[./:])\w/

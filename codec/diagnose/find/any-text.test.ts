@@ -22,9 +22,8 @@ const join = (separator: string, ...parts: fc.Arbitrary<string>[]): fc.Arbitrary
 const labelled = (labels: string[], value: fc.Arbitrary<string>): fc.Arbitrary<string> =>
   join('', fc.constantFrom(...labels), value)
 
-/** A known gap: a list of partitions or brokers that has several zeros, or spells a word, is read as bytes. */
-const looksLikeBytes = (numbers: Uint8Array): boolean =>
-  numbers.lastIndexOf(0) > numbers.indexOf(0) || isReadable(numbers) || proofOf(numbers) > PROOF.none
+/** A known gap: a list of partitions or brokers that spells a word or begins like a size is read as bytes. A real one repeats no number. */
+const looksLikeBytes = (numbers: Uint8Array): boolean => isReadable(numbers) || proofOf(numbers) > PROOF.none
 
 /** A known gap: directly below bytes, a line that begins with a number or is one word is taken for their next row. */
 const mayContinueBytes = ([line]: readonly string[]): boolean => line !== undefined && /^\d|^\S+$/.test(line)
@@ -52,7 +51,7 @@ const NUMBER = fc.oneof(
   labelled(
     ['partitions ', 'Isr: '],
     fc
-      .array(fc.nat(120), { minLength: 1, maxLength: 12 })
+      .uniqueArray(fc.nat(120), { minLength: 1, maxLength: 12 })
       .filter((numbers) => !looksLikeBytes(Uint8Array.from(numbers)))
       .map((all) => `[${all.join(', ')}]`),
   ),

@@ -143,6 +143,7 @@ it.each([
   ['columns with spaces', '12 9092 0000000600000007001b', '0000000600000007001b'],
   ['a time', '10:15:10 00 00 00 07 00 00 00 00 00 1b', '0000000700000000001b'],
   ['decimal numbers', '0 0 0 19 0 18 0 0 0 0 0 1', '000000130012000000000001'],
+  ['binary numbers', '0b00000000, 0b00000111, 0b00000000, 0b00000001', '00070001'],
   ['a filling of hex', 'AAAAAAAAAAAAAAAA', 'aaaaaaaaaaaaaaaa'],
   ['a typing error in hex', '12345678abcdefO012345678', 'bad-character'],
 ])('leaves %s alone', (_, text, result) => expect(read(text)).toBe(result))

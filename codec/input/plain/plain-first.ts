@@ -96,7 +96,8 @@ export function isBetterThanPlain(source: SourceText, other: Reading, plain: Uin
   const isDump = other.chunks.some(
     (chunk) => DUMP_FORMS.includes(chunk.form ?? other.form) && hasDumpShape(source, extentOf(chunk)),
   )
-  if (isDump) return true
+  // The prefix 0b is hex too.
+  if (isDump || other.form === '0x-list') return true
   // The readers of lists and of hex among words pick their runs. Without some from the middle, a size can fit by chance.
   const isPicked = other.form === 'hex-in-text' || LIST_FORMS.includes(other.form)
   if (isPicked && !hexEncode(plain, ' ').includes(hexEncode(first.bytes, ' '))) return false
