@@ -1,4 +1,5 @@
 /** Scores one reading of bytes: the plausibility of its values, plus how likely its format and API are in a paste. */
+import { int32At } from '../bytes/numbers.ts'
 import { type FrameSpec, hasHeader, isFrame } from '../frame/frame-spec.ts'
 import { formatNamed } from '../frame/nested-formats.ts'
 import type { Layout } from '../layout/layout.ts'
@@ -7,7 +8,14 @@ import type { Meter } from './meter.ts'
 import { hasAbsurdValues, plausibility } from './plausibility.ts'
 import type { SizeMatch } from './possible-specs.ts'
 import { decodesCleanly, severeProblems } from './severe-problems.ts'
-import { API_PRIORS, FORMAT_PRIORS, HEADER_PRIORS, SIZE_PRIORS, VALID_SIZE_PENALTY } from './weights.ts'
+import {
+  API_PRIORS,
+  FORMAT_PRIORS,
+  HEADER_PRIORS,
+  SIZE_PRIORS,
+  VALID_SIZE_PENALTY,
+  ZERO_ID_PENALTY,
+} from './weights.ts'
 
 export interface Context {
   readonly bytes: Uint8Array
@@ -48,7 +56,12 @@ export function scoreLayout(context: Context, spec: FrameSpec, layout: Layout, t
 export function priorOf(context: Context, spec: FrameSpec): number {
   const apiPrior = spec.apiKey === undefined ? 0 : (API_PRIORS[spec.apiKey] ?? 0)
   const fromApiKey = spec.side === 'request' && hasHeader(spec) ? headerPrior(spec) : 0
-  return formatPrior(spec, context) + apiPrior + fromApiKey
+  return formatPrior(spec, context) + apiPrior + fromApiKey + correlationIdPrior(context.bytes, spec)
+}
+
+export function correlationIdPrior(bytes: Uint8Array, { format, side }: FrameSpec): number {
+  const startsWithId = format === 'header+body' && side === 'response'
+  return startsWithId && int32At(bytes, 0) === 0 ? -ZERO_ID_PENALTY : 0
 }
 
 function headerPrior({ apiKey, version }: FrameSpec): number {

@@ -236,6 +236,7 @@ function findFitting(context: Context, specs: Iterable<FrameSpec>, keepAll: bool
       : []
   const mayBeTruncated = !hasSwappedSize(bytes)
   const mayLackSize = sizeMatch === 'none' || sizeMatch === 'truncated'
+  const hasMistakenSize = !mayBeTruncated || int32At(bytes, 0) === bytes.length
   const resized = spliced(bytes, size)
   for (const spec of shortlist) {
     if (!meter.mayTry) break
@@ -257,7 +258,9 @@ function findFitting(context: Context, specs: Iterable<FrameSpec>, keepAll: bool
     if (!fits && !truncated && !keepAll) continue
     const judgement = scoreLayout(context, spec, layout, truncated)
     // For a known API, a body that reads to its last byte outweighs a wrong size, and a truncated one fits too easily.
-    const bonus = !keepAll ? 0 : isSized && fits ? CLEAN_BONUS : truncated ? -MISTAKE_PENALTY : 0
+    // For any API, so does one whose size has a common mistake.
+    const outweighsSize = isSized && fits && (keepAll || hasMistakenSize)
+    const bonus = outweighsSize ? CLEAN_BONUS : keepAll && truncated ? -MISTAKE_PENALTY : 0
     const one = { ...judgement, score: judgement.score + bonus }
     const endsNear = fits || (truncated && sizeMatch === 'near')
     found.push(

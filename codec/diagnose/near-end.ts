@@ -17,10 +17,13 @@ export interface UnevenEnd {
   readonly isNear: boolean
 }
 
+/** Any short message ends within a few bytes of any other. */
+const maxDistance = ({ length }: Uint8Array): number => Math.min(MAX_SPARE_BYTES, length / 3)
+
 /** For a whole message before a few spare bytes; undefined for any other layout. */
 export function scoreWithSpareBytes(layout: Layout): UnevenEnd | undefined {
   const count = countSpareBytes(layout)
-  if (count === 0 || count > MAX_SPARE_BYTES) return undefined
+  if (count === 0 || count > maxDistance(layout.bytes)) return undefined
   return nearEnd(plausibility(layout) + SEVERITY_PENALTIES.error, count)
 }
 
@@ -30,7 +33,7 @@ export function scoreWithoutEnd(bytes: Uint8Array, spec: FrameSpec, meter: Meter
   const score = scoreAsTruncated(bytes, spec, meter) - CLASSIC_LENGTH_BONUS
   if (score === -Infinity) return undefined
   const padded = concat([bytes, new Uint8Array(MAX_SPARE_BYTES)])
-  for (let missing = 1; missing <= MAX_SPARE_BYTES; missing++)
+  for (let missing = 1; missing <= maxDistance(bytes); missing++)
     if (mayFit(padded.subarray(0, bytes.length + missing), spec)) return nearEnd(score, missing)
   return { score: score - MISTAKE_PENALTY, isNear: false }
 }

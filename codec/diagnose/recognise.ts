@@ -163,12 +163,15 @@ function hasBatchInside({ bytes, chosen }: Ranking): boolean {
 const namesMessage = ({ apiKey, version }: Chosen): boolean => apiKey !== undefined && version !== undefined
 
 /** A candidate that may fit by chance is offered, but not used. */
-function isLikely({ spec, score, clean, endsNear }: Candidate, { bytes, chosen, value }: Ranking): boolean {
+function isLikely(
+  { spec, score, clean, endsNear, isRepairedRequest }: Candidate,
+  { bytes, chosen, value }: Ranking,
+): boolean {
   if (namesMessage(chosen)) return true
-  if (!clean && isFrame(spec) && isDoubtfulRequest(bytes, spec)) return false
+  if (!clean && !isRepairedRequest && isDoubtfulRequest(bytes, spec)) return false
   if (isFrame(spec) && chosen.apiKey !== undefined) {
-    const { nearEnd, perByte, max } = MIN_CHOSEN_SCORE
-    return clean || score > (endsNear ? nearEnd : Math.min(max, perByte * bytes.length))
+    const { nearEnd, min, perByte, max } = MIN_CHOSEN_SCORE
+    return clean || score > (endsNear ? nearEnd : Math.min(max, Math.max(min, perByte * bytes.length)))
   }
   if (value && isFrame(spec) && !hasSize(spec)) return score > MIN_SCORE_AGAINST_VALUE
   if (spec.format === 'size+header+body' || (sizeIsRight(bytes) && isFrame(spec))) return score > MIN_SCORES.frame

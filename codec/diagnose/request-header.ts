@@ -8,6 +8,7 @@ import { hasAbsurdValues, TRUNCATION_CODES } from './plausibility.ts'
 import { matchSize, requestAt, requestSpecs } from './possible-specs.ts'
 import { decodesCleanly, severeProblems } from './severe-problems.ts'
 import { decodeAsTruncated } from './truncated-message.ts'
+import { isText } from './value-scores.ts'
 
 /** The request that the bytes begin with, unless its header is a coincidence. */
 export const findRequestHeader = (bytes: Uint8Array): FrameSpec | undefined =>
@@ -30,7 +31,8 @@ export function isDoubtfulRequest(bytes: Uint8Array, spec: FrameSpec): boolean {
   const isHeaderDistinct = hasClientId && spec.version !== 0
   if (isHeaderDistinct && sizeMatch === 'near') return false
   const layout = decodeAsTruncated(request, { ...spec, format: 'header+body' })
-  if (hasUsualSettings(layout)) return !hasClientId && sizeMatch === 'none'
+  if (hasUsualSettings(layout) || (hasTopic(layout) && isSoundSoFar(layout)))
+    return !hasClientId && sizeMatch === 'none'
   return !(isHeaderDistinct && sizeMatch === 'truncated' && isSoundSoFar(layout))
 }
 
@@ -46,6 +48,12 @@ function hasUsualSettings(layout: Layout): boolean {
     return row < 0 ? NaN : Number(layout.value(row))
   }) as [number, number]
   return Math.abs(acks) <= 1 && timeoutMs > 0 && timeoutMs % TIMEOUT_STEP_MS === 0
+}
+
+function hasTopic(layout: Layout): boolean {
+  const row = layout.row('body.TopicData[0].Name')
+  const name = row < 0 ? undefined : layout.content(row)
+  return Boolean(name?.length) && name!.every(isText)
 }
 
 const isSoundSoFar = (layout: Layout): boolean =>

@@ -8,6 +8,7 @@
 import { int32At } from '../bytes/numbers.ts'
 import { type FrameSpec, hasHeader, hasSize, headerStart } from '../frame/frame-spec.ts'
 import { MAX_FRAME_BYTES } from '../layout/problem.ts'
+import { correlationIdPrior } from './candidate-scores.ts'
 import { byRank, type Candidate } from './candidates.ts'
 import { mayFit } from './may-fit.ts'
 import type { Meter } from './meter.ts'
@@ -45,7 +46,10 @@ function hasCompleteClientId(bytes: Uint8Array, spec: FrameSpec): boolean {
 }
 
 const scoreStart = (bytes: Uint8Array, spec: FrameSpec, meter: Meter): number =>
-  scoreAsTruncated(bytes, spec, meter) + (API_PRIORS[spec.apiKey!] ?? 0) + formatPrior(spec)
+  scoreAsTruncated(bytes, spec, meter) +
+  (API_PRIORS[spec.apiKey!] ?? 0) +
+  formatPrior(spec) +
+  correlationIdPrior(bytes, spec)
 
 function formatPrior(spec: FrameSpec): number {
   if (hasSize(spec)) return SIZE_PRIORS.truncated

@@ -101,13 +101,15 @@ export const FORMAT_PRIORS = {
 } as const
 /** Against those formats, and against a key or value, if the first bytes are also the right size of a frame. */
 export const VALID_SIZE_PENALTY = { format: 20, value: 30 } as const
+/** Without a size, zeros at the start of a response are rather its throttle time. Only a first request has the correlation id 0. */
+export const ZERO_ID_PENALTY = 9
 /** A valid API key and version at the right offset is strong evidence, unless they are zeros. */
 export const HEADER_PRIORS = { zeros: 0, zeroKey: 6, other: 20 } as const
 /** For a response that directly follows a request, and if the input also labels it as a response. */
 export const FOLLOWS_BONUS = 12
 export const LABELLED_RESPONSE_BONUS = 30
 /** For a layout of a response: if it has its request's correlation id, which is a common number, and if it fits that version. */
-export const CORRELATION_ID_BONUS = 6
+export const CORRELATION_ID_BONUS = 10
 export const REQUESTED_VERSION_BONUS = 6
 /** Bytes that fit what a request or a name suggests are something else only if that leads by more. */
 export const CLEAR_LEAD = 30
@@ -153,7 +155,7 @@ export const MIN_UNSIZED_SCORE = 0
 /** What a message without a size needs if it does not end with the bytes, so that no end confirms it. */
 export const MIN_START_SCORE = 24
 /** What a broken message needs to count as the API that the user chose. Most bytes begin some version of any API. */
-export const MIN_CHOSEN_SCORE = { nearEnd: -10, perByte: 0.4, max: 20 } as const
+export const MIN_CHOSEN_SCORE = { nearEnd: -10, min: 8, perByte: 0.4, max: 20 } as const
 /** The lead over the next candidate that makes the best one sure. */
 export const SURE_MARGIN = 12
 /** A response does not name its API. With less evidence, it can as well be another response with one mistake. */

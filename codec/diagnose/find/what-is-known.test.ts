@@ -82,9 +82,19 @@ describe('a chosen API', () => {
     await fc.assert(property, { numRuns: runs(240) })
   })
 
+  it.each([
+    ['EndTxn', '00000000000007'],
+    ['Heartbeat', '00000000000007'],
+    ['InitProducerId', '00000000000000000000000003e8000007'],
+  ])('takes the throttle time of a short %s body for no correlation id', async (name, hex) => {
+    const [found] = await framesIn(hex, { apiKey: getApi(name)!.apiKey })
+    expect(found).toMatchObject({ spec: { format: 'body' }, layout: { problems: [{ code: 'trailing-bytes' }] } })
+  })
+
   it('says so if no version fits', async () => {
     const [found] = await framesIn('8f3a11c4 9be07d52 a6f1e8d3 77c2b905 e4', { apiKey: API.Metadata })
-    expect(found!.spec).toEqual({ format: UNRECOGNISED_FORMAT })
+    const [short] = await framesIn('00000000000007', { apiKey: API.Fetch })
+    expect([found!.spec.format, short!.spec.format]).toEqual([UNRECOGNISED_FORMAT, UNRECOGNISED_FORMAT])
     expect(describeRecognition(found!)).toBe('No version of Metadata fits these bytes.')
   })
 })
