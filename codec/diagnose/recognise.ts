@@ -168,7 +168,8 @@ function isLikely(
   { bytes, chosen, value }: Ranking,
 ): boolean {
   if (namesMessage(chosen)) return true
-  if (!clean && !isRepairedRequest && isDoubtfulRequest(bytes, spec)) return false
+  const isConfirmedByFix = isRepairedRequest === true && matchSize(bytes) !== 'none'
+  if (!clean && !isConfirmedByFix && isDoubtfulRequest(bytes, spec)) return false
   if (isFrame(spec) && chosen.apiKey !== undefined) {
     const { nearEnd, min, perByte, max } = MIN_CHOSEN_SCORE
     return clean || score > (endsNear ? nearEnd : Math.min(max, Math.max(min, perByte * bytes.length)))

@@ -31,8 +31,7 @@ export function isDoubtfulRequest(bytes: Uint8Array, spec: FrameSpec): boolean {
   const isHeaderDistinct = hasClientId && spec.version !== 0
   if (isHeaderDistinct && sizeMatch === 'near') return false
   const layout = decodeAsTruncated(request, { ...spec, format: 'header+body' })
-  if (hasUsualSettings(layout) || (hasTopic(layout) && isSoundSoFar(layout)))
-    return !hasClientId && sizeMatch === 'none'
+  if (hasUsualSettings(layout)) return !hasClientId && sizeMatch === 'none'
   return !(isHeaderDistinct && sizeMatch === 'truncated' && isSoundSoFar(layout))
 }
 
@@ -40,14 +39,17 @@ const hasBatch = (bytes: Uint8Array): boolean => findValidBatch(bytes, 0, bytes.
 
 /** Clients set it in whole tenths of a second. */
 const TIMEOUT_STEP_MS = 100
+const MAX_USUAL_TIMEOUT_MS = 600_000
 
-/** Whether a Produce request has a valid Acks and a timeout that a client would set. */
+/** Whether a Produce request has a valid Acks and a timeout that a client would set, or any short one before a topic. */
 function hasUsualSettings(layout: Layout): boolean {
   const [acks, timeoutMs] = ['body.Acks', 'body.TimeoutMs'].map((path) => {
     const row = layout.row(path)
     return row < 0 ? NaN : Number(layout.value(row))
   }) as [number, number]
-  return Math.abs(acks) <= 1 && timeoutMs > 0 && timeoutMs % TIMEOUT_STEP_MS === 0
+  const isRound = timeoutMs > 0 && timeoutMs % TIMEOUT_STEP_MS === 0
+  const precedesTopic = timeoutMs >= 0 && timeoutMs <= MAX_USUAL_TIMEOUT_MS && hasTopic(layout)
+  return Math.abs(acks) <= 1 && (isRound || precedesTopic)
 }
 
 function hasTopic(layout: Layout): boolean {
