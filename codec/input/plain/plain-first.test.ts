@@ -6,6 +6,7 @@ import { hexEncode } from '../../bytes/hex.ts'
 import { listApis } from '../../catalog/apis.ts'
 import { anyOf, RECORDED, type RecordedFrame, STATES } from '../../testdata/paste/recorded.ts'
 import { runs } from '../../testdata/runs.ts'
+import { guessLink } from '../packets/dumped-packet.ts'
 import { type InputForm, isInputProblem, parseInput } from '../parse-input.ts'
 
 function read(text: string, form?: InputForm): string {
@@ -100,6 +101,8 @@ describe('any bytes rich in 00 and ff', () => {
   const BYTES = fc
     .array(fc.oneof(fc.constant(0), fc.constant(0xff), fc.nat(0xff)), { minLength: 1, maxLength: 120, size: 'max' })
     .map((values) => Uint8Array.from(values))
+    // The headers of a packet are evidence, and are removed in any form.
+    .filter((bytes) => guessLink(bytes) === undefined)
 
   it.each([
     ['hex', HEX_WRITER],
