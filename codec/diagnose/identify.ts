@@ -193,6 +193,7 @@ class Identifier {
     const { format: chosenFormat } = this.chosen
     if (chosenFormat === 'size+header+body' || isRequestWithoutSize(bytes)) return undefined
     const id = int32At(bytes, 0)
+    if (id === bytes.length - 4 && id !== int32At(bytes, 4) && this.#findRequest(part)) return undefined
     const pending = bytes.length >= 4 ? this.state.connections.of(connection).peek(id) : undefined
     if (pending && findUnsizedLayout(bytes, { ...pending.spec, id }) === 'header+body')
       return { request: { ...pending, id, connection }, format: 'header+body' }

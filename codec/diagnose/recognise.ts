@@ -202,7 +202,7 @@ function withValue(bytes: Uint8Array, others: readonly Candidate[], value: Candi
 
 const PLAIN_FORMATS = /^reading:(?:text|json|json-members|protobuf)$/
 
-/** Whether it helps to show where bytes that fit nothing break as a frame: the user, their connection, a size or a header says that they are one. */
+/** Whether the user, a connection, a size or a header says that bytes which fit nothing are a frame. It then helps to show where they break. */
 function isMeantAsFrame({ bytes, chosen, isSent }: Ranking): boolean {
   if (chosen.format !== undefined || isSent || bytes.length === 0) return true
   return sizeIsRight(bytes) || findRequestHeader(bytes) !== undefined

@@ -11,6 +11,7 @@ import { int32At } from '../bytes/numbers.ts'
 import { decodePlain } from '../frame/decode.ts'
 import { type Format, type FrameSpec, hasHeader, headerStart } from '../frame/frame-spec.ts'
 import { MIN_FRAME_BYTES } from '../input/proof.ts'
+import { areFrames } from '../input/whole-frames.ts'
 import { type Candidate, candidatesFor, rankOf } from './candidates.ts'
 import { mayFit } from './may-fit.ts'
 import type { Meter } from './meter.ts'
@@ -42,7 +43,10 @@ export const responseSpec = ({ apiKey, version }: Asked, format: Format): FrameS
 
 /** The layout without a size in which all bytes are a sound response. Undefined also if they are rather a frame with its size. */
 export function findUnsizedLayout(bytes: Uint8Array, asked: Asked): Format | undefined {
-  const formats: readonly Format[] = hasIdAt(bytes, 0, asked) ? ['header+body', 'body'] : ['body', 'header+body']
+  const startsWithId = hasIdAt(bytes, 0, asked)
+  // The response to an earlier request can have the length of this one without its size.
+  if (areFrames(bytes) && !startsWithId) return undefined
+  const formats: readonly Format[] = startsWithId ? ['header+body', 'body'] : ['body', 'header+body']
   const format = formats.find((one) => isSound(bytes, responseSpec(asked, one)))
   return format && !hasSizeField(bytes, asked) ? format : undefined
 }

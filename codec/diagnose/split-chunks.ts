@@ -74,8 +74,8 @@ export function splitChunks(chunks: readonly Chunk[], chosen: Chosen, schemas = 
     const value = mayBeValue ? readAsValue(bytes, schemas) : undefined
     const hinted = startsRequest(bytes) ? undefined : readAsHinted(bytes, apiHints, chosen)
     const asked = previous && !connection ? askedBy(previous) : undefined
-    const isOneMessage =
-      (hinted !== undefined && !areFrames(bytes)) || (asked && findUnsizedLayout(bytes, asked)) !== undefined
+    const isUnsizedResponse = asked !== undefined && findUnsizedLayout(bytes, asked) !== undefined
+    const isOneMessage = isUnsizedResponse || (hinted !== undefined && !areFrames(bytes))
     const values = mayBeValue && !isOneMessage ? splitValues(bytes, schemas) : []
     // One complete value can hold such bytes too.
     if (values.length > 1 && value!.score <= PROVEN_VALUE)

@@ -156,6 +156,13 @@ describe('a request', () => {
     expect(diagnoseFound(body!).explanations[0]?.code).toBe('error-35-v0')
   })
 
+  it.each([6, 8])('with the correlation id %d takes no response to an earlier request for its own', async (id) => {
+    const heartbeat = (version: number, own: number): string =>
+      `00000015000c000${version}0000000${own}0001610001670000000100016d`
+    const found = await framesIn([heartbeat(0, 5), heartbeat(1, id), '00000006000000050000'].join('\n'))
+    expect(found.at(-1)).toMatchObject({ spec: { format: 'size+header+body', version: 0 }, partner: 0 })
+  })
+
   it('gets its own body in a paste of several pairs with one correlation id', async () => {
     const pair = `${metadataRequest(1, 1)}\n${METADATA_BODY}`
     const found = await framesIn(`${pair}\n${pair}`)

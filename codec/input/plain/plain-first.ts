@@ -103,7 +103,7 @@ export function isBetterThanPlain(source: SourceText, other: Reading, plain: Uin
   if (isPicked && !hexEncode(plain, ' ').includes(hexEncode(first.bytes, ' '))) return false
   const [proof, ownProof] = [proofOf(first.bytes), proofOf(plain)]
   if (proof <= ownProof || proof < minProof(source, other, form)) return false
-  if (ownProof === PROOF.mistakenSize && proof < PROOF.proven) return false
+  if (ownProof === PROOF.mistakenSize && other.form === 'hex') return proof === PROOF.proven
   if (ownProof === PROOF.header) return hasRequestHeader(first.bytes, 4)
   const mayBeSwapped = DUMP_FORMS.includes(other.form) && !beginWithRequest(first.bytes)
   return !mayBeSwapped || !hasLittleEndianSize(source, plain)
