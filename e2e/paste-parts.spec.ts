@@ -134,8 +134,25 @@ test('binary data that is too large for the box is read as well', async ({ page 
   await expect(page.getByRole('grid', { name: /Metadata/ })).toBeVisible()
 })
 
-test('bytes at which no frame starts say so, and are given no name', async ({ page }) => {
-  await paste(page, String.raw`write(3, "\x90\x92\x00\x00\xf1\xe0\x00\x09\x00\x00\x00\x07\xa1\xb2\xc3\xd4", 16) = 16`)
-  await expect(verdict(page).getByRole('status')).toHaveText(/^No frame starts here\./)
+test('bytes that fit nothing are given no name', async ({ page }) => {
+  await paste(page, '9092 000000f1 0000 0009 00000007 0006 73686f702d31 00 00 ffff 00007530')
+  await expect(verdict(page).getByRole('status')).toHaveText(/^Not recognised\./)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Not recognised')
 })
+
+for (const [size, start] of [
+  ['too large', '1092'],
+  ['negative', '9092'],
+])
+  test(`a packet at which no frame starts says so, and is given no name, if its size is ${size}`, async ({ page }) => {
+    const packet = [
+      '0x0000:  4500 0046 0001 4000 4006 0000 7f00 0001',
+      '0x0010:  7f00 0001 c350 2384 0000 0001 0000 0001',
+      `0x0020:  5018 0200 0000 0000 ${start} 0000 00f1 0000`,
+      '0x0030:  0009 0000 0007 0006 7368 6f70 2d31 0000',
+      '0x0040:  ffff 0000 7530',
+    ]
+    await paste(page, packet.join('\n'))
+    await expect(verdict(page).getByRole('status')).toHaveText(/^No frame starts here\./)
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Not recognised')
+  })

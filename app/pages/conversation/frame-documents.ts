@@ -1,5 +1,5 @@
 /** The editable documents of a conversation's frames. Each is created when its frame is first shown. */
-import { hasSecrets, type ProblemCode, sameBytes, sameSpec, worstOf } from '../../../codec/index.ts'
+import { hasSecrets, type Problem, type ProblemCode, sameBytes, sameSpec, worstOf } from '../../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
 import type { UndoHistory } from '../../document/history.ts'
 import { formatsOf } from '../../document/source.ts'
@@ -80,11 +80,14 @@ export const lacksEnd = ({ holes, bytes }: FoundFrame): boolean => holes.include
 
 const UNKNOWN_START_CODES: readonly ProblemCode[] = ['unknown-api', 'unknown-version', 'unknown-record-type']
 
+const isAboutSize = ({ code, start }: Problem): boolean =>
+  code === 'size-mismatch' || (code === 'negative-length' && start === 0)
+
 /** Whether even the best guess at what the bytes are fails at their start, with no size to confirm that they are a frame. */
 export function startsNoFrame(frame: FoundFrame): boolean {
   const { bytes, spec, layout } = documentOf(frame).store.getState()
   if (frame.sure || frame.foreign || bytes !== frame.bytes || !sameSpec(spec, frame.spec)) return false
   const codes = layout.problems.flatMap(({ code, severity }) => (severity === 'error' ? code : []))
-  const hasRightSize = layout.subject.hasSize === true && !layout.problems.some(({ code }) => code === 'size-mismatch')
+  const hasRightSize = layout.subject.hasSize === true && !layout.problems.some(isAboutSize)
   return !hasRightSize && codes.some((code) => UNKNOWN_START_CODES.includes(code))
 }
