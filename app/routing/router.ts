@@ -28,6 +28,8 @@ export type Handover = Partial<Readonly<Record<Side | 'a' | 'b', DocumentSource>
   readonly showsInputs?: true
   /** For the paste page: whether the paste store has its input. Otherwise it starts empty. */
   readonly hasPaste?: true
+  /** For the capture page: the files that were just dropped or chosen. */
+  readonly files?: readonly File[]
 }
 
 /** One arrival at a page. A page that changes its own query or fragment stays the same visit. */

@@ -5,16 +5,6 @@ import { navigate } from '../../routing/router.ts'
 import { CAPTURE_TABS, captureConversation, type CaptureTab, type FirstView } from './conversation-store.ts'
 import { captureHref, findSample } from './samples.ts'
 
-/** Files that the next visit shows. */
-let pendingFiles: readonly File[] | undefined
-
-/** Returns the pending files and clears them. */
-export function popPendingFiles(): readonly File[] | undefined {
-  const files = pendingFiles
-  pendingFiles = undefined
-  return files
-}
-
 /** What the URL of a log calls the list and its selected row. Earlier links use the names of a capture, which still work. */
 export const LOG_URL_NAMES = { tab: 'batches', row: 'batch' } as const
 
@@ -57,6 +47,5 @@ export function openFiles(files: readonly File[], tab?: CaptureTab): void {
     files,
     readViewFromUrl(isInUrl ? undefined : new URLSearchParams({ capture: name, ...(tab && { tab }) })),
   )
-  pendingFiles = files
-  navigate(isInUrl ? `./${currentUrl().search}` : captureHref(name) + (tab ? `&tab=${tab}` : ''))
+  navigate(isInUrl ? `./${currentUrl().search}` : captureHref(name) + (tab ? `&tab=${tab}` : ''), { files })
 }

@@ -3,7 +3,6 @@ import { formatNumber } from '../../../codec/index.ts'
 import { MAX_DOCUMENT_BYTES } from '../../document/stored-documents.ts'
 import type { ConversationState } from '../../workers/conversation/types.ts'
 import { storedDocuments } from '../recent/site-storage.ts'
-import { popPendingFiles } from './open-files.ts'
 import { captureHref } from './samples.ts'
 
 const opened = new Map<string, readonly File[]>()
@@ -11,12 +10,9 @@ const opened = new Map<string, readonly File[]>()
 /** The captures that came with the site. They are not stored, unlike a user's file of the same name. */
 export const bundledFiles = new WeakSet<readonly File[]>()
 
-/** The files of a document: those just opened, those that this tab remembers, or the stored ones. */
-export async function findDocumentFiles(document: string): Promise<readonly File[] | undefined> {
-  const files = popPendingFiles() ?? opened.get(document) ?? (await readStoredFiles(document))
-  if (files) opened.set(document, files)
-  return files
-}
+/** The files of a document: those that this tab remembers, or the stored ones. */
+export const findDocumentFiles = async (document: string): Promise<readonly File[] | undefined> =>
+  opened.get(document) ?? readStoredFiles(document)
 
 async function readStoredFiles(document: string): Promise<readonly File[] | undefined> {
   const { files } = ((await storedDocuments.read(document))?.content ?? {}) as { readonly files?: readonly File[] }

@@ -152,11 +152,13 @@ export function CapturePage({ visit, paste }: CapturePageProps) {
     hadFinding.current = hasFinding
   }, [hasFinding])
   useEffect(() => {
-    if (isPaste) return
-    void openFromUrl(visit).then((hasFiles) => {
+    if (isPaste) return undefined
+    const stop = new AbortController()
+    void openFromUrl(visit, stop.signal).then((hasFiles) => {
       setMissing(!hasFiles)
       if (hasFiles) setOpened(visit)
     })
+    return () => stop.abort()
   }, [visit, isPaste])
   useEffect(() => syncUrl(visit, isPaste), [visit, isPaste])
   const closeIfShown = useEffectEvent((): boolean => {

@@ -13,8 +13,11 @@ import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { decompressFileInWorker } from '../../../workers/run-job.ts'
 import { connect, isLiveUrl } from '../live/connect.ts'
 
-/** Opens the conversation of a visit. Resolves to false if this browser does not have its files. */
-export async function openFromUrl({ document, isReturn }: Visit): Promise<boolean> {
+/**
+ * Opens the conversation of a visit. Resolves to false if this browser does not have its files. Once `signal` aborts,
+ * files that arrive late are not shown, because they would replace those of the next visit.
+ */
+export async function openFromUrl({ document, isReturn, handover }: Visit, signal: AbortSignal): Promise<boolean> {
   const name = new URLSearchParams(currentUrl().search).get('capture') ?? ''
   if (isLiveUrl()) {
     const view = readViewFromUrl()
@@ -23,10 +26,10 @@ export async function openFromUrl({ document, isReturn }: Visit): Promise<boolea
     return true
   }
   await (findSample(name)?.hasSchemas === true ? borrowSampleSchemas(name) : returnBorrowedSchemas())
-  const files = (await findDocumentFiles(document)) ?? (await loadSample(name))
+  const files = handover.files ?? (await findDocumentFiles(document)) ?? (await loadSample(name))
   if (!files) return false
   rememberFiles(document, files)
-  showFiles(files, isReturn)
+  if (!signal.aborted) showFiles(files, isReturn)
   return true
 }
 
