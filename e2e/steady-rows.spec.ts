@@ -125,6 +125,21 @@ test('the bar of a pasted pair keeps its place when an edit ends the mismatch', 
   await expectTop(group, top)
 })
 
+test('a row stays if the page above it changes just before a keystroke, with no frame between them', async ({
+  page,
+}) => {
+  await openApi(page, 'Metadata', METADATA)
+  const cluster = row(page, 'response', 'body.ClusterId')
+  await cluster.locator('.row-value').click()
+  const { top } = await measure(cluster)
+  await page.evaluate(() => {
+    document.querySelector<HTMLElement>('main')!.style.paddingTop = '30px'
+    document.execCommand('insertText', false, 'x')
+  })
+  await expectValue(page, 'response', 'body.ClusterId', 'x')
+  await expectTop(cluster, top)
+})
+
 test('a field stays in place while its bytes grow beyond the end of its line', async ({ page }) => {
   await page.setViewportSize({ width: 800, height: 700 })
   await openApi(page, 'Metadata', METADATA)

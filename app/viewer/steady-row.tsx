@@ -46,6 +46,8 @@ export class SteadyRow extends Component<SteadyRowProps> {
   /** In pixels; negative before the first row. */
   #slack = 0
   #observer: ResizeObserver | undefined
+  /** Answers a change of size that the observer has yet to report. */
+  #catchUp: (() => void) | undefined
   #listening: AbortController | undefined
 
   override componentDidMount(): void {
@@ -77,6 +79,8 @@ export class SteadyRow extends Component<SteadyRowProps> {
 
   override getSnapshotBeforeUpdate(before: SteadyRowProps): Pin | null {
     const { list, selected, onSelecting } = this.props
+    // Another part of the page may have changed since the last frame, and the row must not be pinned where that left it.
+    this.#catchUp?.()
     const row = selected === before.selected ? undefined : this.#findRow(selected)
     if (row) onSelecting?.(row)
     if (!list.current?.contains(document.activeElement)) return null
@@ -90,6 +94,7 @@ export class SteadyRow extends Component<SteadyRowProps> {
     const { list, selected, isVirtual } = this.props
     const isNewRow = selected !== before.selected
     this.#observer?.disconnect()
+    this.#catchUp = undefined
     if (pin) {
       // Otherwise the slack would grow each time that the keys pass a tall editor.
       const maySlacken = !isNewRow || this.#pressed !== undefined
@@ -152,17 +157,27 @@ export class SteadyRow extends Component<SteadyRowProps> {
     const list = this.props.list.current!
     let pin: Pin | undefined = { ...first, scrolled: measureScroll(list) }
     let awaitsRows = isUnsettled
+    const parts = [list, list.closest('.pane'), this.#findAgain(first)].filter((part) => part instanceof Element)
+    const measureParts = (): string => parts.map(({ clientHeight }) => clientHeight).join()
+    let heights = measureParts()
+    const undoJump = (from: Pin): void => {
+      const scrolledBy = measureScroll(list) - from.scrolled
+      const isClamped = scrolledBy < 0 && countScrollLeft(findScroller(list)) < 1
+      const isJump = from.viewport === describeViewport(list) && (scrolledBy === 0 || isClamped || awaitsRows)
+      if (isJump) this.#restore(from, maySlacken)
+    }
+    this.#catchUp = () => {
+      if (pin && list.contains(document.activeElement) && measureParts() !== heights) undoJump(pin)
+    }
     // A new observer runs after that of the virtualiser.
     this.#observer = new ResizeObserver(() => {
       if (!pin || !list.contains(document.activeElement)) return
-      const scrolledBy = measureScroll(list) - pin.scrolled
-      const isClamped = scrolledBy < 0 && countScrollLeft(findScroller(list)) < 1
-      const isJump = pin.viewport === describeViewport(list) && (scrolledBy === 0 || isClamped || awaitsRows)
-      if (isJump) this.#restore(pin, maySlacken)
+      undoJump(pin)
       if (awaitsRows) this.props.reveal?.()
       awaitsRows = false
       pin = this.#pin(this.#findAgain(pin))
+      heights = measureParts()
     })
-    for (const part of [list, list.closest('.pane'), this.#findAgain(first)]) if (part) this.#observer.observe(part)
+    for (const part of parts) this.#observer.observe(part)
   }
 }
