@@ -37,6 +37,30 @@ test('a value that a version lacks returns after a reload', async ({ page }) => 
   await expectHex(page, 'request', edited)
 })
 
+test('records that were set aside with zstd follow the next version step after a reload', async ({ page }) => {
+  await openApi(page, 'Produce', '?v=9&values=example')
+  await page.getByRole('combobox', { name: /^Compression of/ }).selectOption('zstd')
+  await expectStored(page, [/^Produce v9, request edited/])
+  await chooseVersion(page, 4)
+  await expect(page.getByRole('alert').getByText('The v4 request cannot carry zstd compression.')).toBeVisible()
+  const atV4 = await hex(page, 'request')
+  await chooseVersion(page, 3)
+  await expectStored(page, [/^Produce v3, request edited/])
+  await page.reload({ waitUntil: 'networkidle' })
+  await chooseVersion(page, 4)
+  await expectHex(page, 'request', atV4)
+})
+
+test('a reload adds no optional field to the example, although that field was selected before', async ({ page }) => {
+  await openApi(page, 'Fetch', '?v=16&values=example&side=response&at=body.NodeEndpoints[0].NodeId')
+  await expect(page).toHaveURL(/#1\./)
+  await choose(page, valuesMenu(page), 'Reset my edits')
+  await expect(page).not.toHaveURL(/#1\./)
+  const example = await hex(page, 'response')
+  await page.reload({ waitUntil: 'networkidle' })
+  await expectHex(page, 'response', example)
+})
+
 test('an undo that shows the other side of a pasted pair leaves the focus on the page', async ({ page }) => {
   const response = hexEncode(
     encodeFrame({ side: 'response', apiKey: 3, version: 9, header: { correlationId: 1 }, body: {} }),

@@ -5,7 +5,15 @@
  *
  * The values are the codec's own business. The storage gets the steps, which are only frames, and replays them.
  */
-import { type ApiInfo, changeVersion, type Side, type VersionChange } from '../../../codec/index.ts'
+import {
+  type ApiInfo,
+  changeVersion,
+  decodeFrame,
+  loadCodecsIn,
+  type Side,
+  type VersionChange,
+} from '../../../codec/index.ts'
+import { loadCode } from '../../ui/load-code.ts'
 
 type Frame = Pick<VersionChange, 'bytes' | 'version'>
 
@@ -44,6 +52,17 @@ export function replayConversion(steps: readonly ConversionStep[], subject: Subj
   for (const { from, to } of steps)
     change = { ...to, origin: changeVersion(from, { ...subject, fallback: to, previous: change }).origin }
   return change && { change, steps }
+}
+
+/**
+ * Loads the codecs that the next version step needs for the records that were set aside. The shown frame may not use them.
+ * If the user gives up on a download, that step's notice says that the records keep their format.
+ */
+export async function loadSetAsideCodecs(conversion: Conversion | undefined, { api, side }: Subject): Promise<void> {
+  for (const { from } of conversion?.steps ?? []) {
+    const layout = decodeFrame(from.bytes, { side, apiKey: api.apiKey, version: from.version })
+    await loadCode(() => loadCodecsIn(layout), 'The compression codec').catch(() => undefined)
+  }
 }
 
 /** Whether there are values that the converted frame does not have. */

@@ -1,11 +1,19 @@
 /** The URL that shows the page as it is now: version, side, selection, open compressed rows, chosen formats and edited bytes. */
-import { SIDES, type Side } from '../../../codec/index.ts'
+import { sameBytes, SIDES, type Side } from '../../../codec/index.ts'
+import { frameOf } from '../../document/examples.ts'
 import { linkedRows } from '../../document/opened-rows.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { encodeLink, type LinkState } from '../../features/share/link.ts'
 import { apiHref, absoluteUrl } from '../../routing/router.ts'
 import type { EditorExchange } from './exchange.ts'
+
+/** Whether a link that selects `path` would open other bytes: its example has that field, even if it is optional. */
+function addsToExample(exchange: EditorExchange, side: Side, path: string): boolean {
+  if (exchange.store.getState().filling !== 'example' || exchange.hasOwnBytes(side)) return false
+  const linked = frameOf('example', exchange.api, side, exchange.version(), path)
+  return !sameBytes(linked, exchange[side].store.getState().bytes)
+}
 
 /** What a link to the current page contains. `side` is used if nothing is selected. */
 export function currentState(exchange: EditorExchange, side?: Side, showSecrets = false): LinkState {
@@ -18,7 +26,8 @@ export function currentState(exchange: EditorExchange, side?: Side, showSecrets 
   const isDefaultTab = isBoth || (shownSide === 'request' && !(opensSmall && exchange.view.hasChosenTab()))
   const selectedSide = SIDES.find((known) => exchange[known].id === selected?.document)
   // A selection on the hidden side would open that side.
-  const at = selectedSide && (isBoth || selectedSide === shownSide) ? selected?.path : undefined
+  const path = selectedSide && (isBoth || selectedSide === shownSide) ? selected?.path : undefined
+  const at = path !== undefined && addsToExample(exchange, selectedSide!, path) ? undefined : path
   const shown = at !== undefined ? selectedSide : (side ?? (isDefaultTab ? undefined : shownSide))
   const view = {
     ...(isBoth && (!opensSmall || shown !== undefined) && { isBoth }),

@@ -9,6 +9,7 @@ import { type DocumentSource } from '../../document/source.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { requestsExample, defaultVersion } from '../../routing/route-of.ts'
 import { replacePageUrl, type Visit } from '../../routing/router.ts'
+import { loadSetAsideCodecs } from './conversion.ts'
 import { currentState } from './current-link.ts'
 import { createExchange, type EditorExchange, mapSides } from './exchange.ts'
 import { watchSecrets } from './stored-basis.ts'
@@ -111,6 +112,8 @@ async function begin(exchange: EditorExchange, visit: Visit, hash: string, link?
   }
   if (link && !('broken' in link))
     await Promise.all((link.open ?? []).map(({ side, path }) => exchange[side].open(path)))
+  const { conversions } = exchange.store.getState()
+  for (const side of SIDES) void loadSetAsideCodecs(conversions[side], { api: exchange.api, side })
   await Promise.all(SIDES.map((side) => exchange[side].openSmall()))
   autosaveExchange(
     exchange,
