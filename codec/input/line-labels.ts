@@ -187,9 +187,9 @@ function precedesFrame(line: HexLine): boolean {
 /** A correlation id and an error code. */
 const MIN_BYTES = 6
 
-/** Whether the second number is the first one plus the bytes of its row. */
+/** Whether the second number is the first one plus the bytes of its row. With a name such as `len=`, that is chance. */
 function areAddresses([first, second]: readonly HexLine[]): boolean {
-  if (!first || !second) return false
+  if (!first || !second || NAMES_NUMBER.test(first.label)) return false
   const bytes = bytesOf(first.hex)
   const isNext = (radix: number): boolean =>
     parseInt(numberOf(second), radix) - parseInt(numberOf(first), radix) === bytes.length

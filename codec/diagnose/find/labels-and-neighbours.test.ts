@@ -128,6 +128,12 @@ it('reads a frame behind any label, arrow or number as it does without', async (
   await fc.assert(property, OPTIONS)
 })
 
+it('takes two lengths for no addresses, although 0x42 is 0x27 plus 27', async () => {
+  const frames = [FAULTS[5]!(PAIRS[3]![0]!), PAIRS[3]![1]!]
+  expect(frames.map(({ length }) => length)).toEqual([27, 42])
+  await expectFrames(frames.map((frame) => `len=${frame.length} ${hexEncode(frame, ' ')}`).join('\n'), frames)
+})
+
 it('takes no byte of a frame for the end of a label', async () => {
   for (const frame of PAIRS.flat().map(FAULTS.at(-1)!))
     for (const separator of ' :-') expect(await readHex(hexEncode(frame, separator))).toEqual([hexEncode(frame)])
