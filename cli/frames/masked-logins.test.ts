@@ -159,6 +159,33 @@ describe('a login, sound or broken', () => {
     await fc.assert(property, { numRuns: options.numRuns, examples: [[WITHOUT_SIZE, 'pcapng']] })
   })
 
+  it.each([
+    ['a request', [handshake(1)]],
+    [
+      'an exchange',
+      [
+        handshake(1),
+        encodeFrame({
+          side: 'response',
+          apiKey: API.SaslHandshake,
+          version: 1,
+          header: { correlationId: 1 },
+          body: {},
+        }),
+      ],
+    ],
+    ['a request of another API', [encodeFrame({ side: 'request', apiKey: API.ApiVersions, version: 0, body: {} })]],
+  ])('is masked without a size and a header after %s', async (_, before) => {
+    for (const token of TOKENS.slice(-4, -2))
+      for (const write of Object.values(NOTATIONS)) {
+        const text = [...before, token].map((bytes) => write(Buffer.from(bytes).toString('hex'))).join('\n')
+        for (const command of ['decode', 'frames']) {
+          const { bytes } = await runWith([command, '--format', 'jsonl'], text)
+          expect(findShown(bytes, [token.subarray(-12, -4)]), text).toEqual([])
+        }
+      }
+  })
+
   it('is exact with --show-secrets', async () => {
     expect(await listMaskedPieces(WITHOUT_SIZE)).not.toEqual([])
     const { bytes } = await runWith(['frames', '--format', 'raw', '--show-secrets'], WITHOUT_SIZE)

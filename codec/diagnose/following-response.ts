@@ -1,6 +1,7 @@
 /** Decides whether bytes are the response to a request that they follow, although no correlation id after a size shows it. */
 import { int32At } from '../bytes/numbers.ts'
 import { type Format, type FrameSpec, hasHeader, sameSpec, UNRECOGNISED_FORMAT } from '../frame/frame-spec.ts'
+import { startsLikeSasl } from '../nested/sasl/frame.ts'
 import { type Candidate, candidatesFor, mayBeOtherResponse, rankOf } from './candidates.ts'
 import { isClearlyOther } from './hinted-readings.ts'
 import type { Meter } from './meter.ts'
@@ -27,7 +28,8 @@ export function asResponseTo(
   const spec = responseSpec(expected, expected.format)
   if (!allowed(spec, chosen) || (alone.sure && !rival) || rival?.named) return undefined
   const [own] = candidatesFor(bytes, spec, meter)
-  if (!own) return undefined
+  // As a broken response, a login would not be masked.
+  if (!own || (!own.clean && startsLikeSasl(bytes))) return undefined
   const isStated = chosen.side === 'response'
   const isWhole = int32At(bytes, 0) === bytes.length - 4
   const startsWithId = spec.format === 'header+body' && int32At(bytes, 0) === expected.id

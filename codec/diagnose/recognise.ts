@@ -3,7 +3,7 @@ import { int32At } from '../bytes/numbers.ts'
 import { startsValidRecords } from '../records/valid-records.ts'
 import { findValidBatch } from '../records/unaligned.ts'
 import { BATCHES_WITHIN } from '../nested/batches-within.ts'
-import { SASL_FRAME } from '../nested/sasl/frame.ts'
+import { SASL_FRAME, startsLikeSasl } from '../nested/sasl/frame.ts'
 import type { Candidate } from './candidates.ts'
 import { type Chosen, matchSize } from './possible-specs.ts'
 import { byRank, candidatesFor, isSure, mayBeTruncatedFrame, mayBeOtherResponse } from './candidates.ts'
@@ -147,6 +147,7 @@ function asBestCandidate(ranking: Ranking): Recognised {
     const sure = accepted === best?.spec && best.score >= PROVEN_VALUE && isSure(candidates)
     return { spec: accepted, sure, candidates }
   }
+  if (!accepted && mayBeBareLogin(ranking)) return { spec: { format: 'reading:sasl' }, sure: false, candidates }
   if (!accepted && !isMeantAsFrame(ranking)) return { spec: { format: UNRECOGNISED_FORMAT }, sure: false, candidates }
   const spec = { ...chosen, ...(accepted ?? closestSpec(ranking)) }
   const sure = isSettledByChoice(ranking) || (accepted !== undefined && isSettledByBytes(accepted, ranking))
@@ -159,6 +160,10 @@ function hasBatchInside({ bytes, chosen }: Ranking): boolean {
   const sizeMatch = matchSize(bytes)
   return sizeMatch !== 'whole' && sizeMatch !== 'near' && findValidBatch(bytes, 0, bytes.length) < bytes.length
 }
+
+/** Behind other frames or on a connection only frames are ranked, but a login without a size must be masked there too. */
+const mayBeBareLogin = ({ bytes, chosen }: Ranking): boolean =>
+  chosen.format === undefined && chosen.apiKey === undefined && startsLikeSasl(bytes)
 
 const namesMessage = ({ apiKey, version }: Chosen): boolean => apiKey !== undefined && version !== undefined
 

@@ -23,7 +23,7 @@ const BEGINNINGS =
  * Whether the bytes begin like a SASL message. A truncated one counts, because it may already hold a password or a
  * token.
  */
-function startsLikeSasl(message: Uint8Array): boolean {
+export function startsLikeSasl(message: Uint8Array): boolean {
   const [user, password] = [message.indexOf(0) + 1, message.lastIndexOf(0) + 1]
   if (isGssapi(message)) return true
   if (user === 0) return BEGINNINGS.test(utf8Decode(message))
