@@ -76,6 +76,30 @@ for (const [api, query, path] of [
     }
   })
 
+for (const [api, path, first, size] of [
+  ['Produce', 'body.TopicData', 1, LAPTOP],
+  ['Produce', 'body.TopicData[0].PartitionData', 1, WINDOWS[2]!],
+  ['CreateTopics', 'body.Topics', 2, WINDOWS[1]!],
+] as const)
+  test(`at ${size.width}x${size.height} Add of ${path} in ${api} stays, and typing shows the new input`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(size)
+    await openApi(page, api, '?v=7&values=example')
+    const add = row(page, 'request', path).getByRole('button', { name: /^Add/ })
+    await centre(add)
+    const { left, top } = await measure(add)
+    for (let added = 1; added <= 3; added++) {
+      await page.mouse.click(left + 20, top + 12)
+      await expectValue(page, 'request', path, `${first + added} elements`)
+      expect(await measure(add)).toMatchObject({ left, top })
+    }
+    await expect(page.getByText(/^Added .* further down\. Type to fill it in\.$/).first()).toBeVisible()
+    await page.keyboard.type('7')
+    await expect(page.locator('[data-editor]:focus')).toHaveValue('7')
+    await expect(page.locator('[data-editor]:focus')).toBeInViewport()
+  })
+
 test('rows stay when the pointer returns to them from the space of removed rows', async ({ page }) => {
   await page.setViewportSize(LAPTOP)
   await openApi(page, 'Produce', '?v=9&values=example&tree=every')

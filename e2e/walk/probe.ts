@@ -67,7 +67,7 @@ interface Probe {
   locate(target: Target): Promise<[x: number, y: number] | undefined>
   /** Remembers where a target is. */
   pin(target: Target): void
-  /** How far the pinned target has moved down, unless to reveal the focus, and whether it has slid aside from the pointer. */
+  /** How far the pinned target has moved down, and whether it has slid aside from the pointer. A row may move to reveal the focus. */
   measureJump(): { readonly y: number; readonly hasLeftPointer: boolean }
 }
 
@@ -216,7 +216,8 @@ export function installProbe(): void {
       const view = element.closest('.tree-part')!.getBoundingClientRect()
       const revealsBelow = y < 0 && focus.bottom - y > Math.min(view.bottom, innerHeight) - MARGIN.bottom
       const revealsAbove = y > 0 && focus.top - y < pinned.view.top + MARGIN.top
-      const isReveal = revealsBelow || (revealsAbove && view.top === pinned.view.top)
+      const mayReveal = !element.matches('.row-add')
+      const isReveal = mayReveal && (revealsBelow || (revealsAbove && view.top === pinned.view.top))
       return { y: isReveal ? 0 : Math.round(y), hasLeftPointer: pointerX < left || pointerX > right }
     },
   }

@@ -156,6 +156,7 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
 
   const scrollTo = useCallback(
     (entry: number, centre = false, movesPage = centre): void => {
+      if (commands.scrollHold.isOn) return
       const tree = element.current
       const row = document.getElementById(`tree-${id}-${entry}`)?.closest<HTMLElement>('.tree-row')
       // A long tree has only the rows in view and the active one, wherever that is.
@@ -163,7 +164,7 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
       else if (entry >= 0)
         scroller.current?.scrollToIndex(lines.indexOf(flat.lineOf(entry)), { align: centre ? 'center' : 'nearest' })
     },
-    [id, flat, lines],
+    [commands, id, flat, lines],
   )
   useLayoutEffect(() => {
     const view = { flat, active, wrong, element: element.current, point, openPopup, scrollTo }

@@ -1,6 +1,6 @@
 /** What can be done in a tree, by key, by button or from an editor: selecting, opening, and the edits of elements. */
 import { createContext, useContext, type MouseEvent, type SyntheticEvent } from 'react'
-import type { Edit, Filling, Value } from '../../../codec/index.ts'
+import { type Edit, elementName, type Filling, type Value } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { layoutWith, READ_ONLY_NOTE, type ShownBytes } from '../../document/shown-bytes.ts'
 import { withFormat } from '../../document/source.ts'
@@ -14,6 +14,7 @@ import { focusAndSelect } from '../editors/type-to-edit.ts'
 import { holdsScalars } from './compact-rules.ts'
 import { withOpen, type Expansion } from './expansion.ts'
 import type { FlatTree } from './flat-tree.ts'
+import { isSelectionBelowView, ScrollHold } from './scroll-hold.ts'
 import * as edits from './tree-edits.ts'
 
 /** The row's menu, or the form that adds a tagged field or several elements. */
@@ -58,6 +59,8 @@ export class TreeCommands implements EditorHost {
 
   #view: TreeView | null = null
 
+  readonly scrollHold = new ScrollHold()
+
   /** Sets the ids of rows apart from those of other trees. */
   readonly id: string
 
@@ -73,6 +76,14 @@ export class TreeCommands implements EditorHost {
   getView(): TreeView {
     if (this.#view === null) throw new Error('A tree takes commands once it is drawn')
     return this.#view
+  }
+
+  /** Keeps Add under the mouse, also if the new element is out of view. Typing then shows its input. */
+  holdStill(): void {
+    this.scrollHold.begin(() => {
+      const { element, active, scrollTo } = this.getView()
+      if (element?.contains(document.activeElement)) scrollTo(active)
+    })
   }
 
   /** Makes an entry the active one and, if it has bytes, selects it. */
@@ -228,10 +239,7 @@ export class TreeCommands implements EditorHost {
     return layoutWith(this.bytes.document.store.getState(), path).row(path) >= 0
   }
 
-  /**
-   * Selects a row at or below `path`, and scrolls to it. A new element is opened, and shown whole if it fits, unless
-   * that would move Add from under the pointer.
-   */
+  /** Selects a row at or below `path`, and scrolls to it. A new element is opened, and shown whole if it fits. */
   #reveal(path: string, selected: string, isNew: boolean): void {
     this.getView().point(null)
     if (isNew && !/batch\[\d+\]$/.test(path))
@@ -240,9 +248,12 @@ export class TreeCommands implements EditorHost {
     requestAnimationFrame(() => {
       const { flat, element, scrollTo } = this.getView()
       const entry = flat.find(path)
-      const showsWhole = isNew && !element?.querySelector('.row-add:hover')
+      if (this.scrollHold.isOn && entry >= 0 && element && isSelectionBelowView(element)) {
+        const hint = element.querySelector('[data-editor]:focus') ? ' Type to fill it in.' : ''
+        say(`Added ${elementName(flat.layoutOf(entry), flat.row(entry))} further down.${hint}`)
+      }
       let last = entry
-      while (showsWhole && entry >= 0 && last + 1 < flat.length && flat.level(last + 1) > flat.level(entry)) last++
+      while (isNew && entry >= 0 && last + 1 < flat.length && flat.level(last + 1) > flat.level(entry)) last++
       for (const one of new Set([last, entry])) scrollTo(one)
       if (selected !== path) scrollTo(flat.find(selected))
     })
