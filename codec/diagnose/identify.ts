@@ -165,13 +165,16 @@ class Identifier {
     return { steps: meter.steps, tried: meter.tried, found: { frame, ...(layout && { layout }) } }
   }
 
-  /** Of several attempts at one request, the only response belongs to the last. */
+  /** Of several attempts at one request, the only response belongs to the last. So does one that fits no earlier API. */
   #dropEarlierAttempts(position: number): void {
     const [part, last] = [this.parts[position]!, this.#previous]
     if (!last || !isBare(part) || this.#lastWithId.get(last.id) !== position) return
     const pending = this.state.connections.of(undefined)
+    const fits = ({ spec }: PendingRequest): boolean => readAsResponse(part, spec)?.clean === true
     const isEarlierAttempt = (request: PendingRequest | undefined): boolean =>
-      request !== undefined && request.index < last.index && request.spec.apiKey === last.spec.apiKey
+      request !== undefined &&
+      request.index < last.index &&
+      (request.spec.apiKey === last.spec.apiKey || (!fits(request) && fits(last)))
     while (isEarlierAttempt(pending.peek(last.id))) pending.take(last.id)
   }
 

@@ -24,6 +24,12 @@ it('takes a correlation id that comes again for another exchange', async () => {
   expect(await partnersIn(...exchange, ...exchange)).toEqual([null, 0, null, 2])
 })
 
+it('pairs the only response with the request that it fits, if two of different APIs have its correlation id', async () => {
+  const requests = [line('request', 18, 1), line('request', 3, 1)]
+  expect(await partnersIn(...requests, line('response', 3, 1))).toEqual([null, null, 1])
+  expect(await partnersIn(...requests, line('response', 18, 1))).toEqual([null, null, 0])
+})
+
 it('does not pair a response with a later request', async () => {
   expect(await partnersIn(line('response', 3, 1), line('request', 3, 1))).toEqual([null, null])
 })
