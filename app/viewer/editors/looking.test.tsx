@@ -94,6 +94,17 @@ test('Space adds no absent field, and fills no null array', async () => {
   expect(await readBytes('response')).toBe(before)
 })
 
+test('a minus sign alone is refused only by Enter', async () => {
+  const user = await renderApp(PRODUCE)
+  const before = await readBytes()
+  await select(user, 'body.TimeoutMs')
+  await user.keyboard('-')
+  expect(document.querySelector('.editor-message')).toBeNull()
+  await user.keyboard('{Enter}')
+  expect(find('.editor-message').textContent).toContain('not an integer')
+  expect(await readBytes()).toBe(before)
+})
+
 test('the Enter that confirms a composition in Safari leaves the editor open', async () => {
   const user = await renderApp(PRODUCE)
   await select(user, TOPIC)
