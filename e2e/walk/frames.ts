@@ -24,7 +24,8 @@ export function findValue(layouts: readonly Layout[], path: string): string | nu
 
 export const withoutSpaces = (text: string): string => text.replace(/\s/g, '')
 
-export const isPlainHex = (text: string): boolean => /^[\da-f\s]+$/.test(text)
+/** Whole bytes only: a lone digit among them is a byte without its leading zero. */
+export const isPlainHex = (text: string): boolean => /^(?:[\da-f]{2})+$/.test(withoutSpaces(text))
 
 /** A grid that cannot be read may show any bytes. */
 export const mayShow = ({ panes }: PageState, hex: string): boolean =>
