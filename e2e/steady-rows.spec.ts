@@ -94,10 +94,11 @@ for (const [api, path, first, size] of [
       await expectValue(page, 'request', path, `${first + added} elements`)
       expect(await measure(add)).toMatchObject({ left, top })
     }
-    await expect(page.getByText(/^Added .* further down\. Type to fill it in\.$/).first()).toBeVisible()
+    await expect(page.getByText(/^Added .* further down\. Type to fill it in\.$/).first()).toBeAttached()
     await page.keyboard.type('7')
     await expect(page.locator('[data-editor]:focus')).toHaveValue('7')
     await expect(page.locator('[data-editor]:focus')).toBeInViewport()
+    expect(await page.locator('.message').count()).toBe(0)
   })
 
 test('rows stay when the pointer returns to them from the space of removed rows', async ({ page }) => {
@@ -156,11 +157,12 @@ test('a row stays if the page above it changes just before a keystroke, with no 
   const cluster = row(page, 'response', 'body.ClusterId')
   await cluster.locator('.row-value').click()
   const { top } = await measure(cluster)
-  await page.evaluate(() => {
+  await cluster.getByRole('textbox').evaluate((input: HTMLInputElement) => {
     document.querySelector<HTMLElement>('main')!.style.paddingTop = '30px'
-    document.execCommand('insertText', false, 'x')
+    input.setRangeText('x')
+    input.dispatchEvent(new InputEvent('input', { bubbles: true }))
   })
-  await expectValue(page, 'response', 'body.ClusterId', 'x')
+  await expectValue(page, 'response', 'body.ClusterId', '"x"')
   await expectTop(cluster, top)
 })
 

@@ -181,7 +181,7 @@ describe('a login, sound or broken', () => {
         const text = [...before, token].map((bytes) => write(Buffer.from(bytes).toString('hex'))).join('\n')
         for (const command of ['decode', 'frames']) {
           const { bytes } = await runWith([command, '--format', 'jsonl'], text)
-          expect(findShown(bytes, [token.subarray(-12, -4)]), text).toEqual([])
+          expect(findShown(bytes, [Buffer.from(token.subarray(-12, -4))]), text).toEqual([])
         }
       }
   })

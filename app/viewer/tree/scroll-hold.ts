@@ -1,4 +1,8 @@
 /** Keeps a tree from scrolling after a mouse's click on Add, because the next click may be meant for the same button. */
+import { sayRetractably } from '../../ui/messages.ts'
+
+const MODIFIER_KEYS = ['Shift', 'Control', 'Alt', 'Meta']
+
 export class ScrollHold {
   #listening: AbortController | undefined
 
@@ -6,17 +10,24 @@ export class ScrollHold {
     return this.#listening?.signal.aborted === false
   }
 
-  /** It lasts until the next press or key. `onTyping` runs before that key has an effect, unless it is a shortcut. */
-  begin(onTyping: () => void): void {
+  /** It lasts until the next press or key. `reveal` runs before that key has an effect, unless it is undo. */
+  begin(reveal: () => void): void {
     this.#listening?.abort()
     const listening = (this.#listening = new AbortController())
     const options = { capture: true, signal: listening.signal }
-    const onKey = ({ ctrlKey, metaKey }: KeyboardEvent): void => {
+    const onKey = ({ key, ctrlKey, metaKey }: KeyboardEvent): void => {
+      if (MODIFIER_KEYS.includes(key)) return
       listening.abort()
-      if (!ctrlKey && !metaKey) onTyping()
+      const isUndo = (ctrlKey || metaKey) && key === 'z'
+      if (!isUndo) reveal()
     }
     addEventListener('keydown', onKey, options)
     addEventListener('pointerdown', () => listening.abort(), options)
+  }
+
+  /** Shows a message until the hold ends. */
+  say(text: string): void {
+    this.#listening?.signal.addEventListener('abort', sayRetractably(text))
   }
 }
 

@@ -250,7 +250,7 @@ export class TreeCommands implements EditorHost {
       const entry = flat.find(path)
       if (this.scrollHold.isOn && entry >= 0 && element && isSelectionBelowView(element)) {
         const hint = element.querySelector('[data-editor]:focus') ? ' Type to fill it in.' : ''
-        say(`Added ${elementName(flat.layoutOf(entry), flat.row(entry))} further down.${hint}`)
+        this.scrollHold.say(`Added ${elementName(flat.layoutOf(entry), flat.row(entry))} further down.${hint}`)
       }
       let last = entry
       while (isNew && entry >= 0 && last + 1 < flat.length && flat.level(last + 1) > flat.level(entry)) last++
