@@ -115,6 +115,12 @@ describe('any bytes rich in 00 and ff', () => {
   })
 })
 
+it('takes no groups of letters for a comment, although the rest would be an IPv6 header', () => {
+  const rows = ['6000, ffaa, a0ff, 0000, 00ff, ffff, 00ff, 0000', '00ff, 0000, ff00, 0000, 0000, ffff, 0000, 0000']
+  const text = [...rows, '0000, 0000, ffff, 00ff, 0000, ff00, ff00, ff00', '00ff, 0000, 00ff'].join('\n')
+  for (const form of ['hex', undefined] as const) expect(read(text, form)).toBe(text.replace(/\W/g, ''))
+})
+
 it('keeps the marks in base64 of over 512 KiB', () => {
   const bytes = Uint8Array.from({ length: 420_000 }, (_, i) => (i % 19 < 9 ? 0xff : i % 19 < 15 ? 0 : i % 251))
   expect(read(pieces(base64Encode(bytes), 76).join('\n')) === hexEncode(bytes)).toBe(true)
@@ -141,6 +147,11 @@ it.each([
   ['addresses that rise', '000000 00 00 00 09\n000004 00 00 00 07\n000008 00 1b', '0000000900000007001b'],
   ['a closing address', '000000 00 00 00 07 00 00 00 00 00 1b\n00000a', '0000000700000000001b'],
   ['one row of octal words', '000000 000000 003400 000000 015400 000000\n00000a', '000000070000001b0000'],
+  [
+    'octal words that are a request header in hex',
+    ' 000000 010000 000000 012000 000000 000000 000000 000000\n 000000 000000',
+    '0000001000000014000000000000000000000000',
+  ],
   ['one row behind an address', '00000000  00 00 00 07 00 00 00 1b', '000000070000001b'],
   ['little-endian words with a right size', ' 08000000 07000000 1b000000', '00000008000000070000001b'],
   ['the columns of tshark', '12\t9092\t0000000700000000001b', '0000000700000000001b'],

@@ -98,12 +98,15 @@ export function isBetterThanPlain(source: SourceText, other: Reading, plain: Uin
   )
   // The prefix 0b is hex too.
   if (isDump || other.form === '0x-list') return true
-  // The readers of lists and of hex among words pick their runs. Without some from the middle, a size can fit by chance.
-  const isPicked = other.form === 'hex-in-text' || LIST_FORMS.includes(other.form)
+  // The readers of lists, of hex among words and of comments pick their runs. Without some from the middle, a size can fit by chance.
+  const dropsComment = other.skipped.some(({ why }) => why === 'comment')
+  const isPicked = other.form === 'hex-in-text' || LIST_FORMS.includes(other.form) || dropsComment
   if (isPicked && !hexEncode(plain, ' ').includes(hexEncode(first.bytes, ' '))) return false
   const [proof, ownProof] = [proofOf(first.bytes), proofOf(plain)]
   if (proof <= ownProof || proof < minProof(source, other, form)) return false
   if (ownProof === PROOF.mistakenSize && other.form === 'hex') return proof === PROOF.proven
+  // Hex is hardly ever in groups that are octal words too, so their right size outweighs a header.
+  if (other.form === 'od-octal-words' && proof === PROOF.proven) return true
   if (ownProof === PROOF.header) return hasRequestHeader(first.bytes, 4)
   const mayBeSwapped = DUMP_FORMS.includes(other.form) && !beginWithRequest(first.bytes)
   return !mayBeSwapped || !hasLittleEndianSize(source, plain)
