@@ -43,7 +43,7 @@ export function readPlainBase64(source: SourceText, form?: InputForm): Reading |
   const { text } = source
   const start = skipSpace(text, 0, text.length)
   const end = trimEnd(text, start, text.length)
-  if (form === undefined && !isOneBlock(source, start, end)) return undefined
+  if (wholeRange(text).start > start || (form === undefined && !isOneBlock(source, start, end))) return undefined
   const outcome = decodeBase64(text, start, end, new ByteSink(source))
   if ('problem' in outcome || outcome.sink.length === 0) return undefined
   const { sink, urlSafe } = outcome
@@ -177,13 +177,15 @@ function endOfWord(text: string, at: number): number {
   return at
 }
 
+/** A name such as `payload=` can be padded base64 too. It is a word, or stands before zeros without beginning with them. */
+const ASSIGNED_NAME = /^(?:[A-Za-z]?[a-z]{1,40}=(?=[^=\s])|(?!AA)[\w-]{1,40}=(?=AA))/
+
 /** Without quotes, and without the words that say that it is base64. */
 function wholeRange(text: string): { start: number; end: number } {
   let start = skipSpace(text, 0, text.length)
   let end = trimEnd(text, start, text.length)
   const near = text.slice(start, Math.min(end, start + 120))
-  const label =
-    /^(?:data:[^,]{0,80};base64,|base64\s*[:=,]\s*)/i.exec(near) ?? /^[A-Za-z]?[a-z]{1,40}=(?=[^=\s])/.exec(near)
+  const label = /^(?:data:[^,]{0,80};base64,|base64\s*[:=,]\s*)/i.exec(near) ?? ASSIGNED_NAME.exec(near)
   start += label?.[0].length ?? 0
   while (start < end && '"\'`'.includes(text[start]!)) start++
   while (end > start && '"\'`,;'.includes(text[end - 1]!)) end--
