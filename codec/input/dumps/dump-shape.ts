@@ -54,8 +54,8 @@ function haveRisingAddresses(text: string, rows: readonly Row[], isAmongHex: boo
   return !isAmongHex && steps.length === rows.length - 1 && (steps.length > 1 || isAddressDistinct)
 }
 
-/** The bytes in an octal word of od, by its digits. The other sizes have an odd number of them. */
-const OCTAL_WORD_BYTES: Partial<Record<number, number>> = { 6: 2, 22: 8 }
+/** The bytes in an octal or decimal word of od, by the width of its column. Narrower columns have odd numbers of digits. */
+const WORD_BYTES: Partial<Record<number, number>> = { 6: 2, 7: 2, 11: 4, 12: 4, 21: 8, 23: 8 }
 
 /** The bytes of a row, if they lead to the next row's address. Before a closing address, the last cell can be padded. */
 function measureStep(text: string, [address, ...cells]: Row, next: Row): number | undefined {
@@ -70,7 +70,7 @@ function measureStep(text: string, [address, ...cells]: Row, next: Row): number 
     )
   const hexBytes = cells.reduce((sum, cell) => sum + widthOf(cell) / 2, 0)
   if (leadsThere(hexBytes, widthOf(cells[0]) / 2)) return hexBytes
-  const wordBytes = OCTAL_WORD_BYTES[widthOf(cells[0])]
+  const wordBytes = WORD_BYTES[cells[0].end - address!.end]
   return wordBytes && leadsThere(wordBytes * cells.length, wordBytes) ? wordBytes * cells.length : undefined
 }
 

@@ -91,7 +91,17 @@ describe('a recorded frame, sound or broken', () => {
     )
     expect(withMarks.length).toBeGreaterThan(20)
     for (const bytes of withMarks)
-      for (const label of ['payload: ', '<- ', 'tcp://kafka:9092 got ', '2026-03-02 10:15:10 INFO ', 'The frame:\n'])
+      for (const label of [
+        'payload: ',
+        'payload=',
+        'key=',
+        'request=',
+        'rawData=',
+        '<- ',
+        'tcp://kafka:9092 got ',
+        '2026-03-02 10:15:10 INFO ',
+        'The frame:\n',
+      ])
         for (const encode of [base64Encode, base64UrlEncode])
           expect(read(label + encode(bytes)), label + encode(bytes)).toBe(hexEncode(bytes))
   })
@@ -152,6 +162,11 @@ it.each([
     ' 000000 010000 000000 012000 000000 000000 000000 000000\n 000000 000000',
     '0000001000000014000000000000000000000000',
   ],
+  [
+    'decimal words with even numbers of digits',
+    '000000   648521645211779072\n000008   144115188075855872\n000010 10016005571271983104\n000018           1006632960\n00001c',
+    '00000014000300090000000000000002000000000000008b0000003c',
+  ],
   ['one row behind an address', '00000000  00 00 00 07 00 00 00 1b', '000000070000001b'],
   ['little-endian words with a right size', ' 08000000 07000000 1b000000', '00000008000000070000001b'],
   ['the columns of tshark', '12\t9092\t0000000700000000001b', '0000000700000000001b'],
@@ -162,6 +177,12 @@ it.each([
   ['a filling of hex', 'AAAAAAAAAAAAAAAA', 'aaaaaaaaaaaaaaaa'],
   ['a typing error in hex', '12345678abcdefO012345678', 'bad-character'],
 ])('leaves %s alone', (_, text, result) => expect(read(text)).toBe(result))
+
+it('takes no name before an equals sign for base64, although that would be its padding', () => {
+  const value = 'AAEAAAAAAAAAYwABbQAAAWfBdn0sAAABZ8ac2Sw='
+  for (const name of ['key', 'value', 'buffer', 'payload', 'message'])
+    for (const form of ['base64', undefined] as const) expect(read(`${name}=${value}`, form), name).toBe(read(value))
+})
 
 it('takes no name for base64', () => {
   for (const { name } of listApis())
