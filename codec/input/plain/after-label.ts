@@ -22,11 +22,14 @@ export function preferPlainAfterLabel(source: SourceText, found: Parsed): Parsed
   if (source.text.length > MAX_MIXED_LENGTH || (other && (hasOwnStructure(other) || isWhollyProven(other))))
     return found
   for (const start of findLabelEnds(source)) {
-    if (other?.chunks.some((chunk) => extentOf(chunk).start < start)) continue
+    const startsInLabel = other?.chunks.some((chunk) => extentOf(chunk).start < start) === true
+    // The reader of lists takes a label's last number for a byte, as in `Kafka 3.6.1`. Only proof refutes that.
+    if (startsInLabel && other.form !== 'hex-list') continue
     const removed = [{ start: 0, end: start, by: '' }]
     const plain = readChanged(source, { ...applyTextChanges(source.text, removed), removed }, readPlain)
     if (!plain) continue
     const bytes = bytesOf(plain)
+    if (startsInLabel && !isProven(bytes)) continue
     // Where the readers saw no bytes, a small number is rather an id.
     if (proofOf(bytes) < (other ? PROOF.smallNumber : PROOF.nearSize)) continue
     if (other && (isBetterThanPlain(source, other, bytes) || onlyAddsNumbers(bytesOf(other), bytes, plain.form)))

@@ -3,7 +3,9 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { base64Encode, base64UrlEncode } from '../../bytes/base64.ts'
 import { hexEncode } from '../../bytes/hex.ts'
+import { utf8Encode } from '../../bytes/utf8.ts'
 import { listApis } from '../../catalog/apis.ts'
+import { encodeRecords } from '../../records/record-set.ts'
 import { anyOf, RECORDED, type RecordedFrame, STATES } from '../../testdata/paste/recorded.ts'
 import { runs } from '../../testdata/runs.ts'
 import { guessLink } from '../packets/dumped-packet.ts'
@@ -182,6 +184,11 @@ it('takes no name before an equals sign for base64, although that would be its p
   const value = 'AAEAAAAAAAAAYwABbQAAAWfBdn0sAAABZ8ac2Sw='
   for (const name of ['key', 'value', 'buffer', 'payload', 'message'])
     for (const form of ['base64', undefined] as const) expect(read(`${name}=${value}`, form), name).toBe(read(value))
+})
+
+it('takes the last number of a label for no byte of a batch', async () => {
+  const batch = await encodeRecords([{ records: [{ key: utf8Encode('a00-'), value: Uint8Array.of(0) }] }])
+  expect(read(`Kafka 3.6.1\n${hexEncode(batch, ' ')}`)).toBe(hexEncode(batch))
 })
 
 it('takes no name for base64', () => {
