@@ -82,3 +82,15 @@ test('undo works in a list, but the search keeps its own', async ({ page }) => {
   await undo(page)
   await expect(codec).toHaveValue('0')
 })
+
+test('the grid keeps the focus when undo ends the compression whose content it shows', async ({ page }) => {
+  await openApi(page, 'Produce', '?v=9&values=example')
+  await page.getByRole('combobox', { name: /^Compression of/ }).selectOption({ label: 'gzip' })
+  await expect.poll(() => hex(page, 'request')).toContain('1f8b08')
+  await row(page, 'request', 'body.TopicData[0].PartitionData[0].Records.batch[0].records[0].key')
+    .locator('.row-name')
+    .click()
+  await page.getByRole('grid', { name: 'Bytes of the request, decompressed' }).focus()
+  await undo(page)
+  await expect(page.getByRole('grid', { name: 'Bytes of the request', exact: true })).toBeFocused()
+})

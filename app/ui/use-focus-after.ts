@@ -1,5 +1,5 @@
 /** Restores the focus when the part of the page that had it is closed. */
-import { useEffect } from 'react'
+import { useEffect, useLayoutEffect } from 'react'
 
 /** If the calling component unmounts with the focus, the first element that matches `selector` gets it. */
 export function useFocusAfter(selector: string): void {
@@ -9,5 +9,20 @@ export function useFocusAfter(selector: string): void {
         document.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true })
     },
     [selector],
+  )
+}
+
+/** If the calling component is replaced while the focus is inside `container`, the `selector` of its successor gets it. */
+export function useFocusInSuccessor(container: string, selector: string): void {
+  useLayoutEffect(
+    () => () => {
+      const around = document.activeElement?.closest(container)
+      // By then, React has put the successor into the page.
+      queueMicrotask(() => {
+        if (document.activeElement === document.body)
+          around?.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true })
+      })
+    },
+    [container, selector],
   )
 }

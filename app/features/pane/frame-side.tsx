@@ -5,6 +5,7 @@
 import { memo, type ReactNode, type Ref, useEffect, useImperativeHandle, useMemo, useRef, useState } from 'react'
 import { type ShownBytes, ShownBytesProvider, useDocument } from '../../document/shown-bytes.ts'
 import { Splitter } from '../../ui/splitter.tsx'
+import { useFocusInSuccessor } from '../../ui/use-focus-after.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { Diagnosis, MeantNote, Remarks } from '../../viewer/diagnosis/diagnosis-slots.tsx'
 import { blamesNothing, hasCauses, type JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
@@ -161,6 +162,7 @@ interface GridProps {
 }
 
 const Grid = memo(function Grid({ shown, content, showsText, ref }: GridProps) {
+  useFocusInSuccessor('.grid-box', '.byte-body')
   const inGrid = useMemo(
     () =>
       content === undefined
