@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { hexDecode, hexEncode, type FrameSpec } from '../../codec/index.ts'
+import { hexDecode, hexEncode, spliced, type FrameSpec } from '../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from './byte-document.ts'
 import { KEYSTROKE_PAUSE_MS } from './history.ts'
 
@@ -109,6 +109,66 @@ describe('a document', () => {
     expect(document.store.getState().refusal?.message).toContain('Failed to fetch')
     await document.edit({ op: 'set', path, value: 'ab' })
     expect(hexEncode(bytesOf(document))).toContain('00026162')
+  })
+})
+
+describe('the marks of a change', () => {
+  const EPOCH = { start: 10, end: 14 }
+  const marksOf = (document: ByteDocument) => {
+    const { changed, was } = document.store.getState()
+    return { changed, was: was?.text }
+  }
+  const set = (document: ByteDocument, name: string, value: string | number) =>
+    document.edit({ op: 'set', path: pathOf(document, name), value })
+
+  it('are those of the last edit, undo or redo only', async () => {
+    const document = commit()
+    await set(document, 'offset', 1)
+    await set(document, 'leaderEpoch', 7)
+    expect(marksOf(document)).toEqual({ changed: [EPOCH], was: '-1' })
+    for (const step of [() => document.undo(), () => document.redo()]) {
+      step()
+      expect(marksOf(document)).toEqual({ changed: [EPOCH], was: undefined })
+    }
+  })
+
+  it('outlast a refusal, and typing that is taken back', async () => {
+    const document = commit()
+    await set(document, 'leaderEpoch', 7)
+    document.settle()
+    const marks = marksOf(document)
+    await set(document, 'leaderEpoch', 2 ** 40)
+    expect(marksOf(document)).toEqual(marks)
+    await set(document, 'metadata', 'x')
+    await document.cancel(pathOf(document, 'metadata'))
+    expect(marksOf(document)).toEqual(marks)
+    await set(document, 'metadata', 'x')
+    await set(document, 'metadata', '')
+    expect(marksOf(document)).toEqual(marks)
+  })
+
+  it('are cleared by a replacement, even with the same bytes', async () => {
+    const document = commit()
+    await set(document, 'leaderEpoch', 7)
+    document.undo()
+    document.replace({ bytes: COMMIT })
+    expect(marksOf(document).changed).toEqual([])
+  })
+
+  it('are the bytes that a fix wrote, also after its redo', () => {
+    const document = commit()
+    const splices = [
+      { start: 12, end: 12, bytes: Uint8Array.of(1) },
+      { start: 3, end: 5, bytes: new Uint8Array() },
+    ]
+    const { layout } = document.store.getState()
+    document.replace({ bytes: spliced(COMMIT, splices) })
+    document.markFix(layout, splices)
+    expect(marksOf(document).changed).toEqual([{ start: 10, end: 11 }])
+    document.undo()
+    expect(marksOf(document).changed).toEqual([])
+    document.redo()
+    expect(marksOf(document).changed).toEqual([{ start: 10, end: 11 }])
   })
 })
 

@@ -3,7 +3,7 @@
  *
  * The bytes are the only truth. An edit never changes the layout: it produces new bytes, which are decoded again.
  *
- *   edit() -> queue -> applyEdit -> new bytes -> history.record -> show(): decode, highlight, reopen compressed rows
+ *   edit() -> queue -> applyEdit -> new bytes -> history.record -> show(): decode, mark, reopen compressed rows
  *                          `-> the value does not fit: `refusal` is set, and the bytes stay
  *
  * Edits are asynchronous, because one inside a compressed batch may have to load a codec, so a queue keeps them in
@@ -23,11 +23,13 @@ import {
   type Range,
   sameBytes,
   sameSpec,
+  type Splice,
   type Value,
 } from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
 import { sayRetractably } from '../ui/messages.ts'
 import type { KnownTopics } from '../workers/paste-types.ts'
+import { fixedRanges, KnownSteps } from './change-marks.ts'
 import { changedRanges } from './changed-ranges.ts'
 import { createEditQueue } from './edit-queue.ts'
 import { hold, releaseAll } from './held-reading.ts'
@@ -35,9 +37,6 @@ import { createHistory, type Undoable, type UndoHistory } from './history.ts'
 import { createRowOpener, type OpenedRow } from './opened-rows.ts'
 import { listLayouts, schemaStore, type WithLayouts } from './schema-store.ts'
 import { layoutOf, NO_FORMATS, type DocumentSource, type Formats } from './source.ts'
-
-/** How long the changes of the last edit stay highlighted. */
-export const HIGHLIGHT_MS = 4000
 
 /** An edit, and the rows before it. Keystrokes in one field are one edit. */
 export interface LastEdit extends Pick<DocumentState, 'layout' | 'opened'> {
@@ -49,9 +48,9 @@ export interface LastEdit extends Pick<DocumentState, 'layout' | 'opened'> {
 export interface DocumentState extends DocumentSource {
   /** The layout of exactly these bytes. */
   readonly layout: Layout
-  /** The ranges of `bytes` that the last edit, undo or redo changed; emptied after a moment. */
+  /** The ranges of `bytes` that the last edit, fix, undo or redo changed. They stay until the next change. */
   readonly changed: readonly Range[]
-  /** The path that the last edit set and the text of the value it had before; null after a moment. */
+  /** The path that the last edit set and the text of the value it had before. */
   readonly was: { readonly path: string; readonly text: string } | null
   /** The path of an element that was just added and is being filled in. */
   readonly newElement?: string | undefined
@@ -95,8 +94,10 @@ export interface ByteDocument extends Undoable {
   flush(): Promise<void>
   /** Reverts everything typed into a field since it was last left, and removes it from the undo history. */
   cancel(path: string): Promise<void>
-  /** Replaces the bytes, or the way they are decoded, as one undo step. */
+  /** Replaces the bytes, or the way they are decoded, as one undo step. It clears the marks, and sets none. */
   replace(next: Partial<DocumentSource>): void
+  /** Marks what a fix has changed since `before`, in one step or several. */
+  markFix(before: Layout, splices?: readonly Splice[]): void
   /**
    * Shows bytes that are typed in the grid. All calls with the same `run` are one undo step, however long the pauses.
    * `path` is the field that they overwrite.
@@ -145,14 +146,14 @@ const editBytes: typeof editAndReport = async (layout, edit) => {
   return result
 }
 
-/** A document's source and its rows at one time. */
-type Snapshot = DocumentSource & Pick<DocumentState, 'layout' | 'opened'>
+/** What a document shows of its last change. */
+type Marks = Pick<DocumentState, 'changed' | 'was' | 'lastEdit'>
 
 /** The field being typed in. */
 interface Typing {
   readonly path: string
   /** The document before the first keystroke. */
-  readonly before: Snapshot
+  readonly before: DocumentState
   /** Removes the undo steps since. */
   readonly forget: () => void
   /** Whether the last value came from an input, which needs its row to stay. */
@@ -161,7 +162,10 @@ interface Typing {
   waiting?: Edit | undefined
 }
 
-const NO_HIGHLIGHTS = { changed: [], was: null, lastEdit: null, refusal: null } as const
+const NO_MARKS: Marks = { changed: [], was: null, lastEdit: null }
+
+/** Typing that is taken back was no change, so the marks from before it return. */
+const marksBefore = ({ changed, was }: DocumentState): Marks => ({ changed, was, lastEdit: null })
 
 export function createByteDocument(first: NewDocument, parts: DocumentParts = {}): ByteDocument {
   const { history = createHistory(), editAndReport: splice = editBytes, onSet } = parts
@@ -169,7 +173,8 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
   const store = createStore<DocumentState>()(() => ({
     ...original,
     layout: layoutOf(original, first.topics?.names, first.printed),
-    ...NO_HIGHLIGHTS,
+    ...NO_MARKS,
+    refusal: null,
     opened: parts.opened ?? [],
   }))
   let typing: Typing | undefined
@@ -180,7 +185,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
   let { schemas } = schemaStore.getState()
   /** Increases when the bytes are replaced, so that edits that were started before are dropped. */
   let epoch = 0
-  let highlightTimer: ReturnType<typeof setTimeout> | undefined
+  const knownSteps = new KnownSteps()
   /** Closes the message about what the last edit dropped. It is only true of the bytes that this edit left. */
   let retractDropped: (() => void) | undefined
   /** The document before the current run of keystrokes in the grid. */
@@ -199,30 +204,10 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     return { bytes, spec, formats }
   }
 
-  /**
-   * Publishes `next`, and highlights its differences from `before`. If more than `maxHighlightedBytes` changed, it is a
-   * replacement rather than an edit, and nothing is highlighted.
-   */
-  const show = (
-    { layout, ...next }: DocumentSource & { readonly layout: Layout },
-    before: DocumentSource & { readonly layout: Layout },
-    edit: Pick<DocumentState, 'was' | 'lastEdit'> | null,
-    maxHighlightedBytes = Infinity,
-  ): void => {
-    const comparable = next.bytes !== before.bytes && sameSpec(next.spec, before.spec)
-    const changed = comparable ? changedRanges(before.layout, layout) : []
-    store.setState({
-      ...next,
-      layout,
-      changed: changed.reduce((sum, { start, end }) => sum + end - start, 0) > maxHighlightedBytes ? [] : changed,
-      was: edit?.was ?? null,
-      lastEdit: edit?.lastEdit ?? null,
-      refusal: null,
-    })
+  const show = (next: DocumentSource & { readonly layout: Layout }, marks: Marks): void => {
+    store.setState({ ...next, ...marks, refusal: null })
     retractDropped?.()
     retractDropped = undefined
-    clearTimeout(highlightTimer)
-    highlightTimer = setTimeout(() => store.setState({ changed: [], was: null }), HIGHLIGHT_MS)
     rows.refresh()
   }
 
@@ -243,7 +228,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     const { op, path } = edit
     const now = store.getState()
     const continued = op === 'set' && typing?.path === path ? typing : undefined
-    const before: Snapshot = continued?.before ?? now
+    const before = continued?.before ?? now
     const result = await tryEdit(before.layout, edit)
     if (!result) return
     if (continued) continued.waiting = undefined
@@ -270,18 +255,21 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       after = { ...after, bytes: from.bytes }
     }
     const lastEdit = { layout: before.layout, opened: before.opened, op, path }
-    show(after, before, isSame(next, before) ? null : { was: previousValue(before, edit), lastEdit })
+    if (isSame(next, before)) show(after, marksBefore(before))
+    else
+      show(after, { changed: changedRanges(before.layout, after.layout), was: previousValue(before, edit), lastEdit })
     if (result.dropped.length > 0)
       retractDropped = sayRetractably(`This edit dropped ${result.dropped.join(', ')}. Undo restores the values.`)
     if (op === 'set') onSet?.(path, before.layout)
   }
   const queue = createEditQueue()
 
-  const restore = (next: DocumentSource, maxHighlightedBytes = next.bytes.length / 2): void => {
+  const restore = (next: DocumentSource): void => {
     epoch++
     queue.clear()
     typing = undefined
-    show(decoded(next), store.getState(), null, maxHighlightedBytes)
+    const [before, after] = [store.getState(), decoded(next)]
+    show(after, { ...NO_MARKS, changed: knownSteps.find(before.bytes, after.bytes) ?? restoredRanges(before, after) })
   }
 
   const leaveField = async (next?: string): Promise<void> => {
@@ -297,7 +285,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       const { before, forget } = typing
       typing = undefined
       forget()
-      show(decoded(before), { ...before, layout: store.getState().layout }, null)
+      show(decoded(before), marksBefore(before))
       onSet?.(path, before.layout)
     }
     return leaveField()
@@ -331,9 +319,19 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     replace(next) {
       const before = source()
       const after = { ...before, ...next }
-      if (isSame(before, after)) return
+      if (isSame(before, after)) {
+        if (next.bytes) store.setState(NO_MARKS)
+        return
+      }
       history.record(document, before)
-      restore(after, 0)
+      knownSteps.add(before.bytes, after.bytes, [])
+      restore(after)
+    },
+    markFix(before, splices) {
+      const { bytes, layout } = store.getState()
+      const changed = fixedRanges(before, layout, splices)
+      knownSteps.add(before.bytes, bytes, changed)
+      store.setState({ changed })
     },
     write(bytes, run, path) {
       const before = store.getState()
@@ -351,7 +349,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
         isBack || path === undefined
           ? null
           : { was: previousValue(base, { op: 'null', path }), lastEdit: { ...base, op: 'write' as const, path } }
-      show(decoded({ ...source(), bytes: isBack ? from.bytes : bytes }), { ...from, ...base }, edit, 0)
+      show(decoded({ ...source(), bytes: isBack ? from.bytes : bytes }), { ...NO_MARKS, ...edit })
     },
     follow(bytes) {
       history.join(document, source())
@@ -374,6 +372,13 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
 
 const isSame = (a: DocumentSource, b: DocumentSource): boolean =>
   sameBytes(a.bytes, b.bytes) && a.formats === b.formats && sameSpec(a.spec, b.spec)
+
+/** What an undo or redo changed. If that is more than half of the bytes, it shows another frame rather than an edit. */
+function restoredRanges(before: DocumentState, after: DocumentSource & { readonly layout: Layout }): Range[] {
+  if (after.bytes === before.bytes || !sameSpec(after.spec, before.spec)) return []
+  const changed = changedRanges(before.layout, after.layout)
+  return changed.reduce((sum, { start, end }) => sum + end - start, 0) > after.bytes.length / 2 ? [] : changed
+}
 
 /** The value that an edit replaces, where it replaces one. */
 function previousValue(before: WithLayouts, edit: Edit): DocumentState['was'] {

@@ -9,7 +9,6 @@ import {
   type Edit,
   type Side,
 } from '../../../codec/index.ts'
-import { HIGHLIGHT_MS } from '../../document/byte-document.ts'
 import { KEYSTROKE_PAUSE_MS } from '../../document/history.ts'
 import { createExchange, type EditorExchange } from './exchange.ts'
 import { findNotice } from './notice.ts'
@@ -52,9 +51,29 @@ describe('an exchange', () => {
     expect(request.was).toEqual({ path: 'body.GroupId', text: '""' })
     expect(exchange.isEdited('request')).toBe(true)
     expect(now(exchange, 'response')).toBe(response)
-    vi.advanceTimersByTime(HIGHLIGHT_MS)
-    expect(now(exchange).changed).toEqual([])
-    expect(now(exchange).was).toBeNull()
+    vi.runAllTimers()
+    expect(now(exchange)).toBe(request)
+  })
+
+  test.each<[string, (exchange: EditorExchange) => void]>([
+    ['version', (exchange) => exchange.stepVersion(1)],
+    ['set of values', (exchange) => exchange.fill('request', 'smallest')],
+  ])('another %s clears the marks and sets none, nor do its undo and redo', async (_, change) => {
+    const exchange = open(PRODUCE, 9)
+    await exchange.request.edit(set('body.TimeoutMs', 5))
+    for (const step of [() => change(exchange), exchange.history.undo, exchange.history.redo]) {
+      step()
+      expect(now(exchange)).toMatchObject({ changed: [], was: null })
+    }
+  })
+
+  test('the marks of a frame outlast a change of the other one', async () => {
+    const exchange = open(PRODUCE, 9)
+    await exchange.request.edit(set('body.TimeoutMs', 5))
+    const request = now(exchange)
+    exchange.fill('response', 'example')
+    await exchange.response.edit(set('body.ThrottleTimeMs', 5))
+    expect(now(exchange)).toBe(request)
   })
 
   test('a value that does not fit is a refusal and does not change the bytes', async () => {

@@ -286,6 +286,8 @@ describe('the verdict', () => {
     await user.click(await screen.findByRole('button', { name: 'Apply fix' }))
     await expectVerdict('Well-formed')
     expect(hex('request')).toBe(before)
+    expect([...openExchanges.values()].at(-1)!.request.store.getState().changed).toEqual([{ start: 0x0e, end: 0x0f }])
+    expect(row('request', 'body.GroupId').className).toContain('is-changed')
   })
 
   it('names the byte that was typed, whatever else would explain the frame', async () => {

@@ -14,19 +14,26 @@ import './verdict-slot.css'
 /** Shown instead of the sentence when the slot is too narrow for it. */
 const SHORT_TITLES = { ok: 'Well-formed', warning: 'Warning', error: 'Malformed' } as const
 
-/** Applies a fix, or decodes the frame in another way, as one step of undo. */
+/** Applies a fix, or decodes the frame in another way, as one step of undo, and marks what it changed. */
 export function applyFix(
   { shown: { document, fault }, onStep, keepsSpec }: JudgedFrame,
   fix: NonNullable<FrameVerdict['fix']>,
 ): void {
-  const isSame = 'bytes' in fix && fix.bytes === document.store.getState().bytes
-  if (!('bytes' in fix)) {
+  const before = document.store.getState()
+  const isSame = 'bytes' in fix && fix.bytes === before.bytes
+  if ('bytes' in fix) {
+    const { bytes, spec, splices } = fix
+    if (onStep) onStep({ bytes, spec })
+    else document.replace(keepsSpec ? { bytes } : { bytes, spec })
+    // `onStep` may have opened the bytes on another page.
+    if (document.store.getState().bytes === bytes) document.markFix(before.layout, splices)
+  } else {
     for (const edit of fix) void document.edit(edit)
     document.settle()
+    if (fix.length > 1) void document.flush().then(() => document.markFix(before.layout))
     // The row was unfolded only because it had a problem. Selecting it keeps it in view.
     if (fault) selectionStore.getState().select(document.id, fault.path, 'inspector')
-  } else if (onStep) onStep(fix)
-  else document.replace(keepsSpec ? { bytes: fix.bytes } : { bytes: fix.bytes, spec: fix.spec })
+  }
   say(isSame ? `Decoded as ${specLabel(fix.spec)}.` : 'Fix applied. Undo restores the bytes.')
 }
 

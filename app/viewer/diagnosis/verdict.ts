@@ -42,6 +42,8 @@ import { blameTruncation, blameTyping, findPath, isTruncated, listMistakes, type
 export interface NextStep {
   readonly bytes: Uint8Array
   readonly spec: FrameSpec
+  /** What the fix replaces in the old bytes, if that is known. */
+  readonly splices?: readonly Splice[] | undefined
 }
 
 export interface FrameVerdict {
@@ -98,6 +100,7 @@ export const findValueWarning = ({ layout }: JudgedState): Problem | undefined =
 export const afterFix = (bytes: Uint8Array, explanation: Explanation): NextStep => ({
   bytes: spliced(bytes, explanation.fix ? [explanation.fix] : []),
   spec: bareSpec(explanation.fixedSpec ?? explanation),
+  splices: explanation.fix?.changes,
 })
 
 const judged = new WeakMap<Layout, { readonly opened: unknown; readonly verdict: LayoutVerdict }>()

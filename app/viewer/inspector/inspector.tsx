@@ -60,19 +60,20 @@ function layoutToExplain(layout: Layout, row: number): Layout {
 const noteOnFix = ({ bytes, layout }: InspectedNode): string | undefined =>
   layout === bytes.meant?.subject.fixed ? 'These are the field’s bytes and offset after the fix.' : undefined
 
+/** Edits that select another row a moment later. */
+const STRUCTURAL_OPS = new Set<string | undefined>(['insert', 'remove', 'move', 'addTag'])
+
 /** The last edit and the layouts after it; null once the selection has left the field where the edit was made. */
 function useFreshEdit({ document }: ShownBytes, path: string | undefined) {
   const state = useDocument(
     document,
-    useShallow(({ lastEdit, layout, opened, changed }) => ({ lastEdit, layout, opened, isMarked: changed.length > 0 })),
+    useShallow(({ lastEdit, layout, opened }) => ({ lastEdit, layout, opened })),
   )
   const { lastEdit } = state
-  const [made, setMade] = useState({ lastEdit, path })
-  if (made.lastEdit !== lastEdit) setMade({ lastEdit, path })
-  if (!lastEdit) return null
-  // Adding, moving and removing select another row a moment later.
-  const isStructural = ['insert', 'remove', 'move', 'addTag'].includes(lastEdit.op)
-  return path === made.path || path === lastEdit.path || (isStructural && state.isMarked) ? state : null
+  const [made, setMade] = useState({ lastEdit, path, awaitsRow: false })
+  if (made.lastEdit !== lastEdit) setMade({ lastEdit, path, awaitsRow: STRUCTURAL_OPS.has(lastEdit?.op) })
+  else if (made.awaitsRow && path !== made.path) setMade({ lastEdit, path, awaitsRow: false })
+  return lastEdit && (path === made.path || path === lastEdit.path) ? state : null
 }
 
 /**

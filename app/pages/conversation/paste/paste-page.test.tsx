@@ -5,6 +5,7 @@ import { pasteStore } from '../../../features/paste/paste-store.ts'
 import { acceptInput } from '../../../features/paste/accept-input.ts'
 import { loadSchemaLibrary } from '../../../features/schemas/start-schemas.ts'
 import { renderApp } from '../../../testing/render-app.tsx'
+import { documentOf } from '../frame-documents.ts'
 
 const REQUEST = '00000012 0012 0000 00000007 0008 64656d6f2d617070'
 const RESPONSE = '00000010 00000007 0000 00000001 0012 0000 0004'
@@ -28,6 +29,21 @@ async function paste(text: string) {
 
 const drop = (...paths: string[]) =>
   act(() => acceptInput(paths.map((path) => new File([readFileSync(path)], path.split('/').at(-1)!))))
+
+it('marks the size and the byte that a fix wrote, also when the rewritten text is read again', async () => {
+  const user = await paste('0000001b000300090000000100046d696e6502076f72646572730001000000')
+  await user.click(await within(await screen.findByRole('group', { name: 'Verdict' })).findByText('Apply fix'))
+  const marked = () => documentOf(pasteStore.getState().found!.frames[0]!).store.getState().changed
+  const [size, tagCount] = [
+    { start: 0, end: 4 },
+    { start: 18, end: 19 },
+  ]
+  expect(marked()).toEqual([size, tagCount])
+  fireEvent.change(box(), { target: { value: `${box().value}\n` } })
+  await act(() => pasteStore.getState().settled())
+  expect(marked()).toEqual([size, tagCount])
+  expect(document.querySelector('.tree-row.is-changed')).not.toBeNull()
+})
 
 it('colours the text by region and marks the faulty byte', async () => {
   const user = await renderApp('?paste')
