@@ -242,3 +242,39 @@ test('a table shows three replicas whole', async ({ page }) => {
     expect(await value.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0)
   }
 })
+
+test('a grid above the tree scrolls rather than push the first row in view down', async ({ page }) => {
+  await page.setViewportSize({ width: 900, height: 900 })
+  await openApi(page, 'OffsetDelete', '?tree=every')
+  const group = row(page, 'request', 'body.GroupId')
+  const grid = page.locator('.is-current .grid-box')
+  await group.locator('.row-value').click()
+  // The tree is too short to scroll that far by itself.
+  await group.evaluate((node) =>
+    (node.parentElement!.lastElementChild as HTMLElement).style.setProperty('height', '600px'),
+  )
+  await group.evaluate((node) => node.scrollIntoView({ block: 'start' }))
+  const [{ top }, { height }] = [await measure(group), await measure(grid)]
+  await page.keyboard.type('a name that needs two more rows of the grid')
+  await expectValue(page, 'request', 'body.GroupId', '"a name that needs two more rows of the grid"')
+  await expectTop(group, top)
+  await page.getByRole('heading', { level: 1 }).click()
+  await page.keyboard.press('Escape')
+  await expect.poll(async () => (await measure(grid)).height).toBeGreaterThan(height + 30)
+})
+
+test('the last row stays in place when a refused text replaces a long one', async ({ page }) => {
+  await page.setViewportSize({ width: 900, height: 900 })
+  const body = { protocolType: 'other', protocols: [{ name: 'range', metadata: new Uint8Array(32) }] }
+  const request = encodeFrame({ side: 'request', apiKey: 11, version: 5, header: { correlationId: 1 }, body })
+  await page.goto(`?paste#hex=${hexEncode(request)}`, { waitUntil: 'networkidle' })
+  const metadata = page.locator('.tree [data-path="body.Protocols[0].Metadata"]')
+  await metadata.locator('.row-name').click()
+  await expect(metadata.locator('textarea')).toBeVisible()
+  await page.locator('.tree').evaluate((tree) => tree.scrollTo(0, tree.scrollHeight))
+  const { top } = await measure(metadata)
+  await page.keyboard.type('v')
+  await expect(metadata.locator('.editor-message')).toBeInViewport()
+  // It may rise to reveal the message.
+  expect((await measure(metadata)).top).toBeLessThanOrEqual(top + 1)
+})

@@ -3,10 +3,12 @@
  *
  * Rows above it change their height when an editor closes or a warning comes, and a grid above the tree grows. The list then
  * scrolls by as much. Where it cannot scroll that far, it gets empty space before its first row or after its last, the slack.
+ * A grid stops growing before it would push the list's top edge over the row, and scrolls instead.
  * The browser's scroll anchoring is no substitute: it picks its own row, and does nothing at the top of a list.
  */
 import { Component, type RefObject } from 'react'
 import { LOW } from '../ui/use-media.ts'
+import { isTyping } from './editors/editor-host.ts'
 import './steady-row.css'
 
 interface SteadyRowProps {
@@ -25,6 +27,7 @@ interface SteadyRowProps {
 interface Pin {
   readonly row: HTMLElement
   readonly top: number
+  readonly listTop: number
   readonly scrolled: number
   readonly viewport: string
 }
@@ -45,6 +48,8 @@ export class SteadyRow extends Component<SteadyRowProps> {
   #pressed: Pin | undefined
   /** In pixels; negative before the first row. */
   #slack = 0
+  /** The grid that may not grow any further. */
+  #heldGrid: HTMLElement | undefined
   #observer: ResizeObserver | undefined
   /** Answers a change of size that the observer has yet to report. */
   #catchUp: (() => void) | undefined
@@ -61,13 +66,14 @@ export class SteadyRow extends Component<SteadyRowProps> {
       const list = this.props.list.current
       // A touch leaves before its click, when the slack is still needed.
       if (!list || target !== list || pointerType !== 'mouse') return
-      const isTyping = document.activeElement?.matches('[data-editor]') === true
       // Chromium also sends this event when the pointer goes from the slack to a row.
       const isInside = list.contains(document.elementFromPoint(clientX, clientY))
-      if (!isTyping && !isInside) this.#setSlack(0)
+      if (!isTyping() && !isInside) this.#letGo()
     }
     document.addEventListener('pointerdown', onPress, options)
     document.addEventListener('pointerleave', onLeave, options)
+    // A textarea has shrunk with its text by now, and a message may soon hide that the list has scrolled back.
+    document.addEventListener('input', () => this.#catchUp?.(), options)
     // Before any handler, which may select another row.
     addEventListener('keydown', () => (this.#pressed = undefined), options)
   }
@@ -98,9 +104,10 @@ export class SteadyRow extends Component<SteadyRowProps> {
     if (pin) {
       // Otherwise the slack would grow each time that the keys pass a tall editor.
       const maySlacken = !isNewRow || this.#pressed !== undefined
+      if (isNewRow) this.#releaseGrid()
       this.#restore(pin, maySlacken)
       this.#watch(pin, maySlacken, isNewRow && isVirtual)
-    } else if (!list.current?.contains(document.activeElement)) this.#setSlack(0)
+    } else if (!list.current?.contains(document.activeElement)) this.#letGo()
   }
 
   override render(): null {
@@ -125,6 +132,7 @@ export class SteadyRow extends Component<SteadyRowProps> {
     return {
       row,
       top: row.getBoundingClientRect().top,
+      listTop: list.getBoundingClientRect().top,
       scrolled: measureScroll(list),
       viewport: describeViewport(list),
     }
@@ -135,6 +143,26 @@ export class SteadyRow extends Component<SteadyRowProps> {
     this.#slack = slack
   }
 
+  #holdGrid(pin: Pin): void {
+    const list = this.props.list.current!
+    this.#releaseGrid()
+    const grid = list.closest('.pane')?.querySelector<HTMLElement>('.grid-box')
+    const covered = list.getBoundingClientRect().top - Math.max(pin.top, pin.listTop)
+    if (!grid || covered < 1) return
+    grid.style.setProperty('--held-height', `${grid.getBoundingClientRect().height - covered}px`)
+    this.#heldGrid = grid
+  }
+
+  #releaseGrid(): void {
+    this.#heldGrid?.style.removeProperty('--held-height')
+    this.#heldGrid = undefined
+  }
+
+  #letGo(): void {
+    this.#setSlack(0)
+    this.#releaseGrid()
+  }
+
   #restore(pin: Pin, maySlacken: boolean): void {
     const [list, row] = [this.props.list.current!, this.#findAgain(pin)]
     const measureDrift = (): number => Math.round(row!.getBoundingClientRect().top - pin.top)
@@ -142,6 +170,7 @@ export class SteadyRow extends Component<SteadyRowProps> {
     const minSlack = maySlacken ? -Infinity : Math.min(this.#slack, 0)
     this.#setSlack(0)
     const scroller = findScroller(list)
+    if (scroller === list) this.#holdGrid(pin)
     scroller.scrollTop += measureDrift()
     const rest = measureDrift()
     if (rest < 0 && rest >= minSlack) this.#setSlack(rest)

@@ -39,3 +39,6 @@ export function handleSwitchKey(event: KeyboardEvent, host: EditorHost, path: st
   const hasMoved = key === 'Tab' && host.editNext(path, shiftKey ? -1 : 1) !== undefined
   if (key === 'Escape' || isLetter || hasMoved) event.preventDefault()
 }
+
+/** Whether the input of a value has the focus. */
+export const isTyping = (): boolean => document.activeElement?.matches('[data-editor]') === true
