@@ -103,6 +103,12 @@ const isItem = (item: MenuItem | false | undefined): item is MenuItem => Boolean
 
 const groupOf = (...items: (MenuItem | false | undefined)[]): MenuGroup => ({ items: items.filter(isItem) })
 
+/** Whether both trees are too narrow for descriptions. The style sheet decides this. */
+function hidesDescriptions(): boolean {
+  const headings = [...document.querySelectorAll('[data-both] .tree-head .row-description')]
+  return headings.length > 0 && headings.every((heading) => getComputedStyle(heading).display === 'none')
+}
+
 /** The "…" menu. On a phone it also has the tools that the bar has no room for. */
 function MoreMenu(labels: MenuLabels) {
   const tools = useContext(ToolsContext)!
@@ -121,7 +127,11 @@ function MoreMenu(labels: MenuLabels) {
   // The grid's state is read when the menu opens, because the style sheet and the selection can change it too.
   const [grid, setGrid] = useState(readGrid)
   function readGrid() {
-    return { hasText: side.current?.hasText() ?? false, isDecompressed: side.current?.isDecompressed() ?? false }
+    return {
+      hasText: side.current?.hasText() ?? false,
+      isDecompressed: side.current?.isDecompressed() ?? false,
+      hidesDescriptions: hidesDescriptions(),
+    }
   }
   const hasText = showsText ?? grid.hasText
   const hasBatches = state.layout.tape.shapes.some(({ role }) => role === 'batch')
@@ -179,6 +189,7 @@ function MoreMenu(labels: MenuLabels) {
         hasTree && {
           label: 'Whole descriptions',
           checked: settings.wrapsDescriptions,
+          disabled: grid.hidesDescriptions,
           onSelect: () => settings.wrapDescriptions(!settings.wrapsDescriptions),
         },
         {
