@@ -33,6 +33,7 @@ import {
 import { fieldStart } from '../../viewer/grid/leaves.ts'
 import { SteadyRow } from '../../viewer/steady-row.tsx'
 import { fieldWireType } from '../../viewer/tree/row-labels.ts'
+import { RowBytes } from '../../viewer/tree/row-bytes.tsx'
 import { SIZE_AND_HEADER_PATHS, summaryText } from '../../viewer/tree/row-summary.tsx'
 import { otherSlot, type Slot } from './comparison.ts'
 import type { ListedPairs } from './listed-pairs.ts'
@@ -272,6 +273,7 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSel
       )}
       {encoding !== undefined && (isDifferent || !isCompact) && <span className="row-encoding"> ({encoding})</span>}
       {meaning !== undefined && !isEditing && <span className="aligned-meaning">{meaning}</span>}
+      {isEditing && <RowBytes layout={layout} row={row} />}
       {layout.isLeaf(row) && !isEditing && (
         <code className="aligned-bytes">
           {hexPairs(layout.bytes, secrets, start, Math.min(end, start + MAX_SHOWN_BYTES)).join(' ')}

@@ -1,6 +1,7 @@
 /** The input for a value, with a note on its size or a message on why it does not fit. */
-import { useEffect, useId, type AriaAttributes, type ReactNode } from 'react'
+import { useEffect, useId, type AriaAttributes, type ChangeEvent, type ReactNode } from 'react'
 import { MASK } from '../../../codec/index.ts'
+import { selectionStore } from '../../document/selection.ts'
 import type { FieldDraft } from './use-draft.ts'
 
 interface DraftFieldProps {
@@ -39,6 +40,11 @@ export function DraftField({
     if (message !== undefined) document.getElementById(noteId)?.parentElement?.scrollIntoView({ block: 'nearest' })
   }, [message, noteId])
   const valueNote = hidesValue ? `${MASK} Typing replaces it.` : note
+  const onChange = ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>): void => {
+    // The inspector returns from the row under a resting pointer to the typed one.
+    selectionStore.setState({ hovered: null })
+    change(target.value)
+  }
   const shared = {
     ...attributes,
     ref: attach,
@@ -55,6 +61,7 @@ export function DraftField({
     autoCapitalize: 'off',
     spellCheck: false,
     value: text,
+    onChange,
     onPaste,
     onBlur,
     onKeyDown,
@@ -62,14 +69,9 @@ export function DraftField({
   return (
     <>
       {long ? (
-        <textarea {...shared} rows={linesOf(text)} onChange={(event) => change(event.target.value)} />
+        <textarea {...shared} rows={linesOf(text)} />
       ) : (
-        <input
-          {...shared}
-          size={Math.min(Math.max(text.length + 1, 6), 28)}
-          inputMode="text"
-          onChange={(event) => change(event.target.value)}
-        />
+        <input {...shared} size={Math.min(Math.max(text.length + 1, 6), 28)} inputMode="text" />
       )}
       {children}
       <span

@@ -15,6 +15,7 @@ import { formatNumber, type Layout, type Range } from '../../../codec/index.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
 import { findAskedPath, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { showRows } from '../../ui/show-rows.ts'
+import { isTyping } from '../editors/editor-host.ts'
 import { useView } from '../../ui/view-store.ts'
 import { ByteRows, CHUNK_BYTES } from './byte-rows.tsx'
 import { columnAt, offsetDigits } from './columns.ts'
@@ -26,6 +27,7 @@ import { StripPicture, useStretches } from './strip-picture.tsx'
 import { StripViewport } from './strip-view.tsx'
 import { usePrinting } from '../../ui/use-printing.ts'
 import { type GridSize, measureGrid, useGridSize } from './use-grid-size.ts'
+import { useTypedOffset } from './use-typed-offset.ts'
 import './byte-grid.css'
 
 /** Chunks from `first` to before `end`. */
@@ -288,7 +290,10 @@ function showBytes(
   showRows(scroller, first * rowHeight, last * rowHeight + BOX_OVERHANG_PX, centre)
 }
 
-/** Scrolls to a selection that was made elsewhere, and to any selection after the grid's geometry has changed. */
+/**
+ * Scrolls to a selection that was made elsewhere, also while its value is typed, and to any selection after the grid's
+ * geometry has changed.
+ */
 function useShowSelection(
   id: string,
   layout: Layout,
@@ -298,14 +303,20 @@ function useShowSelection(
   const selected = useSelection((state) => state.selected)
   const shown = useShownBytes()
   const counterpart = shown.counterpart ?? findAskedPath(shown, selected)
+  const typed = useTypedOffset(layout, selected?.document === id ? selected.path : undefined)
   const follow = useEffectEvent((isRearranged: boolean) => {
     const isShown = selected?.document === id && (isRearranged || selected.from !== 'grid')
     const path = isShown ? selected.path : counterpart
     const row = path === undefined ? -1 : layout.row(path)
     if (scroller.current === null || size === null || row < 0) return
     const range = { start: fieldStart(layout, row), end: Math.max(layout.end(row), layout.start(row) + 1) }
-    showBytes(scroller.current, range, size, selected?.from === 'link')
+    showBytes(scroller.current, range, size, selected?.from === 'link' && !isTyping())
+    // A value can be longer than the view.
+    if (isShown && typed !== undefined) showBytes(scroller.current, { start: typed, end: typed + 1 }, size)
   })
   useLayoutEffect(() => follow(false), [selected])
   useLayoutEffect(() => follow(true), [size])
+  useLayoutEffect(() => {
+    if (isTyping()) follow(true)
+  }, [layout])
 }

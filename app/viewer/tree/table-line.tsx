@@ -5,6 +5,7 @@ import { useSelection } from '../../document/selection.ts'
 import { ignoreSecondClick } from '../editors/type-to-edit.ts'
 import { describeEntry } from './describe-row.ts'
 import type { FlatTree } from './flat-tree.ts'
+import { RowBytes } from './row-bytes.tsx'
 import { rowName, rowType } from './row-labels.ts'
 import { Popup, RowActions } from './row-menu.tsx'
 import { MistakeNumber, RowMismatch, RowProblem, RowRule } from './row-problem.tsx'
@@ -65,6 +66,7 @@ export const TableLine = memo(function TableLine(props: LineProps) {
             <TableCell key={cell - entry} {...props} entry={cell} />
           ))}
         </div>
+        {selected >= 0 && !flat.absent(selected) && <RowBytes layout={layout} row={flat.row(selected)} />}
         {cells.map((cell) => {
           const problem = marks.problems.size > 0 ? marks.problems.get(flat.path(cell)) : undefined
           const mistake = marks.mistakes?.find((one) => one.range && one.path === flat.path(cell))
