@@ -5,11 +5,13 @@
  *
  * The editor gets the focus during `keydown`, so the browser itself types the character, also with a dead key or an input
  * method. A view calls the rule for its own keys. The page calls it for keys that no widget has taken, because a field
- * that was selected by a link or a button looks the same.
+ * that was selected by a link or a button looks the same. A field that the page has selected by itself takes nothing until
+ * its view has the focus: the user is still busy elsewhere.
  */
 import { useEffectEvent, useLayoutEffect, type RefObject } from 'react'
 import { flushSync } from 'react-dom'
 import { looksLikeSchema, printable, type Layout } from '../../../codec/index.ts'
+import { selectionStore } from '../../document/selection.ts'
 import { bufferKeys, pasteText, pressKey } from '../../ui/input-buffer.ts'
 import { isCharacter, isTextField } from '../../ui/keys.ts'
 import { say } from '../../ui/messages.ts'
@@ -30,6 +32,8 @@ export interface SelectedValue {
 
 interface SelectingView {
   readonly element: HTMLElement
+  /** The id of its document, if the page can select in that. */
+  readonly documentId: string | undefined
   /** Returns undefined if the selected field has no editor. */
   readonly findValue: () => SelectedValue | undefined
 }
@@ -42,18 +46,24 @@ export function useTypeToEdit(
   ref: RefObject<HTMLElement | null>,
   selection: unknown,
   findValue: SelectingView['findValue'],
+  documentId?: string,
 ): void {
   const find = useEffectEvent(findValue)
   useLayoutEffect(() => {
     if (selection === undefined || selection === null || !ref.current) return undefined
-    const view = { element: ref.current, findValue: () => find() }
+    const view = { element: ref.current, documentId, findValue: () => find() }
     views.add(view)
     return () => void views.delete(view)
-  }, [ref, selection])
+  }, [ref, selection, documentId])
+}
+
+function isChosenByUser({ element, documentId }: SelectingView): boolean {
+  const { selected } = selectionStore.getState()
+  return selected?.from !== 'page' || selected.document !== documentId || element.contains(document.activeElement)
 }
 
 const findLatestView = (): SelectingView | undefined =>
-  [...views].findLast(({ element }) => element.getClientRects().length > 0)
+  [...views].findLast((view) => view.element.getClientRects().length > 0 && isChosenByUser(view))
 
 export const isFieldSelected = (): boolean => findLatestView() !== undefined
 

@@ -81,7 +81,7 @@ export function FieldsView({
   useLayoutEffect(() => {
     commands.update({ lines, selected, element: element.current, isReadOnly, secretsOf, select: onSelect, setEditing })
   }, [commands, lines, selected, isReadOnly, secretsOf, onSelect])
-  useTypeToEdit(element, position && selected, () => commands.findValue())
+  useTypeToEdit(element, position && selected, () => commands.findValue(), document.id)
   useImperativeHandle(ref, () => commands, [commands])
 
   useEffect(() => {

@@ -31,7 +31,7 @@ import { SteadyRow } from '../steady-row.tsx'
 import { ALL_CLOSED, ALL_OPEN } from './expansion.ts'
 import type { FlatTree } from './flat-tree.ts'
 import { usePrinting } from '../../ui/use-printing.ts'
-import { useTypeToEdit } from '../editors/type-to-edit.ts'
+import { type SelectedValue, useTypeToEdit } from '../editors/type-to-edit.ts'
 import { TableLine } from './table-line.tsx'
 import { type RowPopup, TreeCommands, TreeCommandsProvider } from './tree-commands.ts'
 import { TreeHead } from './tree-head.tsx'
@@ -125,16 +125,15 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
   // The page deselects on Escape. The arrow keys then go on from the row that was selected.
   const [deselectedKey, setDeselectedKey] = useState<string>()
   const active = Math.max(selected < 0 && deselectedKey !== undefined ? findEntry(flat, deselectedKey) : selected, 0)
-  useTypeToEdit(element, located, () => {
-    // A row that the page has selected by itself takes keys only once the tree has the focus.
-    const isChosen = located?.from !== 'page' || document.activeElement === element.current
-    if (!isChosen || selected < 0 || !commands.isTypable(selected)) return undefined
+  const findValue = (): SelectedValue | undefined => {
+    if (selected < 0 || !commands.isTypable(selected)) return undefined
     const focusEditor = (): void => {
       element.current?.focus({ preventScroll: true })
       commands.focusEditor(selected)
     }
     return { layout: flat.layoutOf(selected), row: flat.row(selected), focusEditor }
-  })
+  }
+  useTypeToEdit(element, located, findValue, id)
   const was = useDocument(bytes.document, (state) => state.was)
   const changed = useDocument(bytes.document, (state) => state.changed)
   const descriptions = useDescriptions()
