@@ -15,6 +15,7 @@ import {
   formatInputProblem,
   isInputProblem,
   isMeantAsMessage,
+  isMisread,
   loadExplainer,
   findProse,
   KEY_LOG_LINE,
@@ -157,9 +158,10 @@ export function diagnoseFrame(
   spec: Partial<FrameSpec>,
   expectedCorrelationId?: number,
 ): WorkerDiagnosis {
-  const { layout: _, ...found } = diagnose(bytes, { ...spec, expectedCorrelationId })
+  const whole = diagnose(bytes, { ...spec, expectedCorrelationId })
+  const { layout: _, ...found } = whole
   const diagnosis = { ...found, remarks: found.remarks.map((remark) => ({ ...remark, text: formatRemark(remark) })) }
-  return { ...diagnosis, finding: findMain(diagnosis), causes: listCauses(diagnosis) }
+  return { ...diagnosis, finding: findMain(diagnosis), causes: listCauses(diagnosis), isMisread: isMisread(whole) }
 }
 
 const REMARK_TITLES: Partial<Record<WorkerDiagnosis['remarks'][number]['code'], string>> = {

@@ -78,6 +78,8 @@ export type WorkerDiagnosis = Omit<Diagnosis, 'layout' | 'remarks'> & {
   readonly finding?: MainProblem | undefined
   /** The mistakes of the best explanation in byte order, if that is the root cause. */
   readonly causes?: readonly ExplainedCause[] | undefined
+  /** Whether a broker that accepts the request reads other values than were meant. */
+  readonly isMisread?: boolean
 }
 
 export interface ExplainedCause extends MainProblem {

@@ -17,6 +17,7 @@ import {
   getApi,
   hexEncode,
   hexPairs,
+  isMisread,
   maskBytes,
   maskHex,
   nodeValue,
@@ -196,7 +197,9 @@ function* problemsOf({
 }: DiagnosedFrame): Iterable<Json> {
   for (const [i, space] of spaces.entries())
     for (const problem of space.problems)
-      yield problemJson(problem, i, problem === malformed?.problem ? malformed.reaction : undefined)
+      yield problem === malformed?.problem
+        ? problemJson(problem, i, malformed.reaction, isMisread(diagnosis))
+        : problemJson(problem, i)
   for (const violation of violations) {
     const { code, start, end, path, reaction } = violation
     const message = formatViolation(violation)
@@ -217,9 +220,9 @@ function* problemsOf({
 }
 
 /** `space` is left out for the frame itself. */
-function problemJson(problem: Problem, space = 0, reaction?: Reaction): Json {
+function problemJson(problem: Problem, space = 0, reaction?: Reaction, misreads = false): Json {
   const { code, severity, start, end, path, expected, actual } = problem
-  const message = formatProblem(problem) + (reaction ? ` ${formatReaction(reaction)}` : '')
+  const message = formatProblem(problem) + (reaction ? ` ${formatReaction(reaction, misreads)}` : '')
   const json = { ...(space > 0 && { space }), code, severity, start, end, path, expected, actual, message }
   return { ...json, ...(reaction && { reaction: { ...reaction } }) }
 }

@@ -19,6 +19,7 @@ import {
   hexDigits,
   hexPairs,
   isBroken,
+  isMisread,
   UNRECOGNISED_FORMAT,
   withoutViolations,
   severityOfMismatch,
@@ -86,7 +87,7 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
     ...(mistake === '' ? [] : [isPossible ? mistake : `${paint('bold', label)}: ${mistake}`]),
     ...(mistake === '' ? [...independent, ...folded] : [...folded, ...independent]),
     ...(isMistake && found.isTextGuessed ? [DEPENDS_ON_READING] : []),
-    ...(malformed ? [formatReaction(malformed.reaction)] : []),
+    ...(malformed ? [formatReaction(malformed.reaction, isMisread(diagnosis))] : []),
     ...violations.map((violation) => line('warning', formatViolation(violation))),
     ...mismatches.map((mismatch) => line(severityOfMismatch(mismatch), formatMismatch(mismatch))),
     ...withoutViolations(remarks, [...violations, ...mismatches]).map((remark) =>

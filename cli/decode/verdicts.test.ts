@@ -45,3 +45,13 @@ it.each(CASES.filter(({ broker }) => broker === 'accepted'))('$id: $change is ac
   if (malformed) expect(text).toMatch(/Brokers tolerate this|Kafka accepts/)
   else expect(status).toBe(0)
 })
+
+it('says that brokers misread a request whose header lacks its tag buffer', async () => {
+  const hex =
+    '000000330003000c00000007000b62696c6c696e672d737663020000000000000000000000000000000009696e766f6963657300010000'
+  const sentence = 'Brokers accept this, but read other values.'
+  expect((await runWith(['decode'], hex)).out).toContain(sentence)
+  expect((await decode(hex)).problems).toContainEqual(
+    expect.objectContaining({ message: expect.stringContaining(sentence) as string, reaction: { kind: 'tolerated' } }),
+  )
+})

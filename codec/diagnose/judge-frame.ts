@@ -13,6 +13,7 @@ import { formatViolation } from '../rules/violations.ts'
 import { diagnose } from './diagnose.ts'
 import type { Diagnosis, Fix, RootCause } from './diagnosis.ts'
 import { formatRootCause } from './format-diagnosis.ts'
+import { isMisread } from './misreading.ts'
 
 export interface Verdict extends Pick<LayoutVerdict, 'status' | 'violations'> {
   /** What brokers do with the request, if it is not valid and that is known. */
@@ -61,7 +62,7 @@ export async function judgeFrame(bytes: Uint8Array, chosen: Partial<FrameSpec> =
   const problem = malformed?.problem ?? spaces.flatMap(({ problems }) => problems).find((one) => isBroken(one.severity))
   const sentences = [
     cause ? formatRootCause(cause, best) : problem && formatProblem(problem),
-    malformed && formatReaction(malformed.reaction),
+    malformed && formatReaction(malformed.reaction, isMisread(diagnosis)),
     ...violations.map(formatViolation),
     status === 'malformed' ? undefined : describeNestedProblem(spaces),
   ]

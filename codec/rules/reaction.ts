@@ -29,10 +29,12 @@ export function resolveReaction(
   }
 }
 
-export function formatReaction({ kind, error, otherError, releases }: Reaction): string {
+/** `isMisread`: whether the values that a broker reads are not those that were meant. */
+export function formatReaction({ kind, error, otherError, releases }: Reaction, isMisread = false): string {
   const brokers = releases === undefined ? 'Brokers' : `Kafka ${releases}`
   const errors = otherError === undefined ? error : `${error} or ${otherError}`
-  if (kind === 'tolerated') return `${brokers} tolerate this.`
+  if (kind === 'tolerated')
+    return isMisread ? `${brokers} accept this, but read other values.` : `${brokers} tolerate this.`
   if (kind === 'waiting') return 'If these are all the bytes sent, brokers keep waiting and send no response.'
   if (kind === 'silent') return `${brokers} send no response.`
   if (kind === 'error') return `${brokers} reject this with ${errors}.`

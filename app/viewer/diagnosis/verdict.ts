@@ -58,6 +58,8 @@ export interface FrameVerdict {
   readonly shortTitle?: string | undefined
   /** A second sentence, shown if there is room. */
   readonly note?: string | undefined
+  /** Whether its text says which of two frames it is about. */
+  readonly namesSide?: true
   readonly fault?: Fault | undefined
   /** The causes of a malformed frame. */
   readonly mistakes?: readonly Mistake[] | undefined
@@ -139,7 +141,7 @@ export function judge(state: JudgedState, evidence: Evidence): FrameVerdict {
   if (!malformed) return ofBytes
   const verdict = ofBytes.fault ? ofBytes : judgeProblem(state, malformed.problem)
   const { fault, note } = verdict
-  const reaction = formatReaction(malformed.reaction)
+  const reaction = formatReaction(malformed.reaction, evidence.diagnosis?.isMisread)
   if (verdict.level === 'error') return { ...verdict, note: [reaction, note].filter(Boolean).join(' ') }
   return {
     ...verdict,
