@@ -7,13 +7,13 @@ import {
   isBroken,
   itemAt,
   judgeLayout,
+  outlineFrame,
   locateByte,
   type ParsedInput,
   type Range,
   ranksBelowErrors,
   type SourceText,
 } from '../../codec/index.ts'
-import { outlineFrame } from './frame-outline.ts'
 import type { InputResult, PasteItem } from './paste-types.ts'
 
 const RANK = { malformed: 0, brokenRule: 1, error: 2, errorCode: 3, frame: 4, record: 5, routineError: 6, guess: 7 }
@@ -65,7 +65,7 @@ export class ItemLister {
       return judgeLayout(layout, [], spec).violations.length > 0 ? RANK.brokenRule : RANK.frame
     const request = this.#judged[partner]
     if (request && checkResponse(layout, request.layout).length > 0) return RANK.brokenRule
-    return outlineFrame(layout).errorCodes.length > 0 ? RANK.errorCode : RANK.frame
+    return outlineFrame(layout).errors.length > 0 ? RANK.errorCode : RANK.frame
   }
 }
 

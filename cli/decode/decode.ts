@@ -18,6 +18,7 @@ import type { Io } from '../io.ts'
 import { type DiagnosedFrame, statusOf } from './decode-frames.ts'
 import { DECODE_HELP } from './decode-help.ts'
 import { explanationsJson } from './error-answers.ts'
+import { formatReportedErrors } from './error-lines.ts'
 import { formatProblems, formatHeading } from './problem-lines.ts'
 import { frameJson } from './frame-json.ts'
 import { treeLines } from './frame-tree.ts'
@@ -123,7 +124,8 @@ function* frameParts(
     }
   const guess = guessRelease(frame.diagnosis.layout)
   if (guess) yield ['', `${guess.title}.`, ...guess.differences.map((difference) => `  ${difference}`)]
-  const found = formatProblems(frame, paint, showSecrets)
+  const reported = format === 'tree' ? formatReportedErrors(frame, paint) : []
+  const found = [...reported, ...formatProblems(frame, paint, showSecrets)]
   if (found.length > 0) yield ['', ...found]
 }
 

@@ -13,13 +13,13 @@ import { Segmented } from '../../ui/segmented.tsx'
 import { Splitter } from '../../ui/splitter.tsx'
 import { Tabs } from '../../ui/tabs.tsx'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
-import { NARROW, ONE_SIDE, useMedia } from '../../ui/use-media.ts'
+import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { MismatchBar, useMismatchBar } from '../../viewer/diagnosis/mismatch-slots.ts'
 import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { VerdictSlot } from '../../viewer/diagnosis/verdict-slot.tsx'
 import { FrameSide, type SideHandle } from './frame-side.tsx'
 import { PaneTools } from './pane-tools.tsx'
-import type { PaneView } from './pane-view.ts'
+import { type PaneView, useCanShowBoth, useIsBoth } from './pane-view.ts'
 import './frame-pane.css'
 import './pane-bar.css'
 
@@ -62,8 +62,8 @@ export function FramePane(props: FramePaneProps) {
   const { frames, view, onCurrent, split, send, hasTabs = true, hasTree = true, isTabLocal = false } = props
   const current = Math.min(props.current ?? 0, frames.length - 1)
   const state = useStore(view.store)
-  const canShowBoth = !useMedia(ONE_SIDE) && frames.length > 1
-  const isBoth = state.isBoth && canShowBoth
+  const canShowBoth = useCanShowBoth(frames.length)
+  const isBoth = useIsBoth(view, frames.length)
   const [first, second] = [useRef<SideHandle>(null), useRef<SideHandle>(null)]
   const element = useRef<HTMLDivElement>(null)
   const frame = frames[current]!

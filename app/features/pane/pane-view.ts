@@ -3,8 +3,10 @@
  * Without a choice, a pane shows one frame with the compact tree. A small API shows every field, and both frames if the
  * window has room for them.
  */
+import { useStore } from 'zustand'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { readPreference, writePreference } from '../../ui/preferences.ts'
+import { ONE_SIDE, useMedia } from '../../ui/use-media.ts'
 
 /** The window in which two trees with every field show their bodies. frame-pane.css has the opposite query. */
 const FITS_FULL_TREES = '(min-width: 1440px) and (min-height: 1100px)'
@@ -32,6 +34,12 @@ export function readStoredView(): ViewChoice {
   const [tab, tree] = [readPreference('tab'), readPreference('tree')]
   return { ...(tab !== null && { isBoth: tab === 'both' }), ...(tree !== null && { isEveryField: tree === 'every' }) }
 }
+
+export const useCanShowBoth = (frameCount: number): boolean => !useMedia(ONE_SIDE) && frameCount > 1
+
+/** Whether two frames are side by side: Both is chosen, and there is room for it. */
+export const useIsBoth = ({ store }: PaneView, frameCount: number): boolean =>
+  [useCanShowBoth(frameCount), useStore(store, ({ isBoth }) => isBoth)].every(Boolean)
 
 export class PaneView {
   readonly store: StoreApi<PaneViewState>

@@ -23,10 +23,10 @@ import { currentUrl } from '../../routing/browser-history.ts'
 import { Button } from '../../ui/button.tsx'
 import type { MenuItem } from '../../ui/menu-content.tsx'
 import { closeShare, useShare } from '../../features/share/use-share.ts'
-import { type PaneFrame, useVerdicts } from '../../viewer/diagnosis/use-verdicts.ts'
+import { type JudgedFrame, type PaneFrame, useVerdicts } from '../../viewer/diagnosis/use-verdicts.ts'
 import { createPresentItem } from '../../features/pane/pane-tools.tsx'
 import { FramePane, type FramePaneProps } from '../../features/pane/frame-pane.tsx'
-import { PaneView } from '../../features/pane/pane-view.ts'
+import { PaneView, useIsBoth } from '../../features/pane/pane-view.ts'
 import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 import { findMeant } from './find-meant.ts'
@@ -34,6 +34,12 @@ import { lacksEnd, startsNoFrame } from './frame-documents.ts'
 import { OmittedRecords, OtherCandidates } from './other-candidates.tsx'
 import { ShareFrames } from '../../features/share/share-frames.tsx'
 import { useView } from '../../ui/view-store.ts'
+
+export interface ReportOptions {
+  /** The index of the frame that is in view, or that commands act on in Both. */
+  readonly current: number
+  readonly isBoth: boolean
+}
 
 interface FramesPaneProps extends Pick<FramePaneProps, 'current' | 'onCurrent' | 'split' | 'hasTabs' | 'listPeers'> {
   /** One or two, the request first. */
@@ -49,6 +55,8 @@ interface FramesPaneProps extends Pick<FramePaneProps, 'current' | 'onCurrent' |
   readonly menuItems?: readonly MenuItem[]
   /** Gets the frames whose verdict is final, whenever that may have changed. */
   readonly onJudged?: (shown: readonly ShownBytes[]) => void
+  /** Adds what the frames report to their headings or verdicts. It is called as a hook. */
+  readonly useReports?: (frames: readonly JudgedFrame[], options: ReportOptions) => readonly JudgedFrame[]
   /** Asks what a frame is that is not recognised. */
   readonly Question?: ComponentType<{ readonly frame: FoundFrame }>
   /** Wraps the inspector, for example in a portal. */
@@ -64,6 +72,7 @@ export function FramesPane({
   menuItems = [],
   wrapInspector,
   onJudged,
+  useReports = (judged) => judged,
   Question,
   ...pane
 }: FramesPaneProps) {
@@ -78,6 +87,7 @@ export function FramesPane({
   const judged = useVerdicts(frames.length > 1 ? [first, second] : [first])
   const isSharing = useShare()
   const current = judged[pane.current ?? 0] ?? judged[0]!
+  const reported = useReports(judged, { current: judged.indexOf(current), isBoth: useIsBoth(view, judged.length) })
   const inspected = useMemo(
     () => [current, ...judged.filter((one) => one !== current)].map((one) => one.shown),
     [current, judged],
@@ -101,7 +111,7 @@ export function FramesPane({
         view={view}
         isTabLocal={prefersBoth}
         usePageItems={usePageItems}
-        frames={judged}
+        frames={reported}
         send={canSend ? { request, onSend: () => void send(request, frames[0]!) } : undefined}
         tools={canOpen && <Button onClick={open}>Open in editor</Button>}
       />
@@ -166,6 +176,7 @@ function usePaneFrame(
       findMeant: isListed ? undefined : (state, verdict) => findMeant(state, verdict, secretsShown),
       startsNoFrame: !isListed && startsNoFrame(frame),
       lacksEnd: !isListed && isAsFound && lacksEnd(frame),
+      lacksRecords: frame.leftOut.length > 0,
       isGuess: isGuessed(spec, frame),
       question: Question && spec.format === UNRECOGNISED_FORMAT && <Question frame={frame} />,
       foreign: isAsFound && frame.foreign ? formatForeign(frame.foreign) : undefined,

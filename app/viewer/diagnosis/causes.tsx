@@ -4,6 +4,7 @@ import { selectionStore } from '../../document/selection.ts'
 import { type Mistake, type ShownBytes, useDocument } from '../../document/shown-bytes.ts'
 import { KipText } from '../../text/kip-text.tsx'
 import { Icon } from '../../ui/icons.tsx'
+import { titleOfCause } from './mistakes.ts'
 
 export function Causes({ shown, mistakes }: { readonly shown: ShownBytes; readonly mistakes: readonly Mistake[] }) {
   const { document } = shown
@@ -11,7 +12,7 @@ export function Causes({ shown, mistakes }: { readonly shown: ShownBytes; readon
   return (
     <ol className="causes">
       {mistakes.map((mistake) => {
-        const { number, title, text, remedy, path, isUnsure } = mistake
+        const { number, text, remedy, path } = mistake
         return (
           <li key={number ?? 0}>
             {number === undefined ? (
@@ -22,9 +23,7 @@ export function Causes({ shown, mistakes }: { readonly shown: ShownBytes; readon
             <div className="cause-text">
               <h3>
                 <button type="button" onClick={() => selectionStore.getState().select(document.id, path, 'inspector')}>
-                  {isUnsure
-                    ? `Likely cause: ${title.replace(/^[A-Z](?=[a-z]+\b)/, (first) => first.toLowerCase())}`
-                    : title}
+                  {titleOfCause(mistake)}
                 </button>
               </h3>
               <p>

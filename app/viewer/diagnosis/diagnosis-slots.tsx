@@ -63,13 +63,13 @@ export function Remarks({ frame }: SlotProps) {
     </Suspense>
   )
   if (isPhone && needsCard(verdict) && !frame.mismatches && !isWithheld) return <div className="remarks">{panel}</div>
-  const isUntold = isPhone && (verdict.note ?? verdict.fault) !== undefined && !verdict.hasPlaceholders
+  const isUntold = isPhone && (verdict.note ?? verdict.fault ?? frame.report) !== undefined && !verdict.hasPlaceholders
   if (name === undefined && !isUntold) return null
   return (
     <div className={verdict.hasPlaceholders ? 'remarks is-calm' : 'remarks'}>
       {isUntold && (
         <p>
-          {verdict.title} {verdict.note}
+          {verdict.title} {verdict.note} {frame.report}
         </p>
       )}
       {name !== undefined && (

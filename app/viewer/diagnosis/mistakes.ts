@@ -103,3 +103,6 @@ export function blameTruncation(layout: Layout): Mistake {
     isTruncation: true,
   }
 }
+
+export const titleOfCause = ({ title, isUnsure }: Mistake): string =>
+  isUnsure ? `Likely cause: ${title.replace(/^[A-Z](?=[a-z]+\b)/, (first) => first.toLowerCase())}` : title

@@ -11,6 +11,7 @@ const MISMATCHED: FrameVerdict = {
   level: 'warning',
   title: 'Well-formed, but the response does not match its request.',
   shortTitle: 'Mismatch',
+  namesSide: true,
 }
 
 const INCONSISTENT: FrameVerdict = { ...MISMATCHED, title: 'Well-formed, but the response contradicts itself.' }

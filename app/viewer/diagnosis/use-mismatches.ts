@@ -3,10 +3,10 @@ import { useEffect, useMemo, useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
 import { createStore } from 'zustand/vanilla'
 import type { checkResponse, Layout, ResponseMismatch } from '../../../codec/index.ts'
-import { selectionStore } from '../../document/selection.ts'
 import { loadCode } from '../../ui/load-code.ts'
 import { MismatchBar, MismatchButton } from './mismatch-slots.ts'
 import type * as Rules from './response-rules.ts'
+import { selectOnArrival } from './select-on-arrival.ts'
 import type { JudgedFrame, PaneFrame } from './use-verdicts.ts'
 
 const NONE: readonly ResponseMismatch[] = []
@@ -63,12 +63,7 @@ export function useMismatches(frames: readonly JudgedFrame[]): readonly JudgedFr
   const [document, partner, path] = [response?.shown.document, response?.partner, mismatches[0]?.path]
   // A pair opens on its first mismatch. An edit never moves the selection.
   useEffect(() => {
-    if (!document || !partner || path === undefined) return
-    const { selected, select } = selectionStore.getState()
-    const isUntouched = [document, partner].every(
-      ({ id, store, original }) => id !== selected?.document && store.getState().bytes === original.bytes,
-    )
-    if (isUntouched) select(document.id, path, 'page')
+    if (document && partner && path !== undefined) selectOnArrival(document, partner, path)
   }, [document, partner, path])
 
   return useMemo(() => {

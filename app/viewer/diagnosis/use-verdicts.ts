@@ -91,6 +91,8 @@ export interface PaneFrame {
   readonly startsNoFrame?: boolean | undefined
   /** Whether the pasted text says that it omits the end of the bytes. */
   readonly lacksEnd?: boolean | undefined
+  /** Whether the frame is from a log that omits its records. */
+  readonly lacksRecords?: boolean | undefined
   /** Set if the bytes are of another protocol: the sentence that says which. */
   readonly foreign?: string | undefined
   /** Set if the bytes are a guess at what a text holds: the sentence that follows each cause. */
@@ -116,6 +118,8 @@ export type MeantFrame = Required<Pick<ShownBytes, 'meant' | 'mistakes'>>
 
 export interface JudgedFrame extends PaneFrame, DiagnosisState {
   readonly verdict: FrameVerdict
+  /** What the frame reports. It follows the verdict, but outside its live region, since each keystroke can change it. */
+  readonly report?: ReactNode
   /** The rules that a response breaks, if there are any. */
   readonly mismatches?: readonly ResponseMismatch[]
   /** The first of them that is more than a remark. */

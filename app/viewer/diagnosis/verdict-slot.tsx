@@ -7,6 +7,7 @@ import { Icon } from '../../ui/icons.tsx'
 import { say } from '../../ui/messages.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { MismatchButton } from './mismatch-slots.ts'
+import { titleOfCause } from './mistakes.ts'
 import { type JudgedFrame, WITHHELD } from './use-verdicts.ts'
 import type { FrameVerdict } from './verdict.ts'
 import './verdict-slot.css'
@@ -37,6 +38,10 @@ export function applyFix(
   say(isSame ? `Decoded as ${specLabel(fix.spec)}.` : 'Fix applied. Undo restores the bytes.')
 }
 
+/** Tab reaches Apply fix before the diagnosis, so the button says what it fixes. */
+const describeFix = ({ mistakes, fault }: FrameVerdict): string | undefined =>
+  mistakes?.map((one) => `${titleOfCause(one)}.`).join(' ') ?? fault?.fix
+
 interface VerdictSlotProps {
   readonly frame: JudgedFrame
   /** Whether a problem has to name its frame, because two are shown. */
@@ -63,7 +68,7 @@ export function VerdictSlot({ frame, namesFrame, mismatched }: VerdictSlotProps)
     <div className="verdict" role="group" aria-label="Verdict" aria-busy={isPending} data-level={level}>
       <Icon name={verdict.isCalm ? 'info' : level} />
       <p ref={sentence} role="status" tabIndex={-1} title={verdict.mistakes ? note : (verdict.fault?.cause ?? note)}>
-        {namesFrame && !frame.mismatches && (!isOk || verdict.isCalm) && `${frame.name}: `}
+        {namesFrame && !verdict.namesSide && (!isOk || verdict.isCalm) && `${frame.name}: `}
         {warning ? (
           <button
             type="button"
@@ -79,10 +84,11 @@ export function VerdictSlot({ frame, namesFrame, mismatched }: VerdictSlotProps)
           </>
         )}
       </p>
+      {!isPhone && frame.report}
       <b className="verdict-short" aria-hidden="true" data-text={verdict.shortTitle ?? SHORT_TITLES[level]} />
       {mismatched && <MismatchButton response={mismatched} />}
       {fix !== undefined && !isPhone && (
-        <Button variant="solid" className="verdict-fix" onClick={onFix}>
+        <Button variant="solid" className="verdict-fix" aria-description={describeFix(verdict)} onClick={onFix}>
           Apply fix
         </Button>
       )}

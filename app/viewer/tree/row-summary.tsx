@@ -6,6 +6,7 @@ import { Choice } from '../editors/choice.tsx'
 import { ignoreSecondClick } from '../editors/type-to-edit.ts'
 import { holdsScalars, isArray, isHeaderCount, isOmitted, isUnwrapped, knownTagField } from './compact-rules.ts'
 import type { FlatTree } from './flat-tree.ts'
+import { isFailure } from './is-failure.ts'
 import { stopPropagation, useTreeCommands } from './tree-commands.ts'
 
 /** The most fields, and the most scalars, that a summary lists. More would not fit in a line. */
@@ -127,7 +128,11 @@ export function RowSummary({ flat, entry }: RowSummaryProps): ReactElement {
     row === undefined ? (
       text
     ) : (
-      <span key={row} className={text === 'null' ? 'is-null' : undefined} onClick={(event) => edit(event, row)}>
+      <span
+        key={row}
+        className={text === 'null' ? 'is-null' : isFailure(flat.layoutOf(entry), row) ? 'is-failure' : undefined}
+        onClick={(event) => edit(event, row)}
+      >
         {text}
       </span>
     )

@@ -2,11 +2,13 @@
  * Pickers: small functions that each extract a part of an arrow's label from a frame, and that can be combined.
  * `api-fields.ts` says which ones each API uses.
  */
+import { ZERO_UUID } from '../../bytes/uuid.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { MASK } from '../../layout/secrets.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
+import { PARTITION_FIELDS, TOPIC_NAME_FIELDS } from '../../schema/identifying-fields.ts'
 import { formatAssignment } from '../model/members.ts'
 import { type LabelPart, labelText, shortenMiddle } from './diagram.ts'
 
@@ -14,13 +16,15 @@ import { type LabelPart, labelText, shortenMiddle } from './diagram.ts'
 export interface PickContext {
   readonly layout: Layout
   readonly row: number
-  readonly topicName: (idOrName: string) => string
+  readonly topicName: (id: string) => string
   /** Ranks a partition such as `orders-2`: higher ones are shown first. */
   readonly rank: (partition: string) => number
   /** The one partition that the label of the request has named already. */
   readonly known?: string | undefined
   /** Whether the frame is from a log that omits its records. */
   readonly lacksRecords?: boolean
+  /** Whether the mere size of an array is not worth showing, because the frame's tree is in view. */
+  readonly skipsCounts?: boolean
 }
 
 /** Returns no parts if the frame lacks the field, or its value is not worth showing. */
@@ -94,6 +98,9 @@ function formatRow(context: PickContext, row: number, table?: string): string | 
   if (context.layout.shape(row).code === 'uuid') return context.topicName(String(value))
   return (table !== undefined && MEANINGS.table(table)?.values[String(value)]?.name) || String(value) || '""'
 }
+
+/** A string or an id, which links to its row. */
+export const nameAt = (context: PickContext, row: number): LabelPart => valueAt(context, row, formatRow(context, row)!)
 
 interface FieldOptions {
   /** The text before the value; by default the name of the field. */
@@ -189,14 +196,21 @@ export const each =
     return list(items, rows.length, items.every(({ length }) => length <= 2) ? ', ' : '; ')
   }
 
-const TOPIC = /^(Topic|TopicName|Name|TopicId)$/
-const PARTITION = /^(Partition|PartitionIndex|Index)$/
+const TOPIC_NAME = new RegExp(`^(${TOPIC_NAME_FIELDS.join('|')})$`)
+
+/** The row of a struct's topic name, or else of its topic id; -1 if it has neither. */
+export function topicRowIn(context: PickContext, struct: number): number {
+  const row = childNamed(context, struct, TOPIC_NAME)
+  const value = row < 0 ? null : context.layout.value(row)
+  if (typeof value === 'string' && value !== '') return row
+  const id = childNamed(context, struct, /^TopicId$/)
+  return id >= 0 && context.layout.value(id) !== ZERO_UUID ? id : row
+}
 
 function topicIn(context: PickContext, struct: number): string {
-  const row = childNamed(context, struct, TOPIC)
-  const other = childNamed(context, struct, /^TopicId$/)
-  const value = (row < 0 ? null : context.layout.value(row)) ?? (other < 0 ? null : context.layout.value(other))
-  return typeof value === 'string' ? context.topicName(value) : ''
+  const row = topicRowIn(context, struct)
+  const hasText = row >= 0 && typeof context.layout.value(row) === 'string' && context.layout.value(row) !== ''
+  return hasText ? formatRow(context, row)! : ''
 }
 
 export interface NamedPartition {
@@ -206,33 +220,55 @@ export interface NamedPartition {
   readonly name: string
 }
 
-export function partitionsIn(context: PickContext): NamedPartition[] {
+/** The row of an element's partition index; -1 if it is no partition. */
+function indexRowIn(context: PickContext, row: number): number {
   const { layout } = context
-  const isPartition = (row: number): boolean => {
-    const index = layout.shape(row).role === 'element' ? childNamed(context, row, PARTITION) : -1
-    return index >= 0 && typeof layout.value(index) === 'number'
-  }
+  if (layout.shape(row).role !== 'element') return -1
+  const end = layout.subtreeEnd(row)
+  for (let child = row + 1; child < end; child = layout.subtreeEnd(child))
+    if (PARTITION_FIELDS.includes(layout.shape(child).name)) return typeof layout.value(child) === 'number' ? child : -1
+  return -1
+}
+
+function toPartition(context: PickContext, row: number, topic: string): NamedPartition {
+  const index = Number(context.layout.value(indexRowIn(context, row)))
+  return { row, topic, index, name: `${topic}-${index}` }
+}
+
+/** The struct that has the array of this element. */
+const ownerOf = ({ layout }: PickContext, element: number): number => layout.lineage(element).at(-3)!
+
+/** A partition names its topic itself in old versions of the controller's APIs. */
+export const partitionAt = (context: PickContext, row: number): NamedPartition | undefined =>
+  indexRowIn(context, row) < 0
+    ? undefined
+    : toPartition(context, row, topicIn(context, row) || topicIn(context, ownerOf(context, row)))
+
+export function partitionsIn(context: PickContext): NamedPartition[] {
   let [topic, topicEnd] = ['', -1]
-  return findRows(context, isPartition).map((row) => {
+  return findRows(context, (row) => indexRowIn(context, row) >= 0).map((row) => {
     if (row >= topicEnd) {
-      const struct = layout.lineage(row).at(-3)!
+      const struct = ownerOf(context, row)
       topic = topicIn(context, struct)
-      topicEnd = layout.subtreeEnd(struct)
+      topicEnd = context.layout.subtreeEnd(struct)
     }
-    const index = Number(layout.value(childNamed(context, row, PARTITION)))
-    return { row, topic, index, name: `${topic}-${index}` }
+    return toPartition(context, row, topic)
   })
 }
+
+/** `orders-2`, which links to the partition's index. */
+export const namePartition = (context: PickContext, partition: NamedPartition): LabelPart =>
+  text(shorten(partition.name), context.layout.path(indexRowIn(context, partition.row)))
 
 /** `orders-2, 1 record` or `orders [0, 1] at 5`: applies the pickers to the partitions with the highest rank. */
 export const partitions =
   (...picks: readonly Picker[]): Picker =>
   (context) => {
-    const all = partitionsIn(context).map((one) => ({ ...one, rank: context.rank(one.name) }))
-    const best = all.reduce((max, { rank }) => Math.max(max, rank), 0)
-    const chosen = all.filter(({ rank }) => rank === best)
+    const all = partitionsIn(context)
+    const ranks = all.map((one) => context.rank(one.name))
+    const best = ranks.reduce((max, rank) => Math.max(max, rank), 0)
+    const chosen = all.filter((_, i) => ranks[i] === best)
     const picked = chosen.slice(0, MAX_NUMBERS).map(({ row }) => pickAll(picks, { ...context, row }))
-    const pathOf = ({ row }: NamedPartition): string => context.layout.path(childNamed(context, row, PARTITION))
     const withLabel = (label: LabelPart[], parts: LabelPart[]): LabelPart[] =>
       join([label, parts], parts[0]?.text === 'at ' ? ' ' : ', ')
     const [first] = chosen
@@ -241,15 +277,13 @@ export const partitions =
     )
     if (first && chosen.length > 1 && chosen.length <= MAX_NUMBERS && areAlike) {
       const numbers = chosen.map(({ index }) => index).sort((a, b) => a - b)
-      return withLabel([text(`${shorten(first.topic)} [${numbers.join(', ')}]`, pathOf(first))], picked[0]!)
+      const { path } = namePartition(context, first)
+      return withLabel([text(`${shorten(first.topic)} [${numbers.join(', ')}]`, path)], picked[0]!)
     }
     const items = chosen
       .slice(0, MAX_ITEMS)
       .map((one, i) =>
-        withLabel(
-          one.name === context.known && chosen.length === 1 ? [] : [text(shorten(one.name), pathOf(one))],
-          picked[i]!,
-        ),
+        withLabel(one.name === context.known && chosen.length === 1 ? [] : [namePartition(context, one)], picked[i]!),
       )
     return list(items, chosen.length)
   }
@@ -290,7 +324,7 @@ export const assignment =
         sorted.length > MAX_NUMBERS ? formatAssignment([{ topic: '', partitions: sorted }]).slice(2) : sorted.join(', ')
       const subtopology = childNamed(context, struct, /^SubtopologyId$/)
       const topic = subtopology < 0 ? topicIn(context, struct) : formatRow(context, subtopology)!
-      const path = layout.path(subtopology < 0 ? Math.max(childNamed(context, struct, TOPIC), 0) : subtopology)
+      const path = layout.path(subtopology < 0 ? Math.max(topicRowIn(context, struct), 0) : subtopology)
       return [text(`${shorten(topic)} `, path), valueAt(context, array < 0 ? struct : array, `[${ranges}]`)]
     })
     return [
@@ -383,6 +417,7 @@ export const byDefault: Picker = (context) => {
 
 /** `3 Groups`. */
 export const firstCount: Picker = (context) => {
+  if (context.skipsCounts) return []
   const [row] = findRows(context, (one) => isArray(context, one) && Number(context.layout.value(one)) > 0, 1)
   return row === undefined
     ? []

@@ -7,16 +7,15 @@ import {
   formatNames,
   hasHeader,
   isBroken,
-  isRoutineError,
   judgeLayout,
   type Layout,
+  outlineFrame,
   summarisePrinted,
   UNRECOGNISED_FORMAT,
 } from '../../../../codec/index.ts'
 import { isGuessed } from '../../../features/paste/chosen-spec.ts'
 import { foreignProtocolName } from '../../../text/foreign-protocol.ts'
 import { isTruncated } from '../../../viewer/diagnosis/mistakes.ts'
-import { outlineFrame } from '../../../workers/frame-outline.ts'
 import { countRecords, type FoundFrame, type InputResult, type PasteItem } from '../../../workers/paste-types.ts'
 import { documentOf, lacksEnd, withEdits } from '../frame-documents.ts'
 import { formOf, nameForm, nameSpec } from './describe-paste.ts'
@@ -92,14 +91,14 @@ function describeFrame({ index, partner = index }: PasteItem, { found, linesOf }
     const lacksOnlyEnd = worst === 'incomplete' && (lacksEnd(frame) || isTruncated(layout))
     return { name, error: lacksOnlyEnd ? 'truncated' : 'malformed', notes, origin }
   }
-  const { names, errorCodes } = outlineFrame(layout)
+  const { names, errors } = outlineFrame(layout)
   const [violation] = hasHeader(spec) ? judgeLayout(layout, [], spec).violations : []
   const [mismatch] = request ? checkResponse(layout, layoutNow(frames[partner]!)) : []
   return {
     name,
     about: formatNames(names),
-    error: errorCodes.map(errorName).join(', '),
-    isRoutine: errorCodes.every((code) => isRoutineError(spec.apiKey ?? -1, code)),
+    error: [...new Set(errors.map(({ code }) => code))].map(errorName).join(', '),
+    isRoutine: errors.every(({ isRoutine }) => isRoutine),
     warning: violation?.rule ?? mismatch?.title,
     notes,
     origin,

@@ -16,9 +16,11 @@ interface LiveState {
   readonly shown: Pasted | null
   /** The last edited frame that a change of the text has removed, until that is undone. */
   readonly discarded: ByteDocument | undefined
+  /** Whether `shown` came from editing the text before it, and not from pasting frames. */
+  readonly isTyped: boolean
 }
 
-export const liveStore = createStore<LiveState>()(() => ({ shown: null, discarded: undefined }))
+export const liveStore = createStore<LiveState>()(() => ({ shown: null, discarded: undefined, isTyped: false }))
 
 /** The frames on screen that have a fault. */
 export const faultStore = createStore<{ readonly faulty: readonly ShownBytes[] }>()(() => ({ faulty: [] }))
@@ -34,13 +36,14 @@ const hasItems = ({ found }: Pasted): boolean => found !== null && found.items.l
 /** Keeps `liveStore` up to date with the paste store. Returns a cleanup function. */
 export function followText(): () => void {
   const first = pasteStore.getState()
-  liveStore.setState({ shown: hasItems(first) ? first : null, discarded: undefined })
+  liveStore.setState({ shown: hasItems(first) ? first : null, discarded: undefined, isTyped: false })
   return pasteStore.subscribe((now) => {
     const { shown, discarded } = liveStore.getState()
     if (now.found === shown?.found || (now.status !== 'empty' && (now.status !== 'read' || !hasItems(now)))) return
     const lost = carryOver(shown, framesOf(now), now.isNew) ?? discarded
     const isBack = framesOf(now).some((frame) => knownDocument(frame) === lost)
-    liveStore.setState({ shown: now.found && now, discarded: isBack ? undefined : lost })
+    const isTyped = shown !== null && shown.text !== now.text && now.pastedFrames === 0
+    liveStore.setState({ shown: now.found && now, discarded: isBack ? undefined : lost, isTyped })
   })
 }
 

@@ -15,6 +15,7 @@ import { showFaults } from './live-paste.ts'
 import { goToConversation } from './pasted-conversation.tsx'
 import { PastedRecords } from './pasted-records.tsx'
 import { showText } from './shown-text.ts'
+import { useReports } from './use-reports.tsx'
 
 const MAX_PEERS = 8
 const SPLIT = { name: 'paste-panes', label: 'Width of the request' }
@@ -76,6 +77,7 @@ function Sides(props: SelectedFrameProps & Readonly<Record<'left' | 'right', num
       listPeers={() => listPeers(found, selected)}
       Question={ApiQuestion}
       onJudged={showFaults}
+      useReports={useReports}
       wrapInspector={(inspector) => inspectorContainer && createPortal(inspector, inspectorContainer)}
     />
   )

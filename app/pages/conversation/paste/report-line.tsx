@@ -1,0 +1,63 @@
+/** The line that says what a pasted frame reports. Each value selects its field. It loads after the first paste. */
+import { useMemo } from 'react'
+import {
+  describeErrors,
+  labelFrame,
+  type LabelPart,
+  type Layout,
+  type ReportedError,
+  reportErrors,
+  specLabel,
+} from '../../../../codec/index.ts'
+import type { ByteDocument } from '../../../document/byte-document.ts'
+import { selectionStore } from '../../../document/selection.ts'
+import { useAnnouncement } from './use-announcement.ts'
+
+export interface ReportLineProps {
+  readonly document: ByteDocument
+  readonly layout: Layout
+  /** Without any, the line is the frame's label. */
+  readonly errors: readonly ReportedError[]
+  readonly place: 'heading' | 'verdict'
+  readonly lacksRecords: boolean
+}
+
+const joinParts = (parts: readonly LabelPart[]): string => parts.map(({ text }) => text).join('')
+
+export function ReportLine({ document, layout, errors, place, lacksRecords }: ReportLineProps) {
+  const hasErrors = errors.length > 0
+  const isSentence = hasErrors && place === 'verdict'
+  const parts = useMemo(() => {
+    if (!hasErrors) return labelFrame(layout, lacksRecords)
+    return isSentence ? reportErrors(layout, errors) : describeErrors(layout, errors)
+  }, [layout, errors, hasErrors, isSentence, lacksRecords])
+  const name = specLabel(document.store.getState().spec)
+  useAnnouncement(document, hasErrors ? joinParts(reportErrors(layout, errors, name)) : undefined)
+  if (parts.length === 0) return null
+  return (
+    <span className={isSentence ? 'frame-report' : 'frame-report is-set-apart'} title={joinParts(parts)}>
+      {parts.map((part, i) => (
+        <Part key={i} {...part} document={document} />
+      ))}
+    </span>
+  )
+}
+
+/** Only an error is a tab stop: a label can have a dozen values, and the tree has them all. */
+function Part({ kind, text, path, document }: LabelPart & Pick<ReportLineProps, 'document'>) {
+  if (path === undefined) return text
+  const word = text.trimEnd()
+  return (
+    <>
+      <button
+        type="button"
+        className={kind === 'error' ? 'is-failure' : undefined}
+        tabIndex={kind === 'error' || kind === 'routine' ? undefined : -1}
+        onClick={() => selectionStore.getState().select(document.id, path, 'inspector')}
+      >
+        {word}
+      </button>
+      {text.slice(word.length)}
+    </>
+  )
+}

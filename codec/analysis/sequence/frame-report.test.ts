@@ -1,0 +1,107 @@
+import { describe, expect, it } from 'vitest'
+import {
+  decodeFrame,
+  describeErrors,
+  encodeFrame,
+  errorExample,
+  exampleFrame,
+  getApi,
+  labelFrame,
+  type LabelPart,
+  type Layout,
+  listApis,
+  outlineFrame,
+  type Side,
+  SIDES,
+  type StructValue,
+} from '../../index.ts'
+
+const textOf = (parts: readonly LabelPart[]): string => parts.map(({ text }) => text).join('')
+const errorsOf = (layout: Layout): LabelPart[] => describeErrors(layout, outlineFrame(layout).errors)
+
+function example(name: string, side: Side, version: number): Layout {
+  const api = getApi(name)!
+  return decodeFrame(exampleFrame(api, side, version), { side, apiKey: api.apiKey, version })
+}
+
+function response(name: string, version: number, body: StructValue): Layout {
+  const spec = { side: 'response', apiKey: getApi(name)!.apiKey, version } as const
+  return decodeFrame(encodeFrame({ ...spec, header: { correlationId: 1 }, body }), spec)
+}
+
+describe.each(listApis())('$name', ({ name, versions: { lo, hi } }) => {
+  const versions = Array.from({ length: hi - lo + 1 }, (_, i) => lo + i)
+
+  it('names the error in each code of each version, and links to that code', () => {
+    for (const version of versions) {
+      const sound = example(name, 'response', version)
+      expect(errorsOf(sound)).toEqual([])
+      const paths = Array.from({ length: sound.rowCount }, (_, row) => sound.path(row))
+      const codes = paths.filter((path) => path.endsWith('ErrorCode'))
+      expect(codes, `v${version}`).not.toEqual([])
+      for (const path of codes) {
+        const parts = errorsOf(sound.subject.read(sound.bytes.with(sound.end(sound.row(path)) - 1, 29)))
+        expect(parts[0]).toEqual({ kind: 'error', text: 'TOPIC_AUTHORIZATION_FAILED', path })
+        const isOfPartition = /Partitions?(Responses|Result|Errors)?\[\d+\]\.\w+$/.test(path)
+        expect(textOf(parts), `v${version} ${path}`).toMatch(isOfPartition ? /^\w+ for \S+-\d+$/ : /^\w+( for \S+)?$/)
+      }
+    }
+  })
+
+  it('has labels without counts of arrays, whose links lead to rows that are no secrets', () => {
+    for (const layout of versions.flatMap((version) => SIDES.map((side) => example(name, side, version)))) {
+      const parts = labelFrame(layout)
+      expect(textOf(parts)).not.toMatch(/×|undefined|NaN/)
+      const rows = parts.flatMap(({ path }) => (path === undefined ? [] : layout.row(path)))
+      expect(rows.filter((row) => row <= 0 || layout.shape(row).secret === true)).toEqual([])
+    }
+  })
+})
+
+// prettier-ignore
+it.each([
+  ['Produce', 9, 'orders-0, 3 records, Acks -1', 'orders-0, BaseOffset 0', 'MESSAGE_TOO_LARGE for orders-0'],
+  ['Fetch', 12, 'orders-0, FetchOffset 0', 'orders-0, 3 records, HighWatermark 3', 'OFFSET_OUT_OF_RANGE for orders-0'],
+  ['Metadata', 13, 'orders, payments', 'orders-0, LeaderId 1; orders-1, LeaderId 2; payments-0, LeaderId 3', 'UNKNOWN_TOPIC_OR_PARTITION for orders, and 1 more'],
+  ['OffsetCommit', 8, 'shop, orders-0 at 3; payments-0 at 1', 'no error', 'UNKNOWN_MEMBER_ID for orders-0, and 1 more'],
+  ['OffsetFetch', 8, 'shop, orders [0], payments [0]', 'orders-0, CommittedOffset 3; payments-0, CommittedOffset 1', 'GROUP_AUTHORIZATION_FAILED for shop'],
+  ['FindCoordinator', 6, 'shop', 'NodeId 1', 'COORDINATOR_NOT_AVAILABLE'],
+  ['Heartbeat', 4, 'shop, GenerationId 1', 'no error', 'REBALANCE_IN_PROGRESS'],
+  ['LeaveGroup', 5, 'shop', 'no error', 'UNKNOWN_MEMBER_ID'],
+  ['ListGroups', 5, '', 'no error', 'COORDINATOR_LOAD_IN_PROGRESS'],
+  ['ConsumerGroupHeartbeat', 1, 'shop, epoch 0, owns []', 'epoch 1, assigned vC5xQ0… [0], h2kZy3… [0]', 'UNKNOWN_MEMBER_ID'],
+])('says what the examples of %s v%i are about', (name, version, ...lines) => {
+  const api = getApi(name)!
+  const failed = decodeFrame(errorExample(api, version).bytes, { side: 'response', apiKey: api.apiKey, version })
+  const labels = SIDES.map((side) => labelFrame(example(name, side, version)))
+  expect([...labels, errorsOf(failed)].map(textOf)).toEqual(lines)
+})
+
+const commit = (...codes: number[]): Layout =>
+  response('OffsetCommit', 8, {
+    topics: [{ name: 'orders', partitions: codes.map((errorCode, partitionIndex) => ({ errorCode, partitionIndex })) }],
+  })
+
+it.each([
+  [[14, 0, 29, 3], 'error', 'TOPIC_AUTHORIZATION_FAILED for orders-2, and 2 more'],
+  [[0, 14], 'routine', 'COORDINATOR_LOAD_IN_PROGRESS for orders-1'],
+  [[-1], 'error', 'UNKNOWN_SERVER_ERROR for orders-0'],
+  [[9999], 'error', 'error 9999 for orders-0'],
+  [[-7], 'error', 'error -7 for orders-0'],
+])('reports the codes %j as %s: %s', (codes, kind, line) => {
+  const parts = errorsOf(commit(...codes))
+  expect([parts[0]!.kind, textOf(parts)]).toEqual([kind, line])
+})
+
+it('names the topic of a tagged code, and a topic that has only an id', () => {
+  const created = response('CreateTopics', 5, { topics: [{ name: 'orders', topicConfigErrorCode: 29 }] })
+  expect(textOf(errorsOf(created))).toBe('TOPIC_AUTHORIZATION_FAILED for orders')
+  const topics = [{ name: null, topicId: 'vC5xQ0AAAAAAAAAAAAAAAQ', errorCode: 100 }]
+  expect(textOf(errorsOf(response('Metadata', 12, { topics })))).toBe('UNKNOWN_TOPIC_ID for vC5xQ0…')
+})
+
+it('escapes and shortens names', () => {
+  const named = (name: string): Layout => response('CreateTopics', 5, { topics: [{ name, errorCode: 17 }] })
+  expect(textOf(errorsOf(named('a\u202e\u001bb')))).toMatch(/^[ -~]+$/)
+  expect(textOf(errorsOf(named('a'.repeat(5000)))).length).toBeLessThan(80)
+})
