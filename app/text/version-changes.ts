@@ -54,24 +54,28 @@ export function changesInShort(api: ApiInfo, version: number): string[] {
 /** What is different in a message; empty where nothing is. */
 function describeMessageChanges(message: string, version: number, headerVersion: (version: number) => number): string {
   const changes = changesBetween(getMessage(message), version - 1, version)
-  const parts = (Object.keys(CHANGE_PHRASES) as Change['kind'][]).flatMap((kind) => {
-    const paths = changes.filter((change) => change.kind === kind).map(({ path }) => path)
-    if (paths.length === 0) return []
-    const [before, after] = CHANGE_PHRASES[kind]
-    return [`${before}${kind.endsWith('flexible') ? '' : formatPaths(withoutInner(paths))}${after}`]
-  })
+  const parts = listChanges(changes, MAX_NAMES)
   // With flexible versions comes a header that is flexible too.
   const flexible = changes.some(({ kind }) => kind === 'flexible')
   if (!flexible && headerVersion(version) !== headerVersion(version - 1)) parts.push('another header version')
   return parts.join('; ')
 }
 
+/** One phrase for each kind of change: `adds Topics.TopicId`. Fields beyond `maxNames` are only counted. */
+export const listChanges = (changes: readonly Change[], maxNames: number): string[] =>
+  (Object.keys(CHANGE_PHRASES) as Change['kind'][]).flatMap((kind) => {
+    const paths = changes.filter((change) => change.kind === kind).map(({ path }) => path)
+    if (paths.length === 0) return []
+    const [before, after] = CHANGE_PHRASES[kind]
+    return [`${before}${kind.endsWith('flexible') ? '' : formatPaths(withoutInner(paths), maxNames)}${after}`]
+  })
+
 /** Drops the paths inside another listed path, so that an added or removed struct is named without its fields. */
 const withoutInner = (paths: readonly string[]): string[] =>
   paths.filter((path) => !paths.some((other) => other !== path && path.startsWith(`${other}.`)))
 
-function formatPaths(paths: readonly string[]): string {
-  const names = paths.slice(0, MAX_NAMES).map((path) => (path === '' ? 'the fields' : path))
+function formatPaths(paths: readonly string[], maxNames: number): string {
+  const names = paths.slice(0, maxNames).map((path) => (path === '' ? 'the fields' : path))
   const rest = paths.length - names.length
   return rest > 0 ? `${names.join(', ')} and ${String(rest)} more` : names.join(', ')
 }

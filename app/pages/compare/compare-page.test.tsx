@@ -59,3 +59,25 @@ test.each([
   await waitFor(() => expect(summary()).toContain('1 changed'))
   expect(bytesOfB().replace(/\s/g, '')).toBe(expected)
 })
+
+const schemaLine = () => find('.compare-schema').textContent
+
+test('two versions list the changes that their frames do not show, in either direction', async () => {
+  await PAGES.compare.preload?.()
+  const user = await renderApp('api/Fetch/?v=13&values=example')
+  const request = hex('request')
+  await user.click(find('.version-changes button'))
+  await screen.findByRole('group', { name: 'Side' })
+  expect(schemaLine()).toBe(
+    'Changes from v12 to v13 that these frames do not show: adds ForgottenTopicsData.TopicId; drops ForgottenTopicsData.Topic.',
+  )
+  expect(bytesOfB().replace(/\s/g, '')).toBe(request)
+  await user.click(screen.getByRole('button', { name: 'Swap' }))
+  expect(schemaLine()).toMatch(
+    /from v13 to v12 .*: adds ForgottenTopicsData.Topic; drops ForgottenTopicsData.TopicId.$/,
+  )
+  await user.click(screen.getByRole('button', { name: 'Response' }))
+  expect(schemaLine()).toBe('The schema has no other change from v13 to v12.')
+  await user.selectOptions(screen.getByRole('combobox', { name: 'Convert B to version' }), 'v13')
+  expect(document.querySelector('.compare-schema')).toBeNull()
+})

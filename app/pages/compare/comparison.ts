@@ -16,7 +16,7 @@ export const otherSlot = (slot: Slot): Slot => (slot === 'a' ? 'b' : 'a')
 /** A link's fragment has a block for the request and one for the response. A comparison stores A and B in them. */
 const BLOCKS = { a: 'request', b: 'response' } as const
 
-interface ComparedVersions extends Readonly<Record<Slot, number>> {
+export interface ComparedVersions extends Readonly<Record<Slot, number>> {
   readonly apiKey: number
   readonly side: Side
 }

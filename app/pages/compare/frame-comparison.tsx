@@ -34,6 +34,7 @@ import { InspectorSlot } from '../../viewer/inspector/inspector-slot.tsx'
 import { AlignedTree } from './aligned-tree.tsx'
 import { findComparedVersions, SLOTS, type Slot } from './comparison.ts'
 import { foldHeader, listCompactly, listEveryField, withAncestors } from './listed-pairs.ts'
+import { SchemaLine } from './schema-line.tsx'
 
 const SPLIT = { name: 'compare-panes', label: 'Width of A' }
 
@@ -71,7 +72,8 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
   const [isHeaderFolded, setHeaderFolded] = useState(true)
   const a = useLayouts(documents.a)
   const b = useLayouts(documents.b)
-  const side = findComparedVersions(documentA.store.getState(), documentB.store.getState())?.side
+  const versions = findComparedVersions(documentA.store.getState(), documentB.store.getState())
+  const side = versions?.side
   const selection = useSelection((state) => state.selected)
   // The selected field stays listed even if it is equal, so that it can be edited.
   const listsAll = view === 'all' || selection !== null
@@ -79,7 +81,7 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
   const { departure, mistakes, repair } = found
   const pairs = useMemo(() => alignMalformed(a, b, found, listsAll), [a, b, found, listsAll])
   const differences = useMemo(() => pairs.filter(({ kind }) => kind !== undefined), [pairs])
-  const real = differences.filter(({ incidental }) => !incidental)
+  const real = useMemo(() => differences.filter(({ incidental }) => !incidental), [differences])
   const isSame = useMemo(
     () => createSameTest(differences, repair, (repair?.side === 'a' ? a : b)[0]!),
     [differences, repair, a, b],
@@ -177,6 +179,7 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
         )}
         <Segmented label="View" options={VIEWS} value={view} onChange={setView} />
       </div>
+      {versions && <SchemaLine key={Object.values(versions).join()} {...versions} differences={real} />}
       {departure && (
         <button
           type="button"
