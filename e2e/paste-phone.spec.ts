@@ -53,3 +53,11 @@ test('a mismatch leaves the text in view, also after a reload', async ({ page })
   await expect(selected).toBeVisible()
   await expect(page.locator('.paste-source')).toBeInViewport({ ratio: 1 })
 })
+
+test('the text is large enough that a phone does not zoom into its box', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await page.goto('decode/')
+  await page.getByRole('main').getByRole('textbox').fill('00000012 0012 0000 00000007 0008 64656d6f2d617070')
+  for (const part of ['textarea', 'pre'])
+    await expect(page.locator(`.text-editor ${part}`)).toHaveCSS('font-size', '16px')
+})

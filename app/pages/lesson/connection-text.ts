@@ -97,7 +97,7 @@ export const PING_FIGURE: Figure = {
     {
       label: 'ping',
       answer:
-        'Two hex digits are one byte. The four bytes on the right spell “ping”, and the rest of the request is their envelope.',
+        'Two hex digits are one byte. The four bytes of the value spell “ping”, and the rest of the request is their envelope.',
     },
     {
       label: 'ping!',

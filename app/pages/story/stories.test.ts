@@ -41,6 +41,11 @@ describe.each(STORIES.flatMap(({ id, variants }) => variants.map((one) => [`${id
       expect(texts.filter((text) => /[{}]|undefined|NaN/.test(text))).toEqual([])
     })
 
+    it('points at nothing that a slide leaves out or puts elsewhere', () => {
+      const pointing = /\b[Tt]his (entry|field|byte)\b|\b(log|state)( of broker \d)? below\b/
+      expect(variant.steps.filter(({ text }) => pointing.test(text)).map(({ id }) => id)).toEqual([])
+    })
+
     it('has a frame to open for every value of the state', async () => {
       const { steps, sources } = await resolveStory(name)
       const named = JSON.stringify(steps.map(({ state }) => state)).matchAll(/"frame":(-?\d+)/g)

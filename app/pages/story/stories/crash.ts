@@ -158,7 +158,7 @@ const acksOne: Variant = {
     {
       ...TRUNCATED,
       title: 'It truncates its log',
-      text: 'The leader’s log is the one that counts. Broker 3 truncates its own, which deletes the last copy of order-1002, and fetches from offset {refetch.FetchOffset}. The response contains {refetch.response.records.value} to take its place. The log of broker 3 below does not have it yet.',
+      text: 'The leader’s log is the one that counts. Broker 3 truncates its own, which deletes the last copy of order-1002, and fetches from offset {refetch.FetchOffset}. The response contains {refetch.response.records.value} to take its place. The log of broker 3 does not have it yet.',
     },
     {
       ...READ,
@@ -194,7 +194,7 @@ const acksAll: Variant = {
       id: 'unacknowledged',
       title: 'The second gets no response',
       note: 'The followers are paused',
-      text: '`Acks` is {second.Acks}, which is how `acks=all` is written on the wire. The leader appends {second.records.value} to its log, but waits for the followers before it responds. So checkout keeps the record. No response names its offset, so the log below has it in italics. Step 6 will show that the leader did store it.',
+      text: '`Acks` is {second.Acks}, which is how `acks=all` is written on the wire. The leader appends {second.records.value} to its log, but waits for the followers before it responds. So checkout keeps the record. No response names its offset, so the log shows it in italics. Step 6 will show that the leader did store it.',
       unacknowledged: 'second',
       arrows: { second: { request: 'Produce', where: SECOND, label: '`{second.records.value}`' } },
       bytes: [{ of: 'second', fields: ['Acks'], context: ['baseSequence', 'records.value'] }],
@@ -232,7 +232,7 @@ const acksAll: Variant = {
     {
       ...TRUNCATED,
       title: 'It truncates, and nothing is lost',
-      text: 'Broker 3 truncates its log, and so deletes its own copy of order-1002, which was never acknowledged. Then it fetches from offset {refetch.FetchOffset}. The response contains the copy that the new leader stored, and order-1003. The log of broker 3 below does not have them yet.',
+      text: 'Broker 3 truncates its log, and so deletes its own copy of order-1002, which was never acknowledged. Then it fetches from offset {refetch.FetchOffset}. The response contains the copy that the new leader stored, and order-1003. The log of broker 3 does not have them yet.',
     },
     {
       ...READ,

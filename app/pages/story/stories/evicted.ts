@@ -155,7 +155,7 @@ const session: Variant = {
       id: 'removed',
       title: 'The coordinator removes it',
       note: 'shipping-1 freezes, and its session expires',
-      text: 'Nothing is sent to shipping-1, since a broker only responds. The first sign on the wire goes to the other member: its heartbeat gets {beat.response.ErrorCode:name}, because the group has begun a [rebalance](/learn/group/). That does not say who is gone, so the state below still lists shipping-1.',
+      text: 'Nothing is sent to shipping-1, since a broker only responds. The first sign on the wire goes to the other member: its heartbeat gets {beat.response.ErrorCode:name}, because the group has begun a [rebalance](/learn/group/). That does not say who is gone, so the state still lists shipping-1.',
       arrows: { beat: { ...BEAT, from: 'shipping-2', partner: { ErrorCode: 'REBALANCE_IN_PROGRESS' } } },
       bytes: [{ of: 'beat.response', fields: ['ErrorCode'] }],
       explains: ['session-timed-out', 'session-timeout', 'session.timeout.ms'],

@@ -95,7 +95,7 @@ const transaction: Variant = {
     {
       id: 'aborted-records',
       title: 'The consumer drops the aborted record',
-      text: 'The broker sends the aborted record like any other, with a list of aborted transactions. This entry says to ignore producer {dropped.AbortedTransactions.ProducerId} from offset {dropped.FirstOffset} up to its marker. The client library does so, which is the second reason why offsets skip.',
+      text: 'The broker sends the aborted record like any other, with a list of aborted transactions. That list says to ignore producer {dropped.AbortedTransactions.ProducerId} from offset {dropped.FirstOffset} up to its marker. The client library does so, which is the second reason why offsets skip.',
       arrows: { dropped: { response: 'Fetch', to: 'ledger', where: { AbortedTransactions: 1 } } },
       bytes: [
         {

@@ -13,8 +13,8 @@ export function bitSteps(layout: Layout, row: number, bytes: Uint8Array): Deriva
       about: width === 1 ? `Bit ${String(bit)}` : `Bits ${String(bit + width - 1)}–${String(bit)}`,
       text:
         width === 1
-          ? `1: ${valueName ?? name}.`
-          : `${value.toString(2).padStart(width, '0')} = ${String(value)}: ${name} ${valueName ?? 'unknown'}.`,
+          ? `is 1: ${valueName ?? name}.`
+          : `are ${value.toString(2).padStart(width, '0')} = ${String(value)}: ${name} ${valueName ?? 'unknown'}.`,
     }))
   if (set.length === 0 && bits.unknown === 0) return [{ about: 'Bits', text: `${binary(bytes)}: none is set.` }]
   const unknown = { about: `0x${bits.unknown.toString(16)}`, text: 'unknown bits.' }
