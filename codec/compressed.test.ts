@@ -83,7 +83,9 @@ describe.each(compressed.map((set) => [set.case, set] as const))(
           expect(opened.origin).toMatchObject({ row: closed })
           expect(opened.origin?.layout.bytes).toBe(layout.bytes)
           const size = layout.end(closed) - layout.start(closed)
-          expect(opened.name(0)).toBe(`${batch.compression}, ${size} -> ${opened.bytes.length} bytes`)
+          expect(opened.name(0)).toBe(
+            `${batch.compression}, ${size} bytes on the wire, ${opened.bytes.length} uncompressed`,
+          )
         }
       }
     })

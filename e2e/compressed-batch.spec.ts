@@ -22,7 +22,7 @@ async function openCompressed(page: Page, codec: string): Promise<void> {
   await openApi(page, 'Produce', '?v=9&values=example')
   await expect(row(page, 'request', `${BATCH}.records[1]`)).toContainText('teapot')
   await compression(page).selectOption(codec)
-  await expect(compressed(page)).toContainText('→ 138 bytes')
+  await expect(compressed(page)).toContainText('on the wire, 138 uncompressed')
 }
 
 test(
@@ -31,7 +31,7 @@ test(
   async ({ page }) => {
     await openCompressed(page, 'zstd')
     await expect(row(page, 'request', BATCH)).toContainText('CRC matches')
-    await expect(compressed(page)).toContainText(/zstd\d+ bytes→ 138 bytes/)
+    await expect(compressed(page)).toContainText(/zstd\d+ bytes ?on the wire, 138 uncompressed/)
     await expect(inside(page, `${BATCH}.records[0].value`)).toContainText('kettle')
     await expect(inside(page, `${BATCH}.records[1]`)).toContainText('teapot')
     // Offsets count from the first decompressed byte.
@@ -78,7 +78,7 @@ test('editing a record inside recompresses: sizes, length and CRC follow, and a 
   await showDecompressed(page, false)
   const text = inside(page, value).getByRole('textbox')
   await text.fill('{"item":"samovar","quantity":100}')
-  await expect(compressed(page)).toContainText(/zstd\d+ bytes→ 141 bytes/)
+  await expect(compressed(page)).toContainText(/zstd\d+ bytes ?on the wire, 141 uncompressed/)
   await expect(grid(page, 'request').locator('.mark-changed').first()).toBeVisible()
   await expect(row(page, 'request', `${BATCH}.crc`)).not.toContainText(crc ?? '')
   await expect(row(page, 'request', BATCH)).toContainText('CRC matches')
@@ -91,14 +91,14 @@ test('editing a record inside recompresses: sizes, length and CRC follow, and a 
   const other = await context.newPage()
   await other.goto(page.url())
   await expect(inside(other, value)).toHaveAttribute('aria-selected', 'true')
-  await expect(compressed(other)).toContainText(/zstd\d+ bytes→ 141 bytes/)
+  await expect(compressed(other)).toContainText(/zstd\d+ bytes ?on the wire, 141 uncompressed/)
   await showDecompressed(other, false)
   await expectHex(other, 'request', after)
   await context.close()
 
   await page.getByRole('button', { name: 'Undo' }).click()
   await expectHex(page, 'request', before)
-  await expect(compressed(page)).toContainText('→ 138 bytes')
+  await expect(compressed(page)).toContainText('on the wire, 138 uncompressed')
   await expect(inside(page, value)).toContainText('kettle')
 })
 

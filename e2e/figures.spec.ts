@@ -61,7 +61,7 @@ test.describe('on a phone, in the dark', () => {
 
 async function expectStartAndAnswers(page: Page): Promise<void> {
   const figure = figureOf(page, 'stream')
-  await expect(figure.getByRole('gridcell', { name: /^value 70 69 6e 67/ })).toBeVisible()
+  await expect(figure.getByRole('gridcell', { name: /^value, hex 70 69 6e 67/ })).toBeVisible()
   await expect(figure.getByRole('definition')).toHaveText([/^The 82 bytes/, /^It grows to 84/])
   await expect(figure.getByRole('button')).toHaveCount(0)
 }
@@ -83,4 +83,15 @@ test.describe('without scripts', () => {
     await expectStartAndAnswers(page)
     await expect(page.getByText('A producer sends “ping” twenty times')).toBeInViewport()
   })
+})
+
+test('below a figure, each bit of the attributes has a line of its own', async ({ page }) => {
+  await page.goto('learn/marker/')
+  await page
+    .getByRole('gridcell', { name: /^attributes/ })
+    .first()
+    .locator('.field-name')
+    .click()
+  const bit = page.locator('.is-below-figure .node-steps li', { hasText: 'Bit 4 is 1: transactional.' })
+  await expect(bit).toHaveCSS('display', 'block')
 })

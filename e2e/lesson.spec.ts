@@ -16,7 +16,7 @@ test(
     await exchange.click()
     await expect(page).toHaveURL(/learn\/connection\/#produce$/)
     const request = page.getByRole('region', { name: 'Producer to broker: Produce' }).filter({ visible: true })
-    await expect(request.getByRole('gridcell', { name: /^value 70 69 6e 67/ })).toContainText('"ping"')
+    await expect(request.getByRole('gridcell', { name: /^value, hex 70 69 6e 67/ })).toContainText('"ping"')
     await exchange.click()
     await expect(request).toHaveCount(0)
   },
@@ -95,7 +95,7 @@ test('J goes on from the exchange that the reader has scrolled to', async ({ pag
 
 test('a URL shows a field far below', async ({ page }) => {
   await page.goto('learn/connection/#fetch/response/body.Responses[0].Partitions[0].Records.batch[0].records[0].value')
-  const field = page.locator('#fetch').getByRole('gridcell', { name: /^value 70 69 6e 67/ })
+  const field = page.locator('#fetch').getByRole('gridcell', { name: /^value, hex 70 69 6e 67/ })
   await expect(field).toHaveAttribute('aria-selected', 'true')
   await expect(field).toBeInViewport()
 })
@@ -132,8 +132,8 @@ test.describe('without scripts', () => {
     await link.click()
     await expect(page).toHaveURL(/learn\/connection\/#produce$/)
     await expect(page.getByText('Every message begins with its size.')).toBeVisible()
-    await expect(page.getByRole('gridcell', { name: /^value 70 69 6e 67/ })).toHaveCount(3)
-    await expect(page.getByRole('gridcell', { name: /^value 70 69 6e 67/ }).last()).toBeVisible()
+    await expect(page.getByRole('gridcell', { name: /^value, hex 70 69 6e 67/ })).toHaveCount(3)
+    await expect(page.getByRole('gridcell', { name: /^value, hex 70 69 6e 67/ }).last()).toBeVisible()
     await expect(page.getByRole('button', { name: 'Open all' })).toBeHidden()
   })
 })

@@ -56,6 +56,8 @@ export interface DocumentState extends DocumentSource {
   readonly newElement?: string | undefined
   /** The edit that led to these bytes; null if something else did, such as an undo. */
   readonly lastEdit: LastEdit | null
+  /** Whether more keystrokes may still belong to `lastEdit`, because its field has not been left. */
+  readonly isTyping: boolean
   /**
    * Why the last edit was refused, which left the bytes unchanged. It is cleared when an edit fits or the field is
    * left.
@@ -147,7 +149,7 @@ const editBytes: typeof editAndReport = async (layout, edit) => {
 }
 
 /** What a document shows of its last change. */
-type Marks = Pick<DocumentState, 'changed' | 'was' | 'lastEdit'>
+type Marks = Pick<DocumentState, 'changed' | 'was' | 'lastEdit' | 'isTyping'>
 
 /** The field being typed in. */
 interface Typing {
@@ -162,10 +164,10 @@ interface Typing {
   waiting?: Edit | undefined
 }
 
-const NO_MARKS: Marks = { changed: [], was: null, lastEdit: null }
+const NO_MARKS: Marks = { changed: [], was: null, lastEdit: null, isTyping: false }
 
 /** Typing that is taken back was no change, so the marks from before it return. */
-const marksBefore = ({ changed, was }: DocumentState): Marks => ({ changed, was, lastEdit: null })
+const marksBefore = ({ changed, was }: DocumentState): Marks => ({ ...NO_MARKS, changed, was })
 
 export function createByteDocument(first: NewDocument, parts: DocumentParts = {}): ByteDocument {
   const { history = createHistory(), editAndReport: splice = editBytes, onSet } = parts
@@ -257,7 +259,12 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     const lastEdit = { layout: before.layout, opened: before.opened, op, path }
     if (isSame(next, before)) show(after, marksBefore(before))
     else
-      show(after, { changed: changedRanges(before.layout, after.layout), was: previousValue(before, edit), lastEdit })
+      show(after, {
+        changed: changedRanges(before.layout, after.layout),
+        was: previousValue(before, edit),
+        lastEdit,
+        isTyping: isTyped,
+      })
     if (result.dropped.length > 0)
       retractDropped = sayRetractably(`This edit dropped ${result.dropped.join(', ')}. Undo restores the values.`)
     if (op === 'set') onSet?.(path, before.layout)
@@ -277,7 +284,8 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     typing = undefined
     history.endRun()
     const real = releaseAll(store.getState(), next)
-    if (real || store.getState().refusal !== null) store.setState({ ...real, refusal: null })
+    const { refusal, isTyping } = store.getState()
+    if (real || refusal !== null || isTyping) store.setState({ ...real, refusal: null, isTyping: false })
   }
 
   const revertTyping = (path: string): Promise<void> => {

@@ -4,6 +4,7 @@ import { compressedField, type CompressedField, isCompressed } from '../nested/c
 import type { NodeShape } from '../layout/shape.ts'
 import { Tape } from '../layout/tape.ts'
 import { noteStream, openCompressedRecords, type OpenOptions } from '../records/open-compressed.ts'
+import { formatCompressedSizes } from '../records/compressed-sizes.ts'
 import { decompress } from '../records/decompress.ts'
 import type { NestedFormat } from '../nested/nested-format.ts'
 import { TELEMETRY } from '../nested/protobuf/telemetry.ts'
@@ -30,7 +31,7 @@ async function openCompressedField(
     const tape = new Tape(bytes)
     const shape: NodeShape = {
       name: layout.path(field.row),
-      label: `${field.codec}, ${compressed.length} -> ${bytes.length} bytes`,
+      label: `${field.codec}, ${formatCompressedSizes(compressed.length, bytes.length)}`,
       type: 'decompressed',
       region: layout.shape(field.row).region,
       role: 'root',

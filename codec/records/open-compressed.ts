@@ -4,6 +4,7 @@ import { Layout } from '../layout/layout.ts'
 import type { ProblemCode, Severity } from '../layout/problem.ts'
 import type { NodeShape } from '../layout/shape.ts'
 import { Tape } from '../layout/tape.ts'
+import { formatCompressedSizes } from './compressed-sizes.ts'
 import { readInnerMessages } from './decode.ts'
 import { findCompressedRecords } from './find-compressed.ts'
 import type { CompressedRecords } from './find-compressed.ts'
@@ -64,7 +65,7 @@ function layOutContent(layout: Layout, holder: CompressedRecords, content: Decom
   const isPartial = layout.end(holder.owner) - start < LOG_OVERHEAD + int32At(layout.bytes, start + 8)
   const stream = isPartial && content.problem?.code === 'truncated' ? { ...content, problem: undefined } : content
   const labelsOf = ({ length }: Uint8Array) =>
-    [`${holder.codec}, ${String(size)} -> ${String(length)} bytes`, 'decompressed'] as const
+    [`${holder.codec}, ${formatCompressedSizes(size, length)}`, 'decompressed'] as const
   return contentLayout(layout, holder.row, content.bytes, labelsOf, (bytes, shape, first) => {
     const tape = readContent(bytes, shape, holder, first && !isPartial, maxRows, isPartial)
     if (first) noteStream(tape, stream, holder.magic)

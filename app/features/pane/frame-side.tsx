@@ -2,7 +2,7 @@
  * One frame of a pane: its grid and its tree, or the Fields view. The causes are above the tree, and the schema
  * takes the grid's place. The grid shows the bytes on the wire, or those of a decompressed batch.
  */
-import { memo, type ReactNode, type Ref, useEffect, useImperativeHandle, useMemo, useRef, useState } from 'react'
+import { memo, type ReactNode, type Ref, useImperativeHandle, useMemo, useRef } from 'react'
 import { type ShownBytes, ShownBytesProvider, useDocument } from '../../document/shown-bytes.ts'
 import { Splitter } from '../../ui/splitter.tsx'
 import { useFocusInSuccessor } from '../../ui/use-focus-after.ts'
@@ -10,48 +10,12 @@ import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { Diagnosis, MeantNote, Remarks } from '../../viewer/diagnosis/diagnosis-slots.tsx'
 import { blamesNothing, hasCauses, type JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { PaneFields } from '../../viewer/fields/pane-fields.tsx'
-import type { ByteDocument, DocumentState } from '../../document/byte-document.ts'
-import { selectionStore, useSelection } from '../../document/selection.ts'
 import { ByteGrid, type GridHandle } from '../../viewer/grid/byte-grid.tsx'
+import { useSpokenEffects } from '../../viewer/inspector/use-spoken-effects.ts'
 import { ReleaseNote } from '../../viewer/release-note.tsx'
 import { ObjectTree, type TreeHandle } from '../../viewer/tree/object-tree.tsx'
 import { ValueNotes } from '../../viewer/values/value-notes.tsx'
-
-/** The path of the compressed row whose content is shown; undefined for the wire. */
-type Content = string | undefined
-
-const findContent = ({ opened }: DocumentState, path = ''): Content =>
-  opened.find(({ layout }) => (layout?.row(path) ?? -1) > 0)?.path
-
-/**
- * Returns what the grid shows, and a setter. The grid follows the selection into and out of decompressed batches until
- * the user switches it. This hook also opens the small batches.
- */
-function useGridContent({ document, counterpart }: ShownBytes): [Content, (content: Content) => void] {
-  const layout = useDocument(document, (state) => state.layout)
-  useEffect(() => void document.openSmall(), [document, layout])
-
-  const selection = useSelection(({ selected }) =>
-    selected?.document === document.id || counterpart !== undefined ? selected : null,
-  )
-  const selectedContent = useDocument(document, (state) => findContent(state, counterpart ?? selection?.path))
-  const [content, setContent] = useState(selectedContent)
-  const [seen, setSeen] = useState({ selection, selectedContent })
-  if (selection !== seen.selection || selectedContent !== seen.selectedContent) {
-    setSeen({ selection, selectedContent })
-    // Selecting all decompressed bytes selects the batch's own path, which must not switch the grid back to the wire.
-    if (selection && (selection.from !== 'grid' || selectedContent !== undefined)) setContent(selectedContent)
-  }
-  const isOpen = useDocument(document, ({ opened }) => opened.some(({ path, layout }) => path === content && layout))
-  return [isOpen ? content : undefined, setContent]
-}
-
-/** The path of the open batch that has the selection, or else of the first open batch. */
-function findNearestContent({ store }: ByteDocument): Content {
-  const { opened } = store.getState()
-  const selected = selectionStore.getState().selected?.path ?? ''
-  return (opened.find(({ layout }) => layout && selected.startsWith(layout.path(0))) ?? opened[0])?.path
-}
+import { findNearestContent, useGridContent } from './use-grid-content.ts'
 
 /** The actions that the pane's menu can perform on one frame. */
 export interface SideHandle extends GridHandle, TreeHandle {
@@ -78,6 +42,7 @@ export function FrameSide({ frame, schema, showsFields, hasTree, ref, ...props }
   const { shown, name } = frame
   const { document } = shown
   const [content, showContent] = useGridContent(shown)
+  useSpokenEffects(document)
   const side = useDocument(document, ({ spec }) => spec.side ?? 'request')
   const hasContents = useDocument(document, ({ opened }) => opened.length > 0)
   const element = useRef<HTMLElement>(null)
@@ -173,8 +138,12 @@ const Grid = memo(function Grid({ shown, content, showsText, ref }: GridProps) {
   const label = `Bytes of ${shown.title.replace(/^(Request|Response)$/, (side) => `the ${side.toLowerCase()}`)}`
   return (
     <ShownBytesProvider value={inGrid}>
+      {content !== undefined && (
+        <p className="grid-caption">
+          <b>Decompressed bytes</b>
+        </p>
+      )}
       <ByteGrid ref={ref} label={content === undefined ? label : `${label}, decompressed`} showsText={showsText} />
-      {content !== undefined && <p className="grid-caption">Decompressed bytes</p>}
     </ShownBytesProvider>
   )
 })

@@ -43,14 +43,14 @@ test('an error code of 0 is named too, and keeps its description', async () => {
 test('a code is typed as a number, known or not, typed by name, or picked by name', async () => {
   const user = await renderApp('api/Heartbeat/?v=4')
   const code = row('response', 'body.ErrorCode')
-  const expectCode = (value: number) =>
-    waitFor(() => expect(code.getAttribute('aria-label')).toBe(`ErrorCode int16 ${String(value)}`))
+  const expectCode = (value: string) =>
+    waitFor(() => expect(code.getAttribute('aria-label')).toBe(`ErrorCode int16 ${value}`))
   await type(user, 'response', 'body.ErrorCode', '999')
-  await expectCode(999)
+  await expectCode('999')
   await type(user, 'response', 'body.ErrorCode', 'not coordinator')
-  await expectCode(16)
+  await expectCode('16 NOT_COORDINATOR')
   await user.selectOptions(within(code).getByRole('combobox', { name: 'ErrorCode by name' }), 'UNKNOWN_MEMBER_ID (25)')
-  await expectCode(25)
+  await expectCode('25 UNKNOWN_MEMBER_ID')
 })
 
 test('authorized operations are switches', async () => {

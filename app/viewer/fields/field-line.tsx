@@ -1,8 +1,8 @@
 /** One line of the Fields view: for each field its name over its bytes, with its value below. */
 import { Fragment, memo, type MouseEvent, useLayoutEffect, useRef } from 'react'
+import { describeSizes } from '../../text/compressed-sizes.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
 import {
-  formatNumber,
   formatProblem,
   hexPairs,
   isBroken,
@@ -218,11 +218,23 @@ function Field({ cell, line, context, selectedRow, isActive, isEditing, isChange
     truncated: isTruncated,
     unread: role === 'undecoded',
   }
+  const isEditable = cell.kind !== null && !isReadOnly
+  const [lengthHex, contentHex] = [hex(start, content), hex(content, end)]
+  const note = isMasked ? '' : cell.note
+  const spokenParts = [
+    ...opens.map(({ name }) => name),
+    cell.name,
+    end > start && `hex ${`${lengthHex} ${contentHex}`.trim()}`,
+    value && `value ${value} ${note}`.trim(),
+    (isChanged || (line.isFigure && states.marked)) && 'changed',
+    isEditable && 'editable',
+  ]
   return (
     <div
       id={isActive ? context.activeId : undefined}
       className={['field', ...Object.entries(states).flatMap(([name, isOn]) => (isOn ? `is-${name}` : []))].join(' ')}
       role="gridcell"
+      aria-label={spokenParts.filter(Boolean).join(', ')}
       aria-selected={isSelected || isActive}
       data-path={path}
       data-region={region}
@@ -243,17 +255,17 @@ function Field({ cell, line, context, selectedRow, isActive, isEditing, isChange
         <div className="field-body">
           <span className="field-name">{cell.name}</span>{' '}
           <code className="field-bytes">
-            {content > start && <u>{hex(start, content)}</u>} {end > content && <span>{hex(content, end)}</span>}
+            {content > start && <u>{lengthHex}</u>} {end > content && <span>{contentHex}</span>}
           </code>{' '}
           <div className="field-value">
-            {cell.kind !== null && !isReadOnly ? (
+            {isEditable ? (
               <span className={`field-box${nullClass}`} onClick={activate}>
                 {value}
               </span>
             ) : (
               <span className={`field-text${nullClass}`}>{value}</span>
             )}{' '}
-            {!isMasked && cell.note !== '' && <span className="field-note">{cell.note}</span>}
+            {note !== '' && <span className="field-note">{note}</span>}
             {canAdd && (
               <button
                 type="button"
@@ -328,18 +340,18 @@ interface DecompressionProps {
 
 function Decompression({ cell: { layout, row, path }, commands, onOpen }: DecompressionProps) {
   const opened = useDocument(commands.document, (state) => state.opened.find((one) => one.path === path))
+  const isPlain = layout.shape(row).type === 'uncompressed'
+  if (opened?.layout && isPlain) return null
   if (opened?.failed === null)
     return (
-      <span className="field-note">
-        {opened.layout ? `→ ${formatNumber(opened.layout.bytes.length)} bytes` : 'Decompressing…'}
-      </span>
+      <span className="field-note">{opened.layout ? describeSizes(layout, row, opened.layout) : 'Decompressing…'}</span>
     )
   if (!isCompressed(layout, row)) return null
   if (layout.subject.fixed) return <span className="field-note">{FIX_TO_OPEN}</span>
   return (
     <>
       <button type="button" className="field-action" tabIndex={-1} onClick={onOpen}>
-        {opened ? 'Retry' : layout.shape(row).type === 'uncompressed' ? 'Show records' : 'Decompress'}
+        {opened ? 'Retry' : isPlain ? 'Show records' : 'Decompress'}
       </button>
       {opened && <span role="alert">{opened.failed}</span>}
     </>

@@ -18,10 +18,12 @@ import { ShownBytesProvider } from '../../document/shown-bytes.ts'
 import { usePrinting } from '../../ui/use-printing.ts'
 import { EditorHostProvider } from '../editors/editor-host.ts'
 import { pasteIntoSelection, useTypeToEdit } from '../editors/type-to-edit.ts'
+import { useSpokenEffects } from '../inspector/use-spoken-effects.ts'
 import { SteadyRow } from '../steady-row.tsx'
 import { FieldCommands } from './field-commands.ts'
 import { FieldLine } from './field-line.tsx'
 import { countCells, locateCell, rangeOf, type Line } from './field-lines.ts'
+import '../change-marks.css'
 import './fields.css'
 
 /** With more cells than this, a scrolling view renders only the lines in sight. */
@@ -82,6 +84,7 @@ export function FieldsView({
     commands.update({ lines, selected, element: element.current, isReadOnly, secretsOf, select: onSelect, setEditing })
   }, [commands, lines, selected, isReadOnly, secretsOf, onSelect])
   useTypeToEdit(element, position && selected, () => commands.findValue(), document.id)
+  useSpokenEffects(document)
   useImperativeHandle(ref, () => commands, [commands])
 
   useEffect(() => {

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { hexText } from '../../../codec/index.ts'
 import type { Fault } from '../../document/shown-bytes.ts'
 import { KipText } from '../../text/kip-text.tsx'
-import type { SideEffect } from './side-effects.ts'
+import { SIDE_EFFECTS_TITLE, type SideEffect } from './side-effects.ts'
 
 /** How many characters fit in two and in three lines below a heading, in a window of 1280 px. */
 const MAX_TWO_LINES = 130
@@ -78,7 +78,7 @@ export function SideEffectsColumn({ effects, isExpanded = false }: SideEffectsPr
   const isDense = effects.length > MAX_ALIGNED_EFFECTS || length > 100
   const hasLongName = effects.some(({ name }) => name.length > MAX_ALIGNED_NAME)
   return (
-    <Column title="Your edit also changed" className={isDense ? 'side-effects is-long' : 'side-effects'}>
+    <Column title={SIDE_EFFECTS_TITLE} className={isDense ? 'side-effects is-long' : 'side-effects'}>
       <ul className={hasLongName && !isDense ? 'is-wrapped' : undefined}>
         {effects.map(({ name, region, before, after, isChecksum }, i) => (
           <li key={i} data-region={region}>

@@ -11,6 +11,8 @@ export interface SideEffect {
   readonly isChecksum: boolean
 }
 
+export const SIDE_EFFECTS_TITLE = 'Your edit also changed'
+
 const COMPUTED = new Set(['count', 'compactCount', 'measure', 'compactMeasure', 'prefix', 'checksum', 'tagCount'])
 /** Fields of a batch header that are recomputed when its records change. */
 const FOLLOW_RECORDS = new Set(['batch.lastOffsetDelta', 'batch.maxTimestamp', 'batch.baseTimestamp'])

@@ -1,6 +1,6 @@
-import { waitFor, within } from '@testing-library/react'
+import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { renderApp, row, textOf, unfold } from '../../testing/render-app.tsx'
+import { find, hex, renderApp, row, textOf, unfold } from '../../testing/render-app.tsx'
 
 const BATCH = 'body.TopicData[0].PartitionData[0].Records.batch[0]'
 const compressed = () => row('request', `${BATCH}.compressedRecords`)
@@ -10,7 +10,7 @@ const inside = (path: string) => row('request', path)
 async function openCompressed(codec: string) {
   const user = await renderApp('api/Produce/?v=9&values=example')
   await user.selectOptions(within(row('request', BATCH)).getByRole('combobox', { name: /^Compression of/ }), codec)
-  await waitFor(() => expect(textOf(compressed())).toContain('→ 138 bytes'))
+  await waitFor(() => expect(textOf(compressed())).toContain('on the wire, 138 uncompressed'))
   return user
 }
 
@@ -49,4 +49,29 @@ test('compression and magic are chosen by name, and the records go along', async
   await unfold(user, 'request', `${message}[1]`)
   await waitFor(() => expect(textOf(row('request', `${message}[1].value`))).toContain('teapot'))
   await waitFor(() => expect(textOf(row('request', `${message}[1].crc`))).toContain('matches'))
+})
+
+const isDecompressedShown = (): boolean => screen.queryByRole('grid', { name: /decompressed$/ }) !== null
+
+test('choosing a codec shows the compressed bytes, and a click on a record the decompressed ones', async () => {
+  const user = await renderApp('api/Produce/?v=9&values=example')
+  const plain = hex('request')
+  const codecs = within(row('request', BATCH)).getByRole('combobox', { name: /^Compression of/ })
+  for (const codec of ['gzip', 'lz4']) {
+    await user.click(inside(`${BATCH}.records[0]`))
+    expect(isDecompressedShown()).toBe(codec === 'lz4')
+    await user.selectOptions(codecs, codec)
+    await waitFor(() =>
+      expect(textOf(compressed())).toMatch(new RegExp(`${codec} ?\\d+ bytes ?on the wire, 138 uncompressed`)),
+    )
+    expect(isDecompressedShown()).toBe(false)
+  }
+  await user.keyboard('{Control>}zz{/Control}')
+  await waitFor(() => expect(hex('request')).toBe(plain))
+  await user.keyboard('{Control>}y{/Control}')
+  await waitFor(() => expect(textOf(compressed())).toContain('138 uncompressed'))
+  expect(isDecompressedShown()).toBe(false)
+  await user.click(inside(`${BATCH}.records[0]`))
+  expect(isDecompressedShown()).toBe(true)
+  expect(find('.grid-box').firstElementChild!.textContent).toBe('Decompressed bytes')
 })

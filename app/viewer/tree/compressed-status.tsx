@@ -1,9 +1,9 @@
-/** In a compressed row: the sizes before and after, or the way to decompress it. */
+/** In a compressed row: its size on the wire and uncompressed, or the way to decompress it. */
 import type { ReactElement } from 'react'
-import { formatNumber } from '../../../codec/index.ts'
 import type { Layout } from '../../../codec/index.ts'
 import { isOverLimit } from '../../document/opened-rows.ts'
 import { FIX_TO_OPEN, useDocument } from '../../document/shown-bytes.ts'
+import { describeSizes } from '../../text/compressed-sizes.ts'
 import { useTreeCommands } from './tree-commands.ts'
 
 /** The limit that the user can choose if the codec's default is too low. */
@@ -56,12 +56,7 @@ export function CompressedStatus({ layout, row }: CompressedStatusProps) {
       )
     if (opened.limit === undefined && isOverLimit(opened.layout))
       return button('Read up to 256 MiB', () => document.open(path, MAX_CONTENT_BYTES))
-    return !isPlain && <span>{describeSizes(layout.end(row) - layout.start(row), opened.layout.bytes.length)}</span>
+    return !isPlain && <span>{describeSizes(layout, row, opened.layout)}</span>
   }
   return <span className="row-status">{describe()}</span>
-}
-
-function describeSizes(compressed: number, decompressed: number): string {
-  const ratio = Math.round((decompressed / Math.max(compressed, 1)) * 10) / 10
-  return `→ ${formatNumber(decompressed)} bytes, ratio ${ratio}`
 }

@@ -9,7 +9,7 @@ import { RowBytes } from './row-bytes.tsx'
 import { rowName, rowType } from './row-labels.ts'
 import { Popup, RowActions } from './row-menu.tsx'
 import { MistakeNumber, RowMismatch, RowProblem, RowRule } from './row-problem.tsx'
-import { AddButton, RowValue, useRowContent } from './row-value.tsx'
+import { AddButton, nameValue, RowValue, useRowContent } from './row-value.tsx'
 import { fieldType } from './table-columns.ts'
 import { useTreeCommands } from './tree-commands.ts'
 import { classNames, isChanged, itemAttributes, stepOfEntry, type LineProps, type TreeMarks } from './tree-item.ts'
@@ -123,7 +123,7 @@ function TableCell({ flat, entry, marks, active, selected, isExact }: LineProps)
   const isSelected = selected === entry
   const isHovered = useSelection(({ hovered }) => hovered?.document === id && hovered.path === path)
   const content = useRowContent(flat, entry, isSelected && isExact, false)
-  const { meaning } = describeEntry(flat, entry, null)
+  const { meaning, about } = describeEntry(flat, entry, active === entry ? marks.descriptions : null)
   const className = classNames({
     'table-cell': true,
     'is-absent': absent !== undefined,
@@ -138,9 +138,15 @@ function TableCell({ flat, entry, marks, active, selected, isExact }: LineProps)
   })
   return (
     <span
-      {...itemAttributes(flat, entry, commands, `${name} ${rowType(flat, entry)} ${content.shown.text} ${meaning}`)}
+      {...itemAttributes(
+        flat,
+        entry,
+        commands,
+        `${name} ${rowType(flat, entry)} ${content.shown.text} ${nameValue(flat, entry, meaning)}`,
+      )}
       className={className}
       aria-selected={isSelected}
+      aria-description={(active === entry && about) || undefined}
       title={meaning === '' ? undefined : meaning}
       // The whole cell is the box of its value.
       onClick={() => {

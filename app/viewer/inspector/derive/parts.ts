@@ -1,5 +1,5 @@
 /** Rows that consist of others: structs, arrays, record sets, and bytes that were opened. */
-import { formatQuantity, isCodec, type Layout } from '../../../../codec/index.ts'
+import { formatCompressedSizes, formatQuantity, isCodec, type Layout } from '../../../../codec/index.ts'
 import { type DerivationStep } from './step.ts'
 
 const MAX_NAMED_PARTS = 6
@@ -35,13 +35,14 @@ export function partNoun(layout: Layout, row: number): string {
 }
 
 /** The step that says which codec produced a decompressed layout; undefined for other layouts. */
-export function openedStep({ origin, bytes }: Layout): DerivationStep | undefined {
-  if (!origin) return undefined
-  const { layout, row } = origin
-  const compressedSize = layout.end(row) - layout.start(row)
+export function openedStep(content: Layout): DerivationStep | undefined {
+  if (!content.origin) return undefined
+  const { layout, row } = content.origin
   const codec = layout.shape(row).type
+  if (codec === 'uncompressed') return { about: 'opened', text: 'Offsets count from the first record.' }
+  const onWire = layout.content(row)?.length ?? layout.end(row) - layout.start(row)
   return {
     about: isCodec(codec) ? codec : 'opened',
-    text: `${formatQuantity(compressedSize, 'byte')} decompressed to ${formatQuantity(bytes.length, 'byte')}; offsets count from the first decompressed byte.`,
+    text: `${formatCompressedSizes(onWire, content.bytes.length)}; offsets count from the first decompressed byte.`,
   }
 }
