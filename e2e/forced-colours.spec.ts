@@ -16,7 +16,7 @@ test.beforeEach(({ page }) => page.emulateMedia({ forcedColors: 'active' }))
 test('a menu and the search outline what Enter will choose', async ({ page }) => {
   await openApi(page, 'Produce', '?v=9&values=example')
   await valuesMenu(page).click()
-  const item = (name: RegExp) => page.locator('.menu-item', { hasText: name })
+  const item = (name: RegExp) => page.getByRole('menuitemradio', { name })
   await item(/^Smallest/).hover()
   await expectOutlined(item(/^Smallest/), item(/^Nulls/))
   await expect(item(/^Example/)).toHaveCSS('outline-style', 'dashed')
