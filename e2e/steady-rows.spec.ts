@@ -278,3 +278,30 @@ test('the last row stays in place when a refused text replaces a long one', asyn
   // It may rise to reveal the message.
   expect((await measure(metadata)).top).toBeLessThanOrEqual(top + 1)
 })
+
+test("a clicked cell does not move for its table's headings", async ({ page }) => {
+  await page.setViewportSize(LAPTOP)
+  await openApi(page, 'Metadata', METADATA)
+  const cell = row(page, 'response', 'body.Brokers[0].Host')
+  await cell.evaluate((node) => node.scrollIntoView({ block: 'start' }))
+  const { left, top } = await measure(cell)
+  await page.mouse.click(left + 20, top + 12)
+  await expect(cell.getByRole('textbox')).toBeFocused()
+  await expectTop(cell, top)
+})
+
+test('a diagnosis scrolls rather than push the first row in view down', async ({ page }) => {
+  await page.setViewportSize(LAPTOP)
+  await openApi(page, 'Fetch', '?v=12&values=example')
+  await page.locator('.is-current .run').last().click()
+  await page.keyboard.type('7f')
+  await expect(page.locator('.diagnosis-box .causes')).toBeVisible()
+  const wait = row(page, 'request', 'body.MaxWaitMs')
+  await wait.locator('.row-value').click()
+  await wait.evaluate((node) => node.scrollIntoView({ block: 'start' }))
+  await page.keyboard.type('7')
+  await expect(page.locator('.diagnosis-box .causes')).toBeVisible()
+  const { top } = await measure(wait)
+  await page.locator('.diagnosis-box .causes').evaluate((node) => node.style.setProperty('padding-bottom', '40px'))
+  await expectTop(wait, top)
+})

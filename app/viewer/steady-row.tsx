@@ -3,7 +3,7 @@
  *
  * Rows above it change their height when an editor closes or a warning comes, and a grid above the tree grows. The list then
  * scrolls by as much. Where it cannot scroll that far, it gets empty space before its first row or after its last, the slack.
- * A grid stops growing before it would push the list's top edge over the row, and scrolls instead.
+ * A grid or diagnosis stops growing before it would push the list's top edge over the row, and scrolls instead.
  * The browser's scroll anchoring is no substitute: it picks its own row, and does nothing at the top of a list.
  */
 import { Component, type RefObject } from 'react'
@@ -48,8 +48,8 @@ export class SteadyRow extends Component<SteadyRowProps> {
   #pressed: Pin | undefined
   /** In pixels; negative before the first row. */
   #slack = 0
-  /** The grid that may not grow any further. */
-  #heldGrid: HTMLElement | undefined
+  /** The parts above the list that may not grow any further. */
+  readonly #held: HTMLElement[] = []
   #observer: ResizeObserver | undefined
   /** Answers a change of size that the observer has yet to report. */
   #catchUp: (() => void) | undefined
@@ -104,7 +104,7 @@ export class SteadyRow extends Component<SteadyRowProps> {
     if (pin) {
       // Otherwise the slack would grow each time that the keys pass a tall editor.
       const maySlacken = !isNewRow || this.#pressed !== undefined
-      if (isNewRow) this.#releaseGrid()
+      if (isNewRow) this.#releaseParts()
       this.#restore(pin, maySlacken)
       this.#watch(pin, maySlacken, isNewRow && isVirtual)
     } else if (!list.current?.contains(document.activeElement)) this.#letGo()
@@ -143,24 +143,24 @@ export class SteadyRow extends Component<SteadyRowProps> {
     this.#slack = slack
   }
 
-  #holdGrid(pin: Pin): void {
+  #holdParts(pin: Pin): void {
     const list = this.props.list.current!
-    this.#releaseGrid()
-    const grid = list.closest('.pane')?.querySelector<HTMLElement>('.grid-box')
-    const covered = list.getBoundingClientRect().top - Math.max(pin.top, pin.listTop)
-    if (!grid || covered < 1) return
-    grid.style.setProperty('--held-height', `${grid.getBoundingClientRect().height - covered}px`)
-    this.#heldGrid = grid
+    this.#releaseParts()
+    for (const part of list.closest('.pane')?.querySelectorAll<HTMLElement>('.grid-box, .diagnosis-box') ?? []) {
+      const covered = list.getBoundingClientRect().top - Math.max(pin.top, pin.listTop)
+      if (covered < 1) return
+      part.style.setProperty('--held-height', `${part.getBoundingClientRect().height - covered}px`)
+      this.#held.push(part)
+    }
   }
 
-  #releaseGrid(): void {
-    this.#heldGrid?.style.removeProperty('--held-height')
-    this.#heldGrid = undefined
+  #releaseParts(): void {
+    for (const part of this.#held.splice(0)) part.style.removeProperty('--held-height')
   }
 
   #letGo(): void {
     this.#setSlack(0)
-    this.#releaseGrid()
+    this.#releaseParts()
   }
 
   #restore(pin: Pin, maySlacken: boolean): void {
@@ -170,7 +170,7 @@ export class SteadyRow extends Component<SteadyRowProps> {
     const minSlack = maySlacken ? -Infinity : Math.min(this.#slack, 0)
     this.#setSlack(0)
     const scroller = findScroller(list)
-    if (scroller === list) this.#holdGrid(pin)
+    if (scroller === list) this.#holdParts(pin)
     scroller.scrollTop += measureDrift()
     const rest = measureDrift()
     if (rest < 0 && rest >= minSlack) this.#setSlack(rest)

@@ -157,9 +157,12 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
     (entry: number, centre = false, movesPage = centre): void => {
       if (commands.scrollHold.isOn) return
       const tree = element.current
-      const row = document.getElementById(`tree-${id}-${entry}`)?.closest<HTMLElement>('.tree-row')
+      const item = document.getElementById(`tree-${id}-${entry}`)
+      const row = item?.closest<HTMLElement>('.tree-row')
+      // A cell that is edited does not move for the headings above it.
+      const cells = item?.closest<HTMLElement>('.table-cells:has(.is-editing)')
       // A long tree has only the rows in view and the active one, wherever that is.
-      if (tree && row) showRows(tree, topIn(tree, row), topIn(tree, row) + row.scrollHeight, centre, movesPage)
+      if (tree && row) showRows(tree, topIn(tree, cells ?? row), topIn(tree, row) + row.scrollHeight, centre, movesPage)
       else if (entry >= 0)
         scroller.current?.scrollToIndex(lines.indexOf(flat.lineOf(entry)), { align: centre ? 'center' : 'nearest' })
     },
