@@ -1,7 +1,7 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { selectionStore } from '../../document/selection.ts'
-import { grid, inspector, renderApp, textOf, type } from '../../testing/render-app.tsx'
+import { grid, inspector, renderApp, row, textOf, type } from '../../testing/render-app.tsx'
 import { openInspector } from './inspector-slot.tsx'
 
 const PRODUCE = 'api/Produce/?v=13&values=example'
@@ -87,4 +87,13 @@ describe('the inspector', () => {
     await user.keyboard('{Escape}')
     expect(inspector().classList).not.toContain('is-sheet')
   })
+})
+
+test('the side effects of a removal stay until the user selects another row', async () => {
+  const user = await renderApp('api/Metadata/?v=12&values=example')
+  await user.click(row('request', 'body.Topics[0]'))
+  await user.keyboard('{Delete}')
+  await waitFor(() => expect(document.querySelector('.side-effects')).not.toBeNull())
+  await user.click(row('request', 'body.AllowAutoTopicCreation'))
+  expect(document.querySelector('.side-effects')).toBeNull()
 })

@@ -64,16 +64,16 @@ const noteOnFix = ({ bytes, layout }: InspectedNode): string | undefined =>
 const STRUCTURAL_OPS = new Set<string | undefined>(['insert', 'remove', 'move', 'addTag'])
 
 /** The last edit and the layouts after it; null once the selection has left the field where the edit was made. */
-function useFreshEdit({ document }: ShownBytes, path: string | undefined) {
+function useFreshEdit({ document }: ShownBytes, selection: NodeRef | null) {
   const state = useDocument(
     document,
     useShallow(({ lastEdit, layout, opened }) => ({ lastEdit, layout, opened })),
   )
   const { lastEdit } = state
-  const [made, setMade] = useState({ lastEdit, path, awaitsRow: false })
-  if (made.lastEdit !== lastEdit) setMade({ lastEdit, path, awaitsRow: STRUCTURAL_OPS.has(lastEdit?.op) })
-  else if (made.awaitsRow && path !== made.path) setMade({ lastEdit, path, awaitsRow: false })
-  return lastEdit && (path === made.path || path === lastEdit.path) ? state : null
+  const [made, setMade] = useState({ lastEdit, selection, awaitsRow: false })
+  if (made.lastEdit !== lastEdit) setMade({ lastEdit, selection, awaitsRow: STRUCTURAL_OPS.has(lastEdit?.op) })
+  else if (made.awaitsRow && selection !== made.selection) setMade({ lastEdit, selection, awaitsRow: false })
+  return lastEdit && [made.selection?.path, lastEdit.path].includes(selection?.path) ? state : null
 }
 
 /**
@@ -89,7 +89,7 @@ export function Inspector({ shown, isExpanded }: InspectorProps) {
     useSelection((state) => state.hovered),
   )
   const bytes = selected?.bytes ?? shown[0]!
-  const edit = useFreshEdit(bytes, selection?.path)
+  const edit = useFreshEdit(bytes, selection)
   const effects = useMemo(() => (edit?.lastEdit ? findSideEffects(edit.lastEdit, edit) : []), [edit])
   // An edit of another field did not break a rule, so its effects stay in view.
   const concernsFault = !selected || (edit && bytes.fault?.rule === undefined) || selection?.path === bytes.fault?.path
