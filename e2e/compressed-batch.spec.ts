@@ -131,3 +131,9 @@ test('in a low window, a byte inside and its row are in view together', async ({
     await expect(run).toBeInViewport({ ratio: 1 })
   }
 })
+
+test('on a phone, choosing a codec brings the compressed bytes into sight', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 800 })
+  await openCompressed(page, 'gzip')
+  await expect(grid(page, 'request').locator('.run', { hasText: /1f\s8b/ })).toBeInViewport()
+})

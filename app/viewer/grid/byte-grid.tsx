@@ -13,7 +13,7 @@ import {
 } from 'react'
 import { formatNumber, type Layout, type Range } from '../../../codec/index.ts'
 import { selectionStore, useSelection } from '../../document/selection.ts'
-import { findAskedPath, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
+import { findAskedPath, useDocument, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { showRows } from '../../ui/show-rows.ts'
 import { isTyping } from '../editors/editor-host.ts'
 import { useView } from '../../ui/view-store.ts'
@@ -145,6 +145,7 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
   }
   const hasStrip = measured !== null && rowCount * rowHeight > MIN_STRIP_SCREENS * innerHeight
   useShowSelection(id, layout, scroller, measured)
+  useShowCompressed(layout, scroller, measured)
   useLayoutEffect(
     () =>
       selectionStore.subscribe(({ selected }, before) => {
@@ -319,4 +320,18 @@ function useShowSelection(
   useLayoutEffect(() => {
     if (isTyping()) follow(true)
   }, [layout])
+}
+
+/** After a codec is chosen, scrolls to the compressed bytes, unless the grid has a selection to show. */
+function useShowCompressed(layout: Layout, scroller: RefObject<HTMLDivElement | null>, size: GridSize | null): void {
+  const { document } = useShownBytes()
+  const choice = useDocument(document, ({ lastEdit }) => (lastEdit?.path.endsWith('.attributes') ? lastEdit : null))
+  const show = useEffectEvent(() => {
+    const { selected } = selectionStore.getState()
+    const hasSelection = selected?.document === document.id && layout.row(selected.path) >= 0
+    const row = choice && !hasSelection ? layout.row(choice.path.replace(/attributes$/, 'compressedRecords')) : -1
+    if (scroller.current && size && row >= 0)
+      showBytes(scroller.current, { start: layout.start(row), end: layout.end(row) }, size)
+  })
+  useLayoutEffect(() => show(), [choice, size])
 }
