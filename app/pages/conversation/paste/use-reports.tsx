@@ -12,7 +12,7 @@ import { LOW, NARROW, useMedia } from '../../../ui/use-media.ts'
 import { titleOfCause } from '../../../viewer/diagnosis/mistakes.ts'
 import { selectOnArrival } from '../../../viewer/diagnosis/select-on-arrival.ts'
 import type { JudgedFrame } from '../../../viewer/diagnosis/use-verdicts.ts'
-import { type FrameVerdict, WELL_FORMED } from '../../../viewer/diagnosis/verdict.ts'
+import { describeGuess, type FrameVerdict, WELL_FORMED } from '../../../viewer/diagnosis/verdict.ts'
 import type { ReportOptions } from '../frames-pane.tsx'
 import { hasList } from './describe-paste.ts'
 import { liveStore } from './live-paste.ts'
@@ -40,10 +40,12 @@ function useReport({ shown, verdict, isStale }: JudgedFrame): Report | undefined
 }
 
 /** A warning keeps its verdict, and a note keeps its place. */
-function withErrors(verdict: FrameVerdict, count: number, isBoth: boolean): FrameVerdict {
+function withErrors({ verdict, shown }: JudgedFrame, count: number, isBoth: boolean): FrameVerdict {
   if (verdict.level !== 'ok') return verdict
   const calm: FrameVerdict = { ...verdict, isCalm: true, ...(verdict === WELL_FORMED && { title: 'Well-formed.' }) }
-  if (!isBoth) return calm
+  // The page's heading names the guess, and the error needs the room.
+  const isGuessNote = verdict.note === describeGuess(shown.document.store.getState().spec)
+  if (!isBoth) return isGuessNote ? { ...calm, note: 'This reading is a guess.' } : calm
   const note = [verdict.note, `The response reports ${count === 1 ? 'an error' : 'errors'}.`].filter(Boolean).join(' ')
   return { ...calm, note, namesSide: true }
 }
@@ -63,7 +65,7 @@ export function useReports(frames: readonly JudgedFrame[], { current, isBoth }: 
         const { errors } = report
         const hasLabel = showsLabels && frame.isGuess !== true && (isBoth || frame.verdict === WELL_FORMED)
         if (errors.length === 0 && !hasLabel) return frame
-        const verdict = errors.length > 0 ? withErrors(frame.verdict, errors.length, isBoth) : frame.verdict
+        const verdict = errors.length > 0 ? withErrors(frame, errors.length, isBoth) : frame.verdict
         const line = (
           <Suspense>
             <ReportLine
