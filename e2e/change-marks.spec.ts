@@ -41,3 +41,18 @@ test('a figure tells a screen reader which cells have changed', async ({ page })
   await expect(cell('length, hex 16, value 11 (zigzag), changed')).toBeVisible()
   await expect(cell('value, hex 70 69 6e 67 21, value "ping!", changed, editable')).toBeVisible()
 })
+
+test('an edit in a compressed record marks the decompressed bytes and its row', async ({ page }) => {
+  await openApi(page, 'Produce', '?v=9&values=example')
+  await page.getByRole('combobox', { name: /^Compression of/ }).selectOption({ label: 'gzip' })
+  await expect(page.getByText(/on the wire, 138 uncompressed/).first()).toBeVisible()
+  const key = page.locator('.is-current .tree [data-path$="records[0].key"]')
+  await key.locator('.row-value').click()
+  await page.keyboard.type('QQ')
+  await expect(key).toHaveClass(/is-changed/)
+  // The record's length, the key's length and the key.
+  await expect(page.getByRole('grid', { name: /decompressed$/ }).locator('.mark-changed')).toHaveCount(3)
+  await row(page, 'request', 'body.TimeoutMs').locator('.row-value').click()
+  await page.keyboard.type('5')
+  await expect(key).not.toHaveClass(/is-changed/)
+})

@@ -1,5 +1,6 @@
-/** Which bytes are marked after a change that was no edit of a field: a fix, a replacement, an undo or a redo. */
+/** Which bytes are marked where comparing two frames does not tell: after a fix or a replacement, and in decompressed bytes. */
 import type { Layout, Range, Splice } from '../../codec/index.ts'
+import type { DocumentState } from './byte-document.ts'
 import { changedRanges } from './changed-ranges.ts'
 
 /** The marks of the steps between two byte arrays that a comparison of rows would get wrong. */
@@ -47,4 +48,19 @@ function overwrittenRanges(before: Uint8Array, after: Uint8Array): Range[] {
     if (end > start) ranges.push({ start, end })
   }
   return ranges
+}
+
+export type LastChange = Pick<DocumentState, 'changed' | 'lastEdit'>
+
+const NOTHING: readonly Range[] = []
+const changedInside = new WeakMap<Layout, { readonly before: Layout; readonly ranges: readonly Range[] }>()
+
+/** The marked ranges of a document's frame, or of one of its decompressed batches. */
+export function findChanged({ changed, lastEdit }: LastChange, layout: Layout): readonly Range[] {
+  if (!layout.origin) return changed
+  const before = lastEdit?.opened.find((row) => row.layout?.path(0) === layout.path(0))?.layout
+  if (!before) return NOTHING
+  if (changedInside.get(layout)?.before !== before)
+    changedInside.set(layout, { before, ranges: changedRanges(before, layout) })
+  return changedInside.get(layout)!.ranges
 }

@@ -13,6 +13,7 @@ import {
   type Problem,
   type Range,
 } from '../../../codec/index.ts'
+import { findChanged } from '../../document/change-marks.ts'
 import { FIX_TO_OPEN, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { splitElementPath } from '../editors/element-edits.ts'
@@ -142,7 +143,7 @@ export const FieldLine = memo(function FieldLine({
 }: FieldLineProps) {
   const { layout } = line
   const changed = useDocument(context.commands.document, (state) =>
-    state.layout === layout && !line.isFigure ? state.changed : undefined,
+    (state.layout === layout || layout.origin) && !line.isFigure ? findChanged(state, layout) : undefined,
   )
   const cells = line.rows.map((row) => describeCell(line, row, context.showsSecrets))
   const problems = cells.map((cell) => (line.isFigure ? [] : problemsOf(cell)))

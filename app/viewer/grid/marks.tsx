@@ -12,6 +12,7 @@ import {
   plural,
   type Range,
 } from '../../../codec/index.ts'
+import { findChanged } from '../../document/change-marks.ts'
 import { useSelection } from '../../document/selection.ts'
 import { type Mistake, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { boxesOf, columnX } from './columns.ts'
@@ -218,13 +219,10 @@ function NodeBoxes({ range, name, kind, ...area }: NodeBoxesProps) {
   )
 }
 
-const NOTHING: readonly Range[] = []
-
 /** A corner at the start of each run that the last edit changed. */
 function ChangeMarks(area: MarkArea) {
-  const { document, row } = useShownBytes()
-  const changed = useDocument(document, (state) => (row === undefined ? state.changed : NOTHING))
   const { layout, columns, firstRow, lastRow } = area
+  const changed = useDocument(useShownBytes().document, (state) => findChanged(state, layout))
   const starts = useMemo(
     () =>
       changed.length === 0

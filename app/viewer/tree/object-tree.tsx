@@ -136,6 +136,7 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
   useTypeToEdit(element, located, findValue, id)
   const was = useDocument(bytes.document, (state) => state.was)
   const changed = useDocument(bytes.document, (state) => state.changed)
+  const lastEdit = useDocument(bytes.document, (state) => state.lastEdit)
   const descriptions = useDescriptions()
   const marks = useMemo(
     (): TreeMarks => ({
@@ -145,11 +146,12 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
       ruleMarks: bytes.ruleMarks,
       wrong,
       changed,
+      lastEdit,
       was,
       stepOf,
       descriptions,
     }),
-    [problems, bytes.fault, bytes.mistakes, bytes.ruleMarks, wrong, changed, was, stepOf, descriptions],
+    [problems, bytes.fault, bytes.mistakes, bytes.ruleMarks, wrong, changed, lastEdit, was, stepOf, descriptions],
   )
   useImperativeHandle(ref, () => ({ expandAll: (open) => setExpansion(open ? ALL_OPEN : ALL_CLOSED) }), [setExpansion])
 

@@ -1,21 +1,20 @@
 /** What a row and a table's cell have in common: their marks, their ARIA attributes and their pointer handlers. */
 import type { HTMLAttributes, MouseEvent } from 'react'
-import type { Problem, Range, Descriptions } from '../../../codec/index.ts'
+import type { Problem, Descriptions } from '../../../codec/index.ts'
+import { findChanged, type LastChange } from '../../document/change-marks.ts'
 import type { RowStep, ShownBytes } from '../../document/shown-bytes.ts'
 import { ignoreSecondClick } from '../editors/type-to-edit.ts'
 import type { FlatTree } from './flat-tree.ts'
 import type { RowPopup, TreeCommands } from './tree-commands.ts'
 
 /** What the tree knows about all of its rows. */
-export interface TreeMarks {
+export interface TreeMarks extends LastChange {
   readonly problems: ReadonlyMap<string, Problem>
   readonly fault: ShownBytes['fault']
   readonly mistakes: ShownBytes['mistakes']
   readonly ruleMarks: ShownBytes['ruleMarks']
   /** The paths of rows with a problem, or that had one since they were selected. */
   readonly wrong: readonly string[]
-  /** The bytes that the last edit changed. */
-  readonly changed: readonly Range[]
   /** The path that the last edit set, and the text of its old value. */
   readonly was: { readonly path: string; readonly text: string } | null
   readonly stepOf: ShownBytes['stepOf']
@@ -40,9 +39,11 @@ export const stepOfEntry = (flat: FlatTree, entry: number, { stepOf }: TreeMarks
   flat.layoutOf(entry) === flat.layout ? stepOf?.(flat.layout, flat.row(entry), flat.absent(entry)) : undefined
 
 /** Whether the last edit changed the bytes of an entry that has no rows below it. */
-export function isChanged(flat: FlatTree, entry: number, { changed }: TreeMarks): boolean {
-  if (changed.length === 0 || flat.layoutOf(entry) !== flat.layout || flat.absent(entry)) return false
-  const [start, end] = [flat.layout.start(flat.row(entry)), flat.layout.end(flat.row(entry))]
+export function isChanged(flat: FlatTree, entry: number, marks: TreeMarks): boolean {
+  const layout = flat.layoutOf(entry)
+  const changed = findChanged(marks, layout)
+  if (changed.length === 0 || flat.absent(entry)) return false
+  const [start, end] = [layout.start(flat.row(entry)), layout.end(flat.row(entry))]
   return flat.expanded(entry) !== true && changed.some((range) => range.start < end && start < range.end)
 }
 
