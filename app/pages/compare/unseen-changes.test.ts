@@ -44,3 +44,9 @@ it('lists a field that may now be null, even if it is encoded differently too', 
 it('does not list that a version is flexible, which every frame shows', () => {
   expect(listUnseen(HEARTBEAT, 3, 4)).toEqual([])
 })
+
+it('lists the fields of an added or removed array while it is empty', () => {
+  const inner = ['ForgottenTopicsData.Topic', 'ForgottenTopicsData.Partitions']
+  expect(listUnseen(FETCH, 6, 7)).toEqual(inner.map((path) => `field-added ${path}`))
+  expect(listUnseen(FETCH, 7, 6)).toEqual(inner.map((path) => `field-removed ${path}`))
+})
