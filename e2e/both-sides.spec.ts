@@ -19,6 +19,9 @@ test('a narrow compact tree has no descriptions, and keeps its warnings', async 
   await expectWholeDescriptions(page, true)
   await showTab(page, 'Both')
   await expect(description).toBeHidden()
+  expect((await row(page, 'response', 'body.ClusterId').locator('.row-field').boundingBox())!.width).toBeGreaterThan(
+    250,
+  )
   await expectWholeDescriptions(page, false)
   await row(page, 'response', 'body.ControllerId').locator('.row-value').click()
   await page.keyboard.type('77')
