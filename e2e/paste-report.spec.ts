@@ -1,5 +1,6 @@
 /** What a pasted response reports is in sight at once, and the field that the page selects for it takes no keys. */
 import { expect, type Page, test } from '@playwright/test'
+import { encodeFrame, hexEncode } from '../codec/index.ts'
 import { box, pressPaste, verdict } from './support/paste.ts'
 
 const REQUEST = '0000001c000300090000000100046d696e650002076f72646572730001000000'
@@ -72,4 +73,47 @@ test('a response that is pasted while the tree has the focus opens on its error,
   await expect(inspector(page)).toContainText('TOPIC_AUTHORIZATION_FAILED')
   await page.keyboard.type('3')
   await expect(page.locator('.pane[data-side=response] .editor-input')).not.toBeFocused()
+})
+
+test('a long topic name is shortened, and the name of the error is not', async ({ page }) => {
+  const name = 'payments.settlement-events.eu-west-1'
+  const message = { apiKey: 3, version: 9, header: { correlationId: 1 } } as const
+  const frames = [
+    encodeFrame({ ...message, side: 'request', body: { topics: [{ name }] } }),
+    encodeFrame({ ...message, side: 'response', body: { topics: [{ name, errorCode: 29 }] } }),
+  ]
+  await open(page, frames.map((frame) => hexEncode(frame)).join('\n'), 1366, 650)
+  await expect(errorName(page)).toBeInViewport({ ratio: 1 })
+  expect(await errorName(page).evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0)
+  const { x, y } = (await page.locator('.frame-report').last().getByRole('button', { name }).boundingBox())!
+  await page.mouse.click(x + 80, y + 8)
+  await expect(page.locator('.is-selected[data-path="body.Topics[0].Name"]')).toBeVisible()
+})
+
+test('in a list, a routine error is not red beside another', async ({ page }) => {
+  const message = { apiKey: 8, version: 8, header: { correlationId: 7 } } as const
+  const topics = (errorCodes: number[]) => [
+    { name: 'clicks', partitions: errorCodes.map((errorCode, partitionIndex) => ({ partitionIndex, errorCode })) },
+  ]
+  const request = {
+    groupId: 'g',
+    topics: [{ name: 'clicks', partitions: [{ partitionIndex: 0 }, { partitionIndex: 1 }] }],
+  }
+  const frames = [
+    encodeFrame({ ...message, side: 'request', body: request }),
+    encodeFrame({ ...message, side: 'response', body: { topics: topics([27, 12]) } }),
+  ]
+  await open(page, [PAIR, ...frames.map((frame) => hexEncode(frame))].join('\n'), 1366, 650)
+  await expect(page.locator('.paste-items code[data-routine]')).toHaveText('REBALANCE_IN_PROGRESS')
+  await expect(page.locator('.paste-items code:not([data-routine])').last()).toHaveText('OFFSET_METADATA_TOO_LARGE')
+})
+
+test('after Back, the selected error is in sight again', async ({ page }) => {
+  await open(page, PAIR, 1366, 650)
+  await errorName(page).click()
+  await page.getByRole('button', { name: 'Open in editor' }).click()
+  await expect(page).toHaveURL(/api\/Metadata/)
+  await page.goBack()
+  await expect(errorName(page)).toBeVisible()
+  await expect(page.locator('.is-selected[data-path="body.Topics[0].ErrorCode"]')).toBeInViewport()
 })

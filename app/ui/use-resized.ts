@@ -1,18 +1,18 @@
 /** Reports changes of an element's height. */
 import { useEffect, useEffectEvent, type RefObject } from 'react'
 
-/** Calls `onResize` after each change, but not for the first measurement. */
+/** Calls `onResize` after each change since the element was mounted. */
 export function useResized(element: RefObject<HTMLElement | null>, onResize: () => void): void {
   const report = useEffectEvent(onResize)
   useEffect(() => {
-    if (element.current === null) return
-    let height: number | undefined
-    const observer = new ResizeObserver(([entry]) => {
-      const now = entry?.contentRect.height
-      if (height !== undefined && now !== height) report()
-      height = now
+    const node = element.current
+    if (node === null) return
+    let height = node.clientHeight
+    const observer = new ResizeObserver(() => {
+      if (node.clientHeight !== height) report()
+      height = node.clientHeight
     })
-    observer.observe(element.current)
+    observer.observe(node)
     return () => observer.disconnect()
   }, [element])
 }

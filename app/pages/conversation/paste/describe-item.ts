@@ -10,6 +10,7 @@ import {
   judgeLayout,
   type Layout,
   outlineFrame,
+  type ReportedError,
   summarisePrinted,
   UNRECOGNISED_FORMAT,
 } from '../../../../codec/index.ts'
@@ -26,7 +27,8 @@ interface ItemWords {
   readonly about?: string
   /** The names of its errors, or what is wrong with its bytes. */
   readonly error?: string
-  readonly isRoutine?: boolean
+  /** The names of errors that healthy clients get too. */
+  readonly routineError?: string
   /** The first rule that it breaks. */
   readonly warning?: string | undefined
   readonly notes?: readonly (string | false | undefined)[]
@@ -47,8 +49,7 @@ function describeError({ index, ranges: [range] }: PasteItem, { found, text, mov
   const isException = range !== undefined && text.endsWith('Exception', move(range).end)
   return {
     name: 'Error message',
-    error: name,
-    isRoutine: routine !== 'not-routine',
+    ...(routine === 'not-routine' ? { error: name } : { routineError: name }),
     notes: [routine !== 'not-routine' && routine.replace('-', ' '), count > 1 && `in ${formatCount(count, 'line')}`],
     origin: client ? `${CLIENT_LABELS[client]} ${isException ? 'exception' : 'message'}` : '',
   }
@@ -69,6 +70,9 @@ function describeRecords({ index, count }: PasteItem, { found }: ShownText): Ite
 }
 
 const layoutNow = (frame: FoundFrame): Layout => documentOf(frame).store.getState().layout
+
+const nameErrors = (errors: readonly ReportedError[]): string =>
+  [...new Set(errors.map(({ code }) => code))].map(errorName).join(', ')
 
 function describeFrame({ index, partner = index }: PasteItem, { found, linesOf }: ShownText): ItemWords {
   const { frames, items } = found!
@@ -97,8 +101,8 @@ function describeFrame({ index, partner = index }: PasteItem, { found, linesOf }
   return {
     name,
     about: formatNames(names),
-    error: [...new Set(errors.map(({ code }) => code))].map(errorName).join(', '),
-    isRoutine: errors.every(({ isRoutine }) => isRoutine),
+    error: nameErrors(errors.filter(({ isRoutine }) => !isRoutine)),
+    routineError: nameErrors(errors.filter(({ isRoutine }) => isRoutine)),
     warning: violation?.rule ?? mismatch?.title,
     notes,
     origin,

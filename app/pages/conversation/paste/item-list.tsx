@@ -74,8 +74,9 @@ interface CellsProps {
 }
 
 function Cells({ item, text, position }: CellsProps) {
-  const { name, about, error, isRoutine, warning, notes = [], origin } = describeItem(item, text)
+  const { name, about, error, routineError, warning, notes = [], origin } = describeItem(item, text)
   const [range] = item.ranges
+  const hasError = Boolean(error || routineError)
   const remarks = notes.filter(Boolean).join(' · ')
   return (
     <>
@@ -88,10 +89,12 @@ function Cells({ item, text, position }: CellsProps) {
             {warning}
           </strong>
         )}
-        {warning && (about || error) && ' · '}
-        {about && visibleText(about) + (error ? ': ' : '')}
-        {error && <code data-routine={isRoutine || undefined}>{error}</code>}
-        {remarks && <small>{warning || about || error ? ` · ${remarks}` : remarks}</small>}
+        {warning && (about || hasError) && ' · '}
+        {about && visibleText(about) + (hasError ? ': ' : '')}
+        {error && <code>{error}</code>}
+        {error && routineError && ', '}
+        {routineError && <code data-routine>{routineError}</code>}
+        {remarks && <small>{warning || about || hasError ? ` · ${remarks}` : remarks}</small>}
       </span>{' '}
       <small>{origin}</small>
     </>

@@ -43,20 +43,25 @@ export function ReportLine({ document, layout, errors, place, lacksRecords }: Re
   )
 }
 
-/** Only an error is a tab stop: a label can have a dozen values, and the tree has them all. */
+/**
+ * Only an error is a tab stop: a label can have a dozen values, and the tree has them all. Those are inline text, so that
+ * the line's ellipsis can fall inside one.
+ */
 function Part({ kind, text, path, document }: LabelPart & Pick<ReportLineProps, 'document'>) {
   if (path === undefined) return text
   const word = text.trimEnd()
+  const select = (): void => selectionStore.getState().select(document.id, path, 'inspector')
   return (
     <>
-      <button
-        type="button"
-        className={kind === 'error' ? 'is-failure' : undefined}
-        tabIndex={kind === 'error' || kind === 'routine' ? undefined : -1}
-        onClick={() => selectionStore.getState().select(document.id, path, 'inspector')}
-      >
-        {word}
-      </button>
+      {kind === 'error' || kind === 'routine' ? (
+        <button type="button" className={kind === 'error' ? 'is-failure' : undefined} onClick={select}>
+          {word}
+        </button>
+      ) : (
+        <span role="button" tabIndex={-1} onClick={select}>
+          {word}
+        </span>
+      )}
       {text.slice(word.length)}
     </>
   )

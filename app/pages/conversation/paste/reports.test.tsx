@@ -116,7 +116,7 @@ it('leaves the verdict and the selection to a mismatch', async () => {
 it('still calls a guess one, and gives it no label', async () => {
   await paste(failed('Produce', 9))
   await expectLines('It reports MESSAGE_TOO_LARGE for orders-0.')
-  expect(status()).toBe('Well-formed. This reading is a guess.')
+  expect(status()).toBe('Well-formed. Only a guess.')
   await paste(example('Produce', 'response', 9))
   expect([status(), lines()]).toEqual([expect.stringMatching(/is a guess\.$/), []])
 })

@@ -45,7 +45,7 @@ function withErrors({ verdict, shown }: JudgedFrame, count: number, isBoth: bool
   const calm: FrameVerdict = { ...verdict, isCalm: true, ...(verdict === WELL_FORMED && { title: 'Well-formed.' }) }
   // The page's heading names the guess, and the error needs the room.
   const isGuessNote = verdict.note === describeGuess(shown.document.store.getState().spec)
-  if (!isBoth) return isGuessNote ? { ...calm, note: 'This reading is a guess.' } : calm
+  if (!isBoth) return isGuessNote ? { ...calm, note: 'Only a guess.' } : calm
   const note = [verdict.note, `The response reports ${count === 1 ? 'an error' : 'errors'}.`].filter(Boolean).join(' ')
   return { ...calm, note, namesSide: true }
 }
