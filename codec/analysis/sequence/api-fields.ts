@@ -1,6 +1,6 @@
 /** The deciding fields of each API: what its arrows say. Error codes are added to every response. */
+import { assignment, partitions } from './partition-picks.ts'
 import {
-  assignment,
   batch,
   byDefault,
   countOf,
@@ -10,7 +10,6 @@ import {
   flag,
   name,
   offsets,
-  partitions,
   type Picker,
   records,
   fixedText,

@@ -31,7 +31,8 @@ import {
   type SequenceRow,
 } from './diagram.ts'
 import { PROXIES } from './lanes.ts'
-import { fieldsAt, join, partitionsIn, type PickContext, text } from './picks.ts'
+import { fieldsAt, partitionsIn } from './partition-picks.ts'
+import { join, type PickContext, text } from './picks.ts'
 import { MIN_HELD_MICROS, type Sequence } from './sequence.ts'
 import { traitsOf } from '../api-traits.ts'
 

@@ -7,7 +7,8 @@ import { errorName } from '../facts/frame-facts.ts'
 import type { ReportedError } from '../facts/frame-outline.ts'
 import { picksOf } from './api-fields.ts'
 import type { LabelPart } from './diagram.ts'
-import { join, name, nameAt, namePartition, partitionAt, type PickContext, text, topicRowIn } from './picks.ts'
+import { namePartition, partitionAt, topicRowIn } from './partition-picks.ts'
+import { join, name, nameAt, type PickContext, text } from './picks.ts'
 
 const ID_LETTERS = 6
 

@@ -2,15 +2,12 @@
  * Pickers: small functions that each extract a part of an arrow's label from a frame, and that can be combined.
  * `api-fields.ts` says which ones each API uses.
  */
-import { ZERO_UUID } from '../../bytes/uuid.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import { MEANINGS } from '../../catalog/meaning-tables.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { MASK } from '../../layout/secrets.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
-import { PARTITION_FIELDS, TOPIC_NAME_FIELDS } from '../../schema/identifying-fields.ts'
-import { formatAssignment } from '../model/members.ts'
-import { type LabelPart, labelText, shortenMiddle } from './diagram.ts'
+import { type LabelPart, shortenMiddle } from './diagram.ts'
 
 /** A struct of a frame, and what the conversation knows. */
 export interface PickContext {
@@ -31,8 +28,8 @@ export interface PickContext {
 export type Picker = (context: PickContext) => LabelPart[]
 
 const MAX_LETTERS = 40
-const MAX_ITEMS = 3
-const MAX_NUMBERS = 8
+export const MAX_ITEMS = 3
+export const MAX_NUMBERS = 8
 
 export const text = (content: string, path?: string): LabelPart => ({
   kind: 'text',
@@ -40,9 +37,9 @@ export const text = (content: string, path?: string): LabelPart => ({
   ...(path && { path }),
 })
 
-const shorten = (content: string): string => visibleText(shortenMiddle(content, MAX_LETTERS))
+export const shorten = (content: string): string => visibleText(shortenMiddle(content, MAX_LETTERS))
 
-const valueAt = ({ layout }: PickContext, row: number, content: string): LabelPart => ({
+export const valueAt = ({ layout }: PickContext, row: number, content: string): LabelPart => ({
   kind: 'value',
   text: layout.shape(row).secret === true ? MASK : shorten(content),
   path: layout.path(row),
@@ -52,7 +49,11 @@ export const join = (items: readonly (readonly LabelPart[])[], separator = ', ')
   items.filter(({ length }) => length > 0).flatMap((parts, i) => (i === 0 ? parts : [text(separator), ...parts]))
 
 /** The rows below a struct that pass the test, apart from those inside them and inside batches. */
-function findRows({ layout, row: top }: PickContext, test: (row: number) => boolean, limit = Infinity): number[] {
+export function findRows(
+  { layout, row: top }: PickContext,
+  test: (row: number) => boolean,
+  limit = Infinity,
+): number[] {
   const rows: number[] = []
   for (let row = top + 1, end = layout.subtreeEnd(top); row < end && rows.length < limit;) {
     const isFound = test(row)
@@ -73,18 +74,18 @@ function findNamed(context: PickContext, names: string, limit?: number): number[
   )
 }
 
-const find = (context: PickContext, names: string): number => findNamed(context, names, 1)[0] ?? -1
+export const find = (context: PickContext, names: string): number => findNamed(context, names, 1)[0] ?? -1
 
-const childrenOf = ({ layout }: PickContext, row: number, role: string): number[] =>
+export const childrenOf = ({ layout }: PickContext, row: number, role: string): number[] =>
   layout.children(row).filter((child) => layout.shape(child).role === role)
 
-const childNamed = ({ layout }: PickContext, row: number, names: RegExp): number =>
+export const childNamed = ({ layout }: PickContext, row: number, names: RegExp): number =>
   layout.children(row).find((child) => names.test(layout.shape(child).name)) ?? -1
 
-const isArray = ({ layout }: PickContext, row: number): boolean => /array$/i.test(layout.shape(row).code)
+export const isArray = ({ layout }: PickContext, row: number): boolean => /array$/i.test(layout.shape(row).code)
 
 /** The value of a row as text; null for a null field. */
-function formatRow(context: PickContext, row: number, table?: string): string | null {
+export function formatRow(context: PickContext, row: number, table?: string): string | null {
   const value = context.layout.value(row)
   if (value === null) return null
   if (isArray(context, row)) {
@@ -148,7 +149,7 @@ export const countOf =
     return length > 0 ? counted(context, row, length, noun) : []
   }
 
-const pickAll = (picks: readonly Picker[], context: PickContext, separator?: string): LabelPart[] =>
+export const pickAll = (picks: readonly Picker[], context: PickContext, separator?: string): LabelPart[] =>
   join(
     picks.map((pick) => pick(context)),
     separator,
@@ -181,7 +182,7 @@ export const fixedText =
     return row < 0 ? [] : [text(sentence, context.layout.path(row))]
   }
 
-function list(items: readonly LabelPart[][], total: number, separator = '; '): LabelPart[] {
+export function list(items: readonly LabelPart[][], total: number, separator = '; '): LabelPart[] {
   const shown = items.filter(({ length }) => length > 0).slice(0, MAX_ITEMS)
   return [...join(shown, separator), ...(shown.length > 0 && total > MAX_ITEMS ? [text(` +${total - MAX_ITEMS}`)] : [])]
 }
@@ -194,143 +195,6 @@ export const each =
     const rows = row < 0 ? [] : isArray(context, row) ? childrenOf(context, row, 'element') : [row]
     const items = rows.slice(0, MAX_ITEMS).map((one) => pickAll(picks, { ...context, row: one }))
     return list(items, rows.length, items.every(({ length }) => length <= 2) ? ', ' : '; ')
-  }
-
-const TOPIC_NAME = new RegExp(`^(${TOPIC_NAME_FIELDS.join('|')})$`)
-
-/** The row of a struct's topic name, or else of its topic id; -1 if it has neither. */
-export function topicRowIn(context: PickContext, struct: number): number {
-  const row = childNamed(context, struct, TOPIC_NAME)
-  const value = row < 0 ? null : context.layout.value(row)
-  if (typeof value === 'string' && value !== '') return row
-  const id = childNamed(context, struct, /^TopicId$/)
-  return id >= 0 && context.layout.value(id) !== ZERO_UUID ? id : row
-}
-
-function topicIn(context: PickContext, struct: number): string {
-  const row = topicRowIn(context, struct)
-  const hasText = row >= 0 && typeof context.layout.value(row) === 'string' && context.layout.value(row) !== ''
-  return hasText ? formatRow(context, row)! : ''
-}
-
-export interface NamedPartition {
-  readonly row: number
-  readonly topic: string
-  readonly index: number
-  readonly name: string
-}
-
-/** The row of an element's partition index; -1 if it is no partition. */
-function indexRowIn(context: PickContext, row: number): number {
-  const { layout } = context
-  if (layout.shape(row).role !== 'element') return -1
-  const end = layout.subtreeEnd(row)
-  for (let child = row + 1; child < end; child = layout.subtreeEnd(child))
-    if (PARTITION_FIELDS.includes(layout.shape(child).name)) return typeof layout.value(child) === 'number' ? child : -1
-  return -1
-}
-
-function toPartition(context: PickContext, row: number, topic: string): NamedPartition {
-  const index = Number(context.layout.value(indexRowIn(context, row)))
-  return { row, topic, index, name: `${topic}-${index}` }
-}
-
-/** The struct that has the array of this element. */
-const ownerOf = ({ layout }: PickContext, element: number): number => layout.lineage(element).at(-3)!
-
-/** A partition names its topic itself in old versions of the controller's APIs. */
-export const partitionAt = (context: PickContext, row: number): NamedPartition | undefined =>
-  indexRowIn(context, row) < 0
-    ? undefined
-    : toPartition(context, row, topicIn(context, row) || topicIn(context, ownerOf(context, row)))
-
-export function partitionsIn(context: PickContext): NamedPartition[] {
-  let [topic, topicEnd] = ['', -1]
-  return findRows(context, (row) => indexRowIn(context, row) >= 0).map((row) => {
-    if (row >= topicEnd) {
-      const struct = ownerOf(context, row)
-      topic = topicIn(context, struct)
-      topicEnd = context.layout.subtreeEnd(struct)
-    }
-    return toPartition(context, row, topic)
-  })
-}
-
-/** `orders-2`, which links to the partition's index. */
-export const namePartition = (context: PickContext, partition: NamedPartition): LabelPart =>
-  text(shorten(partition.name), context.layout.path(indexRowIn(context, partition.row)))
-
-/** `orders-2, 1 record` or `orders [0, 1] at 5`: applies the pickers to the partitions with the highest rank. */
-export const partitions =
-  (...picks: readonly Picker[]): Picker =>
-  (context) => {
-    const all = partitionsIn(context)
-    const ranks = all.map((one) => context.rank(one.name))
-    const best = ranks.reduce((max, rank) => Math.max(max, rank), 0)
-    const chosen = all.filter((_, i) => ranks[i] === best)
-    const picked = chosen.slice(0, MAX_NUMBERS).map(({ row }) => pickAll(picks, { ...context, row }))
-    const withLabel = (label: LabelPart[], parts: LabelPart[]): LabelPart[] =>
-      join([label, parts], parts[0]?.text === 'at ' ? ' ' : ', ')
-    const [first] = chosen
-    const areAlike = picked.every(
-      (parts, i) => chosen[i]!.topic === first!.topic && textOf(parts) === textOf(picked[0]!),
-    )
-    if (first && chosen.length > 1 && chosen.length <= MAX_NUMBERS && areAlike) {
-      const numbers = chosen.map(({ index }) => index).sort((a, b) => a - b)
-      const { path } = namePartition(context, first)
-      return withLabel([text(`${shorten(first.topic)} [${numbers.join(', ')}]`, path)], picked[0]!)
-    }
-    const items = chosen
-      .slice(0, MAX_ITEMS)
-      .map((one, i) =>
-        withLabel(one.name === context.known && chosen.length === 1 ? [] : [namePartition(context, one)], picked[i]!),
-      )
-    return list(items, chosen.length)
-  }
-
-/** `orders-2, LeaderId 1`: the plain values among these fields. Error codes have a part of their own. */
-export const fieldsAt =
-  (paths: readonly string[]): Picker =>
-  (context) => {
-    const { layout } = context
-    const rows = [...new Set(paths)]
-      .filter((path) => /^body\.(?!.*ErrorCode$)/.test(path))
-      .map((path) => layout.row(path))
-      .filter((row) => row >= 0 && !isArray(context, row) && formatRow(context, row) !== null)
-    const all = rows.length > 0 ? partitionsIn(context) : []
-    const items = rows.slice(0, MAX_ITEMS).map((row, i) => {
-      const only = i === 0 && all.length === 1 ? all[0] : undefined
-      const partition = all.find((one) => one.row < row && row < layout.subtreeEnd(one.row)) ?? only
-      const before = partition ? `${shorten(partition.name)}, ` : ''
-      return [text(`${before}${layout.shape(row).name} `), valueAt(context, row, formatRow(context, row)!)]
-    })
-    return join(items, '; ')
-  }
-
-const textOf = (parts: LabelPart[]): string => labelText({ frame: -1, parts })
-
-/** `orders [0, 1]`, from an array of topics that each have an array of partitions. An empty one is `[]`. */
-export const assignment =
-  (names: string, before = '', showsEmpty = true): Picker =>
-  (context) => {
-    const { layout } = context
-    const row = find(context, names)
-    if (row < 0 || layout.value(row) === null || (layout.value(row) === 0 && !showsEmpty)) return []
-    const items = childrenOf(context, row, 'element').map((struct) => {
-      const array = childNamed(context, struct, /^Partition(s|Indexes)$/)
-      const numbers = array < 0 ? [] : childrenOf(context, array, 'element').map((one) => Number(layout.value(one)))
-      const sorted = numbers.sort((a, b) => a - b)
-      const ranges =
-        sorted.length > MAX_NUMBERS ? formatAssignment([{ topic: '', partitions: sorted }]).slice(2) : sorted.join(', ')
-      const subtopology = childNamed(context, struct, /^SubtopologyId$/)
-      const topic = subtopology < 0 ? topicIn(context, struct) : formatRow(context, subtopology)!
-      const path = layout.path(subtopology < 0 ? Math.max(topicRowIn(context, struct), 0) : subtopology)
-      return [text(`${shorten(topic)} `, path), valueAt(context, array < 0 ? struct : array, `[${ranges}]`)]
-    })
-    return [
-      ...(before === '' ? [] : [text(`${before} `)]),
-      ...(items.length === 0 ? [valueAt(context, row, '[]')] : list(items, items.length, ', ')),
-    ]
   }
 
 /** `offsets 0-2`, from FirstOffset and LastOffset. */

@@ -1,0 +1,160 @@
+/** The pickers that find and name a frame's topics and partitions. */
+import { ZERO_UUID } from '../../bytes/uuid.ts'
+import { PARTITION_FIELDS, TOPIC_NAME_FIELDS } from '../../schema/identifying-fields.ts'
+import { formatAssignment } from '../model/members.ts'
+import { type LabelPart, labelText } from './diagram.ts'
+import {
+  childNamed,
+  childrenOf,
+  find,
+  findRows,
+  formatRow,
+  isArray,
+  join,
+  list,
+  MAX_ITEMS,
+  MAX_NUMBERS,
+  pickAll,
+  type PickContext,
+  type Picker,
+  shorten,
+  text,
+  valueAt,
+} from './picks.ts'
+
+const TOPIC_NAME = new RegExp(`^(${TOPIC_NAME_FIELDS.join('|')})$`)
+
+/** The row of a struct's topic name, or else of its topic id; -1 if it has neither. */
+export function topicRowIn(context: PickContext, struct: number): number {
+  const row = childNamed(context, struct, TOPIC_NAME)
+  const value = row < 0 ? null : context.layout.value(row)
+  if (typeof value === 'string' && value !== '') return row
+  const id = childNamed(context, struct, /^TopicId$/)
+  return id >= 0 && context.layout.value(id) !== ZERO_UUID ? id : row
+}
+
+function topicIn(context: PickContext, struct: number): string {
+  const row = topicRowIn(context, struct)
+  const hasText = row >= 0 && typeof context.layout.value(row) === 'string' && context.layout.value(row) !== ''
+  return hasText ? formatRow(context, row)! : ''
+}
+
+export interface NamedPartition {
+  readonly row: number
+  readonly topic: string
+  readonly index: number
+  readonly name: string
+}
+
+/** The row of an element's partition index; -1 if it is no partition. */
+function indexRowIn(context: PickContext, row: number): number {
+  const { layout } = context
+  if (layout.shape(row).role !== 'element') return -1
+  const end = layout.subtreeEnd(row)
+  for (let child = row + 1; child < end; child = layout.subtreeEnd(child))
+    if (PARTITION_FIELDS.includes(layout.shape(child).name)) return typeof layout.value(child) === 'number' ? child : -1
+  return -1
+}
+
+function toPartition(context: PickContext, row: number, topic: string): NamedPartition {
+  const index = Number(context.layout.value(indexRowIn(context, row)))
+  return { row, topic, index, name: `${topic}-${index}` }
+}
+
+/** The struct that has the array of this element. */
+const ownerOf = ({ layout }: PickContext, element: number): number => layout.lineage(element).at(-3)!
+
+/** A partition names its topic itself in old versions of the controller's APIs. */
+export const partitionAt = (context: PickContext, row: number): NamedPartition | undefined =>
+  indexRowIn(context, row) < 0
+    ? undefined
+    : toPartition(context, row, topicIn(context, row) || topicIn(context, ownerOf(context, row)))
+
+export function partitionsIn(context: PickContext): NamedPartition[] {
+  let [topic, topicEnd] = ['', -1]
+  return findRows(context, (row) => indexRowIn(context, row) >= 0).map((row) => {
+    if (row >= topicEnd) {
+      const struct = ownerOf(context, row)
+      topic = topicIn(context, struct)
+      topicEnd = context.layout.subtreeEnd(struct)
+    }
+    return toPartition(context, row, topic)
+  })
+}
+
+/** `orders-2`, which links to the partition's index. */
+export const namePartition = (context: PickContext, partition: NamedPartition): LabelPart =>
+  text(shorten(partition.name), context.layout.path(indexRowIn(context, partition.row)))
+
+/** `orders-2, 1 record` or `orders [0, 1] at 5`: applies the pickers to the partitions with the highest rank. */
+export const partitions =
+  (...picks: readonly Picker[]): Picker =>
+  (context) => {
+    const all = partitionsIn(context)
+    const ranks = all.map((one) => context.rank(one.name))
+    const best = ranks.reduce((max, rank) => Math.max(max, rank), 0)
+    const chosen = all.filter((_, i) => ranks[i] === best)
+    const picked = chosen.slice(0, MAX_NUMBERS).map(({ row }) => pickAll(picks, { ...context, row }))
+    const withLabel = (label: LabelPart[], parts: LabelPart[]): LabelPart[] =>
+      join([label, parts], parts[0]?.text === 'at ' ? ' ' : ', ')
+    const [first] = chosen
+    const areAlike = picked.every(
+      (parts, i) => chosen[i]!.topic === first!.topic && textOf(parts) === textOf(picked[0]!),
+    )
+    if (first && chosen.length > 1 && chosen.length <= MAX_NUMBERS && areAlike) {
+      const numbers = chosen.map(({ index }) => index).sort((a, b) => a - b)
+      const { path } = namePartition(context, first)
+      return withLabel([text(`${shorten(first.topic)} [${numbers.join(', ')}]`, path)], picked[0]!)
+    }
+    const items = chosen
+      .slice(0, MAX_ITEMS)
+      .map((one, i) =>
+        withLabel(one.name === context.known && chosen.length === 1 ? [] : [namePartition(context, one)], picked[i]!),
+      )
+    return list(items, chosen.length)
+  }
+
+/** `orders-2, LeaderId 1`: the plain values among these fields. Error codes have a part of their own. */
+export const fieldsAt =
+  (paths: readonly string[]): Picker =>
+  (context) => {
+    const { layout } = context
+    const rows = [...new Set(paths)]
+      .filter((path) => /^body\.(?!.*ErrorCode$)/.test(path))
+      .map((path) => layout.row(path))
+      .filter((row) => row >= 0 && !isArray(context, row) && formatRow(context, row) !== null)
+    const all = rows.length > 0 ? partitionsIn(context) : []
+    const items = rows.slice(0, MAX_ITEMS).map((row, i) => {
+      const only = i === 0 && all.length === 1 ? all[0] : undefined
+      const partition = all.find((one) => one.row < row && row < layout.subtreeEnd(one.row)) ?? only
+      const before = partition ? `${shorten(partition.name)}, ` : ''
+      return [text(`${before}${layout.shape(row).name} `), valueAt(context, row, formatRow(context, row)!)]
+    })
+    return join(items, '; ')
+  }
+
+const textOf = (parts: LabelPart[]): string => labelText({ frame: -1, parts })
+
+/** `orders [0, 1]`, from an array of topics that each have an array of partitions. An empty one is `[]`. */
+export const assignment =
+  (names: string, before = '', showsEmpty = true): Picker =>
+  (context) => {
+    const { layout } = context
+    const row = find(context, names)
+    if (row < 0 || layout.value(row) === null || (layout.value(row) === 0 && !showsEmpty)) return []
+    const items = childrenOf(context, row, 'element').map((struct) => {
+      const array = childNamed(context, struct, /^Partition(s|Indexes)$/)
+      const numbers = array < 0 ? [] : childrenOf(context, array, 'element').map((one) => Number(layout.value(one)))
+      const sorted = numbers.sort((a, b) => a - b)
+      const ranges =
+        sorted.length > MAX_NUMBERS ? formatAssignment([{ topic: '', partitions: sorted }]).slice(2) : sorted.join(', ')
+      const subtopology = childNamed(context, struct, /^SubtopologyId$/)
+      const topic = subtopology < 0 ? topicIn(context, struct) : formatRow(context, subtopology)!
+      const path = layout.path(subtopology < 0 ? Math.max(topicRowIn(context, struct), 0) : subtopology)
+      return [text(`${shorten(topic)} `, path), valueAt(context, array < 0 ? struct : array, `[${ranges}]`)]
+    })
+    return [
+      ...(before === '' ? [] : [text(`${before} `)]),
+      ...(items.length === 0 ? [valueAt(context, row, '[]')] : list(items, items.length, ', ')),
+    ]
+  }
