@@ -84,7 +84,7 @@ describe.each(compressed.map((set) => [set.case, set] as const))(
           expect(opened.origin?.layout.bytes).toBe(layout.bytes)
           const size = layout.end(closed) - layout.start(closed)
           expect(opened.name(0)).toBe(
-            `${batch.compression}, ${size} bytes on the wire, ${opened.bytes.length} uncompressed`,
+            `${batch.compression}, ${size.toLocaleString('en')} bytes on the wire, ${opened.bytes.length.toLocaleString('en')} uncompressed`,
           )
         }
       }

@@ -37,7 +37,7 @@ test('undo and redo go through edits, by button and by key', { tag: '@main' }, a
   await expectHex(page, 'request', edited)
 })
 
-freshTest('bytes that the last edit changed are marked for a moment', async ({ page }) => {
+freshTest('bytes that the last edit changed stay marked', async ({ page }) => {
   await page.clock.install({ time: 0 })
   await openApi(page, 'OffsetDelete')
   const marks = grid(page, 'request').locator('.mark-changed')
@@ -49,7 +49,7 @@ freshTest('bytes that the last edit changed are marked for a moment', async ({ p
   await expect(marks).toHaveCount(3)
   await expect(grid(page, 'response').locator('.mark-changed')).toHaveCount(0)
   await page.clock.runFor('01:00')
-  await expect(marks).toHaveCount(0)
+  await expect(marks).toHaveCount(3)
 })
 
 const withGroup = (groupId: string): Uint8Array =>

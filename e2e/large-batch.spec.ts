@@ -46,7 +46,7 @@ test('little that comes to much is taken apart by a worker too', async ({ page }
   const worker = page.waitForEvent('worker')
   await open(page)
   expect((await worker).url()).toContain('decompress-worker')
-  await expect(compressed(page)).toContainText(/8,388,6\d\d bytes/)
+  await expect(compressed(page)).toContainText(/8,388,6\d\d uncompressed/)
 })
 
 test('what is over the limit is reported, and read on request', async ({ page }) => {
@@ -55,7 +55,7 @@ test('what is over the limit is reported, and read on request', async ({ page })
   await expect(tree(page, 'request')).toContainText(/67,?108,?864|64 MiB/)
   const more = compressed(page).getByRole('button', { name: 'Read up to 256 MiB' })
   await more.click()
-  await expect(compressed(page)).toContainText(/68,157,4\d\d bytes/)
+  await expect(compressed(page)).toContainText(/68,157,4\d\d uncompressed/)
   await expect(more).toHaveCount(0)
 })
 
