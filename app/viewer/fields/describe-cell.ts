@@ -80,7 +80,7 @@ function describeValue(line: Line, row: number, path: string, showsSecrets: bool
     const isNoted = role === 'measure' || role === 'prefix' || (line.parts !== undefined && text !== '0')
     return [text.replace(/ bytes?$/, ''), isNoted ? '(zigzag)' : '']
   }
-  if (encoding !== undefined) return [text, COUNTS.has(role) || text === 'null' ? '' : '(N+1)']
+  if (encoding !== undefined) return [text, text === 'null' ? '' : '(N+1)']
   const meaning = explainValue(layout, row)?.name ?? ''
   if (role === 'checksum') return [meaning.endsWith(', matches') ? 'matches' : text, '']
   const date = DATE.exec(meaning)

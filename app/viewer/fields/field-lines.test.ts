@@ -22,6 +22,15 @@ it('has a cell for every byte of every example, also of a truncated one, and clo
     }
 })
 
+it.each([
+  [8, ''],
+  [9, '(N+1)'],
+])('notes how the count of an array is stored in Produce v%i', (version, note) => {
+  const layout = decodeFrame(exampleFrame(getApi('Produce')!, 'request', version))
+  const row = layout.row('body.TopicData.length')
+  expect(describeCell({ layout, rows: [row] }, row)).toMatchObject({ value: '1 element', note })
+})
+
 it('finds an element by its first cell', () => {
   const layout = decodeFrame(exampleFrame(getApi('Produce')!, 'request', 9))
   const lines = frameLines({ layout, opened: [] })
