@@ -97,6 +97,18 @@ it.each([
   ])
 })
 
+it.each([
+  ['OffsetCommit v8', 0, true],
+  ['OffsetCommit v8', 1, false],
+  ['ListOffsets v7', 1, true],
+])('%s for partition 0 gets one more result, for partition %i: harmless is %s', (message, extra, isHarmless) => {
+  const listing = (...indexes: number[]): Body => ({
+    topics: [{ name: 'a', partitions: indexes.map((partitionIndex) => ({ partitionIndex })) }],
+  })
+  const found = checkResponse(layOut(message, 'response', listing(0, extra)), layOut(message, 'request', listing(0)))
+  expect(found.filter(({ kind }) => kind === 'mirror').map((one) => one.isHarmless === true)).toEqual([isHarmless])
+})
+
 describe('Metadata', () => {
   const broker = { nodeId: 1, host: 'kafka-1', port: 9092 }
   const topic = (partition: Body = {}): Body => ({

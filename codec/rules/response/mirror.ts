@@ -62,7 +62,9 @@ export class SubjectMatcher {
   readonly askedFor = new Map<number, { readonly element: Field; readonly key: Field }>()
   readonly #listing: Listing
   readonly #aResponse: string
-  /** Clients pass over most results that they did not ask for. The Java client fails on a second coordinator. */
+  /** Clients pass over most repeated results. The Java client fails on a second coordinator. */
+  readonly #allowsRepeats: boolean
+  /** The same for results that were not asked for. Java's `ConsumerCoordinator` fails on an offset that it did not commit. */
   readonly #allowsSurplus: boolean
 
   constructor(
@@ -70,7 +72,8 @@ export class SubjectMatcher {
     private readonly report: Report,
   ) {
     this.#listing = LISTINGS[api]?.(request, response) ?? 'all'
-    this.#allowsSurplus = !['Produce', 'Fetch', 'ShareFetch', 'FindCoordinator'].includes(api)
+    this.#allowsRepeats = !['Produce', 'Fetch', 'ShareFetch', 'FindCoordinator'].includes(api)
+    this.#allowsSurplus = this.#allowsRepeats && api !== 'OffsetCommit'
     this.#aResponse = `${/^[AEIOU]/.test(api) ? 'An' : 'A'} ${api} response`
   }
 
@@ -154,7 +157,7 @@ export class SubjectMatcher {
       title: `${nameSubject(array, field)} is repeated.`,
       label: 'Repeated',
       rule: `${this.#aResponse} has one result for each ${array.noun} that was asked for.`,
-      isHarmless: this.#allowsSurplus,
+      isHarmless: this.#allowsRepeats,
     })
   }
 }
