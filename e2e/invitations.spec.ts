@@ -29,7 +29,7 @@ async function tryIt(page: Page, side: 'request' | 'response') {
     await expect.poll(async () => (await read()).length, text).toBeGreaterThan(before.length)
   } else {
     await expect(page.locator('.editor-input'), text).toBeFocused()
-    const isNumber = text.startsWith('Change')
+    const isNumber = /watch its \d/.test(text)
     await page.keyboard.type(isNumber ? '119' : TEXT)
     await expect.poll(read, text).toContain(isNumber ? '77' : TEXT_HEX)
   }
@@ -38,10 +38,10 @@ async function tryIt(page: Page, side: 'request' | 'response') {
   expect(parseInt(after.slice(0, 8), 16), text).toBe(after.length / 2 - 4)
 }
 
-test('“Type in GroupId”, and “type over the bytes”', { tag: '@main' }, async ({ page }) => {
+test('“Change GroupId”, and “type over the bytes”', { tag: '@main' }, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await openApi(page, 'OffsetDelete', '?v=0')
-  await expect(invitation(page)).toHaveText(/^Type in GroupId.* type over the bytes\.$/)
+  await expect(invitation(page)).toHaveText(/^Change GroupId.* type over the bytes\.$/)
   await tryIt(page, 'request')
   const { x, y } = (await page.evaluate(locateByte, 16))!
   await page.mouse.click(x, y)
@@ -51,7 +51,7 @@ test('“Type in GroupId”, and “type over the bytes”', { tag: '@main' }, a
   await expect(page.getByRole('textbox', { name: 'GroupId' })).toHaveValue('by-devs')
 })
 
-test('“Type in a record’s key”, in each view', async ({ page }) => {
+test('“Change a record’s key”, in each view', async ({ page }) => {
   for (const view of ['Grid', 'Fields', 'Schema']) {
     await openApi(page, 'Produce', '?values=example')
     await page.getByRole('button', { name: view, exact: true }).click()

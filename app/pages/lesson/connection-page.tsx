@@ -188,8 +188,8 @@ node examples/read.mjs localhost:9092 letters`}</code>
         <p>
           In another language, open a TCP connection to the broker, send the bytes of a request, and read the response:
           first four bytes with the size, then as many bytes as it says. Begin with the API versions that this page
-          shows. A topic that is missing is created by the Metadata request; retry until its error code is 0. If Produce
-          then fails with error 6, the broker is not ready yet: send it again after a moment.
+          shows. A topic that is missing is created by the Metadata request. Repeat the request until the topic’s error
+          code is 0. If Produce then fails with error 6, the broker is not ready yet: send it again after a moment.
         </p>
         <p>
           If the broker closes the connection without a response, it could not decode your request: check the size, the

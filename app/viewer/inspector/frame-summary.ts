@@ -40,9 +40,9 @@ export function suggestEdit(layout: Layout): Suggestion | undefined {
 
   const key = fields.find((row) => layout.shape(row).words === 'record.key' && layout.isLeaf(row))
   if (key !== undefined)
-    return { row: key, before: 'Type in a record’s', after: ', and watch the lengths and the CRC change.' }
+    return { row: key, before: 'Change a record’s', after: ', and watch the lengths and the CRC change.' }
   const text = body.find(hasCode(/^(s|compactS)tring$/))
-  if (text !== undefined) return { row: text, before: 'Type in', after: `, and watch its length${andSize} change.` }
+  if (text !== undefined) return { row: text, before: 'Change', after: `, and watch its length${andSize} change.` }
   const array = body.find(hasCode(/^(a|compactA)rray$/))
   if (array !== undefined)
     return { row: array, before: 'Add an element to', after: `, and watch its count${andSize} change.` }

@@ -93,7 +93,7 @@ const MAX_RENDERED_ENTRIES = 400
 
 /** The tree's keyboard help, which screen readers read when it gets the focus. */
 const KEYS =
-  'Typing replaces a value, and Enter edits it. Delete removes an element, a record or a tagged field, and makes a nullable field null. ' +
+  'Typing replaces a value, and Enter edits it. Delete removes an element, a record or a tagged field. On a nullable field, it sets null. ' +
   'Plus or Insert adds an element. Control D duplicates one, Alt with the up or down arrow moves it. Shift F10 opens a menu.'
 
 export interface TreeHandle {

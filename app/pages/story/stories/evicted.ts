@@ -93,7 +93,7 @@ const poll: Variant = {
     {
       id: 'commits',
       title: 'Now every commit succeeds',
-      text: 'The application is no faster, but it polls every second, and stays a member. Each [OffsetCommit](/api/OffsetCommit/) advances the group by one record. The last commits offset {last.CommittedOffset}.',
+      text: 'The application is no faster, but it polls every second, and stays a member. Each [OffsetCommit](/api/OffsetCommit/) raises the committed offset by one. The last commits offset {last.CommittedOffset}.',
       arrows: {
         firstCommit: { request: 'OffsetCommit', label: 'offset `1`', withResponse: true },
         last: { request: 'OffsetCommit', where: { CommittedOffset: 5 }, label: 'offset `5`', withResponse: true },

@@ -333,7 +333,7 @@ const kip848: Variant = {
       ],
       [
         'group.remote.assignor',
-        'Which of the broker’s assignors to use. Unless the broker lists others, they are `uniform`, the default, and `range`.',
+        'The strategy by which the broker assigns partitions. Unless the broker lists others, the choices are `uniform`, the default, and `range`.',
       ],
       [
         'group.consumer.heartbeat.interval.ms',

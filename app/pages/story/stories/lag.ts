@@ -72,7 +72,7 @@ const lag: Variant = {
     {
       id: 'commit',
       title: 'It reads, and commits',
-      text: 'shipping gets the three records. Its position, the offset of the next record to read, is kept only in its memory, so it saves it with [OffsetCommit](/api/OffsetCommit/). It commits {commit.CommittedOffset}, one more than the offset of the last record that it has handled.',
+      text: 'shipping gets the three records. Only shipping knows its position, the offset of the next record to read, so it saves that offset with [OffsetCommit](/api/OffsetCommit/). It commits {commit.CommittedOffset}, one more than the offset of the last record that it has handled.',
       arrows: { read: readOf('order-1001'), commit: { ...COMMIT, label: 'offset `{commit.CommittedOffset}`' } },
       bytes: [{ of: 'commit', fields: ['CommittedOffset'] }],
       explains: ['enable.auto.commit'],
