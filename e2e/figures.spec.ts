@@ -12,7 +12,7 @@ test('by keyboard, a preset answers, and typing changes both rows', { tag: '@mai
   await expect(page.getByLabel('Value', { exact: true })).toBeEditable()
   const figure = figureOf(page, 'string-length')
   const names = figure.locator('[data-path$=Name] .field-bytes')
-  await figure.getByRole('button', { name: '127 letters' }).press('Enter')
+  await figure.getByRole('button', { name: '127 bytes' }).press('Enter')
   await expect(figure.getByRole('status')).toContainText('00 7f, and the compact length is 80 01')
   for (const key of ['Tab', 'End']) await page.keyboard.press(key)
   await page.keyboard.type('abc')
@@ -64,6 +64,7 @@ async function expectStartAndAnswers(page: Page): Promise<void> {
   await expect(figure.getByRole('gridcell', { name: /^value, hex 70 69 6e 67/ })).toBeVisible()
   await expect(figure.getByRole('definition')).toHaveText([/^The 82 bytes/, /^It grows to 84/])
   await expect(figure.getByRole('button')).toHaveCount(0)
+  await expect(page.getByText('The records of a batch are compressed as one stream.')).toBeVisible()
 }
 
 test('on paper, a figure shows its start and lists its answers, and the whole frame follows', async ({ page }) => {

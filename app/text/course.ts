@@ -84,7 +84,7 @@ const TABLE: readonly PartRow[] = [
         name: 'The illustrated Kafka connection',
         about: 'A producer sends a record, and a consumer fetches it. Every byte of their messages is explained.',
       }),
-      chapter('versions', 'Version negotiation', 'How a broker responds to a request that is too new for it.', 'ApiVersions'),
+      chapter('versions', 'Version negotiation', 'How a client finds out which versions a broker supports.', 'ApiVersions'),
       story('bootstrap', 'Why does bootstrap work, but producing fail?', 'Bootstrap servers and advertised listeners'),
       exercises('header-exercises', 'Read and write a header', 'Find a request’s id, then write an integer and a string.', 'correlation-id integer string'),
     ],

@@ -1,12 +1,22 @@
 /** What the course's figures say about a broker, with their own bytes against a real one. */
 import { execFileSync } from 'node:child_process'
+import { connect } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { FIGURES } from '../../app/pages/lesson/chapters.ts'
 import { PRODUCED } from '../../app/pages/lesson/chapters/chapter.ts'
 import { computeFrames, type FigureFrame } from '../../app/pages/lesson/figure/preset-frames.ts'
 import { findExchange } from '../../app/pages/lesson/recording.ts'
-import { applyEdit, decodeAs, explainValue, hexEncode, type Layout, type Value } from '../../codec/index.ts'
+import {
+  applyEdit,
+  changeVersion,
+  decodeAs,
+  explainValue,
+  getApi,
+  hexEncode,
+  type Layout,
+  type Value,
+} from '../../codec/index.ts'
 import { startKafka } from './brokers.mjs'
 import { sendFrame } from './send-frame.ts'
 
@@ -17,6 +27,7 @@ const MAX_RETRIES = 600
 const TRANSIENT = /^(UNKNOWN_TOPIC|LEADER_NOT|NOT_LEADER|COORDINATOR_|NOT_COORDINATOR|CONCURRENT_)/
 const PARTITION = 'body.Responses[0].Partitions[0]'
 const NAME = 'body.Topics[0].Name'
+const VERSION_OFFSET = 6
 
 let kafka: Awaited<ReturnType<typeof startKafka>>
 
@@ -38,10 +49,15 @@ const errorsOf = (layout: Layout): string[] =>
     .filter((row) => layout.path(row).endsWith('ErrorCode') && layout.value(row) !== 0)
     .map((row) => explainValue(layout, row)!.name)
 
-async function sendOnce({ bytes, spec }: FigureFrame, values: Record<string, Value> = {}): Promise<Layout> {
+async function withValues({ bytes, spec }: FigureFrame, values: Record<string, Value>): Promise<Uint8Array> {
   let frame = bytes
   for (const [path, value] of Object.entries(values))
     frame = await applyEdit(decodeAs(frame, spec), { op: 'set', path, value })
+  return frame
+}
+
+async function sendOnce({ bytes, spec }: FigureFrame, values: Record<string, Value> = {}): Promise<Layout> {
+  const frame = await withValues({ bytes, spec }, values)
   return decodeAs(await sendFrame(kafka.addresses[0]!, frame, `API ${spec.apiKey}`), { ...spec, side: 'response' })
 }
 
@@ -91,6 +107,48 @@ it('responds to ApiVersions v3 and v99 as the figure shows, with header v0', asy
   )
   const unknown = await send(await shown('too-new', 'Version 99'))
   expect(hexEncode(unknown.bytes)).toBe(hexEncode((await shown('too-new', 'Version 99', 1)).bytes))
+})
+
+it.each(['ping-2', 'ping-3', 'ping-6', 'ping-7', 'group-1'])('closes the connection if %s is too new', async (name) => {
+  const { bytes, spec } = recorded(name)
+  const tooNew = Buffer.from(bytes)
+  tooNew.writeInt16BE(99, VERSION_OFFSET)
+  await expect(sendOnce({ bytes: tooNew, spec })).rejects.toThrow('closed the connection')
+})
+
+it('lists Produce from version 0, but rejects versions 0 to 2', async () => {
+  const listed = await send(recorded('ping-1'))
+  expect(['ApiKey', 'MinVersion'].map((name) => valueAt(listed, `body.ApiKeys[0].${name}`))).toEqual([0, 0])
+  const { bytes, spec } = recorded('ping-3')
+  const options = { api: getApi('Produce')!, side: spec.side }
+  const sendIn = (version: number): Promise<Layout> => {
+    const changed = changeVersion({ bytes, version: spec.version }, { ...options, fallback: { bytes, version } })
+    return sendOnce({ bytes: changed.bytes, spec: { ...spec, version } })
+  }
+  for (const version of [0, 1, 2]) await expect(sendIn(version)).rejects.toThrow('closed the connection')
+  expect(errorsOf(await sendIn(3))).toEqual([])
+})
+
+it('responds in the order of the requests, even if the first one waits', async () => {
+  const waiting = await withValues(recorded('ping-7'), { 'header.correlationId': 9, 'body.MinBytes': 1 << 20 })
+  const quick = await withValues(recorded('ping-1'), { 'header.correlationId': 8 })
+  const [host, port] = kafka.addresses[0]!.split(':')
+  const socket = connect(Number(port), host)
+  socket.write(Buffer.concat([waiting, quick]))
+  const ids: number[] = []
+  let rest = Buffer.alloc(0)
+  for await (const chunk of socket as AsyncIterable<Buffer>) {
+    rest = Buffer.concat([rest, chunk])
+    for (; rest.length >= 4 && rest.length >= 4 + rest.readInt32BE(); rest = rest.subarray(4 + rest.readInt32BE()))
+      ids.push(rest.readInt32BE(4))
+    if (ids.length === 2) break
+  }
+  expect(ids).toEqual([9, 8])
+})
+
+it('reads the length of a string as bytes of UTF-8', async () => {
+  for (const row of [0, 1])
+    expect(valueAt(await sendOnce(await shown('string-length', 'café', row)), NAME)).toBe('café')
 })
 
 it.each([

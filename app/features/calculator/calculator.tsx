@@ -1,9 +1,9 @@
 /** A two-way calculator for one wire type, with the bits of each byte. */
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import { capitalise, hexDigits, hexEncode } from '../../../codec/index.ts'
 import type { WireType } from '../../text/reference/wire-types.ts'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
-import { decodeBytes, encodeText, readHex, type BitGroup } from './convert.ts'
+import { decodeBytes, encodeText, readHex, type BitGroup, type Converted } from './convert.ts'
 import './calculator.css'
 
 const MAX_SHOWN_BYTES = 32
@@ -13,6 +13,7 @@ interface Conversion {
   readonly value: string
   readonly hex: string
   readonly groups: readonly BitGroup[]
+  readonly converted?: Converted
   readonly error?: string
 }
 
@@ -22,7 +23,7 @@ function convert(wire: WireType, from: keyof typeof LABELS, typed: string): Conv
   try {
     const bytes = from === 'hex' ? readHex(typed) : encodeText(wire, typed)
     const { text, groups } = decodeBytes(wire, bytes)
-    return { value: text, hex: hexEncode(bytes, ' '), groups, [from]: typed }
+    return { value: text, hex: hexEncode(bytes, ' '), groups, converted: { value: text, bytes }, [from]: typed }
   } catch (error) {
     return { value: '', hex: '', groups: [], [from]: typed, error: toSentence((error as Error).message) }
   }
@@ -32,9 +33,11 @@ interface CalculatorProps {
   readonly wire: WireType
   /** Whether it shows the type's example for now, in place of what was typed. */
   readonly showsExample?: boolean
+  /** Draws a last line. It gets nothing while the input has an error. */
+  readonly renderResult?: (converted: Converted | undefined) => ReactNode
 }
 
-export function Calculator({ wire, showsExample = false }: CalculatorProps) {
+export function Calculator({ wire, showsExample = false, renderResult }: CalculatorProps) {
   const [typed, setTyped] = useState<Conversion>()
   const shown = typed && !showsExample ? typed : convert(wire, 'value', wire.example ?? '')
   const isHydrated = useIsHydrated()
@@ -58,6 +61,7 @@ export function Calculator({ wire, showsExample = false }: CalculatorProps) {
         {shown.error !== undefined && <p className="error-note">{shown.error}</p>}
         {shown.groups.map((group, i) => group.bytes.length > 0 && <Bits key={i} {...group} />)}
       </div>
+      {renderResult?.(shown.converted)}
     </div>
   )
 }

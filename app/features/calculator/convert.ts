@@ -33,6 +33,12 @@ export interface Decoded {
   readonly groups: readonly BitGroup[]
 }
 
+/** A value as the calculator prints it, and its bytes. */
+export interface Converted {
+  readonly value: string
+  readonly bytes: Uint8Array
+}
+
 const JSON_STRING = /^"([^"\\\t]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*"$/
 const THOUSANDS = /^\s*-?\d{1,3}(,\d{3})+\s*$/
 const MAX_COMPACT_LENGTH = 2 ** 32 - 2

@@ -34,18 +34,13 @@ export const ChapterPage = ({ visit, chapter }: ChapterPageProps) => (
   </article>
 )
 
-const IdeaSection = ({ heading, text, figure, after }: Idea) => (
+const IdeaSection = ({ heading, text, figure }: Idea) => (
   <section className="idea">
     {heading !== undefined && <h2>{heading}</h2>}
     <p>
       <Prose text={text} />
     </p>
     {'rows' in figure ? <LiveFigure figure={figure} /> : <LiveCalculator figure={figure} />}
-    {after !== undefined && (
-      <p>
-        <Prose text={after} />
-      </p>
-    )}
   </section>
 )
 

@@ -5,12 +5,16 @@ import {
   compressionsFor,
   decodeAs,
   frameParts,
+  encodeScalar,
   getApi,
+  getMessage,
   headerVersionOf,
   hexEncode,
   type Layout,
+  listApis,
 } from '../../../codec/index.ts'
 import { fillText } from '../../text/fill-text.ts'
+import { CONNECTION_RULES } from './connection-text.ts'
 import { splitIntoPassages } from './frame-text.tsx'
 import { EXPLAINED_FRAMES, type ExplainedFrame } from './testing/explained-frames.ts'
 
@@ -139,6 +143,54 @@ it('names the first versions with compact lengths, and the header versions', () 
       name,
     ).toEqual([1, 2])
   }
+})
+
+const flexibleVersionsOf = (name: string): number[] => {
+  const api = getApi(name)!
+  return Array.from({ length: api.versions.hi + 1 }, (_, version) => version).filter(
+    (version) => headerVersionOf(api, 'request', version) === 2,
+  )
+}
+
+it('names newer APIs that are not flexible from version 0, as most are', () => {
+  expect(textOf(findFrame('classic'))).toContain(
+    'DescribeClientQuotas and BeginQuorumEpoch are not, and OffsetDelete has no flexible version',
+  )
+  const names = ['DescribeClientQuotas', 'BeginQuorumEpoch', 'OffsetDelete']
+  expect(names.map((name) => flexibleVersionsOf(name)[0])).toEqual([1, 1, undefined])
+  const newer = listApis().filter(({ apiKey }) => apiKey >= getApi('OffsetDelete')!.apiKey)
+  expect(newer.filter(({ name }) => flexibleVersionsOf(name)[0] === 0).length).toBeGreaterThan(newer.length / 2)
+})
+
+it('names the only flexible response with header v0', () => {
+  expect(textOf(findFrame('headers'))).toContain('An ApiVersions response always has header v0')
+  const headerVersions = (name: string): number[] =>
+    flexibleVersionsOf(name).map((version) => headerVersionOf(getApi(name)!, 'response', version))
+  expect(listApis().flatMap(({ name }) => (headerVersions(name).includes(0) ? name : []))).toEqual(['ApiVersions'])
+  expect(headerVersions('ApiVersions')).not.toContain(1)
+})
+
+it('says that no version of an assignment is flexible', () => {
+  expect(textOf(findFrame('assignment'))).toContain('No version of the consumer’s assignment format is flexible')
+  expect(getMessage('ConsumerProtocolAssignment').flexibleVersions).toBeNull()
+})
+
+it('gives the sizes of a request’s first fields, and of a batch header', () => {
+  const layout = layoutOf(findFrame('produce/request'))
+  expect(CONNECTION_RULES[0]).toMatch(
+    /size: four bytes .* two bytes for the API key, two for the API version, four for/,
+  )
+  const paths = ['size', 'header.apiKey', 'header.apiVersion', 'header.correlationId']
+  expect(paths.map((path) => hexAt(layout, path).length / 2)).toEqual([4, 2, 2, 4])
+  expect(textOf(findFrame('batch'))).toContain('With magic 2, the header takes 61 bytes')
+  expect(hexAt(layout, `${PRODUCED}.magic`)).toBe('02')
+  expect(layout.start(layout.row(`${PRODUCED}.records[0]`)) - layout.start(layout.row(PRODUCED))).toBe(61)
+})
+
+it('gives a rule for varints that yields their bytes', () => {
+  expect(textOf(findFrame('classic'))).toContain('the first byte holds the remainder, plus 128')
+  const byRule = (n: number): number[] => (n < 128 ? [n] : [(n % 128) + 128, ...byRule(Math.floor(n / 128))])
+  for (const n of [0, 127, 128, 201, 299, 16_384]) expect([...encodeScalar('uvarint', n)]).toEqual(byRule(n))
 })
 
 it('names the methods of compression and the Kafka that responded', () => {

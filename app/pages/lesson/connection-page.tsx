@@ -11,7 +11,7 @@ import { fillText } from '../../text/fill-text.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { recordedLayout } from './frame-text.tsx'
 import { recordedExchanges } from './recording.ts'
-import { CONNECTION_TEXT, CONNECTION_LEAD, PING_FIGURE } from './connection-text.ts'
+import { CONNECTION_TEXT, CONNECTION_LEAD, CONNECTION_RULES, PING_FIGURE } from './connection-text.ts'
 import { LiveFigure } from './figure/live-figure.tsx'
 import { useAnchor } from './use-anchor.ts'
 import { RecordingLink } from './recording-link.tsx'
@@ -162,6 +162,11 @@ export function ConnectionPage({ visit }: { readonly visit: Visit }) {
         {!CONNECTION_TEXT.some(({ id }) => isOpen(id)) && buttonTo(0, 'Start with request 1')}
         <Legend regions={REGIONS} />
       </div>
+      {CONNECTION_RULES.map((rule) => (
+        <p key={rule} className="connection-rules">
+          <Prose text={rule} />
+        </p>
+      ))}
       <details id="run" className="lesson-run">
         <summary>
           <h2>Run it yourself</h2>

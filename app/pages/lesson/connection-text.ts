@@ -75,9 +75,17 @@ const TIME = `${PRODUCED}.Records.batch[0].baseTimestamp`
 export const CONNECTION_LEAD =
   'A producer sends the record “ping” to Kafka, and a consumer fetches it. Both talk to a [broker](glossary/#broker), a server that stores records. Each kind of request that a broker answers is called an [API](glossary/#api). A request names its API with a number, the [API key](glossary/#api-key), which has nothing to do with passwords.'
 
+/** The paragraphs below the conversation. */
+export const CONNECTION_RULES: readonly string[] = [
+  'Every request begins with its size: four bytes that count the bytes after them. The [header](headers/#request) follows, with two bytes for the API key, two for the API version, four for the [correlation id](glossary/#correlation-id), and then the client id.',
+  'Integers are [big-endian](types/#big-endian): the most significant byte comes first. The client id is a [string](types/#NULLABLE_STRING): two bytes give its length, and its text follows in UTF-8. The length counts bytes, not characters.',
+  'A client may send several requests on one connection without waiting. The responses come in the same order, and each repeats the correlation id of its request.',
+]
+
 export const PING_FIGURE: Figure = {
   id: 'ping',
-  question: 'Here is “ping” on its way to the broker. Add one character: how many fields change?',
+  question: 'Here is “ping” on its way to the broker. Change it to “ping!”: how many fields change?',
+  rule: 'Each layer of a request states its own length. When the value grows, so does every length around it, and the checksum changes.',
   rows: [
     {
       exchange: 'ping-3',

@@ -28,6 +28,8 @@ test.each(unitsOfKind('chapter'))('the chapter $id has its name and its frame', 
   await renderApp(`${href}#frame`)
   await screen.findByRole('region', { name: /^\w+ (request|response)$/ })
   expect(heading()).toBe(name)
+  const below = [...document.querySelectorAll('.live-figure')].map((figure) => figure.nextElementSibling?.className)
+  expect(new Set(below)).toEqual(new Set(['figure-rule']))
 })
 
 test.each(['50%', 'nowhere', 'produce/request/body.Nowhere'])(
@@ -66,6 +68,7 @@ test('typing changes both rows and releases the preset, and undo brings it back'
   await expectBytes('Name', '00 01 64', '02 64')
   expect(texts('.is-marked .field-name')).toEqual(['Name', 'Name'])
   expect(texts('figcaption [aria-pressed=true], .figure-foot [role=status]')).toEqual([''])
+  expect(texts('.figure-foot')[0]).toContain('Name (Compact) holds 1 byte, so its length is written as 02.')
   expect(texts('.side-effects')[0]).toContain('size')
   expect(document.querySelector('[data-figure=array-count] .is-marked')).toBeNull()
   await user.keyboard('{Control>}z{/Control}')
@@ -102,6 +105,25 @@ test('a value keeps its box while it is empty, and while it becomes JSON', async
   await expectBytes('.value', '')
   await user.keyboard('{{"a":1} ')
   await expectBytes('.value', '7b 22 61 22 3a 31 7d 20')
+})
+
+test('a calculator answers for the bytes that it shows', async () => {
+  const user = await renderApp('learn/batch/')
+  const calculator = await screen.findByRole('group', { name: 'VARINT calculator' })
+  const answer = (): string => calculator.querySelector('.figure-result')!.textContent
+  expect(answer()).toBe('−64 still fits into one byte, 7f.')
+  for (const [label, typed, expected] of [
+    ['Value', '64', '64 takes two bytes, 80 01.'],
+    ['Value', '−150', 'Here, −150 takes two bytes, ab 02.'],
+    ['Value', '0x10', 'Here, 16 takes one byte, 20.'],
+    ['Value', 'x', ''],
+    ['Bytes (hex)', 'ff 00', 'Here, −64 takes two bytes, ff 00.'],
+  ] as const) {
+    const input = within(calculator).getByLabelText(label)
+    await user.clear(input)
+    await user.type(input, typed)
+    expect(answer()).toBe(expected)
+  }
 })
 
 test('Decompress shows the records of the whole frame', async () => {

@@ -14,6 +14,7 @@ export const ASSIGNMENT: Chapter = {
       figure: {
         id: 'protocol-type',
         question: 'Invent a protocol type. What is left of the assignment?',
+        rule: 'To SyncGroup, an assignment is only bytes with a length. ProtocolType tells which format the members have agreed on for these bytes.',
         rows: [{ ...SENT, fields: ['body.ProtocolType', '~'] }],
         presets: [
           {
@@ -36,7 +37,8 @@ export const ASSIGNMENT: Chapter = {
       figure: {
         id: 'two-encodings',
         question: 'Call the group “letters” too. Do both names get the same bytes?',
-        rows: [{ ...SENT, fields: ['body.GroupId', '~.length', '~.AssignedPartitions[0].Topic'] }],
+        rule: 'No version of the consumer’s assignment format is flexible. Its strings and arrays have classic lengths, even inside a flexible request.',
+        rows: [{ ...SENT, fields: ['body.GroupId', '~.length..~.version', '~.AssignedPartitions[0].Topic'] }],
         presets: [
           { label: 'readers', answer: 'The group id and the topic’s name both have seven letters.' },
           {
@@ -54,6 +56,7 @@ export const ASSIGNMENT: Chapter = {
       figure: {
         id: 'passed-on',
         question: 'Assign three partitions anyway. Does the coordinator object?',
+        rule: 'In this protocol, the coordinator passes on to each member the bytes that the leader wrote for it. It does not check that the partitions exist.',
         rows: [
           { ...SENT, label: 'Request', about: 'from the leader', fields: ['~.length', PARTITIONS] },
           {

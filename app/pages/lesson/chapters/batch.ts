@@ -14,6 +14,7 @@ export const BATCH: Chapter = {
       figure: {
         id: 'record',
         question: 'In a compact string, 00 means null. Does it here?',
+        rule: 'Inside a record, every length is zigzag-encoded, and is not stored plus one. An empty key or value has the length 0, and a null one has the length −1.',
         rows: [{ exchange: 'ping-3', base: PRODUCED, fields: ['~.records[0]'] }],
         presets: [
           { label: 'ping', answer: 'The record’s own length is doubled too: hex `14` is 20, and 10 bytes follow.' },
@@ -37,25 +38,25 @@ export const BATCH: Chapter = {
       },
     },
     {
-      text: 'Zigzag counts 0, −1, 1, −2, 2, and writes the result as a [varint](types/#VARINT).',
+      text: 'Zigzag maps 0, −1, 1, −2, 2 to 0, 1, 2, 3, 4, so that small negative numbers stay short. The result is written as a [varint](types/#VARINT).',
       figure: {
         id: 'zigzag',
         question: 'Type −64, and then 64. Which one still fits into a byte?',
+        rule: 'So a positive number is doubled. A negative number loses its sign and is doubled, and then one is subtracted.',
         wireType: 'VARINT',
         answers: [
           { label: '-64', answer: '−64 still fits into one byte, `7f`.' },
           { label: '64', answer: '64 takes two bytes, `80 01`.' },
         ],
       },
-      after:
-        'So a positive number is doubled. A negative number loses its sign and is doubled, and then one is subtracted.',
     },
     {
       heading: 'One header for all records',
-      text: 'The batch begins with a header. It says where the records are in the log, when they were made, and which producer sent them.',
+      text: 'The batch begins with a header. It says where the records are in the log, when they were made, and which producer sent them. The field magic is the version of the batch’s format: Kafka 0.11 introduced magic 2.',
       figure: {
         id: 'batch-header',
         question: 'A batch with one “ping” takes 72 bytes. How large is a batch with three?',
+        rule: 'With magic 2, the header takes 61 bytes, however many records follow. Each record stores its time and its offset only as deltas: the differences from baseTimestamp and baseOffset.',
         rows: [
           {
             exchange: 'ping-3',
@@ -86,6 +87,7 @@ export const BATCH: Chapter = {
       figure: {
         id: 'base-offset',
         question: 'Be the broker: store this batch at offset 5000. What must you rewrite?',
+        rule: 'A record’s offset is baseOffset plus its offsetDelta. The checksum, a CRC-32C, covers only the bytes after it, from the attributes to the end of the batch, so it still matches when the broker has set baseOffset.',
         rows: [
           {
             exchange: 'batch-1',

@@ -3,14 +3,12 @@ import { type Edit, type Side, utf8Encode } from '../../../../codec/index.ts'
 import type { Passage } from '../connection-text.ts'
 import { append, type CalculatorFigure, type Figure } from '../figure/figure.ts'
 
-/** Up to four short sentences and a figure. Only the figure's answers tell the result. */
+/** Up to four short sentences, and a figure with its rule. */
 export interface Idea {
   /** Without one, it continues the idea before it. */
   readonly heading?: string
   readonly text: string
   readonly figure: Figure | CalculatorFigure
-  /** A paragraph below the figure. */
-  readonly after?: string
 }
 
 export interface Chapter {

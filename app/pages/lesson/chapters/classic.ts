@@ -18,12 +18,19 @@ export const CLASSIC: Chapter = {
       figure: {
         id: 'string-length',
         question: 'Change its name, and watch both lengths.',
+        rule: 'A length counts bytes of UTF-8, not characters. A classic string has its length in two bytes; a compact string usually needs only one, and stores the length plus one (N+1), so that `00` can mean null.',
         rows: bothEncodings('body.Topics'),
         linked: ['body.Topics'],
         presets: [
           {
             label: 'letters',
-            answer: 'The name has seven letters. Its classic length is `00 07`, and its compact length is `08`.',
+            answer: 'The name has seven bytes. Its classic length is `00 07`, and its compact length is `08`.',
+          },
+          {
+            label: 'café',
+            edits: [set(NAME, 'café')],
+            answer:
+              'The name has four characters, but five bytes, because “é” is `c3 a9`. Its classic length is `00 05`, and its compact length is `06`.',
           },
           {
             label: 'Empty',
@@ -31,21 +38,19 @@ export const CLASSIC: Chapter = {
             answer: 'Only the lengths are left. The classic length is `00 00`, and the compact length is `01`.',
           },
           {
-            label: '126 letters',
+            label: '126 bytes',
             edits: [set(NAME, 'a'.repeat(126))],
             answer:
               'The classic length is `00 7e`, and the compact length is `7f`. This is the longest name whose compact length fits into one byte.',
           },
           {
-            label: '127 letters',
+            label: '127 bytes',
             edits: [set(NAME, 'a'.repeat(127))],
             answer:
-              'The classic length is `00 7f`, and the compact length is `80 01`. In the compact string, one more letter has cost two bytes.',
+              'The classic length is `00 7f`, and the compact length is `80 01`. In the compact string, one more byte of text has cost two bytes.',
           },
         ],
       },
-      after:
-        'A classic length has a fixed size: four bytes for an array, two for a string. A compact length usually takes one byte. It is stored plus one, so that `00` can mean null: seven letters give `08`.',
     },
     {
       heading: 'When one byte is not enough',
@@ -53,6 +58,7 @@ export const CLASSIC: Chapter = {
       figure: {
         id: 'varint',
         question: 'Try 127, and then 128.',
+        rule: 'A number below 128 takes one byte. Divide a larger one by 128: the first byte holds the remainder, plus 128 for the boxed bit, and the quotient follows as a varint.',
         wireType: 'UNSIGNED_VARINT',
         answers: [
           { label: '127', answer: '127 fills all the bits that one byte can carry: `7f`.' },
@@ -62,10 +68,11 @@ export const CLASSIC: Chapter = {
     },
     {
       heading: 'Empty is not null',
-      text: 'An array begins with the number of its elements. Some arrays can also be null, which means that there is no array at all. A classic count writes null as −1, but a compact count cannot be negative.',
+      text: 'An array begins with the number of its elements. Some arrays can also be null, which means that there is no array at all. A classic count writes null as −1, but a compact count cannot be negative. Negative integers are in two’s complement, where −1 has all bits set, so each of its bytes is `ff`.',
       figure: {
         id: 'array-count',
         question: 'Take the topic away. How do empty and null differ?',
+        rule: 'A classic count takes four bytes, and a compact count is a varint of N+1, where `00` is null and `01` is empty. A version that uses compact lengths is called a [flexible version](glossary/#flexible-version).',
         rows: bothEncodings('body.Topics'),
         linked: ['body.Topics'],
         presets: [
@@ -88,7 +95,6 @@ export const CLASSIC: Chapter = {
           },
         ],
       },
-      after: 'A version that uses compact lengths is called a [flexible version](glossary/#flexible-version).',
     },
   ],
   exchange: 'classic-1',
@@ -97,7 +103,7 @@ export const CLASSIC: Chapter = {
   passages: [
     {
       from: 'size',
-      text: 'The version in the header decides the encoding. Most of the older APIs began with classic versions, and later got flexible ones (KIP-482). ApiVersions changed in version 3, Metadata in version 9, Produce in version 9, and Fetch in version 12. Newer APIs are flexible from version 0.',
+      text: 'The version in the header decides the encoding. Most of the older APIs began with classic versions, and later got flexible ones (KIP-482). ApiVersions changed in version 3, Metadata in version 9, Produce in version 9, and Fetch in version 12. Most newer APIs are flexible from version 0. DescribeClientQuotas and BeginQuorumEpoch are not, and OffsetDelete has no flexible version.',
     },
     {
       from: 'body.Topics',

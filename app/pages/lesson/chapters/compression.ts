@@ -22,6 +22,7 @@ export const COMPRESSION: Chapter = {
       figure: {
         id: 'codecs',
         question: 'gzip wins with 500 records. Which row wins with one?',
+        rule: 'A codec compresses one batch at a time, and adds a header of its own. So a large batch of similar records shrinks, but a tiny batch can grow.',
         isReadOnly: true,
         rows: [inCodec('None', 0), inCodec('gzip', 1), inCodec('lz4', 3)],
         bar: { path: PRODUCED, name: 'whole batch' },
@@ -46,10 +47,11 @@ export const COMPRESSION: Chapter = {
     },
     {
       heading: 'Inside are ordinary records',
-      text: 'The batch header stays readable. Everything after it is one stream, so a consumer cannot reach the last record without decompressing the nineteen before it.',
+      text: 'This batch has 20 records. Its header stays readable. Everything after it is one stream, so a consumer cannot reach the last record without decompressing the nineteen before it.',
       figure: {
         id: 'stream',
         question: 'Change one letter of the last record. Does the stream keep its 82 bytes?',
+        rule: 'The records of a batch are compressed as one stream. To change one record, all of them must be compressed again, and the size of the stream depends on how much in them repeats.',
         isDecompressed: true,
         rows: [{ exchange: 'compression-1', base: PRODUCED, fields: ['~.recordCount', STREAM, '~.records[19]'] }],
         presets: [

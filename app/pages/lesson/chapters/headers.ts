@@ -11,6 +11,7 @@ export const HEADERS: Chapter = {
       figure: {
         id: 'request-header',
         question: 'Make the client id null. Is it a compact string in header v2?',
+        rule: 'Header v2 is header v1 with a tag buffer at its end. The client id is a classic string in both.',
         rows: [
           { label: 'Header v1', about: 'Metadata v8', exchange: 'classic-1', fields: ['header'] },
           {
@@ -39,8 +40,9 @@ export const HEADERS: Chapter = {
       figure: {
         id: 'wrong-header',
         question: 'Read it with header v1. What does it ask for now?',
+        rule: 'If sender and decoder disagree about the header’s tag buffer, the body is read too early or too late. The decoder then finds wrong values, or fails.',
         isReadOnly: true,
-        rows: [{ exchange: 'classic-2', fields: ['header._tags', 'body.Topics..body.AllowAutoTopicCreation'] }],
+        rows: [{ exchange: 'classic-2', fields: [{ start: 20, end: 32 }] }],
         presets: [
           {
             label: 'Header v2',
@@ -51,7 +53,7 @@ export const HEADERS: Chapter = {
             label: 'Header v1',
             readAs: { request: { headerVersion: 1 } },
             answer:
-              'The same bytes get other names. The `00` becomes a null array, which asks about all topics. The count `02` becomes the value “true” of the next field.',
+              'The same bytes get other names. The `00` becomes a null array, which asks about all topics. The count `02` becomes the value “true” of the next field. The name turns into more booleans, and into bytes that cannot be decoded.',
           },
         ],
       },
@@ -62,8 +64,9 @@ export const HEADERS: Chapter = {
       figure: {
         id: 'response-header',
         question: 'Follow the rule, and read it with header v1. Did the request succeed?',
+        rule: 'An ApiVersions response always has header v0, even in a flexible version, because the client must read it before it knows how old the broker is. Every other response has header v1 if its version is flexible.',
         isReadOnly: true,
-        rows: [{ exchange: 'ping-1', side: 'response', fields: ['header..body.ApiKeys.length'] }],
+        rows: [{ exchange: 'ping-1', side: 'response', fields: [{ start: 4, end: 11 }] }],
         presets: [
           {
             label: 'Header v0',
@@ -73,7 +76,7 @@ export const HEADERS: Chapter = {
             label: 'Header v1',
             readAs: { response: { headerVersion: 1 } },
             answer:
-              'The request now seems to have failed with the error code `00 4e`, OFFSET_NOT_AVAILABLE. But ApiVersions is the exception: its response always has header v0, because the client does not yet know how old the broker is.',
+              'The request now seems to have failed with the error code `00 4e`, OFFSET_NOT_AVAILABLE. It has not: this response was written with header v0.',
           },
         ],
       },

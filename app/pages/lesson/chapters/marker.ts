@@ -23,6 +23,7 @@ export const MARKER: Chapter = {
       figure: {
         id: 'marker-type',
         question: 'Abort the transaction. What happens to “paid”?',
+        rule: 'A marker’s Type is 1 for commit and 0 for abort. The marker changes no earlier record: an aborted record stays in the log until retention or compaction removes it.',
         rows: fetched(`${DATA}.crc`, `${DATA}.records[0].value`, `${CONTROL}.crc`, KEY),
         presets: [
           { label: 'Commit', answer: 'The marker’s Type is `00 01`, which commits the record before it.' },
@@ -41,6 +42,7 @@ export const MARKER: Chapter = {
       figure: {
         id: 'control-bit',
         question: 'Turn the control bit off. What is the marker now?',
+        rule: 'Only the control bit tells a marker from an ordinary batch. A marker takes an offset like any record, so applications see a gap in the offsets.',
         rows: fetched(
           `${CONTROL}.baseOffset`,
           `${CONTROL}.attributes`,
@@ -68,6 +70,7 @@ export const MARKER: Chapter = {
       figure: {
         id: 'aborted-list',
         question: 'Abort the transaction. How does the consumer find out in time?',
+        rule: 'The broker sends aborted records too, and tells a read_committed consumer the producer id and the first offset of each aborted transaction. The consumer drops that producer’s records from this offset up to the abort marker.',
         rows: fetched(ABORTED),
         presets: [
           { label: 'Commit', answer: 'Nothing was aborted, so the array is empty, and its compact count is `01`.' },

@@ -20,6 +20,7 @@ export const TAGS: Chapter = {
       figure: {
         id: 'tag-default',
         question: 'Set both strings to their defaults. What is left of each?',
+        rule: 'The count of tagged fields, each tag and each size are [varints](types/#UNSIGNED_VARINT), and are not stored plus one. Kafka leaves out a tagged field that has its default value.',
         rows: [{ exchange: 'ping-7', fields: ['body.RackId..body'] }],
         presets: [
           {
@@ -41,6 +42,7 @@ export const TAGS: Chapter = {
       figure: {
         id: 'unknown-tag',
         question: 'Send tag 99 anyway. Does the next field survive?',
+        rule: 'A decoder skips a field whose tag it does not know, and the size tells it how many bytes to skip. Tags are written in ascending order.',
         rows: [{ exchange: 'classic-2', fields: ['body.Topics[0].Name..body.AllowAutoTopicCreation'] }],
         presets: [
           { label: 'No tag', answer: 'The count is `00`, so the next field follows at once.' },
@@ -64,6 +66,7 @@ export const TAGS: Chapter = {
       figure: {
         id: 'tag-buffers',
         question: 'Ask for two topics. How many tag buffers does the request have?',
+        rule: 'In a flexible request, a tag buffer ends the header, each struct in the body, and the body itself. An empty tag buffer is the single byte `00`.',
         rows: [{ exchange: 'classic-2', fields: ['header._tags..body.Topics', 'body._tags'] }],
         presets: [
           {

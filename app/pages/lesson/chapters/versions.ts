@@ -13,6 +13,7 @@ export const VERSIONS: Chapter = {
       figure: {
         id: 'new-field',
         question: 'Forbid creating the topic. Which request changes?',
+        rule: 'The version of a request decides which fields it has. If that version lacks a field, the broker uses the field’s default.',
         rows: [
           { ...METADATA, label: 'Version 3', version: 3 },
           { ...METADATA, label: 'Version 4', version: 4 },
@@ -34,10 +35,11 @@ export const VERSIONS: Chapter = {
     },
     {
       heading: 'The client asks first',
-      text: 'A client usually begins a connection with an ApiVersions request. The response lists each API by its key, with the lowest and the highest version that the broker supports. But the ApiVersions request has a version too, and the client has to guess that one.',
+      text: 'A client usually begins a connection with an ApiVersions request. The response lists each API by its key, with the lowest and the highest version that the broker supports. One entry is untrue: Kafka 4 lists Produce from version 0, but rejects versions 0 to 2. The ApiVersions request has a version too, and the client has to guess that one.',
       figure: {
         id: 'too-new',
         question: 'Ask in a version that no broker knows. Is there a response?',
+        rule: 'For each API, a client usually takes the highest version that both sides support. Only ApiVersions gets a response if its version is too new: for any other API, the broker closes the connection.',
         isReadOnly: true,
         rows: [
           { label: 'Request', exchange: 'ping-1', fields: ['header.apiKey..header.apiVersion'] },
@@ -59,7 +61,7 @@ export const VERSIONS: Chapter = {
             exchange: 'versions-1',
             readAs: { response: { version: 0 } },
             answer:
-              'Yes. The broker responds in version 0, which every client can read. Its error code, `00 23`, means UNSUPPORTED_VERSION. The only entry, `00 12 00 00 00 05`, tells the client to retry ApiVersions with a version from 0 to 5.',
+              'Yes, because the request is ApiVersions. The broker responds in version 0, which every client can read. Its error code, `00 23`, means UNSUPPORTED_VERSION. The only entry, `00 12 00 00 00 05`, tells the client to retry ApiVersions with a version from 0 to 5.',
           },
         ],
       },

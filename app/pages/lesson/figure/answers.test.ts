@@ -118,9 +118,10 @@ const MEASURES: Record<string, Measure[]> = {
   ],
   'string-length': [
     ([a, b]) => [a(NAME).letters, a(NAME).prefix, b(NAME).prefix],
+    ([a, b]) => ['café'.length, a(NAME).letters, a(NAME).hex.slice(-5), a(NAME).prefix, b(NAME).prefix],
     prefixes,
     prefixes,
-    ([a, b], presets) => [a(NAME).prefix, b(NAME).prefix, b(NAME).size - presets[2]![1]!(NAME).size],
+    ([a, b], presets) => [a(NAME).prefix, b(NAME).prefix, b(NAME).size - presets[3]![1]!(NAME).size],
   ],
   'array-count': [counts, counts, ([a, b]) => [a('body.Topics').hex, b('body.Topics').hex, b('body.Topics').hex]],
   'tag-default': [
@@ -246,6 +247,14 @@ it.each([
   expect(rows.flatMap(({ changed }) => changed.map(({ name, hex }) => `${name!} ${hex}`))).toEqual(cells)
 })
 
+it.each(['wrong-header', 'response-header'])('both readings of %s show the same bytes', async (id) => {
+  const [right, wrong] = await Promise.all([0, 1].map(async (preset) => (await rowsOf(id, preset))[0]!.cells))
+  expect(wrong!.map(({ hex }) => hex).join(' ')).toBe(right!.map(({ hex }) => hex).join(' '))
+  expect([right![0]!.name, right!.at(-1)!.name]).toEqual(
+    id === 'wrong-header' ? ['_tags', 'AllowAutoTopicCreation'] : ['correlationId', 'length'],
+  )
+})
+
 it('names the winner of one record, and the error of the misread response', async () => {
   expect((await rowsOf('codecs', 2)).map((row) => row('~').size)).toEqual([72, 92, 87])
   expect((await rowsOf('response-header', 1))[0]!('body.ErrorCode').meaning).toBe('OFFSET_NOT_AVAILABLE')
@@ -267,6 +276,10 @@ it.each(CALCULATORS)('the calculator $id answers with the numbers of its bytes',
       hexEncode(bytes, ' '),
     ])
   }
+})
+
+it.each([...FIGURES, ...CALCULATORS])('the rule of $id has one or two sentences', ({ rule }) => {
+  expect(rule).toMatch(/^[^.]+\.(?: [^.]+\.)?$/)
 })
 
 it('has 24 figures with different ids', () => {

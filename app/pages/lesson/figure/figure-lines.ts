@@ -5,6 +5,7 @@ import { excerptLines, foldParts, isEditedWhole, type Line, rangeOf } from '../.
 import { type FigureRow, fullPath, type ShownField } from './figure.ts'
 
 function findParts(layout: Layout, row: FigureRow, field: ShownField): FramePart[] {
+  if (typeof field !== 'string' && 'start' in field) return frameParts(layout, field)
   const isFolded = typeof field !== 'string'
   const [from = -1, to = from] = (isFolded ? field.fold : field)
     .split('..')
@@ -39,12 +40,12 @@ export function cellBytes(line: Line, row: number): Uint8Array {
   return line.layout.bytes.subarray(start, end)
 }
 
-/** Marks the cells that `start` lacks, or has with other bytes. */
-export function markChanges(lines: readonly Line[], start: readonly Line[]): Line[] {
-  const isChanged = (line: Line, row: number): boolean =>
-    !start.some((before) => {
-      const was = before.layout.row(line.layout.path(row))
-      return was >= 0 && sameBytes(cellBytes(before, was), cellBytes(line, row))
-    })
-  return lines.map((line) => ({ ...line, marked: new Set(line.rows.filter((row) => isChanged(line, row))) }))
-}
+/** Whether `start` lacks a cell, or has it with other bytes. */
+export const isChanged = (line: Line, row: number, start: readonly Line[]): boolean =>
+  !start.some((before) => {
+    const was = before.layout.row(line.layout.path(row))
+    return was >= 0 && sameBytes(cellBytes(before, was), cellBytes(line, row))
+  })
+
+export const markChanges = (lines: readonly Line[], start: readonly Line[]): Line[] =>
+  lines.map((line) => ({ ...line, marked: new Set(line.rows.filter((row) => isChanged(line, row, start))) }))

@@ -1,8 +1,11 @@
 /** A figure of the course as data: recorded frames, the fields to show, and what the reader can try. */
-import type { Edit, FrameSpec, Side, Value } from '../../../../codec/index.ts'
+import type { Edit, FrameSpec, Range, Side, Value } from '../../../../codec/index.ts'
 
-/** A path, or `from..to`. With `fold`, the range is one cell. A path that the frame lacks shows nothing. */
-export type ShownField = string | { readonly fold: string; readonly name: string }
+/**
+ * A path, or `from..to`. With `fold`, the range is one cell. A path that the frame lacks shows nothing.
+ * A range of offsets shows the same bytes, however a preset decodes them.
+ */
+export type ShownField = string | { readonly fold: string; readonly name: string } | Range
 
 export interface FigureRow {
   /** A recording and the number of an exchange in it, such as `ping-3`. */
@@ -37,10 +40,15 @@ export interface Preset extends Answer {
   readonly readAs?: Partial<Record<Side, Pick<FrameSpec, 'version' | 'headerVersion'>>>
 }
 
-export interface Figure {
+export interface FigureTexts {
   /** Unique in the course. */
   readonly id: string
   readonly question: string
+  /** One or two sentences below the figure. They must hold whatever bytes it shows. */
+  readonly rule: string
+}
+
+export interface Figure extends FigureTexts {
   readonly rows: readonly FigureRow[]
   /** The first is the start. */
   readonly presets: readonly Preset[]
@@ -54,9 +62,7 @@ export interface Figure {
 }
 
 /** A calculator of the reference in a figure's place. */
-export interface CalculatorFigure {
-  readonly id: string
-  readonly question: string
+export interface CalculatorFigure extends FigureTexts {
   readonly wireType: string
   /** Each label is a value to type, and the first is the start. */
   readonly answers: readonly Answer[]

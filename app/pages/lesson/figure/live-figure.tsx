@@ -1,11 +1,12 @@
-/** Draws a figure of the course: a question and its presets, the bytes, and the answer. */
+/** Draws a figure of the course: a question and its presets, the bytes, the answer, and the rule. */
 import { type ReactNode, useId, useMemo, useState } from 'react'
 import ENCODED from 'virtual:figure-frames'
 import { useStore } from 'zustand'
-import { base64Decode, getApi, plural } from '../../../../codec/index.ts'
+import { base64Decode, getApi, plural, sameBytes } from '../../../../codec/index.ts'
 import type { DocumentState } from '../../../document/byte-document.ts'
 import { Prose } from '../../../features/article/prose.tsx'
 import { Calculator } from '../../../features/calculator/calculator.tsx'
+import { type Converted, encodeText } from '../../../features/calculator/convert.ts'
 import { OpenLink } from '../../../features/share/open-link.tsx'
 import { WIRE_TYPES } from '../../../text/reference/wire-types.ts'
 import { Segmented } from '../../../ui/segmented.tsx'
@@ -13,9 +14,11 @@ import { usePrinting } from '../../../ui/use-printing.ts'
 import { countCells } from '../../../viewer/fields/field-lines.ts'
 import { FieldsView } from '../../../viewer/fields/fields-view.tsx'
 import { SelectedField } from '../../../viewer/fields/figure.tsx'
+import { describeChanges, describeNumber } from './describe-changes.ts'
+import { findChanges } from './figure-changes.ts'
 import { createFigureDocuments, type FigureDocuments } from './figure-documents.ts'
 import { figureLines, markChanges } from './figure-lines.ts'
-import { type Answer, type CalculatorFigure, type Figure, fullPath } from './figure.ts'
+import { type Answer, type CalculatorFigure, type Figure, type FigureTexts, fullPath } from './figure.ts'
 import type { EncodedFigures } from './preset-frames.ts'
 import './live-figure.css'
 
@@ -34,41 +37,56 @@ export async function loadFigure(figure: Figure): Promise<void> {
   loaded.set(figure, await createFigureDocuments(figure, presets))
 }
 
-interface FigureBoxProps extends Pick<Figure, 'id' | 'question'> {
+interface FigureBoxProps extends FigureTexts {
   readonly presets?: ReactNode
   /** Listed on paper and without scripts, where nothing can be tried. */
   readonly answers: readonly Answer[]
   readonly children: ReactNode
 }
 
-function FigureBox({ id, question, presets, answers, children }: FigureBoxProps) {
+function FigureBox({ id, question, rule, presets, answers, children }: FigureBoxProps) {
   const questionId = useId()
   return (
-    <figure className="live-figure" data-figure={id} aria-labelledby={questionId}>
-      <figcaption>
-        <b id={questionId}>{question}</b>
-        {presets}
-      </figcaption>
-      {children}
-      <dl className="figure-answers">
-        {answers.map(({ label, answer }, i) => (
-          <div key={label}>
-            <dt>{i === 0 ? `${label} (shown)` : label}</dt>
-            <dd>
-              <Prose text={answer} />
-            </dd>
-          </div>
-        ))}
-      </dl>
-    </figure>
+    <>
+      <figure className="live-figure" data-figure={id} aria-labelledby={questionId}>
+        <figcaption>
+          <b id={questionId}>{question}</b>
+          {presets}
+        </figcaption>
+        {children}
+        <dl className="figure-answers">
+          {answers.map(({ label, answer }, i) => (
+            <div key={label}>
+              <dt>{i === 0 ? `${label} (shown)` : label}</dt>
+              <dd>
+                <Prose text={answer} />
+              </dd>
+            </div>
+          ))}
+        </dl>
+      </figure>
+      <p className="figure-rule">
+        <Prose text={rule} />
+      </p>
+    </>
   )
 }
 
 export function LiveCalculator({ figure: { wireType, ...box } }: { readonly figure: CalculatorFigure }) {
   const wire = { ...WIRE_TYPES.find(({ name }) => name === wireType)!, example: box.answers[0]!.label }
+  const answerTo = ({ value, bytes }: Converted): string =>
+    box.answers.find(({ label }) => sameBytes(encodeText(wire, label), bytes))?.answer ?? describeNumber(value, bytes)
   return (
     <FigureBox {...box}>
-      <Calculator wire={wire} showsExample={usePrinting()} />
+      <Calculator
+        wire={wire}
+        showsExample={usePrinting()}
+        renderResult={(converted) => (
+          <p className="figure-result">
+            <Prose text={converted && answerTo(converted)} />
+          </p>
+        )}
+      />
     </FigureBox>
   )
 }
@@ -80,7 +98,7 @@ interface FigureSelection {
 }
 
 export function LiveFigure({ figure }: { readonly figure: Figure }) {
-  const { id, question, presets, bar, isReadOnly = false } = figure
+  const { id, question, rule, presets, bar, isReadOnly = false } = figure
   const { rows, store, choosePreset, findPreset } = loaded.get(figure)!
   const current = useStore(store)
   const states = usePrinting() ? store.getInitialState() : current
@@ -105,7 +123,7 @@ export function LiveFigure({ figure }: { readonly figure: Figure }) {
     />
   )
   return (
-    <FigureBox id={id} question={question} presets={choices} answers={presets}>
+    <FigureBox id={id} question={question} rule={rule} presets={choices} answers={presets}>
       <div
         className={rows.length > 1 ? 'figure-rows is-stacked' : 'figure-rows'}
         data-dense={start.some((one) => countCells(one) > MAX_LARGE_CELLS) || undefined}
@@ -133,8 +151,11 @@ export function LiveFigure({ figure }: { readonly figure: Figure }) {
         <p role="status">
           <Prose text={preset?.answer} />
         </p>
+        {/* Outside the status, which a screen reader would speak at every keystroke. */}
         {!preset && (
-          <p className="figure-hint">The outlines show what you changed. Choose a button above to read its answer.</p>
+          <p>
+            <Prose text={describeChanges(findChanges(rows, states, start), presets[0]!.label)} />
+          </p>
         )}
         <FrameLinks states={states} selection={selection} />
       </div>

@@ -23,6 +23,6 @@ export const EXPLAINED_FRAMES: readonly ExplainedFrame[] = [
     name: chapter.id,
     frame: chapterFrame(chapter).frame,
     passages: chapter.passages,
-    otherTexts: [chapter.lead, chapter.caption, ...chapter.ideas.map(({ text }) => text)],
+    otherTexts: [chapter.lead, chapter.caption, ...chapter.ideas.flatMap(({ text, figure }) => [text, figure.rule])],
   })),
 ]
