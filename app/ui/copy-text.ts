@@ -13,7 +13,7 @@ export async function copyText(text: string): Promise<boolean> {
     await navigator.clipboard.writeText(text)
     return true
   } catch {
-    return copyBySelection(text)
+    return copyByCommand(text)
   }
 }
 
@@ -22,20 +22,29 @@ export interface OldDocument {
   readonly execCommand: (command: string, showUi?: boolean, text?: string) => boolean
 }
 
-function copyBySelection(text: string): boolean {
-  const held = document.activeElement
-  const area = document.createElement('textarea')
-  area.value = text
-  area.className = 'visually-hidden'
-  document.body.append(area)
-  area.select()
+/**
+ * The way that works on plain HTTP and without the clipboard permission. The text is handed to the command's own event,
+ * so neither the focus nor the selection has to move, which an open dialog would prevent.
+ */
+function copyByCommand(text: string): boolean {
+  let isWritten = false
+  const write = (event: ClipboardEvent): void => {
+    // The page's own listeners would copy the selected bytes.
+    event.stopImmediatePropagation()
+    event.preventDefault()
+    event.clipboardData?.setData('text/plain', text)
+    isWritten = event.clipboardData !== null
+  }
+  const stop = new AbortController()
+  const options = { capture: true, signal: stop.signal }
+  addEventListener('copy', write, options)
+  // Without this, WebKit runs the command only if something is selected.
+  addEventListener('beforecopy', (event) => event.preventDefault(), options)
   try {
-    // Deprecated, but it is the way that works without the clipboard permission and on plain http.
-    return (document as OldDocument).execCommand('copy')
+    return (document as OldDocument).execCommand('copy') && isWritten
   } catch {
     return false
   } finally {
-    area.remove()
-    if (held instanceof HTMLElement) held.focus()
+    stop.abort()
   }
 }

@@ -8,6 +8,7 @@ export const KEY = {
   down: '\uE015',
   control: '\uE009',
   enter: '\uE007',
+  escape: '\uE00C',
   home: '\uE011',
   shift: '\uE008',
   tab: '\uE004',

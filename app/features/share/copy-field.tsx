@@ -20,16 +20,19 @@ interface CopyFieldProps {
   readonly rows?: number
 }
 
+const describeOutcome = (isCopied: boolean): string =>
+  isCopied ? 'Copied' : `The browser denied clipboard access. The text is selected: press ${keyLabel('Ctrl+C')}.`
+
 export function CopyField({ label, text, frames, showSecrets, rows = 4 }: CopyFieldProps) {
-  const [outcome, setOutcome] = useState('')
+  const [attempt, setAttempt] = useState<{ readonly text: string; readonly isCopied: boolean }>()
   const field = useRef<HTMLTextAreaElement>(null)
   const copy = async (): Promise<void> => {
-    const copied = await copyText(text)
-    setOutcome(
-      copied ? 'Copied' : `The browser denied clipboard access. The text is selected: press ${keyLabel('Ctrl+C')}.`,
-    )
-    if (!copied) field.current?.select()
+    const isCopied = await copyText(text)
+    setAttempt({ text, isCopied })
+    if (!isCopied) field.current?.select()
   }
+  // An option of the dialog can change the text after it was copied.
+  const status = attempt?.text === text ? describeOutcome(attempt.isCopied) : `${formatNumber(text.length)} characters`
   return (
     <>
       <textarea
@@ -42,7 +45,7 @@ export function CopyField({ label, text, frames, showSecrets, rows = 4 }: CopyFi
         onFocus={(event) => event.target.select()}
       />
       <div className="share-actions">
-        <p aria-live="polite">{outcome || `${formatNumber(text.length)} characters`}</p>
+        <p aria-live="polite">{status}</p>
         <Button variant="solid" onClick={() => void copy()}>
           Copy {label.toLowerCase()}
         </Button>

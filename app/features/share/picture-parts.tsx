@@ -66,7 +66,8 @@ async function copyImage(picture: Picture): Promise<void> {
     await navigator.clipboard.write([new ClipboardItem({ 'image/png': pictureToPng(picture) })])
     say('The image is copied')
   } catch {
-    warn('The browser denied clipboard access. Save the PNG instead.')
+    const reason = isSecureContext ? 'The browser denied clipboard access' : 'Browsers copy no images on plain HTTP'
+    warn(`${reason}. Save the PNG instead.`)
   }
 }
 
