@@ -1,4 +1,4 @@
-/** Stores documents in IndexedDB, with Web Locks that decide which tab may write which document. */
+/** Stores documents in IndexedDB. */
 import type { DocumentStorage } from './stored-documents.ts'
 
 /** Some browsers never finish opening a database in a private window. */
@@ -71,22 +71,5 @@ function openDatabase(name: string, onClose: () => void): Promise<IDBDatabase> {
       isLate = true
       reject(new Error('Browser storage timed out'))
     }, OPEN_TIMEOUT_MS)
-  })
-}
-
-/**
- * Acquires a lock that this tab holds until it is closed or reloaded. Never rejects: resolves to false if another tab
- * holds it, or if the browser has no locks.
- */
-export function acquireLock(name: string): Promise<boolean> {
-  // Pages that are not served over HTTPS have no Web Locks.
-  const { locks } = navigator as { readonly locks?: LockManager }
-  if (!locks) return Promise.resolve(false)
-  return new Promise((resolve) => {
-    const hold = (lock: Lock | null): Promise<void> | undefined => {
-      resolve(lock !== null)
-      return lock ? new Promise(() => undefined) : undefined
-    }
-    locks.request(name, { ifAvailable: true }, hold).catch(() => resolve(false))
   })
 }

@@ -1,8 +1,9 @@
 /**
  * The site's stored documents. Several sites can share an origin, so database and lock names include the site's path.
  */
-import { acquireLock, createDatabaseStorage } from '../../document/database.ts'
+import { createDatabaseStorage } from '../../document/database.ts'
 import { createStoredDocuments } from '../../document/stored-documents.ts'
+import { acquireLock } from '../../document/tab-lock.ts'
 import { rootUrl } from '../../routing/root-url.ts'
 
 const name = `wirescope ${rootUrl.pathname}`

@@ -115,7 +115,7 @@ beforeEach(() => {
   vi.spyOn(storedDocuments, 'write').mockImplementation((info, content) =>
     Promise.resolve(stored.set(info.id, { info, content }).has(info.id)),
   )
-  // happy-dom has no locks, and a document without its lock is saved as a copy.
+  // The test opens a document again without a reload, which would release its lock.
   vi.stubGlobal('navigator', {
     locks: { request: (_name: string, _how: object, hold: (lock: object) => unknown) => hold({}) },
   })
