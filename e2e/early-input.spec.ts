@@ -1,5 +1,8 @@
 /** Clicks and keys that come before the code for them: they take effect once it is there. */
-import { expect, test, type Page, type Route } from '@playwright/test'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
+import { expect, test, type Locator, type Page, type Route } from '@playwright/test'
+import { captureBytes } from './support/conversation.ts'
 import { holdLaterScripts, holdScripts } from './support/late-parts.ts'
 import { expectHex, grid, hex, row, tree } from './support/editor.ts'
 
@@ -344,4 +347,63 @@ test('clicks that are repeated before the scripts count once', async ({ page }) 
   await row(page, 'request', 'body.Topics').getByRole('button', { name: 'Add topic' }).click({ clickCount: 3 })
   await release()
   await expect(row(page, 'request', 'body.Topics')).toContainText('2 elements')
+})
+
+const NOTICE = 'html[data-early-input]'
+
+function writeInput(name: string, content: string | Buffer): string {
+  const path = test.info().outputPath(name)
+  mkdirSync(dirname(path), { recursive: true })
+  writeFileSync(path, content)
+  return path
+}
+
+/** Drags a file or a folder in from the desktop, with trusted events. */
+async function dropFromDisk(target: Locator, path: string): Promise<void> {
+  const { x, y } = (await target.boundingBox())!
+  const session = await target.page().context().newCDPSession(target.page())
+  const data = { items: [], files: [path], dragOperationsMask: 1 }
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await session.send('Input.dispatchDragEvent', { type, x: x + 20, y: y + 20, data })
+  await expect(target.page().locator(NOTICE)).toBeAttached()
+}
+
+for (const [url, what, toDrop] of [
+  ['./', 'capture', (file: string) => file],
+  ['decode/', 'folder', dirname],
+] as const)
+  test(`a ${what} that is dropped on ${url} before the scripts is opened`, async ({ page }) => {
+    const release = await holdScripts(page, ['before-paint.js'])
+    await page.goto(url, { waitUntil: 'commit' })
+    await dropFromDisk(
+      page.locator('textarea'),
+      toDrop(writeInput('dump/early.pcap', captureBytes('kcat-group-sll.pcap'))),
+    )
+    await release()
+    await page.getByRole('tab', { name: 'Exchanges' }).click()
+    await expect(page.getByRole('listbox', { name: 'Exchanges' })).toContainText('ApiVersions')
+    expect(page.context().pages()).toHaveLength(1)
+  })
+
+test('a file that is dropped before the scripts goes into the box that it was dropped on', async ({ page }) => {
+  const release = await holdScripts(page, ['before-paint.js'])
+  await page.goto('compare/', { waitUntil: 'commit' })
+  const [first, second] = [page.getByLabel('Input A'), page.getByLabel('Input B')]
+  await dropFromDisk(second, writeInput('b.txt', API_VERSIONS))
+  await release()
+  await expect(second).toHaveValue(API_VERSIONS)
+  await expect(first).toHaveValue('')
+})
+
+test('a paste into the box before the scripts shows that the page is still loading', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-write'])
+  const release = await holdScripts(page, ['before-paint.js'])
+  await page.goto('decode/', { waitUntil: 'commit' })
+  await page.locator('textarea').click()
+  await page.evaluate((text) => navigator.clipboard.writeText(text), API_VERSIONS)
+  await page.keyboard.press('ControlOrMeta+v')
+  await expect(page.locator(NOTICE)).toBeAttached()
+  await release()
+  await expect(page.getByRole('heading', { name: 'ApiVersions request v0' })).toBeVisible()
+  await expect(page.locator(NOTICE)).toHaveCount(0)
 })

@@ -70,7 +70,7 @@
   )
     root.setAttribute('data-other', '')
 
-  // Records clicks, keys, pastes and the elements that got the focus in between, and shows that it did. The result ends the
+  // Records clicks, keys, pastes, drops and the elements that got the focus in between, and shows that it did. The result ends the
   // recording and returns it; app/ui/input-buffer.ts replays it.
   function recordInput() {
     var recorded = []
@@ -136,7 +136,9 @@
     }
 
     function onPaste(event) {
-      if (event.target.matches?.('input, textarea')) return
+      isTypedKnown = false
+      showTaken()
+      if (isTextField(event.target)) return
       // The event's own data is emptied once it has been dispatched.
       var data = new DataTransfer()
       data.setData('text/plain', event.clipboardData.getData('text/plain'))
@@ -144,8 +146,32 @@
       event.stopImmediatePropagation()
       noteFocus()
       recorded.push(data)
+    }
+
+    // Otherwise the browser would open or download what is dropped.
+    function onDrag(event) {
+      var { types, files, items } = event.dataTransfer
+      var isForPage = types.includes('Files') || (types.includes('text/plain') && !isTextField(event.target))
+      if (!isForPage || embed) return
+      event.preventDefault()
+      if (event.type !== 'drop') return
+      event.stopImmediatePropagation()
+      // The event's own data is emptied too, and a new DataTransfer cannot hold a folder.
+      var text = event.dataTransfer.getData('text/plain')
+      var entries = [...items].map((item) => item.webkitGetAsEntry())
+      var dropped = {
+        files: [...files],
+        items: entries.map((entry) => ({ webkitGetAsEntry: () => entry })),
+        getData: () => text,
+      }
+      noteFocus()
+      recorded.push({ dropped, path: event.composedPath() })
       isTypedKnown = false
       showTaken()
+    }
+
+    function isTextField(target) {
+      return target.matches?.('input, textarea')
     }
 
     function isForBrowser({ key, target }, mayOpenValue) {
@@ -158,13 +184,16 @@
       return false
     }
 
-    addEventListener('click', onClick, true)
-    addEventListener('keydown', onKeyDown, true)
-    addEventListener('paste', onPaste, true)
+    var listeners = Object.entries({
+      click: onClick,
+      keydown: onKeyDown,
+      paste: onPaste,
+      dragover: onDrag,
+      drop: onDrag,
+    })
+    for (var [type, listener] of listeners) addEventListener(type, listener, true)
     return () => {
-      removeEventListener('click', onClick, true)
-      removeEventListener('keydown', onKeyDown, true)
-      removeEventListener('paste', onPaste, true)
+      for (var [type, listener] of listeners) removeEventListener(type, listener, true)
       mark?.cancel()
       root.removeAttribute('data-early-input')
       // An element that hydration has replaced, as it does the search field, has only passed the focus on.

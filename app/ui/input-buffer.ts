@@ -16,8 +16,14 @@ interface Click {
   readonly path: readonly EventTarget[]
 }
 
+interface Drop {
+  /** What the page reads of the event's DataTransfer. */
+  readonly dropped: object
+  readonly path: Click['path']
+}
+
 /** An element stands for the focus moving to it, and a DataTransfer for a paste. */
-type Input = KeyboardEvent | Click | HTMLElement | DataTransfer
+type Input = KeyboardEvent | Click | Drop | HTMLElement | DataTransfer
 
 const waits = new Set<Promise<unknown>>()
 const queue: Input[] = []
@@ -30,7 +36,7 @@ const POINTER_EVENTS = ['pointerdown', 'mousedown', 'click'] as const
 /** Ends the recording of public/before-paint.js, and returns it. */
 const stopRecording = (): Input[] => (document as { stopRecording?: () => Input[] }).stopRecording?.() ?? []
 
-/** Replays the clicks and keys that came before the page was interactive. */
+/** Replays the input that came before the page was interactive. */
 export function replayEarlyInput(): void {
   const early = stopRecording().filter((input) => !(input instanceof KeyboardEvent) || isForPage(input))
   if (early.length === 0) return
@@ -123,6 +129,7 @@ function replayNext(): void {
     // The search field can have been replaced by its combobox, which has the same id.
     else if (input instanceof Element) moveFocus(document.getElementById(input.id) ?? input)
     else if (input instanceof DataTransfer) paste(input)
+    else if ('dropped' in input) drop(input)
     else click(input)
     replayNext()
   })
@@ -143,6 +150,13 @@ function click({ event, path }: Click): void {
   const target = (replaced && around.getElementsByClassName(replaced.classList[0] ?? '')[0]) ?? around
   moveFocus(target.closest('[tabindex], button, a, input, textarea'))
   target.dispatchEvent(new MouseEvent('click', event))
+}
+
+/** Drops on the same element, because it can matter which of two boxes gets a file. */
+function drop({ dropped, path }: Drop): void {
+  const event = new Event('drop', { bubbles: true, cancelable: true })
+  Object.defineProperty(event, 'dataTransfer', { value: dropped })
+  path.find((target) => target instanceof Node && target.isConnected)?.dispatchEvent(event)
 }
 
 /** Pastes a text into the focused element. */

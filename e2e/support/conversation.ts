@@ -36,15 +36,7 @@ export async function startDrop(page: Page, name: string, bytes: Buffer, times =
 }
 
 export async function dropTransfer(page: Page, transfer: JSHandle<DataTransfer>): Promise<void> {
-  // The page accepts dropped files only a moment after it is painted.
-  await expect
-    .poll(() =>
-      transfer.evaluate(
-        (dataTransfer) =>
-          !document.body.dispatchEvent(new DragEvent('dragover', { dataTransfer, bubbles: true, cancelable: true })),
-      ),
-    )
-    .toBe(true)
+  await page.dispatchEvent('body', 'dragover', { dataTransfer: transfer })
   await page.dispatchEvent('body', 'drop', { dataTransfer: transfer })
 }
 
