@@ -66,6 +66,26 @@ test('the decoder shows a paste with only the scripts that its HTML names', asyn
   expect(requested.flatMap((url) => /([\w-]+)-\w+\.css$/.exec(url)?.[1] ?? [])).toEqual(['index', 'joined'])
 })
 
+test('a first paste on another page requests all its scripts at once, also those of its worker', async ({ page }) => {
+  await page.goto('api/Fetch/')
+  await page.locator('.object-tree[data-hydrated=true]').first().waitFor()
+  // A script without a link is found only in another script, one round trip later.
+  const unlinked: string[] = []
+  await page.route('**/*.js', async (route) => {
+    const file = route.request().url().split('/').pop()!
+    if ((await page.locator(`link[href$="/${file}"]`).count()) === 0) unlinked.push(file)
+    await route.continue()
+  })
+  await page.evaluate((text) => {
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text/plain', text)
+    document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }))
+  }, '0000000f 0012 0000 00000001 0005 68656c6c6f')
+  await expect(heading(page, 'ApiVersions request v0')).toBeVisible()
+  await expect(page.locator('link[href*="/paste-worker-"]')).toBeAttached()
+  expect(unlinked).toEqual([])
+})
+
 test('the first script alone opens another API', async ({ page }) => {
   // Wide enough for the list of APIs.
   await page.setViewportSize({ width: 1680, height: 900 })

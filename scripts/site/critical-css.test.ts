@@ -7,9 +7,10 @@ it('keeps every rule that can match the page', () => {
   expect(criticalCss(css, '<p class="a b">')).toBe(`${kept}@media screen{.b{a:1}}`)
 })
 
-it('moves the style sheets to the end of the page, in their order', () => {
+it('moves the style sheets to the end of the page, in their order, and requests them together', () => {
   const link = (name: string): string => `<link rel="stylesheet" href="./${name}">`
+  const preload = (name: string): string => `<link rel="preload" as="style" href="./${name}">`
   expect(withSheetsLast(`${link('a')}${link('b')}<body>text</body>`, 'first')).toBe(
-    `${link('first')}<body>text${link('a')}${link('b')}</body>`,
+    `${link('first')}<body>text${preload('a')}${preload('b')}${link('a')}${link('b')}</body>`,
   )
 })

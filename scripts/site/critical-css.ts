@@ -28,9 +28,11 @@ export function criticalCss(css: string, html: string): string {
 export function withSheetsLast(page: string, file: string): string {
   const LINK = /<link rel="stylesheet"[^>]*>/g
   const links = page.match(LINK) ?? []
+  // The parser stops at each sheet in the body, so they would load one after the other.
+  const preloads = links.map((link) => link.replace('rel="stylesheet"', 'rel="preload" as="style"'))
   return page
     .replaceAll(LINK, (link) => (link === links[0] ? link.replace(/href="[^"]*"/, `href="./${file}"`) : ''))
-    .replace('</body>', () => `${links.join('')}</body>`)
+    .replace('</body>', () => `${[...preloads, ...links].join('')}</body>`)
 }
 
 /**

@@ -15,7 +15,12 @@ const PRELOAD_HELPER = 'vite/preload-helper'
 
 export const isWorkerStub = (id: string): boolean => id.startsWith(STUB)
 
-export function workerChunks(): Plugin {
+/** `preloads` names, for a lazy chunk, the worker that it starts at once. The worker's scripts are then requested with the chunk's. */
+export function workerChunks(preloads: Readonly<Record<string, string>>): Plugin {
+  const preloadsByFile = new Map<string, readonly string[]>()
+  const resolveDependencies = (file: string, own: string[]): string[] => [
+    ...new Set([...own, ...(preloadsByFile.get(file) ?? [])]),
+  ]
   /** Their paths, by file name. */
   const workers = new Map<string, string>()
   const isWorker = ({ facadeModuleId }: Rolldown.RenderedChunk, name: string): boolean =>
@@ -24,6 +29,7 @@ export function workerChunks(): Plugin {
     name: 'worker-chunks',
     apply: 'build',
     enforce: 'pre',
+    config: () => ({ build: { modulePreload: { resolveDependencies } } }),
     applyToEnvironment: ({ config }) => config.consumer === 'client',
     resolveId: { filter: { id: /^\0worker-stub:/ }, handler: (id) => id },
     load: {
@@ -59,6 +65,10 @@ export function workerChunks(): Plugin {
           this.error(`${importer.fileName} imports ${worker.fileName}, which WebKit would run a second time`)
         const { styles, scripts } = filesOf(bundle, new RegExp(`/${basename(worker.facadeModuleId!)}$`))
         if (styles.length > 0) this.error(`${worker.fileName} imports code of the page: ${scripts.join(', ')}`)
+        // A worker has no `modulepreload`, so each level of its imports would cost a round trip.
+        for (const file of scripts) if (file !== worker.fileName) worker.code += `\nimport"./${basename(file)}";`
+        for (const { name, fileName } of chunks)
+          if (preloads[name] === basename(worker.facadeModuleId!)) preloadsByFile.set(fileName, scripts)
       }
     },
   }
