@@ -95,6 +95,7 @@ describe('the URLs given to the build', () => {
   it('are in link previews, the sitemap and robots.txt', () => {
     const { site } = readSiteUrls({ SITE_URL: 'https://example.org/a' })
     const page = pageFrom(TEMPLATE, parts, site)
+    expect(page).toContain('<link rel="canonical" href="https://example.org/a/api/Fetch/" />')
     expect(page).toContain('<meta property="og:url" content="https://example.org/a/api/Fetch/" />')
     expect(page).toContain('<meta property="og:image" content="https://example.org/a/social.png" />')
     const files = crawlerFiles(['api/Fetch/index.html', '404.html'], site)

@@ -34,8 +34,8 @@ const PROGRESS_INTERVAL_MS = 30_000
 /** Stages that run at once. Most of them use more than one core. */
 const CONCURRENCY = Math.max(2, Math.floor(availableParallelism() / 2))
 
-/** Programs that some unit tests compare with. Those tests skip themselves where the program is missing. */
-const OPTIONAL_PROGRAMS = ['bash', 'python3', 'lz4', 'zstd', 'tshark']
+/** Programs that some tests use. Those tests skip themselves where the program is missing. */
+const OPTIONAL_PROGRAMS = ['bash', 'python3', 'lz4', 'zstd', 'tshark', 'nginx']
 
 const args = process.argv.slice(2)
 const isAll = args.includes('--all')
@@ -79,7 +79,7 @@ const STAGES = [
   vitest('unit'),
 ]
 
-const missing = OPTIONAL_PROGRAMS.filter((program) => spawnSync(program, ['--version']).status !== 0)
+const missing = OPTIONAL_PROGRAMS.filter((program) => spawnSync(program, ['--version']).error !== undefined)
 const problem = await checkSetup()
 if (problem !== undefined) {
   console.error(problem)
