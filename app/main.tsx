@@ -1,5 +1,5 @@
 /** The entry point: hydrates the prerendered HTML, or renders from scratch if the URL asks for other content. */
-import { StrictMode } from 'react'
+import { StrictMode, type ReactNode } from 'react'
 import { createRoot, hydrateRoot } from 'react-dom/client'
 import { startSchemas } from './features/schemas/start-schemas.ts'
 import { startBroker } from './features/send/broker-client.ts'
@@ -71,10 +71,24 @@ function start(): void {
   const isPrerendered = container.firstElementChild !== null && !('other' in document.documentElement.dataset)
   // The decoder's HTML names the worker's scripts too, so the worker can start while the page is hydrated.
   if (isPrerendered && route.page === 'paste') preparePasteWorker()
-  if (isPrerendered) void Promise.resolve(PAGES[route.page].preload?.()).then(() => hydrateRoot(container, site))
+  if (isPrerendered) void Promise.resolve(PAGES[route.page].preload?.()).then(() => hydrate(container, site))
   // A link can select a field that only its schema gives.
   else if (schemas) void schemas.finally(() => createRoot(container).render(site))
   else createRoot(container).render(site)
+}
+
+/** Chrome's translator wraps texts in `font` elements. Others only change the language. */
+const isTranslated = (): boolean =>
+  document.querySelector('#root font') !== null || document.documentElement.lang !== 'en'
+
+/** Translated HTML cannot match. React then renders it again, which is no error. */
+function hydrate(container: Element, site: ReactNode): void {
+  const wasTranslated = isTranslated()
+  hydrateRoot(container, site, {
+    onRecoverableError(error) {
+      if (!wasTranslated && !isTranslated()) reportError(error)
+    },
+  })
 }
 
 async function registerServiceWorker(): Promise<void> {

@@ -61,7 +61,9 @@ function ShortcutsDialog({ onClose }: { onClose: () => void }) {
           <div key={does}>
             <dt>
               {keys.map((key) => (
-                <kbd key={key}>{keyLabel(key)}</kbd>
+                <kbd key={key} translate="no">
+                  {keyLabel(key)}
+                </kbd>
               ))}
             </dt>
             <dd>{does}</dd>

@@ -17,7 +17,7 @@ export function TopBar({ hasShare }: TopBarProps) {
   const canShare = useView((view) => view.sharers > 0)
   return (
     <header className="topbar">
-      <a className="wordmark" href={FRONT_HREF} aria-label="Wirescope, front page">
+      <a className="wordmark" translate="no" href={FRONT_HREF} aria-label="Wirescope, front page">
         <span data-region="header">Wi</span>
         <span data-region="request">re</span>
         <span data-region="batch">sc</span>

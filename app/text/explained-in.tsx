@@ -1,5 +1,6 @@
 /** Links to the steps of stories that explain an API, an error or a finding. */
 import { Fragment } from 'react'
+import { Phrase } from '../ui/phrase.tsx'
 import { stepsExplaining } from './stories.ts'
 
 interface ExplainedInProps {
@@ -14,7 +15,7 @@ export function ExplainedIn({ name, isBrief = false }: ExplainedInProps) {
   if (steps.length === 0) return null
   if (isBrief) return <a href={steps[0]!.href}>See it in a story.</a>
   return (
-    <span>
+    <Phrase as="span">
       See it happen:{' '}
       {steps.map(({ href, place, title }, i) => (
         <Fragment key={href}>
@@ -25,6 +26,6 @@ export function ExplainedIn({ name, isBrief = false }: ExplainedInProps) {
         </Fragment>
       ))}
       .
-    </span>
+    </Phrase>
   )
 }

@@ -1,6 +1,7 @@
 /** A text with linked KIP numbers, for code in the first script: the URLs load when a text first needs them. */
 import { Suspense } from 'react'
 import { lazyPart } from '../ui/lazy-part.tsx'
+import { Phrase } from '../ui/phrase.tsx'
 
 interface KipTextProps {
   readonly text: string
@@ -11,11 +12,14 @@ const Linked = lazyPart<KipTextProps>(async () => {
   return ({ text }) => linkKips(text)
 }, 'This description')
 
-export const KipText = ({ text }: KipTextProps) =>
-  text.includes('KIP-') ? (
-    <Suspense fallback={text}>
-      <Linked text={text} />
-    </Suspense>
-  ) : (
-    text
-  )
+export const KipText = ({ text }: KipTextProps) => (
+  <Phrase>
+    {text.includes('KIP-') ? (
+      <Suspense fallback={<Phrase>{text}</Phrase>}>
+        <Linked text={text} />
+      </Suspense>
+    ) : (
+      text
+    )}
+  </Phrase>
+)

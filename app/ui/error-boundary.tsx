@@ -52,7 +52,7 @@ function BrokenPage({ error, home, onAgain }: BrokenPageProps) {
       <p>
         Wirescope failed to render this page. Your edits are still here, and nothing has left this browser. The error:
       </p>
-      <pre>{error.message}</pre>
+      <pre translate="no">{error.message}</pre>
       <div className="broken-page-actions">
         <Button variant="solid" onClick={onAgain}>
           Try again

@@ -2,6 +2,7 @@
 import { use, useEffect, useState, useTransition, type ComponentType, type ReactNode } from 'react'
 import { Button } from './button.tsx'
 import { adviceOn, loadCode, LoadFailure, tryToLoad } from './load-code.ts'
+import { Phrase } from './phrase.tsx'
 import './lazy-part.css'
 
 /** A component that suspends until its code has loaded. */
@@ -72,7 +73,7 @@ export function lazyPart<P extends object>(
       ? null
       : display(
           <span className="load-failed" role="alert">
-            {text}{' '}
+            <Phrase>{text} </Phrase>
             {actions.map(({ label, run }) => (
               <Button key={label} variant="line" disabled={isTrying} onClick={run}>
                 {label}

@@ -21,6 +21,8 @@ export interface MenuItem {
   readonly checked?: boolean | undefined
   /** Makes the item one of several choices. */
   readonly isCurrent?: boolean | undefined
+  /** Whether the label is a name from the data, which must not be translated. */
+  readonly isName?: boolean | undefined
   readonly isDimmed?: boolean | undefined
   readonly disabled?: boolean | undefined
   /** Makes the item a link. */
@@ -44,7 +46,7 @@ export interface MenuGroup {
 export interface MenuSubject {
   readonly title: string
   readonly value: string
-  readonly options: readonly { readonly value: string; readonly label: string }[]
+  readonly options: readonly (Pick<MenuItem, 'label' | 'isName'> & { readonly value: string })[]
   readonly onChange: (value: string) => void
 }
 
@@ -75,6 +77,7 @@ export function MenuContent({ groups, subject, align = 'end', ...labels }: MenuC
                 key={option.value}
                 value={option.value}
                 className="menu-item"
+                translate={option.isName ? 'no' : undefined}
                 // The menu stays open: this only chooses what the items apply to.
                 onSelect={(event) => event.preventDefault()}
               >
@@ -191,8 +194,13 @@ function Item({ item, select }: ItemProps) {
         {...(href?.startsWith('https:') === true && EXTERNAL_LINK)}
         aria-checked={checked ?? isCurrent}
       >
-        {code !== undefined && <code>{code}</code>} <span>{label}</span> {hint !== undefined && <small>{hint}</small>}
-        {keys !== undefined && <kbd aria-hidden="true">{keyLabel(keys)}</kbd>}
+        {code !== undefined && <code>{code}</code>} <span translate={item.isName ? 'no' : undefined}>{label}</span>{' '}
+        {hint !== undefined && <small>{hint}</small>}
+        {keys !== undefined && (
+          <kbd translate="no" aria-hidden="true">
+            {keyLabel(keys)}
+          </kbd>
+        )}
         {checked === true && <Icon name="check" />}
       </Tag>
     </Dropdown.Item>

@@ -14,6 +14,8 @@ import {
 } from '../../codec/index.ts'
 import type { DocumentState } from '../document/byte-document.ts'
 import { type ShownBytes, shownLayouts, useDocument } from '../document/shown-bytes.ts'
+import { translateMode } from '../text/translate-mode.ts'
+import { Phrase } from '../ui/phrase.tsx'
 import { GridStatus } from './grid/grid-status.tsx'
 import { countShares, type Share } from './grid/segments.ts'
 import './legend.css'
@@ -73,6 +75,7 @@ interface LegendProps {
 export function Legend(props: LegendProps) {
   const { hasMarks = false, isChanged = false, regions, shares = [], subjects, children } = props
   const isDecoded = subjects?.length !== 0
+  const nameOf = (region: Region): string => (subjects ? nameRegion(region, subjects) : REGION_NAMES[region])
   const sizeOf = (region: Region | null): ReactNode => {
     const share = shares.find((one) => one.region === region)
     return share && <b>{formatSize(share.size)}</b>
@@ -81,8 +84,9 @@ export function Legend(props: LegendProps) {
     <div className="legend">
       <ul aria-label="Legend">
         {regions.map((region) => (
-          <li key={region} data-region={region}>
-            {subjects ? nameRegion(region, subjects) : REGION_NAMES[region]} {sizeOf(region)}
+          <li key={region} data-region={region} translate={translateMode(nameOf(region))}>
+            <Phrase>{nameOf(region)} </Phrase>
+            {sizeOf(region)}
           </li>
         ))}
         {sizeOf(null) && <li className="legend-undecoded">not decoded {sizeOf(null)}</li>}

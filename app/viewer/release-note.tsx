@@ -2,6 +2,7 @@
 import { useMemo } from 'react'
 import { guessRelease, plural } from '../../codec/index.ts'
 import { useShownLayout } from '../document/shown-bytes.ts'
+import { Phrase } from '../ui/phrase.tsx'
 
 export function ReleaseNote() {
   const layout = useShownLayout()
@@ -11,7 +12,11 @@ export function ReleaseNote() {
   return (
     <details className="release-note">
       <summary>
-        <b>{title}</b> · {plural(differences.length, 'difference')} from {release}
+        <b>{title}</b>
+        <Phrase>
+          {' '}
+          · {plural(differences.length, 'difference')} from {release}
+        </Phrase>
       </summary>
       <ul>
         {differences.map((text) => (

@@ -38,7 +38,9 @@ export function ApiGroups({ current }: { current: string }) {
                   title={api.name}
                 >
                   <span className="sidebar-key">{api.apiKey}</span>
-                  <span className="sidebar-name">{api.name}</span>
+                  <span className="sidebar-name" translate="no">
+                    {api.name}
+                  </span>
                 </a>
               </li>
             ))}

@@ -4,6 +4,7 @@ import { articleHref, type ArticleInfo, type SiteSection } from '../../text/refe
 import { currentUrl } from '../../routing/browser-history.ts'
 import type { Visit } from '../../routing/router.ts'
 import { pageTitle } from '../../text/page-title.ts'
+import { translateMode } from '../../text/translate-mode.ts'
 import './article.css'
 
 interface ArticleProps<T> {
@@ -40,7 +41,9 @@ export function Article<T extends ArticleInfo>(props: ArticleProps<T>) {
     <div className={`article article-${section}`}>
       <main id="main" tabIndex={-1}>
         {article && renderHead?.(article)}
-        <h1 tabIndex={-1}>{title}</h1>
+        <h1 tabIndex={-1} translate={translateMode(title)}>
+          {title}
+        </h1>
         {article ? children(article) : <p>This section has no page “{wanted}”. Choose one from its list.</p>}
       </main>
       <nav aria-label="Pages of this section">

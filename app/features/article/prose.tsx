@@ -5,6 +5,8 @@
 import { Fragment, type ReactNode } from 'react'
 import { apiExampleHref } from '../../routing/router.ts'
 import { linkKips } from '../../text/kip-links.tsx'
+import { translateMode } from '../../text/translate-mode.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 
 const LINK = /\[([^[\]]+)\]\(([^()\s]+)\)/
 
@@ -38,7 +40,7 @@ function withNames(text: string, names: readonly string[]): ReactNode {
     i % 2 === 0 ? (
       <Fragment key={i}>{linkKips(part)}</Fragment>
     ) : (
-      <b key={i} className="lane-mention">
+      <b key={i} className="lane-mention" translate="no">
         {part}
       </b>
     ),
@@ -48,10 +50,15 @@ function withNames(text: string, names: readonly string[]): ReactNode {
 export function Prose({ text = '', names }: ProseProps) {
   const renderText = names ? (part: string) => withNames(part, names) : linkKips
   // Splitting gives text, label, target, text, and so on.
-  return text.split(LINK).map((part, i, parts) => (
+  const content = text.split(LINK).map((part, i, parts) => (
     <Fragment key={i}>
       {i % 3 === 0 && withCode(part, renderText)}
-      {i % 3 === 1 && <a href={hrefOf(parts[i + 1]!)}>{withCode(part, String)}</a>}
+      {i % 3 === 1 && (
+        <a href={hrefOf(parts[i + 1]!)} translate={translateMode(part)}>
+          {withCode(part, String)}
+        </a>
+      )}
     </Fragment>
   ))
+  return <Phrase>{text !== '' && content}</Phrase>
 }

@@ -2,6 +2,7 @@
 import { type ReactNode, useState } from 'react'
 import { capitalise, hexDigits, hexEncode } from '../../../codec/index.ts'
 import type { WireType } from '../../text/reference/wire-types.ts'
+
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
 import { decodeBytes, encodeText, readHex, type BitGroup, type Converted } from './convert.ts'
 import './calculator.css'
@@ -68,7 +69,7 @@ export function Calculator({ wire, showsExample = false, renderResult }: Calcula
 
 function Bits({ label, bytes, isVarint }: BitGroup) {
   return (
-    <figure data-region="request">
+    <figure data-region="request" translate="no">
       {Array.from(bytes.subarray(0, MAX_SHOWN_BYTES), (byte, i) => {
         const bits = byte.toString(2).padStart(8, '0')
         return (

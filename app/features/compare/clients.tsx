@@ -12,6 +12,7 @@ import {
   type ClientProfile,
 } from '../../../codec/index.ts'
 import { RELEASES_HREF } from '../../routing/router.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import './clients.css'
 
 type Clients = readonly ClientProfile[]
@@ -31,7 +32,7 @@ export function ClientComparison({ a, b }: { readonly a: Clients; readonly b: Cl
       onChange={({ target }) => choose({ a: left.id, b: right.id, [side]: target.value })}
     >
       {clients.map((client) => (
-        <option key={client.id} value={client.id}>
+        <option key={client.id} translate="no" value={client.id}>
           {nameOf(client)}
         </option>
       ))}
@@ -50,11 +51,13 @@ export function ClientComparison({ a, b }: { readonly a: Clients; readonly b: Cl
         <tbody>
           {compareClients(left, right).map((trait) => (
             <tr key={trait.name} className={trait.a === trait.b ? 'is-same' : undefined}>
-              <th scope="row">
+              <th scope="row" translate="no">
                 <b>{trait.a === trait.b ? '=' : '≠'}</b> {trait.name} <small>{trait.group}</small>
               </th>
               {[trait.a, trait.b].map((value, i) => (
-                <td key={i}>{value === undefined ? <small>not seen</small> : visibleText(value)}</td>
+                <td key={i} translate="no">
+                  {value === undefined ? <small>not seen</small> : visibleText(value)}
+                </td>
               ))}
             </tr>
           ))}
@@ -83,7 +86,9 @@ export function UpgradeCheck({ clients }: { readonly clients: Clients }) {
             ))}
         </select>{' '}
         <span role="status">
-          refuses versions used by <b>{refusals.length}</b> of {plural(clients.length, 'client')} in the whole capture.
+          <Phrase>refuses versions used by </Phrase>
+          <b>{refusals.length}</b>
+          <Phrase> of {plural(clients.length, 'client')} in the whole capture.</Phrase>
         </span>
       </p>
       {refusals.length > 0 && (
@@ -91,7 +96,7 @@ export function UpgradeCheck({ clients }: { readonly clients: Clients }) {
           <tbody>
             {refusals.map((client) => (
               <tr key={client.id}>
-                <th scope="row">
+                <th translate="no" scope="row">
                   {nameOf(client)} <small>{visibleText(client.software ?? '')}</small>
                 </th>
                 <td>

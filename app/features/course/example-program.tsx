@@ -19,9 +19,7 @@ export const ExampleProgram = ({ name, about, source, children }: ExampleProgram
       <code>{name}</code>: {about}
     </summary>
     {children}
-    <Button variant="line" onClick={() => save(utf8Encode(source), name)}>
-      Download {name}
-    </Button>
+    <Button variant="line" onClick={() => save(utf8Encode(source), name)}>{`Download ${name}`}</Button>
     <pre tabIndex={0}>
       <code>{source}</code>
     </pre>

@@ -3,6 +3,7 @@ import { type ReactNode, useEffect } from 'react'
 import { lessonHref, PASTE_HREF } from '../../routing/router.ts'
 import { type Unit, unitAfter, unitBefore, UNITS } from '../../text/course.ts'
 import { Icon } from '../../ui/icons.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 import { UnitThumbnail } from '../thumbnail/unit-thumbnail.tsx'
 import { markDone, markOpened, type Progress, useProgress } from './progress.ts'
 import './unit-parts.css'
@@ -39,7 +40,8 @@ export const BackAndNext = ({ back, next, nextLabel, onNext, isShortcut = false 
       <Icon name="left" /> Back
     </a>
     <a className={`button ${isShortcut ? 'button-line' : 'button-solid'}`} href={next} onClick={onNext}>
-      {nextLabel} <Icon name="right" />
+      <Phrase>{nextLabel} </Phrase>
+      <Icon name="right" />
     </a>
   </nav>
 )
@@ -85,7 +87,7 @@ const NextCard = ({ id, href, place, name, about, onClick }: NextCardProps) => (
   <a className="next-unit" href={href} onClick={onClick}>
     {id !== undefined && <UnitThumbnail id={id} />}
     <span>
-      <span>Next: {place}</span> <b>{name}</b> <span>{about}</span>
+      <span>{`Next: ${place}`}</span> <b>{name}</b> <span>{about}</span>
     </span>
   </a>
 )

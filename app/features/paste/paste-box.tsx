@@ -38,6 +38,7 @@ export function PasteBox() {
     <div className="paste-box">
       <div className="paste-frame">
         <textarea
+          translate="no"
           {...PASTE_FIELD_PROPS}
           ref={area}
           aria-describedby="paste-hint"

@@ -22,6 +22,7 @@ import {
   type Range,
 } from '../../../codec/index.ts'
 import { Button } from '../../ui/button.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 import { usePaste } from './paste-store.ts'
 import { Choice } from './spec-choice.tsx'
 import { PASTE_FIELD } from './show-paste-box.ts'
@@ -82,7 +83,7 @@ function Progress() {
       <Button variant="line" onClick={cancel}>
         Cancel
       </Button>
-      {step}
+      <Phrase>{step}</Phrase>
     </div>
   )
 }
@@ -149,9 +150,10 @@ function Problem({ problem }: { readonly problem: InputProblem }) {
       </p>
       <div className="paste-line">
         {problem.problem !== 'empty' && (
-          <Button variant="line" onClick={() => selectText({ start: offset, end: offset + Math.max(1, token.length) })}>
-            Go to line {line}, column {column}
-          </Button>
+          <Button
+            variant="line"
+            onClick={() => selectText({ start: offset, end: offset + Math.max(1, token.length) })}
+          >{`Go to line ${line}, column ${column}`}</Button>
         )}
       </div>
     </>
@@ -178,13 +180,13 @@ function Remarks({ parsed, found }: { readonly parsed: RecognisedInput; readonly
         <p className="paste-remark">The text has replacement characters (U+FFFD) in place of some bytes.</p>
       )}
       {holes.length > 0 && (
-        <p className="paste-remark">
+        <Phrase as="p" className="paste-remark">
           The text omits {[...new Set(omitted)].join(', ')}
           {holes.length > omitted.length && ` and more in ${formatCount(holes.length - omitted.length, 'place')}`}.{' '}
           {parsed.form === 'strace'
             ? 'Run strace with -s 65536 to get whole buffers.'
             : shiftsOffsets && 'Later offsets are shifted.'}
-        </p>
+        </Phrase>
       )}
       {describeCaveats(parsed.form, parsed.chunks).map((sentence) => (
         <p key={sentence} className="paste-remark">
@@ -192,11 +194,11 @@ function Remarks({ parsed, found }: { readonly parsed: RecognisedInput; readonly
         </p>
       ))}
       {parsed.documents && (
-        <p className="paste-remark">
+        <Phrase as="p" className="paste-remark">
           The bytes were re-encoded from the logged values.
           {leftOut > 0 &&
             ` The log omits records: ${formatCount(leftOut, 'place')} ${leftOut === 1 ? 'has' : 'have'} an empty batch of 61 bytes instead.`}
-        </p>
+        </Phrase>
       )}
       {newline !== undefined && <p className="paste-remark">{formatNewline(newline)}</p>}
     </>
@@ -218,14 +220,12 @@ export function Skipped({ found: { parsed, skippedLines = 0, hasSecrets }, move 
       <ol>
         {skipped.slice(0, MAX_LISTED_SKIPS).map(({ start, end, line, column, text, why }) => (
           <li key={`${start} ${why}`}>
-            <button type="button" onClick={() => selectText(move({ start, end }))}>
-              {line}:{column}
-            </button>
+            <button type="button" onClick={() => selectText(move({ start, end }))}>{`${line}:${column}`}</button>
             <span>{formatSkipReason(why)}</span>
             <code>{hasSecrets ? MASK : visibleText(text.replace(/[ \t\r\n]+/g, ' '))}</code>
           </li>
         ))}
-        {skipped.length > MAX_LISTED_SKIPS && <li>and {formatNumber(skipped.length - MAX_LISTED_SKIPS)} more</li>}
+        {skipped.length > MAX_LISTED_SKIPS && <li>{`and ${formatNumber(skipped.length - MAX_LISTED_SKIPS)} more`}</li>}
       </ol>
     </details>
   )

@@ -16,6 +16,7 @@ import {
 } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
+import { translateMode } from '../../text/translate-mode.ts'
 import { warn } from '../../ui/messages.ts'
 import {
   type ChoiceKey,
@@ -67,7 +68,7 @@ function withinApi(choices: SpecChoices): SpecChoices {
 
 export const ApiOptions = () =>
   listApis().map(({ apiKey, name }) => (
-    <option key={apiKey} value={apiKey}>
+    <option key={apiKey} translate="no" value={apiKey}>
       {name} ({apiKey})
     </option>
   ))
@@ -178,18 +179,14 @@ export function SpecChoice({
 }
 
 const VersionOptions = ({ versions }: { readonly versions: VersionRange }) =>
-  versionsOf(versions).map((one) => (
-    <option key={one} value={one}>
-      v{one}
-    </option>
-  ))
+  versionsOf(versions).map((one) => <option key={one} value={one}>{`v${one}`}</option>)
 
 function FormatOptions({ format }: { readonly format: Format }) {
   return (
     <>
       {format === UNRECOGNISED_FORMAT && <option value={format}>{labelOfFormat(format)}</option>}
       {PARTS.map((part) => (
-        <option key={part} value={part}>
+        <option key={part} value={part} translate={translateMode(labelOfFormat(part))}>
           {labelOfFormat(part)}
         </option>
       ))}

@@ -51,9 +51,11 @@ export function RecentDocuments() {
         {(showsAll ? stored : stored.slice(0, FIRST_LISTED_COUNT)).map((info) => (
           <li key={info.id}>
             <a href={storedDocumentHref(info.href, info.id)}>
-              <b>{info.title}</b>
-              <span className="recent-about">{info.about}</span>
-              <span>{formatNumber(info.size)} bytes stored</span>
+              <b translate="no">{info.title}</b>
+              <span className="recent-about" translate="no">
+                {info.about}
+              </span>
+              <span>{`${formatNumber(info.size)} bytes stored`}</span>
               <time dateTime={new Date(info.changedAt).toISOString()}>{formatAge(now - info.changedAt)}</time>
             </a>
             <IconButton icon="close" label={`Remove ${info.title}`} onClick={() => remove([info])} />
@@ -61,9 +63,7 @@ export function RecentDocuments() {
         ))}
       </ul>
       {!showsAll && stored.length > FIRST_LISTED_COUNT && (
-        <Button variant="line" onClick={() => setShowsAll(true)}>
-          Show all {stored.length}
-        </Button>
+        <Button variant="line" onClick={() => setShowsAll(true)}>{`Show all ${stored.length}`}</Button>
       )}
       <p className="recent-note">These documents are stored only in this browser, for 30 days after the last change.</p>
     </section>

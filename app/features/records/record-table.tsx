@@ -120,18 +120,28 @@ const HEAD = (
 const Cells = memo(function Cells({ row }: { readonly row: RecordRow }) {
   return (
     <>
-      <span role="gridcell">{row.api}</span>
-      <span role="gridcell" title={row.topic}>
+      <span translate="no" role="gridcell">
+        {row.api}
+      </span>
+      <span translate="no" role="gridcell" title={row.topic}>
         {row.topic}
       </span>
-      <span role="gridcell">{row.partition}</span>
-      <span role="gridcell" title={row.offset || (row.api === '' ? 'Not printed' : 'No response assigned an offset')}>
+      <span translate="no" role="gridcell">
+        {row.partition}
+      </span>
+      <span
+        translate="no"
+        role="gridcell"
+        title={row.offset || (row.api === '' ? 'Not printed' : 'No response assigned an offset')}
+      >
         {row.offset || '?'}
       </span>
-      <span role="gridcell">{row.timestamp.replace('T', ' ').replace('Z', '')}</span>
+      <span translate="no" role="gridcell">
+        {row.timestamp.replace('T', ' ').replace('Z', '')}
+      </span>
       <PartCell cell={row.key} />
       <PartCell cell={row.value} marks={row.marks} showsSchema />
-      <span role="gridcell" title={row.headers}>
+      <span translate="no" role="gridcell" title={row.headers}>
         {row.headers}
       </span>
     </>
@@ -159,8 +169,16 @@ function PartCell({
           {mark}
         </b>
       ))}
-      {text ? <span>{text}</span> : <i>{isUnknown ? 'not printed' : text === null ? 'null' : 'empty'}</i>}
-      {(showsSchema || isBad) && label !== '' && <small className={isBad ? 'is-bad' : undefined}>{label}</small>}
+      {text ? (
+        <span translate="no">{text}</span>
+      ) : (
+        <i>{isUnknown ? 'not printed' : text === null ? 'null' : 'empty'}</i>
+      )}
+      {(showsSchema || isBad) && label !== '' && (
+        <small className={isBad ? 'is-bad' : undefined} translate="no">
+          {label}
+        </small>
+      )}
     </span>
   )
 }

@@ -9,6 +9,7 @@ import { showSchemaDialog } from '../../document/schema-store.ts'
 import { Button } from '../../ui/button.tsx'
 import { Menu, MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { showProgress, warn } from '../../ui/messages.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { saveBlob } from '../../ui/save-bytes.ts'
 import type { RecordRow, RecordsState } from '../../workers/conversation/record-list.ts'
 import { Stopped } from '../../workers/worker-client.ts'
@@ -69,8 +70,12 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
       <div className="records-bar">
         {children}
         <p role="status" aria-busy={isListing} hidden={isPasted && filter === '' && !showsProgress}>
-          <b>{formatNumber(counted)}</b> {counted === 1 ? unit : `${unit}s`}
-          {isListing ? ' so far' : status === 'cancelled' && ', cancelled'}
+          <b>{formatNumber(counted)}</b>
+          <Phrase>
+            {' '}
+            {counted === 1 ? unit : `${unit}s`}
+            {isListing ? ' so far' : status === 'cancelled' && ', cancelled'}
+          </Phrase>
         </p>
         {isListing && showsProgress && <progress value={state.progress} aria-label="Listing records" />}
         {showsProgress && (
@@ -95,10 +100,10 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
         <Menu label="Export" name="Export records" Open={ExportMenu} />
       </div>
       {!isPasted && count > counted && (
-        <p className="records-note">
+        <Phrase as="p" className="records-note">
           The table also lists {formatNumber(count - counted)} from control batches or truncated batches, which are not
           counted.
-        </p>
+        </Phrase>
       )}
       {!isPasted &&
         notes.map((note) => (

@@ -46,6 +46,7 @@ function AddForm() {
   return (
     <>
       <textarea
+        translate="no"
         aria-label="Schema text"
         aria-invalid={error !== undefined}
         aria-describedby={errorId}
@@ -121,7 +122,7 @@ function Choices() {
                 {options.length === 0 ? 'No schema yet' : visibleText(`Automatic: ${automatic}`)}
               </option>
               {options.map(({ file, message }, i) => (
-                <option key={i} value={i}>
+                <option key={i} translate="no" value={i}>
                   {visibleText(message === undefined ? file : `${message} (${file})`)}
                 </option>
               ))}

@@ -59,7 +59,9 @@ export function SearchBox({ id }: SearchBoxProps) {
             }}
             onPointerEnter={() => void load()}
           />
-          <kbd aria-hidden="true">/</kbd>
+          <kbd translate="no" aria-hidden="true">
+            /
+          </kbd>
         </div>
       )}
     </div>

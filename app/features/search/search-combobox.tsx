@@ -1,11 +1,13 @@
 /** The search input with its list of matches. Choosing a match navigates to it. */
 import { useCombobox } from 'downshift'
-import { useEffect, useLayoutEffect, useState } from 'react'
+import { useEffect, useLayoutEffect, useState, type ReactNode } from 'react'
 import { visibleText } from '../../../codec/index.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { bufferKeys } from '../../ui/input-buffer.ts'
 import { loadCode } from '../../ui/load-code.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { navigate } from '../../routing/router.ts'
+import { translateMode } from '../../text/translate-mode.ts'
 import { acceptInput } from '../paste/accept-input.ts'
 import { openPaste } from '../paste/show-paste-box.ts'
 import { KIND_HEADINGS, searchAll, type SearchMatch } from './search-all.ts'
@@ -99,7 +101,9 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
           autoComplete="off"
           spellCheck={false}
         />
-        <kbd aria-hidden="true">/</kbd>
+        <kbd translate="no" aria-hidden="true">
+          /
+        </kbd>
       </div>
       <ul
         {...combobox.getMenuProps({ 'aria-label': 'What was found' })}
@@ -123,8 +127,10 @@ export default function SearchCombobox({ id, hint, startText }: SearchComboboxPr
       </ul>
       {combobox.isOpen && matches.length === 0 && (
         <p className="search-list search-none" role="status">
-          No API, field, error code or concept matches “{visibleText(text)}”. Try a part of a name, the initials of its
-          words (<b>dtp</b> finds DescribeTopicPartitions), a number such as <b>35</b>, or a KIP.
+          <Phrase>
+            No API, field, error code or concept matches “{visibleText(text)}”. Try a part of a name, the initials of
+            its words (<b>dtp</b> finds DescribeTopicPartitions), a number such as <b>35</b>, or a KIP.
+          </Phrase>
         </p>
       )}
     </>
@@ -148,10 +154,12 @@ function Item({ match: { kind, number, name, letters, about }, heading, isActive
         </li>
       )}
       <li {...option} className={`search-item is-${kind}${isActive ? ' is-active' : ''}`}>
-        <span className="search-key">{number}</span>
-        <span className="search-name">
-          <HighlightedName name={name} letters={letters} />
+        <span className="search-key" translate="no">
+          {number}
         </span>
+        <Phrase as="span" className="search-name" translate={translateMode(name)}>
+          {highlight(name, letters)}
+        </Phrase>
         <span className="search-about">{about}</span>
       </li>
     </>
@@ -159,7 +167,7 @@ function Item({ match: { kind, number, name, letters, about }, heading, isActive
 }
 
 /** Renders the name with the matched letters in bold. */
-function HighlightedName({ name, letters }: { name: string; letters: readonly number[] }) {
+function highlight(name: string, letters: readonly number[]): ReactNode {
   if (letters.length === 0) return name
   const marked = new Set(letters)
   const runs: { text: string; bold: boolean }[] = []

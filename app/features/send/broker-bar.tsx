@@ -6,6 +6,7 @@ import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { Button } from '../../ui/button.tsx'
 import { keyLabel } from '../../ui/keys.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { chooseNode } from './broker-client.ts'
 import './send.css'
 
@@ -36,6 +37,7 @@ function NodeChoice({ children }: PropsWithChildren) {
   return (
     <span className="broker-choice">
       <select
+        translate="no"
         aria-label="Send to"
         value={nodeId ?? ''}
         onChange={({ target: { value } }) => chooseNode(value === '' ? undefined : Number(value))}
@@ -89,8 +91,10 @@ function SendStatus({ request, onSend }: BrokerBarProps) {
   return (
     <div className="broker-status">
       <p ref={status} role="status" tabIndex={-1} className={hasFailed && !isEdited ? 'is-failure' : undefined}>
-        {isEdited && outcome && 'Before your last edits: '}
-        {markOptions(visibleText(attempt ? message : idle))}
+        <Phrase>
+          {isEdited && outcome && 'Before your last edits: '}
+          {markOptions(visibleText(attempt ? message : idle))}
+        </Phrase>
       </p>
       {attempt && !outcome && (
         <Button variant="line" onClick={() => withFocus(attempt.cancel)}>
@@ -98,9 +102,7 @@ function SendStatus({ request, onSend }: BrokerBarProps) {
         </Button>
       )}
       {redirect && (
-        <Button variant="line" onClick={() => withFocus(resend)}>
-          Send to node {redirect.nodeId}
-        </Button>
+        <Button variant="line" onClick={() => withFocus(resend)}>{`Send to node ${redirect.nodeId}`}</Button>
       )}
     </div>
   )

@@ -24,9 +24,10 @@ export function ResponseOrigin({ request }: { readonly request: ByteDocument }) 
   if (!isEnabled) return null
   if (response && isReal)
     return (
-      <span className="response-origin is-real" title="The broker's response, and its latency">
-        Real · {formatDuration(response.latencyMs * 1000)}
-      </span>
+      <span
+        className="response-origin is-real"
+        title="The broker's response, and its latency"
+      >{`Real · ${formatDuration(response.latencyMs * 1000)}`}</span>
     )
   return (
     <span className="response-origin" title="These bytes are not the broker's response to this request">

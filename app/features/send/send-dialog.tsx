@@ -4,6 +4,7 @@ import { Dialog } from '../../ui/dialog.tsx'
 import { CopiedLine } from '../../ui/copied-line.tsx'
 import { formatNumber, visibleText } from '../../../codec/index.ts'
 import { Button } from '../../ui/button.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 import './send.css'
 
 const MAX_TARGETS = 10
@@ -22,19 +23,21 @@ function ConfirmDialog({ action, targets, doubt, rejection, respond }: Confirmat
           if (event.key === 'Enter' && (event.repeat || event.ctrlKey || event.metaKey)) event.preventDefault()
         }}
       >
-        <p>
-          This request goes to the cluster at <b>{cluster?.address ?? 'the address in --broker'}</b>
+        <Phrase as="p">
+          This request goes to the cluster at <b translate="no">{cluster?.address ?? 'the address in --broker'}</b>
           {nodeId !== undefined && `, node ${nodeId}`}
           {node && ` (${visibleText(node.address)})`}. Wirescope cannot undo it.
-        </p>
+        </Phrase>
         {rejection !== undefined && <p className="error-note">{rejection}</p>}
         {doubt !== undefined && <p className="error-note">{doubt}</p>}
         {targets.length > 0 && (
           <ul aria-label="Targets">
             {targets.slice(0, MAX_TARGETS).map((target, index) => (
-              <li key={index}>{target}</li>
+              <li key={index} translate="no">
+                {target}
+              </li>
             ))}
-            {rest > 0 && <li>and {formatNumber(rest)} more</li>}
+            {rest > 0 && <li>{`and ${formatNumber(rest)} more`}</li>}
           </ul>
         )}
         {targets.length === 0 && (doubt ?? rejection) === undefined && <p>The request names nothing to change.</p>}

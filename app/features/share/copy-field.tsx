@@ -38,6 +38,7 @@ export function CopyField({ label, text, frames, showSecrets, rows = 4 }: CopyFi
       <textarea
         ref={field}
         className="share-text"
+        translate="no"
         aria-label={label}
         readOnly
         rows={rows}
@@ -46,9 +47,7 @@ export function CopyField({ label, text, frames, showSecrets, rows = 4 }: CopyFi
       />
       <div className="share-actions">
         <p aria-live="polite">{status}</p>
-        <Button variant="solid" onClick={() => void copy()}>
-          Copy {label.toLowerCase()}
-        </Button>
+        <Button variant="solid" onClick={() => void copy()}>{`Copy ${label.toLowerCase()}`}</Button>
       </div>
       {showSecrets && text.includes('#') && frames.some(({ state }) => documentHasSecrets(state)) && (
         <p className="share-warning">

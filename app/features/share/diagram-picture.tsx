@@ -22,7 +22,14 @@ export function DiagramPicture({ name, diagram, caption: firstCaption = '' }: Di
       <div className="share-choices">
         <Segmented label="Picture theme" options={PICTURE_THEMES} value={theme} onChange={setTheme} />
       </div>
-      <div className="share-preview" data-picture-theme={theme} tabIndex={0} role="region" aria-label="Preview">
+      <div
+        className="share-preview"
+        translate="no"
+        data-picture-theme={theme}
+        tabIndex={0}
+        role="region"
+        aria-label="Preview"
+      >
         <Preview {...picture} />
       </div>
       <label className="share-caption">

@@ -2,6 +2,7 @@
 import { framePicture } from '../../../codec/index.ts'
 import { linkSchemas, withSchemas } from '../../document/schema-link.ts'
 import { hasManifest } from '../../routing/root-url.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { EmbedFigure, EmbedFooter } from '../../viewer/fields/embed-figure.tsx'
 import { CopyField, MAX_SAFE_URL_LENGTH } from './copy-field.tsx'
 import { describeSchemas } from './link-panel.tsx'
@@ -45,7 +46,7 @@ export interface EmbeddedStory {
 export const StoryEmbedPanel = ({ href, title, what }: EmbeddedStory) => (
   <>
     <p className="share-what">
-      {what} Readers step through its diagram, text and bytes inside your page.{' '}
+      <Phrase>{what} Readers step through its diagram, text and bytes inside your page. </Phrase>
       <a href={href} target="_blank" rel="noopener">
         Preview in a new tab
       </a>
@@ -72,7 +73,9 @@ export function EmbedPanel({ subject, showSecrets }: { readonly subject: SharedF
   return (
     <>
       <p className="share-what">
-        {caption} is shown without the site around it, in the reader’s theme.{describeSchemas(schemas)}{' '}
+        <Phrase>
+          {caption} is shown without the site around it, in the reader’s theme.{describeSchemas(schemas)}{' '}
+        </Phrase>
         <a href={href} target="_blank" rel="noopener">
           {' '}
           Preview in a new tab{' '}

@@ -1,6 +1,7 @@
 /** A link to what the page shows, how long it is, and a file in its place if it is too long. */
 import { visibleText } from '../../../codec/index.ts'
 import { Button } from '../../ui/button.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 import { save } from '../../ui/save-bytes.ts'
 import { linkSchemas, withSchemas, type LinkedSchemas } from '../../document/schema-link.ts'
 import { CopyField, MAX_SAFE_URL_LENGTH } from './copy-field.tsx'
@@ -37,20 +38,17 @@ export function LinkPanel({ link: { href: plain, what, omitted }, frames, showSe
     <>
       {href !== undefined && (
         <>
-          <p className="share-what">
-            {what}
-            {describeSchemas(schemas)}
-          </p>
+          <p className="share-what">{`${what}${describeSchemas(schemas)}`}</p>
           <CopyField label="Link" text={href} frames={frames} showSecrets={showSecrets} />
         </>
       )}
       {omitted !== undefined && <p className="share-warning">{omitted}</p>}
       {isLong && (
         <div className="share-file">
-          <p>
+          <Phrase as="p">
             {omitted === undefined && 'Many programs truncate links of more than 8,000 characters. '}A file has all
             bytes: drop it on any page of Wirescope to open it again.
-          </p>
+          </Phrase>
           <Button
             variant="line"
             onClick={() => {

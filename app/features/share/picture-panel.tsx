@@ -100,13 +100,14 @@ export function PicturePanel({ subject }: { readonly subject: SharedFrame }) {
           <select value={highlighted} onChange={({ target }) => setHighlighted(Number(target.value))}>
             <option value={-1}>None</option>
             {fields.map(({ name, start }, i) => (
-              <option key={i} value={i}>{`${name} (byte ${start})`}</option>
+              <option key={i} translate="no" value={i}>{`${name} (byte ${start})`}</option>
             ))}
           </select>
         </label>
       </div>
       <div
         className={`share-preview${flags.slide ? ' is-slide' : ''}${flags.transparent ? ' is-transparent' : ''}`}
+        translate="no"
         data-picture-theme={theme}
         tabIndex={0}
         role="region"

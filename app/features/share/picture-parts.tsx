@@ -95,9 +95,7 @@ export function PictureActions({ picture, nameAs }: PictureActionsProps) {
   }
   return (
     <div className="share-actions">
-      <p>
-        SVG {picture.width} × {picture.height}, PNG {measurePng(picture).join(' × ')}
-      </p>
+      <p>{`SVG ${picture.width} × ${picture.height}, PNG ${measurePng(picture).join(' × ')}`}</p>
       <Button variant="line" onClick={() => void copyImage(picture)}>
         Copy image
       </Button>

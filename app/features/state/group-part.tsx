@@ -3,6 +3,7 @@
  * partition that changes its owner visibly moves between rows.
  */
 import { type GroupView, type Known, MAX_SLOTS, type MemberView, visibleText } from '../../../codec/index.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { Figures, formatRanges, StatePart, SourceLink, StateValueView, StateTable } from './state-value.tsx'
 
 const MAX_TOPICS = 3
@@ -27,7 +28,9 @@ export function GroupPart({
   const others = commits.filter(({ topic }) => !shown.some((one) => one.name === topic && one.partitions <= MAX_SLOTS))
   const brief = (
     <>
-      <StateValueView of={state} />, <StateValueView of={generation} name={generation && counter.toLowerCase()} />
+      <StateValueView of={state} />
+      <Phrase>, </Phrase>
+      <StateValueView of={generation} name={generation && counter.toLowerCase()} />
     </>
   )
   return (
@@ -46,15 +49,15 @@ export function GroupPart({
         (shown.length > 0 ? shown : [undefined]).map((topic) => (
           <MemberTable key={topic?.name ?? ''} group={group} topic={topic} />
         ))}
-      {omittedMembers > 0 && <p className="state-note">{omittedMembers} more members are not shown.</p>}
+      {omittedMembers > 0 && <p className="state-note">{`${omittedMembers} more members are not shown.`}</p>}
       {topics.length > shown.length && (
-        <p className="state-note">{topics.length - shown.length} more topics are not shown.</p>
+        <p className="state-note">{`${topics.length - shown.length} more topics are not shown.`}</p>
       )}
       {others.length > 0 && (
         <StateTable columns={['Partition', 'Committed offset']}>
           {others.map(({ topic, partition, offset }) => (
             <tr key={`${partition} ${topic}`}>
-              <th scope="row">
+              <th translate="no" scope="row">
                 {visibleText(topic)}-{partition}
               </th>
               <td>
@@ -81,7 +84,7 @@ function MemberTable({ group, topic }: { readonly group: GroupView; readonly top
     >
       {group.members.map((member) => (
         <tr key={member.id} className={member.status?.value === 'gone' ? 'is-gone' : undefined}>
-          <th scope="row" title={visibleText(member.id)}>
+          <th translate="no" scope="row" title={visibleText(member.id)}>
             {visibleText(member.name)} {member.isLeader && <small>leader</small>}
           </th>
           <td>
@@ -176,9 +179,10 @@ function MemberNote({ group, member, topic }: MemberProps & { readonly group: Gr
     partitionsOf(topics, topic),
   )
   const revoking = assignment ? has!.filter((i) => !now!.includes(i)) : []
-  if (revoking.length > 0) return <SourceLink source={assignment!}>must revoke {formatRanges(revoking)}</SourceLink>
+  if (revoking.length > 0)
+    return <SourceLink source={assignment!}>{`must revoke ${formatRanges(revoking)}`}</SourceLink>
   if (assignment?.isChanged === true && before!.join() !== now!.join())
-    return before!.length > 0 ? `had ${formatRanges(before!)}` : `gets ${formatRanges(now!)}`
+    return <Phrase>{before!.length > 0 ? `had ${formatRanges(before!)}` : `gets ${formatRanges(now!)}`}</Phrase>
   if (owned?.isChanged === true && has!.length > 0)
     return (
       <StateValueView
@@ -188,7 +192,7 @@ function MemberNote({ group, member, topic }: MemberProps & { readonly group: Gr
         hidesBefore
       />
     )
-  return group.protocol === 'consumer' && group.state?.value === 'Reconciling' && assignment?.value.length === 0
-    ? 'waits'
-    : null
+  return group.protocol === 'consumer' && group.state?.value === 'Reconciling' && assignment?.value.length === 0 ? (
+    <Phrase>waits</Phrase>
+  ) : null
 }

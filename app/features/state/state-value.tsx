@@ -22,7 +22,11 @@ export function SourceLink({ source: { frame, path }, className = '', label, chi
   const show = useContext(ShowSourceContext)
   if (!show)
     return (
-      <span className={`state-link ${className}`} {...(label !== undefined && { role: 'img', 'aria-label': label })}>
+      <span
+        className={`state-link ${className}`}
+        translate="no"
+        {...(label !== undefined && { role: 'img', 'aria-label': label })}
+      >
         {children}
       </span>
     )
@@ -30,6 +34,7 @@ export function SourceLink({ source: { frame, path }, className = '', label, chi
     <button
       type="button"
       className={`state-link ${className}`}
+      translate="no"
       aria-label={label}
       title={path?.replace(/^body\./, '')}
       onClick={() => show(frame, path)}
@@ -54,13 +59,17 @@ export function StateValueView<Value>({ of, format = String, name, hidesBefore }
   const notes = [isInferred && 'inferred', isChanged && (before === undefined ? 'new' : `was ${format(before)}`)]
   return (
     <>
-      {before !== undefined && hidesBefore !== true && <s aria-hidden>{format(before)}</s>}
+      {before !== undefined && hidesBefore !== true && (
+        <s translate="no" aria-hidden>
+          {format(before)}
+        </s>
+      )}
       <SourceLink
         source={of}
         className={`${isChanged ? 'is-changed' : ''} ${isInferred ? 'is-inferred' : ''}`}
         label={[name === undefined ? text : `${name} ${text}`, ...notes].filter(Boolean).join(', ')}
       >
-        {name !== undefined && <span>{name} </span>}
+        {name !== undefined && <span>{`${name} `}</span>}
         {text}
       </SourceLink>
     </>
@@ -91,7 +100,8 @@ interface PartProps {
 export const StatePart = ({ title, note, children }: PartProps) => (
   <section className="state-part" aria-label={title}>
     <h3>
-      {title} <span>{note}</span>
+      <bdi translate="no">{title} </bdi>
+      <span>{note}</span>
     </h3>
     {children}
   </section>

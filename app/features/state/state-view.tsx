@@ -10,6 +10,7 @@ import {
   visibleText,
 } from '../../../codec/index.ts'
 import { useState } from 'react'
+import { Phrase } from '../../ui/phrase.tsx'
 import { GroupPart } from './group-part.tsx'
 import {
   Figures,
@@ -66,6 +67,7 @@ export function StateView({
                   <button
                     type="button"
                     className="state-link"
+                    translate="no"
                     title="Show its log"
                     onClick={() => onPartition({ topic, partition })}
                   >
@@ -87,9 +89,9 @@ export function StateView({
         {sections.length + others.length === 0 ? (
           'No group, partition or producer is known at this step.'
         ) : (
-          <>
+          <Phrase>
             Values in <i>italics</i> are inferred. Each value opens its field.
-          </>
+          </Phrase>
         )}
       </p>
     </ShowSourceContext>
@@ -143,8 +145,10 @@ function ProducerPart(producer: ProducerView & { readonly note: string } & Pick<
         <StateTable columns={['Partition', 'Sequence', 'Broker’s response']}>
           {sequences.map((row) => (
             <tr key={row.partition}>
-              <th scope="row">{visibleText(row.partition)}</th>
-              <td>
+              <th translate="no" scope="row">
+                {visibleText(row.partition)}
+              </th>
+              <td translate="no">
                 <StateValueView of={row.sent} />{' '}
                 <small>
                   {(row.epoch?.value !== epoch?.value || row.epoch?.before !== undefined) && (
@@ -192,7 +196,7 @@ const QuorumPart = ({ epoch, leader, voters, note }: QuorumView & { readonly not
     <StateTable columns={['Voter', 'Role', 'Epoch', 'Votes from']}>
       {voters.map(({ node, role, epoch: own, votes }) => (
         <tr key={node}>
-          <th scope="row">Node {node}</th>
+          <th scope="row">{`Node ${node}`}</th>
           <td>
             <StateValueView of={role} />
           </td>
@@ -211,10 +215,11 @@ const SharePart = ({ group, partition, startOffset, ranges }: ShareView) => (
     title={`Share group ${visibleText(group)}`}
     note={
       <>
-        on {visibleText(partition)}
+        <Phrase>on {visibleText(partition)}</Phrase>
         {startOffset && (
           <>
-            , <StateValueView of={startOffset} name="start offset" hidesBefore />
+            <Phrase>, </Phrase>
+            <StateValueView of={startOffset} name="start offset" hidesBefore />
           </>
         )}
       </>
@@ -224,7 +229,7 @@ const SharePart = ({ group, partition, startOffset, ranges }: ShareView) => (
       {ranges.map(({ first, last, state, deliveryCount, acknowledgement, client }) => (
         <tr key={first}>
           <th scope="row">{first === last ? first : `${first} to ${last}`}</th>
-          <td>
+          <td translate="no">
             <StateValueView of={state} />{' '}
             {state?.value === 'acquired' && client !== undefined && <small>by {visibleText(client)}</small>}
           </td>

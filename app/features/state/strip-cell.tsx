@@ -98,12 +98,12 @@ export function Cell({ cell, onRange, selected, hasWideCells, isDiverged }: Cell
         ) : (
           <RecordLabel text={visibleText(label)} />
         )}
-        {end - first > 1 && <small>×{COMPACT_NUMBER.format(count)}</small>}
+        {end - first > 1 && <small>{`×${COMPACT_NUMBER.format(count)}`}</small>}
       </>
     ),
   }
   return (
-    <li className={isDiverged ? 'is-diverged' : undefined}>
+    <li className={isDiverged ? 'is-diverged' : undefined} translate="no">
       <span className={isChanged ? 'is-changed' : undefined} aria-hidden>
         {first >= 1e6 && <span className={first < 1e9 ? 'strip-short' : undefined}>…{String(first).slice(-5)}</span>}
         {first < 1e9 && <span className={first >= 1e6 ? 'strip-long' : undefined}>{first}</span>}

@@ -18,6 +18,7 @@ import {
   type StripCell,
   visibleText,
 } from '../../../codec/index.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { Figures, formatLeader, formatList, StateValueView } from './state-value.tsx'
 import { Cell, describeCell, DIVERGED, formatOffsets, MEANINGS, regionOf } from './strip-cell.tsx'
 import './state.css'
@@ -161,7 +162,7 @@ export function OffsetStripView({
       )}
       {range && (
         <p className="state-note">
-          {formatOffsets(...range)}.{' '}
+          <Phrase>{formatOffsets(...range)}. </Phrase>
           <button type="button" className="state-action" onClick={() => move()}>
             Fold again
           </button>
@@ -179,7 +180,7 @@ export function OffsetStripView({
       ))}
       {cells.length > 0 && (
         <div className="strip-row strip-log">
-          <b>
+          <b translate="no">
             {leader && leader.value >= 0 ? formatNode(leader.value) : 'Log'}{' '}
             {leader && leader.value >= 0 && <small>leader</small>}
           </b>
@@ -211,6 +212,7 @@ export function OffsetStripView({
       {consumers.map(({ client, group, isReadCommitted, position, committed }, i) => (
         <div key={i} className="strip-row strip-consumer">
           <b
+            translate="no"
             title={visibleText(
               [client, group && `group ${group}`, isReadCommitted && 'read_committed'].filter(Boolean).join(', '),
             )}
@@ -224,7 +226,7 @@ export function OffsetStripView({
         </div>
       ))}
       {strip.omittedConsumers > 0 && (
-        <p className="state-note">{strip.omittedConsumers} more consumers are not shown.</p>
+        <p className="state-note">{`${strip.omittedConsumers} more consumers are not shown.`}</p>
       )}
       <ul className="strip-legend" aria-hidden>
         {[...kinds].map((kind) => (
@@ -239,14 +241,12 @@ export function OffsetStripView({
         )}
       </ul>
       {folds.map((cell) => (
-        <p key={cell.first} className="state-note" aria-hidden>
-          {describeCell(cell)}.
-        </p>
+        <p key={cell.first} className="state-note" aria-hidden>{`${describeCell(cell)}.`}</p>
       ))}
       {hasManyCompacted && (
-        <p className="state-note">Compaction has removed offsets from {compacted.length} of the batches shown.</p>
+        <p className="state-note">{`Compaction has removed offsets from ${compacted.length} of the batches shown.`}</p>
       )}
-      {unknown.length > 0 && <p className="state-note">Unknown: {unknown.join(', ')}.</p>}
+      {unknown.length > 0 && <p className="state-note">{`Unknown: ${unknown.join(', ')}.`}</p>}
     </div>
   )
 }
@@ -256,7 +256,7 @@ type FollowerProps = OffsetStrip['followers'][number] & Pick<OffsetStrip, 'name'
 /** A follower's cells show how much of the leader's log it has. A former leader has cells of its own. */
 const Follower = ({ name, cells, logEndOffset, highWatermark, formerLog }: FollowerProps) => (
   <div className="strip-row strip-follower">
-    <b>
+    <b translate="no">
       {name} {formerLog && <small>old leader</small>}
     </b>
     <div>
@@ -279,7 +279,7 @@ const Follower = ({ name, cells, logEndOffset, highWatermark, formerLog }: Follo
       )}
       <p>
         <StateValueView of={logEndOffset} name="log end" hidesBefore />
-        {logEndOffset.before !== undefined && <span aria-hidden>was {logEndOffset.before} </span>}
+        {logEndOffset.before !== undefined && <span aria-hidden>{`was ${logEndOffset.before} `}</span>}
         {highWatermark && <StateValueView of={highWatermark} name="high watermark" hidesBefore />}
       </p>
     </div>
@@ -299,7 +299,7 @@ function Position({ name, known, cells }: PositionProps) {
     <div className={`strip-position ${at === undefined ? 'is-outside' : ''}`} data-number={toBits(8 * (at ?? 0))}>
       <span className={isLeft ? 'is-left' : undefined}>
         <StateValueView of={known} name={name} hidesBefore />
-        {known.before !== undefined && <small aria-hidden> was {known.before}</small>}
+        {known.before !== undefined && <small aria-hidden>{` was ${known.before}`}</small>}
       </span>
     </div>
   )

@@ -45,7 +45,7 @@ export function StepFrame({ title, party, document, outlined, context, showsSecr
   return (
     <div className="story-part">
       <header>
-        <h3>
+        <h3 translate="no">
           {title} <span>{[party, plural(layout.bytes.length, 'byte')].filter(Boolean).join(', ')}</span>
         </h3>
         {link(selected)}

@@ -2,6 +2,7 @@
 import type { MouseEvent, ReactNode } from 'react'
 import { Icon } from '../../ui/icons.tsx'
 import { isOverlayOpen } from '../../ui/overlay.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import './story.css'
 import './story-print.css'
 
@@ -59,9 +60,9 @@ export function Stepper({ at, titles, label, first = 0, next = 'Next', linkTo, a
     <nav className="story-stepper" aria-label="Steps">
       <p>
         {label ?? (
-          <>
+          <Phrase>
             Step <b>{at}</b> of {titles.length}
-          </>
+          </Phrase>
         )}
       </p>
       <div className="story-ticks" aria-hidden>
@@ -73,7 +74,8 @@ export function Stepper({ at, titles, label, first = 0, next = 'Next', linkTo, a
         <Icon name="left" /> Back
       </a>
       <a className="button button-solid" {...(at >= last ? linkAtEnd(around?.next) : linkTo(at + 1))}>
-        {(at === last && around?.nextLabel) || next} <Icon name="right" />
+        <Phrase>{(at === last && around?.nextLabel) || next} </Phrase>
+        <Icon name="right" />
       </a>
     </nav>
   )

@@ -144,7 +144,8 @@ export function StoryDiagram({ lanes, bands, titles, at, go, linkTo, isEven, onU
           <SequenceLegend hasFailures={rows.some((row) => row.kind === 'close' && row.isFailed)} />
         </p>
         <p>
-          {children} <span className="story-keys">Use the arrow keys to step.</span>
+          {children}
+          <span className="story-keys"> Use the arrow keys to step.</span>
         </p>
       </footer>
     </section>

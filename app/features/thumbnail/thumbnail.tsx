@@ -9,7 +9,7 @@ import './arrows.css'
 
 /** Screen readers skip it: the text beside it says the same. Its height is `--thumbnail-height`. */
 export const Thumbnail = ({ drawings = [] }: { readonly drawings: readonly Drawing[] | undefined }) => (
-  <div className="thumbnail" aria-hidden="true">
+  <div className="thumbnail" translate="no" aria-hidden="true">
     {drawings.map((drawing, i) => (
       <DrawingView key={i} drawing={drawing} />
     ))}

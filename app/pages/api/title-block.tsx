@@ -30,7 +30,7 @@ function ApiFigures({ api }: { readonly api: ApiInfo }) {
         {figures.map(([name, value]) => (
           <div key={name}>
             <dt>{name}</dt>
-            <dd>{value}</dd>
+            <dd translate="no">{value}</dd>
           </div>
         ))}
       </dl>
@@ -43,7 +43,7 @@ export function TitleBlock({ api }: { readonly api: ApiInfo }) {
   const version = useVersion()
   return (
     <div className="title">
-      <h1 tabIndex={-1} className={api.name.length > 18 ? 'is-long' : undefined}>
+      <h1 tabIndex={-1} className={api.name.length > 18 ? 'is-long' : undefined} translate="no">
         <Breakable name={api.name} />
       </h1>
       <div className="title-summary">

@@ -8,6 +8,7 @@ import { IconButton } from '../../ui/button.tsx'
 import type { MenuItem } from '../../ui/menu-content.tsx'
 import { Menu, MenuContent, type MenuLabels } from '../../ui/menu.tsx'
 import { say } from '../../ui/messages.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { changeSummary } from '../../text/version-changes.ts'
 import { useExchange, useVersion, type EditorExchange } from './exchange.ts'
 import { describeRelease, describeVersion, groupVersions } from '../../text/version-marks.ts'
@@ -86,13 +87,15 @@ export function VersionNote({ api }: { readonly api: ApiInfo }) {
   return (
     <p className="version-changes" data-text={change}>
       {range !== undefined && (
-        <b className="version-support">This broker: {range ? `v${formatRange(range)}` : 'not supported'}</b>
+        <Phrase as="b" className="version-support">
+          This broker: {range ? `v${formatRange(range)}` : 'not supported'}
+        </Phrase>
       )}
       {change === undefined ? (
-        release.replace(/^(?=Kafka [\d.]+$)/, 'Since ')
+        <Phrase>{release.replace(/^(?=Kafka [\d.]+$)/, 'Since ')}</Phrase>
       ) : (
         <>
-          {release}:{' '}
+          <Phrase>{release}: </Phrase>
           <button
             type="button"
             title={`${changeSummary(api, version)} Click to compare v${version - 1} and v${version}.`}

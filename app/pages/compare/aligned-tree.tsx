@@ -240,7 +240,9 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSel
       onClick={({ target }) => isSelected || onSelect((target as Element).matches('.is-typable'))}
       onMouseMove={() => selectionStore.getState().hover(document.id, path)}
     >
-      <span className="row-offset">{hexDigits(isSizeAndHeader ? 0 : start)}</span>
+      <span className="row-offset" translate="no">
+        {hexDigits(isSizeAndHeader ? 0 : start)}
+      </span>
       <span className="row-spine" />
       <span className="aligned-label">
         <span className="row-guides">{' '.repeat(level - 1)}</span>
@@ -249,9 +251,11 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSel
             <Twist />
           </span>
         )}
-        <span className="row-name">{isSizeAndHeader ? 'Size and header' : name}</span>
+        <span className="row-name" translate="no">
+          {isSizeAndHeader ? 'Size and header' : name}
+        </span>
       </span>
-      <span className="row-type">
+      <span className="row-type" translate="no">
         {isSizeAndHeader ? plural(end, 'byte') : (fieldWireType(shape) ?? labelType(shape))}
       </span>
       {isEditing ? (
@@ -267,12 +271,22 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSel
       ) : (
         <span
           className={`row-value${look === 'null' ? ' is-null' : ''}${kind === null || kind === 'null' ? '' : ' is-typable'}`}
+          translate="no"
         >
           {isFolded ? summarizeHeader(layout) : text || summarize(node)}
         </span>
       )}
-      {encoding !== undefined && (isDifferent || !isCompact) && <span className="row-encoding"> ({encoding})</span>}
-      {meaning !== undefined && !isEditing && <span className="aligned-meaning">{meaning}</span>}
+      {encoding !== undefined && (isDifferent || !isCompact) && (
+        <span className="row-encoding" translate="no">
+          {' '}
+          ({encoding})
+        </span>
+      )}
+      {meaning !== undefined && !isEditing && (
+        <span className="aligned-meaning" translate="no">
+          {meaning}
+        </span>
+      )}
       {isEditing && <RowBytes layout={layout} row={row} />}
       {layout.isLeaf(row) && !isEditing && (
         <code className="aligned-bytes">

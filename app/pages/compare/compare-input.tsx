@@ -96,6 +96,7 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
         aria-label={`Input ${name}`}
         placeholder={`${name}: paste hex, a dump, base64 or a log line, or drop a file or a capture`}
         className={isMasked ? 'is-masked' : undefined}
+        translate="no"
         spellCheck={false}
         value={getText()}
         onKeyDown={undoOnKey}
@@ -107,6 +108,7 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
         </FileButton>
         {frames.length > 1 && (
           <select
+            translate="no"
             aria-label={`Frame of ${name}`}
             value={shownIndex}
             onChange={({ target }) => showFrame(target.selectedIndex)}

@@ -14,6 +14,7 @@ import { ShareDialog } from '../../features/share/share-dialog.tsx'
 import { closeShare, useShare } from '../../features/share/use-share.ts'
 import { Button } from '../../ui/button.tsx'
 import { onFlushWrites } from '../../ui/flush-writes.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { CompareInput } from './compare-input.tsx'
 import { ComparisonModel, SLOTS } from './comparison.ts'
 import { FrameComparison } from './frame-comparison.tsx'
@@ -110,14 +111,14 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
             {shown.length === 1 ? (
               `${shown[0]!.title} is ready. Add the other frame.`
             ) : (
-              <>
+              <Phrase>
                 Paste two requests or responses to compare them field by field. To compare two clients, open a capture
                 that holds both, or one capture of each.{' '}
                 <Button variant="line" onClick={showSample}>
                   {' '}
                   Try Fetch v11 against v13{' '}
                 </Button>
-              </>
+              </Phrase>
             )}
           </p>
         )}

@@ -24,6 +24,7 @@ import { useDocument, useShownBytes, type ShownBytes } from '../../document/show
 import { withRowLabels } from '../../text/row-labels.ts'
 import { convertFrame } from '../../features/compare/compare-menu.tsx'
 import { isWholeFrame } from '../../features/share/open-exchange.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { Splitter } from '../../ui/splitter.tsx'
 import { ONE_SIDE, useMedia } from '../../ui/use-media.ts'
@@ -150,19 +151,19 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
             const { length } = real.filter((pair) => pair.kind === kind)
             return (
               length > 0 && (
-                <span key={kind}>
+                <Phrase as="span" key={kind}>
                   <b>
                     {mark} {length}
                   </b>{' '}
                   {word}{' '}
-                </span>
+                </Phrase>
               )
             )
           })}
         </p>
         <label title="Differences in sizes, lengths, checksums, correlation IDs and timestamps, unless their encoding differs">
-          <input type="checkbox" checked={showsIncidental} onChange={() => showIncidental(!showsIncidental)} /> Show{' '}
-          {differences.length - real.length} incidental
+          <input type="checkbox" checked={showsIncidental} onChange={() => showIncidental(!showsIncidental)} />
+          <Phrase> Show {differences.length - real.length} incidental</Phrase>
         </label>
         {closed.length > 0 && (
           <button type="button" className="text-button" onClick={() => closed.forEach((open) => void open())}>
@@ -186,7 +187,7 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
           className="error-note"
           onClick={() => selectionStore.getState().select(departure.side, departure.path, 'inspector')}
         >
-          <b>{withRowLabels(formatDeparture(departure))}</b>{' '}
+          <b translate="no">{withRowLabels(formatDeparture(departure))}</b>{' '}
           {!isMistakeTold && <span className="compare-mistake">{withRowLabels(describeMistake(mistakes[0]!))}</span>}
         </button>
       )}
@@ -236,6 +237,7 @@ function Heading() {
       <span className="pane-size">{plural(state.bytes.length, 'byte')}</span>
       {hi > lo && (
         <select
+          translate="no"
           aria-label={`Convert ${title} to version`}
           title="Encode the same values at another version"
           value={state.spec.version}

@@ -5,6 +5,7 @@ import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { useDocument, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { Button } from '../../ui/button.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 
 const FIRST_LISTED_COUNT = 4
@@ -22,6 +23,7 @@ export function OmittedRecords({ paths }: { readonly paths: readonly string[] })
             <button
               type="button"
               className="diagnosis-location"
+              translate="no"
               disabled={layout.row(path) < 0}
               onClick={() => selectionStore.getState().select(document.id, path, 'inspector')}
             >
@@ -54,12 +56,12 @@ export function OtherCandidates({ frame, document }: { readonly frame: FoundFram
       <ol>
         {groups.slice(0, all ? undefined : FIRST_LISTED_COUNT).map(({ best: { spec, clean }, versions }) => (
           <li key={`${specLabel(spec)} ${spec.format}`}>
-            <span>
+            <Phrase as="span">
               {specLabel(spec, versions)}
               {spec.format === 'body' && ', body only'}
               {spec.format === 'header+body' && ', without its size'}
               {!clean && <small> has errors</small>}
-            </span>
+            </Phrase>
             <Button variant="line" onClick={() => document.replace({ spec: bareSpec(spec) })}>
               Decode this way
             </Button>
@@ -67,7 +69,7 @@ export function OtherCandidates({ frame, document }: { readonly frame: FoundFram
         ))}
       </ol>
       {groups.length > FIRST_LISTED_COUNT && !all && (
-        <Button onClick={() => setAll(true)}>Show {groups.length - FIRST_LISTED_COUNT} more</Button>
+        <Button onClick={() => setAll(true)}>{`Show ${groups.length - FIRST_LISTED_COUNT} more`}</Button>
       )}
     </section>
   )

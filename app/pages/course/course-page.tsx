@@ -10,8 +10,10 @@ import { getUnit, PARTS, STAGE_NAMES, type Unit, UNITS } from '../../text/course
 import { pageTitle } from '../../text/page-title.ts'
 import { articleHref, REFERENCE } from '../../text/reference/articles.ts'
 import { STORIES } from '../../text/stories.ts'
+import { translateMode } from '../../text/translate-mode.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { warn } from '../../ui/messages.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import './course-page.css'
 
 const COLUMNS = 5
@@ -143,11 +145,12 @@ function describeLength({ id }: Unit): string | undefined {
 }
 
 function Status({ unit, isDone, status }: Pick<UnitProgress, 'unit' | 'isDone' | 'status'>) {
-  if (!isDone) return [describeKind(unit), status ?? describeLength(unit)].filter(Boolean).join(' · ')
+  if (!isDone)
+    return <Phrase>{[describeKind(unit), status ?? describeLength(unit)].filter(Boolean).join(' · ')}</Phrase>
   return (
-    <>
+    <Phrase>
       {describeKind(unit)} · <Icon name="check" size={12} /> done
-    </>
+    </Phrase>
   )
 }
 
@@ -170,7 +173,11 @@ function Card({ unit, href, progress, ...state }: UnitProgress & { readonly prog
         {unit.kind === 'stages' && (
           <span className="unit-stages">
             {unit.exercises!.map((id) => (
-              <span key={id} data-done={progress.solved.has(id) || undefined}>
+              <span
+                key={id}
+                translate={translateMode(STAGE_NAMES[id]!)}
+                data-done={progress.solved.has(id) || undefined}
+              >
                 {' '}
                 {STAGE_NAMES[id]}
                 {progress.solved.has(id) && <span className="visually-hidden"> (solved)</span>}

@@ -11,6 +11,7 @@ import { excerptLines, type Line } from '../../viewer/fields/field-lines.ts'
 import { FieldsView } from '../../viewer/fields/fields-view.tsx'
 import { SelectedField, useFigure } from '../../viewer/fields/figure.tsx'
 import { pageTitle } from '../../text/page-title.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { ProjectLinks } from '../../ui/project-links.tsx'
 import { CaptureSection, LearnSection, Section } from './sections.tsx'
 import './front-page.css'
@@ -51,10 +52,10 @@ function FirstRequest() {
       />
       <SelectedField document={document} lines={lines} selected={selected} />
       <figcaption>
-        <span>
+        <Phrase as="span">
           A client’s first request: {API} v{SPEC.version}, {plural(layout.bytes.length, 'byte')}.{' '}
           <b>Change the client id, and watch its length and the size update.</b>
-        </span>
+        </Phrase>
         <button type="button" className="figure-reset" aria-disabled={!isEdited} onClick={reset}>
           Reset
         </button>
@@ -82,6 +83,7 @@ const StartingPoints = () => (
     {STARTING_POINTS.map(({ name, version, next, why }) => (
       <a
         key={name}
+        translate="no"
         href={version === 0 ? apiExampleHref(name) : apiHref(name, `?v=${version}&values=example`)}
         title={why}
       >
@@ -142,7 +144,9 @@ export default function FrontPage() {
                   <li key={api.apiKey}>
                     <a href={apiExampleHref(api.name)} title={api.name}>
                       <span className="front-key">{api.apiKey}</span>
-                      <span className="front-name">{api.name}</span>
+                      <span className="front-name" translate="no">
+                        {api.name}
+                      </span>
                       <span className="front-version">v{api.versions.hi}</span>
                     </a>
                   </li>

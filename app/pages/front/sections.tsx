@@ -95,7 +95,11 @@ export function CaptureSection() {
         <Thumbnail drawings={[drawing]} />
         <div>
           <p>
-            {requests} in <a href={captureHref(FINDING_SAMPLE)}>{FINDING_SAMPLE}.pcap</a>, {findings}:
+            {requests} in{' '}
+            <a translate="no" href={captureHref(FINDING_SAMPLE)}>
+              {FINDING_SAMPLE}.pcap
+            </a>
+            , {findings}:
           </p>
           <h3>{sentences}</h3>
           <a className="button button-line" href={`${captureHref(FINDING_SAMPLE)}&finding=${finding}`}>

@@ -1,5 +1,6 @@
 /** The parts that reference pages are made of. */
 import type { ReactNode } from 'react'
+import { translateMode } from '../../text/translate-mode.ts'
 
 interface ReferenceEntryProps {
   readonly page: string
@@ -13,7 +14,9 @@ export function ReferenceEntry({ page, id, title = id, children }: ReferenceEntr
   return (
     <section id={id} className="reference-entry" tabIndex={-1}>
       <h2>
-        <a href={`reference/${page}/#${id}`}>{title}</a>
+        <a href={`reference/${page}/#${id}`} translate={translateMode(title)}>
+          {title}
+        </a>
       </h2>
       {children}
     </section>

@@ -8,7 +8,9 @@ const SettingLinks = ({ names = [] }: { readonly names: readonly string[] | unde
   names.map((name) => (
     <Fragment key={name}>
       {' '}
-      <a href={`reference/settings/#${name}`}>{name}</a>
+      <a translate="no" href={`reference/settings/#${name}`}>
+        {name}
+      </a>
     </Fragment>
   ))
 

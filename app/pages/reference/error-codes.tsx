@@ -45,7 +45,7 @@ function ErrorRules({ error }: { readonly error: string }) {
         {rules.map(([sentence, apis]) => (
           <li key={sentence}>
             {`${sentence} `}
-            {showsApis && <small>{shortenList([...apis], MAX_APIS)}</small>}
+            {showsApis && <small translate="no">{shortenList([...apis], MAX_APIS)}</small>}
           </li>
         ))}
       </ul>
@@ -111,7 +111,7 @@ function ErrorEntries({ errors }: SearchIndex) {
               ? 'Known to occur in:'
               : 'No API of Kafka 4.4 is known to return this error.'}
           {occurrences.map(({ api, href }) => (
-            <a key={api.apiKey} href={href}>
+            <a key={api.apiKey} translate="no" href={href}>
               {api.name}
             </a>
           ))}

@@ -35,7 +35,7 @@ export function KipList({ descriptions }: SearchIndex) {
     .sort((a, b) => a.kip - b.kip)
     .map(({ kip, name, href, about, others }) => [
       linkKips(`KIP-${kip}`),
-      <a key="api" href={href}>
+      <a key="api" translate="no" href={href}>
         {name}
       </a>,
       <Fragment key="about">

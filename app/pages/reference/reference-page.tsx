@@ -69,7 +69,7 @@ function Overview() {
 function WireTypes() {
   return (
     <>
-      <p className="reference-links">
+      <p className="reference-links" translate="no">
         {WIRE_TYPES.map(({ name }) => (
           <a key={name} href={`reference/types/#${name}`}>
             {name}

@@ -55,7 +55,9 @@ export function Settings(index: SearchIndex) {
             {Object.entries<string>(settings).map(([name, about]) => (
               <div key={name} id={name} tabIndex={-1}>
                 <dt>
-                  <a href={`reference/settings/#${name}`}>{name}</a>
+                  <a translate="no" href={`reference/settings/#${name}`}>
+                    {name}
+                  </a>
                 </dt>
                 <dd>
                   <p>
@@ -74,7 +76,7 @@ export function Settings(index: SearchIndex) {
         <p>These settings fill a field of a request, so a capture shows their values.</p>
         <p className="reference-links">
           {sent.map((name) => (
-            <a key={name} href={`reference/settings/#${name}`}>
+            <a key={name} translate="no" href={`reference/settings/#${name}`}>
               {name}
             </a>
           ))}
@@ -147,7 +149,7 @@ function Links({ name, errors }: { readonly name: string; readonly errors: reado
           {fields.map(({ api, path }) => {
             const [part, ...names] = path.replaceAll('[0]', '').split('.')
             return (
-              <a key={api} href={exampleHref({ api, path, version: defaultVersion(getApi(api)!) })}>
+              <a key={api} translate="no" href={exampleHref({ api, path, version: defaultVersion(getApi(api)!) })}>
                 {`${part === 'header' ? 'Every request header' : api}: ${names.slice(-2).join('.')}`}
               </a>
             )
@@ -157,7 +159,7 @@ function Links({ name, errors }: { readonly name: string; readonly errors: reado
       {errors.length > 0 && (
         <p className="reference-links">
           {errors.map((error) => (
-            <a key={error} href={`reference/errors/#${error}`}>
+            <a key={error} translate="no" href={`reference/errors/#${error}`}>
               {error}
             </a>
           ))}

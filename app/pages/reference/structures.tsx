@@ -28,7 +28,13 @@ const MAX_EXAMPLE_BYTES = 8
 
 function linkType(type: string) {
   const name = type.toUpperCase()
-  return WIRE_TYPES.some((wire) => wire.name === name) ? <a href={`reference/types/#${name}`}>{name}</a> : type
+  return WIRE_TYPES.some((wire) => wire.name === name) ? (
+    <a translate="no" href={`reference/types/#${name}`}>
+      {name}
+    </a>
+  ) : (
+    type
+  )
 }
 
 /** Lists the header versions that one side of an API uses: `v1; v2 from version 9`. */
@@ -90,7 +96,7 @@ export function Headers({ descriptions }: { readonly descriptions: Descriptions 
         <Table
           columns={['API', 'Request header', 'Response header']}
           rows={listApis().map((api) => [
-            <a key="api" href={apiExampleHref(api.name)}>
+            <a key="api" translate="no" href={apiExampleHref(api.name)}>
               {api.name}
             </a>,
             ...SIDES.map((side) => describeHeaders(api, side)),
@@ -127,7 +133,7 @@ export function RecordBatch({ descriptions }: { readonly descriptions: Descripti
           const { code } = layout.shape(row)
           return [
             layout.start(row) - layout.start(parent),
-            <a key="field" href={exampleHref({ ...PRODUCE, path: layout.path(row) })}>
+            <a key="field" translate="no" href={exampleHref({ ...PRODUCE, path: layout.path(row) })}>
               {layout.name(row)}
             </a>,
             code.startsWith('raw') ? 'raw bytes' : linkType(code),

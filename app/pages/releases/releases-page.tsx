@@ -41,7 +41,10 @@ export function ReleasesPage() {
             {listApis().map(({ apiKey, name }) => (
               <tr key={apiKey}>
                 <th scope="row">
-                  <span>{apiKey}</span> <a href={apiExampleHref(name)}>{name}</a>
+                  <span>{apiKey}</span>{' '}
+                  <a translate="no" href={apiExampleHref(name)}>
+                    {name}
+                  </a>
                 </th>
                 {releases.map(({ release, apis, unstable }, i) => {
                   const [stable, preview] = [rangeOf(apis, apiKey), rangeOf(unstable, apiKey)]

@@ -13,6 +13,7 @@ import type { LinkTo } from '../../features/story/stepper.tsx'
 import { listDescribedSettings } from '../../text/reference/settings.ts'
 import { getUnit } from '../../text/course.ts'
 import type { StoryInfo, VariantInfo } from '../../text/stories.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import type { StoryFrame, ResolvedFrame, ResolvedStep, ResolvedVariant } from './resolved.ts'
 
 interface PanelState {
@@ -49,9 +50,9 @@ export const IntroPanel = ({ story, variant, linkTo, isCurrent }: IntroProps) =>
     <div className="story-aside">
       <div className="story-part">
         <h3>Steps</h3>
-        <p className="visually-hidden">
+        <Phrase as="p" className="visually-hidden">
           The parties: {variant.lanes.map(({ name, detail }) => `${name}, ${detail}`).join('; ')}.
-        </p>
+        </Phrase>
         <ol className="story-steps">
           {variant.steps.map(({ id, title }, i) => (
             <li key={id}>
@@ -73,10 +74,10 @@ interface StepProps extends PanelState {
 export const StepPanel = ({ step: { id, title, text, rows, state, frames }, number, lanes, isCurrent }: StepProps) => (
   <Panel id={id} isCurrent={isCurrent}>
     <div className="story-text">
-      <h2>
+      <Phrase as="h2">
         <span className="story-number">{number}. </span>
         {title}
-      </h2>
+      </Phrase>
       <Paragraphs texts={[text]} lanes={lanes} />
       <StepArrows rows={rows} lanes={lanes} />
     </div>
@@ -186,9 +187,7 @@ export function EndPanel({ story, info, variant: { ending, lanes }, captureHref,
       </div>
       <UnitEnd unit={getUnit(story.id)} nextVariant={nextVariant}>
         {otherVariants.map(({ id, label, href }) => (
-          <a key={id} href={href}>
-            Variant: {label}
-          </a>
+          <a key={id} href={href}>{`Variant: ${label}`}</a>
         ))}
         <a href={captureHref}>Open this capture</a>
       </UnitEnd>

@@ -97,7 +97,7 @@ export function StoryView({ story, info, variant, isEmbedded }: StoryViewProps) 
           </nav>
         )}
         <p className="story-source">
-          A real recording: <a href={captureHref}>{recording}.pcap</a>
+          A real recording: <a href={captureHref}>{`${recording}.pcap`}</a>
         </p>
         {isEmbedded ? (
           <a className="story-present" href={`${info.href}#${anchors[at]!}`} target="_blank" rel="noopener">

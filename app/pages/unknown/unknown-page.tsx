@@ -16,8 +16,8 @@ export function UnknownPage({ visit: { route } }: { readonly visit: Visit }) {
     <main id="main" className="unknown" tabIndex={-1}>
       <h1 tabIndex={-1}>Kafka has no API called “{visibleText(wanted)}”</h1>
       <p>
-        Names are written as in Kafka’s own schemas, such as OffsetDelete. Press <kbd>/</kbd> or use the field above to
-        search by name, by initials or by API key.
+        Names are written as in Kafka’s own schemas, such as OffsetDelete. Press <kbd translate="no">/</kbd> or use the
+        field above to search by name, by initials or by API key.
       </p>
       {near.length > 0 && (
         <>
@@ -25,7 +25,9 @@ export function UnknownPage({ visit: { route } }: { readonly visit: Visit }) {
           <ul>
             {near.map((api) => (
               <li key={api.apiKey}>
-                <a href={apiExampleHref(api.name)}>{api.name}</a>
+                <a translate="no" href={apiExampleHref(api.name)}>
+                  {api.name}
+                </a>
               </li>
             ))}
           </ul>

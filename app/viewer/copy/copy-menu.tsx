@@ -91,6 +91,7 @@ export function useCopyGroups(subject: string): CopyGroups {
           {
             value: 'selection',
             label: `${selection.name || 'Selected bytes'}, ${formatCount(selection.end - selection.start, 'byte')}`,
+            isName: Boolean(selection.name),
           },
         ]
       : []),

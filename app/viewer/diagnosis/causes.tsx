@@ -4,6 +4,7 @@ import { selectionStore } from '../../document/selection.ts'
 import { type Mistake, type ShownBytes, useDocument } from '../../document/shown-bytes.ts'
 import { KipText } from '../../text/kip-text.tsx'
 import { Icon } from '../../ui/icons.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 import { titleOfCause } from './mistakes.ts'
 
 export function Causes({ shown, mistakes }: { readonly shown: ShownBytes; readonly mistakes: readonly Mistake[] }) {
@@ -26,9 +27,9 @@ export function Causes({ shown, mistakes }: { readonly shown: ShownBytes; readon
                   {titleOfCause(mistake)}
                 </button>
               </h3>
-              <p>
+              <Phrase as="p">
                 <KipText text={text} /> {remedy && <span className="cause-remedy">{remedy}</span>}
-              </p>
+              </Phrase>
             </div>
             <Change {...mistake} bytes={bytes} />
           </li>
@@ -44,13 +45,13 @@ function Change({ range, replacement, bytes }: Mistake & { readonly bytes: Uint8
   const verb = old.length === 0 ? 'Insert' : replacement.length === 0 ? 'Remove' : 'Write'
   return (
     <div className="cause-change">
-      <p>
+      <Phrase as="p">
         {verb} at <code>0x{hexDigits(range.start)}</code>
-      </p>
-      <p>
-        {old.length === 0 ? 'nothing' : <del>{hexText(old)}</del>} →{' '}
-        {replacement.length === 0 ? 'nothing' : <ins>{hexText(replacement)}</ins>}
-      </p>
+      </Phrase>
+      <Phrase as="p">
+        {old.length === 0 ? 'nothing' : <del translate="no">{hexText(old)}</del>} →{' '}
+        {replacement.length === 0 ? 'nothing' : <ins translate="no">{hexText(replacement)}</ins>}
+      </Phrase>
     </div>
   )
 }

@@ -20,6 +20,7 @@ import { selectionStore } from '../../document/selection.ts'
 import { type Mistake, useDocument } from '../../document/shown-bytes.ts'
 import { KipText } from '../../text/kip-text.tsx'
 import { Button } from '../../ui/button.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 import { useFocusAfter } from '../../ui/use-focus-after.ts'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import type { WorkerDiagnosis } from '../../workers/paste-types.ts'
@@ -64,11 +65,13 @@ function FixPreview({ layout, fix }: FixPreviewProps) {
                 {now.length > 0 && <ins aria-label={`new ${after}`}>{after}</ins>}
                 <span>{old(end, Math.min(bytes.length, end + CONTEXT_BYTES))}</span>
               </code>
-              <span className="fix-name">{nameAt(layout, start)}</span>
+              <span className="fix-name" translate="no">
+                {nameAt(layout, start)}
+              </span>
             </li>
           )
         })}
-        {changes.length > MAX_CHANGES && <li>and {changes.length - MAX_CHANGES} more changes</li>}
+        {changes.length > MAX_CHANGES && <li>{`and ${changes.length - MAX_CHANGES} more changes`}</li>}
       </ol>
     </div>
   )
@@ -105,11 +108,11 @@ function ExplanationItem({ explanation, layout, onStep }: ExplanationItemProps) 
       <div className="explanation-text">
         <b>{explanationTitle(explanation)}</b>
         <p>{sentence}</p>
-        <small>
+        <Phrase as="small">
           {specLabel(explanation)}
           {problems.length === 0 ? ', decodes to the last byte' : `, ${String(problems.length)} problems remain`}
           {!asIs && fix ? ' after the fix' : ''}
-        </small>
+        </Phrase>
       </div>
       <div className="explanation-actions">
         {asIs && (
@@ -159,16 +162,14 @@ export function DiagnosisPanel({ frame }: { readonly frame: JudgedFrame }) {
           )}
         </div>
       )}
-      {failure !== null && <p className="error-note">The diagnosis failed: {failure}</p>}
+      {failure !== null && <p className="error-note">{`The diagnosis failed: ${failure}`}</p>}
       {!shown.mistakes && <RemarkList frame={frame} />}
       <div className="diagnosis-folds">
         <TakenExplanation frame={frame} onStep={step} />
         {!frame.keepsSpec && <OtherExplanations frame={frame} onStep={step} />}
         {shown.mistakes && !shown.meant && frame.foreign === undefined && (
           <details open={frame.toggleMeant !== undefined}>
-            <summary>
-              {frame.toggleMeant ? 'How' : 'Show how'} {nameReader(frame)} reads it
-            </summary>
+            <summary>{`${frame.toggleMeant ? 'How' : 'Show how'} ${nameReader(frame)} reads it`}</summary>
             <Stop frame={frame} />
             <RemarkList frame={frame} />
           </details>
@@ -275,7 +276,7 @@ function RemarkList({ frame }: { readonly frame: JudgedFrame }) {
           <KipText text={text} />
         </p>
       ))}
-      {remarks.length > MAX_REMARKS && <p className="diagnosis-remark">and {remarks.length - MAX_REMARKS} more</p>}
+      {remarks.length > MAX_REMARKS && <p className="diagnosis-remark">{`and ${remarks.length - MAX_REMARKS} more`}</p>}
     </>
   )
 }
@@ -295,9 +296,7 @@ function Progress({
   if (stop === 0) return <p className="diagnosis-verdict">Nothing decodes</p>
   if (stop > 0)
     return (
-      <p className="diagnosis-verdict">
-        Stops at {offsetText(stop)}: the first {formatNumber(stop)} of {total} bytes decode
-      </p>
+      <p className="diagnosis-verdict">{`Stops at ${offsetText(stop)}: the first ${formatNumber(stop)} of ${total} bytes decode`}</p>
     )
   const labels: Partial<Record<typeof severity, string>> = {
     error: 'The bytes have an error',
@@ -319,7 +318,7 @@ function LocationButton({ frame, path, offset }: LocationButtonProps) {
       .getState()
       .select(id, offset === undefined ? path : findPath(store.getState().layout, path, offset), 'inspector')
   return (
-    <button type="button" className="diagnosis-location" onClick={select}>
+    <button type="button" className="diagnosis-location" translate="no" onClick={select}>
       <code>{offset === undefined ? 'Decompressed:' : offsetText(offset)}</code> {withRowLabels(path)}
     </button>
   )

@@ -3,6 +3,7 @@ import { Suspense, useLayoutEffect, useRef, useState } from 'react'
 import { plural } from '../../../codec/index.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { listOtherExplanations, listRemarks } from './remarks.ts'
 import { type JudgedFrame, nameReader, SEARCHING } from './use-verdicts.ts'
@@ -69,7 +70,10 @@ export function Remarks({ frame }: SlotProps) {
     <div className={verdict.hasPlaceholders ? 'remarks is-calm' : 'remarks'}>
       {isUntold && (
         <p>
-          {verdict.title} {verdict.note} {frame.report}
+          <Phrase>
+            {verdict.title} {verdict.note}{' '}
+          </Phrase>
+          {frame.report}
         </p>
       )}
       {name !== undefined && (
@@ -89,7 +93,7 @@ export function MeantNote({ frame }: SlotProps) {
   const asRead = `${nameReader(frame)} reads it`
   return (
     <p className="meant-note">
-      Colours and fields show the frame as {shown.meant ? 'it was meant' : asRead}.{' '}
+      <Phrase>Colours and fields show the frame as {shown.meant ? 'it was meant' : asRead}. </Phrase>
       {toggleMeant && (
         <button type="button" onClick={toggleMeant}>
           {shown.meant ? `Show how ${asRead}` : 'Show it as it was meant'}

@@ -4,6 +4,7 @@ import { plural, type ResponseMismatch } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { useOverlay } from '../../ui/overlay.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import type { JudgedFrame } from './use-verdicts.ts'
 
 export function MismatchBar({ frames, isHeld }: { readonly frames: readonly JudgedFrame[]; readonly isHeld: boolean }) {
@@ -43,8 +44,10 @@ function MismatchList({ response, onChosen }: MismatchListProps) {
       {mismatches.map((one, i) => (
         <li key={i}>
           <button type="button" onClick={() => choose(one)}>
-            {mismatches.length > 1 && <span className="mistake-number">{i + 1}</span>} <b>{one.title}</b>{' '}
-            {one.rule !== mismatches[i - 1]?.rule && one.rule}
+            <Phrase>
+              {mismatches.length > 1 && <span className="mistake-number">{i + 1}</span>} <b>{one.title}</b>{' '}
+              {one.rule !== mismatches[i - 1]?.rule && one.rule}
+            </Phrase>
           </button>
         </li>
       ))}

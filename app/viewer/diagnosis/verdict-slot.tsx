@@ -5,6 +5,7 @@ import { selectionStore } from '../../document/selection.ts'
 import { Button } from '../../ui/button.tsx'
 import { Icon } from '../../ui/icons.tsx'
 import { say } from '../../ui/messages.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { MismatchButton } from './mismatch-slots.ts'
 import { titleOfCause } from './mistakes.ts'
@@ -68,7 +69,7 @@ export function VerdictSlot({ frame, namesFrame, mismatched }: VerdictSlotProps)
     <div className="verdict" role="group" aria-label="Verdict" aria-busy={isPending} data-level={level}>
       <Icon name={verdict.isCalm ? 'info' : level} />
       <p ref={sentence} role="status" tabIndex={-1} title={verdict.mistakes ? note : (verdict.fault?.cause ?? note)}>
-        {namesFrame && !verdict.namesSide && (!isOk || verdict.isCalm) && `${frame.name}: `}
+        <Phrase>{namesFrame && !verdict.namesSide && (!isOk || verdict.isCalm) && `${frame.name}: `}</Phrase>
         {warning ? (
           <button
             type="button"
@@ -80,7 +81,8 @@ export function VerdictSlot({ frame, namesFrame, mismatched }: VerdictSlotProps)
           </button>
         ) : (
           <>
-            <b>{title}</b> {note}
+            <b>{title}</b>
+            <Phrase> {note}</Phrase>
           </>
         )}
       </p>

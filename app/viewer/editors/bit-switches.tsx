@@ -19,6 +19,7 @@ export function BitSwitches({ path, label, value, bits }: BitSwitchesProps) {
         return (
           <button
             key={bit}
+            translate="no"
             type="button"
             data-editor=""
             tabIndex={-1}

@@ -51,6 +51,7 @@ export function Choice<T extends number | bigint | string>(props: ChoiceProps<T>
         if (first) host.onEditorMount(select, path)
       }}
       className="editor-choice"
+      translate="no"
       data-editor=""
       tabIndex={-1}
       aria-label={label}

@@ -95,6 +95,7 @@ function Completions({ id, matches, active, onChoose }: CompletionsProps): React
       {matches.map((match, index) => (
         <span
           key={String(match.value)}
+          translate="no"
           id={`${id}-${index}`}
           role="option"
           aria-selected={index === active}

@@ -69,7 +69,7 @@ export function DraftField({
   return (
     <>
       {long ? (
-        <textarea {...shared} rows={linesOf(text)} />
+        <textarea translate="no" {...shared} rows={linesOf(text)} />
       ) : (
         <input {...shared} size={Math.min(Math.max(text.length + 1, 6), 28)} inputMode="text" />
       )}

@@ -48,9 +48,7 @@ export function PartSteps({ part: { start, end, length, go }, unit }: PartStepsP
           }}
         />
       </label>
-      <span>
-        to {formatNumber(Math.max(start, end - 1))} of {formatNumber(length)} {unit}
-      </span>
+      <span>{`to ${formatNumber(Math.max(start, end - 1))} of ${formatNumber(length)} ${unit}`}</span>
     </span>
   )
 }

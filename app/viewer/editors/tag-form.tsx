@@ -2,6 +2,7 @@
 import { useEffect, useRef, useState, type SubmitEvent } from 'react'
 import type { Layout } from '../../../codec/index.ts'
 import { labelType } from '../../../codec/index.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { useEditorHost } from './editor-host.ts'
 import { absentTagged } from './absent-tagged.ts'
 import { addTagged } from './new-value.ts'
@@ -73,6 +74,7 @@ export function TagForm({ layout, path, row, onClose }: TagFormProps) {
           key={field.tag}
           type="button"
           className="tag-known"
+          translate="no"
           onClick={() => {
             onClose()
             void host.edit(addTagged(inStruct(field.name), field), inStruct(field.name))
@@ -87,7 +89,7 @@ export function TagForm({ layout, path, row, onClose }: TagFormProps) {
       ))}
       <form onSubmit={submit} onInput={() => setTouched(true)}>
         <label>
-          {absent.length > 0 ? 'or tag' : 'Tag'}
+          <Phrase>{absent.length > 0 ? 'or tag' : 'Tag'}</Phrase>
           <input
             className="editor-input"
             size={5}

@@ -254,19 +254,27 @@ function Field({ cell, line, context, selectedRow, isActive, isEditing, isChange
           <i key={bracket.row} className="field-bracket" data-region={bracket.region} />
         ))}
         <div className="field-body">
-          <span className="field-name">{cell.name}</span>{' '}
+          <span className="field-name" translate="no">
+            {cell.name}
+          </span>{' '}
           <code className="field-bytes">
             {content > start && <u>{lengthHex}</u>} {end > content && <span>{contentHex}</span>}
           </code>{' '}
           <div className="field-value">
             {isEditable ? (
-              <span className={`field-box${nullClass}`} onClick={activate}>
+              <span className={`field-box${nullClass}`} translate="no" onClick={activate}>
                 {value}
               </span>
             ) : (
-              <span className={`field-text${nullClass}`}>{value}</span>
+              <span className={`field-text${nullClass}`} translate="no">
+                {value}
+              </span>
             )}{' '}
-            {note !== '' && <span className="field-note">{note}</span>}
+            {note !== '' && (
+              <span className="field-note" translate="no">
+                {note}
+              </span>
+            )}
             {canAdd && (
               <button
                 type="button"
@@ -315,7 +323,9 @@ function BracketNames({
     <div className={`bracket-names${hasRoom ? ' has-room' : ''}`}>
       {opens.map((bracket) => (
         <Fragment key={bracket.row}>
-          <b onClick={click(() => commands.select(layout.path(bracket.row)))}>{bracket.name}</b>{' '}
+          <b translate="no" onClick={click(() => commands.select(layout.path(bracket.row)))}>
+            {bracket.name}
+          </b>{' '}
           {bracket.row === selectedRow && !isReadOnly && splitElementPath(layout.path(bracket.row)) && (
             <button
               type="button"

@@ -82,7 +82,7 @@ export function FieldDetails({ layout, row }: { readonly layout: Layout; readonl
       aria-label="About this field"
       tabIndex={0}
     >
-      <p className="mono">
+      <p className="mono" translate="no">
         {withRowLabels(layout.path(row))} <span>{layout.shape(row).type}</span>
       </p>
       <div className="inspector-columns">

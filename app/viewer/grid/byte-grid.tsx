@@ -200,7 +200,7 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
           <i />
           <i />
         </div>
-        <div className="byte-heads" aria-hidden="true">
+        <div className="byte-heads" translate="no" aria-hidden="true">
           {COLUMN_HEADS}
         </div>
         <div
@@ -225,6 +225,7 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
         >
           <div
             className="byte-space"
+            translate="no"
             role="presentation"
             style={measured ? { height: rowCount * rowHeight } : undefined}
           >
@@ -252,9 +253,7 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
         </div>
         {tools && <tools.GridFoot editor={tools.editor} layout={layout} length={length} />}
         {length < bytes.length && (
-          <p className="byte-rest">
-            The first {formatNumber(length)} of {formatNumber(bytes.length)} bytes are shown.
-          </p>
+          <p className="byte-rest">{`The first ${formatNumber(length)} of ${formatNumber(bytes.length)} bytes are shown.`}</p>
         )}
       </div>
     </div>

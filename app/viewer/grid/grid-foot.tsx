@@ -11,6 +11,7 @@ import {
 } from '../../../codec/index.ts'
 import { useSelection } from '../../document/selection.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 import { useView } from '../../ui/view-store.ts'
 import type { GridEditor } from './grid-editor.ts'
 import { leafAt } from './leaves.ts'
@@ -106,10 +107,12 @@ function FindBar({ editor }: { readonly editor: GridEditor }) {
         </select>
       </label>
       <span role="status">
-        {shown
-          ? `${formatNumber(number)} of ${count === MAX_BYTE_MATCHES ? 'more than ' : ''}${formatNumber(count)}: ${shown.as} at ${hexDigits(shown.start)}${shown.holder === undefined ? '' : ', decompressed'}`
-          : text.trim() !== '' && (isReady ? 'Not found' : 'Decompressing…')}
-        {text.trim() !== '' && skipped !== '' && `. ${skipped}`}
+        <Phrase>
+          {shown
+            ? `${formatNumber(number)} of ${count === MAX_BYTE_MATCHES ? 'more than ' : ''}${formatNumber(count)}: ${shown.as} at ${hexDigits(shown.start)}${shown.holder === undefined ? '' : ', decompressed'}`
+            : text.trim() !== '' && (isReady ? 'Not found' : 'Decompressing…')}
+          {text.trim() !== '' && skipped !== '' && `. ${skipped}`}
+        </Phrase>
       </span>
       <IconButton icon="up" label="Previous match (Shift+Enter)" disabled={count === 0} onClick={() => step(-1)} />
       <IconButton icon="down" label="Next match (Enter)" disabled={count === 0} onClick={() => step(1)} />

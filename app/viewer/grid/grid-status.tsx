@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react'
 import { createStore, useStore } from 'zustand'
 import { capitalise, plural } from '../../../codec/index.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import type { ByteWriter } from './byte-writer.ts'
 import type { GridEditor } from './grid-editor.ts'
 
@@ -52,14 +53,14 @@ function WritingBar({ editor, writer, children }: WritingBarProps) {
   const hasAction = follows !== '' || isLeft
   return (
     <p className={writing ? 'legend-keys writing-bar' : 'legend-keys'}>
-      <span>
+      <Phrase as="span">
         {what.filter(Boolean).join(' ')}
         {writing &&
           `: ${plural(removed || written, 'byte')}${over ? `, ${Math.max(0, over.end - over.start - written)} left` : ''}`}
-      </span>
+      </Phrase>
       {writing && follows !== '' && (
         <span>
-          {`${capitalise(follows)} ${writing.lengths ? 'follow' : 'follows'}. `}
+          <Phrase>{`${capitalise(follows)} ${writing.lengths ? 'follow' : 'follows'}. `}</Phrase>
           {action(writing.lengths ? 'Leave them as they were' : 'Leave it as it was', () => writer.choose('leave'))}
         </span>
       )}
@@ -79,7 +80,8 @@ function WritingBar({ editor, writer, children }: WritingBarProps) {
 export function KeyHint({ name, children }: { readonly name: string; readonly children: string }) {
   return (
     <span>
-      <kbd>{name}</kbd> {children}
+      <kbd translate="no">{name}</kbd>
+      <Phrase> {children}</Phrase>
     </span>
   )
 }

@@ -9,6 +9,7 @@ import {
   secretsIn,
 } from '../../../codec/index.ts'
 import type { Fault } from '../../document/shown-bytes.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { useView } from '../../ui/view-store.ts'
 import { Column, FaultChange, FaultColumns, SideEffectsColumn } from './column.tsx'
 import { type InspectedNode, NodeExtent, ShortCrumbs } from './crumbs.tsx'
@@ -131,7 +132,8 @@ export function FigureInspector({ layout, row, effects, label }: FigureInspector
   const meaning = useMeaning(layout, row, masked)
   const heading = (
     <>
-      <b>{elementName(layout, row)}</b> <NodeExtent layout={layout} row={row} start={layout.start(row)} />
+      <b translate="no">{elementName(layout, row)}</b>{' '}
+      <NodeExtent layout={layout} row={row} start={layout.start(row)} />
     </>
   )
   return (
@@ -166,7 +168,9 @@ function Encoding({ layout, row, masked }: MaskedNode) {
       {sentences === undefined ? (
         <StepList steps={steps.map(withColon)} />
       ) : (
-        <p>{sentences.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>))}</p>
+        <Phrase as="p">
+          {sentences.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>))}
+        </Phrase>
       )}
     </Column>
   )

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { hexText } from '../../../codec/index.ts'
 import type { Fault } from '../../document/shown-bytes.ts'
 import { KipText } from '../../text/kip-text.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 import { SIDE_EFFECTS_TITLE, type SideEffect } from './side-effects.ts'
 
 /** How many characters fit in two and in three lines below a heading, in a window of 1280 px. */
@@ -21,7 +22,7 @@ export function Column({ title, length = 0, className = '', children }: ColumnPr
   const lengthClass = length > MAX_THREE_LINES ? 'is-long is-very-long' : length > MAX_TWO_LINES ? 'is-long' : ''
   return (
     <section className={`inspector-column ${lengthClass} ${className}`}>
-      <h3>{title}</h3> {children}
+      <Phrase as="h3">{title}</Phrase> {children}
     </section>
   )
 }
@@ -53,9 +54,9 @@ export function FaultChange({ before, after }: NonNullable<Fault['change']>) {
   const show = (bytes: Uint8Array): ReactNode =>
     bytes.length === 0 ? 'nothing' : <code className="run-big">{hexText(bytes, MAX_CHANGE_BYTES)}</code>
   return (
-    <p className="big is-change">
+    <Phrase as="p" className="big is-change">
       {show(before)} → {show(after)}
-    </p>
+    </Phrase>
   )
 }
 
@@ -81,7 +82,7 @@ export function SideEffectsColumn({ effects, isExpanded = false }: SideEffectsPr
     <Column title={SIDE_EFFECTS_TITLE} className={isDense ? 'side-effects is-long' : 'side-effects'}>
       <ul className={hasLongName && !isDense ? 'is-wrapped' : undefined}>
         {effects.map(({ name, region, before, after, isChecksum }, i) => (
-          <li key={i} data-region={region}>
+          <li key={i} translate="no" data-region={region}>
             <code>{name}</code>{' '}
             {isChecksum && !isExpanded ? (
               <span title={`${before} → ${after}`}>recomputed</span>

@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'react'
 import { elementName, hexDigits, plural, type Layout } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { fieldStart } from '../grid/leaves.ts'
 
 /** A row of one of the shown documents. */
@@ -40,7 +41,7 @@ export function Crumbs({ bytes, layout, row }: InspectedNode) {
     if (list.current) list.current.scrollLeft = list.current.scrollWidth
   }, [currentPath])
   return (
-    <ol ref={list} className="crumbs" tabIndex={-1}>
+    <ol ref={list} className="crumbs" translate="no" tabIndex={-1}>
       {crumbs.map(({ name, path }, i) => (
         <li key={`${String(i)} ${path}`}>
           {i === crumbs.length - 1 ? (
@@ -69,7 +70,7 @@ export function ShortCrumbs({ bytes, layout, row }: InspectedNode) {
   const { origin } = layout
   const outer = origin ? origin.layout.name(origin.layout.parent(origin.row)) : bytes.title
   return (
-    <span className="crumbs">
+    <span className="crumbs" translate="no">
       {row > 0 && (
         <span>{parent <= 0 || layout.shape(parent).name === 'body' ? outer : elementName(layout, parent)}</span>
       )}
@@ -86,8 +87,8 @@ export function NodeExtent({
   start = fieldStart(layout, row),
 }: Omit<InspectedNode, 'bytes'> & { readonly start?: number }) {
   return (
-    <span className="node-extent">
+    <Phrase as="span" className="node-extent">
       {plural(layout.end(row) - start, 'byte')} at <code>0x{hexDigits(start)}</code>
-    </span>
+    </Phrase>
   )
 }

@@ -3,6 +3,7 @@ import { useMemo } from 'react'
 import { flushSync } from 'react-dom'
 import { selectionStore } from '../../document/selection.ts'
 import { useDocument, type ShownBytes } from '../../document/shown-bytes.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { editSelectedField } from '../editors/type-to-edit.ts'
 import { Column, TextColumn } from './column.tsx'
 import { describeEncoding, suggestEdit } from './frame-summary.ts'
@@ -27,19 +28,21 @@ export function IdleInspector({ bytes: { document, meant }, isMissing }: IdleIns
       )}
       <Column title="Try it">
         <p>
-          {isMissing && 'The selected field is not in these bytes. '}
+          <Phrase>{isMissing && 'The selected field is not in these bytes. '}</Phrase>
           {meant ? (
-            'Apply the fix, then copy the corrected bytes.'
+            <Phrase>Apply the fix, then copy the corrected bytes.</Phrase>
           ) : suggestion ? (
             <>
-              {suggestion.before}{' '}
-              <button type="button" onClick={() => select(suggestion.row)}>
+              <Phrase>{suggestion.before} </Phrase>
+              <button translate="no" type="button" onClick={() => select(suggestion.row)}>
                 {layout.name(suggestion.row)}
               </button>
-              {suggestion.after} {!isMissing && 'Edit any boxed value, or type over the bytes.'}
+              <Phrase>
+                {suggestion.after} {!isMissing && 'Edit any boxed value, or type over the bytes.'}
+              </Phrase>
             </>
           ) : (
-            'Select any byte or field to see how it is encoded. You can type over the bytes.'
+            <Phrase>Select any byte or field to see how it is encoded. You can type over the bytes.</Phrase>
           )}
         </p>
       </Column>

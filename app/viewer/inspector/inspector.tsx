@@ -123,7 +123,11 @@ function FullInspector({
       <div className="inspector-head">
         <Crumbs {...node} />
         <p>
-          {type !== '' && <span className="node-type">{type}, </span>}
+          {type !== '' && (
+            <span className="node-type" translate="no">
+              {type},{' '}
+            </span>
+          )}
           <NodeExtent layout={layout} row={row} />
         </p>
         {isPreview && <p className="inspector-tools">Preview</p>}

@@ -22,9 +22,13 @@ export function NodeBytes({ layout, row, isExpanded }: NodeBytesProps) {
     <div className="node-bytes">
       <ByteLine layout={layout} row={row} followsTyping={followsTyping} />
       {json === undefined ? (
-        <p className={`node-value look-${look}`}>{text}</p>
+        <p className={`node-value look-${look}`} translate="no">
+          {text}
+        </p>
       ) : (
-        <pre className="node-json">{json}</pre>
+        <pre className="node-json" translate="no">
+          {json}
+        </pre>
       )}
     </div>
   )

@@ -1,6 +1,7 @@
 /** The other columns of the inspector: how the bytes become the value, which versions have the field, and what it means. */
 import { useMemo } from 'react'
 import { type Layout, type NodeShape, secretsIn } from '../../../codec/index.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { useView } from '../../ui/view-store.ts'
 import { prefixRow } from '../grid/leaves.ts'
 import { derivation, type DerivationStep } from './derivation.ts'
@@ -57,10 +58,10 @@ function NodeVersions({ layout, row }: { readonly layout: Layout; readonly row: 
       </ol>
       <ul className="version-spans">
         {spans.map((span) => (
-          <li key={span.from} className={`in-${span.kind}`}>
+          <Phrase as="li" key={span.from} className={`in-${span.kind}`}>
             <i />
             {spanVersions(span)}, {span.description}
-          </li>
+          </Phrase>
         ))}
       </ul>
     </section>
@@ -105,9 +106,9 @@ export function StepList({ steps }: { readonly steps: readonly DerivationStep[] 
   return (
     <ol>
       {steps.map(({ about, isHex, text }, i) => (
-        <li key={i}>
-          {isHex ? <code>{about}</code> : <b>{about}</b>} {text}{' '}
-        </li>
+        <Phrase as="li" key={i}>
+          {isHex ? <code>{about}</code> : <b translate="no">{about}</b>} {text}{' '}
+        </Phrase>
       ))}
     </ol>
   )

@@ -15,6 +15,7 @@ import { KipText } from '../../text/kip-text.tsx'
 import { useDescriptions } from '../../text/use-descriptions.ts'
 import { describeNode } from '../../text/schema-location.ts'
 import { lazyPart } from '../../ui/lazy-part.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 
 /** One other way to read the bytes. */
 interface OtherType {
@@ -113,14 +114,16 @@ export function MeaningText({ description, value }: Meaning) {
   return (
     <>
       {value !== undefined && (
-        <p>
-          <b>{value.name}</b> <KipText text={value.about} />{' '}
+        <Phrase as="p">
+          <b translate="no">{value.name}</b> <KipText text={value.about} />{' '}
           {ERROR_NAME.test(value.name) && (
-            <Suspense>
-              <ExplainedIn name={value.name} isBrief />
-            </Suspense>
+            <Phrase>
+              <Suspense>
+                <ExplainedIn name={value.name} isBrief />
+              </Suspense>
+            </Phrase>
           )}{' '}
-        </p>
+        </Phrase>
       )}
       {description !== undefined && (
         <p className={value === undefined ? undefined : 'is-field'}>
@@ -147,8 +150,8 @@ export function NodeMeaning({ layout, row, masked }: NodeMeaningProps) {
       <dl>
         {others.map(({ type, text }) => (
           <div key={type}>
-            <dt>as {type}</dt>
-            <dd>{text}</dd>
+            <dt>{`as ${type}`}</dt>
+            <dd translate="no">{text}</dd>
           </div>
         ))}
       </dl>

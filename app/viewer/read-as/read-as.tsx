@@ -3,6 +3,7 @@ import { useState } from 'react'
 import type { Layout } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { useDocument } from '../../document/shown-bytes.ts'
+import { translateMode } from '../../text/translate-mode.ts'
 import { chooseFormat, type FormatGroup, formatGroups, labelOf, readableKind } from './formats.ts'
 import './read-as.css'
 
@@ -42,7 +43,7 @@ export function ReadAs({ layout, document, row, stop = false }: ReadAsProps) {
         {groups.map((group) => (
           <optgroup key={group.name} label={group.name}>
             {group.formats.map(({ name, label }) => (
-              <option key={name} value={name}>
+              <option key={name} value={name} translate={translateMode(label)}>
                 {label}
               </option>
             ))}

@@ -1,5 +1,6 @@
 /** The names of the lanes of a sequence diagram, under the headings of their sections. */
 import type { Lane } from '../../../codec/index.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import type { Geometry } from './geometry.ts'
 import { countLines, fitName, LETTER_WIDTH, lettersIn } from './lane-names.ts'
 import './sequence.css'
@@ -61,7 +62,7 @@ export function LaneHeads({ lanes, geometry, onExpand }: LaneHeadsProps) {
       {sections.map(({ left, right, section, text }) => (
         <g key={left}>
           <foreignObject x={left - 2} y={6} width={right - left + 4} height={sectionHeight}>
-            <p className="lane-section" title={section}>
+            <p className="lane-section" translate="no" title={section}>
               {text}
             </p>
           </foreignObject>
@@ -79,6 +80,7 @@ export function LaneHeads({ lanes, geometry, onExpand }: LaneHeadsProps) {
         >
           <p
             className={`lane-name ${lane.parties > 1 ? 'is-shared' : ''} ${isUpright ? 'is-upright' : ''}`}
+            translate="no"
             title={[lane.name, lane.detail].filter(Boolean).join(': ')}
           >
             {names[i]}
@@ -105,9 +107,9 @@ export function LaneRoles({ lanes, geometry: { x, pitch, width, isNarrow } }: La
     <svg className="sequence lane-heads" width={width} height={height} aria-hidden="true">
       {lanes.map(({ id, name, detail }, i) => (
         <foreignObject key={id} x={x[i]! - pitch[i]! / 2} y={0} width={pitch[i]} height={height}>
-          <p className={isNarrow ? 'lane-role is-narrow' : 'lane-role'} title={`${name}: ${detail}`}>
-            <b>{name}</b> {detail}
-          </p>
+          <Phrase as="p" className={isNarrow ? 'lane-role is-narrow' : 'lane-role'} title={`${name}: ${detail}`}>
+            <b translate="no">{name}</b> {detail}
+          </Phrase>
         </foreignObject>
       ))}
     </svg>

@@ -79,13 +79,14 @@ export function RowPicture({ row, lanes, geometry: usual, onUnfold }: RowPicture
         <>
           <path className="step-pause" d={`M${timeX} 0.5H${width}`} />
           <text className="step-pause" x={timeX} y={12}>
-            +{formatDuration(row.pause)}
+            {`+${formatDuration(row.pause)}`}
           </text>
         </>
       )}
       {row.folded > 0 && (
         <text className="step-folded" x={timeX + (isNarrow ? 0 : 52)} y={isNarrow ? 23 : 11} onClick={unfold}>
-          <title>{`Unfold ${formatNumber(row.folded)} before this step`}</title>+{shortCount(row.folded)}
+          <title>{`Unfold ${formatNumber(row.folded)} before this step`}</title>
+          <tspan>{`+${shortCount(row.folded)}`}</tspan>
         </text>
       )}
       {row.kind === 'fold' ? (
@@ -193,6 +194,7 @@ function Arrow({ row, geometry, unfold }: ArrowProps) {
       >
         <p
           className={labelClassOf(row, geometry)}
+          translate="no"
           title={[client, title, labelText(request), labelText(response)].filter(Boolean).join(' · ')}
         >
           <span className="step-request" hidden={title + labelText(request) === ''}>

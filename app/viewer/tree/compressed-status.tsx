@@ -56,7 +56,7 @@ export function CompressedStatus({ layout, row }: CompressedStatusProps) {
       )
     if (opened.limit === undefined && isOverLimit(opened.layout))
       return button('Read up to 256 MiB', () => document.open(path, MAX_CONTENT_BYTES))
-    return !isPlain && <span className="row-sizes"> {describeSizes(layout, row, opened.layout)}</span>
+    return !isPlain && <span className="row-sizes">{` ${describeSizes(layout, row, opened.layout)}`}</span>
   }
   return <span className="row-status">{describe()}</span>
 }

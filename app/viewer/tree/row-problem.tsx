@@ -2,6 +2,7 @@
 import type { RuleMark } from '../../document/shown-bytes.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
 import { Icon } from '../../ui/icons.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 import { formatProblem, isBroken, type Problem } from '../../../codec/index.ts'
 
 /** Red only for errors; anything that is merely unusual stays grey. */
@@ -27,9 +28,9 @@ export const MistakeNumber = ({ number }: { readonly number: number }) => (
 
 /** The broker's rule that the row's value breaks. */
 export const RowRule = ({ rule }: { readonly rule: string }) => (
-  <span className="row-description row-rule">
+  <Phrase as="span" className="row-description row-rule">
     <Icon name="warning" /> {rule}
-  </span>
+  </Phrase>
 )
 
 /** What a row has to do with the rules that a response breaks. `name` is for a cell, whose note is below its line. */
@@ -37,14 +38,14 @@ export function RowMismatch({ marks, name }: { readonly marks: readonly RuleMark
   const [{ isWrong, label }] = marks as [RuleMark]
   const numbers = new Set(marks.flatMap(({ number }) => number ?? []))
   return (
-    <span className="row-description row-rule is-mismatch">
+    <Phrase as="span" className="row-description row-rule is-mismatch">
       {numbers.size === 0 && isWrong && <Icon name="warning" />}
       {[...numbers].map((number) => (
         <MistakeNumber key={number} number={number} />
       ))}{' '}
       {name !== undefined && `${name}: `}
       <b>{label}</b>
-    </span>
+    </Phrase>
   )
 }
 

@@ -139,7 +139,7 @@ export function RowSummary({ flat, entry }: RowSummaryProps): ReactElement {
   return (
     <>
       {flat.shape(entry).role === 'batch' && <Compression flat={flat} entry={entry} />}
-      <span className={flat.shape(entry).role === 'batch' ? 'row-summary is-plain' : 'row-summary'}>
+      <span className={flat.shape(entry).role === 'batch' ? 'row-summary is-plain' : 'row-summary'} translate="no">
         {summarize(flat, entry, showSecrets).map(({ name, value }, i) => (
           <span key={i}>
             {name} {value !== undefined && <code>{value.map(renderPiece)}</code>}

@@ -72,6 +72,7 @@ export function SeveralForm({ flat, entry }: SeveralFormProps) {
         or a JSON array
         <textarea
           className="editor-input"
+          translate="no"
           rows={2}
           cols={32}
           spellCheck={false}

@@ -2,6 +2,7 @@
 import { memo, type ReactElement } from 'react'
 import { hexDigits, isBroken } from '../../../codec/index.ts'
 import { useSelection } from '../../document/selection.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { ignoreSecondClick } from '../editors/type-to-edit.ts'
 import { describeEntry } from './describe-row.ts'
 import type { FlatTree } from './flat-tree.ts'
@@ -42,7 +43,7 @@ export const TableLine = memo(function TableLine(props: LineProps) {
       <RowGuides level={flat.level(entry)} />
       <div className="table-body">
         {isFirst && <TableHead flat={flat} entry={entry} marks={marks} />}
-        <span className="row-offset" aria-hidden="true">
+        <span className="row-offset" translate="no" aria-hidden="true">
           {hexDigits(layout.start(flat.row(entry)))}
         </span>
         <div
@@ -56,6 +57,7 @@ export const TableLine = memo(function TableLine(props: LineProps) {
               'is-active': active === entry,
               'is-selected': selected === entry,
             })}
+            translate="no"
             aria-selected={selected === entry}
           >
             {name}
@@ -72,10 +74,10 @@ export const TableLine = memo(function TableLine(props: LineProps) {
           const mistake = marks.mistakes?.find((one) => one.range && one.path === flat.path(cell))
           if (mistake && !problem)
             return (
-              <span key={cell} className="row-problem">
+              <Phrase as="span" key={cell} className="row-problem">
                 {mistake.number !== undefined && <MistakeNumber number={mistake.number} />} Check{' '}
                 {flat.shape(cell).name}.
-              </span>
+              </Phrase>
             )
           if (marks.fault?.rule !== undefined && marks.fault.path === flat.path(cell))
             return <RowRule key={cell} rule={marks.fault.rule} />
@@ -106,7 +108,11 @@ export function TableHead({ flat, entry, marks }: TableHeadProps): ReactElement 
       <div className="table-cells table-head" aria-hidden="true" style={{ gridTemplateColumns: template }}>
         <span />
         {columns.map((field, column) => (
-          <span key={field.name} title={describeEntry(flat, entry + 1 + column, marks.descriptions).about}>
+          <span
+            key={field.name}
+            translate="no"
+            title={describeEntry(flat, entry + 1 + column, marks.descriptions).about}
+          >
             <Breakable name={field.name} /> {showsTypes && <small>{fieldType(field)}</small>}
             <StepBadge step={stepOfEntry(flat, entry + 1 + column, marks)} />
           </span>

@@ -27,7 +27,7 @@ export function TreeHead({ flat, marks, selected, tree }: TreeHeadProps): ReactE
   return (
     <>
       <p className="tree-path">
-        <bdi>{formatPath(flat, selected)}</bdi>
+        <bdi translate="no">{formatPath(flat, selected)}</bdi>
       </p>
       <div className="tree-head" aria-hidden="true">
         <span className="row-offset">Offset</span>

@@ -2,6 +2,7 @@
 import { useState } from 'react'
 import { findTopic, type Layout, partitionKey, plural, visibleText } from '../../../codec/index.ts'
 import { Dialog } from '../../ui/dialog.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 import type { KnownTopics } from '../../workers/paste-types.ts'
 import './partition-dialog.css'
 
@@ -38,7 +39,7 @@ export function PartitionDialog({ topics, layout, row, onClose }: PartitionDialo
   return (
     <Dialog title="Why this partition?" onClose={onClose}>
       <div className="partitions">
-        <p>
+        <Phrase as="p">
           {actual !== undefined && (
             <>
               This record is in <b>partition {actual}</b>
@@ -47,7 +48,7 @@ export function PartitionDialog({ topics, layout, row, onClose }: PartitionDialo
           )}
           The producer hashes the key’s {plural(key.length, 'byte')}, any schema id included, modulo the partition
           count. Clients differ in their default hash.
-        </p>
+        </Phrase>
         <label>
           Partition count
           <input
@@ -78,8 +79,10 @@ export function PartitionDialog({ topics, layout, row, onClose }: PartitionDialo
           <tbody>
             {results.map(({ client, algorithm, hash, partition }) => (
               <tr key={client}>
-                <th scope="row">{client}</th>
-                <td>{algorithm}</td>
+                <th translate="no" scope="row">
+                  {client}
+                </th>
+                <td translate="no">{algorithm}</td>
                 <td>
                   <code>{hash}</code>
                 </td>

@@ -16,6 +16,7 @@ import { useDocument } from '../../../document/shown-bytes.ts'
 import { useDescriptions } from '../../../text/use-descriptions.ts'
 import { copyAndSay } from '../../../ui/copy-text.ts'
 import { say } from '../../../ui/messages.ts'
+import { Phrase } from '../../../ui/phrase.tsx'
 import { showRows } from '../../../ui/show-rows.ts'
 import './schema-panel.css'
 
@@ -117,9 +118,9 @@ export function SchemaPanel({ side }: { readonly side: Side }) {
     <section className="schema-panel" aria-label={`Message schema of ${schema.name}`}>
       <div className="schema-head">
         <code>{schema.name}.json</code>
-        <span>
+        <Phrase as="span">
           {plural(fieldCount(schema), 'field')}, {lo === hi ? `version ${lo}` : `versions ${lo} to ${hi}`}
-        </span>
+        </Phrase>
         <button type="button" onClick={() => void copyAndSay('The schema', schemaToJson(schema, about))}>
           Copy schema
         </button>
@@ -130,7 +131,7 @@ export function SchemaPanel({ side }: { readonly side: Side }) {
           const className = `schema-line${present ? '' : ' is-absent'}`
           if (path === null || !isField(text, path))
             return (
-              <div key={i} className={className} style={indent}>
+              <div key={i} className={className} translate="no" style={indent}>
                 {text.trimStart()}
               </div>
             )
@@ -144,8 +145,10 @@ export function SchemaPanel({ side }: { readonly side: Side }) {
               aria-current={path.join('.') === chosen ? 'true' : undefined}
               onClick={() => choose(path, present)}
             >
-              <LineText text={text.trimStart()} />
-              {!present && <span className="schema-absent">not in v{version}</span>}
+              <Phrase>
+                <LineText text={text.trimStart()} />
+              </Phrase>
+              {!present && <span className="schema-absent">{`not in v${version}`}</span>}
             </button>
           )
         })}
@@ -177,7 +180,7 @@ function LineText({ text }: { readonly text: string }) {
           {end}
         </>
       ) : (
-        <span className="schema-property">
+        <span className="schema-property" translate="no">
           {key}
           {key === '"name": ' ? <b>{value}</b> : value}
           {end}

@@ -67,7 +67,7 @@ function MissingFile() {
   const name = visibleText(new URLSearchParams(currentUrl().search).get('capture') ?? '')
   return (
     <main id="main" className="missing-file" tabIndex={-1} data-page="conversation">
-      <h1 tabIndex={-1}>Open {name === '' ? 'a capture' : name} to continue</h1>
+      <h1 tabIndex={-1}>{`Open ${name === '' ? 'a capture' : name} to continue`}</h1>
       <p>
         The URL has the filter and the selection, but not the file: files stay on the machine where they are opened.
         Choose the file again, or drop it here.

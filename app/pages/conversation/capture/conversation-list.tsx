@@ -4,6 +4,7 @@ import { formatNumber } from '../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
 import { Menu, MenuContent, type MenuLabels } from '../../../ui/menu.tsx'
+import { Phrase } from '../../../ui/phrase.tsx'
 import type { ConversationState, Counted } from '../../../workers/conversation/types.ts'
 import { FirstFrames } from '../live/live-notices.tsx'
 import { ConversationRows, focusList } from './conversation-rows.tsx'
@@ -167,15 +168,15 @@ export function EmptyListNote({ state }: { readonly state: ConversationState }) 
       {filter === '' && state.log ? (
         <p>These files have no readable batch.</p>
       ) : filter === '' ? (
-        <p>
+        <Phrase as="p">
           This file has no readable Kafka frame.{' '}
           {state.withoutKey
             ? 'Add the key log to decrypt its TLS connections.'
             : 'Check that it has the traffic of a broker port.'}
-        </p>
+        </Phrase>
       ) : (
         <>
-          <p>No {state.log ? 'batch' : 'exchange'} matches this filter.</p>
+          <p>{`No ${state.log ? 'batch' : 'exchange'} matches this filter.`}</p>
           <Button
             variant="line"
             onClick={() => {

@@ -3,6 +3,7 @@ import { type ComponentType, memo, useEffect, useRef } from 'react'
 import { formatDuration, formatSize, OUTCOME_LABELS, visibleText } from '../../../../codec/index.ts'
 import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { isOverlayOpen } from '../../../ui/overlay.ts'
+import { Phrase } from '../../../ui/phrase.tsx'
 import { VirtualList } from '../../../ui/virtual-list.tsx'
 import type { ConversationRow, ExchangeRow, TapState } from '../../../workers/conversation/types.ts'
 import { NewRows } from '../live/new-rows.tsx'
@@ -119,9 +120,9 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
     return (
       <div {...common} {...position} role="option" aria-disabled="true" aria-selected="false">
         <span className="exchange-time">{formatCaptureTime(row.time)}</span>
-        <span className="exchange-between" title={row.text}>
+        <Phrase as="span" className="exchange-between" title={row.text}>
           <b>{visibleText(row.title)}</b> {visibleText(row.text)}
-        </span>
+        </Phrase>
       </div>
     )
   const { frame, client, broker, version, about, errors, notes, marks, sizes, outcome } = row
@@ -145,11 +146,13 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
     >
       <span className="exchange-time">{formatCaptureTime(row.time)}</span>
       <ClientName name={client} />
-      <span className="exchange-broker">{visibleText(row.brokerName)}</span>
-      <span className="exchange-api">
-        <b>{row.name}</b> {version >= 0 && <small>v{version}</small>}
+      <span className="exchange-broker" translate="no">
+        {visibleText(row.brokerName)}
       </span>
-      <span className="exchange-subject">
+      <span className="exchange-api" translate="no">
+        <b>{row.name}</b> {version >= 0 && <small>{`v${version}`}</small>}
+      </span>
+      <span className="exchange-subject" translate="no">
         {marks.length > 0 && <strong>{visibleText(marks.join(', '))} </strong>}
         {visibleText(about)}
       </span>
@@ -161,7 +164,7 @@ const Row = memo(function Row({ row, index, count, top, isSelected, onOpen }: Ro
       <Latency {...row} />
       <span className="exchange-error">
         {error !== '' && (
-          <em className={isUsual ? 'is-usual' : undefined}>
+          <em className={isUsual ? 'is-usual' : undefined} translate="no">
             {error}
             {isUsual && ' (routine)'}
           </em>
@@ -176,9 +179,7 @@ function Latency({ outcome, latency, wait }: Pick<ExchangeRow, 'outcome' | 'late
     return <span className="exchange-latency is-wait">{!FAILURES.includes(outcome) && OUTCOME_LABELS[outcome]}</span>
   if (wait === 'waits' || wait === 'queued')
     return (
-      <span className="exchange-latency is-wait">
-        {wait === 'waits' ? 'waited' : 'queued'} {formatDuration(latency)}
-      </span>
+      <span className="exchange-latency is-wait">{`${wait === 'waits' ? 'waited' : 'queued'} ${formatDuration(latency)}`}</span>
     )
   return <span className={`exchange-latency${wait === 'slow' ? ' is-slow' : ''}`}>{formatDuration(latency)}</span>
 }
@@ -188,9 +189,14 @@ const NAME_TAIL_LENGTH = 8
 /** A client's name, truncated in the middle, because the ids of one application differ at their end. */
 function ClientName({ name }: { readonly name: string }) {
   const letters = Array.from(visibleText(name))
-  if (letters.length <= NAME_TAIL_LENGTH + 6) return <span className="exchange-client">{letters.join('')}</span>
+  if (letters.length <= NAME_TAIL_LENGTH + 6)
+    return (
+      <span className="exchange-client" translate="no">
+        {letters.join('')}
+      </span>
+    )
   return (
-    <span className="exchange-client is-long">
+    <span className="exchange-client is-long" translate="no">
       <span>{letters.slice(0, -NAME_TAIL_LENGTH).join('')}</span>
       {letters.slice(-NAME_TAIL_LENGTH).join('')}
     </span>

@@ -141,11 +141,13 @@ function ExchangeHead({ exchange, storesEdits, shown, current, onBack, heading }
   return (
     <header className="exchange-head">
       <IconButton className="exchange-back" icon="left" label="Back to the list" onClick={onBack} />
-      <h2 tabIndex={-1}>{heading?.title ?? row.name}</h2>
+      <h2 translate="no" tabIndex={-1}>
+        {heading?.title ?? row.name}
+      </h2>
       {heading ? (
         <p>{heading.about}</p>
       ) : (
-        <p>
+        <p translate="no">
           {[server === '' ? client : `${client} to ${server}`, id !== undefined && `correlation id ${String(id)}`]
             .filter(Boolean)
             .join(', ')}
@@ -179,14 +181,18 @@ function ExchangeNotes({ row, edit }: Pick<ReadExchange, 'row'> & { readonly edi
   return (
     <ul className="exchange-notes">
       {row.errors.map(({ code, name }) => (
-        <li key={code} className={row.isUsual ? undefined : 'is-error'}>
+        <li key={code} className={row.isUsual ? undefined : 'is-error'} translate="no">
           Error {code}: {name}
         </li>
       ))}
       {row.notes.map((text) => (
         <li key={text}>{visibleText(text)}</li>
       ))}
-      {row.details.length > 0 && <li className="is-details">{visibleText(row.details.join(' · '))}</li>}
+      {row.details.length > 0 && (
+        <li className="is-details" translate="no">
+          {visibleText(row.details.join(' · '))}
+        </li>
+      )}
       {edit && <li>{edit}</li>}
     </ul>
   )

@@ -9,6 +9,7 @@ import { focusList } from './conversation-rows.tsx'
 import { acceptInput } from '../../../features/paste/accept-input.ts'
 import { FileButton } from '../../../ui/file-button.tsx'
 import { warn } from '../../../ui/messages.ts'
+import { Phrase } from '../../../ui/phrase.tsx'
 import { FilterField } from './filter-field.tsx'
 import { CoverageNotes, SaveMenu } from './head-parts.tsx'
 import { TopicNamesNote } from './topic-names-note.tsx'
@@ -20,10 +21,10 @@ const refuse = (): void =>
 function EncryptedNote({ count }: { readonly count: number }) {
   return (
     <p className="action-note">
-      <span>
+      <Phrase as="span">
         No key for {formatCount(count, 'TLS connection')}. Drop a key log (SSLKEYLOGFILE) here to decrypt. Keys stay in
         this tab and are never stored.
-      </span>
+      </Phrase>
       <FileButton
         variant="line"
         label="TLS key log"
@@ -56,7 +57,7 @@ export function FileHead({ state, parts, source }: FileHeadProps) {
   return (
     <>
       <header className="list-head">
-        <h1 ref={title} tabIndex={-1}>
+        <h1 translate="no" ref={title} tabIndex={-1}>
           {parts?.title ?? visibleText(name)}
         </h1>
         <span className="list-counts">
@@ -96,25 +97,21 @@ export function FileHead({ state, parts, source }: FileHeadProps) {
       {isReading && (
         <div className="list-progress">
           <progress max={size} value={bytesRead} aria-label="Reading the file" />
-          <span>
+          <Phrase as="span">
             {size < 1e6 ? 'Reading' : `${(bytesRead / 1e6).toFixed(0)} of ${(size / 1e6).toFixed(0)} MB`}
             {state.secondsLeft === undefined ? '' : `, ${String(state.secondsLeft)} s left`}. You can already use what
             has been read.
-          </span>
+          </Phrase>
         </div>
       )}
       {!isReading && bytesRead < size && (
-        <p className="list-note">
-          Stopped after {(bytesRead / 1e6).toFixed(1)} MB: the rest of the file is not in the list.
-        </p>
+        <p className="list-note">{`Stopped after ${(bytesRead / 1e6).toFixed(1)} MB: the rest of the file is not in the list.`}</p>
       )}
       {withoutKey > 0 && <EncryptedNote count={withoutKey} />}
       {(phase === 'done' || phase === 'stopped') && <TopicNamesNote unnamed={state.unnamedTopics} />}
       {source ?? (!isReading && <CoverageNotes state={state} isOpen={exchanges === 0} />)}
       {(hasSecrets || hasKeys) && phase === 'done' && !source && (
-        <p className="list-note">
-          Not added to recent documents: it holds {hasKeys ? 'session keys' : 'a password or a token'}
-        </p>
+        <p className="list-note">{`Not added to recent documents: it holds ${hasKeys ? 'session keys' : 'a password or a token'}`}</p>
       )}
     </>
   )

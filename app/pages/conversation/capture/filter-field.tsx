@@ -106,7 +106,9 @@ export function FilterField({
         placeholder={placeholder ?? 'Filter by API, client, topic or any field'}
         spellCheck={false}
       />
-      <kbd aria-hidden="true">F</kbd>
+      <kbd translate="no" aria-hidden="true">
+        F
+      </kbd>
       <ul {...getMenuProps({ 'aria-label': 'Completions' })} className="filter-completions" hidden={!isOpen}>
         {items.map((item, index) => (
           <li

@@ -22,9 +22,7 @@ export function CoverageNotes({ state, isOpen }: { readonly state: ConversationS
   if (details.length === 0) return <p className="list-note">{visibleText(first)}</p>
   return (
     <details className="list-note" open={isOpen}>
-      <summary>
-        {visibleText(first)} {formatCount(details.length, 'more note')}
-      </summary>
+      <summary>{`${visibleText(first)} ${formatCount(details.length, 'more note')}`}</summary>
       <ul>
         {details.map((text) => (
           <li key={text}>{visibleText(text)}</li>

@@ -62,7 +62,7 @@ export function TopicNamesDialog({ unnamed, onClose }: TopicNamesDialogProps) {
           </label>
         ))}
         {ids.length > MAX_FIELDS && (
-          <p>The list leaves out {ids.length - MAX_FIELDS} more. Paste the command’s output to name those too.</p>
+          <p>{`The list leaves out ${ids.length - MAX_FIELDS} more. Paste the command’s output to name those too.`}</p>
         )}
         <footer>
           <span role="status">

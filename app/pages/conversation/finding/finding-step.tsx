@@ -8,6 +8,7 @@ import {
   specLabel,
   visibleText,
 } from '../../../../codec/index.ts'
+import { Phrase } from '../../../ui/phrase.tsx'
 import { useConversation } from '../../../features/conversation/conversation-store.ts'
 import type { ShowSource } from '../../../features/state/state-value.tsx'
 import { StateView } from '../../../features/state/state-view.tsx'
@@ -51,10 +52,10 @@ export function FindingStep({ finding, number, diagram, onOpenFrame }: FindingSt
             <ProofBytes key={frame} frame={frame} paths={paths} party={partyOf(frame)} onOpenFrame={onOpenFrame} />
           ))}
           {proofs.length === 0 && (
-            <p className="story-part finding-note">
+            <Phrase as="p" className="story-part finding-note">
               This step has no bytes: it is about{' '}
               {frames.length === 0 ? 'the connection itself, not about a frame' : 'when a frame was sent'}.
-            </p>
+            </Phrase>
           )}
           <StepState finding={finding} index={number - 1} after={after} onOpenFrame={onOpenFrame} />
         </>
@@ -133,8 +134,8 @@ function ProofBytes({ frame, paths, party, onOpenFrame }: ProofBytesProps) {
       {...parts}
       link={(selected) => (
         <button type="button" className="finding-link" onClick={() => onOpenFrame(frame, selected ?? paths[0])}>
-          Open the whole {found.spec.format === 'recordset' ? 'batch' : 'frame'}
-          <span className="visually-hidden">: {title}</span>
+          <Phrase>Open the whole {found.spec.format === 'recordset' ? 'batch' : 'frame'}</Phrase>
+          <span className="visually-hidden">{`: ${title}`}</span>
         </button>
       )}
     />

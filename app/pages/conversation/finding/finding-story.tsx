@@ -17,6 +17,7 @@ import { type Band, StoryDiagram } from '../../../features/story/story-diagram.t
 import { currentUrl } from '../../../routing/browser-history.ts'
 import { Icon } from '../../../ui/icons.tsx'
 import { announce } from '../../../ui/messages.ts'
+import { Phrase } from '../../../ui/phrase.tsx'
 import type { ConversationState } from '../../../workers/conversation/types.ts'
 import { Advice, Effects, Severity } from '../capture/overview/findings.tsx'
 import { FindingStep } from './finding-step.tsx'
@@ -148,11 +149,12 @@ function OpenFinding({ finding, all, state, onOpenFrame }: OpenFindingProps) {
       <header className={`story-head is-${finding.severity}`}>
         <div className="finding-place">
           <a {...linkToFinding('')}>
-            <Icon name="left" /> {state.tap ? 'All findings' : visibleText(state.name)}
+            <Icon name="left" />
+            <Phrase> {state.tap ? 'All findings' : visibleText(state.name)}</Phrase>
           </a>
-          <span>
+          <Phrase as="span">
             {finding.cause === null ? 'Finding' : 'Effect'} {siblings.indexOf(finding) + 1} of {siblings.length}
-          </span>
+          </Phrase>
           {finding.cause === null ? <Severity {...finding} /> : <a {...linkToFinding(finding.cause)}>Its cause</a>}
           {state.brokers > 0 && (
             <button type="button" className="finding-link" onClick={showSequence}>
@@ -181,8 +183,10 @@ function OpenFinding({ finding, all, state, onOpenFrame }: OpenFindingProps) {
           isEven
           onUnfold={unfold}
         >
-          {bands.some(({ rows }) => rows[0]!.time !== undefined) && 'Times are in seconds. '}
-          Other requests are hidden.{' '}
+          <Phrase>
+            {bands.some(({ rows }) => rows[0]!.time !== undefined) && 'Times are in seconds. '}
+            Other requests are hidden.{' '}
+          </Phrase>
           {unfolded.length > 0 && (
             <button type="button" className="finding-link" onClick={() => setUnfolded([])}>
               Fold again.
@@ -221,11 +225,11 @@ const StepList = ({ texts, at, linkTo }: Omit<ClaimsProps, 'what'>) => (
 
 /** A sentence of the finding that is also the text of a step links to that step. */
 function Claims({ what, texts, at, linkTo }: ClaimsProps) {
-  if (texts.length === 1) return what
+  if (texts.length === 1) return <Phrase>{what}</Phrase>
   return what.split(/(?<=\.)( )/).map((claim, i) => {
     const step = claim === ' ' ? 0 : texts.findIndex((text) => text.includes(claim)) + 1
     return step === 0 ? (
-      claim
+      <Phrase key={i}>{claim}</Phrase>
     ) : (
       <a key={i} {...linkTo(step)} aria-current={step === at && 'step'}>
         {claim}

@@ -4,6 +4,7 @@ import { formatCount, formatNumber, visibleText } from '../../../../codec/index.
 import { useBroker } from '../../../document/broker-store.ts'
 import { useConversation } from '../../../features/conversation/conversation-store.ts'
 import { Button } from '../../../ui/button.tsx'
+import { Phrase } from '../../../ui/phrase.tsx'
 import type { ConversationState, TapState } from '../../../workers/conversation/types.ts'
 import { focusList } from '../capture/conversation-rows.tsx'
 import { FilterField } from '../capture/filter-field.tsx'
@@ -40,7 +41,7 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
   return (
     <>
       <header className={`list-head live-head ${isRunning ? 'is-live' : ''}`}>
-        <h1 ref={title} tabIndex={-1}>
+        <h1 translate="no" ref={title} tabIndex={-1}>
           {visibleText(tap.address)}
         </h1>
         <span className="list-counts" title={speed}>
@@ -75,7 +76,9 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
       </header>
       {end !== undefined && (
         <p className="list-note live-end">
-          The {server} {end}
+          <Phrase>
+            The {server} {end}
+          </Phrase>
           <Button
             variant="line"
             onClick={() => {
@@ -88,10 +91,10 @@ export function LiveHead({ state, tap }: LiveHeadProps) {
         </p>
       )}
       {dropped > 0 && (
-        <p className="list-note">
+        <Phrase as="p" className="list-note">
           {formatCount(dropped, 'older frame')} {dropped === 1 ? 'was' : 'were'} dropped: the newest{' '}
           {formatNumber(Math.round(keep / 2 ** 20))} MiB are kept.
-        </p>
+        </Phrase>
       )}
       <TopicNamesNote unnamed={state.unnamedTopics} />
       <CoverageNotes state={state} />

@@ -4,6 +4,7 @@ import { useBroker } from '../../../document/broker-store.ts'
 import { CopiedLine } from '../../../ui/copied-line.tsx'
 import type { TapState } from '../../../workers/conversation/types.ts'
 import { Button } from '../../../ui/button.tsx'
+import { Phrase } from '../../../ui/phrase.tsx'
 import { connectAgain } from './connect.ts'
 
 /** Shown instead of live traffic if no tap is running, or if it rejects the token. */
@@ -21,7 +22,7 @@ export function NoTap({ status }: Pick<TapState, 'status'>) {
         </>
       ) : (
         <>
-          <h1 tabIndex={-1}>No {command === 'tap' ? 'tap' : 'server'} is running here</h1>
+          <h1 tabIndex={-1}>{`No ${command === 'tap' ? 'tap' : 'server'} is running here`}</h1>
           <p>
             Live traffic comes from <code>wirescope {command}</code>, which also serves this page. If it has ended,
             start it again and open the URL that it prints.
@@ -54,10 +55,10 @@ export function FirstFrames({ tap: { address, brokers } }: { readonly tap: TapSt
   return (
     <div className="first-frames">
       <h2>Waiting for the first frame</h2>
-      <p>
+      <Phrase as="p">
         Set a client’s bootstrap.servers to this address. The tap forwards its traffic to{' '}
         {visibleText(brokers.join(', '))} and shows it here.
-      </p>
+      </Phrase>
       <CopiedLine what="The address" text={address} />
       <p>Or try a command that lists the topics:</p>
       {examples.map(({ name, command }) => (

@@ -22,8 +22,6 @@ export function NewRows({ count, onFollow }: NewRowsProps) {
         if (tap.isPaused) conversation.pause(false)
         onFollow()
       }}
-    >
-      {formatNumber(all)} new
-    </Button>
+    >{`${formatNumber(all)} new`}</Button>
   )
 }

@@ -1,6 +1,7 @@
 /** The Batches tab: the offset strip of a partition, and the list that exchanges use, with the rows of a log. */
 import { createContext, type CSSProperties, memo, useCallback, useContext, useState } from 'react'
 import { formatCount, formatSize, formatTimestamp, type OffsetRange, visibleText } from '../../../../codec/index.ts'
+import { Phrase } from '../../../ui/phrase.tsx'
 import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import type { ShowSource } from '../../../features/state/state-value.tsx'
 import type { LogState, PartitionLog as Partition } from '../../../workers/conversation/log/stored-log.ts'
@@ -99,7 +100,7 @@ export function LogStrip({ partitions, onOpen }: Pick<BatchListProps, 'partition
   }
   return (
     <div className="log-strip">
-      {partitions.length > 1 && <h2>{visibleText(log.name)}</h2>}
+      {partitions.length > 1 && <h2 translate="no">{visibleText(log.name)}</h2>}
       <PartitionLog
         topic={log.topic}
         partition={log.partition}
@@ -109,9 +110,9 @@ export function LogStrip({ partitions, onOpen }: Pick<BatchListProps, 'partition
         firstOpen={log.firstOpen}
       />
       {log.hasTransactions && (
-        <p>
+        <Phrase as="p">
           A <code>read_committed</code> consumer {describeReadable(log)}
-        </p>
+        </Phrase>
       )}
     </div>
   )
@@ -140,11 +141,11 @@ const BatchRow = memo(function BatchRow({ row, index, count, top, isSelected, on
         onOpen()
       }}
     >
-      <span className="batch-log" title={visibleText(file)}>
+      <span className="batch-log" translate="no" title={visibleText(file)}>
         {visibleText(log)}
       </span>
       <span className="batch-offset">{batch && formatOffsets(batch.first, batch.last)}</span>
-      <span className="batch-records">
+      <span className="batch-records" translate="no">
         <Content row={row} />
       </span>
       <span className="batch-transaction" title={outcome}>
@@ -153,7 +154,9 @@ const BatchRow = memo(function BatchRow({ row, index, count, top, isSelected, on
       <span className="batch-producer is-id">{formatKnown(batch?.producerId)}</span>
       <span className="batch-producer">{formatKnown(batch?.producerEpoch)}</span>
       <span className="batch-producer">{formatKnown(batch?.sequence)}</span>
-      <span className="batch-compression">{batch?.compression}</span>
+      <span className="batch-compression" translate="no">
+        {batch?.compression}
+      </span>
       <span className="batch-size">{formatSize(row.sizes[0])}</span>
       <span className="batch-time">{hasDates ? time.join(' ') : time.at(-1)}</span>
     </div>
@@ -177,7 +180,7 @@ function Content({ row }: { readonly row: ExchangeRow }) {
     <>
       <i className={`strip-cell is-${transaction?.kind ?? 'data'}`} data-region={isControl ? 'batch' : 'record'} />
       {isControl ? <b>{nameRow(row)}</b> : formatCount(batch.records, 'record')}{' '}
-      {batch.fault && <em>{batch.fault} </em>}
+      {batch.fault && <em>{`${batch.fault} `}</em>}
       <code>{batch.value}</code>
     </>
   )

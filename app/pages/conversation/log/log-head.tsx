@@ -80,6 +80,7 @@ function PartitionMenu(labels: MenuLabels) {
   const chosen = chosenPartitions(log, filter)
   const toItem = (partition?: PartitionLog) => ({
     label: partition ? visibleText(partition.name) : 'All partitions',
+    isName: partition !== undefined,
     hint: partition && formatCount(partition.batches, 'batch', 'batches'),
     isCurrent: partition === (chosen.length === 1 ? chosen[0] : undefined),
     onSelect: () => {

@@ -47,7 +47,7 @@ export function LogTable({ partitions }: { readonly partitions: readonly Partiti
           {shown.map((log, i) => (
             <tr key={i}>
               <th scope="row">
-                <button type="button" onClick={() => open(log)}>
+                <button translate="no" type="button" onClick={() => open(log)}>
                   {visibleText(log.name)}
                 </button>
               </th>

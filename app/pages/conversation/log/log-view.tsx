@@ -9,6 +9,7 @@ import {
 import { LOG_URL_NAMES, selectedIn } from '../../../features/conversation/open-files.ts'
 import { currentUrl } from '../../../routing/browser-history.ts'
 import { replacePageUrl, type Visit } from '../../../routing/router.ts'
+import { Phrase } from '../../../ui/phrase.tsx'
 import { Splitter } from '../../../ui/splitter.tsx'
 import { Tabs } from '../../../ui/tabs.tsx'
 import type { LogState } from '../../../workers/conversation/log/stored-log.ts'
@@ -97,10 +98,10 @@ const CONTROL_TYPE = 'records.batch[0].records[0].key.Type'
 function headingOf(row: ExchangeRow) {
   const { file = '', position = 0, isBatch = false } = row.stored ?? {}
   const about = (
-    <>
+    <Phrase>
       {isBatch && `at byte ${position} of `}
       <code>{visibleText(file)}</code>
-    </>
+    </Phrase>
   )
   const path = row.stored?.batch?.control === undefined ? undefined : CONTROL_TYPE
   return { title: nameRow(row), about, noun: isBatch ? 'batch' : 'file', path }

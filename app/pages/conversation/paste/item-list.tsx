@@ -3,6 +3,7 @@ import { useMemo, useState } from 'react'
 import { formatNumber, visibleText } from '../../../../codec/index.ts'
 import { type Pasted, pasteStore } from '../../../features/paste/paste-store.ts'
 import { Icon } from '../../../ui/icons.tsx'
+import { Phrase } from '../../../ui/phrase.tsx'
 import { NARROW, useMedia } from '../../../ui/use-media.ts'
 import { VirtualList } from '../../../ui/virtual-list.tsx'
 import type { PasteItem } from '../../../workers/paste-types.ts'
@@ -80,8 +81,9 @@ function Cells({ item, text, position }: CellsProps) {
   const remarks = notes.filter(Boolean).join(' · ')
   return (
     <>
-      <small>{range ? `Line ${formatNumber(text.linesOf(range)[0])}` : formatNumber(position)}</small> <b>{name}</b>{' '}
-      <span>
+      <small>{range ? `Line ${formatNumber(text.linesOf(range)[0])}` : formatNumber(position)}</small>{' '}
+      <b translate="no">{name}</b>{' '}
+      <Phrase as="span">
         {warning && (
           <strong>
             <Icon name="warning" size={14} />
@@ -90,12 +92,12 @@ function Cells({ item, text, position }: CellsProps) {
           </strong>
         )}
         {warning && (about || hasError) && ' · '}
-        {about && visibleText(about) + (hasError ? ': ' : '')}
+        {about && <bdi translate="no">{visibleText(about) + (hasError ? ': ' : '')}</bdi>}
         {error && <code>{error}</code>}
         {error && routineError && ', '}
         {routineError && <code data-routine>{routineError}</code>}
         {remarks && <small>{warning || about || hasError ? ` · ${remarks}` : remarks}</small>}
-      </span>{' '}
+      </Phrase>{' '}
       <small>{origin}</small>
     </>
   )

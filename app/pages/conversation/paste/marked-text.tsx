@@ -154,7 +154,7 @@ export function MarkedText({ text, pasted, item }: MarkedTextProps) {
       ? [{ start: problem.offset, end: problem.offset + problem.token.length }]
       : []
   return (
-    <pre ref={copy} aria-hidden="true">
+    <pre translate="no" ref={copy} aria-hidden="true">
       {markUp(text, [
         {
           Tag: 'span',

@@ -10,6 +10,7 @@ import { navigate, PASTE_HREF } from '../../../routing/router.ts'
 import { Button } from '../../../ui/button.tsx'
 import { FileButton } from '../../../ui/file-button.tsx'
 import { Icon } from '../../../ui/icons.tsx'
+import { Phrase } from '../../../ui/phrase.tsx'
 import type { FoundFrame, InputResult } from '../../../workers/paste-types.ts'
 import { bytesNow, documentOf } from '../frame-documents.ts'
 import { OtherCandidates } from '../other-candidates.tsx'
@@ -65,13 +66,15 @@ export function PasteHead({ shown, frame }: PasteHeadProps) {
   }
   return (
     <div className="paste-head">
-      <h1 tabIndex={-1}>{shown?.found ? nameFound(shown.found) : unread}</h1>
+      <h1 tabIndex={-1} translate={shown?.found ? 'no' : undefined}>
+        {shown?.found ? nameFound(shown.found) : unread}
+      </h1>
       <div className="paste-reading">
         {shown && frames.length > 0 && (
-          <p>
+          <Phrase as="p">
             {describeSource(shown, isChosen)}
             {hasOtherSpec && !isChosen && ', as the link says'}
-          </p>
+          </Phrase>
         )}
         {explanation && frames.length === 0 && (
           <p>{describeErrorSource(chosenClient ?? explanation.client, chosenClient !== null)}</p>

@@ -9,6 +9,7 @@ import type { Thumbnails } from '../../../features/thumbnail/drawing.ts'
 import { Thumbnail } from '../../../features/thumbnail/thumbnail.tsx'
 import { COMPARE_HREF } from '../../../routing/router.ts'
 import { FileButton } from '../../../ui/file-button.tsx'
+import { Phrase } from '../../../ui/phrase.tsx'
 import { replaceByFiles } from './insert-text.ts'
 import './paste-start.css'
 
@@ -92,14 +93,14 @@ function SampleCard({ sample }: { readonly sample: PasteSample }) {
         {title}
       </button>
       <p>
-        {about}
+        <Phrase>{about}</Phrase>
         {related && (
           <>
-            {' Or try '}
+            <Phrase>{' Or try '}</Phrase>
             <button type="button" title={related.about} onClick={() => void showSample(related)}>
               {related.title.toLowerCase()}
             </button>
-            .
+            <Phrase>.</Phrase>
           </>
         )}
       </p>

@@ -11,6 +11,7 @@ import {
 } from '../../../../codec/index.ts'
 import type { ByteDocument } from '../../../document/byte-document.ts'
 import { selectionStore } from '../../../document/selection.ts'
+import { Phrase } from '../../../ui/phrase.tsx'
 import { useAnnouncement } from './use-announcement.ts'
 
 export interface ReportLineProps {
@@ -48,21 +49,21 @@ export function ReportLine({ document, layout, errors, place, lacksRecords }: Re
  * the line's ellipsis can fall inside one.
  */
 function Part({ kind, text, path, document }: LabelPart & Pick<ReportLineProps, 'document'>) {
-  if (path === undefined) return text
+  if (path === undefined) return <Phrase>{text}</Phrase>
   const word = text.trimEnd()
   const select = (): void => selectionStore.getState().select(document.id, path, 'inspector')
   return (
     <>
       {kind === 'error' || kind === 'routine' ? (
-        <button type="button" className={kind === 'error' ? 'is-failure' : undefined} onClick={select}>
+        <button type="button" className={kind === 'error' ? 'is-failure' : undefined} translate="no" onClick={select}>
           {word}
         </button>
       ) : (
-        <span role="button" tabIndex={-1} onClick={select}>
+        <span translate="no" role="button" tabIndex={-1} onClick={select}>
           {word}
         </span>
       )}
-      {text.slice(word.length)}
+      <Phrase>{text.slice(word.length)}</Phrase>
     </>
   )
 }

@@ -28,6 +28,7 @@ import { PASTE_FIELD, showPasteBox } from '../../../features/paste/show-paste-bo
 import { Button } from '../../../ui/button.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { undoDirection } from '../../../ui/keys.ts'
+import { Phrase } from '../../../ui/phrase.tsx'
 import { Splitter } from '../../../ui/splitter.tsx'
 import { useView } from '../../../ui/view-store.ts'
 import { type InputResult, MAX_MARKED_TEXT, type PasteItem } from '../../../workers/paste-types.ts'
@@ -119,7 +120,7 @@ export function TextEditor({ shown, item, children }: TextEditorProps) {
           aria-expanded={isOpen}
           onClick={() => setOpen(!isOpen)}
         >
-          {isOpen ? 'Fewer lines' : nameAllLines(text)}
+          <Phrase>{isOpen ? 'Fewer lines' : nameAllLines(text)}</Phrase>
           <Icon name={isOpen ? 'up' : 'down'} size={12} />
         </button>
       )}
@@ -292,7 +293,7 @@ function SelectionOffer({ text, start, end }: Range & { readonly text: string })
       <Button variant="solid" onClick={choose}>
         Decode only the selection
       </Button>
-      {formatCount(read.size, 'byte')}
+      <Phrase>{formatCount(read.size, 'byte')}</Phrase>
     </p>
   )
 }
@@ -330,6 +331,7 @@ function PasteField(props: ComponentProps<'textarea'>) {
   }, [])
   return (
     <textarea
+      translate="no"
       {...PASTE_FIELD_PROPS}
       ref={element}
       placeholder={

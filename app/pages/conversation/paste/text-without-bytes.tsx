@@ -6,6 +6,7 @@ import {
   GET_BYTES_PAGE,
   isInputProblem,
 } from '../../../../codec/index.ts'
+import { Phrase } from '../../../ui/phrase.tsx'
 import type { InputResult } from '../../../workers/paste-types.ts'
 import { WayToBytes } from './errors/way-to-bytes.tsx'
 
@@ -21,7 +22,7 @@ export function TextWithoutBytes({ found: { parsed } }: { readonly found: InputR
         <a href="reference/errors/">List of errors</a>
         {!isAboutKafka && (
           <>
-            {' · '}
+            <Phrase>{' · '}</Phrase>
             <a href={`manual/${GET_BYTES_PAGE}/`}>How to get the bytes</a>
           </>
         )}

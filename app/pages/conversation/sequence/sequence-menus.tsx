@@ -77,7 +77,8 @@ function FollowMenu(labels: MenuLabels) {
       .filter((one) => one.kind === kind)
       .map((one) => {
         const title = visibleText(one.title ?? one.name)
-        return item(title.length > MAX_TITLE ? `${title.slice(0, MAX_TITLE)}…` : title, formatFollowed(one))
+        const shown = title.length > MAX_TITLE ? `${title.slice(0, MAX_TITLE)}…` : title
+        return { ...item(shown, formatFollowed(one)), isName: one.title === undefined }
       })
     return { label, disabled: items.length === 0, groups: [{ items }] }
   })
@@ -110,6 +111,7 @@ function LanesMenu(labels: MenuLabels) {
     }
     const items = own.map(({ id, name }) => ({
       label: name,
+      isName: true,
       checked: !hidden.includes(id),
       staysOpen: true,
       onSelect: () => control.switch('hidden', id),

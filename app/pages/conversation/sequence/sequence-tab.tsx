@@ -28,8 +28,8 @@ function StepPanel({ step, onOpenFrame }: StepPanelProps) {
     return (
       <aside className="step-panel is-empty" aria-label="Selected step">
         <p className="step-part">
-          Select a step, or press <kbd>J</kbd>, to see its bytes and the state that it leads to. Use Follow to show only
-          what concerns one group, transaction, partition or finding.
+          Select a step, or press <kbd translate="no">J</kbd>, to see its bytes and the state that it leads to. Use
+          Follow to show only what concerns one group, transaction, partition or finding.
         </p>
       </aside>
     )
@@ -76,8 +76,8 @@ export function SequenceTab({ state, onOpenFrame }: SequenceTabProps) {
           <SequenceLegend hasFailures />
           <span className="sequence-hint">A fast response is shown after the →. “+2” means two hidden requests.</span>
           <span className="sequence-keys">
-            <kbd>J</kbd>
-            <kbd>K</kbd> to step
+            <kbd translate="no">J</kbd>
+            <kbd translate="no">K</kbd> to step
           </span>
         </p>
       </section>

@@ -1,6 +1,7 @@
 /** Shares the diagram of the Sequence tab, or a range of its steps: as a picture, or as Mermaid text. */
 import { useEffect, useState } from 'react'
 import { type Diagram, formatNumber, MAX_EXPORTED_ROWS, withUsedLanes } from '../../../../codec/index.ts'
+import { Phrase } from '../../../ui/phrase.tsx'
 import type { SequenceState } from '../../../workers/conversation/sequence-run.ts'
 import { useSequenceControl, useStepRange } from './sequence-store.ts'
 import { ShareDiagram } from './share-diagram.tsx'
@@ -54,10 +55,10 @@ export function ShareSequence({ sequence, onClose }: ShareSequenceProps) {
         <label>
           to step <input type="number" min={1} max={count} value={to} onChange={({ target }) => setTo(target.value)} />
         </label>
-        <span>
+        <Phrase as="span">
           of {formatNumber(count)}
           {step && `; step ${formatNumber(step.index + 1)} is selected`}. Shift-click in the diagram selects a range.
-        </span>
+        </Phrase>
       </div>
       {problem !== undefined && (
         <p className="share-warning" role="alert">

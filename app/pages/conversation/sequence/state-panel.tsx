@@ -56,9 +56,7 @@ export function StatePanel({ step, followed, onOpenFrame }: StatePanelProps) {
                 type="button"
                 className="step-link"
                 onClick={() => conversation.follow(value === current ? '' : value)}
-              >
-                {value === current ? 'Stop following' : 'Follow'} {subject.kind} {visibleText(subject.name)}
-              </button>
+              >{`${value === current ? 'Stop following' : 'Follow'} ${subject.kind} ${visibleText(subject.name)}`}</button>
             </li>
           )
         })}

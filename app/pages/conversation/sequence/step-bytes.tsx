@@ -71,7 +71,7 @@ function FrameBytes({ title, label, frame, onOpenFrame }: FrameBytesProps) {
   return (
     <section className="step-part">
       <h3>
-        {title}
+        <bdi translate="no">{title}</bdi>
         <button
           type="button"
           className="step-link"

@@ -32,7 +32,7 @@ export function ApiIndex({ descriptions }: { readonly descriptions: Descriptions
         <Table
           columns={['API', 'Key', 'Versions', 'Purpose']}
           rows={apis.map(({ name, apiKey, versions }) => [
-            <a key="api" href={apiReferenceHref(name)}>
+            <a key="api" translate="no" href={apiReferenceHref(name)}>
               {name}
             </a>,
             apiKey,
@@ -115,7 +115,7 @@ function ApiProperties({ api, descriptions }: ApiProps) {
 }
 
 const linkError = (name: string) => (
-  <a key={name} href={`reference/errors/#${name}`}>
+  <a key={name} translate="no" href={`reference/errors/#${name}`}>
     {name}
   </a>
 )
@@ -158,10 +158,10 @@ function Settings({ api }: { readonly api: ApiInfo }) {
     // The parts of a record batch are in lower case, and have no row of their own here.
     const field = names.filter((name) => /^[A-Z]/.test(name)).join('.')
     return [
-      <a key="config" href={`reference/settings/#${config}`}>
+      <a key="config" translate="no" href={`reference/settings/#${config}`}>
         {config}
       </a>,
-      <a key="field" href={apiReferenceHref(api.name, `request.${field}`)}>
+      <a key="field" translate="no" href={apiReferenceHref(api.name, `request.${field}`)}>
         {names.join('.')}
       </a>,
     ]

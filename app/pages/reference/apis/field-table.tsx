@@ -101,7 +101,10 @@ export function FieldTable({ api, side, descriptions }: FieldTableProps) {
             return (
               <tr key={id} id={id} tabIndex={-1} data-depth={names.length - 1}>
                 <th scope="row">
-                  <a href={apiReferenceHref(api.name, id)}>{field.name}</a> <small>{field.type}</small>
+                  <a translate="no" href={apiReferenceHref(api.name, id)}>
+                    {field.name}
+                  </a>{' '}
+                  <small translate="no">{field.type}</small>
                 </th>
                 <td>
                   {linkKips(descriptions.field(schema.name, names))}{' '}
@@ -116,7 +119,7 @@ export function FieldTable({ api, side, descriptions }: FieldTableProps) {
                   </small>
                 </td>
                 {versions.map((column) => (
-                  <td key={column} title={spans.get(column)?.description}>
+                  <td key={column} translate="no" title={spans.get(column)?.description}>
                     {MARKS[spans.get(column)?.kind ?? 'absent']}
                   </td>
                 ))}

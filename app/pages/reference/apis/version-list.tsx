@@ -91,7 +91,9 @@ function Grammar({ api, version, side }: VersionProps & { readonly side: Side })
           Copy
         </Button>
       </div>
-      <pre tabIndex={0}>{grammar}</pre>
+      <pre translate="no" tabIndex={0}>
+        {grammar}
+      </pre>
       <p className="reference-note">{linkKips(headerReason({ side, apiKey: api.apiKey, version })?.text)}</p>
     </div>
   )

@@ -13,6 +13,7 @@ import { useConversation } from '../../../../features/conversation/conversation-
 import { ExplainedIn } from '../../../../text/explained-in.tsx'
 import { Button } from '../../../../ui/button.tsx'
 import { Icon } from '../../../../ui/icons.tsx'
+import { Phrase } from '../../../../ui/phrase.tsx'
 import type { ConversationState, OverviewData } from '../../../../workers/conversation/types.ts'
 import { formatCaptureTime } from '../format-time.ts'
 import { useFirstRows } from './tables.tsx'
@@ -33,10 +34,10 @@ export function Findings({ overview: { findings: all, omittedFindings, isFinal, 
   const [shown, more] = useFirstRows(findings, FIRST_FINDINGS)
   return (
     <section className="findings" aria-labelledby="findings-title">
-      <h2 id="findings-title">
+      <Phrase as="h2" id="findings-title">
         {findings.length === 0 ? 'No findings' : formatCount(findings.length, 'finding')}
         {!isFinal && ' so far'}
-      </h2>
+      </Phrase>
       {findings.length === 0 && <p className="findings-checked">{describeScope(state)}</p>}
       {findings.length === 0 && !isNothingRead(state.coverage) && <p className="findings-checked">{FINDINGS_CAVEAT}</p>}
       <ul>
@@ -52,7 +53,7 @@ export function Findings({ overview: { findings: all, omittedFindings, isFinal, 
             </div>
             <small>
               {timeline && <span>{whenOf(finding)}</span>}
-              {finding.count > 1 && <b>{formatNumber(finding.count)}×</b>}
+              {finding.count > 1 && <b>{`${formatNumber(finding.count)}×`}</b>}
             </small>
             <Button
               variant={i === 0 ? 'solid' : 'line'}
@@ -67,7 +68,7 @@ export function Findings({ overview: { findings: all, omittedFindings, isFinal, 
       </ul>
       {more}
       {omittedFindings > 0 && (
-        <p>{formatCount(omittedFindings, 'event')} could not be considered: there are too many different findings.</p>
+        <p>{`${formatCount(omittedFindings, 'event')} could not be considered: there are too many different findings.`}</p>
       )}
     </section>
   )
@@ -89,12 +90,12 @@ export const Severity = ({ severity }: Finding) => (
 )
 
 export const Advice = ({ advice, code }: Finding) => (
-  <p className="finding-advice">
+  <Phrase as="p" className="finding-advice">
     {visibleText(advice)
       .split(SETTING)
       .map((part, n) => (n % 2 === 1 ? <code key={n}>{part}</code> : part))}{' '}
     <ExplainedIn name={code} isBrief />
-  </p>
+  </Phrase>
 )
 
 export function Effects({ effects }: { readonly effects: readonly Finding[] }) {
@@ -120,12 +121,12 @@ export function Effects({ effects }: { readonly effects: readonly Finding[] }) {
 /** A finding's sentence, with the client in bold: an id such as "old" would read like a word of the sentence. */
 function FindingSentence({ what, client }: Finding) {
   const at = ` ${what}`.indexOf(` ${client} `)
-  if (at < 0) return visibleText(what)
+  if (at < 0) return <Phrase>{visibleText(what)}</Phrase>
   return (
-    <>
+    <Phrase>
       {visibleText(what.slice(0, at))}
-      <b>{visibleText(client)}</b>
+      <b translate="no">{visibleText(client)}</b>
       {visibleText(what.slice(at + client.length))}
-    </>
+    </Phrase>
   )
 }

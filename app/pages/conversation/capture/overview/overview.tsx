@@ -9,6 +9,7 @@ import { COMPARE_HREF } from '../../../../routing/router.ts'
 import type { ShowSource } from '../../../../features/state/state-value.tsx'
 import type { OverviewData as OverviewData } from '../../../../workers/conversation/types.ts'
 import { EmptyListNote, type TabProps } from '../conversation-list.tsx'
+import { Phrase } from '../../../../ui/phrase.tsx'
 import { Tabs } from '../../../../ui/tabs.tsx'
 import { Findings } from './findings.tsx'
 import { PartitionTable } from './partition-table.tsx'
@@ -37,9 +38,9 @@ export function Overview({ state, onOpen, errors, children }: TabProps & { reado
   return (
     <div className="overview" aria-busy={!overview.isFinal && !state.tap}>
       {sample && (
-        <p className="overview-sample">
+        <Phrase as="p" className="overview-sample">
           <b>{sample.title}</b> {sample.why}
-        </p>
+        </Phrase>
       )}
       <div ref={lead} className="overview-lead">
         {(state.matches > 0 || overview.findings.length > 0) && <Findings overview={overview} state={state} />}

@@ -4,6 +4,7 @@ import { formatNumber, type PartitionFigures, quoteFilterValue, visibleText } fr
 import { useConversation } from '../../../../features/conversation/conversation-store.ts'
 import type { ShowSource } from '../../../../features/state/state-value.tsx'
 import { Twist } from '../../../../ui/icons.tsx'
+import { Phrase } from '../../../../ui/phrase.tsx'
 import { PartitionLog } from './lazy-logs.ts'
 import { useFirstRows, useNarrowing } from './tables.tsx'
 
@@ -28,10 +29,10 @@ interface FigureProps {
 }
 
 const Figure = ({ value, rowSpan, note }: FigureProps) => (
-  <td rowSpan={rowSpan} className={value ? undefined : 'is-zero'}>
+  <Phrase as="td" rowSpan={rowSpan} className={value ? undefined : 'is-zero'}>
     {note && <small>{note} </small>}
     {value === null ? '–' : formatNumber(value)}
-  </td>
+  </Phrase>
 )
 
 interface PartitionTableProps {
@@ -56,7 +57,7 @@ export function PartitionTable({ partitions, isCounted, onShow }: PartitionTable
   const [shown, more] = useFirstRows(sorted)
   const sortable = (by: Order, text: string, about?: string) => (
     <th scope="col" aria-sort={order !== by ? undefined : by === 'name' ? 'ascending' : 'descending'}>
-      <button type="button" title={about} onClick={() => setOrder(by)}>
+      <button translate="no" type="button" title={about} onClick={() => setOrder(by)}>
         {text}
       </button>
     </th>
@@ -96,7 +97,12 @@ export function PartitionTable({ partitions, isCounted, onShow }: PartitionTable
                     {i === 0 && (
                       <>
                         <th scope="rowgroup" rowSpan={rowSpan}>
-                          <button type="button" aria-expanded={isOpen} onClick={() => open(isOpen ? '' : name)}>
+                          <button
+                            translate="no"
+                            type="button"
+                            aria-expanded={isOpen}
+                            onClick={() => open(isOpen ? '' : name)}
+                          >
                             <Twist /> {visibleText(name)}
                           </button>
                         </th>
@@ -110,7 +116,7 @@ export function PartitionTable({ partitions, isCounted, onShow }: PartitionTable
                             <span>–</span>
                           ) : (
                             <>
-                              <span>{(100 * share).toFixed(0)}%</span>
+                              <span>{`${(100 * share).toFixed(0)}%`}</span>
                               <i style={{ width: `${80 * share}px` }} />
                             </>
                           )}
@@ -118,7 +124,7 @@ export function PartitionTable({ partitions, isCounted, onShow }: PartitionTable
                         <Figure value={logEndOffset} rowSpan={rowSpan} />
                       </>
                     )}
-                    <td className="is-text">
+                    <td className="is-text" translate="no">
                       {visibleText(client ?? '–')} {group !== null && <small>group {visibleText(group)}</small>}
                     </td>
                     <Figure value={position} />

@@ -14,6 +14,7 @@ import type { GroupHistory, LabelledRow, LabelledTable, TimeScale, TrafficFigure
 import { useConversation } from '../../../../features/conversation/conversation-store.ts'
 import { Button } from '../../../../ui/button.tsx'
 import { Twist } from '../../../../ui/icons.tsx'
+import { Phrase } from '../../../../ui/phrase.tsx'
 import { formatCaptureTime } from '../format-time.ts'
 
 const PAGE_SIZE = 100
@@ -22,9 +23,11 @@ const PAGE_SIZE = 100
 export function useFirstRows<Item>(items: readonly Item[], first = PAGE_SIZE): readonly [readonly Item[], ReactNode] {
   const [limit, setLimit] = useState(first)
   const more = items.length > limit && (
-    <Button variant="line" className="overview-more" onClick={() => setLimit(limit + PAGE_SIZE)}>
-      Show more ({formatNumber(items.length - limit)} left)
-    </Button>
+    <Button
+      variant="line"
+      className="overview-more"
+      onClick={() => setLimit(limit + PAGE_SIZE)}
+    >{`Show more (${formatNumber(items.length - limit)} left)`}</Button>
   )
   return [items.slice(0, limit), more]
 }
@@ -58,6 +61,7 @@ export function TrafficTable({ title, rows }: LabelledTable) {
   const head = (by: Order['by'], text: string, about?: string) => (
     <th key={by} scope="col" aria-sort={order.by !== by ? undefined : order.isAscending ? 'ascending' : 'descending'}>
       <button
+        translate="no"
         type="button"
         title={about}
         onClick={() => setOrder({ by, isAscending: order.by === by ? !order.isAscending : by === 'name' })}
@@ -96,7 +100,10 @@ export function TrafficTable({ title, rows }: LabelledTable) {
                       <Twist />
                     </button>
                   )}
-                  <button type="button">{visibleText(name)}</button> <small>{visibleText(detail)}</small>
+                  <button translate="no" type="button">
+                    {visibleText(name)}
+                  </button>{' '}
+                  <small translate="no">{visibleText(detail)}</small>
                 </th>
                 {FIGURE_COLUMNS.map((column) => (
                   <td
@@ -161,20 +168,25 @@ export function GroupTable({ groups, scale, onShow }: GroupTableProps) {
                 <td>
                   {isFirst && (
                     <>
-                      <button type="button" onClick={() => narrow(`group=${quoteFilterValue(group)}`)}>
+                      <button translate="no" type="button" onClick={() => narrow(`group=${quoteFilterValue(group)}`)}>
                         {visibleText(group)}
                       </button>{' '}
-                      <small>
+                      <Phrase as="small">
                         {protocol} protocol{omitted > 0 && `, without ${formatCount(omitted, 'older assignment')}`}
-                      </small>
+                      </Phrase>
                     </>
                   )}
                 </td>
-                <th scope="row" title={visibleText(member)}>
+                <th translate="no" scope="row" title={visibleText(member)}>
                   {visibleText(client)} <small>…{visibleText(member.slice(-6))}</small>
                 </th>
                 <td>
-                  <button type="button" title="Show the assignment" onClick={() => onShow(frame, 'body.Assignment')}>
+                  <button
+                    translate="no"
+                    type="button"
+                    title="Show the assignment"
+                    onClick={() => onShow(frame, 'body.Assignment')}
+                  >
                     {visibleText(formatAssignment(topics))}
                   </button>
                 </td>

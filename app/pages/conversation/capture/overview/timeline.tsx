@@ -11,6 +11,7 @@ import {
   timeRangeOf,
   withTimeRange,
 } from '../../../../../codec/index.ts'
+import { Phrase } from '../../../../ui/phrase.tsx'
 import { useConversation, useConversationState } from '../../../../features/conversation/conversation-store.ts'
 import type { TimelineData } from '../../../../workers/conversation/types.ts'
 import { formatCaptureTime } from '../format-time.ts'
@@ -152,11 +153,13 @@ export function Timeline({
       <p className="timeline-axis">
         <span>{seconds(start)}</span>
         <span>
-          {cursor !== null && anchor === null
-            ? reading
-            : range
-              ? rangeText(range)
-              : 'Drag, or use Shift and arrow keys, to select a time range'}
+          <Phrase>
+            {cursor !== null && anchor === null
+              ? reading
+              : range
+                ? rangeText(range)
+                : 'Drag, or use Shift and arrow keys, to select a time range'}
+          </Phrase>
           {range && (
             <button type="button" onClick={() => apply(undefined)}>
               Clear range

@@ -16,6 +16,7 @@ import type { Thumbnails } from '../../../../features/thumbnail/drawing.ts'
 import { Thumbnail } from '../../../../features/thumbnail/thumbnail.tsx'
 import { linkKips } from '../../../../text/kip-links.tsx'
 import { Icon } from '../../../../ui/icons.tsx'
+import { Phrase } from '../../../../ui/phrase.tsx'
 import { useChosenClient } from './client-choice.tsx'
 import { OnTheWire } from './on-the-wire.tsx'
 import { WayToBytes } from './way-to-bytes.tsx'
@@ -40,7 +41,9 @@ export async function loadSelectedError(): Promise<ComponentType<SelectedErrorPr
       <section className="error-answer">
         <header>
           <h2 tabIndex={-1}>
-            <Name {...answer} /> <small>{answer.code === null ? 'no error code' : `error ${answer.code}`}</small>
+            <Phrase>
+              {renderName(answer)} <small>{answer.code === null ? 'no error code' : `error ${answer.code}`}</small>
+            </Phrase>
           </h2>
           <Routine {...answer} />
         </header>
@@ -65,7 +68,7 @@ export function ErrorList({ explanation: { answers, client, omitted }, isFirstOp
   const sorted = answers.toSorted((a, b) => Number(isRoutine(a)) - Number(isRoutine(b)))
   return (
     <section className="error-list" aria-labelledby="error-list-title">
-      <h2 id="error-list-title">{formatCount(answers.length + omitted, 'error message')} in the text</h2>
+      <h2 id="error-list-title">{`${formatCount(answers.length + omitted, 'error message')} in the text`}</h2>
       <ul>
         {sorted.map((answer, i) => {
           const isOpen = chosen.get(answer) ?? (isFirstOpen && i === 0)
@@ -78,14 +81,15 @@ export function ErrorList({ explanation: { answers, client, omitted }, isFirstOp
                   aria-expanded={isOpen}
                   onClick={() => setChosen(new Map(chosen).set(answer, !isOpen))}
                 >
-                  <Name {...answer} />
+                  {renderName(answer)}
                 </button>
                 <span className="error-summary">{!isOpen && answer.meaning.split(/(?<=\.) (?=[A-Z])/)[0]}</span>
                 <span className="error-lines">
-                  {answer.count > 1 && `${formatCount(answer.count, 'line')}, first in `}
-                  <button type="button" onClick={() => onLine(answers.indexOf(answer))}>
-                    line {formatNumber(answer.line)}
-                  </button>
+                  <Phrase>{answer.count > 1 && `${formatCount(answer.count, 'line')}, first in `}</Phrase>
+                  <button
+                    type="button"
+                    onClick={() => onLine(answers.indexOf(answer))}
+                  >{`line ${formatNumber(answer.line)}`}</button>
                 </span>
                 <Icon name={isOpen ? 'up' : 'down'} size={12} />
               </header>
@@ -99,7 +103,7 @@ export function ErrorList({ explanation: { answers, client, omitted }, isFirstOp
   )
 }
 
-const Name = ({ name, code }: ErrorAnswer) => (code === null ? name : <code>{name}</code>)
+const renderName = ({ name, code }: ErrorAnswer) => (code === null ? name : <code>{name}</code>)
 
 const Routine = ({ routine }: ErrorAnswer) => (
   <span className="error-routine" data-routine={routine}>
@@ -108,7 +112,7 @@ const Routine = ({ routine }: ErrorAnswer) => (
 )
 
 const Omitted = ({ count }: { readonly count: number }) =>
-  count > 0 && <p>The text has {formatCount(count, 'more error')}, which are not explained.</p>
+  count > 0 && <p>{`The text has ${formatCount(count, 'more error')}, which are not explained.`}</p>
 
 interface AnswerProps {
   readonly answer: ErrorAnswer
@@ -120,7 +124,7 @@ function Answer({ answer: { name, code, meaning, causes, place, story }, client,
   return (
     <div className="error-body">
       <div>
-        <p className="error-meaning">
+        <Phrase as="p" className="error-meaning">
           {linkKips(meaning)}
           {code !== null && (
             <>
@@ -128,7 +132,7 @@ function Answer({ answer: { name, code, meaning, causes, place, story }, client,
               <a href={`reference/errors/#${name}`}>More in the reference</a>
             </>
           )}
-        </p>
+        </Phrase>
         {causes.length > 0 && <Causes causes={causes} client={client} />}
         {!hasFrames && (
           <>
@@ -147,7 +151,7 @@ function Answer({ answer: { name, code, meaning, causes, place, story }, client,
               </h3>
               <Thumbnail drawings={(steps as Thumbnails)[story.href]} />
               <p>
-                <a href={story.href}>{story.title}</a> <small>Step {story.step}</small>
+                <a href={story.href}>{story.title}</a> <small>{`Step ${story.step}`}</small>
               </p>
             </section>
           )}
@@ -173,7 +177,7 @@ function Causes({ causes, client }: { readonly causes: readonly AnswerCause[]; r
           <tr key={title}>
             <td>
               <b>{title}</b>
-              <p>
+              <Phrase as="p">
                 {linkKips(detail)}
                 {clue !== undefined && (
                   <>
@@ -181,7 +185,7 @@ function Causes({ causes, client }: { readonly causes: readonly AnswerCause[]; r
                     Look for <code>{clue}</code> in the log.
                   </>
                 )}
-              </p>
+              </Phrase>
             </td>
             {owners.length > 0 && (
               <td>
@@ -202,9 +206,9 @@ const Setting = ({ name, reference, owner, default: value }: AnswerCause['settin
     <a href={`reference/settings/#${reference}`}>
       <code>{name}</code>
     </a>
-    <p>
+    <Phrase as="p">
       {owner !== 'client' && `This is a setting of the ${owner}. `}
       {value !== undefined && `The default is ${value}.`}
-    </p>
+    </Phrase>
   </div>
 )

@@ -9,6 +9,7 @@ import {
   type Layout,
   spliceEdit,
 } from '../../../../../codec/index.ts'
+import { Phrase } from '../../../../ui/phrase.tsx'
 import { OpenLink } from '../../../../features/share/open-link.tsx'
 import { drawFields } from '../../../../features/thumbnail/draw-fields.ts'
 import { DrawingView } from '../../../../features/thumbnail/thumbnail.tsx'
@@ -33,10 +34,10 @@ export function OnTheWire({ place, code }: { readonly place: ErrorPlace; readonl
         On the wire <small>an example, not your bytes</small>
       </h3>
       <OpenLink request={request} response={response} side="response" path={path} />
-      <p className="error-place">
+      <Phrase as="p" className="error-place">
         {isFromText ? `The ${api} response` : `For example, the ${api} response`} has an error code{' '}
         {list === undefined ? 'for the whole request' : `for each element of ${list}`}.
-      </p>
+      </Phrase>
       <div className="error-fields">
         <DrawingView drawing={{ kind: 'fields', lines: [{ fields }] }} />
       </div>

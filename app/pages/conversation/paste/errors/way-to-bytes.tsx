@@ -1,13 +1,14 @@
 /** The shortest way to the bytes of a client, with a link to the others. */
 import { GET_BYTES_PAGE, type KafkaClient, wayToBytes } from '../../../../../codec/index.ts'
 import { CopiedLine } from '../../../../ui/copied-line.tsx'
+import { Phrase } from '../../../../ui/phrase.tsx'
 import './way-to-bytes.css'
 
 export function WayToBytes({ client }: { readonly client: KafkaClient | null }) {
   const { advice, command, anchor } = wayToBytes(client)
   return (
     <div className="way-to-bytes">
-      <p>{advice.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>))}.</p>
+      <Phrase as="p">{advice.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>))}.</Phrase>
       <CopiedLine what="The line" text={command} />
       <p>
         For TLS, Docker and Kubernetes, see <a href={`manual/${GET_BYTES_PAGE}/#${anchor}`}>Get the bytes</a>.
