@@ -7,7 +7,7 @@
  */
 import { Children, createElement, isValidElement, type ComponentProps, type JSX, type ReactNode } from 'react'
 
-/** Inline like a `span`, but no selector matches it. */
+/** Inline like a `span`, but the rules for spans do not match it. */
 const UNSTYLED_TAG = 'ws-phrase'
 
 type PhraseProps<Tag extends keyof JSX.IntrinsicElements> =
