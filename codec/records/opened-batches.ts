@@ -1,7 +1,7 @@
 /** The values of record sets with all compressed content opened, in order to write the records in another form. */
 import type { Layout } from '../layout/layout.ts'
 import { childRows } from '../message/value.ts'
-import { batchValue, isBatchComplete, messageFields, messageValue, recordsIn } from './batch-values.ts'
+import { batchValue, isBatchComplete, messageFields, messageValue, recordValues } from './batch-values.ts'
 import { isCodec } from './compression/codecs.ts'
 import { loadCodec } from './decompress.ts'
 import { findCompressedRecords } from './find-compressed.ts'
@@ -45,11 +45,11 @@ function openEntry(layout: Layout, row: number): RecordBatch {
   if (holder) {
     const inside = openLoadedRecords(layout, holder)
     if (!inside || inside.problems.some(({ severity }) => severity === 'error')) throw unreadable(layout, row)
-    return isBatch ? batchValue(layout, row, recordsIn(inside, 0)) : wrapperValue(layout, row, inside)
+    return isBatch ? batchValue(layout, row, recordValues(inside, 0)) : wrapperValue(layout, row, inside)
   }
   if (childRows(layout.tape, row).some((part) => ['opaque', 'undecoded'].includes(layout.shape(part).role)))
     throw unreadable(layout, row)
-  return isBatch ? batchValue(layout, row, recordsIn(layout, row)) : messageValue(layout, row)
+  return isBatch ? batchValue(layout, row, recordValues(layout, row)) : messageValue(layout, row)
 }
 
 /** The messages inside as the records of one batch, with their absolute offsets. */
