@@ -1,4 +1,5 @@
 /** Turns a layout back into the Value that its bytes represent. */
+import { formatProblem } from '../layout/format-problem.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isBroken } from '../layout/problem.ts'
 import { structValue } from '../message/value.ts'
@@ -22,11 +23,7 @@ export class UnreadableError extends Error {
  */
 export function valueOf(layout: Layout): Value {
   const problem = layout.problems.find(({ severity }) => isBroken(severity))
-  if (problem)
-    throw new UnreadableError(
-      problem.path,
-      `${problem.path || 'The bytes'}: ${problem.code} at ${String(problem.start)}`,
-    )
+  if (problem) throw new UnreadableError(problem.path, formatProblem(problem))
   const { tape, subject } = layout
   if (subject.kind === 'message') return structValue(tape, 0)
   if (subject.kind === 'records') {
