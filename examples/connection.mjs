@@ -3,7 +3,7 @@
  */
 import { once } from 'node:events'
 import { connect } from 'node:net'
-import { decodeFrame, encodeFrame, getApi, valueOf } from 'wirescope'
+import { decodeFrame, encodeFrame, getApi, valueOf } from 'wirescope/codec'
 
 /** Opens a connection to `host:port`. `clientId` is the name that the broker writes into its logs. */
 export async function openConnection(address, clientId) {

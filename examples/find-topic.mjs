@@ -1,6 +1,6 @@
 /** How every client begins: it negotiates API versions with the broker, then finds the broker that leads the topic. */
 import { setTimeout } from 'node:timers/promises'
-import { getApi } from 'wirescope'
+import { getApi } from 'wirescope/codec'
 import { openConnection } from './connection.mjs'
 
 /**

@@ -1,5 +1,5 @@
 /** Writes one word into a topic: `node examples/write.mjs localhost:9092 letters ping` */
-import { encodeRecords } from 'wirescope'
+import { encodeRecords } from 'wirescope/codec'
 import { findTopic } from './find-topic.mjs'
 
 const [address = 'localhost:9092', topic = 'letters', word = 'ping'] = process.argv.slice(2)

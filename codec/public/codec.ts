@@ -1,10 +1,11 @@
 /** The entry `wirescope/codec`. Every name here is a promise to users, and is described in docs/library.md. */
 export { getApi, getMessage, listApis, parseSchema, sampleValue, SchemaError } from './released.ts'
-export { EncodeError, encodeMessage, encodeRecords } from './released.ts'
+export { EncodeError, encodeRecords } from './released.ts'
 export { decodeMessage, decodeRecords, openCompressed, readAs } from './released.ts'
 export { applyEdit, fromKafkaJson, meaningOf, toKafkaJson, UnreadableError } from './released.ts'
 export { decodeAs, decodeFrame, diagnose, encodeFrame, findFrames, judgeFrame } from './api-names.ts'
-export { valueOf, type DecodedFrame, type FrameLayout } from './frame-types.ts'
+export { encodeMessage, valueOf, type DecodedFrame, type FrameLayout } from './frame-types.ts'
+export { recordsIn, type KafkaRecord, type KafkaRecords, type RecordsOptions } from '../frame/records-in.ts'
 export { crc32c, formatProblem, formatRootCause, spliced } from './released.ts'
 export type {
   ApiInfo,

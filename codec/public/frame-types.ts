@@ -1,7 +1,8 @@
-/** More precise types for a decoded frame, and for `valueOf`. The function itself is unchanged. */
+/** More precise types for the values of frames and messages. The functions themselves are unchanged. */
 import { valueOf as untypedValueOf } from '../frame/value-of.ts'
 import type { Layout } from '../layout/layout.ts'
-import type { Value } from '../schema/types.ts'
+import { encodeMessage as untypedEncodeMessage } from '../message/encode.ts'
+import type { MessageSchema, Value } from '../schema/types.ts'
 
 declare const frame: unique symbol
 
@@ -12,8 +13,9 @@ export interface FrameLayout extends Layout {
 
 /** The fields depend on API and version, so they are unchecked, like the result of JSON.parse. */
 export type DecodedFrame = {
-  /** Missing if the frame was decoded without a header. */
-  readonly header?: Record<string, any>
+  // A required member would break casts such as `as { body: Body }`, and an optional Record would need a check at each use.
+  /** A request's has `requestApiKey` and `requestApiVersion`. Missing only if the frame was decoded without a header. */
+  readonly header?: any
   readonly body: Record<string, any>
 }
 
@@ -24,4 +26,20 @@ export type DecodedFrame = {
 export const valueOf = untypedValueOf as {
   <L extends FrameLayout>(layout: L): typeof frame extends keyof L ? DecodedFrame : Value
   (layout: Layout): Value
+}
+
+/** `T` if it holds only what a Value can. TypeScript does not take an interface for a Value, whatever its members are. */
+export type Encodable<T> = T extends Value | undefined
+  ? T
+  : T extends ((...values: never[]) => unknown) | symbol
+    ? never
+    : { [Key in keyof T]: Encodable<T[Key]> }
+
+/**
+ * The body of a message. Throws EncodeError for a value that does not fit, SchemaError for a version that does not
+ * exist.
+ */
+export const encodeMessage = untypedEncodeMessage as {
+  <Body extends object>(schema: MessageSchema, version: number, value: Body & Encodable<Body>): Uint8Array
+  (schema: MessageSchema, version: number, value: Value): Uint8Array
 }

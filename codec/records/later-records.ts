@@ -73,7 +73,9 @@ export function laterProblems(old: Tape): NotedProblem[] {
   // Problems of severity `info` have a limit of their own, so that they hide no errors.
   let remarks = 0
   for (let row = 0; row < old.length && all.length - remarks < MAX_PROBLEMS_PER_CODE; row++) {
-    if (!isLater(old, row) || areRecordsValid(scratch, old.start(row), old.end(row), remarks < MAX_PROBLEMS_PER_CODE))
+    if (!isLater(old, row)) continue
+    const start = old.start(row)
+    if (areRecordsValid(scratch, start, old.end(row), countBefore(old, start), remarks < MAX_PROBLEMS_PER_CODE))
       continue
     // A tape keeps a limited number of problems.
     scratch = new Tape(old.bytes)
@@ -95,9 +97,14 @@ const ROWS_PER_CHUNK = 2 ** 14
  * Whether the records in a range have no problem; with `withRemarks`, no unusual encoding either. Leaves `scratch`
  * empty.
  */
-function areRecordsValid(scratch: Tape, start: number, end: number, withRemarks: boolean): boolean {
+export function areRecordsValid(
+  scratch: Tape,
+  start: number,
+  end: number,
+  count: number,
+  withRemarks: boolean,
+): boolean {
   const base = scratch.use(RECORD_SHAPES)
-  const count = countBefore(scratch, start)
   let at = start
   let read = 0
   let sound = true

@@ -1,20 +1,26 @@
 /** Installs the package outside the checkout as users do, then uses its CLI, library, types and site. */
-import { execFile } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { delimiter, join, resolve } from 'node:path'
+import { createInterface } from 'node:readline'
+import { buffer } from 'node:stream/consumers'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { publint } from 'publint'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { TEST_ALL } from '../../codec/testdata/runs.ts'
+import { API, decodeFrame, encodeFrame, encodeRecords, valueOf } from '../../codec/index.ts'
 import { startCli } from '../../e2e/support/start-cli.ts'
 import packageJson from '../../package.json' with { type: 'json' }
+import { listEscapes } from './programs.ts'
 
 const TIMEOUT_MS = 900_000
 /** With room for npm's own notices. */
 const MAX_INSTALL_LINES = 25
 const CAPTURE = resolve('public/captures/samples/first-steps.pcap')
+const TSC = resolve('node_modules/typescript/bin/tsc')
 const ENTRIES = Object.keys(packageJson.exports)
   .filter((path) => path !== './package.json')
   .map((path) => path.replace('.', 'wirescope'))
@@ -100,7 +106,60 @@ for (const { name, prepare } of SOURCES)
       for (const file of ['main.js', 'main.ts']) writeFileSync(join(project, file), PROGRAM)
       expect(await run(project, process.execPath, 'main.js')).toBe('19')
       const options = ['--strict', '--noEmit', '--skipDefaultLibCheck', '--module', 'nodenext']
-      expect(await run(project, resolve('node_modules/typescript/bin/tsc'), ...options, 'main.ts')).toBe('')
+      expect(await run(project, TSC, ...options, 'main.ts')).toBe('')
+    })
+
+    describe('the examples in TypeScript', () => {
+      const EXAMPLES = ['list-produced', 'committed-offsets']
+      let errors = ''
+      beforeAll(async () => {
+        for (const example of EXAMPLES) cpSync(`examples/${example}.ts`, join(project, `${example}.ts`))
+        const strict = ['--strict', '--noUncheckedIndexedAccess', '--verbatimModuleSyntax', '--module', 'nodenext']
+        const node = ['--target', 'es2022', '--types', 'node', '--typeRoots', resolve('node_modules/@types')]
+        const files = EXAMPLES.map((example) => `${example}.ts`)
+        errors = await run(project, TSC, ...strict, ...node, '--skipLibCheck', ...files).catch(
+          (error: unknown) => (error as { stdout: string }).stdout,
+        )
+      }, TIMEOUT_MS)
+
+      it("compile, each with one cast to a message's type and no other", () => {
+        expect(errors).toBe('')
+        expect(EXAMPLES.map((example) => listEscapes(readFileSync(`examples/${example}.ts`, 'utf8')))).toEqual([
+          ['as ProduceRequest'],
+          ['as OffsetCommitRequest'],
+        ])
+      })
+
+      it('list the records of Produce requests, and respond', async () => {
+        const broker = spawn(process.execPath, ['list-produced.js', '0'], { cwd: project })
+        onTestFinished(() => void broker.kill())
+        const lines = createInterface(broker.stdout)[Symbol.asyncIterator]()
+        const nextLine = async (): Promise<string> => String((await lines.next()).value)
+        const port = Number((await nextLine()).split(':')[1])
+        const topicId = '3Rprz7eSSfWZMA2bdIxRZg'
+        for (const [version, attributes, topic, line] of [
+          [3, 0, { name: 'orders' }, 'orders-1 0 null paid'],
+          [9, 1, { name: 'orders' }, 'orders-1 1 null paid'],
+          [13, 4, { topicId }, `${topicId}-1 0 null paid`],
+        ] as const) {
+          const records = await encodeRecords([{ attributes, records: [{ key: null, value: Buffer.from('paid') }] }])
+          const body = { acks: 1, topicData: [{ ...topic, partitionData: [{ index: 1, records }] }] }
+          const api = { apiKey: API.Produce, version }
+          const request = encodeFrame({ ...api, side: 'request', header: { correlationId: version }, body })
+          const response = await buffer(connect(port, '127.0.0.1').end(request))
+          expect(await nextLine()).toBe(line)
+          expect(valueOf(decodeFrame(response, { ...api, side: 'response' }))).toMatchObject({
+            header: { correlationId: version },
+            body: { responses: [{ ...topic, partitionResponses: [{ baseOffset: BigInt(line.split(' ')[1]!) }] }] },
+          })
+        }
+      })
+
+      it('print the committed offsets of a capture, and pass over a login', async () => {
+        const print = (file: string) => run(project, process.execPath, 'committed-offsets.js', file)
+        expect(await print(CAPTURE)).toBe('shipping orders-0 3 ok')
+        expect(await print(resolve('public/captures/stories/sasl-plain.pcap.gz'))).toBe('')
+      })
     })
 
     it('exports its package.json', async () => {

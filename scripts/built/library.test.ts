@@ -6,7 +6,7 @@ import { TEST_ALL } from '../../codec/testdata/runs.ts'
 import { runProgram, typeErrors, writeProgram } from './programs.ts'
 
 const MANUAL = readFileSync('docs/library.md', 'utf8')
-const MANUAL_EXAMPLES = [...MANUAL.matchAll(/^```js\n(.*?)^```$/gms)].map(([, code = '']) => code)
+const MANUAL_EXAMPLES = [...MANUAL.matchAll(/^```[jt]s\n(.*?)^```$/gms)].map(([, code = '']) => code)
 
 const EXAMPLE = `
 import { layoutToText } from 'wirescope'

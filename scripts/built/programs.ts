@@ -38,3 +38,15 @@ export function typeErrors(code: string, options?: ts.CompilerOptions): string[]
   const program = ts.createProgram([writeProgram(code, 'ts')], { ...COMPILER_OPTIONS, ...options })
   return ts.getPreEmitDiagnostics(program).map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, ' '))
 }
+
+/** The places where a program overrides the compiler: casts, `!` and `any`. */
+export function listEscapes(code: string): string[] {
+  const found: string[] = []
+  const visit = (node: ts.Node): void => {
+    if (ts.isAssertionExpression(node)) found.push(`as ${node.type.getText()}`)
+    else if (ts.isNonNullExpression(node) || node.kind === ts.SyntaxKind.AnyKeyword) found.push(node.getText())
+    ts.forEachChild(node, visit)
+  }
+  visit(ts.createSourceFile('program.ts', code, ts.ScriptTarget.Latest, true))
+  return found
+}

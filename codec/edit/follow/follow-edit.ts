@@ -23,7 +23,7 @@ import { withFreeKeys } from '../element-keys.ts'
 import { convertContent, LEAD_PATH } from '../versions/nested-version.ts'
 import { continueElements, exampleElement } from './new-elements.ts'
 import { continueCopy, newBatch, newRecord, valueForKey } from './new-records.ts'
-import { type EntryChange, listEntries, putInOrder, recordsIn, SAME_ENTRIES } from './record-offsets.ts'
+import { type EntryChange, listEntries, putInOrder, recordSetBytes, SAME_ENTRIES } from './record-offsets.ts'
 
 /** Whether anything can follow from the edit. A typed value takes the plain path. */
 export const hasConsequences = (edit: Edit): boolean =>
@@ -94,7 +94,7 @@ function insertBatches(
     if (value instanceof Uint8Array) return value === batch ? value : continueCopy(value, entries, index, path)
     throw new EncodeError(path, 'a batch as bytes', typeof value)
   })
-  const isNull = recordsIn(layout, set) === null
+  const isNull = recordSetBytes(layout, set) === null
   const bytes = spliceEdit(
     layout,
     isNull ? { op: 'set', path, value: concat(batches) } : { op: 'insert', path, index, values: batches },
@@ -105,7 +105,7 @@ function insertBatches(
 
 function setValue(layout: Layout, edit: EditOf<'set'>, dropped: Set<string>): Uint8Array {
   const row = layout.row(edit.path)
-  const startsRecords = row > 0 && isRecordSet(layout.shape(row)) && recordsIn(layout, row) === null
+  const startsRecords = row > 0 && isRecordSet(layout.shape(row)) && recordSetBytes(layout, row) === null
   if (startsRecords && edit.value instanceof Uint8Array) return insertBatches(layout, row, 0, [edit.value])
   const content =
     row > 0 && typeof edit.value === 'number' ? convertContent(layout, row, edit.value, dropped) : undefined

@@ -40,13 +40,13 @@ export interface Entry {
 export const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 
 /** The bytes of a record set, without the length before them. */
-export const recordsIn = (layout: Layout, set: number): Uint8Array | null =>
+export const recordSetBytes = (layout: Layout, set: number): Uint8Array | null =>
   set === 0 ? layout.bytes : (layout.content(set) ?? null)
 
 /** The entries of the record set at a row, as far as their headers are whole. The codecs of messages must be loaded. */
 export function listEntries(layout: Layout, set: number): Entry[] {
   const end = layout.end(set)
-  const cursor = new BatchCursor().open(layout.bytes, end - (recordsIn(layout, set)?.length ?? 0), end)
+  const cursor = new BatchCursor().open(layout.bytes, end - (recordSetBytes(layout, set)?.length ?? 0), end)
   const entries: Entry[] = []
   while (cursor.next()) entries.push(readEntry(cursor, end))
   return entries

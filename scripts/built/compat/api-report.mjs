@@ -75,6 +75,16 @@ const exportLines = (entry, node) =>
     ? node.exportClause.elements.map(({ name, propertyName = name }) => `${entry}:${name.text}  ${propertyName.text}`)
     : []
 
+/**
+ * Only the exports of `wirescope/messages`, with their versions. Their fields are the catalog's, which the vectors pin.
+ * @param {ts.Statement} node @returns {string[]}
+ */
+function messageLines(node) {
+  if (!ts.isTypeAliasDeclaration(node) || !(ts.getCombinedModifierFlags(node) & ts.ModifierFlags.Export)) return []
+  const constraint = node.typeParameters?.[0]?.constraint
+  return [`wirescope/messages:${node.name.text}  type${constraint ? `<${print(constraint)}>` : '<T>'}`]
+}
+
 /** The sorted lines for a build's `lib/`. @param {string} folder */
 export function reportApi(folder) {
   const lines = readdirSync(folder)
@@ -86,6 +96,7 @@ export function reportApi(folder) {
         ts.ScriptTarget.Latest,
         true,
       )
+      if (file === 'messages.d.ts') return statements.flatMap(messageLines)
       const entry = ENTRIES[file]
       return statements.flatMap((node) => [...declarationLines(node), ...(entry ? exportLines(entry, node) : [])])
     })
