@@ -27,6 +27,7 @@ export const {
   parseInput,
   PcapngWriter,
   readConversation,
+  recordsIn,
   valueOf,
   withRecords,
 } = { ...(await load('codec.js')), ...(await load('index.js')) }

@@ -47,7 +47,7 @@ export function cpuTime(before) {
 }
 
 /** CPU time and wall time of `count` calls. @param {() => unknown} run @param {number} count */
-async function measureCalls(run, count) {
+export async function measureCalls(run, count) {
   const [before, start] = [process.cpuUsage(), performance.now()]
   for (let i = 0; i < count; i++) await run()
   return { cpu: cpuTime(before) / count, wall: (performance.now() - start) / count }

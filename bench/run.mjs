@@ -21,6 +21,7 @@ import { isMissed, table } from './table.mjs'
 const GROUPS = [
   'records',
   'metadata',
+  'clients',
   'large',
   'keys',
   'compression',

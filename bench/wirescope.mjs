@@ -1,17 +1,27 @@
 /** Does the work of the bench with the built library of Wirescope, through its public API. */
-import { decodeMessage, decodeRecords, encodeMessage, encodeRecords, getMessage, valueOf } from './build.mjs'
+import { decodeMessage, decodeRecords, encodeMessage, encodeRecords, getMessage, recordsIn, valueOf } from './build.mjs'
 import { Checksum } from './checksum.mjs'
 
 const response = getMessage('MetadataResponse')
 
-/** @returns {object} a Layout with a row for every field of every record */
-export const decodeBatch = (bytes) => decodeRecords(bytes)
+/** @returns {object} a Layout with a row for every field of every record, and no values */
+export const layOutBatch = (bytes) => decodeRecords(bytes)
 
-/** The same, and also checks the CRC-32C, which happens only when `problems` is read. */
-export const verifyBatch = (bytes) => decodeRecords(bytes).problems
+/** @returns {object} the batch with copies of all its records; the CRC is verified */
+export const decodeBatch = (bytes) => valueOf(decodeRecords(bytes))[0]
 
-/** @returns {object} a Layout with a row for every field */
-export const decodeMetadata = (bytes, version) => decodeMessage(response, version, bytes)
+/** @returns {Promise<object[]>} all records, as views; the CRC is verified */
+export async function readRecords(bytes) {
+  const records = []
+  for await (const record of recordsIn(bytes)) records.push(record)
+  return records
+}
+
+/** @returns {object} a Layout with a row for every field, and no values */
+export const layOutMetadata = (bytes, version) => decodeMessage(response, version, bytes)
+
+/** @returns {object} the whole response */
+export const decodeMetadata = (bytes, version) => valueOf(decodeMessage(response, version, bytes))
 
 /**
  * The sample's records as one RecordBatch, with the ids that the two clients write for a plain producer. Each record is
@@ -32,31 +42,33 @@ export const batchOf = (records) => ({
   })),
 })
 
-/** @returns {Promise<Uint8Array>} */
-export const encodeBatch = (batch) => encodeRecords([batch])
+/** The deltas are computed inside the clock, as the clients do. @returns {Promise<Uint8Array>} */
+export const encodeBatch = (records) => encodeRecords([batchOf(records)])
 
 /** @returns {Uint8Array} */
 export const encodeMetadata = (value, version) => encodeMessage(response, version, value)
 
-/** Checksum of a decoded batch, its values read from the rows. */
-export function batchChecksum(layout) {
+const pairsOf = (headers) => headers.map(({ key, value }) => [Buffer.from(key), value])
+
+/** Checksum of a decoded batch. */
+export function batchChecksum({ baseTimestamp, baseOffset, records }) {
   const sum = new Checksum()
-  const [{ baseTimestamp, baseOffset, records }] = valueOf(layout)
   for (const { timestampDelta, offsetDelta, key, value, headers } of records)
-    sum.record(
-      baseTimestamp + timestampDelta,
-      baseOffset + BigInt(offsetDelta),
-      key,
-      value,
-      headers.map((header) => [Buffer.from(header.key), header.value]),
-    )
+    sum.record(baseTimestamp + timestampDelta, baseOffset + BigInt(offsetDelta), key, value, pairsOf(headers))
   return String(sum)
 }
 
-/** Checksum of a decoded MetadataResponse, its values read from the rows. */
-export function metadataChecksum(layout) {
+/** Checksum of the result of `readRecords`. */
+export function recordsChecksum(records) {
   const sum = new Checksum()
-  const { brokers, clusterId, controllerId, topics } = valueOf(layout)
+  for (const { timestamp, offset, key, value, headers } of records)
+    sum.record(timestamp, offset, key, value, pairsOf(headers))
+  return String(sum)
+}
+
+/** Checksum of a decoded MetadataResponse. */
+export function metadataChecksum({ brokers, clusterId, controllerId, topics }) {
+  const sum = new Checksum()
   sum.number(controllerId)
   sum.text(clusterId)
   for (const { nodeId, host, port, rack } of brokers) sum.broker(nodeId, host, port, rack)

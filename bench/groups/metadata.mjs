@@ -1,56 +1,29 @@
-/** A Metadata response with 10,000 partitions, decoded and encoded: v6, the newest of kafkajs, and v9, the oldest of platformatic. */
+/** A Metadata response with 10,000 partitions, beside code that is written for this one message and checks nothing. */
 import { sampleMetadata } from '../input.mjs'
 import { compare } from '../measure.mjs'
 import { walkMetadata } from '../walk-metadata.mjs'
-import * as wirescope from '../wirescope.mjs'
+import { encodeMetadata, layOutMetadata } from '../wirescope.mjs'
 import { writeMetadata } from '../write-metadata.mjs'
 
 const hexOf = (bytes) => Buffer.from(bytes).toString('hex')
 
-/** Clients are imported last, because importing `@platformatic/kafka` almost halves the speed of decoding. */
-const CLIENTS = [
-  {
-    name: 'kafkajs',
-    load: () => import('../kafkajs.mjs'),
-    version: 6,
-    minSpeedup: 4,
-    encoders: [{ name: 'hand-written', write: writeMetadata }],
-  },
-  { name: 'platformatic', load: () => import('../platformatic.mjs'), version: 9, encoders: [] },
-]
+/** Finding the fields builds no values. `clients.mjs` builds them. */
+function findFields(version, goal) {
+  const input = encodeMetadata(sampleMetadata(version), version)
+  return compare(
+    `find every field of Metadata v${version}, 10,000 partitions`,
+    { run: () => layOutMetadata(input, version) },
+    [{ name: 'bare walk', run: () => walkMetadata(input, version >= 9), ...goal }],
+  )
+}
 
 export async function rows() {
-  const found = []
-  for (const { name, load, version, minSpeedup, encoders } of CLIENTS) {
-    const value = sampleMetadata(version)
-    const plain = wirescope.encodeMetadata(value, version)
-    const input = Buffer.from(plain)
-    const [decode, encode] = ['decode', 'encode'].map((verb) => `${verb} Metadata v${version}, 10,000 partitions`)
-    const decodes = { run: () => wirescope.decodeMetadata(plain, version), digest: wirescope.metadataChecksum }
-    const encodes = { run: () => wirescope.encodeMetadata(value, version), digest: hexOf }
-    found.push(
-      ...(await compare(decode, decodes, [
-        {
-          name: 'bare walk',
-          run: () => walkMetadata(plain, version >= 9),
-          ...(version >= 9 ? { maxSlowdown: 2 } : { maxRatio: 1 }),
-        },
-      ])),
-      ...(await compare(
-        encode,
-        encodes,
-        encoders.map((one) => ({ name: one.name, run: () => one.write(value), digest: hexOf, maxRatio: 1 })),
-      )),
-    )
-    const client = await load()
-    found.push(
-      ...(await compare(decode, decodes, [
-        { name, run: () => client.decodeMetadata(input), digest: client.metadataChecksum },
-      ])),
-      ...(await compare(encode, encodes, [
-        { name, run: () => client.encodeMetadata(value), digest: hexOf, minSpeedup },
-      ])),
-    )
-  }
-  return found
+  const value = sampleMetadata(6)
+  return [
+    ...(await findFields(6, { maxRatio: 1 })),
+    ...(await compare('encode Metadata v6, 10,000 partitions', { run: () => encodeMetadata(value, 6), digest: hexOf }, [
+      { name: 'hand-written', run: () => writeMetadata(value), digest: hexOf, maxRatio: 1 },
+    ])),
+    ...(await findFields(9, { maxSlowdown: 2 })),
+  ]
 }
