@@ -23,7 +23,7 @@ export function countFrame(frame: DiagnosedFrame, { form }: InputStatus, counts:
     // `layout.problems` has only the first of each kind.
     for (const { code } of layout.tape.lateProblems()) if (code === 'crc-mismatch') add('wrong-crc')
     for (let row = 0; row < layout.rowCount; row++)
-      if (layout.shape(row).carries?.startsWith('fits ') === true) add('guessed-schema')
+      if (layout.shape(row).isGuessedSchema === true) add('guessed-schema')
   }
   return counts
 }

@@ -1,5 +1,6 @@
 /** Nested formats in bytes fields and records: every structure from Kafka's own code, by itself and in its usual place. */
 import fc from 'fast-check'
+import { isMeasure } from './layout/shape.ts'
 import { describe, expect, it } from 'vitest'
 import type { Layout, Value } from './index.ts'
 import {
@@ -25,7 +26,7 @@ import { valueAt as at } from './testdata/value-at.ts'
 /** Rows below `row` except lengths: path from there on, type, value and position. */
 function rowsBelow(layout: Layout, row: number): object[] {
   const [top, first] = [layout.path(row), layout.children(row)[0] ?? row]
-  const skipped = layout.shape(first).role.toLowerCase().endsWith('measure') && layout.shape(first).name === 'length'
+  const skipped = isMeasure(layout.shape(first).role) && layout.shape(first).name === 'length'
   const from = skipped ? layout.end(first) : layout.start(row)
   const rows: object[] = []
   for (let at = skipped ? first + 1 : row + 1; at < layout.subtreeEnd(row); at++) {

@@ -7,7 +7,8 @@ import {
   explanationTitle,
   formatCauses,
   formatRemark,
-  formatRootCause,
+  adviseOnRootCause,
+  joinAdvice,
   isBroken,
   findDamagedLines,
   findFrames,
@@ -178,26 +179,21 @@ const REMARK_TITLES: Partial<Record<WorkerDiagnosis['remarks'][number]['code'], 
   'many-tags': 'There are too many tagged fields.',
 }
 
-/** The last sentence of an explanation, if it says what to do. */
-const REMEDY = /(?<=\. )(?:Write|Insert|Remove|Change|Check|Decode|Re-encode) .*$/
-
 function listCauses({ rootCause, explanations: [best] }: WorkerDiagnosis): ExplainedCause[] | undefined {
   if (!best || best.code !== rootCause?.code) return undefined
   const { causes, newSize } = formatCauses(best)
-  return causes.map(({ title, text, at: { offset, end, path } }, i) => {
-    const advice = REMEDY.exec(text)?.[0] ?? ''
+  return causes.map(({ title, text, remedy: advice, at: { offset, end, path } }, i) => {
     const remedy = [advice, i === causes.length - 1 && newSize].filter(Boolean).join(' ')
     const change = best.fix?.changes.find(({ start }) => start === offset || (start > offset && start < end))
-    return { title, text: text.slice(0, text.length - advice.length).trimEnd(), remedy, path, offset, end, change }
+    return { title, text, remedy, path, offset, end, change }
   })
 }
 
 function findMain({ rootCause, explanations: [best], remarks, foreign }: WorkerDiagnosis): MainProblem | undefined {
   if (rootCause) {
-    const whole = formatRootCause(rootCause, best)
-    const remedy = best?.also?.length ? undefined : REMEDY.exec(whole)?.[0]
+    const advice = adviseOnRootCause(rootCause, best)
+    const { text, remedy } = best?.also?.length ? { text: joinAdvice(advice), remedy: undefined } : advice
     const explained = best?.code === rootCause.code ? `${explanationTitle(best)}.` : undefined
-    const text = whole.slice(0, whole.length - (remedy?.length ?? 0)).trimEnd()
     return {
       title: foreign ? 'This is not Kafka.' : explained,
       text,

@@ -3,6 +3,7 @@ import { hexDigits } from '../bytes/hex.ts'
 import { int32At } from '../bytes/numbers.ts'
 import type { RootCause } from '../diagnose/diagnosis.ts'
 import type { Layout } from '../layout/layout.ts'
+import { isMeasure } from '../layout/shape.ts'
 import { isBroken, type Problem } from '../layout/problem.ts'
 import { bytesOf, isComputed, nodeAt } from './nodes.ts'
 
@@ -42,7 +43,7 @@ function findSlip(broken: Layout, sound: Layout): Omit<Departure, 'side'> | unde
     const expected = nodeAt(sound, row)
     const { name, role } = expected.shape
     const start = broken.start(row)
-    const isValue = name === 'correlationId' || role === 'checksum' || role.toLowerCase().endsWith('measure')
+    const isValue = name === 'correlationId' || role === 'checksum' || isMeasure(role)
     const at =
       sound.isLeaf(row) && !isValue ? bytesOf(expected).findIndex((byte, i) => byte !== broken.bytes[start + i]) : -1
     const rest = Math.max(broken.bytes.length - start, sound.bytes.length - sound.start(row)) - at - equalEnd

@@ -14,7 +14,7 @@
  */
 import { EncodeError } from '../bytes/encode-error.ts'
 import type { Layout } from '../layout/layout.ts'
-import type { NodeShape, Role } from '../layout/shape.ts'
+import { isMeasure, type NodeShape, type Role } from '../layout/shape.ts'
 import { encodeField } from '../message/encode.ts'
 import { isDefault } from '../message/equal.ts'
 import { checkTag, encodeTag } from '../message/tags.ts'
@@ -120,7 +120,7 @@ function setValue(layout: Layout, path: string, value: Value, patches: Patches):
   const before = layout.children(parent).findLast((sibling) => sibling < row)
   const prefixed = before !== undefined && layout.shape(before).role === 'prefix'
   patches.add(prefixed ? layout.start(before) : layout.start(row), layout.end(row), bytes)
-  return shape.role === 'measure' || shape.role === 'compactMeasure' ? parent : row
+  return isMeasure(shape.role) ? parent : row
 }
 
 /** The tagged field that a path names, whether it is in the bytes or not, and the row of its struct. */
@@ -218,15 +218,11 @@ function insert(layout: Layout, edit: EditOf<'insert'>, patches: Patches): numbe
       layout.end(count),
       writeCount(layout, count, Math.max(0, Number(layout.value(count))) + added.length),
     )
-  const lead = count ?? layout.children(row).find((child) => layout.shape(child).role.endsWith('easure'))
-  const at =
-    rows.length === 0
-      ? lead === undefined
-        ? layout.start(row)
-        : layout.end(lead)
-      : to < rows.length
-        ? layout.start(rows[to]!)
-        : layout.end(rows.at(-1)!)
+  const lead = count ?? layout.children(row).find((child) => isMeasure(layout.shape(child).role))
+  const contentStart = lead === undefined ? layout.start(row) : layout.end(lead)
+  const [next, last] = [rows[to], rows.at(-1)]
+  const contentEnd = last === undefined ? contentStart : layout.end(last)
+  const at = next === undefined ? contentEnd : layout.start(next)
   patches.add(at, at, concat(added))
   return row
 }

@@ -3,6 +3,7 @@ import { crc32 } from '../bytes/crc32.ts'
 import { crc32c } from '../bytes/crc32c.ts'
 import { encodeScalar } from '../bytes/scalars.ts'
 import type { Layout } from '../layout/layout.ts'
+import { isMeasure } from '../layout/shape.ts'
 import { MAGIC_OFFSET } from '../records/value.ts'
 import type { DerivedFields } from './derived-fields.ts'
 import { findDerivedFields, updateDerivedFields } from './derived-fields.ts'
@@ -44,7 +45,7 @@ function blockSizeOf(layout: Layout, element: number, array: number): number {
 function measureIn(layout: Layout, parent: number): number {
   for (const child of layout.children(parent)) {
     const { role } = layout.shape(child)
-    if (role === 'measure' || role === 'compactMeasure') return child
+    if (isMeasure(role)) return child
     if (parent === 0 && role === 'group' && layout.shape(child).words === 'frame') return child + 1
   }
   return -1

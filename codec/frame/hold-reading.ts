@@ -46,7 +46,13 @@ export function holdReading(before: Layout, path: string, after: Layout): Layout
 function keepClosed(shape: NodeShape, path: string, after: Layout): Layout {
   const row = BYTES_CODES.has(shape.code) ? after.row(path) : -1
   if (row < 0 || after.isLeaf(row) || after.shape(row).format === RECORD_VALUE) return after
-  const { carries: _carries, format: _format, struct: _struct, ...closed } = after.shape(row)
+  const {
+    carries: _carries,
+    isGuessedSchema: _isGuessed,
+    format: _format,
+    struct: _struct,
+    ...closed
+  } = after.shape(row)
   return replaceRows(after, row, (tape) => {
     const leaf = tape.leaf(0, after.start(row), after.end(row))
     tape.reshape(leaf, hasSecret(after, row) ? { ...closed, secret: true } : closed)

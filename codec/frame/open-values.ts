@@ -24,6 +24,7 @@ import {
   addValueRows,
   createValueFormat,
   describeValue,
+  hasGuessedSchema,
   noteValueProblem,
   type PrintedContext,
   RECORD_VALUE,
@@ -194,10 +195,11 @@ class ValuePass {
     if (value.framing && value.type) this.#framed.add(part)
     const hasRows = value.framing !== undefined || value.type !== undefined
     if (!hasRows && !value.problem) return
-    this.#open(row, hasRows ? describeValue(value) : undefined, (tape) => {
+    const write = (tape: Tape): void => {
       if (this.#isNewProblem(value)) noteValueProblem(tape, start, end, value.problem)
       if (hasRows) addValueRows(tape, start, end, value, context)
-    })
+    }
+    this.#open(row, hasRows ? describeValue(value) : undefined, write, hasGuessedSchema(value))
   }
 
   #isNewProblem({ problem, framing }: ResolvedValue): boolean {
@@ -227,7 +229,7 @@ class ValuePass {
     )
   }
 
-  #open(row: number, carries: string | undefined, write: (tape: Tape) => void): void {
+  #open(row: number, carries: string | undefined, write: (tape: Tape) => void, isGuessedSchema = false): void {
     const shape = this.layout.shape(row)
     this.#graft ??= new Graft(this.layout.tape)
     this.#graft.leaf(row, (tape) => {
@@ -236,7 +238,8 @@ class ValuePass {
       this.#addedRows += tape.length - before
       if (carries === undefined) return shape
       const key = `${shape.words ?? ''} ${carries}`
-      if (!this.#shapes.has(key)) this.#shapes.set(key, { ...shape, carries, format: RECORD_VALUE })
+      if (!this.#shapes.has(key))
+        this.#shapes.set(key, { ...shape, carries, format: RECORD_VALUE, ...(isGuessedSchema && { isGuessedSchema }) })
       return this.#shapes.get(key)!
     })
   }

@@ -108,6 +108,9 @@ export type Role =
   | 'undecoded'
   | 'opaque'
 
+/** Whether a row holds the size in bytes of what follows it, in either encoding. */
+export const isMeasure = (role: Role): boolean => role === 'measure' || role === 'compactMeasure'
+
 export interface NodeShape {
   /** The segment of the path (`Topics`, `apiKey`); for an element the name of its type. */
   readonly name: string
@@ -125,6 +128,11 @@ export interface NodeShape {
   readonly struct?: ResolvedStruct
   /** The nested format that the rows below this row show: `ConsumerProtocolSubscription v3`. */
   readonly carries?: string
+  /**
+   * Whether the schema in `carries` only fits the bytes, and nothing names it.
+   * @internal
+   */
+  readonly isGuessedSchema?: boolean | undefined
   /** The name of that format. */
   readonly format?: string
   /** Whether the value is a password or a token, which is masked unless the user reveals it. */

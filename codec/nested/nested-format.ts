@@ -10,6 +10,11 @@ export type Surroundings = ReadonlyMap<string, unknown>
 export interface FormatResult {
   /** A text for the type column: `ConsumerProtocolSubscription v3`. */
   readonly label: string
+  /**
+   * As in `NodeShape`.
+   * @internal
+   */
+  readonly isGuessedSchema?: boolean
   /** The struct whose fields are the new rows, if there is one. */
   readonly struct?: ResolvedStruct
 }

@@ -9,7 +9,7 @@ import type { Layout } from '../layout/layout.ts'
 import { messageOfShape } from '../layout/shape.ts'
 import type { Value } from '../schema/types.ts'
 import { type Codec, compressionOf } from '../records/compression/codecs.ts'
-import { CRC_START, MAGIC_OFFSET } from '../records/value.ts'
+import { CRC_START, LOG_OVERHEAD, MAGIC_OFFSET } from '../records/value.ts'
 import { isXerial, XERIAL_HEADER } from '../records/compression/xerial.ts'
 import { formatBinarySize, formatDate, formatExactDuration, formatLongNumber } from '../bytes/quantities.ts'
 import { bitsOf, entryOf, knownMeaningOf } from './value-meaning.ts'
@@ -56,9 +56,9 @@ export function meaningOfValue(layout: Layout, row: number, value: Value): strin
     case 'message.attributes':
       return describeAttributes(Number(value), words === 'message.attributes' ? magicOf(layout, row) : 2)
     case 'batch.crc':
-      return describeCrc(layout, row, 'CRC-32C', layout.end(row), CRC_START - 4, 'batchLength')
+      return describeCrc(layout, row, 'CRC-32C')
     case 'message.crc':
-      return describeCrc(layout, row, 'CRC-32 from magic to value', layout.end(row), MAGIC_OFFSET - 4, 'messageSize')
+      return describeCrc(layout, row, 'CRC-32 from magic to value')
     case 'message.magic':
       return value === 0 ? 'message set without timestamps' : 'message set'
     case 'message.offset':
@@ -224,23 +224,34 @@ function describeAttributes(attributes: number, magic: number): string {
   ].join(', ')
 }
 
-/** `before`: the number of bytes in the batch or message before its checksum. */
-function describeCrc(
-  layout: Layout,
-  row: number,
-  name: string,
-  from: number,
-  before: number,
-  length: string,
-): string | undefined {
+/** By the `words` of a checksum. `before` is the number of bytes before it, and `length` the field that measures its owner. */
+const CRCS = new Map([
+  ['batch.crc', { compute: crc32c, before: CRC_START - 4, length: 'batchLength' }],
+  ['message.crc', { compute: crc32, before: MAGIC_OFFSET - 4, length: 'messageSize' }],
+])
+
+/** The CRC that belongs in this row of a batch or message. Undefined if that is truncated, and for other rows. */
+export function computeCrc(layout: Layout, row: number): number | undefined {
+  const crc = CRCS.get(layout.shape(row).words ?? '')
+  if (!crc) return undefined
   const owner = layout.parent(row)
   const start = layout.start(owner)
   const end = layout.end(owner)
-  if (layout.start(row) - start !== before || siblingValue(layout, owner, length) !== BigInt(end - start - 12))
-    return undefined
+  const isWhole = siblingValue(layout, owner, crc.length) === BigInt(end - start - LOG_OVERHEAD)
+  if (layout.start(row) - start !== crc.before || !isWhole) return undefined
   // The layout verifies all checksums once, so only a wrong one is computed again. A frame as it was meant lists none.
   const mayBeWrong = layout.subject.fixed !== undefined || layout.problems.some(({ code }) => code === 'crc-mismatch')
-  if (!mayBeWrong) return `${name}, matches`
-  const computed = name === 'CRC-32C' ? crc32c(layout.bytes, from, end) : crc32(layout.bytes, from, end)
+  return mayBeWrong ? crc.compute(layout.bytes, layout.end(row), end) : (layout.value(row) as number)
+}
+
+/** Undefined where `computeCrc` is. */
+export function hasRightCrc(layout: Layout, row: number): boolean | undefined {
+  const computed = computeCrc(layout, row)
+  return computed === undefined ? undefined : computed === layout.value(row)
+}
+
+function describeCrc(layout: Layout, row: number, name: string): string | undefined {
+  const computed = computeCrc(layout, row)
+  if (computed === undefined) return undefined
   return computed === layout.value(row) ? `${name}, matches` : `${name} computed: 0x${hexDigits(computed, 8)}`
 }

@@ -1,5 +1,6 @@
 /** The values of record sets with all compressed content opened, in order to write the records in another form. */
 import type { Layout } from '../layout/layout.ts'
+import { isMeasure } from '../layout/shape.ts'
 import { childRows } from '../message/value.ts'
 import { batchValue, isBatchComplete, messageFields, messageValue, recordValues } from './batch-values.ts'
 import { isCodec } from './compression/codecs.ts'
@@ -31,7 +32,7 @@ export function openLoadedBatches(layout: Layout, row = 0): RecordBatch[] {
   const batches: RecordBatch[] = []
   for (const child of childRows(layout.tape, row)) {
     const { role } = layout.shape(child)
-    if (role.endsWith('easure') || role === 'padding') continue
+    if (isMeasure(role) || role === 'padding') continue
     const isEntry = role === 'batch' || role === 'message'
     if (!isEntry) throw unreadable(layout, child)
     if (isBatchComplete(layout, child)) batches.push(openEntry(layout, child))

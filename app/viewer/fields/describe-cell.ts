@@ -2,6 +2,7 @@
 import {
   contentStart,
   getApi,
+  hasRightCrc,
   isMissingRow,
   labelValue,
   explainValue,
@@ -81,8 +82,8 @@ function describeValue(line: Line, row: number, path: string, showsSecrets: bool
     return [text.replace(/ bytes?$/, ''), isNoted ? '(zigzag)' : '']
   }
   if (encoding !== undefined) return [text, text === 'null' ? '' : '(N+1)']
+  if (role === 'checksum') return [hasRightCrc(layout, row) === true ? 'matches' : text, '']
   const meaning = explainValue(layout, row)?.name ?? ''
-  if (role === 'checksum') return [meaning.endsWith(', matches') ? 'matches' : text, '']
   const date = DATE.exec(meaning)
   if (date) return [`${date[1]!} ${date[2]!}`, '']
   const constant = /^[A-Z_]{3,}/.exec(meaning)?.[0] ?? ''

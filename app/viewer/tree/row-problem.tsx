@@ -3,12 +3,12 @@ import type { RuleMark } from '../../document/shown-bytes.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
-import { formatProblem, isBroken, type Problem } from '../../../codec/index.ts'
+import { formatProblem, formatRowProblem, isBroken, type Problem } from '../../../codec/index.ts'
 
 /** Red only for errors; anything that is merely unusual stays grey. */
 export function RowProblem({ problem, path }: { readonly problem: Problem; readonly path: string }) {
   const sentence = withRowLabels(formatProblem(problem))
-  const text = withoutLocation(sentence, withRowLabels(path))
+  const text = describeBesideRow(problem, path)
   return isBroken(problem.severity) ? (
     <span className="row-problem" title={sentence}>
       {text}
@@ -49,11 +49,11 @@ export function RowMismatch({ marks, name }: { readonly marks: readonly RuleMark
   )
 }
 
-/**
- * Removes the location from a message that is shown beside its row. A field without a row of its own keeps its name.
- */
-function withoutLocation(sentence: string, path: string): string {
-  const rest = sentence.replace(/^At 0x[0-9a-f]+(?:, |: )/, '')
-  if (path === '') return rest.replace(/^the /, 'The ')
-  return rest.startsWith(path) ? rest.slice(path.length).replace(/^(?:: |[. ])/, '') : rest
+/** The message without the location of its row. A field without a row of its own keeps its name. */
+function describeBesideRow(problem: Problem, path: string): string {
+  const [own, row] = [withRowLabels(problem.path), withRowLabels(path)]
+  const name = own.startsWith(row) ? own.slice(row.length).replace(/^\./, '') : own
+  const text = withRowLabels(formatRowProblem(problem, name))
+  // The root has no name for the sentence to continue.
+  return path === '' ? text.replace(/^the /, 'The ') : text
 }

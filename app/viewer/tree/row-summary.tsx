@@ -1,6 +1,6 @@
 /** What a folded row shows of the rows below it. */
 import type { MouseEvent, ReactElement } from 'react'
-import { compressionsFor, labelValue, meaningOf, type Layout } from '../../../codec/index.ts'
+import { compressionsFor, hasRightCrc, labelValue, meaningOf, type Layout } from '../../../codec/index.ts'
 import { useView } from '../../ui/view-store.ts'
 import { Choice } from '../editors/choice.tsx'
 import { ignoreSecondClick } from '../editors/type-to-edit.ts'
@@ -99,13 +99,14 @@ function summarizeBatch(layout: Layout, batch: number): SummaryPart[] {
   const [first, delta, producer] = [number('baseOffset'), number('lastOffsetDelta'), number('producerId')]
   const flags = (meaningOf(layout, field('attributes')) ?? '').split(', ').filter((flag) => /trans|control/.test(flag))
   const time = meaningOf(layout, field('baseTimestamp'))?.replace(/^([\d-]+)T([\d:]+)\.\d+Z$/, '$1 $2')
-  const crc = meaningOf(layout, field('crc'))
+  const isCrcRight = hasRightCrc(layout, field('crc'))
+  const crc = isCrcRight === true ? 'CRC matches' : 'wrong CRC'
   const texts = [
     delta <= 0n ? `offset ${first}` : `offsets ${first} to ${first + delta}`,
     ...flags,
     time,
     producer < 0n ? 'no producer ID' : `producer ID ${producer}`,
-    crc && (crc.endsWith('matches') ? 'CRC matches' : 'wrong CRC'),
+    isCrcRight === undefined ? undefined : crc,
   ]
   return texts.flatMap((name) => (name === undefined ? [] : [{ name }]))
 }

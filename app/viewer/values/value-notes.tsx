@@ -65,8 +65,8 @@ export function ValueNotes() {
     layout.subject.format === 'record-value' &&
     !all.some(({ severity }) => severity !== 'info') &&
     layout.tape.shapes.some(
-      ({ schemaUse, carries }) =>
-        schemaUse?.files.length === 0 && (carries === undefined || carries === 'fits Protobuf'),
+      ({ schemaUse, carries, isGuessedSchema }) =>
+        schemaUse?.files.length === 0 && (carries === undefined || isGuessedSchema === true),
     )
   const missing = all.find(({ code }) => code === 'schema-missing')
   const problems = lacksSchema ? all.filter((problem) => problem !== missing) : all

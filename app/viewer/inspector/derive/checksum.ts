@@ -1,5 +1,5 @@
 /** The checksum of a batch or message: which bytes it covers, and the checksum of these bytes. */
-import { formatQuantity, hexDigits, meaningOf, type Layout, hexText } from '../../../../codec/index.ts'
+import { computeCrc, formatQuantity, hasRightCrc, hexDigits, type Layout, hexText } from '../../../../codec/index.ts'
 import { type DerivationStep } from './step.ts'
 
 interface Checked {
@@ -22,17 +22,16 @@ export function checksumSteps(layout: Layout, row: number, stored: bigint): Chec
   const sum = ofBatch ? 'CRC-32C' : 'CRC-32'
   const fields = ofBatch ? 'attributes to the last record' : 'magic to the value'
   const range = `from ${fields}: ${formatQuantity(end - from, 'byte')}, ${hexDigits(from)} to ${hexDigits(end - 1)}.`
-  const meaning = meaningOf(layout, row) ?? ''
-  const other = /0x([0-9a-f]+)$/.exec(meaning)?.[1]
   const steps: DerivationStep[] = [{ about: sum, text: range }]
-  if (meaning.endsWith('matches')) {
+  if (hasRightCrc(layout, row) === true) {
     steps.push({ about: 'Matches', text: 'the computed checksum.' })
     return { steps, computed: stored }
   }
-  if (other === undefined) {
+  const computed = computeCrc(layout, row)
+  if (computed === undefined) {
     steps.push({ about: 'Not checked', text: 'because the batch is truncated.' })
     return { steps, computed: undefined }
   }
-  steps.push({ about: 'Mismatch', text: `with the computed 0x${other}.` })
-  return { steps, computed: BigInt(`0x${other}`) }
+  steps.push({ about: 'Mismatch', text: `with the computed 0x${hexDigits(computed, 8)}.` })
+  return { steps, computed: BigInt(computed) }
 }
