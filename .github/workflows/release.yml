@@ -11,7 +11,7 @@ permissions:
 jobs:
   release:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
         with:
@@ -33,7 +33,7 @@ jobs:
           fi
           echo "VERSION=$version" >> "$GITHUB_ENV"
       - run: npm ci
-      - run: npm test
+      - run: npm test -- --slow
       # Without SITE_URL, because the archive can be hosted anywhere.
       - name: Build the tarball and the archive
         env:

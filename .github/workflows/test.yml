@@ -1,4 +1,5 @@
 # Runs `npm test` for every pull request, on each release line of Node that package.json promises, and on macOS and Windows.
+# One job adds lint, formatting and the slow tests.
 name: Test
 on: pull_request
 
@@ -12,13 +13,14 @@ concurrency:
 jobs:
   test:
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 30
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
         os: [ubuntu-latest]
         node: [20, 22, 24, 26]
         include:
+          - { os: ubuntu-latest, node: 24, options: --slow }
           - { os: macos-latest, node: 24 }
           - { os: windows-latest, node: 24 }
     steps:
@@ -30,7 +32,4 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci
-      - run: npm test
-      # Their result is the same on every system.
-      - if: matrix.os == 'ubuntu-latest' && matrix.node == 24
-        run: npm run lint && npm run format:check
+      - run: npm test -- ${{ matrix.options }}

@@ -7,7 +7,6 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { runWith } from '../../cli/testing/fake-io.ts'
 import { listInputForms } from '../../codec/index.ts'
 import packageJson from '../../package.json' with { type: 'json' }
-import { TEST_ALL } from '../../codec/testdata/runs.ts'
 import { HAS_SH } from '../../codec/testdata/shell.ts'
 
 const DOCS = readdirSync('docs', { recursive: true, encoding: 'utf8' }).map((name) => join('docs', name))
@@ -21,7 +20,7 @@ const findAll = (text: string, pattern: RegExp): string[] => [...text.matchAll(p
 const findInPages = (pattern: RegExp) =>
   PAGES.flatMap((page) => findAll(read(page), pattern).map((text) => ({ page, text })))
 
-describe.runIf(HAS_SH && TEST_ALL)('console examples', () => {
+describe.runIf(HAS_SH)('console examples', { tags: 'slow' }, () => {
   // A command starts at a prompt, and continues on the next line after a pipe.
   const examples = findInPages(/^```console\n(.*?)^```$/gms).flatMap(({ page, text }) =>
     [...text.matchAll(/^\$ ((?:.*\|\n)*.*)\n((?:(?!\$ ).*\n)*)/gm)].map(

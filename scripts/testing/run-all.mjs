@@ -1,6 +1,7 @@
 /**
  * `npm test`: builds once, then runs the other stages side by side. Prints their progress, their times and the slowest files,
- * and ends with `N passed, N failed`. With `--all` nothing is sampled or skipped, and a missing program is a failure.
+ * and ends with `N passed, N failed`. `--slow` adds the slow tests. With `--all` nothing is sampled or skipped, and a missing
+ * program is a failure.
  */
 // @ts-check
 import { spawn, spawnSync } from 'node:child_process'
@@ -23,7 +24,7 @@ import * as reports from './reports.mjs'
  * @property {string} script the npm script and its arguments
  * @property {(report: any) => Report} [read] without it, the stage counts as one failure when it fails
  * @property {(log: string) => string} [progress]
- * @property {true} [isSlow] runs only with `--all`
+ * @property {boolean} [isLeftOut]
  */
 
 const REPORTS = '.cache/reports'
@@ -39,11 +40,15 @@ const OPTIONAL_PROGRAMS = ['bash', 'python3', 'lz4', 'zstd', 'tshark', 'nginx']
 
 const args = process.argv.slice(2)
 const isAll = args.includes('--all')
+const isQuick = !isAll && !args.includes('--slow')
+
+/** @param {string} option @returns {string} */
+const ifQuick = (option) => (isQuick ? ` ${option}` : '')
 
 /** @param {string} name @returns {Stage} */
 const vitest = (name) => ({
   name,
-  script: `test:${name} -- --reporter=default --reporter=json --outputFile.json=${REPORTS}/${name}.json`,
+  script: `test:${name} -- --reporter=default --reporter=json --outputFile.json=${REPORTS}/${name}.json${ifQuick('--tags-filter "not slow"')}`,
   read: (report) => ({
     ...reports.countVitest(report),
     failures: reports.failuresInVitest(report),
@@ -55,7 +60,7 @@ const vitest = (name) => ({
 /** @type {Stage} */
 const E2E = {
   name: 'e2e',
-  script: isAll ? 'test:e2e' : 'test:e2e -- --grep @main',
+  script: `test:e2e${ifQuick('-- --grep @main')}`,
   // Playwright lists its failures itself at the end of its log.
   read: (report) => ({ ...reports.countPlaywright(report), files: reports.timesInPlaywright(report) }),
   progress: reports.progressOfPlaywright,
@@ -71,10 +76,10 @@ const BUILD = { name: 'build', script: 'prepare' }
 const STAGES = [
   E2E,
   { name: 'types', script: 'typecheck' },
-  { name: 'lint', script: 'lint', isSlow: true },
-  { name: 'format', script: 'format:check', isSlow: true },
-  { ...vitest('kafka'), isSlow: true },
-  { ...vitest('browsers'), isSlow: true },
+  { name: 'lint', script: 'lint', isLeftOut: isQuick },
+  { name: 'format', script: 'format:check', isLeftOut: isQuick },
+  { ...vitest('kafka'), isLeftOut: !isAll },
+  { ...vitest('browsers'), isLeftOut: !isAll },
   vitest('built'),
   vitest('unit'),
 ]
@@ -100,7 +105,7 @@ setInterval(printProgress, PROGRESS_INTERVAL_MS).unref()
 
 const build = await runStage(BUILD)
 const results = [build]
-const queue = build.failed > 0 ? [] : STAGES.filter(({ isSlow }) => isAll || !isSlow)
+const queue = build.failed > 0 ? [] : STAGES.filter(({ isLeftOut }) => !isLeftOut)
 await Promise.all(
   Array.from({ length: CONCURRENCY }, async () => {
     for (let stage = queue.shift(); stage; stage = queue.shift()) results.push(await runStage(stage))
@@ -111,9 +116,9 @@ process.exitCode = reports.sum(results).failed === 0 ? 0 : 1
 
 /** Why the tests cannot run. Checked first, because the stages take minutes. */
 async function checkSetup() {
-  const unknown = args.find((arg) => arg !== '--all')
+  const unknown = args.find((arg) => arg !== '--all' && arg !== '--slow')
   if (unknown !== undefined)
-    return `Unknown argument ${unknown}: the only option is --all. To run some tests, use \`npm run test:unit -- PATH\`.`
+    return `Unknown argument ${unknown}: the options are --slow and --all. To run some tests, use \`npm run test:unit -- PATH\`.`
   if (isAll && missing.length > 0) return `--all needs more programs: run \`apt-get install ${missing.join(' ')}\`.`
   return (isAll ? kafkaTestsProblem() : undefined) ?? ensureBrowser()
 }
@@ -180,10 +185,10 @@ function printSummary() {
   if (slowest.length > 0)
     console.log(`Slowest files:\n${slowest.map(({ file, ms }) => `${formatSeconds(ms)}  ${file}`).join('\n')}\n`)
   if (missing.length > 0) console.log(`Skipped: the tests that need ${missing.join(', ')} (not installed).`)
+  if (isQuick) console.log('`npm test -- --slow` adds lint, formatting, the slow tests and all browser tests.')
   if (!isAll)
     console.log(
-      'Only with `npm test -- --all`: lint, formatting, all browser tests, complete sweeps, older releases, real Kafka, Firefox and WebKit,' +
-        " React's development checks, package installs, the manual's examples.",
+      "Only `npm test -- --all` has complete sweeps, older releases, React's development checks, real Kafka, Firefox and WebKit.",
     )
   console.log(`${total.passed} passed, ${total.failed} failed`)
 }
