@@ -35,11 +35,6 @@ async function takeCourse(page: Page): Promise<void> {
   await expect(progress(page)).toContainText(`${readCount} of ${UNITS.length} done`)
 }
 
-test('Next alone leads from the first unit to the last', async ({ page }) => {
-  await page.goto('learn/')
-  await takeCourse(page)
-})
-
 test.describe('on a phone', () => {
   test.use({ serviceWorkers: 'allow', viewport: { width: 390, height: 844 } })
   test('Next alone leads from the first unit to the last without a network', async ({ page, context }) => {

@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { expect, type Page } from '@playwright/test'
 import apis from '../codec/catalog/apis.json' with { type: 'json' }
 import { createStaticServer } from '../cli/server/static-server.mjs'
-import { someOf, TEST_ALL } from '../codec/testdata/runs.ts'
+import { isCommonApi, someApis, TEST_ALL } from '../codec/testdata/runs.ts'
 import { test } from './support/shared-tab.ts'
 import { grid, showSide } from './support/editor.ts'
 import { onConsole } from './support/service-worker.ts'
@@ -92,19 +92,19 @@ test('the front page hydrates without a message', ({ page }) =>
     await waitUntilLoaded(page)
   }))
 
-const sampled = someOf(apis)
+const sampled = someApis(apis)
 
 for (let first = 0; first < sampled.length; first += AT_ONCE) {
   const some = sampled.slice(first, first + AT_ONCE)
   const names = some.map(({ name }) => name).join(', ')
-  test(`${names} hydrate, and open at their first and last version`, ({ page }) =>
+  test(`${names} hydrate without a message`, ({ page }) =>
     expectNoFaults(page, async (open) => {
       for (const { name, versions } of some) {
         await open(`api/${name}/`)
         await expectBothSides(page, name)
         await waitUntilLoaded(page)
-        // The prerendered page is usually at the last version.
-        for (const version of versions.split('-').reverse()) {
+        // The prerendered page is usually at the last version. pane.test.tsx renders both versions of the other APIs.
+        for (const version of isCommonApi(name) ? versions.split('-').reverse() : []) {
           if (await versionButton(page, version).isVisible()) continue
           await open(`api/${name}/?v=${version}`)
           await expectBothSides(page, name)

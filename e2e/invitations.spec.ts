@@ -62,7 +62,11 @@ test('“Change a record’s key”, in each view', async ({ page }) => {
   }
 })
 
-for (const api of someOf(pagesWith('api', /Try it/)))
+// One API for each wording, and the common ones. frame-summary.test.ts makes the suggested edit in all.
+const WORDINGS = [/watch its length/, /watch its count/, /watch its \d/]
+const ONE_FOR_EACH = WORDINGS.map((wording) => pagesWith('api', wording)[0]!)
+
+for (const api of new Set([...ONE_FOR_EACH, ...pagesWith('api', /Try it/).filter(isCommonApi)]))
   test(`“Try it” of ${api}`, async ({ page }) => {
     await openApi(page, api)
     await tryIt(page, 'request')

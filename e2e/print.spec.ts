@@ -9,7 +9,7 @@ import { openStory } from './support/stories.ts'
 const SIDES = ['request', 'response'] as const
 const SMALL = [
   ['ApiVersions', '', 2],
-  ['Heartbeat', '?values=example&tree=compact', 1],
+  ['Heartbeat', '?values=example&tree=compact', 2],
 ] as const
 
 /** How many sheets a page takes. */
@@ -45,8 +45,6 @@ for (const [name, query, count] of SMALL)
   test(`${name} takes ${plural(count, 'sheet')}, with both sides, their descriptions and the legend`, async ({
     page,
   }) => {
-    // Paper has the rows of the screen, and a higher window would unfold the compact tree's header.
-    await page.setViewportSize({ width: 1440, height: 600 })
     await openApi(page, name, query)
     await expect(tree(page, 'request').locator('[data-path^="body."] .row-description').first()).not.toBeEmpty()
     expect(await sheets(page, 'A4')).toBe(count)

@@ -1,6 +1,6 @@
 /** How much of a large test runs: an eighth, or all of it with `npm test -- --all`. For tests only. */
 
-/** Whether sweeps are complete and slow tests run. */
+/** Whether sweeps are complete. */
 export const TEST_ALL = process.env.TEST_ALL === '1'
 
 const PART = TEST_ALL ? 1 : 8
@@ -11,6 +11,28 @@ export const runs = (all: number): number => Math.ceil(all / PART)
 /** Every eighth of a list, or all; the same ones each time. Items with a pinned result are always among them. */
 export const someOf = <T>(all: readonly T[], isPinned?: (item: T) => boolean): readonly T[] =>
   all.filter((item, i) => i % PART === 0 || isPinned?.(item))
+
+/** What nearly every client sends, and OffsetDelete, which is never flexible. */
+const COMMON_APIS = new Set([
+  'Produce',
+  'Fetch',
+  'ListOffsets',
+  'Metadata',
+  'OffsetCommit',
+  'OffsetFetch',
+  'FindCoordinator',
+  'JoinGroup',
+  'Heartbeat',
+  'SyncGroup',
+  'ApiVersions',
+  'OffsetDelete',
+])
+
+export const isCommonApi = (name: string): boolean => COMMON_APIS.has(name)
+
+/** The common APIs, or all. */
+export const someApis = <T extends { readonly name: string }>(all: readonly T[]): readonly T[] =>
+  all.filter(({ name }) => TEST_ALL || isCommonApi(name))
 
 /** A fixed number of items, evenly spread. For pages that share one template, where more would test nothing new. */
 export const spreadOver = <T>(all: readonly T[], count: number): readonly T[] =>

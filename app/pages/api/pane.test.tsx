@@ -2,7 +2,7 @@ import { act, screen, waitFor, within } from '@testing-library/react'
 import { renderToString } from 'react-dom/server'
 import { beforeAll, describe, expect, it, vi } from 'vitest'
 import { listApis, smallestFrame } from '../../../codec/index.ts'
-import { someOf } from '../../../codec/testdata/runs.ts'
+import { someApis } from '../../../codec/testdata/runs.ts'
 import { createByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { choose, clickAndLoad, grid, hex, pane, paths, renderApp, row, type } from '../../testing/render-app.tsx'
@@ -43,11 +43,14 @@ beforeAll(() => MenuContent.preload())
 /** What a phone shows in place of the sentence. */
 const shortTitle = () => verdict().querySelector<HTMLElement>('.verdict-short')?.dataset['text']
 
+const SIDES = ['request', 'response'] as const
+
 describe('the first HTML of a frame pane', () => {
-  it('has all bytes and rows, and nothing that was measured, for APIs of every kind', () => {
-    for (const api of someOf(listApis().filter((_, i) => i % 8 === 0)))
-      for (const side of ['request', 'response'] as const) {
-        const version = api.versions.hi
+  it('has all bytes and rows, and nothing that was measured, at the first and the last version of an API', () => {
+    for (const api of someApis(listApis()))
+      for (const [side, version] of SIDES.flatMap((one) =>
+        [api.versions.lo, api.versions.hi].map((v) => [one, v] as const),
+      )) {
         const spec = { format: 'size+header+body', side, apiKey: api.apiKey, version } as const
         const document = createByteDocument({ id: side, bytes: smallestFrame(api, side, version), spec })
         const frames = [{ shown: { document, title: side }, name: side }]

@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest'
-import { decodeFrame, exampleFrame, listApis, SIDES, smallestFrame } from '../../../codec/index.ts'
+import {
+  applyEdit,
+  decodeFrame,
+  exampleFrame,
+  hexEncode,
+  listApis,
+  SIDES,
+  smallestFrame,
+  stableVersion,
+} from '../../../codec/index.ts'
 import { countShares } from '../grid/segments.ts'
 import { describeEncoding, suggestEdit } from './frame-summary.ts'
 
@@ -20,4 +29,25 @@ test('every API has shares that add up, its own encoding and a field to try', ()
         const shape = layout.shape(suggestEdit(layout)!.row)
         expect([shape.role, shape.secret ?? false], name).toEqual(['field', false])
       }
+})
+
+test('the suggested edit of every API changes its bytes as promised, and the size follows', async () => {
+  for (const api of listApis())
+    for (const side of SIDES) {
+      const spec = { side, apiKey: api.apiKey, version: stableVersion(api) }
+      const layout = decodeFrame(smallestFrame(api, side, spec.version), spec)
+      const { row, before, after } = suggestEdit(layout)!
+      const path = layout.path(row)
+      const [value, written] = /watch its \d/.test(after) ? [119, '77'] : ['my-devs', '6d792d64657673']
+      const isArray = before.startsWith('Add an element')
+      const bytes = await applyEdit(layout, isArray ? { op: 'insert', path } : { op: 'set', path, value })
+      const name = `${api.name} ${side}`
+      if (isArray) expect(bytes.length, name).toBeGreaterThan(layout.bytes.length)
+      else
+        expect(
+          [layout.bytes, bytes].map((one) => hexEncode(one).includes(written)),
+          name,
+        ).toEqual([false, true])
+      expect(Buffer.from(bytes).readInt32BE(), name).toBe(bytes.length - 4)
+    }
 })
