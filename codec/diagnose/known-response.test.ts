@@ -2,11 +2,11 @@
 import { expect, it } from 'vitest'
 import { spliced } from '../bytes/byte-arrays.ts'
 import { encodeFrame, getMessage, hexEncode, listApis, sampleValue } from '../index.ts'
-import { someOf } from '../testdata/runs.ts'
+import { someApis } from '../testdata/runs.ts'
 import { int32Bytes } from './change-bytes.ts'
 import { diagnose } from './diagnose.ts'
 
-const responses = someOf(listApis())
+const responses = someApis(listApis())
   .flatMap(({ apiKey, response, versions: { lo, hi } }) =>
     [...new Set([lo, hi])].map((version) => {
       const body = sampleValue(getMessage(response), version, 'populated')

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { exampleFrame, findFrames, getApi, hexEncode, listApis, stableVersion } from '../index.ts'
-import { someOf } from '../testdata/runs.ts'
+import { someApis, someOf } from '../testdata/runs.ts'
 
 async function find(...lines: string[]) {
   const frames = []
@@ -17,7 +17,7 @@ const examplesOf = (name: string) =>
     hexEncode(exampleFrame(getApi(name)!, side, stableVersion(getApi(name)!))),
   ) as [string, string]
 
-const NAMES = someOf(listApis().map(({ name }) => name))
+const NAMES = someApis(listApis()).map(({ name }) => name)
 
 it.each(NAMES)('lets no %s with a wrong size swallow the next line', async (name) => {
   const [request, response] = examplesOf(name)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { exampleFrame } from '../../edit/samples.ts'
 import { API, describeRows, encodeFrame, listApis } from '../../index.ts'
-import { someOf } from '../../testdata/runs.ts'
+import { someApis, someOf } from '../../testdata/runs.ts'
 import { analyseCapture, incidentBytes } from '../../testdata/sequences.ts'
 import { pcapFile } from '../../testdata/traffic/files.ts'
 import { scripted, type Step, toPackets } from '../../testdata/traffic/scripted.ts'
@@ -231,7 +231,7 @@ describe('arrows', () => {
   })
 
   it('labels the oldest and newest version of every API, whole or truncated', async () => {
-    const apis = someOf(listApis().filter(({ apiKey }) => apiKey !== API.SaslHandshake))
+    const apis = someApis(listApis().filter(({ apiKey }) => apiKey !== API.SaslHandshake))
     const connections = apis.flatMap((api) =>
       [api.versions.lo, api.versions.hi].map((version): Step[] => [
         ['client', exampleFrame(api, 'request', version)],

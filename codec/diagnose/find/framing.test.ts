@@ -19,7 +19,7 @@ import {
   spliced,
 } from '../../index.ts'
 import { layoutOf } from '../../testdata/diagnosis-trials.ts'
-import { runs, someOf } from '../../testdata/runs.ts'
+import { runs } from '../../testdata/runs.ts'
 
 async function framesIn(input: string | Uint8Array, spec: Partial<FrameSpec> = {}): Promise<FoundFrame[]> {
   const frames: FoundFrame[] = []
@@ -28,7 +28,7 @@ async function framesIn(input: string | Uint8Array, spec: Partial<FrameSpec> = {
 }
 
 // UpdateMetadata's request is thirty times as long as its response.
-const exchanges = [...new Set([...someOf(listApis()), getApi('UpdateMetadata')!])].map((api) => {
+const exchanges = [...new Set([...someApis(listApis()), getApi('UpdateMetadata')!])].map((api) => {
   const known = { side: 'response', apiKey: api.apiKey, version: api.versions.hi } as const
   return {
     name: api.name,

@@ -15,7 +15,7 @@ import {
 } from '../../index.ts'
 import { kafkaFrames, payloadFrames, recordsFrames } from '../../testdata/capture-files.ts'
 import { bytesOf } from '../../testdata/fixtures.ts'
-import { runs, someOf, TEST_ALL } from '../../testdata/runs.ts'
+import { runs, someApis, someOf, TEST_ALL } from '../../testdata/runs.ts'
 import { findFaults, listOfferedEdits, readFrame } from '../../testdata/structural-edits.ts'
 
 interface Frame {
@@ -26,9 +26,9 @@ interface Frame {
 const TIMEOUT_MS = 600_000
 const format = 'size+header+body'
 
-const EXAMPLES = listApis().flatMap((api) =>
+const EXAMPLES = someApis(listApis()).flatMap((api) =>
   Array.from({ length: api.versions.hi - api.versions.lo + 1 }, (_, i) => api.versions.lo + i)
-    .filter((version) => TEST_ALL || version === api.versions.hi || api.apiKey <= 1)
+    .filter((version) => TEST_ALL || version === api.versions.hi)
     .flatMap((version) =>
       SIDES.map((side): Frame => ({
         bytes: exampleFrame(api, side, version),
@@ -91,7 +91,7 @@ async function sweep(frames: readonly Frame[]): Promise<{ count: number; failure
 }
 
 it.each([
-  ['the examples', someOf(EXAMPLES.toSorted((a, b) => a.bytes.length - b.bytes.length))],
+  ['the examples', EXAMPLES],
   ['recorded frames', TEST_ALL ? RECORDED : someOf(someOf(someOf(RECORDED.filter(isSmall))))],
 ])(
   'keeps %s coherent under every structural edit',

@@ -13,7 +13,7 @@ import {
   type Side,
   type StructValue,
 } from '../../index.ts'
-import { someOf, TEST_ALL } from '../../testdata/runs.ts'
+import { someApis, TEST_ALL } from '../../testdata/runs.ts'
 import { changeVersion, type VersionChange, type VersionedFrame } from './change-version.ts'
 
 const KINDS = TEST_ALL ? (['populated', 'nulls', 'defaults', 'smallest'] as const) : (['populated'] as const)
@@ -33,7 +33,7 @@ function messageOf(name: string, side: Side = 'request') {
   }
 }
 
-test.each(someOf(listApis()))('$name: every version and back gives the same bytes, also after an edit', (api) => {
+test.each(someApis(listApis()))('$name: every version and back gives the same bytes, also after an edit', (api) => {
   const versions = Array.from({ length: api.versions.hi - api.versions.lo + 1 }, (_, i) => api.versions.lo + i)
   for (const side of SIDES)
     for (const kind of KINDS)

@@ -13,7 +13,7 @@ import {
   parseInput,
   type Side,
 } from '../../index.ts'
-import { someOf } from '../../testdata/runs.ts'
+import { someApis } from '../../testdata/runs.ts'
 
 const read = (text: string): string => {
   const result = parseInput(text)
@@ -42,7 +42,7 @@ describe.each([
   ['a table copied from a page', shownTableOf],
 ])('bytes with their fields, as %s', (_, write) => {
   it('come back for every API', () => {
-    for (const api of someOf(listApis()))
+    for (const api of someApis(listApis()))
       for (const side of SIDES)
         for (const version of new Set([api.versions.lo, api.versions.hi])) {
           const layout = decodeFrame(exampleFrame(api, side, version), { side, apiKey: api.apiKey, version })

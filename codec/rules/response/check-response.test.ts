@@ -15,7 +15,7 @@ import {
   type Value,
 } from '../../index.ts'
 import { batch } from '../../testdata/rules/sound-requests.ts'
-import { someOf } from '../../testdata/runs.ts'
+import { someApis } from '../../testdata/runs.ts'
 import { checkResponse } from './check-response.ts'
 
 type Body = Record<string, Value>
@@ -34,9 +34,10 @@ const check = (message: string, request: Body | SampleKind, response: Body | Sam
     ({ kind, path }) => `${kind} ${path.replace(/.*\./, '')}`,
   )
 
-const MESSAGES = listApis().flatMap(({ name, versions: { lo, hi } }) =>
-  Array.from({ length: hi - lo + 1 }, (_, i) => `${name} v${lo + i}`),
-)
+const versionsOf = ({ name, versions: { lo, hi } }: ReturnType<typeof listApis>[number]) =>
+  Array.from({ length: hi - lo + 1 }, (_, i) => `${name} v${lo + i}`)
+const MESSAGES = listApis().flatMap(versionsOf)
+const SAMPLED = someApis(listApis()).flatMap(versionsOf)
 
 it('accepts the example of every API and version, so that an edit is blamed only for itself', () => {
   expect(MESSAGES.flatMap((one) => check(one, 'example', 'example').map((found) => `${one} ${found}`))).toEqual([])
@@ -47,7 +48,7 @@ it('accepts every example without its request, and still finds what a response c
     checkResponse(layOut(message, 'response', response), undefined).map(({ path }) => `${message} ${path}`)
   expect(MESSAGES.flatMap((one) => checkAlone(one, 'example'))).toEqual([])
   for (const kind of ['smallest', 'defaults', 'nulls', 'populated'] as const)
-    for (const one of someOf(MESSAGES)) expect(() => checkAlone(one, kind)).not.toThrow()
+    for (const one of SAMPLED) expect(() => checkAlone(one, kind)).not.toThrow()
   expect(checkAlone('Metadata v12', { controllerId: 7 })).toEqual(['Metadata v12 body.ControllerId'])
 })
 
@@ -67,7 +68,7 @@ it.each([
 
 it('throws for no pair of samples', () => {
   const kinds = ['smallest', 'defaults', 'nulls', 'populated'] as const
-  for (const message of someOf(MESSAGES))
+  for (const message of SAMPLED)
     for (const request of kinds)
       for (const response of kinds) expect(() => check(message, request, response), message).not.toThrow()
 })

@@ -11,7 +11,7 @@ import {
   type Side,
   SIDES,
 } from '../../../../codec/index.ts'
-import { someOf } from '../../../../codec/testdata/runs.ts'
+import { someApis } from '../../../../codec/testdata/runs.ts'
 import { createByteDocument } from '../../../document/byte-document.ts'
 import type { DocumentSource } from '../../../document/source.ts'
 import { EMPTY_PASTE, pasteStore } from '../../../features/paste/paste-store.ts'
@@ -34,7 +34,7 @@ async function open(href: string) {
 const stateOf = (bytes: Uint8Array, side: Side, apiKey: number, version: number) =>
   createByteDocument({ id: side, bytes, spec: { format: 'size+header+body', side, apiKey, version } }).store.getState()
 
-it.each(someOf(listApis()))('opens $name as it was shared: alone, as a pair, and truncated', async (api) => {
+it.each(someApis(listApis()))('opens $name as it was shared: alone, as a pair, and truncated', async (api) => {
   for (const truncated of [undefined, ...SIDES]) {
     const { hi } = api.versions
     const pair = SIDES.map((side) =>
