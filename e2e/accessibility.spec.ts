@@ -3,7 +3,7 @@ import { someOf } from '../codec/testdata/runs.ts'
 import { findings } from './support/axe.ts'
 import { test } from './support/shared-tab.ts'
 import { grid, tree } from './support/editor.ts'
-import { pinVersion } from '../codec/testdata/pinned-versions.ts'
+import { pinVersion } from '#sources'
 
 const THEMES = ['light', 'dark'] as const
 const PAGES = [

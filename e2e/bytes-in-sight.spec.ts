@@ -1,6 +1,6 @@
 /** While a value is typed, its bytes are in sight: in a low window, on a phone with its keyboard, and at 400 % zoom. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { encodeFrame, hexEncode } from '../codec/index.ts'
+import { encodeFrame, hexEncode } from '#sources'
 import { openApi, row, showView } from './support/editor.ts'
 import { verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'

@@ -1,6 +1,6 @@
 /** Comparing two frames, two versions and two clients. */
 import { expect, type Page } from '@playwright/test'
-import { encodeFrame, hexEncode } from '../codec/index.ts'
+import { encodeFrame, hexEncode } from '#sources'
 import { severeFindings } from './support/axe.ts'
 import { test } from './support/shared-tab.ts'
 import { more, openApi, type } from './support/editor.ts'

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect } from '@playwright/test'
-import { FrameList, readConversation } from '../codec/index.ts'
+import { FrameList, readConversation } from '#sources'
 import {
   captureBytes,
   drop,

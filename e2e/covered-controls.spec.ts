@@ -1,6 +1,6 @@
 /** Nothing covers a control, whatever the font and the size of the window. */
 import { expect, type Page, type Route } from '@playwright/test'
-import { encodeFrame } from '../codec/index.ts'
+import { encodeFrame } from '#sources'
 import { someOf } from '../codec/testdata/runs.ts'
 import { exchanges } from './support/conversation.ts'
 import { linkedRequest } from './support/link.ts'

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { encodeFrame } from '../codec/index.ts'
+import { encodeFrame } from '#sources'
 import { linkedRequest } from './support/link.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 import { expectHex, grid, openApi, row, type } from './support/editor.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test'
-import { pinVersion } from '../codec/testdata/pinned-versions.ts'
+import { pinVersion } from '#sources'
 
 test('on a slow connection the fonts wait for the scripts, and then replace the fallback', async ({ page }) => {
   const heading = page.getByRole('heading', { level: 1 })

@@ -1,6 +1,6 @@
 /** The frame pane on paper, magnified, and in windows that are too low for everything. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { encodeFrame } from '../codec/index.ts'
+import { encodeFrame } from '#sources'
 import { linkedRequest } from './support/link.ts'
 import { test } from './support/shared-tab.ts'
 import { fill, grid, openApi, row, tree } from './support/editor.ts'

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { encodeFrame, encodeRecords } from '../codec/index.ts'
+import { encodeFrame, encodeRecords } from '#sources'
 import { linkedRequest } from './support/link.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 import { openApi, row } from './support/editor.ts'

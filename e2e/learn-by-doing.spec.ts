@@ -1,10 +1,7 @@
 /** Live figures, the reference, the exercises and slides. */
 import { readFileSync } from 'node:fs'
 import { expect, test, type Locator } from '@playwright/test'
-import { BATCH_PARTS } from '../app/pages/exercises/batch.ts'
-import { EXERCISES } from '../app/pages/exercises/exercises.ts'
-import { sentBytes, STAGES } from '../app/pages/exercises/stages.ts'
-import { bytesToText } from '../codec/index.ts'
+import { BATCH_PARTS, EXERCISES, sentBytes, STAGES, bytesToText } from '#sources'
 import { severeFindings } from './support/axe.ts'
 import { expectValue, grid, openApi, rowMenu, unfold } from './support/editor.ts'
 

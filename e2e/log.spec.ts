@@ -1,8 +1,7 @@
 /** Log segments and log directories: their tabs, the offset strip, and the words on the page. */
 import { readFileSync } from 'node:fs'
 import { expect, type Locator, type Page } from '@playwright/test'
-import { encodeBatch } from '../codec/records/encode.ts'
-import { storedFiles } from '../codec/testdata/stored-files.ts'
+import { encodeBatch, storedFiles } from '#sources'
 import { findings as violations } from './support/axe.ts'
 import { dropTransfer } from './support/conversation.ts'
 import { test } from './support/shared-tab.ts'

@@ -2,7 +2,7 @@ import { expect } from '@playwright/test'
 import { someOf } from '../codec/testdata/runs.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 import { openApi, row } from './support/editor.ts'
-import { pinVersion } from '../codec/testdata/pinned-versions.ts'
+import { pinVersion } from '#sources'
 
 const PAGES = [
   '',

@@ -1,6 +1,6 @@
 /** What the editor holds besides its frames outlives a reload, and a page that was left holds nothing. */
 import { expect, type Page } from '@playwright/test'
-import { encodeFrame, hexEncode } from '../codec/index.ts'
+import { encodeFrame, hexEncode } from '#sources'
 import { choose, chooseVersion, expectHex, expectValue, hex, openApi, row, type, valuesMenu } from './support/editor.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 import { expectStored } from './support/stored-documents.ts'

@@ -1,9 +1,7 @@
 /** The overview of a capture, and the ways from it to the bytes. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { expect } from '@playwright/test'
-import { encodeBatch } from '../codec/records/encode.ts'
-import { pcapFile } from '../codec/testdata/traffic/files.ts'
-import { exchanges as heartbeats, scripted, toPackets } from '../codec/testdata/traffic/scripted.ts'
+import { encodeBatch, pcapFile, exchanges as heartbeats, scripted, toPackets } from '#sources'
 import { findings as violations } from './support/axe.ts'
 import { captureBytes, exchanges, frame, selected, startDrop } from './support/conversation.ts'
 import { freshTest, test } from './support/shared-tab.ts'

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import { BROKEN, box, expectBytes, REPAIRED, pastedGrid, pressPaste, verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'
-import { pinVersion } from '../codec/testdata/pinned-versions.ts'
+import { pinVersion } from '#sources'
 
 /** Presses Tab until the button of this name has the focus. */
 async function tabTo(page: Page, name: string): Promise<void> {

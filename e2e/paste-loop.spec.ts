@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, type Page } from '@playwright/test'
-import { exampleFrame, getApi, hexEncode } from '../codec/index.ts'
+import { exampleFrame, getApi, hexEncode } from '#sources'
 import { severeFindings } from './support/axe.ts'
 import { box, causes, expectBytes, fixButton, items, paste, pressPaste, reading, verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'

@@ -1,6 +1,6 @@
 /** The decoder's page: its heading, the height of its text, and decoding a selection. */
 import { expect, type Page } from '@playwright/test'
-import { exampleFrame, getApi, hexText } from '../codec/index.ts'
+import { exampleFrame, getApi, hexText } from '#sources'
 import { severeFindings } from './support/axe.ts'
 import { box, items, openChange, reading, verdict } from './support/paste.ts'
 import { test } from './support/shared-tab.ts'

@@ -1,6 +1,6 @@
 /** What a pasted response reports is in sight at once, and the field that the page selects for it takes no keys. */
 import { expect, type Page, test } from '@playwright/test'
-import { encodeFrame, hexEncode } from '../codec/index.ts'
+import { encodeFrame, hexEncode } from '#sources'
 import { box, pressPaste, verdict } from './support/paste.ts'
 
 const REQUEST = '0000001c000300090000000100046d696e650002076f72646572730001000000'

@@ -4,7 +4,7 @@ import { exchanges, showExchanges } from './support/conversation.ts'
 import { box, expectBytes, fixButton, items, openChange, paste, pressPaste, reading, verdict } from './support/paste.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 import { expectStored } from './support/stored-documents.ts'
-import { pinVersion } from '../codec/testdata/pinned-versions.ts'
+import { pinVersion } from '#sources'
 
 const BROKEN = '0000001b000300090000000100046d696e6502076f72646572730001000000'
 const MENDED = '0000001c000300090000000100046d696e650002076f72646572730001000000'

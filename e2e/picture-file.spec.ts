@@ -3,8 +3,9 @@ import { writeFile } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, test, type Page } from '@playwright/test'
-import type { Layout, Side } from '../codec/index.ts'
 import {
+  type Layout,
+  type Side,
   decodeFrame,
   encodeFrame,
   exampleFrame,
@@ -14,7 +15,7 @@ import {
   MIN_PICTURE_WIDTH,
   PICTURE_LOOKS,
   pictureToSvg,
-} from '../codec/index.ts'
+} from '#sources'
 import { someOf } from '../codec/testdata/runs.ts'
 
 const decoded = (name: string, side: Side, version: number, length?: number): Layout => {

@@ -1,6 +1,6 @@
 /** What the browser prints: how many sheets it takes, and that bytes, fields, colours and legend are on them. */
 import { expect, type Page } from '@playwright/test'
-import { encodeFrame, listApis, plural } from '../codec/index.ts'
+import { encodeFrame, listApis, plural } from '#sources'
 import { linkedRequest } from './support/link.ts'
 import { test } from './support/shared-tab.ts'
 import { grid, openApi, row, tree } from './support/editor.ts'

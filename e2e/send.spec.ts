@@ -1,8 +1,7 @@
 /** Send, against a scripted broker. scripts/kafka/send.test.ts does it against the real one. */
 import { readFile } from 'node:fs/promises'
 import { test as base, expect, type Page } from '@playwright/test'
-import { runWith } from '../cli/testing/fake-io.ts'
-import { requestOf, type ScriptedBroker, startScriptedBroker, TOPIC_ID } from '../cli/testing/scripted-broker.ts'
+import { runWith, requestOf, type ScriptedBroker, startScriptedBroker, TOPIC_ID } from '#sources'
 import { severeFindings } from './support/axe.ts'
 import { startCli } from './support/start-cli.ts'
 import { expectValue, hex, more, row, type } from './support/editor.ts'

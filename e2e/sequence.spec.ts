@@ -1,6 +1,6 @@
 /** The Sequence tab where a real layout matters: scrolling, narrow windows and live traffic. */
 import { expect, type Page, test } from '@playwright/test'
-import { incidentBytes } from '../codec/testdata/sequences.ts'
+import { incidentBytes } from '#sources'
 import { findings as violations } from './support/axe.ts'
 import { startDrop } from './support/conversation.ts'
 import { LiveTap } from './support/live-tap.ts'

@@ -1,13 +1,11 @@
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { expect, test, type Page } from '@playwright/test'
-import { runWith } from '../cli/testing/fake-io.ts'
-import { encodeFrame, encodeRecords, hexEncode, utf8Encode } from '../codec/index.ts'
+import { runWith, encodeFrame, encodeRecords, hexEncode, utf8Encode, pinVersion } from '#sources'
 import { findings } from './support/axe.ts'
 import { grid, hex, openApi, row } from './support/editor.ts'
 import { freePort } from './support/free-port.ts'
 import { paste } from './support/paste.ts'
-import { pinVersion } from '../codec/testdata/pinned-versions.ts'
 
 const dialog = (page: Page) => page.getByRole('dialog', { name: 'Share' })
 

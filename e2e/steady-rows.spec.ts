@@ -1,6 +1,6 @@
 /** The row that the user works in stays where it is, and Add stays under the pointer. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { encodeFrame, hexEncode } from '../codec/index.ts'
+import { encodeFrame, hexEncode } from '#sources'
 import { severeFindings } from './support/axe.ts'
 import { expectValue, openApi, row, showView, type } from './support/editor.ts'
 import { verdict } from './support/paste.ts'

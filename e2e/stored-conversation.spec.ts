@@ -1,7 +1,6 @@
 /** What was pasted outlives going to another page, pasting something else, and loading the page again. */
 import { expect, type Page } from '@playwright/test'
-import { encodeFrame } from '../codec/index.ts'
-import { incidentBytes } from '../codec/testdata/sequences.ts'
+import { encodeFrame, incidentBytes } from '#sources'
 import { startDrop } from './support/conversation.ts'
 import { expectStored } from './support/stored-documents.ts'
 import { BROKEN, expectBytes, items, REPAIRED, paste, pastedGrid } from './support/paste.ts'

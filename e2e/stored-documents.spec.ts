@@ -1,11 +1,10 @@
 /** What was edited outlives going to another page, and loading the page again. */
 import { expect, type Page } from '@playwright/test'
 import { deflateRaw } from 'pako'
-import { encodeFrame, encodeRecords } from '../codec/index.ts'
+import { encodeFrame, encodeRecords, pinVersion } from '#sources'
 import { expectStored } from './support/stored-documents.ts'
 import { freshTest, test } from './support/shared-tab.ts'
 import { expectHex, openApi, row, type } from './support/editor.ts'
-import { pinVersion } from '../codec/testdata/pinned-versions.ts'
 
 const request = (length: string, groupId: string): string =>
   `000000${length} 002f 0000 00000000 0000 ${groupId} 00000001 0000 00000001 00000000`

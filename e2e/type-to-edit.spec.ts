@@ -16,6 +16,7 @@ const FRAME = '00000019001200030000000500046d696e6500056d696e6504302e3100'
 const toHex = (text: string) => Buffer.from(text).toString('hex')
 const item = (page: Page, path: string) => page.locator(`.pane.is-current [data-path="${path}"]`).last()
 const clickName = (page: Page, path: string) => item(page, path).locator('.row-name, .field-name').click()
+const clickFirstName = (page: Page) => page.locator('.pane.is-current').locator('.row-name, .field-name').first().click()
 const boxOf = (field: Locator) => field.locator('.row-value, .field-box')
 const readPlace = (page: Page) =>
   page.locator('h1, [role=tab][aria-selected=true], [aria-label^="Version: "]').allTextContents()
@@ -31,7 +32,7 @@ const WAYS: Record<string, (field: Locator, isFields: boolean) => Promise<void>>
   'double click': (field) => boxOf(field).dblclick({ delay: 30 }),
   async arrows(field, isFields) {
     const page = field.page()
-    await page.locator('.pane.is-current').locator('.row-name, .field-name').first().click()
+    await clickFirstName(page)
     const line = page.locator('.tree-row.is-table:has(.is-selected)')
     const path = await field.getAttribute('data-path')
     while ((await field.getAttribute('aria-selected')) !== 'true') {
@@ -45,7 +46,7 @@ const WAYS: Record<string, (field: Locator, isFields: boolean) => Promise<void>>
 async function startOver(page: Page): Promise<void> {
   const undo = page.getByRole('button', { name: 'Undo' })
   while (await undo.isEnabled()) await undo.click()
-  await clickName(page, 'size')
+  await clickFirstName(page)
   await page.keyboard.press('Escape')
 }
 

@@ -1,6 +1,6 @@
 /** Helpers for the editor, the page of an API: read the bytes as they are shown, find rows, and edit them. */
 import { expect, type Locator, type Page } from '@playwright/test'
-import { pinVersion } from '../../codec/testdata/pinned-versions.ts'
+import { pinVersion } from '#sources'
 
 export type Side = 'request' | 'response'
 

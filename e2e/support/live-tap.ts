@@ -2,7 +2,7 @@
 import { createServer, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { fileURLToPath } from 'node:url'
-import { FrameList, PcapngWriter, readConversation, type Connection } from '../../codec/index.ts'
+import { FrameList, PcapngWriter, readConversation, type Connection } from '#sources'
 import { createStaticServer } from '../../cli/server/static-server.mjs'
 import { captureBytes } from './conversation.ts'
 

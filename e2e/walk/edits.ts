@@ -1,5 +1,5 @@
 /** Actions that may change the document. The walk checks that each is one undo step. */
-import { getApi } from '../../codec/index.ts'
+import { getApi } from '#sources'
 import { END_OF_TEXT } from '../support/caret-keys.ts'
 import {
   action,

@@ -1,5 +1,5 @@
 /** Compares what a page shows with what it showed earlier, and with the codec's own reading of its bytes. */
-import { decodeFrame, getApi, isBroken, isCompressed, type Layout, openCompressed } from '../../codec/index.ts'
+import { decodeFrame, getApi, isBroken, isCompressed, type Layout, openCompressed } from '#sources'
 import type { PageState, PaneState } from './probe.ts'
 
 /** The layout of a pane's grid, and those of its compressed batches; none unless it is a sound frame. */

@@ -1,6 +1,5 @@
 /** Where walks start, and what they paste and type. */
-import { encodeFrame, encodeRecords, getApi, hexEncode, type StructValue, utf8Encode } from '../../codec/index.ts'
-import { pinVersion } from '../../codec/testdata/pinned-versions.ts'
+import { encodeFrame, encodeRecords, getApi, hexEncode, type StructValue, utf8Encode, pinVersion } from '#sources'
 
 function encode(name: string, version: number, body: StructValue, side: 'request' | 'response' = 'request'): string {
   const header = { correlationId: version, ...(side === 'request' && { clientId: 'walker' }) }

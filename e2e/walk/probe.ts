@@ -1,5 +1,5 @@
 /** Runs in the page. It reads only what a visitor can see, and finds the points to click. */
-import type { Side } from '../../codec/index.ts'
+import { type Side } from '#sources'
 
 export interface RowState {
   readonly path: string

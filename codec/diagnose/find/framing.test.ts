@@ -19,7 +19,7 @@ import {
   spliced,
 } from '../../index.ts'
 import { layoutOf } from '../../testdata/diagnosis-trials.ts'
-import { runs } from '../../testdata/runs.ts'
+import { runs, someApis } from '../../testdata/runs.ts'
 
 async function framesIn(input: string | Uint8Array, spec: Partial<FrameSpec> = {}): Promise<FoundFrame[]> {
   const frames: FoundFrame[] = []

@@ -1,0 +1,13 @@
+/** What specs import from the product, as `#sources`. bundle-sources.mjs makes one file of it. */
+export * from '../../codec/index.ts'
+export { BATCH_PARTS } from '../../app/pages/exercises/batch.ts'
+export { EXERCISES } from '../../app/pages/exercises/exercises.ts'
+export { STAGES, sentBytes } from '../../app/pages/exercises/stages.ts'
+export { runWith } from '../../cli/testing/fake-io.ts'
+export { TOPIC_ID, requestOf, startScriptedBroker, type ScriptedBroker } from '../../cli/testing/scripted-broker.ts'
+export { encodeBatch } from '../../codec/records/encode.ts'
+export { pinVersion } from '../../codec/testdata/pinned-versions.ts'
+export { incidentBytes } from '../../codec/testdata/sequences.ts'
+export { storedFiles } from '../../codec/testdata/stored-files.ts'
+export { pcapFile } from '../../codec/testdata/traffic/files.ts'
+export { exchanges, scripted, toPackets } from '../../codec/testdata/traffic/scripted.ts'
