@@ -49,7 +49,7 @@ it.each([
   ['former-names.log.gz', 184],
   ['newer-client.log', 1],
   ['acks0.log', 1],
-])('reads all requests of %s, and blames nobody', async (name, requests) => {
+])('reads all requests of %s, and blames nobody', { tags: 'slow' }, async (name, requests) => {
   const { coverage, findings } = await summaryOf(name)
   expect(coverage.requests).toBe(requests)
   expect(findings.filter(({ severity }) => severity !== 'info')).toEqual([])

@@ -170,7 +170,7 @@ it.each([
   ...FILES.filter((file) => file.startsWith('healthy-')).map((file) => file.split('.')[0]!),
   'cluster-start',
   'lost-response',
-])('%s gives no warning', async (name) => {
+])('%s gives no warning', { tags: 'slow' }, async (name) => {
   const summary = await summaryOf(name)
   expect(summary.clients.length).toBeGreaterThan(0)
   expect(alarmsOf(summary)).toEqual([])
@@ -299,13 +299,17 @@ it('says where a client started, how old its records are, and what it waits for'
   expect((await runWith(['summary'], read('min-bytes'))).out).toContain('\n  chat-push: It started at the end of chat')
 })
 
-it('counts the listeners and controllers of three nodes as three brokers, and names the metadata topic', async () => {
-  for (const name of ['six-stories', 'cluster-start']) {
-    const { brokers, topics } = await summaryOf(name)
-    expect(brokers.map(({ id }) => id).sort()).toEqual([1, 2, 3])
-    expect(topics.map(({ name }) => name)).toContain('__cluster_metadata')
-  }
-})
+it(
+  'counts the listeners and controllers of three nodes as three brokers, and names the metadata topic',
+  { tags: 'slow' },
+  async () => {
+    for (const name of ['six-stories', 'cluster-start']) {
+      const { brokers, topics } = await summaryOf(name)
+      expect(brokers.map(({ id }) => id).sort()).toEqual([1, 2, 3])
+      expect(topics.map(({ name }) => name)).toContain('__cluster_metadata')
+    }
+  },
+)
 
 it('takes a resend after a lost response for a retry, and not for a duplicate', async () => {
   const { out } = await runWith(['frames', '--filter=retry'], read('lost-response'))

@@ -48,7 +48,7 @@ describe.each(Object.keys(NODE_DECOMPRESSORS) as Codec[])('%s', (codec) => {
   })
 })
 
-it('stops a bomb at the default limit', () => {
+it('stops a bomb at the default limit', { tags: 'slow' }, () => {
   const bomb = gzipSync(Buffer.alloc(65 << 20))
   const { bytes, problem } = decompressContent('gzip', bomb, { decompressors: NODE_DECOMPRESSORS })!
   expect([bytes.length, problem?.code]).toEqual([64 << 20, 'over-limit'])

@@ -50,7 +50,7 @@ describe.each(CASES)('$id', ({ id, kind, fields, pairs, capture }) => {
     }
   })
 
-  it('is the only cause that summary warns of', async () => {
+  it('is the only cause that summary warns of', { tags: 'slow' }, async () => {
     const { findings } = await summarise(read(capture))
     const alarms = findings.filter(({ severity }) => severity !== 'info')
     expect(new Set(alarms.map(({ code }) => code))).toEqual(new Set(['response-mismatch']))
@@ -158,13 +158,13 @@ function repeat(id: string, soundCount: number, wrongCount: number): string {
   return exchange(sound).repeat(soundCount) + exchange(wrong).repeat(wrongCount)
 }
 
-it('samples a large input, says so, and still finds a mistake that starts late', async () => {
+it('samples a large input, says so, and still finds a mistake that starts late', { tags: 'slow' }, async () => {
   const { findings, coverage } = await summarise(repeat('leader-unknown', 5100, 500))
   expect(coverage.skipped['unchecked-response']).toBeGreaterThan(0)
   expect(findings[0]!.code).toBe('response-mismatch')
 })
 
-it('announces that the tap samples, and checks every response again once the traffic is slow', () => {
+it('announces that the tap samples, and checks every response again once the traffic is slow', { tags: 'slow' }, () => {
   const { request, sound, wrong } = CASES.find(({ id }) => id === 'leader-unknown')!.pairs[0]!
   const notes: string[] = []
   const conversation = new TappedConversation({ keep: 1 << 24, showSecrets: false, note: (text) => notes.push(text) })

@@ -161,21 +161,25 @@ describe('any batch', () => {
       })
       .map((batch) => ({ ...batch, magic }))
 
-  it.each(formats)('of magic $magic with $name keeps its records on the way to bytes and back', async (format) => {
-    const { magic, codec } = format
-    const batches = magic === 2 ? anyBatch : anyOlder(magic)
-    await fc.assert(
-      fc.asyncProperty(fc.array(batches, { minLength: 1, maxLength: 3 }), async (some) => {
-        const written = some.map((batch) => ({ ...batch, attributes: (batch.attributes ?? 0) | codec }))
-        const layout = decodeRecords(await encodeRecords(written))
-        expect(layout.problems).toEqual([])
-        const opened = await openBatches(layout)
-        expect(readRecords(opened)).toEqual(readRecords(written.map(complete)))
-        if (codec > 0 || magic === 2) expect(opened.map(header)).toEqual(written.map(complete).map(header))
-      }),
-      { numRuns: 40 },
-    )
-  })
+  it.each(formats)(
+    'of magic $magic with $name keeps its records on the way to bytes and back',
+    { tags: 'slow' },
+    async (format) => {
+      const { magic, codec } = format
+      const batches = magic === 2 ? anyBatch : anyOlder(magic)
+      await fc.assert(
+        fc.asyncProperty(fc.array(batches, { minLength: 1, maxLength: 3 }), async (some) => {
+          const written = some.map((batch) => ({ ...batch, attributes: (batch.attributes ?? 0) | codec }))
+          const layout = decodeRecords(await encodeRecords(written))
+          expect(layout.problems).toEqual([])
+          const opened = await openBatches(layout)
+          expect(readRecords(opened)).toEqual(readRecords(written.map(complete)))
+          if (codec > 0 || magic === 2) expect(opened.map(header)).toEqual(written.map(complete).map(header))
+        }),
+        { numRuns: 40 },
+      )
+    },
+  )
 
   /** With the largest timestamp and the offset deltas that encoding computes. */
   function complete(batch: RecordBatch): RecordBatch {

@@ -147,7 +147,7 @@ describe('damaged bytes', () => {
     )
   })
 
-  it('of every vector, truncated anywhere, give a correct layout', () => {
+  it('of every vector, truncated anywhere, give a correct layout', { tags: 'slow' }, () => {
     for (const { hex } of recordSets().filter(({ hex }) => hex.length < 400)) {
       const bytes = bytesOf(hex)
       for (let length = 0; length <= bytes.length; length++) expectSound(decodeRecords(bytes.slice(0, length)))

@@ -131,7 +131,7 @@ describe('a structure that Kafka wrote', () => {
     })
   })
 
-  it('keeps its bytes when a field is set to the value that it has', async () => {
+  it('keeps its bytes when a field is set to the value that it has', { tags: 'slow' }, async () => {
     await forEach(structures, async (one) => {
       const layout = await inRecord(one)
       const top = layout.row(IN_RECORD)

@@ -136,6 +136,7 @@ const parseLines = ({ out }: Outcome) =>
 
 it.each([FOLDER, MIXED, `${TESTDATA}lost-frames/`].flatMap(filesOf))(
   '$file',
+  { tags: 'slow' },
   async ({ folder, file, args, ...expected }) => {
     const { records, latencies, values, hides } = expected
     const options = args.map((arg, i) => (args[i - 1] === '--schemas' ? folder + arg : arg))

@@ -29,6 +29,7 @@ describe('decode', () => {
 
   it.each(inputSamples().map((sample) => [sample.name, sample] as const))(
     'prints something for %s, as JSON and as a tree',
+    { tags: 'slow' },
     async (_, { text }) => {
       const { status, json, notes } = await decode(text)
       expect(status === 0 || json.frames.length > 0 || notes !== '').toBe(true)

@@ -107,7 +107,7 @@ describe('a login request with a mistake', () => {
     )
   })
 
-  it('is masked where its end is missing, and with one more size or none', async () => {
+  it('is masked where its end is missing, and with one more size or none', { tags: 'slow' }, async () => {
     for (const authBytes of TOKENS)
       for (const version of [0, 1, 2]) {
         const bytes = frameOf({ version, authBytes })

@@ -131,7 +131,7 @@ b'\x00$\x00\x01\x00\x00\x00\x02\xff\xff\x00\x00\x00\x13\x00alice\x00Tr0ub4dor-x9
 describe('a login, sound or broken', () => {
   const options = { numRuns: runs(96), examples: [[WITHOUT_SIZE]] as [string][] }
 
-  it('is masked by frames in every format', async () => {
+  it('is masked by frames in every format', { tags: 'slow' }, async () => {
     const property = fc.asyncProperty(anyText, async (text) => {
       const pieces = await listMaskedPieces(text)
       for (const format of [...CONVERSATION_FORMATS, 'mermaid']) {
@@ -150,7 +150,7 @@ describe('a login, sound or broken', () => {
     await fc.assert(property, options)
   })
 
-  it('is masked when a file that was saved with its secrets is read again', async () => {
+  it('is masked when a file that was saved with its secrets is read again', { tags: 'slow' }, async () => {
     const property = fc.asyncProperty(anyText, fc.constantFrom('jsonl', 'pcapng', 'raw'), async (text, format) => {
       const { bytes: saved } = await runWith(['frames', '--format', format, '--show-secrets'], text)
       const { bytes } = await runWith(['frames', '--format', 'jsonl'], saved)
@@ -175,7 +175,7 @@ describe('a login, sound or broken', () => {
       ],
     ],
     ['a request of another API', [encodeFrame({ side: 'request', apiKey: API.ApiVersions, version: 0, body: {} })]],
-  ])('is masked without a size and a header after %s', async (_, before) => {
+  ])('is masked without a size and a header after %s', { tags: 'slow' }, async (_, before) => {
     for (const token of TOKENS.slice(-4, -2))
       for (const write of Object.values(NOTATIONS)) {
         const text = [...before, token].map((bytes) => write(Buffer.from(bytes).toString('hex'))).join('\n')

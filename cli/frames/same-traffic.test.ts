@@ -87,7 +87,7 @@ describe.each([
     expect(await summarise(await convert(pcap, 'pcapng'))).toEqual(await summarise(pcap))
   })
 
-  it('is the same as JSON Lines, and as a pcapng made from them', async () => {
+  it('is the same as JSON Lines, and as a pcapng made from them', { tags: 'slow' }, async () => {
     const expected = await summarise(pcap)
     const lines = await convert(pcap, 'jsonl')
     for (const file of [lines, await convert(lines, 'pcapng')]) expect(await summarise(file)).toEqual(expected)

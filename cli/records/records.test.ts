@@ -128,7 +128,7 @@ describe('decode of a value alone', () => {
   const values = VALUE_CAPTURES.flatMap(trueRecords).flatMap(({ key, value }) => (value ? [key, value] : []))
   const decode = async (text: string, ...args: string[]) => (await run(['decode', ...args], utf8Encode(text))).out
 
-  it('shows the id without a schema, and the fields with one', async () => {
+  it('shows the id without a schema, and the fields with one', { tags: 'slow' }, async () => {
     for (const { hex, schemaId } of values.filter((value) => value.schemaId)) {
       expect(await decode(hex)).toContain(`schemaId int32 = ${schemaId!} `)
       expect(await decode(hex, ...SCHEMAS)).toMatch(/payload bytes, (?:Avro|Protobuf|JSON)/)

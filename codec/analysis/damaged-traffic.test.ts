@@ -45,6 +45,7 @@ const damage = fc.oneof(
 
 it.each(someOf(readdirSync(FOLDER), (name) => name.includes('group-')))(
   '%s is analysed to its end with lost and damaged frames',
+  { tags: 'slow' },
   async (name) => {
     const { list: whole, frames } = await readFrames(`${FOLDER}/${name}`)
     expect(frames.length).toBeGreaterThan(0)

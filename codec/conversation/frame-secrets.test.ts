@@ -43,7 +43,7 @@ function frameOf(name: string, side: Side, version: number, body: Record<string,
 }
 
 describe('a masked frame', () => {
-  it('has asterisks exactly where a secret is found when every frame is read row by row', () => {
+  it('has asterisks exactly where a secret is found when every frame is read row by row', { tags: 'slow' }, () => {
     let count = 0
     const wrong: string[] = []
     for (const vector of someOf(messageVectors(), ({ message }) => /Sasl|Scram|Token|Configs/.test(message))) {
@@ -63,7 +63,7 @@ describe('a masked frame', () => {
   it.each([
     ['sasl-authenticate', /p=[\w+/=]{20}|\0alice\0alice-secret/],
     ['sasl-raw-tokens', /p=[\w+/=]{20}|\0alice\0alice-secret/],
-  ])('has no password of the real logins in %s, and has the same rows', async (name, secret) => {
+  ])('has no password of the real logins in %s, and has the same rows', { tags: 'slow' }, async (name, secret) => {
     const file = gunzipSync(readFileSync(new URL(`../testdata/captures/${name}.pcap.gz`, import.meta.url)))
     const list = new FrameList()
     const texts = { before: '', after: '' }

@@ -135,26 +135,30 @@ afterAll(() => {
 })
 
 describe('without context', () => {
-  it.each(KINDS.map((kind) => [kind.name, kind] as const))('%s are hardly ever wrong and certain', (name, kind) => {
-    const wrong: string[] = []
-    const counts = { right: 0, guess: 0, certain: 0 }
-    for (let tries = 0; counts.right + counts.guess + counts.certain < INPUTS && tries < INPUTS * 4; tries++) {
-      const sample = anySample(kind.side)
-      const bytes = kind.make(sample)
-      if (!bytes) continue
-      const { spec, sure } = diagnose(bytes)
-      const isRight = (['side', 'apiKey', 'version'] as const).every((key) => spec[key] === sample[key])
-      counts[isRight ? 'right' : sure ? 'certain' : 'guess']++
-      if (!isRight && sure)
-        wrong.push(
-          `${sample.side} ${sample.apiKey} v${sample.version}: ${JSON.stringify(spec)} ${hexEncode(bytes.subarray(0, 60))}`,
-        )
-    }
-    const done = counts.right + counts.guess + counts.certain
-    const share = (count: number): string => String(Math.round((count * 1000) / done)).padStart(5)
-    lines.push(`${share(counts.right)}${share(counts.guess)}${share(counts.certain)}  ${name}`)
-    expect((counts.certain * 1000) / done, wrong.join('\n')).toBeLessThanOrEqual(kind.maxWrongPerMille)
-  })
+  it.each(KINDS.map((kind) => [kind.name, kind] as const))(
+    '%s are hardly ever wrong and certain',
+    { tags: 'slow' },
+    (name, kind) => {
+      const wrong: string[] = []
+      const counts = { right: 0, guess: 0, certain: 0 }
+      for (let tries = 0; counts.right + counts.guess + counts.certain < INPUTS && tries < INPUTS * 4; tries++) {
+        const sample = anySample(kind.side)
+        const bytes = kind.make(sample)
+        if (!bytes) continue
+        const { spec, sure } = diagnose(bytes)
+        const isRight = (['side', 'apiKey', 'version'] as const).every((key) => spec[key] === sample[key])
+        counts[isRight ? 'right' : sure ? 'certain' : 'guess']++
+        if (!isRight && sure)
+          wrong.push(
+            `${sample.side} ${sample.apiKey} v${sample.version}: ${JSON.stringify(spec)} ${hexEncode(bytes.subarray(0, 60))}`,
+          )
+      }
+      const done = counts.right + counts.guess + counts.certain
+      const share = (count: number): string => String(Math.round((count * 1000) / done)).padStart(5)
+      lines.push(`${share(counts.right)}${share(counts.guess)}${share(counts.certain)}  ${name}`)
+      expect((counts.certain * 1000) / done, wrong.join('\n')).toBeLessThanOrEqual(kind.maxWrongPerMille)
+    },
+  )
 })
 
 describe('a length in another form', () => {

@@ -27,7 +27,7 @@ it.each<[string, (bytes: Uint8Array) => Uint8Array]>([
     'with a size that is too small',
     (bytes) => spliced(bytes, [{ start: 0, end: 4, bytes: int32Bytes(bytes.length - 9) }]),
   ],
-])('%s', (_, change) => {
+])('%s', { tags: 'slow' }, (_, change) => {
   const shifted = responses.filter(({ spec, bytes }) => {
     const { layout, sure } = diagnose(change(bytes), spec)
     return sure && layout.value(layout.row('header.correlationId')) !== 42

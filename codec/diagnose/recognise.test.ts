@@ -213,7 +213,7 @@ describe('the work for one side of a connection', () => {
     expect(triedFor(Array.from({ length: 2000 }, () => heartbeat))).toBeLessThan(3000)
   })
 
-  it('has a limit for all frames together where none is like another', () => {
+  it('has a limit for all frames together where none is like another', { tags: 'slow' }, () => {
     const frames = Array.from({ length: 600 }, (_, i) => {
       const bytes = new Uint8Array(16)
       new DataView(bytes.buffer).setInt32(0, 12)

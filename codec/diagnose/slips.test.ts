@@ -26,7 +26,7 @@ const metadata = (count: string, length: string, id = NO_ID) =>
 
 describe('slips in recorded frames', () => {
   const frames = recordedFrames()
-  it.each(SLIPS)('$name is undone by the first fix in $goal of 100', ({ slip, goal }) => {
+  it.each(SLIPS)('$name is undone by the first fix in $goal of 100', { tags: 'slow' }, ({ slip, goal }) => {
     const trials = [...generateSlips(frames, slip, Math.max(60, runs(300)), 20260103)]
     const results = trials.map((trial) => judgeFirstFix(trial, diagnose(trial.broken, trial.known)))
     const share = (result: string) => (100 * results.filter((one) => one === result).length) / results.length

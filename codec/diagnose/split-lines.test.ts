@@ -19,7 +19,7 @@ const examplesOf = (name: string) =>
 
 const NAMES = someApis(listApis()).map(({ name }) => name)
 
-it.each(NAMES)('lets no %s with a wrong size swallow the next line', async (name) => {
+it.each(NAMES)('lets no %s with a wrong size swallow the next line', { tags: 'slow' }, async (name) => {
   const [request, response] = examplesOf(name)
   for (const by of [4, -1, 1, 1000])
     for (const lines of [
@@ -35,7 +35,7 @@ it.each(NAMES)('lets no %s with a wrong size swallow the next line', async (name
   }
 })
 
-it.each(NAMES)('does not divide one %s that has a wrong size and several lines', async (name) => {
+it.each(NAMES)('does not divide one %s that has a wrong size and several lines', { tags: 'slow' }, async (name) => {
   for (const frame of examplesOf(name).map((hex) => resized(hex, 4)))
     for (const text of [wrapped(frame), frame.replace(/../g, '$&\n')]) expect(await split(text)).toEqual([frame])
 })
@@ -49,6 +49,7 @@ const FAULTS: readonly ((hex: string) => string)[] = [
 
 it.each(someOf(['Metadata', 'Heartbeat', 'Produce']))(
   'keeps a broken %s request and its broken response apart',
+  { tags: 'slow' },
   async (name) => {
     const [request, response] = examplesOf(name)
     for (const first of FAULTS)

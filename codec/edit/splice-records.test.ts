@@ -37,26 +37,30 @@ describe('a random edit of record batches', () => {
     )
   })
 
-  it.each([3, 9])('inside a Produce v%i frame also corrects the lengths of field and frame', async (version) => {
-    const frameWith = async (batches: readonly RecordBatch[]): Promise<Uint8Array> => {
-      const records = await encodeRecords(batches)
-      const partitionData = [
-        { index: 0, records },
-        { index: 1, records: named('magic2-headers') },
-      ]
-      const body = { transactionalId: null, acks: 1, timeoutMs: 5, topicData: [{ name: 'topic', partitionData }] }
-      return encodeFrame({ side: 'request', apiKey: 0, version, body })
-    }
-    await fc.assert(
-      fc.asyncProperty(anyBatches, fc.gen(), async (batches, draw) => {
-        const layout = decodeFrame(await frameWith(batches), { side: 'request' })
-        const path = 'body.TopicData[0].PartitionData[0].Records'
-        const { edit, after } = randomRecordEdit(path, batches, draw)
-        expect(hexEncode(await applyEdit(layout, edit))).toBe(hexEncode(await frameWith(after)))
-      }),
-      { numRuns: runs(300) },
-    )
-  })
+  it.each([3, 9])(
+    'inside a Produce v%i frame also corrects the lengths of field and frame',
+    { tags: 'slow' },
+    async (version) => {
+      const frameWith = async (batches: readonly RecordBatch[]): Promise<Uint8Array> => {
+        const records = await encodeRecords(batches)
+        const partitionData = [
+          { index: 0, records },
+          { index: 1, records: named('magic2-headers') },
+        ]
+        const body = { transactionalId: null, acks: 1, timeoutMs: 5, topicData: [{ name: 'topic', partitionData }] }
+        return encodeFrame({ side: 'request', apiKey: 0, version, body })
+      }
+      await fc.assert(
+        fc.asyncProperty(anyBatches, fc.gen(), async (batches, draw) => {
+          const layout = decodeFrame(await frameWith(batches), { side: 'request' })
+          const path = 'body.TopicData[0].PartitionData[0].Records'
+          const { edit, after } = randomRecordEdit(path, batches, draw)
+          expect(hexEncode(await applyEdit(layout, edit))).toBe(hexEncode(await frameWith(after)))
+        }),
+        { numRuns: runs(300) },
+      )
+    },
+  )
 })
 
 describe('an edit of a batch', () => {

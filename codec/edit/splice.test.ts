@@ -76,7 +76,7 @@ describe('an odd but legal encoding', () => {
     )
   })
 
-  it('survives an edit elsewhere, byte for byte', async () => {
+  it('survives an edit elsewhere, byte for byte', { tags: 'slow' }, async () => {
     await fc.assert(
       fc.asyncProperty(anyDocument, fc.gen(), async ([{ side, apiKey, version }, body], draw) => {
         const context = { side, apiKey, version }

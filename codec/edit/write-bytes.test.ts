@@ -98,7 +98,7 @@ describe('bytes written by hand', () => {
       }
   })
 
-  it('that are whole elements change the count, as removing and adding elements does', () => {
+  it('that are whole elements change the count, as removing and adding elements does', { tags: 'slow' }, () => {
     let compared = 0
     for (const layout of EXAMPLES)
       for (const row of rowsOf(layout)) {

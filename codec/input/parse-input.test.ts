@@ -207,7 +207,7 @@ describe('work', () => {
       '[0 ',
       '00 .. ',
     ]),
-  )('is in proportion to the text: %j', (part) => {
+  )('is in proportion to the text: %j', { tags: 'slow' }, (part) => {
     const result = parseInput(part.repeat(300_000))
     expect(isInputProblem(result) ? result.alternatives : result.alternatives).toEqual([])
   })

@@ -39,7 +39,7 @@ describe('a skipped part', () => {
     ['as it is', (text) => text],
     ['in colours', (text) => text.replace(/\S+/g, '\u001b[32m$&\u001b[0m')],
     ['quoted', (text) => text.replace(/^/gm, '> ')],
-  ])('is where its words are in a text %s', (_, change) => {
+  ])('is where its words are in a text %s', { tags: 'slow' }, (_, change) => {
     for (const sample of [...formSamples(), ...inputSamples()]) {
       const pasted = change(sample.text)
       const result = parseInput(pasted)

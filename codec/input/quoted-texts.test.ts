@@ -24,7 +24,7 @@ const inside = (text: string, { quotes, before, behind }: { quotes: string; befo
 const wordsIn = (text: string): string[] => text.match(/[A-Za-z]{3,}/g) ?? []
 
 describe('bytes in quotation marks, behind a label and before other words', () => {
-  it.each(Object.entries(WRITERS))('are all found, and the words are named: %s', (_, write) => {
+  it.each(Object.entries(WRITERS))('are all found, and the words are named: %s', { tags: 'slow' }, (_, write) => {
     fc.assert(
       fc.property(FRAME, AROUND, (bytes, around) => {
         // Without an escaped letter, a dot behind the last escape can be a byte.
@@ -43,7 +43,7 @@ describe('bytes in quotation marks, behind a label and before other words', () =
     )
   })
 
-  it('are all found in every collected sample, or a problem is named', () => {
+  it('are all found in every collected sample, or a problem is named', { tags: 'slow' }, () => {
     const samples = [...formSamples(), ...inputSamples()].filter(({ frames }) => frames.length > 0)
     fc.assert(
       fc.property(fc.constantFrom(...samples), AROUND, ({ text, frames }, around) => {
@@ -101,7 +101,7 @@ describe('bytes in several lines are all found', () => {
           .join('\n'),
     ],
     ['in quotation marks', (text) => `"${text}"`],
-  ])('%s', (_, change) => {
+  ])('%s', { tags: 'slow' }, (_, change) => {
     fc.assert(
       fc.property(FRAME, fc.constantFrom(...writers), (bytes, write) => {
         const result = parseInput(change(write(bytes)))

@@ -145,6 +145,7 @@ describe('the records of Kafka that a batch has alone', () => {
 
   it.each(typesOf('coordinator-value').map((type) => [type.name, type] as const))(
     'open with a value that is truncated anywhere after its version: %s',
+    { tags: 'slow' },
     async (_, type) => {
       const [key, value] = [sample(getRecordType(type.key!)!), sample(type)]
       for (let end = 2; end < value.length; end++)

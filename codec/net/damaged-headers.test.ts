@@ -72,7 +72,7 @@ describe('damaged headers', () => {
     mask: fc.oneof(fc.constantFrom(1, 2, 4, 16, 128), fc.integer({ min: 1, max: 255 })),
   })
 
-  it('take a bounded number of steps, and lose no frame without a note', async () => {
+  it('take a bounded number of steps, and lose no frame without a note', { tags: 'slow' }, async () => {
     await fc.assert(
       fc.asyncProperty(anyConnection, fc.array(anyByte, { minLength: 1, maxLength: 3 }), async (segments, damage) => {
         const packets = toPackets(segments)
@@ -95,18 +95,22 @@ describe('damaged headers', () => {
     )
   })
 
-  it('lose only their own segment if its sequence number is far off, and claim no large gap', async () => {
-    const far = fc.integer({ min: 2, max: 255 }).map((high) => high * 2 ** 24)
-    await fc.assert(
-      fc.asyncProperty(anyConnection, fc.nat(TALK.length - 1), far, async (segments, step, by) => {
-        const at = segments.length - CLOSE.length - TALK.length + step
-        const { steps, notes } = await read(change(segments, at, 'sequence', by))
-        expect(steps).toEqual(expect.arrayContaining(TEXTS.toSpliced(step, 1)))
-        expect(notes).not.toMatch(/\d,\d{3}/)
-      }),
-      { numRuns: runs(400) },
-    )
-  })
+  it(
+    'lose only their own segment if its sequence number is far off, and claim no large gap',
+    { tags: 'slow' },
+    async () => {
+      const far = fc.integer({ min: 2, max: 255 }).map((high) => high * 2 ** 24)
+      await fc.assert(
+        fc.asyncProperty(anyConnection, fc.nat(TALK.length - 1), far, async (segments, step, by) => {
+          const at = segments.length - CLOSE.length - TALK.length + step
+          const { steps, notes } = await read(change(segments, at, 'sequence', by))
+          expect(steps).toEqual(expect.arrayContaining(TEXTS.toSpliced(step, 1)))
+          expect(notes).not.toMatch(/\d,\d{3}/)
+        }),
+        { numRuns: runs(400) },
+      )
+    },
+  )
 })
 
 it('counts a segment that is 2^31 away', async () => {

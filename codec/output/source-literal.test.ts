@@ -49,7 +49,7 @@ describe('sourceLiteral', () => {
       expect(sourceLiteral(ALL, language, name)).toMatch(new RegExp(`${name}_?bytes\\b`, 'i'))
   })
 
-  it('writes many bytes, for Java as a text, because the code of an array would be too large', () => {
+  it('writes many bytes, for Java as a text, because the code of an array would be too large', { tags: 'slow' }, () => {
     const bytes = Uint8Array.from({ length: 200_000 }, (_, i) => i * 31)
     for (const language of LITERAL_LANGUAGES)
       expect(sourceLiteral(bytes, language).length, language).toBeGreaterThan(bytes.length)

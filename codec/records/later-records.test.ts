@@ -58,7 +58,7 @@ const byPosition = (a: { start: number; code: string; path: string }, b: typeof 
   a.start - b.start || `${a.code}${a.path}`.localeCompare(`${b.code}${b.path}`)
 
 describe('records that are laid out later', () => {
-  it('have the same rows and problems, also when bytes are damaged', async () => {
+  it('have the same rows and problems, also when bytes are damaged', { tags: 'slow' }, async () => {
     await fc.assert(damaged, { numRuns: runs(2000) })
   })
 
@@ -116,7 +116,7 @@ describe('a large Fetch response', () => {
   const value = utf8Encode('{"order":17}')
   const batch: RecordBatch = { records: Array.from({ length: 10_000 }, () => ({ key: null, value })) }
 
-  it('has rows for all headers, and for the records of the first batches', async () => {
+  it('has rows for all headers, and for the records of the first batches', { tags: 'slow' }, async () => {
     const records = await encodeRecords(Array.from({ length: 100 }, () => batch))
     const partitions = [{ partitionIndex: 0, errorCode: 0, highWatermark: 0n, records }]
     const body = { responses: [{ topic: 'orders', partitions }] }

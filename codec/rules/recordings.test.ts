@@ -55,7 +55,7 @@ function listFalseClaims([request, response]: Exchange): string[] {
   return hasError ? [] : claims.map((claim) => `API ${apiKey!} v${version!}: ${claim}`)
 }
 
-it('says of no accepted request that brokers reject it', async () => {
+it('says of no accepted request that brokers reject it', { tags: 'slow' }, async () => {
   const files = FOLDERS.flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .filter((name) => /\.pcap(?:ng)?(?:\.gz)?$/.test(name))

@@ -50,42 +50,46 @@ it.each(
     ['Produce', 9],
     ['CreateTopics', 4],
   ]),
-)('covers every byte once and can be drawn, whichever byte of %s v%i is lost or added', (name, version) => {
-  const right = exampleFrame(getApi(name)!, 'request', version)
-  let count = 0
-  for (let at = 12; at < Math.min(right.length, 72); at++)
-    for (const change of [
-      { start: at, end: at + 1, bytes: new Uint8Array(0) },
-      { start: at, end: at, bytes: Uint8Array.of(0) },
-    ]) {
-      const bytes = spliced(right, [change])
-      new DataView(bytes.buffer, bytes.byteOffset).setInt32(0, bytes.length - 4)
-      const { meant, mistakes = [] } = meantOf(bytes) ?? {}
-      if (!meant) continue
-      count++
-      let end = 0
-      for (let row = 0; row < meant.rowCount; row++) {
-        labelValue(meant, row, false)
-        if (!meant.isLeaf(row)) continue
-        expect([meant.start(row), meant.end(row) >= end]).toEqual([end, true])
-        end = meant.end(row)
+)(
+  'covers every byte once and can be drawn, whichever byte of %s v%i is lost or added',
+  { tags: 'slow' },
+  (name, version) => {
+    const right = exampleFrame(getApi(name)!, 'request', version)
+    let count = 0
+    for (let at = 12; at < Math.min(right.length, 72); at++)
+      for (const change of [
+        { start: at, end: at + 1, bytes: new Uint8Array(0) },
+        { start: at, end: at, bytes: Uint8Array.of(0) },
+      ]) {
+        const bytes = spliced(right, [change])
+        new DataView(bytes.buffer, bytes.byteOffset).setInt32(0, bytes.length - 4)
+        const { meant, mistakes = [] } = meantOf(bytes) ?? {}
+        if (!meant) continue
+        count++
+        let end = 0
+        for (let row = 0; row < meant.rowCount; row++) {
+          labelValue(meant, row, false)
+          if (!meant.isLeaf(row)) continue
+          expect([meant.start(row), meant.end(row) >= end]).toEqual([end, true])
+          end = meant.end(row)
+        }
+        expect(end).toBe(bytes.length)
+        expect(
+          runsOfRows(meant, 16, 0, 99)
+            .flat()
+            .reduce((sum, run) => sum + run.end - run.start, 0),
+        ).toBe(end)
+        expect(countShares(meant).reduce((sum, { size }) => sum + size, 0)).toBe(end)
+        const pinned = mistakes.map(({ path }) => path)
+        const flat = flattenLayout(meant, {
+          isCompact: true,
+          expansion: ALL_OPEN,
+          contents: new Map(),
+          tableWidth: 900,
+          pinned,
+        })
+        for (const path of pinned) expect(flat.find(path), `${path} after a change at ${at}`).toBeGreaterThanOrEqual(0)
       }
-      expect(end).toBe(bytes.length)
-      expect(
-        runsOfRows(meant, 16, 0, 99)
-          .flat()
-          .reduce((sum, run) => sum + run.end - run.start, 0),
-      ).toBe(end)
-      expect(countShares(meant).reduce((sum, { size }) => sum + size, 0)).toBe(end)
-      const pinned = mistakes.map(({ path }) => path)
-      const flat = flattenLayout(meant, {
-        isCompact: true,
-        expansion: ALL_OPEN,
-        contents: new Map(),
-        tableWidth: 900,
-        pinned,
-      })
-      for (const path of pinned) expect(flat.find(path), `${path} after a change at ${at}`).toBeGreaterThanOrEqual(0)
-    }
-  expect(count).toBeGreaterThan(3)
-})
+    expect(count).toBeGreaterThan(3)
+  },
+)

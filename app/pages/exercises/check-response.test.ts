@@ -96,7 +96,7 @@ describe.each(STAGES)('$title', (stage) => {
     }
   })
 
-  it('names no location and no bytes in the cause, whichever byte is wrong', async () => {
+  it('names no location and no bytes in the cause, whichever byte is wrong', { tags: 'slow' }, async () => {
     for (let offset = 0; offset < solution.length; offset++)
       for (const byte of someOf([0x00, 0x7f, 0xff])) {
         const { cause = '' } = (await findResponseMistake(stage, solution.with(offset, byte))) ?? {}

@@ -54,7 +54,7 @@ describe.each(STORIES.flatMap(({ id, variants }) => variants.map((one) => [`${id
       ).toEqual([])
     })
 
-    it.each([640, 660, 700, 791, 890])('hides no held bar behind a label at %i px', async (width) => {
+    it.each([640, 660, 700, 791, 890])('hides no held bar behind a label at %i px', { tags: 'slow' }, async (width) => {
       const { steps, lanes } = await resolveStory(name)
       const rows = shortenRows(steps).flat()
       const geometry = spreadLanes(lanes, rows, width)

@@ -30,6 +30,7 @@ async function select(user: UserEvent, path: string, view: (typeof VIEWS)[number
 describe.each(VIEWS)('in the %s view', (view) => {
   test.each([TOPIC, 'body.TimeoutMs', 'body.TransactionalId', `${RECORD}.value`])(
     'the keys for reading leave %s and the version alone',
+    { tags: 'slow' },
     async (path) => {
       const user = await renderApp(PRODUCE)
       const before = await readBytes()
@@ -47,13 +48,17 @@ describe.each(VIEWS)('in the %s view', (view) => {
     },
   )
 
-  test('a slash starts an edit of a value that begins with one, and an open editor takes every key', async () => {
-    const user = await renderApp(PRODUCE)
-    await set(TOPIC, '/10.0.0.1')
-    await select(user, TOPIC, view)
-    await user.keyboard('/a ,.?')
-    expect(await readBytes()).toContain(hexEncode(utf8Encode('\u0007/a ,.?')))
-  })
+  test(
+    'a slash starts an edit of a value that begins with one, and an open editor takes every key',
+    { tags: 'slow' },
+    async () => {
+      const user = await renderApp(PRODUCE)
+      await set(TOPIC, '/10.0.0.1')
+      await select(user, TOPIC, view)
+      await user.keyboard('/a ,.?')
+      expect(await readBytes()).toContain(hexEncode(utf8Encode('\u0007/a ,.?')))
+    },
+  )
 
   test('Space toggles a boolean', async () => {
     const user = await renderApp('api/Metadata/?v=4')
@@ -70,7 +75,7 @@ describe.each(VIEWS)('in the %s view', (view) => {
     ['invalid UTF-8', hexDecode('61ff0a62')!],
     ['no bytes', new Uint8Array(0)],
     ['null', null],
-  ])('Enter opens and accepts a value of %s', async (_, value) => {
+  ])('Enter opens and accepts a value of %s', { tags: 'slow' }, async (_, value) => {
     const user = await renderApp(PRODUCE)
     await set(`${RECORD}.value`, value)
     const before = await readBytes()
@@ -138,6 +143,7 @@ describe('what the page has copied', () => {
 
   test.each(['body.Topics[0].Topic', 'header.clientId', 'body.Topics', PARTITION])(
     'changes nothing when it is pasted back on %s',
+    { tags: 'slow' },
     async (path) => {
       const user = await renderApp(FETCH)
       const before = await readBytes()
@@ -162,6 +168,7 @@ describe('what the page has copied', () => {
 
   test.each<Value>([utf8Encode('line\n'), hexDecode('0000000a00120000000000010000')!, null])(
     'keeps the value %s when it is pasted back in the tree',
+    { tags: 'slow' },
     async (value) => {
       const user = await renderApp(PRODUCE)
       await set(`${RECORD}.value`, value)
@@ -175,17 +182,21 @@ describe('what the page has copied', () => {
   )
 })
 
-test.each(VIEWS)('Ctrl+C copies the selected value in the %s view, so that Ctrl+V changes nothing', async (view) => {
-  const user = await renderApp(PRODUCE)
-  const before = await readBytes()
-  await select(user, TOPIC, view)
-  const data = new DataTransfer()
-  fireEvent(
-    document.activeElement!,
-    new ClipboardEvent('copy', { clipboardData: data, bubbles: true, cancelable: true }),
-  )
-  expect(data.getData('text/plain')).toBe('orders')
-  await user.paste(data)
-  await screen.findAllByText('The pasted bytes are already there')
-  expect(await readBytes()).toBe(before)
-})
+test.each(VIEWS)(
+  'Ctrl+C copies the selected value in the %s view, so that Ctrl+V changes nothing',
+  { tags: 'slow' },
+  async (view) => {
+    const user = await renderApp(PRODUCE)
+    const before = await readBytes()
+    await select(user, TOPIC, view)
+    const data = new DataTransfer()
+    fireEvent(
+      document.activeElement!,
+      new ClipboardEvent('copy', { clipboardData: data, bubbles: true, cancelable: true }),
+    )
+    expect(data.getData('text/plain')).toBe('orders')
+    await user.paste(data)
+    await screen.findAllByText('The pasted bytes are already there')
+    expect(await readBytes()).toBe(before)
+  },
+)

@@ -3,24 +3,28 @@ import { decodeFrame, exampleFrame, getApi, listApis, SIDES } from '../../../cod
 import { bracketsOf, describeCell } from './describe-cell.ts'
 import { frameLines, locateCell } from './field-lines.ts'
 
-it('has a cell for every byte of every example, also of a truncated one, and closes every bracket', () => {
-  for (const api of listApis())
-    for (const side of SIDES) {
-      const spec = { side, apiKey: api.apiKey, version: api.versions.hi }
-      const whole = exampleFrame(api, side, spec.version)
-      for (const bytes of [whole, whole.subarray(0, whole.length >> 1)]) {
-        const lines = frameLines({ layout: decodeFrame(bytes, spec), opened: [] })
-        const cells = lines.flatMap((line) => line.rows.map((row) => describeCell(line, row)))
-        const label = `${api.name} ${side}, ${bytes.length} bytes`
-        expect([...cells.map(({ start }) => start), bytes.length], label).toEqual([0, ...cells.map(({ end }) => end)])
-        expect(new Set(cells.map(({ path }) => path)).size, label).toBe(cells.length)
-        const depth = cells
-          .map((cell) => bracketsOf(cell))
-          .reduce((sum, { opens, closes }) => sum + opens.length - closes.length, 0)
-        if (bytes === whole) expect(depth, label).toBe(0)
+it(
+  'has a cell for every byte of every example, also of a truncated one, and closes every bracket',
+  { tags: 'slow' },
+  () => {
+    for (const api of listApis())
+      for (const side of SIDES) {
+        const spec = { side, apiKey: api.apiKey, version: api.versions.hi }
+        const whole = exampleFrame(api, side, spec.version)
+        for (const bytes of [whole, whole.subarray(0, whole.length >> 1)]) {
+          const lines = frameLines({ layout: decodeFrame(bytes, spec), opened: [] })
+          const cells = lines.flatMap((line) => line.rows.map((row) => describeCell(line, row)))
+          const label = `${api.name} ${side}, ${bytes.length} bytes`
+          expect([...cells.map(({ start }) => start), bytes.length], label).toEqual([0, ...cells.map(({ end }) => end)])
+          expect(new Set(cells.map(({ path }) => path)).size, label).toBe(cells.length)
+          const depth = cells
+            .map((cell) => bracketsOf(cell))
+            .reduce((sum, { opens, closes }) => sum + opens.length - closes.length, 0)
+          if (bytes === whole) expect(depth, label).toBe(0)
+        }
       }
-    }
-})
+  },
+)
 
 it.each([
   [8, ''],

@@ -127,7 +127,7 @@ describe('bytes written into a document', () => {
   })
 })
 
-it('after any sequence of writing, undo leads back to the first bytes, and redo to the last', () => {
+it('after any sequence of writing, undo leads back to the first bytes, and redo to the last', { tags: 'slow' }, () => {
   const act = fc.oneof(
     {
       weight: 8,

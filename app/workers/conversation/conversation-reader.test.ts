@@ -46,7 +46,7 @@ const framesIn = (rows: readonly ConversationRow[]): readonly number[] =>
 describe.each(['kcat-group-sll.pcap', 'java-client.pcap', 'kafkajs-admin-txn.pcap', 'consumer/rebalance-loop.pcap'])(
   '%s',
   (name) => {
-    it('has as many exchanges for each common filter as it counts', async () => {
+    it('has as many exchanges for each common filter as it counts', { tags: 'slow' }, async () => {
       const page = await opened(fileOf(name))
       const { counts, exchanges } = page.state
       expect(page.state).toMatchObject({ phase: 'done', searched: 1 })
@@ -192,7 +192,7 @@ it('has each exchange of the list once, whatever the file is', async () => {
   }
 })
 
-it('finds the slowest of the listed exchanges', async () => {
+it('finds the slowest of the listed exchanges', { tags: 'slow' }, async () => {
   const page = await opened(fileOf('java-client.pcap'))
   for (const filter of ['', 'Metadata']) {
     const rows = await page.filtered(filter)

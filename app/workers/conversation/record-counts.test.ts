@@ -61,36 +61,40 @@ async function openPage(bytes: Uint8Array, filter: string, names = new Map<strin
   return { reader, settle }
 }
 
-it.each(someOf([...CAPTURES.keys()], (name) => name in TOTALS || name in topicIdCaptures))('%s', async (name) => {
-  const bytes = CAPTURES.get(name)!()
-  const listed = countListed((await runOnFile(bytes, 'records', '-f', 'jsonl')).out)
-  const total = sum(Object.values(listed))
-  if (name in TOTALS) expect(total).toBe(TOTALS[name])
-  const { topics } = JSON.parse((await runOnFile(bytes, 'summary', '-f', 'json')).out) as {
-    topics: { name: string; records: number }[]
-  }
-  expect(Object.fromEntries(topics.filter((one) => one.records > 0).map((one) => [one.name, one.records]))).toEqual(
-    listed,
-  )
-  expect(countInLines((await runOnFile(bytes, 'frames')).out)).toBe(total)
-  const page = await openPage(bytes, '')
-  expect((await page.settle()).counted).toBe(total)
+it.each(someOf([...CAPTURES.keys()], (name) => name in TOTALS || name in topicIdCaptures))(
+  '%s',
+  { tags: 'slow' },
+  async (name) => {
+    const bytes = CAPTURES.get(name)!()
+    const listed = countListed((await runOnFile(bytes, 'records', '-f', 'jsonl')).out)
+    const total = sum(Object.values(listed))
+    if (name in TOTALS) expect(total).toBe(TOTALS[name])
+    const { topics } = JSON.parse((await runOnFile(bytes, 'summary', '-f', 'json')).out) as {
+      topics: { name: string; records: number }[]
+    }
+    expect(Object.fromEntries(topics.filter((one) => one.records > 0).map((one) => [one.name, one.records]))).toEqual(
+      listed,
+    )
+    expect(countInLines((await runOnFile(bytes, 'frames')).out)).toBe(total)
+    const page = await openPage(bytes, '')
+    expect((await page.settle()).counted).toBe(total)
 
-  const [topic, count] = Object.entries(listed)[0] ?? []
-  if (topic === undefined) return
-  const filter = `topic=${topic}`
-  expect(countListed((await runOnFile(bytes, 'records', '-f', 'jsonl', '--filter', filter)).out)).toEqual({
-    [topic]: count,
-  })
-  const { out } = await runOnFile(bytes, 'frames', '--filter', filter)
-  // An exchange counts the records of all its topics.
-  if (Object.keys(listed).length === 1) expect(countInLines(out)).toBe(count)
-  else expect(countInLines(out)).toBeGreaterThanOrEqual(count!)
-  page.reader.filter(filter)
-  // The CLI does not wait for a response to acks=0, so one that comes all the same has its own line.
-  const lines = out.split('\n').filter((line) => line !== '' && !/Produce v\d+ +– →/.test(line))
-  expect(await page.settle()).toMatchObject({ counted: count, matches: lines.length })
-})
+    const [topic, count] = Object.entries(listed)[0] ?? []
+    if (topic === undefined) return
+    const filter = `topic=${topic}`
+    expect(countListed((await runOnFile(bytes, 'records', '-f', 'jsonl', '--filter', filter)).out)).toEqual({
+      [topic]: count,
+    })
+    const { out } = await runOnFile(bytes, 'frames', '--filter', filter)
+    // An exchange counts the records of all its topics.
+    if (Object.keys(listed).length === 1) expect(countInLines(out)).toBe(count)
+    else expect(countInLines(out)).toBeGreaterThanOrEqual(count!)
+    page.reader.filter(filter)
+    // The CLI does not wait for a response to acks=0, so one that comes all the same has its own line.
+    const lines = out.split('\n').filter((line) => line !== '' && !/Produce v\d+ +– →/.test(line))
+    expect(await page.settle()).toMatchObject({ counted: count, matches: lines.length })
+  },
+)
 
 it.each(['topic:ord', 'orders', `topic:${ORDERS_ID}`])('filters again when a name comes late: %s', async (filter) => {
   const page = await openPage(topicIdCaptures.namedLate(), filter)

@@ -18,6 +18,7 @@ const RECORDINGS = ['incidents', 'captures/findings', 'captures/consumer', 'edge
 
 it.each(someOf(RECORDINGS))(
   'the evidence in %s names frames and fields that exist, in the order of time',
+  { tags: 'slow' },
   async (path) => {
     const summary = await summaryOf(path)
     expect(summary.coverage.skipped).not.toHaveProperty('failed-rule')

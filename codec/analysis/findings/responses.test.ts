@@ -47,7 +47,7 @@ async function listAlarms(file: Buffer, checksEach = false): Promise<string[]> {
   return [...alarms, ...findings.map(({ what }) => what), ...[...inspection.findings.failures.values()].map(String)]
 }
 
-it.each(someOf(FILES))('finds no wrong response in %s', async (name) => {
+it.each(someOf(FILES))('finds no wrong response in %s', { tags: 'slow' }, async (name) => {
   const file = name.endsWith('.gz') ? gunzipSync(readFileSync(name)) : readFileSync(name)
   expect(await listAlarms(file, true)).toEqual([])
   if (file.readUInt32LE() !== PCAP_MAGIC) return

@@ -128,16 +128,16 @@ function expectSame(found: Causes, original: Causes): void {
 }
 
 describe.each(someOf(FILES))('%s', (file) => {
-  it.each(Object.keys(ODDITIES))('keeps its first finding and its alarms with %s', async (name) => {
+  it.each(Object.keys(ODDITIES))('keeps its first finding and its alarms with %s', { tags: 'slow' }, async (name) => {
     expectSame(await listCauses(file, ODDITIES[name]), await originalOf(file))
   })
 
-  it('keeps them when another topic is deleted', async () => {
+  it('keeps them when another topic is deleted', { tags: 'slow' }, async () => {
     const original = await originalOf(file)
     expectSame(await listCauses(file, {}, EVENTS['a deleted topic'], original[0]?.start ?? 0), original)
   })
 
-  it('keeps them beside the failures of another client', async () => {
+  it('keeps them beside the failures of another client', { tags: 'slow' }, async () => {
     const original = await originalOf(file)
     const found = await listCauses(file, {}, EVENTS['the failures of another client'], original[0]?.start ?? 0)
     expectSame(

@@ -65,7 +65,7 @@ it.each([
   expect(recordContains(`${text}?`)(record)).toBe(false)
 })
 
-it('finds and reports the same whether or not it skips batches', async () => {
+it('finds and reports the same whether or not it skips batches', { tags: 'slow' }, async () => {
   await loadCodecs()
   const schemas = await loadSchemas({ files: schemaFiles() })
   const text = (...all: string[]) => fc.constantFrom(...all).map((one) => Buffer.from(one))

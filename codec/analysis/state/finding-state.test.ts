@@ -37,15 +37,22 @@ it('shows the assignment that a step speaks of, with proofs from the group alone
   expect(evidence[0]!.frames.flatMap(({ paths }) => paths).join()).not.toContain('LeaderId')
 })
 
-it.each(['dead-consumer', 'paused-partition'])('marks no old change in %s, and goes forward in time', async (name) => {
-  const { section, isInOrder } = await openFinding(name)
-  expect(section('group', 'still a member').state).toMatchObject({ value: 'Stable', isChanged: false })
-  expect(section('strip', 'stopped fetching').highWatermark).toBeDefined()
-  expect(section('strip', 'The log of')).toMatchObject({ logEndOffset: { isChanged: true }, highWatermark: undefined })
-  expect(isInOrder).toBe(true)
-})
+it.each(['dead-consumer', 'paused-partition'])(
+  'marks no old change in %s, and goes forward in time',
+  { tags: 'slow' },
+  async (name) => {
+    const { section, isInOrder } = await openFinding(name)
+    expect(section('group', 'still a member').state).toMatchObject({ value: 'Stable', isChanged: false })
+    expect(section('strip', 'stopped fetching').highWatermark).toBeDefined()
+    expect(section('strip', 'The log of')).toMatchObject({
+      logEndOffset: { isChanged: true },
+      highWatermark: undefined,
+    })
+    expect(isInOrder).toBe(true)
+  },
+)
 
-it('forgets an ISR with a broker that has left since', async () => {
+it('forgets an ISR with a broker that has left since', { tags: 'slow' }, async () => {
   const { section, isInOrder } = await openFinding('broker-lost-on-broker-2')
   expect(section('strip', 'too few replicas')).toMatchObject({ name: 'deposits-0', isr: undefined })
   expect(section('strip', 'moved to').isr?.value.toSorted()).toEqual([1, 2])

@@ -154,7 +154,7 @@ describe('importing a newer Kafka', () => {
     expect(run().stdout).toContain('0 files to change')
   })
 
-  it('merges every message that was split in two without loss', () => {
+  it('merges every message that was split in two without loss', { tags: 'slow' }, () => {
     const paths = files(catalog).filter((name) => name.includes(sep))
     const whole = paths.map((path) => ours(path))
     whole.forEach((schema, i) => {

@@ -136,25 +136,29 @@ async function framesIn(text: string) {
 
 const around = (above: string[], text: string, below: string[]): string => [...above, text, ...below].join('\n')
 
-it('finds frames and batches in each form, inside each wrapper and among sentences', { timeout: 120_000 }, async () => {
-  const form = fc.constantFrom(...Object.keys(FORMS))
-  const property = fc.asyncProperty(
-    fc.oneof(REQUEST, RESPONSE, BATCH),
-    form,
-    WRAPPER,
-    SENTENCES,
-    SENTENCES,
-    async ({ kind, bytes: encoded }, form, wrapper, above, below) => {
-      const bytes = await encoded
-      const written = FORMS[form]!(bytes).trimEnd()
-      fc.pre(!mayContinueBytes(below) && !isCountedAsValues(wrapper, written))
-      const text = around(above, wrap(wrapper, written), below)
-      const found = (await framesIn(text)).map(({ bytes, spec }) => [hexEncode(bytes), spec.side ?? spec.format])
-      expect(found, text).toEqual([[hexEncode(bytes), kind]])
-    },
-  )
-  await fc.assert(property, { numRuns: runs(1600) })
-})
+it(
+  'finds frames and batches in each form, inside each wrapper and among sentences',
+  { tags: 'slow', timeout: 120_000 },
+  async () => {
+    const form = fc.constantFrom(...Object.keys(FORMS))
+    const property = fc.asyncProperty(
+      fc.oneof(REQUEST, RESPONSE, BATCH),
+      form,
+      WRAPPER,
+      SENTENCES,
+      SENTENCES,
+      async ({ kind, bytes: encoded }, form, wrapper, above, below) => {
+        const bytes = await encoded
+        const written = FORMS[form]!(bytes).trimEnd()
+        fc.pre(!mayContinueBytes(below) && !isCountedAsValues(wrapper, written))
+        const text = around(above, wrap(wrapper, written), below)
+        const found = (await framesIn(text)).map(({ bytes, spec }) => [hexEncode(bytes), spec.side ?? spec.format])
+        expect(found, text).toEqual([[hexEncode(bytes), kind]])
+      },
+    )
+    await fc.assert(property, { numRuns: runs(1600) })
+  },
+)
 
 const escaped = (bytes: Uint8Array): string =>
   Array.from(bytes, (byte) =>
@@ -205,7 +209,7 @@ it('finds printed records inside each wrapper and among sentences', async () => 
   await fc.assert(property, { numRuns: runs(600) })
 })
 
-it('finds no frame in prose and logs without bytes', async () => {
+it('finds no frame in prose and logs without bytes', { tags: 'slow' }, async () => {
   // The consumer's last line says that those above it are values.
   const wrappers = WRAPPER.filter((name) => name !== 'a stopped consumer')
   const property = fc.asyncProperty(

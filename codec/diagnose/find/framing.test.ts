@@ -47,7 +47,7 @@ describe.each(exchanges)('a response of $name', ({ known, request, response }) =
     return diagnoseFound(frames[1]!)
   }
 
-  it('belongs to the request before it, whatever is wrong with its size or id', async () => {
+  it('belongs to the request before it, whatever is wrong with its size or id', { tags: 'slow' }, async () => {
     expect((await afterRequest(withInt32(response, 4, 99))).rootCause).toMatchObject({
       code: 'correlation-id',
       expected: 7,
@@ -82,7 +82,7 @@ it('finds the tag buffer of the header in front of a body', () => {
     }
 })
 
-it.each([0, 1, 2, 3])('recognises a subscription v%i with little in it', (version) => {
+it.each([0, 1, 2, 3])('recognises a subscription v%i with little in it', { tags: 'slow' }, (version) => {
   for (const topics of [['t1'], ['orders'], ['a.very.long.topic-name_with.parts'], ['a', 'b']])
     for (const userData of [null, new Uint8Array(0)])
       for (const marked of new Set([version, Math.max(1, version)])) {

@@ -118,7 +118,7 @@ it.fails('known gap: a truncated response in Python’s bytes below the hex of i
   await expectFrames(`b'${hexEncode(request)}'\n${WRITERS['Python bytes']!(response)}`, [request, response])
 })
 
-it('reads a frame behind any label, arrow or number as it does without', async () => {
+it('reads a frame behind any label, arrow or number as it does without', { tags: 'slow' }, async () => {
   const cases = fc.noBias(fc.tuple(EXCHANGE, fc.constantFrom(...LABELS), fc.constantFrom(...IN_ONE_LINE)))
   const property = fc.asyncProperty(cases, ([frames, labels, write]) => {
     const lines = frames.map((frame, i) => labels[i]!.replace('COUNT', String(frame.length)) + write(frame))
@@ -134,7 +134,7 @@ it('takes two lengths for no addresses, although 0x42 is 0x27 plus 27', async ()
   await expectFrames(frames.map((frame) => `len=${frame.length} ${hexEncode(frame, ' ')}`).join('\n'), frames)
 })
 
-it('takes no byte of a frame for the end of a label', async () => {
+it('takes no byte of a frame for the end of a label', { tags: 'slow' }, async () => {
   for (const frame of PAIRS.flat().map(FAULTS.at(-1)!))
     for (const separator of ' :-') expect(await readHex(hexEncode(frame, separator))).toEqual([hexEncode(frame)])
 })
@@ -160,7 +160,7 @@ it('takes a field before a note for no pointer', async () => {
   expect(await readHex(text)).toEqual(['0000000a001200007ffe12a0ffff'])
 })
 
-it('reads a frame beside one in any other form', async () => {
+it('reads a frame beside one in any other form', { tags: 'slow' }, async () => {
   const cases = fc.noBias(fc.tuple(EXCHANGE, fc.constantFrom('\n', '\n\n', '\nand got:\n'), ANY_FORM, ANY_FORM))
   const property = fc.asyncProperty(cases, ([frames, between, ...writers]) => {
     const lines = frames.map((frame, i) => writers[i]!(frame))
@@ -170,7 +170,7 @@ it('reads a frame beside one in any other form', async () => {
   await fc.assert(property, OPTIONS)
 })
 
-it('reads a request again in any other form, changed or not', async () => {
+it('reads a request again in any other form, changed or not', { tags: 'slow' }, async () => {
   const cases = fc.noBias(fc.tuple(fc.constantFrom(...PAIRS), fc.constantFrom(...FAULTS), ANY_FORM, ANY_FORM))
   const property = fc.asyncProperty(cases, ([[request], damage, first, second]) =>
     expectFrames(`works:\n${first(request!)}\nmine:\n${second(damage(request!))}`, [request!, damage(request!)]),

@@ -143,17 +143,21 @@ describe('a Java client', () => {
     expect([...(await read(log)).loggedAlone]).toEqual([0])
   })
 
-  it.each([undefined, 20_000])('shows a dead broker, in sections of %s characters', async (length) => {
-    const list = await read(readLog('java-debug'), length)
-    expect(ends(list)).toEqual([
-      '127.0.0.13:23109 broker',
-      '127.0.0.11:23109 open',
-      '127.0.0.12:23109 open',
-      '127.0.0.13:23109 broker',
-      ...Array<string>(5).fill('127.0.0.13:23109 refused'),
-    ])
-    expect(latencies(list).slice(0, 3)).toEqual([635, 235, 279])
-  })
+  it.each([undefined, 20_000])(
+    'shows a dead broker, in sections of %s characters',
+    { tags: 'slow' },
+    async (length) => {
+      const list = await read(readLog('java-debug'), length)
+      expect(ends(list)).toEqual([
+        '127.0.0.13:23109 broker',
+        '127.0.0.11:23109 open',
+        '127.0.0.12:23109 open',
+        '127.0.0.13:23109 broker',
+        ...Array<string>(5).fill('127.0.0.13:23109 refused'),
+      ])
+      expect(latencies(list).slice(0, 3)).toEqual([635, 235, 279])
+    },
+  )
 })
 
 describe('a broker', () => {

@@ -33,10 +33,14 @@ describe('the first bytes', () => {
     ['JoinGroup', 2, 'header+body', 4],
     ['Metadata', 1, 'body', 8],
     ['Metadata', 12, 'size+header+body', 0],
-  ] as const)('of a %s v%i response as %s are a guess at that', async (name, version, format, skipped) => {
-    const frames = await framesOf(firstBytes(example(name, 'response', version).subarray(skipped), 70))
-    expect(frames).toMatchObject([{ spec: { format, side: 'response', apiKey: getApi(name)!.apiKey }, sure: false }])
-  })
+  ] as const)(
+    'of a %s v%i response as %s are a guess at that',
+    { tags: 'slow' },
+    async (name, version, format, skipped) => {
+      const frames = await framesOf(firstBytes(example(name, 'response', version).subarray(skipped), 70))
+      expect(frames).toMatchObject([{ spec: { format, side: 'response', apiKey: getApi(name)!.apiKey }, sure: false }])
+    },
+  )
 
   it('can end inside the first string', async () => {
     const start = Uint8Array.of(0, 0, 3, 9, 0, 0, 0, 2, 0, 0, 3, 234, 0, 60, ...utf8Encode('broker-1.'.repeat(4)))

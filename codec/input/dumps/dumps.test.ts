@@ -120,7 +120,7 @@ describe('characters beside the cells', () => {
     { unit: 2, size: 16 },
     { unit: 2, size: 32 },
     { unit: 4, size: 16, little: true },
-  ])('are not cells, even if they look like some, with %j, also in marks', (grouping) => {
+  ])('are not cells, even if they look like some, with %j, also in marks', { tags: 'slow' }, (grouping) => {
     const around = fc.constantFrom('%s', 'request: %s', '"%s"', '„%s“', "'%s'")
     fc.assert(
       fc.property(looksLikeCells, around, (bytes, text) => {

@@ -80,6 +80,6 @@ it('secret bytes and lost rows are holes', () => {
   expect(read(linesOf(HELLO).replace(/^0006.*\n/m, ''))).toBe('0000001000120000000100066d792d617070 6+2')
 })
 
-it('a long row is read', () => {
+it('a long row is read', { tags: 'slow' }, () => {
   expect(read(`0000  ${'00 '.repeat(3e6)} undecoded bytes`)).toHaveLength(6e6)
 })

@@ -73,7 +73,7 @@ const linesOf = ([, open, write, close]: Syntax): string[] => [
   close,
 ]
 
-it.each(SYNTAXES)('comments in %s', (...syntax) => {
+it.each(SYNTAXES)('comments in %s', { tags: 'slow' }, (...syntax) => {
   const mark = syntax[4]
   const comments = fc.array(fc.option(fc.tuple(fc.constantFrom(' ', '\t', '\n  '), anyComment)), {
     minLength: 8,

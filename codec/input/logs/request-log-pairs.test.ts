@@ -41,7 +41,7 @@ describe.each(['3.4.1', '4.4.0'])('the request log of Kafka %s', (release) => {
     ])
   })
 
-  it('has the findings of the capture, and no alarm', async () => {
+  it('has the findings of the capture, and no alarm', { tags: 'slow' }, async () => {
     const listFindings = async (name: string) =>
       (await summarise(read(name))).findings.map(({ severity, code }) => `${severity} ${code}`)
     const logged = await listFindings(`${release}.log`)

@@ -215,7 +215,7 @@ it('gets the same bytes back from kcat -J that was copied as Latin-1', () => {
   )
 })
 
-it.each(Object.entries(TOOLS))('never throws on damaged output of %s', (_, { print }) => {
+it.each(Object.entries(TOOLS))('never throws on damaged output of %s', { tags: 'slow' }, (_, { print }) => {
   fc.assert(
     fc.property(
       records,

@@ -125,7 +125,7 @@ it('needs no handshake secrets', async () => {
   expect([list.length, list.skipped]).toEqual([50, { tls: 2 }])
 })
 
-it('finds secrets that are embedded long after their packets', async () => {
+it('finds secrets that are embedded long after their packets', { tags: 'slow' }, async () => {
   const file = load('tls13-chacha20-injected.pcapng')
   const start = file.indexOf('KSLT') - 8
   const end = start + file.readUInt32LE(start + 4)

@@ -50,7 +50,7 @@ describe.each(Object.entries(FORMS))('a damaged file: %s', (_, write) => {
     )
   })
 
-  it('has the frames around zeros', async () => {
+  it('has the frames around zeros', { tags: 'slow' }, async () => {
     await fc.assert(
       fc.asyncProperty(anyOffset, fc.integer({ min: 1, max: 20_000 }), anyChunk, async (at, length, chunk) => {
         const bytes = file.slice()
@@ -61,7 +61,7 @@ describe.each(Object.entries(FORMS))('a damaged file: %s', (_, write) => {
     )
   })
 
-  it('has the frames around bytes that are missing or too many', async () => {
+  it('has the frames around bytes that are missing or too many', { tags: 'slow' }, async () => {
     await fc.assert(
       fc.asyncProperty(
         anyOffset,
@@ -77,7 +77,7 @@ describe.each(Object.entries(FORMS))('a damaged file: %s', (_, write) => {
     )
   })
 
-  it('has the frames before the truncation', async () => {
+  it('has the frames before the truncation', { tags: 'slow' }, async () => {
     await fc.assert(
       fc.asyncProperty(fc.nat(file.length - 1), anyChunk, async (length, chunk) => {
         const touched = length < offsets[0]! ? [] : untouched(length, Infinity)

@@ -131,7 +131,7 @@ describe('all frames are found', () => {
       expect(byDirection((await read(withKeepAlives(segments))).frames)).toEqual(expected)
   })
 
-  it('at any port, also without the beginning of the connections', async () => {
+  it('at any port, also without the beginning of the connections', { tags: 'slow' }, async () => {
     for (const { segments, expected } of sources) {
       const texts = Object.values(expected).flat().sort()
       for (const change of [(port: number) => 65_535 - port, (port: number) => port ^ 0x3333]) {
