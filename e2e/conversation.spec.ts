@@ -168,7 +168,7 @@ test('everything can be done by keyboard', async ({ page }) => {
   await expect(selected(page)).toBeInViewport()
 })
 
-test('an exchange opens in the editor, and back leads to the same place', { tag: '@main' }, async ({ page }) => {
+test('an exchange opens in the editor, and back leads to the same place', async ({ page }) => {
   await page.goto('')
   await drop(page, 'kcat-group-sll.pcap')
   await page.getByRole('searchbox', { name: filter }).fill('OffsetCommit')

@@ -74,7 +74,7 @@ for (const api of new Set([...ONE_FOR_EACH, ...pagesWith('api', /Try it/).filter
     await tryIt(page, 'response')
   })
 
-test('“Change the client id, and watch its length and the size update”', { tag: '@main' }, async ({ page }) => {
+test('“Change the client id, and watch its length and the size update”', async ({ page }) => {
   const field = page.locator('.first-request [data-path="header.clientId"]')
   for (const part of ['.field-name', '.field-bytes', '.field-box']) {
     await page.goto('')

@@ -216,7 +216,7 @@ test('an exercise of one click has no tools, and its result stays in view below 
   await expect(page.getByText('Correct.')).toBeInViewport()
 })
 
-test('exercises are solved by keyboard alone', { tag: '@main' }, async ({ page }) => {
+test('exercises are solved by keyboard alone', async ({ page }) => {
   const result = page.getByRole('status', { name: 'Result' })
   const { keyboard } = page
   await page.goto('exercises/correlation-id/')

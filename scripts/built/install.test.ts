@@ -10,7 +10,6 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { publint } from 'publint'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { TEST_ALL } from '../../codec/testdata/runs.ts'
 import { API, decodeFrame, encodeFrame, encodeRecords, valueOf } from '../../codec/index.ts'
 import { startCli } from '../../e2e/support/start-cli.ts'
 import packageJson from '../../package.json' with { type: 'json' }
@@ -84,7 +83,7 @@ const SOURCES = [
 ]
 
 for (const { name, prepare } of SOURCES)
-  describe.runIf(TEST_ALL)(`installed from ${name}`, () => {
+  describe(`installed from ${name}`, { tags: 'slow' }, () => {
     const project = newFolder()
     const cli = join(project, 'node_modules/.bin/wirescope')
     beforeAll(async () => {
@@ -180,7 +179,7 @@ for (const { name, prepare } of SOURCES)
     })
   })
 
-it.runIf(TEST_ALL)('fails to pack without the build tools, and names the remedy', async () => {
+it('fails to pack without the build tools, and names the remedy', { tags: 'slow' }, async () => {
   const clone = newFolder()
   for (const file of ['package.json', 'scripts/build.mjs']) cpSync(file, join(clone, file))
   await expect(pack(clone)).rejects.toThrow(/Wirescope cannot be built.*npm ci/)

@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs'
 import { build, type Rolldown } from 'vite'
 import { expect, it } from 'vitest'
-import { TEST_ALL } from '../../codec/testdata/runs.ts'
 import { runProgram, typeErrors, writeProgram } from './programs.ts'
 
 const MANUAL = readFileSync('docs/library.md', 'utf8')
@@ -37,7 +36,7 @@ it('names error codes and verifies CRCs without a load call', () => {
   expect(output).toBe('UNKNOWN_MEMBER_ID crc-mismatch')
 })
 
-it.runIf(TEST_ALL)('prints what the examples in the manual say', () => {
+it('prints what the examples in the manual say', { tags: 'slow' }, () => {
   expect(MANUAL_EXAMPLES.length).toBeGreaterThan(2)
   for (const code of MANUAL_EXAMPLES)
     expect(runProgram(code).split('\n')).toEqual(
@@ -45,7 +44,7 @@ it.runIf(TEST_ALL)('prints what the examples in the manual say', () => {
     )
 })
 
-it.runIf(TEST_ALL).each(MANUAL_EXAMPLES)('compiles example %# of the manual in strict TypeScript', (code) => {
+it.each(MANUAL_EXAMPLES)('compiles example %# of the manual in strict TypeScript', { tags: 'slow' }, (code) => {
   expect(typeErrors(code, { types: ['node'], skipLibCheck: true })).toEqual([])
 })
 
