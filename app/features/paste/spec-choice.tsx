@@ -195,7 +195,7 @@ function FormatOptions({ format }: { readonly format: Format }) {
           {listFormats()
             .filter(({ group, name }) => group === id && name !== 'metadata-record')
             .map(({ name, label }) => (
-              <option key={name} value={valueOf(name, format)}>
+              <option key={name} value={valueOf(name, format)} translate={translateMode(label)}>
                 {label}
               </option>
             ))}

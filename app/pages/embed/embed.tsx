@@ -120,7 +120,7 @@ function Frame({ title, href = window.location.href, status, children, onInterac
     <main className="embed">
       {children}
       <EmbedFooter href={siteHrefOfEmbed(href)}>
-        <h1 translate="no">{title}</h1>
+        <h1 translate={children ? 'no' : undefined}>{title}</h1>
         {status}
       </EmbedFooter>
     </main>

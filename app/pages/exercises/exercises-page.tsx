@@ -245,6 +245,7 @@ function Attempt({ original }: { readonly original: Exercise }) {
     <textarea
       id={inputId}
       className="code-input"
+      translate="no"
       rows={Math.min(MAX_ROWS, text.split('\n').length + (around ? 0 : 2))}
       cols={text.length + 1}
       autoCapitalize="off"

@@ -41,7 +41,7 @@ function findFieldsAround(exercise: Exercise) {
 type GivenField = ReturnType<typeof findFieldsAround>['before'][number]
 
 const renderField = ({ offset, name, region, bytes }: GivenField) => (
-  <span key={offset} data-region={region}>
+  <span key={offset} translate="no" data-region={region}>
     {name} <code>{shorten(bytes)}</code>{' '}
   </span>
 )

@@ -42,7 +42,7 @@ export const RealClient = () => (
         <h2>{`${i + 1}. ${name}`}</h2>
         <CopiedLine what={`The ${name.toLowerCase()} command`} text={command} />
         <span>{verb}</span>
-        <p>{lines.length > 0 ? <samp>{lines.join('\n')}</samp> : 'nothing, and exits at once'}</p>
+        <p>{lines.length > 0 ? <samp translate="no">{lines.join('\n')}</samp> : 'nothing, and exits at once'}</p>
       </div>
     ))}
     <div className="real-client-advice">

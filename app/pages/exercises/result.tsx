@@ -4,6 +4,7 @@
 import { useEffect, useState, type ReactNode } from 'react'
 import { Button } from '../../ui/button.tsx'
 import { CopiedLine } from '../../ui/copied-line.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 import { findNextAfter } from './exercises.ts'
 import type { SolutionMistake } from './mistake.ts'
 
@@ -51,7 +52,7 @@ export function ExerciseResult({
         )}
         {verdict && !verdict.mistake && (
           <p className="exercise-solved" data-region="response">
-            <b>Correct.</b> {next && <a href={next.href}>Next: {next.name}</a>}
+            <b>Correct.</b> {next && <a href={next.href}>{`Next: ${next.name}`}</a>}
           </p>
         )}
       </div>
@@ -76,9 +77,9 @@ function Hints({ mistake, solution, showsCauses, onReveal }: HintsProps) {
   const labels = ['Show where', ...(hasBytes ? ['Show the bytes'] : []), 'Hide hints']
   return (
     <>
-      <p className="error-note">
+      <Phrase as="p" className="error-note">
         <b>Not yet.</b> {cause}
-      </p>
+      </Phrase>
       {location !== undefined && (
         <div className="exercise-steps">
           {step > 0 && <p>{location}</p>}

@@ -13,6 +13,7 @@ import { CopiedLine } from '../../ui/copied-line.tsx'
 import { FileButton } from '../../ui/file-button.tsx'
 import { useKeyLabel } from '../../ui/keys.ts'
 import { say, warn } from '../../ui/messages.ts'
+import { Phrase } from '../../ui/phrase.tsx'
 import { save } from '../../ui/save-bytes.ts'
 import { bytesHref } from '../../viewer/copy/copy-forms.ts'
 import { hasCauses, useVerdicts, type PaneFrame } from '../../viewer/diagnosis/use-verdicts.ts'
@@ -112,9 +113,12 @@ export function StageAttempt({ stage }: { readonly stage: Stage }) {
         <CopiedLine what="The command" text={bytesToText(sentBytes(stage), 'printf')} />
       </div>
       <label className="exercise-hex">
-        Paste your program’s response in hex, as a dump or as a byte literal. Press {checkKeys} to check it.
+        <Phrase>
+          Paste your program’s response in hex, as a dump or as a byte literal. Press {checkKeys} to check it.
+        </Phrase>
         <textarea
           className="code-input"
+          translate="no"
           rows={4}
           autoCapitalize="off"
           spellCheck={false}

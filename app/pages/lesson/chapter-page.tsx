@@ -90,7 +90,9 @@ function WholeFrame({ visit, chapter }: ChapterPageProps) {
         {apis.map((api, i) => (
           <span key={api}>
             {i > 0 && ', '}
-            <a href={apiExampleHref(api)}>{api}</a>
+            <a translate="no" href={apiExampleHref(api)}>
+              {api}
+            </a>
           </span>
         ))}
       </p>

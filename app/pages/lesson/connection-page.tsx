@@ -9,6 +9,7 @@ import { ExampleProgram } from '../../features/course/example-program.tsx'
 import { ExchangeItem } from './exchange-item.tsx'
 import { fillText } from '../../text/fill-text.ts'
 import { Icon } from '../../ui/icons.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 import { recordedLayout } from './frame-text.tsx'
 import { recordedExchanges } from './recording.ts'
 import { CONNECTION_TEXT, CONNECTION_LEAD, CONNECTION_RULES, PING_FIGURE } from './connection-text.ts'
@@ -92,7 +93,8 @@ export function ConnectionPage({ visit }: { readonly visit: Visit }) {
   )
   const buttonTo = (index: number, label: string): ReactNode => (
     <button type="button" className="button button-solid" onClick={() => goTo(index)}>
-      {label} <Icon name="right" />
+      <Phrase>{label} </Phrase>
+      <Icon name="right" />
     </button>
   )
   useEffect(() => {

@@ -61,7 +61,7 @@ export function ExchangeItem({
             <span>{fillText(text.responseSummary, recordedLayout(response))}</span>
           </button>
         </h2>
-        <span className="lesson-api">
+        <span className="lesson-api" translate="no">
           {request.api} <span>v{request.spec.version}</span>
         </span>
         <span className="exchange-strips">
@@ -79,7 +79,7 @@ export function ExchangeItem({
         <p className="exchange-actions">
           {next}
           <span className="lesson-keys">
-            <kbd>J</kbd> opens the next exchange, and <kbd>K</kbd> the previous one.
+            <kbd translate="no">J</kbd> opens the next exchange, and <kbd translate="no">K</kbd> the previous one.
           </span>
         </p>
       </div>

@@ -2,6 +2,7 @@
 import { type ComponentProps, useMemo, useState } from 'react'
 import { decodeAs, type FramePart, frameParts, type Layout, plural } from '../../../codec/index.ts'
 import { Prose } from '../../features/article/prose.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 import { save } from '../../ui/save-bytes.ts'
 import type { FieldSelection } from '../../viewer/fields/fields-view.tsx'
 import { Excerpt, useFigure } from '../../viewer/fields/figure.tsx'
@@ -75,8 +76,10 @@ export function FrameText({ frame, title, passages, ...selection }: FrameTextPro
         </div>
       ))}
       <p className="frame-edited" data-edited={isEdited || undefined}>
-        {isEdited &&
-          `Edited: ${plural(layout.bytes.length, 'byte')}. The text describes the original ${frame.bytes.length} bytes.`}
+        <Phrase>
+          {isEdited &&
+            `Edited: ${plural(layout.bytes.length, 'byte')}. The text describes the original ${frame.bytes.length} bytes.`}
+        </Phrase>
         <button type="button" className="figure-reset" aria-disabled={!isEdited} onClick={reset}>
           Reset
         </button>
@@ -118,7 +121,9 @@ function CalculationNote({ title, text, command, result, file, layout }: Calcula
           {after}
         </code>
       </pre>
-      <p className="mono">= {fillText(result, layout)}</p>
+      <p className="mono" translate="no">
+        = {fillText(result, layout)}
+      </p>
     </div>
   )
 }

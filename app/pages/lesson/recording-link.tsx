@@ -13,6 +13,7 @@ export function RecordingLink({ name }: { readonly name: string }) {
   const file = `${name}.pcap`
   return (
     <a
+      translate="no"
       href={`captures/${file}`}
       download=""
       onClick={(event) => {

@@ -4,6 +4,7 @@ import { createStore, useStore, type StoreApi } from 'zustand'
 import { useSelection } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { Icon } from '../../ui/icons.tsx'
+import { Phrase } from '../../ui/phrase.tsx'
 import { setSplit, Splitter, useSplit } from '../../ui/splitter.tsx'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { usePrinting } from '../../ui/use-printing.ts'
@@ -86,7 +87,8 @@ export function InspectorSlot({ shown, view }: InspectorSlotProps) {
           title="The whole path, versions, formatted JSON and the bytes as other types"
           onClick={() => setSplit('inspector', isExpanded ? undefined : `${EXPANDED}dvh`)}
         >
-          More <Icon name={isExpanded ? 'down' : 'up'} size={12} />
+          <Phrase>More </Phrase>
+          <Icon name={isExpanded ? 'down' : 'up'} size={12} />
         </button>
       )}
       <FramesLegend frames={shown.slice(0, showsBoth ? 2 : 1)} hasMarks={hasMarks}>

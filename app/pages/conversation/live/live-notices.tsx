@@ -15,18 +15,18 @@ export function NoTap({ status }: Pick<TapState, 'status'>) {
       {status === 'refused' ? (
         <>
           <h1 tabIndex={-1}>The secret is missing or wrong</h1>
-          <p>
+          <Phrase as="p">
             <code>wirescope {command}</code> prints a URL with a secret, so that nobody else can see the frames. The
             secret can change when it restarts: open the URL that it printed last.
-          </p>
+          </Phrase>
         </>
       ) : (
         <>
           <h1 tabIndex={-1}>{`No ${command === 'tap' ? 'tap' : 'server'} is running here`}</h1>
-          <p>
+          <Phrase as="p">
             Live traffic comes from <code>wirescope {command}</code>, which also serves this page. If it has ended,
             start it again and open the URL that it prints.
-          </p>
+          </Phrase>
         </>
       )}
       <Button variant="solid" onClick={connectAgain}>

@@ -69,7 +69,7 @@ export function TextEditor({ shown, item, children }: TextEditorProps) {
   if (hasSecrets && !secretsShown && !isRevealed)
     return (
       <div className="paste-source is-masked">
-        The text is hidden because it holds a password or a token.
+        <Phrase>The text is hidden because it holds a password or a token.</Phrase>
         <Button
           id={PASTE_FIELD}
           variant="line"
