@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { BrowserContext } from '@playwright/test'
 import { freshTest as test } from './support/shared-tab.ts'
+import { installTranslator } from './support/translator.ts'
 import { planWalk, type Step, Walk } from './walk/walk.ts'
 
 const { WALK_SEEDS, WALK_STEPS, WALK_REPLAY } = process.env
@@ -14,14 +15,20 @@ const TIMEOUT_PER_STEP_MS = 20_000
 
 test.use({ actionTimeout: 60_000, contextOptions: { reducedMotion: 'reduce' } })
 
-/** Walks from `url`. If a rule breaks, it saves the start and each step as a line of JSON. */
-async function runWalk(context: BrowserContext, url: string, takeSteps: (walk: Walk) => Promise<void>): Promise<void> {
-  const walk = await Walk.start(context, url)
+interface Start {
+  readonly url: string
+  readonly isTranslated: boolean
+}
+
+/** If a rule breaks, it saves the start and each step as a line of JSON. */
+async function runWalk(context: BrowserContext, start: Start, takeSteps: (walk: Walk) => Promise<void>): Promise<void> {
+  if (start.isTranslated) await context.addInitScript(installTranslator)
+  const walk = await Walk.start(context, start.url)
   try {
     await takeSteps(walk)
   } catch (error) {
     const file = test.info().outputPath('walk.jsonl')
-    writeFileSync(file, [url, ...walk.steps].map((line) => `${JSON.stringify(line)}\n`).join(''))
+    writeFileSync(file, [start, ...walk.steps].map((line) => `${JSON.stringify(line)}\n`).join(''))
     console.log(`Step ${walk.steps.length} failed: ${JSON.stringify(walk.steps.at(-1))}\nWALK_REPLAY=${file}`)
     await walk.tab.page.screenshot({ path: test.info().outputPath('page.png') })
     throw error
@@ -29,20 +36,26 @@ async function runWalk(context: BrowserContext, url: string, takeSteps: (walk: W
 }
 
 function testSeed(seed: number, length: number, tag: string[] = []): void {
-  test(`${length} steps from seed ${seed} break no rule`, { tag }, ({ context }) => {
-    test.setTimeout(length * TIMEOUT_PER_STEP_MS)
-    const { url, chooseStep } = planWalk(seed)
-    return runWalk(context, url, async (walk) => {
-      while (walk.steps.length < length) await walk.take(chooseStep(walk.tab.now))
-    })
-  })
+  // Three does not divide the number of starts, so each start is walked both ways.
+  const isTranslated = seed % 3 === 1
+  test(
+    `${length} steps from seed ${seed} break no rule${isTranslated ? ' in a translated page' : ''}`,
+    { tag },
+    ({ context }) => {
+      test.setTimeout(length * TIMEOUT_PER_STEP_MS)
+      const { url, chooseStep } = planWalk(seed)
+      return runWalk(context, { url, isTranslated }, async (walk) => {
+        while (walk.steps.length < length) await walk.take(chooseStep(walk.tab.now))
+      })
+    },
+  )
 }
 
 if (WALK_REPLAY)
   test('the saved steps break no rule', ({ context }) => {
     const lines = readFileSync(WALK_REPLAY, 'utf8').trim().split('\n')
-    const [url, ...steps] = lines.map((line): unknown => JSON.parse(line)) as [string, ...Step[]]
-    return runWalk(context, url, async (walk) => {
+    const [start, ...steps] = lines.map((line): unknown => JSON.parse(line)) as [Start, ...Step[]]
+    return runWalk(context, start, async (walk) => {
       for (const step of steps) await walk.take(step)
     })
   })
