@@ -24,7 +24,7 @@ async function append(partition: string, records: Uint8Array | null): Promise<bi
 
 /** Resolves to the response's frame, or to undefined if the request expects none. */
 async function respond(frame: Uint8Array): Promise<Uint8Array | undefined> {
-  const { header, body } = valueOf(decodeFrame(frame))
+  const { header = {}, body } = valueOf(decodeFrame(frame))
   const { requestApiKey: apiKey, requestApiVersion: version, correlationId } = header
   if (getApi(apiKey)?.name !== 'Produce') throw new Error(`API key ${apiKey} is not supported.`)
   const { acks, topicData } = body as ProduceRequest

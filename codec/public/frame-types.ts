@@ -13,9 +13,9 @@ export interface FrameLayout extends Layout {
 
 /** The fields depend on API and version, so they are unchecked, like the result of JSON.parse. */
 export type DecodedFrame = {
-  // A required member would break casts such as `as { body: Body }`, and an optional Record would need a check at each use.
-  /** A request's has `requestApiKey` and `requestApiVersion`. Missing only if the frame was decoded without a header. */
-  readonly header?: any
+  // Making it required, or `any`, would break programs that compile today.
+  /** A request's has `requestApiKey` and `requestApiVersion`. Missing if the frame was decoded without a header. */
+  readonly header?: Record<string, any>
   readonly body: Record<string, any>
 }
 

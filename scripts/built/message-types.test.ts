@@ -45,7 +45,8 @@ it('is exact with a version, hides its helpers, and fits the encoders as an inte
     // @ts-expect-error
     import type { MetadataResponse_MetadataResponseTopic } from 'wirescope/messages'
 
-    const { header, body } = valueOf(decodeFrame(new Uint8Array()))
+    const { header = {}, body } = valueOf(decodeFrame(new Uint8Array()))
+    for (const field of Object.values(header)) field satisfies number
     header.requestApiKey satisfies number
     const [v9, v12, any] = [body as MetadataResponse<9>, body as MetadataResponse<12>, body as MetadataResponse]
     v9.topics[0].name satisfies string
