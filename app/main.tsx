@@ -5,7 +5,7 @@ import { startSchemas } from './features/schemas/start-schemas.ts'
 import { startBroker } from './features/send/broker-client.ts'
 import { providePageDescriptions, type PageDescriptions } from './text/use-descriptions.ts'
 import { ErrorBoundary } from './ui/error-boundary.tsx'
-import { replayEarlyInput } from './ui/input-buffer.ts'
+import { rememberFields, replayEarlyInput } from './ui/input-buffer.ts'
 import { flushWrites } from './ui/flush-writes.ts'
 import { LoadFailure } from './ui/load-code.ts'
 import { App } from './app.tsx'
@@ -84,9 +84,11 @@ const isTranslated = (): boolean =>
 /** Translated HTML cannot match. React then renders it again, which is no error. */
 function hydrate(container: Element, site: ReactNode): void {
   const wasTranslated = isTranslated()
+  const restoreFields = rememberFields(container)
   hydrateRoot(container, site, {
     onRecoverableError(error) {
       if (!wasTranslated && !isTranslated()) reportError(error)
+      restoreFields()
     },
   })
 }

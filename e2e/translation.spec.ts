@@ -1,6 +1,7 @@
 /** The site under a browser's translator, on a plain HTTP host name. The walk runs under it too. */
 import { expect, type Locator, type Page } from '@playwright/test'
 import { grid, openApi, row, type } from './support/editor.ts'
+import { holdScripts } from './support/late-parts.ts'
 import { box, BROKEN, COMPACT, diagnosis, expectBytes, fixButton, REPAIRED, verdict } from './support/paste.ts'
 import { onPlainHost } from './support/plain-host.ts'
 import { freshTest } from './support/shared-tab.ts'
@@ -89,10 +90,13 @@ test('descriptions follow the version', async ({ page }) => {
   await expect(translated(page, '.row-description')).toBeVisible()
 })
 
-test('the verdict follows the pasted text', async ({ page }) => {
+test('a text from before the scripts is kept, and the verdict follows the next ones', async ({ page }) => {
   await page.addInitScript(installTranslator)
-  await page.goto('decode/')
+  const release = await holdScripts(page, ['before-paint.js'])
+  await page.goto('', { waitUntil: 'commit' })
+  await expect(translated(page, 'main')).toBeAttached()
   await box(page).fill(METADATA)
+  await release()
   await expect(verdict(page)).toContainText('Well-formed')
   await box(page).fill(METADATA.slice(0, -12))
   await expect(verdict(page)).toContainText('brokers keep waiting')

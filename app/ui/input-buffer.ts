@@ -159,6 +159,29 @@ function drop({ dropped, path }: Drop): void {
   path.find((target) => target instanceof Node && target.isConnected)?.dispatchEvent(event)
 }
 
+type TextField = HTMLInputElement | HTMLTextAreaElement
+
+/** Remembers the prerendered text fields. If React replaces them, the result gives the new ones their texts and focus. */
+export function rememberFields(container: Element): () => void {
+  const listFields = (): TextField[] => [...container.querySelectorAll<TextField>('input, textarea')]
+  const prerendered = listFields()
+  let focused = document.activeElement
+  container.addEventListener('focusin', () => (focused = document.activeElement))
+  return () => {
+    const rendered = listFields()
+    for (const [i, old] of prerendered.entries()) {
+      const field = rendered[i]
+      if (!field || old.isConnected) continue
+      const isEdited = old.value !== old.defaultValue
+      if (isEdited || old === focused) moveFocus(field)
+      if (!isEdited) continue
+      field.select()
+      pasteText(old.value)
+      old.value = old.defaultValue
+    }
+  }
+}
+
 /** Pastes a text into the focused element. */
 export function pasteText(text: string): void {
   const data = new DataTransfer()

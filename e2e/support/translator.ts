@@ -8,7 +8,7 @@
 export function installTranslator(): void {
   const SKIPPED = '[translate=no], code, script, style, noscript, font'
   const DATA = `.byte-row, .row-name, .row-value, .row-summary, .field-name, .field-box, .field-text, .node-value, .crumbs,
-    .step-request, .step-response, .lane-name, .record-part > span, .exchange-client, .exchange-subject, pre, samp, textarea`
+    .step-request, .step-response, .lane-name, .record-part > span, .exchange-client, .exchange-subject, .share-preview, pre, samp, textarea`
   /** A whole text that is hex, or a name such as `GroupId` or `NOT_CONTROLLER`. */
   const LOOKS_LIKE_DATA = /^(?:(?:[\da-f]{2} ){2,}[\da-f]{2}|(?!JavaScript)(?:[A-Z][a-z]+){2,}|[A-Z]+(?:_[A-Z]+)+)$/
   const SENTENCE = /[A-Z][a-z]* (?:[\w’,]+ ){4,}\w+\.(?: |$)/
