@@ -67,7 +67,7 @@ const Arrow = ({ kind, from, to, title, label, essential, isFailed, bar, step }:
 )
 
 const Fields = ({ lines }: FieldsDrawing) => (
-  <div className="mini-fields">
+  <div className="mini-fields" translate="no">
     {lines.map(({ label, fields }, line) => (
       <div key={line}>
         {label !== undefined && <small>{label}</small>}

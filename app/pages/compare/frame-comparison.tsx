@@ -187,7 +187,7 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
           className="error-note"
           onClick={() => selectionStore.getState().select(departure.side, departure.path, 'inspector')}
         >
-          <b translate="no">{withRowLabels(formatDeparture(departure))}</b>{' '}
+          <b>{withRowLabels(formatDeparture(departure))}</b>{' '}
           {!isMistakeTold && <span className="compare-mistake">{withRowLabels(describeMistake(mistakes[0]!))}</span>}
         </button>
       )}

@@ -57,7 +57,7 @@ export function OtherCandidates({ frame, document }: { readonly frame: FoundFram
         {groups.slice(0, all ? undefined : FIRST_LISTED_COUNT).map(({ best: { spec, clean }, versions }) => (
           <li key={`${specLabel(spec)} ${spec.format}`}>
             <Phrase as="span">
-              {specLabel(spec, versions)}
+              <bdi translate="no">{specLabel(spec, versions)}</bdi>
               {spec.format === 'body' && ', body only'}
               {spec.format === 'header+body' && ', without its size'}
               {!clean && <small> has errors</small>}

@@ -36,7 +36,11 @@ export function ReportLine({ document, layout, errors, place, lacksRecords }: Re
   useAnnouncement(document, hasErrors ? joinParts(reportErrors(layout, errors, name)) : undefined)
   if (parts.length === 0) return null
   return (
-    <span className={isSentence ? 'frame-report' : 'frame-report is-set-apart'} title={joinParts(parts)}>
+    <span
+      className={isSentence ? 'frame-report' : 'frame-report is-set-apart'}
+      translate={isSentence ? undefined : 'no'}
+      title={joinParts(parts)}
+    >
       {parts.map((part, i) => (
         <Part key={i} {...part} document={document} />
       ))}
