@@ -142,7 +142,7 @@ describe('a login, sound or broken', () => {
     await fc.assert(property, options)
   })
 
-  it('is masked in a saved paste', async () => {
+  it('is masked in a saved paste', { tags: 'slow' }, async () => {
     const property = fc.asyncProperty(anyText, async (text) => {
       const pieces = await listMaskedPieces(text)
       for (const format of CONVERSATION_FORMATS) expect(findShown(await save(text, format), pieces), format).toEqual([])

@@ -22,7 +22,7 @@ it('encodes and decodes in plain Node, with both entries together', () => {
   expect(JSON.parse(runProgram(`${EXAMPLE}\nconsole.log(JSON.stringify(seen))`))).toEqual([16, 30, 0, true])
 })
 
-it('declares types that need neither browser nor Node', () => {
+it('declares types that need neither browser nor Node', { tags: 'slow' }, () => {
   expect(typeErrors(EXAMPLE)).toEqual([])
 })
 

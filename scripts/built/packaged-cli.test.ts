@@ -158,7 +158,7 @@ describe('the packaged CLI', () => {
     )
   })
 
-  it('opens records of every codec without other packages', async () => {
+  it('opens records of every codec without other packages', { tags: 'slow' }, async () => {
     const value = new TextEncoder().encode('a value, a value, a value')
     for (const attributes of [1, 2, 3, 4]) {
       const records = await encodeRecords([{ attributes, records: [{ key: null, value }] }])
@@ -173,7 +173,7 @@ describe('the packaged CLI', () => {
     }
   })
 
-  it('ends with 1 for broken bytes, and with 2 for wrong usage', () => {
+  it('ends with 1 for broken bytes, and with 2 for wrong usage', { tags: 'slow' }, () => {
     expect(wirescope(['decode'], `00000013${HELLO.slice(8)}`)).toMatchObject({ status: 1, notes: '' })
     expect(wirescope(['decode'], '00 0g')).toMatchObject({ status: 1, out: '' })
     expect(wirescope(['decode', 'nothing-here.bin'])).toMatchObject({ status: 2, out: '' })
@@ -181,7 +181,7 @@ describe('the packaged CLI', () => {
     expect(wirescope([])).toMatchObject({ status: 2, out: '' })
   })
 
-  it('encodes what it decoded to the same bytes', () => {
+  it('encodes what it decoded to the same bytes', { tags: 'slow' }, () => {
     const { out } = wirescope(['decode', '--format', 'json'], HELLO)
     expect(wirescope(['encode', '--to', 'raw'], out).bytes.toString('hex')).toBe(HELLO)
     expect(wirescope(['encode', '--to', 'c'], out).out).toContain('unsigned char')
@@ -192,7 +192,7 @@ describe('the packaged CLI', () => {
     expect(JSON.parse(wirescope(['schema', 'FetchRequest']).out)).toMatchObject({ name: 'FetchRequest' })
   })
 
-  it.runIf(HAS_SH)('ends without a message when its reader goes away', () => {
+  it.runIf(HAS_SH)('ends without a message when its reader goes away', { tags: 'slow' }, () => {
     const script = `"${process.execPath}" "${command()}" decode --format json | head -c 10`
     const { stdout, stderr } = spawnSync('sh', ['-c', script], { input: HELLO.repeat(3000), cwd: folder })
     expect([stdout.toString(), stderr.toString()]).toEqual(['{\n  "form"', ''])

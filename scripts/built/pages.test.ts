@@ -63,7 +63,7 @@ describe('the pages', () => {
     for (const page of pagePaths()) expect(policyViolations(readPage(page)), page).toEqual([])
   })
 
-  it('name the script of their route, and all that their scripts import', () => {
+  it('name the script of their route, and all that their scripts import', { tags: 'slow' }, () => {
     for (const path of OTHER_PAGES) {
       const page = `${path}index.html`
       const named = filesNamedBy(page)
@@ -86,7 +86,7 @@ describe('the pages', () => {
     }
   })
 
-  it('link only to entries of the reference and the manual that are in their HTML', () => {
+  it('link only to entries of the reference and the manual that are in their HTML', { tags: 'slow' }, () => {
     const links = new Set(
       pagePaths().flatMap((page) => readPage(page).match(/(?<=href=")(reference|manual)\/[^"#]*#[^"]+/g) ?? []),
     )
