@@ -3,7 +3,7 @@ import { EncodeError } from '../bytes/encode-error.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { FrameContext } from '../frame/decode-frame.ts'
 import { judgeFrame as judgeByKey, type Verdict } from '../diagnose/judge-frame.ts'
-import type { Encodable, FrameLayout } from './frame-types.ts'
+import type { Encodable, Fields, FrameLayout } from './frame-types.ts'
 import * as codec from './released.ts'
 
 /** `T`, whose `apiKey` can also be a name such as `'Produce'`. */
@@ -26,15 +26,12 @@ type Spec = WithApiName<codec.FrameSpec>
 const toSpec = (spec: Spec): codec.FrameSpec => withApiKey<codec.FrameSpec>(spec)
 
 /** The whole frame with its size. Throws EncodeError for values that do not fit, and unknown APIs and versions. */
-export function encodeFrame<Body extends object, Header extends object = object>(
-  frame: Omit<WithApiName<codec.FrameValue>, 'header' | 'body'> & {
-    readonly header?: Header & Encodable<Header>
-    readonly body: Body & Encodable<Body>
+export function encodeFrame<Body extends Fields = never, Header extends Fields = never>(
+  given: Omit<WithApiName<codec.FrameValue>, 'header' | 'body'> & {
+    readonly header?: Encodable<Header>
+    readonly body: Encodable<Body>
   },
-): Uint8Array
-/** The whole frame with its size. Throws EncodeError for values that do not fit, and unknown APIs and versions. */
-export function encodeFrame(frame: WithApiName<codec.FrameValue>): Uint8Array
-export function encodeFrame(given: object): Uint8Array {
+): Uint8Array {
   const frame = given as WithApiName<codec.FrameValue>
   if (typeof frame.apiKey === 'string' && !getApi(frame.apiKey))
     throw new EncodeError('header.apiKey', 'the key or name of an API', frame.apiKey)

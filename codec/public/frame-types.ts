@@ -28,18 +28,28 @@ export const valueOf = untypedValueOf as {
   (layout: Layout): Value
 }
 
-/** `T` if it holds only what a Value can. TypeScript does not take an interface for a Value, whatever its members are. */
-export type Encodable<T> = T extends Value | undefined
+/** Any object, also one whose type is an interface. */
+export type Fields = Record<string, any>
+
+/** `T` if it holds only what a Value can. */
+type Checked<T> = T extends Value | undefined
   ? T
   : T extends ((...values: never[]) => unknown) | symbol
     ? never
-    : { [Key in keyof T]: Encodable<T[Key]> }
+    : { [Key in keyof T]: Checked<T[Key]> }
+
+/**
+ * TypeScript does not take an interface for a Value, whatever its members are. An overload for interfaces would break
+ * programs that wrap an encoder, because they would lose the types of their parameters.
+ */
+export type Encodable<T> = Value | (T & Checked<T>)
 
 /**
  * The body of a message. Throws EncodeError for a value that does not fit, SchemaError for a version that does not
  * exist.
  */
-export const encodeMessage = untypedEncodeMessage as {
-  <Body extends object>(schema: MessageSchema, version: number, value: Body & Encodable<Body>): Uint8Array
-  (schema: MessageSchema, version: number, value: Value): Uint8Array
-}
+export const encodeMessage = untypedEncodeMessage as <Body extends Fields = never>(
+  schema: MessageSchema,
+  version: number,
+  value: Encodable<Body>,
+) => Uint8Array

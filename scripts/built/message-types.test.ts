@@ -39,6 +39,7 @@ it('exports the messages and Input, and no code', () => {
 it('is exact with a version, hides its helpers, and fits the encoders as an interface does', () => {
   const code = `
     import { decodeFrame, encodeFrame, encodeMessage, getMessage, valueOf } from 'wirescope/codec'
+    import type { Value } from 'wirescope/codec'
     import type { Input, MetadataRequest, MetadataResponse } from 'wirescope/messages'
     // @ts-expect-error
     import type { Tags } from 'wirescope/messages'
@@ -68,6 +69,12 @@ it('is exact with a version, hides its helpers, and fits the encoders as an inte
     declare const own: { header: Header; body: Body }
     encodeFrame({ ...frame, ...own })
     encodeMessage(getMessage('MetadataRequest'), 12, own.body)
+    const parse = <T,>(text: string): T => JSON.parse(text)
+    const log = (value: Value) => value
+    const wrapFrame: typeof encodeFrame = (frame) => encodeFrame({ ...frame, body: log(frame.body) })
+    const wrapMessage: typeof encodeMessage = (...all) => encodeMessage(...all)
+    wrapFrame({ ...frame, body: parse('{}') })
+    wrapMessage(getMessage('MetadataRequest'), 12, parse('{}'))
     // @ts-expect-error An await is missing.
     encodeFrame({ ...frame, body: { records: Promise.resolve(new Uint8Array()) } })`
   expect(typeErrors(code)).toEqual([])
