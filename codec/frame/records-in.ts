@@ -3,7 +3,7 @@
  * damage, so the decoder's checks decide what is corrupt, and its problem becomes the error.
  */
 import { plainBytes } from '../bytes/plain-bytes.ts'
-import { formatProblem } from '../layout/format-problem.ts'
+import { adviseOnProblem, formatProblem } from '../layout/format-problem.ts'
 import { isBroken, type Problem } from '../layout/problem.ts'
 import { ROWS_AT_ONCE, Tape } from '../layout/tape.ts'
 import { codecOf } from '../records/compression/codecs.ts'
@@ -109,6 +109,8 @@ async function readBatch(batch: Batch): Promise<KafkaRecord[] | undefined> {
   return faults.length === 0 ? records : undefined
 }
 
+const isInStream = ({ code }: Problem): boolean => code.startsWith('stream-')
+
 /** The first error in a record set, or in the compressed content of its last batch. */
 async function findProblem(set: Uint8Array): Promise<Problem | undefined> {
   const isError = ({ severity }: Problem): boolean => isBroken(severity)
@@ -118,7 +120,7 @@ async function findProblem(set: Uint8Array): Promise<Problem | undefined> {
   if (problem || !findCompressedRecords(layout, last)) return problem
   const errors = (await openCompressedRecords(layout, last)).problems.filter(isError)
   // Records are missing because their stream is corrupt, so its problem comes first.
-  return errors.find(({ code }) => code.startsWith('stream-')) ?? errors[0]
+  return errors.find(isInStream) ?? errors[0]
 }
 
 /** For a record set whose last batch, from `start` on, is corrupt. */
@@ -130,5 +132,6 @@ async function explainDamage(set: Uint8Array, start: number): Promise<Unreadable
     magic > 2
       ? { ...place, start: start + MAGIC_OFFSET, code: 'unknown-magic', expected: '0 to 2', actual: magic }
       : ((await findProblem(set)) ?? { ...place, code: 'wrong-form', expected: 'a batch', actual: 'other bytes' })
-  return new UnreadableError(problem.path, formatProblem(problem))
+  // The advice on a stream is about its partial content, which is not yielded.
+  return new UnreadableError(problem.path, isInStream(problem) ? adviseOnProblem(problem).text : formatProblem(problem))
 }

@@ -100,8 +100,10 @@ const PREDICATES = {
     `has magic ${a} inside a compressed message of magic ${e}. Kafka accepts only the same magic inside; check which format was compressed`,
   'nested-wrapper': (_, a) =>
     `is compressed with ${a} inside a message that is already compressed. Kafka rejects this, so it is not decompressed`,
-  'stream-over-limit': (e, _, { offset }) =>
-    `is larger than ${bytes(e)} when decompressed; the limit is reached at byte ${offset} of the compressed stream. The part up to there is shown; raise the limit if you trust the input`,
+  'stream-over-limit': (e, _, { offset }) => [
+    `is larger than ${bytes(e)} when decompressed; the limit is reached at byte ${offset} of the compressed stream`,
+    'The part up to there is shown; raise the limit if you trust the input',
+  ],
   'left-out': (e) => (e === '' ? 'is missing: the input omits it' : `is missing: the input omits ${bytes(e)}`),
   'not-opened': (_, a) => `is ${a} and is shown as raw bytes`,
   'wrong-form': (e, a) => [
@@ -183,10 +185,14 @@ const CLAUSES: Record<Exclude<ProblemCode, keyof typeof PREDICATES>, Sentence> =
     `there are too many rows to show: after ${e} rows, the remaining ${bytes(a)} were not read`,
   'zero-padding': (_, a) =>
     `${bytes(a)} of zeros ${Number(a) === 1 ? 'follows' : 'follow'} the last batch. A preallocated log segment ends like this, and Kafka stops reading here`,
-  'stream-truncated': (e, a, { offset }) =>
-    `the compressed stream is truncated: at byte ${offset} it needs ${e} and has ${a}. What came before that is shown`,
-  'stream-corrupt': (e, a, { offset }) =>
-    `the compressed stream is corrupt at byte ${offset}, which should hold ${e} and holds ${a}. What came before that is shown`,
+  'stream-truncated': (e, a, { offset }) => [
+    `the compressed stream is truncated: at byte ${offset} it needs ${e} and has ${a}`,
+    'What came before that is shown',
+  ],
+  'stream-corrupt': (e, a, { offset }) => [
+    `the compressed stream is corrupt at byte ${offset}, which should hold ${e} and holds ${a}`,
+    'What came before that is shown',
+  ],
   'stream-checksum': (e, a, { offset }) =>
     `the checksum at byte ${offset} of the compressed stream is ${sum(a)}, but what it covers gives ${sum(e)}. Some of these bytes were changed`,
   'stream-trailing-bytes': (e, a, { offset }) =>
