@@ -124,6 +124,9 @@ describe('what a struct may hold besides its fields', () => {
     const throttled = { throttleTimeMs: 1, groups: [] }
     expect(() => encode('ListGroupsResponse', 1, throttled)).not.toThrow()
     expect(() => encode('ListGroupsResponse', 0, throttled)).toThrow(EncodeError)
+    expect(encode('ListGroupsResponse', 0, { ...throttled, throttleTimeMs: undefined as never })).toEqual(
+      encode('ListGroupsResponse', 0, {}),
+    )
   })
 
   it('is not a tagged field where the version is not flexible', () => {

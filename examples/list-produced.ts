@@ -34,8 +34,8 @@ async function respond(frame: Uint8Array): Promise<Uint8Array | undefined> {
     const partitionResponses = []
     for (const { index, records } of partitionData)
       partitionResponses.push({ index, baseOffset: await append(`${name ?? topicId}-${index}`, records) })
-    // From v13 on, a topic has an id in place of its name.
-    responses.push({ ...(name === undefined ? { topicId } : { name }), partitionResponses })
+    // From v13 on, a topic has an id in place of its name. The other one is undefined.
+    responses.push({ name, topicId, partitionResponses })
   }
   if (acks === 0) return undefined
   const response: Input<ProduceResponse> = { responses }

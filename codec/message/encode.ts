@@ -145,9 +145,10 @@ function numbersOf({ type, compact }: ResolvedField): number {
 const orDefault = (value: StructValue[string] | undefined, field: ResolvedField): Value =>
   value === undefined ? field.default : (value as Value)
 
-/** Refuses keys that the schema does not have at this version, as Kafka's generated classes do. */
+/** Refuses keys that the schema does not have at this version, as Kafka's generated classes do. An undefined one counts as missing. */
 function rejectUnknownKeys(struct: ResolvedStruct, values: StructValue): void {
   for (const key of Object.keys(values)) {
+    if (values[key] === undefined) continue
     if (key === '_unknownTaggedFields') {
       if (!struct.flexible && unknownTags(values).length > 0)
         throw new EncodeError('._tags', 'no tagged fields, this version is not flexible', 'tagged fields')
