@@ -165,8 +165,9 @@ type TextField = HTMLInputElement | HTMLTextAreaElement
 export function rememberFields(container: Element): () => void {
   const listFields = (): TextField[] => [...container.querySelectorAll<TextField>('input, textarea')]
   const prerendered = listFields()
-  let focused = document.activeElement
-  container.addEventListener('focusin', () => (focused = document.activeElement))
+  let focused: EventTarget | null = document.activeElement
+  // In the capture phase, because React can hydrate during this event.
+  container.addEventListener('focusin', ({ target }) => (focused = target), true)
   return () => {
     const rendered = listFields()
     for (const [i, old] of prerendered.entries()) {
