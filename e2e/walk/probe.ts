@@ -35,7 +35,8 @@ export interface PageState {
   /** The texts on Compare. */
   readonly boxes: readonly string[]
   readonly itemCount: number
-  readonly selectedItem: number
+  /** Its id. Its index would change when a long list scrolls. */
+  readonly selectedItem: string | undefined
   readonly panes: readonly PaneState[]
   /** The names of the enabled buttons. */
   readonly buttons: readonly string[]
@@ -131,7 +132,7 @@ export function installProbe(): void {
       isTextCurrent: has('main[data-age=current]') && !has('.paste-original'),
       boxes: all<HTMLTextAreaElement>('.compare-input textarea').map(({ value }) => value),
       itemCount: items.length,
-      selectedItem: items.findIndex((item) => item.ariaSelected === 'true'),
+      selectedItem: items.find((item) => item.ariaSelected === 'true')?.id,
       panes: all('.pane').map(readPane),
       buttons: all('button:not([role=treeitem] *)').filter(isUsable).map(nameOf),
       hasMenu: has('[role=menu]'),
