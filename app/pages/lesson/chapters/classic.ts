@@ -18,7 +18,7 @@ export const CLASSIC: Chapter = {
       figure: {
         id: 'string-length',
         question: 'Change its name, and watch both lengths.',
-        rule: 'A length counts bytes of UTF-8, not characters. A classic string has its length in two bytes; a compact string usually needs only one, and stores the length plus one (N+1), so that `00` can mean null.',
+        rule: 'A length counts bytes of UTF-8, not characters. A classic string has its length in two bytes, with `ff ff` for null; a compact string usually needs only one, and stores the length plus one (N+1), so that `00` can mean null.',
         rows: bothEncodings('body.Topics'),
         linked: ['body.Topics'],
         presets: [

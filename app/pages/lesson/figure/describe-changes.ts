@@ -7,6 +7,8 @@ const LIST = new Intl.ListFormat('en-GB')
 /** A longer list of added or removed fields is shortened. */
 const MAX_LISTED_FIELDS = 5
 
+const ZIGZAG_NOTE = ': inside a record, [zigzag encoding](types/#VARINT) doubles it'
+
 const code = (bytes: Uint8Array): string => `\`${hexEncode(bytes, ' ')}\``
 const nameOf = ({ name, place }: NamedField): string => (place === undefined ? name : `${name} (${place})`)
 const listAll = (fields: readonly NamedField[]): string => LIST.format(fields.map(nameOf))
@@ -18,7 +20,7 @@ function describeExtent({ extent, ...field }: MeasuredField): string {
     case 'null':
       return `The field ${nameOf(field)} is null, which is written as ${code(extent.length)}.`
     case 'content':
-      return `The field ${nameOf(field)} holds ${plural(extent.size, 'byte')}, so its length is written as ${code(extent.length)}.`
+      return `The field ${nameOf(field)} holds ${plural(extent.size, 'byte')}, so its length is written as ${code(extent.length)}${extent.isZigzag ? ZIGZAG_NOTE : ''}.`
     case 'stream':
       return `The stream ${extent.size === extent.startSize ? 'still' : 'now'} has ${plural(extent.size, 'byte')}.`
   }

@@ -92,7 +92,7 @@ it.each([
 ])('counts the fields that “%s” changes in place of “ping”', async (typed, count, size) => {
   const answer = await answerAfter('ping', '~.records[0].value', utf8Encode(typed))
   expect(answer).toContain(`Compared with “ping”, ${numberWord(count)} of these fields changed: `)
-  expect(answer).toContain(`. The field value holds ${size}.`)
+  expect(answer).toContain(`. The field value holds ${size}: inside a record, [zigzag`)
 })
 
 it.each<[string, string, Value, string]>([

@@ -9,7 +9,7 @@ import type { FigureRow } from './figure.ts'
 /** The size of a field, and the bytes that state it. */
 type Extent =
   | { readonly kind: 'null'; readonly length: Uint8Array }
-  | { readonly kind: 'content'; readonly length: Uint8Array; readonly size: number }
+  | { readonly kind: 'content'; readonly length: Uint8Array; readonly size: number; readonly isZigzag: boolean }
   | { readonly kind: 'stream'; readonly size: number; readonly startSize: number | undefined }
 
 export interface NamedField {
@@ -72,7 +72,9 @@ function measure({ line, row, path }: FigureCell, start: readonly FigureCell[]):
   }
   if (layout.isLeaf(row) && layout.value(row) === null) return { kind: 'null', length: bytes }
   const [content, length] = [layout.content(row), findLength(layout, row)]
-  return content && length.length > 0 ? { kind: 'content', length, size: content.length } : undefined
+  if (!content || length.length === 0) return undefined
+  const { role, code } = layout.shape(row - 1)
+  return { kind: 'content', length, size: content.length, isZigzag: role === 'prefix' && code === 'varint' }
 }
 
 function nameField(cell: FigureCell, all: readonly FigureCell[], label: string | undefined): NamedField {
