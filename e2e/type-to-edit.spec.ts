@@ -16,7 +16,8 @@ const FRAME = '00000019001200030000000500046d696e6500056d696e6504302e3100'
 const toHex = (text: string) => Buffer.from(text).toString('hex')
 const item = (page: Page, path: string) => page.locator(`.pane.is-current [data-path="${path}"]`).last()
 const clickName = (page: Page, path: string) => item(page, path).locator('.row-name, .field-name').click()
-const clickFirstName = (page: Page) => page.locator('.pane.is-current').locator('.row-name, .field-name').first().click()
+const clickFirstName = (page: Page) =>
+  page.locator('.pane.is-current').locator('.row-name, .field-name').first().click()
 const boxOf = (field: Locator) => field.locator('.row-value, .field-box')
 const readPlace = (page: Page) =>
   page.locator('h1, [role=tab][aria-selected=true], [aria-label^="Version: "]').allTextContents()

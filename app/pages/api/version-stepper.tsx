@@ -98,6 +98,7 @@ export function VersionNote({ api }: { readonly api: ApiInfo }) {
           <Phrase>{release}: </Phrase>
           <button
             type="button"
+            translate={describeVersion(api, version).isChange ? 'no' : undefined}
             title={`${changeSummary(api, version)} Click to compare v${version - 1} and v${version}.`}
             onClick={() => compare(exchange)}
           >
