@@ -9,17 +9,15 @@ interface KipTextProps {
 
 const Linked = lazyPart<KipTextProps>(async () => {
   const { linkKips } = await import('./kip-links.tsx')
-  return ({ text }) => linkKips(text)
+  return ({ text }) => <Phrase>{linkKips(text)}</Phrase>
 }, 'This description')
 
-export const KipText = ({ text }: KipTextProps) => (
-  <Phrase>
-    {text.includes('KIP-') ? (
-      <Suspense fallback={<Phrase>{text}</Phrase>}>
-        <Linked text={text} />
-      </Suspense>
-    ) : (
-      text
-    )}
-  </Phrase>
-)
+export function KipText({ text }: KipTextProps) {
+  const plain = <Phrase>{text}</Phrase>
+  if (!text.includes('KIP-')) return plain
+  return (
+    <Suspense fallback={plain}>
+      <Linked text={text} />
+    </Suspense>
+  )
+}
