@@ -58,7 +58,13 @@ async function openPage(bytes: Uint8Array, filter: string, names = new Map<strin
     await expect.poll(isDone, { interval: 5 }).toBe(true)
     return { counted: seen.records!.counted, ...seen.state! }
   }
-  return { reader, settle }
+  const settleAfter = (change: () => void) => {
+    // The list can be filtered before the new listing of records has reported anything.
+    seen.records = null
+    change()
+    return settle()
+  }
+  return { reader, settle, settleAfter }
 }
 
 it.each(someOf([...CAPTURES.keys()], (name) => name in TOTALS || name in topicIdCaptures))(
@@ -89,10 +95,12 @@ it.each(someOf([...CAPTURES.keys()], (name) => name in TOTALS || name in topicId
     // An exchange counts the records of all its topics.
     if (Object.keys(listed).length === 1) expect(countInLines(out)).toBe(count)
     else expect(countInLines(out)).toBeGreaterThanOrEqual(count!)
-    page.reader.filter(filter)
     // The CLI does not wait for a response to acks=0, so one that comes all the same has its own line.
     const lines = out.split('\n').filter((line) => line !== '' && !/Produce v\d+ +– →/.test(line))
-    expect(await page.settle()).toMatchObject({ counted: count, matches: lines.length })
+    expect(await page.settleAfter(() => page.reader.filter(filter))).toMatchObject({
+      counted: count,
+      matches: lines.length,
+    })
   },
 )
 
@@ -107,6 +115,5 @@ it('takes names from the user, before and after reading', async () => {
   expect(await before.settle()).toMatchObject({ counted: 2, unnamedTopics: [] })
   const after = await openPage(topicIdCaptures.neverNamed(), 'topic:orders')
   expect(await after.settle()).toMatchObject({ counted: 1, unnamedTopics: [ORDERS_ID] })
-  after.reader.nameTopics(names)
-  expect(await after.settle()).toMatchObject({ counted: 2, unnamedTopics: [] })
+  expect(await after.settleAfter(() => after.reader.nameTopics(names))).toMatchObject({ counted: 2, unnamedTopics: [] })
 })
