@@ -66,22 +66,24 @@ const E2E = {
   progress: reports.progressOfPlaywright,
 }
 
+const UNIT = vitest('unit')
+const BUILT = vitest('built')
+
 /** @type {Stage} */
 const BUILD = { name: 'build', script: 'prepare' }
 
 /**
- * They depend only on the build. Stages that wait or use one core run beside the longest; the last can fill all cores.
+ * They depend only on the build. The longest starts first, and stages that wait or use one core run beside it.
  * @type {readonly Stage[]}
  */
 const STAGES = [
-  E2E,
+  isQuick ? UNIT : E2E,
   { name: 'types', script: 'typecheck' },
   { name: 'lint', script: 'lint', isLeftOut: isQuick },
   { name: 'format', script: 'format:check', isLeftOut: isQuick },
   { ...vitest('kafka'), isLeftOut: !isAll },
   { ...vitest('browsers'), isLeftOut: !isAll },
-  vitest('built'),
-  vitest('unit'),
+  ...(isQuick ? [E2E, BUILT] : [BUILT, UNIT]),
 ]
 
 const missing = OPTIONAL_PROGRAMS.filter((program) => spawnSync(program, ['--version']).error !== undefined)
