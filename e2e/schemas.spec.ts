@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
 import { more } from './support/editor.ts'
+import { expectBytes, paste, pastedGrid, pressPaste } from './support/paste.ts'
 
 const FOLDER = 'codec/testdata/values'
 const table = (page: Page) => page.getByRole('grid', { name: 'Records' })
@@ -80,4 +81,25 @@ test('finds a key in a compressed batch of the sample, and explains its partitio
   await expect(page.getByRole('dialog')).toContainText('partition 0 of shipments-proto')
   await expect(page.getByLabel('Partition count')).toHaveValue('1')
   await expect(page.getByRole('row', { name: /murmur2/ })).toContainText('0 (this record’s)')
+})
+
+test('a decimal is typed as a number in the tree and in Fields, and as hex on request', async ({ page }) => {
+  const type = { type: 'bytes', logicalType: 'decimal', precision: 6, scale: 2 }
+  const fields = [
+    { name: 'customer', type: 'string' },
+    { name: 'total', type },
+  ]
+  const start = '0000000015 0c706965722d37'
+  await paste(page, `${start} 042742`)
+  await page.getByRole('heading', { level: 1 }).click()
+  await pressPaste(page, JSON.stringify({ type: 'record', name: 'Order', fields }))
+  await tree(page).getByText('100.50').click()
+  await page.keyboard.type('25.50\n')
+  await expectBytes(pastedGrid(page, /^Bytes of/), `${start} 0409f6`)
+  await expect(tree(page)).toContainText('was 100.50')
+
+  await page.getByRole('radio', { name: 'Fields' }).click()
+  await page.getByRole('textbox', { name: 'total as decimal' }).fill('-1')
+  await page.getByRole('combobox', { name: 'Format' }).selectOption({ label: 'hex' })
+  await expect(page.getByRole('textbox', { name: 'total as hex' })).toHaveValue('9c')
 })

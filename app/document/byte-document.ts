@@ -17,6 +17,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import {
   type Edit,
   editAndReport,
+  formatNotation,
   formatValue,
   type Layout,
   type PrintedPart,
@@ -392,6 +393,7 @@ function restoredRanges(before: DocumentState, after: DocumentSource & { readonl
 function previousValue(before: WithLayouts, edit: Edit): DocumentState['was'] {
   if (edit.op !== 'set' && edit.op !== 'null') return null
   const layout = listLayouts(before).find((one) => one.row(edit.path) >= 0)
-  const text = layout ? formatValue(layout, layout.row(edit.path)).text : ''
+  const row = layout?.row(edit.path) ?? -1
+  const text = layout ? (formatNotation(layout, row) ?? formatValue(layout, row).text) : ''
   return text === '' ? null : { path: edit.path, text }
 }

@@ -2,6 +2,7 @@
 import type { ResolvedField, ResolvedMessage, ResolvedStruct, ResolvedType, Value } from '../schema/types.ts'
 import type { Tape } from './tape.ts'
 import type { LayoutSubject } from './layout.ts'
+import type { Notation } from './notation.ts'
 
 /**
  * The message whose fields are a row's children: a body, a header or a nested structure. Undefined for structs that are
@@ -167,6 +168,11 @@ export interface NodeShape {
   readonly names?: Readonly<Record<number, string>>
   /** What a value stands for, such as the date of a timestamp. */
   readonly meaning?: (value: Value) => string | undefined
+  /**
+   * For bytes that are shown and typed as their `meaning`.
+   * @internal
+   */
+  readonly notation?: Notation
   /** For the data of a key or value: its id or topic, such as `id:12`, and the files that decoded it, its own first. */
   readonly schemaUse?: {
     readonly target: string

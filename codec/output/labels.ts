@@ -19,10 +19,19 @@ export interface ValueLabel extends ShownValue {
   readonly encoding?: string | undefined
 }
 
+/** The decimal, UUID or duration that a row's bytes stand for. It takes their place, because it is what one types. */
+export function formatNotation(layout: Layout, row: number, showSecrets = false): string | undefined {
+  const { notation, meaning, secret } = layout.shape(row)
+  if (secret === true && !showSecrets) return undefined
+  return notation && meaning?.(layout.value(row) ?? null)
+}
+
 /** The value of a row with its unit and encoding. */
 export function labelValue(layout: Layout, row: number, showSecrets = false): ValueLabel {
   const shown = formatValue(layout, row, showSecrets)
   const { role, code, name } = layout.shape(row)
+  const notated = formatNotation(layout, row, showSecrets)
+  if (notated !== undefined) return { text: notated, look: 'plain' }
   const isCompact = role === 'compactCount' || role === 'compactMeasure'
   const encoding = isCompact ? 'stored as N+1' : code === 'varint' || code === 'varlong' ? 'zigzag' : undefined
   if (isCompact || (name === 'length' && (role === 'count' || role === 'measure'))) {

@@ -224,7 +224,7 @@ function Side({ node, level, isCompact, isFolded, isDifferent, isEditable, isSel
   const isMasked = !secretsShown && showsSecret(layout, row)
   const ownKind = isEditable ? editKind(shape, path) : null
   const kind = isMasked && !isTyped(ownKind) ? null : ownKind
-  const meaning = shape.secret === true ? undefined : meaningOf(layout, row)
+  const meaning = shape.secret === true || shape.notation ? undefined : meaningOf(layout, row)
   const isEditing = isSelected && kind !== null
   const [start, end] = [fieldStart(layout, row), layout.end(row)]
   const secrets = secretsShown

@@ -1,5 +1,5 @@
 /** The copy actions of a row: its path, its value, and its bytes as hex. */
-import { hexText, printable, secretsIn, type Layout, type Value } from '../../../codec/index.ts'
+import { formatNotation, hexText, printable, secretsIn, type Layout, type Value } from '../../../codec/index.ts'
 import { copyAndSay } from '../../ui/copy-text.ts'
 import { rememberCopy } from './copied-part.ts'
 
@@ -29,7 +29,9 @@ export function rowCopies(layout: Layout, row: number, showSecrets: boolean): Ro
   }
   return [
     offer('path', () => layout.path(row)),
-    ...(isMasked || !hasValue ? [] : [offer('value', () => valueToCopy(layout.value(row)))]),
+    ...(isMasked || !hasValue
+      ? []
+      : [offer('value', () => formatNotation(layout, row, showSecrets) ?? valueToCopy(layout.value(row)))]),
     ...(isMasked || bytes.length === 0 ? [] : [offer('hex', () => hexText(bytes))]),
   ]
 }

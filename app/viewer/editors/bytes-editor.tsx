@@ -1,6 +1,6 @@
-/** Bytes typed as formatted JSON, text, hexadecimal or base64. */
+/** Bytes typed as formatted JSON, text, hexadecimal or base64, or in the notation of their type, such as a decimal. */
 import { useRef, useState } from 'react'
-import { type Value, plural } from '../../../codec/index.ts'
+import { type NodeShape, type Value, plural } from '../../../codec/index.ts'
 import { useShownBytes } from '../../document/shown-bytes.ts'
 import { Choice, openChoices } from './choice.tsx'
 import { DraftField } from './draft-field.tsx'
@@ -12,6 +12,7 @@ import { useDraft } from './use-draft.ts'
 import { usePart } from './use-part.ts'
 
 interface BytesEditorProps {
+  readonly shape: NodeShape
   readonly path: string
   readonly label: string
   readonly value: Uint8Array
@@ -20,22 +21,33 @@ interface BytesEditorProps {
   readonly isMasked: boolean
 }
 
+type Form = BytesForm | 'JSON' | 'notation'
+
+/** Text is not among them: as text, the digits of a decimal are another number. */
+const NOTATION_FORMS: readonly Form[] = ['notation', 'hex', 'base64']
+
 /** The longest text that fits in the value column beside the format selector. */
 const MAX_INLINE_CHARS = 18
 
 /** The input with its choice of format, and the size in bytes. */
-export function BytesEditor({ path, label, value, isNull = false, isMasked }: BytesEditorProps) {
+export function BytesEditor({ shape, path, label, value, isNull = false, isMasked }: BytesEditorProps) {
   const { document } = useShownBytes()
-  const part = usePart(value, (whole) => document.type(path, whole), isMasked)
+  const { notation, meaning } = shape
+  const part = usePart(value, (whole) => document.type(path, whole), isMasked || notation !== undefined)
   const natural = naturalForm(part.value)
   const text = !isMasked && natural === 'text' && part.value.length === value.length ? textOfBytes('text', value) : ''
-  const [form, setForm] = useState<BytesForm | 'JSON'>(isJsonContainer(text) ? 'JSON' : natural)
-  const forms = form === 'JSON' || isJsonContainer(text) ? (['JSON', ...BYTES_FORMS] as const) : BYTES_FORMS
+  const plainForm = isJsonContainer(text) ? 'JSON' : natural
+  const [form, setForm] = useState<Form>(notation ? 'notation' : plainForm)
+  const plainForms = form === 'JSON' || plainForm === 'JSON' ? (['JSON', ...BYTES_FORMS] as const) : BYTES_FORMS
+  const forms = notation ? NOTATION_FORMS : plainForms
+  const nameForm = (choice: Form): string => (choice === 'notation' ? notation!.name : choice)
   const format = (bytes: Value): string => {
     if (!(bytes instanceof Uint8Array)) return ''
+    if (form === 'notation') return meaning!(bytes) ?? ''
     return form === 'JSON' ? formatJson(textOfBytes('text', bytes)) : textOfBytes(form, bytes)
   }
   const parse = (typed: string): Parsed => {
+    if (form === 'notation') return notation!.parse(typed)
     if (form !== 'JSON') return bytesOfText(form, typed)
     // Otherwise the indentation, which only this view has, would end up in the bytes.
     if (!isJsonContainer(typed) && typed.includes('\n'))
@@ -52,12 +64,12 @@ export function BytesEditor({ path, label, value, isNull = false, isMasked }: By
     set: (bytes) => part.set(bytes as Uint8Array),
     setLong: (bytes) => part.set(bytes as Uint8Array).then(() => part.go(part.start)),
   })
-  const showAs = (choice: typeof form): void => {
+  const showAs = (choice: Form): void => {
     draft.reset()
     setForm(choice)
   }
   const element = useRef<HTMLSpanElement>(null)
-  const chooseForm = (choice: typeof form): void => {
+  const chooseForm = (choice: Form): void => {
     if (choice !== 'text' || draft.message === undefined) return showAs(choice)
     // What the other format has refused is written as text, and the typing goes on.
     setForm(choice)
@@ -80,7 +92,7 @@ export function BytesEditor({ path, label, value, isNull = false, isMasked }: By
         long
         isNull={isNull}
         draft={draft}
-        label={`${label} as ${form}`}
+        label={`${label} as ${nameForm(form)}`}
         fixed={lossy ? 'These bytes are not text: edit them as hex or base64' : undefined}
         note={part.value.length === value.length ? plural(value.length, 'byte') : undefined}
       >
@@ -88,7 +100,7 @@ export function BytesEditor({ path, label, value, isNull = false, isMasked }: By
           path={path}
           label="Format"
           value={form}
-          options={forms.map((choice) => ({ value: choice, label: choice }))}
+          options={forms.map((choice) => ({ value: choice, label: nameForm(choice) }))}
           first={false}
           onChoose={chooseForm}
         />

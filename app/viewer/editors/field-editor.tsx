@@ -171,7 +171,16 @@ export function FieldEditor({ kind, shape, path, label, value: given, isMasked, 
           {kind === 'list' && <ListEditor key={path} shape={shape} path={path} label={label} />}
           {kind === 'bool' && <BoolEditor key={path} path={path} label={label} value={value === true} />}
           {kind === 'bytes' && value instanceof Uint8Array && (
-            <BytesEditor key={path} isMasked={isMasked} path={path} label={label} value={value} isNull={isNull} />
+            <BytesEditor
+              // Another schema or union branch can give the same path another type.
+              key={`${path} ${shape.notation?.name}`}
+              shape={shape}
+              isMasked={isMasked}
+              path={path}
+              label={label}
+              value={value}
+              isNull={isNull}
+            />
           )}
           {kind === 'magic' && typeof value === 'number' && (
             <MagicEditor key={path} path={path} label={label} value={value} />

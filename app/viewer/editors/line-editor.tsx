@@ -75,13 +75,18 @@ const TEXTUAL = new Set<NodeShape['code']>(['string', 'compactString', 'rawText'
 /** Longer strings are edited in a textarea. */
 const MAX_INLINE_CHARS = 24
 /** What the editor shows of a value; objects have other editors. */
-const asText = (value: Value): string => (typeof value === 'object' ? '' : String(value))
+function asText(value: Value): string {
+  if (typeof value === 'object') return ''
+  return Object.is(value, -0) ? '-0' : String(value)
+}
 
 /** Parses the text by its type, or else takes the value of the first name that matches it. */
-function parseNamed(code: NodeShape['code'], choices: readonly MeaningChoice[], text: string): Parsed {
+function parseNamed({ code, names }: NodeShape, choices: readonly MeaningChoice[], text: string): Parsed {
   const parsed = parseText(code, text)
-  const [named] = parsed.message === undefined ? [] : matchNames(choices, text)
-  return named === undefined ? parsed : { value: named.value }
+  const [named] = matchNames(choices, text)
+  // A schema's symbol can look like a number with a separator: `_1`.
+  const isSymbol = names !== undefined && named?.name === text.trim()
+  return named && (isSymbol || parsed.message !== undefined) ? { value: named.value } : parsed
 }
 
 /** The cluster's topics, for a field that names one. */
@@ -121,7 +126,7 @@ export function LineEditor({ shape, path, label, value, isNull = false, isMasked
     label,
     isMasked,
     shown: role === 'checksum' ? `0x${hexDigits(Number(value), 8)}` : part.value,
-    parse: (typed) => (textual ? parseText(code, typed) : (readDate(typed) ?? parseNamed(code, choices, typed))),
+    parse: (typed) => (textual ? parseText(code, typed) : (readDate(typed) ?? parseNamed(shape, choices, typed))),
     format: (next) => (role === 'checksum' ? `0x${hexDigits(Number(next), 8)}` : asText(next)),
     waits: tagged ? (next) => next === field.default : undefined,
     set: (next) => (textual ? part.set(next as string) : document.type(path, next, ready && leadsContent(layout, row))),

@@ -39,7 +39,7 @@ export function parseText(code: ValueCode, text: string): Parsed {
     case 'float':
     case 'double':
     case 'float64':
-      return parseFloat64(text)
+      return parseFloating(code, text)
     case 'uuid':
       return parseUuid(text)
     default:
@@ -60,12 +60,14 @@ function parseInteger([name, lowest, highest]: readonly [string, bigint, bigint]
   return { value: big ? value : Number(value) }
 }
 
-function parseFloat64(text: string): Parsed {
+function parseFloating(code: ValueCode, text: string): Parsed {
   const trimmed = text.trim().replace('\u2212', '-')
   if (/^[-+]?inf(inity)?$/i.test(trimmed)) return { value: trimmed.startsWith('-') ? -Infinity : Infinity }
   if (/^nan$/i.test(trimmed)) return { value: NaN }
   const value = Number(trimmed)
-  return trimmed === '' || Number.isNaN(value) ? { message: 'a number is needed, such as 0.5, 1e-3 or NaN' } : { value }
+  if (trimmed === '' || Number.isNaN(value)) return { message: 'a number is needed, such as 0.5, 1e-3 or NaN' }
+  const [stored, largest] = code === 'float' ? [Math.fround(value), '3.4e38'] : [value, '1.79e308']
+  return Number.isFinite(stored) ? { value: stored } : { message: `${code} holds \u2212${largest} to ${largest}` }
 }
 
 /** Kafka writes a uuid as 22 letters of URL-safe base64; the dashed form and 32 hexadecimal digits mean the same bytes. */

@@ -1,4 +1,4 @@
-/** A date that is typed into a field whose number is a time. */
+/** A date or a time of day that is typed into a field whose number is a time. */
 import { knownMeaningOf, type Layout, type ValueCode } from '../../../codec/index.ts'
 import { type Parsed, parseText } from './parse-text.ts'
 
@@ -7,17 +7,15 @@ export interface TimeScale {
   readonly nanosPerUnit: bigint
   /** The time of the value 0, in its units since 1970. */
   readonly zero: bigint
+  /** Avro's types that are no instant, and so take no offset from UTC. */
+  readonly kind?: 'date' | 'time' | 'local-timestamp'
 }
 
 const MILLISECOND = 1_000_000n
+const DAY = 86_400_000n * MILLISECOND
 
-/** Avro's logical types, by the end of their name. */
-const AVRO_UNITS: Readonly<Record<string, bigint>> = {
-  'timestamp-millis': MILLISECOND,
-  'timestamp-micros': 1000n,
-  'timestamp-nanos': 1n,
-  date: 86_400_000n * MILLISECOND,
-}
+const AVRO_UNITS: Readonly<Record<string, bigint>> = { millis: MILLISECOND, micros: 1000n, nanos: 1n }
+const AVRO_TIME = /^(?:timestamp|(time|local-timestamp))-(millis|micros|nanos)$/
 
 const TIME_WORDS = /^(batch\.(base|max)Timestamp|message\.timestamp|suffix\.window(Start|End))$/
 
@@ -31,28 +29,53 @@ export function findTimeScale(layout: Layout, row: number): TimeScale | undefine
   }
   if (TIME_WORDS.test(words) || knownMeaningOf(layout, row)?.is === 'timestamp')
     return { nanosPerUnit: MILLISECOND, zero: 0n }
-  const unit = meaning && Object.entries(AVRO_UNITS).find(([name]) => type.includes(name))
-  return unit && { nanosPerUnit: unit[1], zero: 0n }
+  if (!meaning) return undefined
+  if (type === 'date') return { nanosPerUnit: DAY, zero: 0n, kind: 'date' }
+  const [, kind, unit] = AVRO_TIME.exec(type) ?? []
+  return unit === undefined ? undefined : { nanosPerUnit: AVRO_UNITS[unit]!, zero: 0n, kind: kind as TimeScale['kind'] }
 }
 
 /** Whether the text begins as no number does. */
-export const looksLikeDate = (text: string): boolean => /^\s*(\d{4}-|now\s*$)/i.test(text)
+export const looksLikeDate = (text: string): boolean => /^\s*([+-]?\d+[-:/]|now\s*$)/i.test(text)
 
-const ISO_DATE = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d)(:\d\d)?(?:\.(\d{1,9}))?)? ?(?:Z|UTC|([+-]\d\d:\d\d))?$/i
+/** A year before 0 or after 9999 has a sign and six digits. */
+const ISO_DATE =
+  /^((?:\d{4}|[+-]\d{6})-\d\d-\d\d)(?:[T ](\d\d:\d\d)(:\d\d)?(?:\.(\d{1,9}))?)? ?(?:Z|UTC|([+-]\d\d:\d\d))?$/i
+const EPOCH = '1970-01-01'
 
 /** Nanoseconds since 1970; undefined if the text is no date. */
-function parseDate(text: string): bigint | undefined {
-  if (/^now$/i.test(text)) return BigInt(Date.now()) * MILLISECOND
-  const [, day, minutes = '00:00', seconds = ':00', fraction = '', zone = 'Z'] = ISO_DATE.exec(text) ?? []
-  const time = Date.parse(`${day}T${minutes}${seconds}${zone}`)
+function parseDate(text: string, takesOffset: boolean): bigint | undefined {
+  const [, day, minutes = '00:00', seconds = ':00', fraction = '', offset] = ISO_DATE.exec(text) ?? []
+  if (day === undefined || (offset !== undefined && !takesOffset)) return undefined
+  const time = Date.parse(`${day}T${minutes}${seconds}${offset ?? 'Z'}`)
   // Some engines take 30 February for a day in March.
-  if (day === undefined || Number.isNaN(time) || !new Date(day).toISOString().startsWith(day)) return undefined
+  if (Number.isNaN(time) || new Date(day).getUTCDate() !== Number(day.slice(-2))) return undefined
   return BigInt(time) * MILLISECOND + BigInt(fraction.padEnd(9, '0'))
 }
 
-/** The field's number for an ISO 8601 date, which is in UTC unless it has an offset, or for `now`. */
-export function parseTime(code: ValueCode, { nanosPerUnit, zero }: TimeScale, text: string): Parsed {
-  const nanos = parseDate(text.trim())
-  if (nanos === undefined) return { message: 'a date is written as 2026-05-01 or 2026-05-01T12:00:00Z' }
-  return parseText(code, String(nanos / nanosPerUnit - zero))
+function parseNanos(text: string, { kind, nanosPerUnit }: TimeScale): bigint | undefined {
+  if (/^now$/i.test(text)) {
+    const now = BigInt(Date.now()) * MILLISECOND
+    return kind === 'time' ? now % DAY : now - (now % nanosPerUnit)
+  }
+  if (kind !== 'time') return parseDate(text, kind === undefined)
+  const nanos = parseDate(`${EPOCH}T${text}`, false)
+  return nanos !== undefined && nanos < DAY ? nanos : undefined
+}
+
+const EXPECTED_FORMS = {
+  instant: 'a date is written as 2026-05-01 or 2026-05-01T12:00:00Z',
+  date: 'a date is written as 2026-05-01, without a time',
+  time: 'a time is written as 09:30 or 09:30:15.250',
+  'local-timestamp': 'a local time is written as 2026-05-01T12:00:00, without an offset',
+}
+
+/** The field's number for an ISO 8601 text, which is in UTC unless it has an offset, or for `now`. Never rounds. */
+export function parseTime(code: ValueCode, scale: TimeScale, text: string): Parsed {
+  const { nanosPerUnit, zero, kind = 'instant' } = scale
+  const nanos = parseNanos(text.trim(), scale)
+  if (nanos === undefined) return { message: EXPECTED_FORMS[kind] }
+  if (nanos % nanosPerUnit === 0n) return parseText(code, String(nanos / nanosPerUnit - zero))
+  if (kind === 'date') return { message: EXPECTED_FORMS.date }
+  return { message: `the field counts whole ${nanosPerUnit === MILLISECOND ? 'milliseconds' : 'microseconds'}` }
 }

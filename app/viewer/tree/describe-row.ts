@@ -22,7 +22,7 @@ export function describeEntry(flat: FlatTree, entry: number, descriptions: Descr
   if (flat.absent(entry)) return { meaning: '', about: describeAbsent(flat, entry, descriptions) ?? '', fixed: null }
   // The name of the API is beside its number already.
   const isObvious = valueMeaningOf(layout, row)?.quiet === true && !shape.name.endsWith('ErrorCode')
-  const named = shape.region === 'header' || holdsApiKey(shape) || isObvious
+  const named = shape.region === 'header' || holdsApiKey(shape) || isObvious || shape.notation !== undefined
   return {
     meaning: shape.carries ?? (named ? undefined : meaningOf(layout, row)) ?? '',
     about: headerReasonAt(layout, row)?.brief ?? described(flat, entry, descriptions) ?? '',

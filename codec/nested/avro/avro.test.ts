@@ -157,3 +157,10 @@ it('reads top-level bytes as Confluent writes them', async () => {
   expect(resolve(framed('02ff'), schemas).text).toBe('"02ff"')
   expect(layoutFault(decodeAlone(framed('02ff'), schemas))).toBeUndefined()
 })
+
+it('a new big-decimal is 0', async () => {
+  const schemas = await load(['null', { type: 'bytes', logicalType: 'big-decimal' }])
+  const layout = decodeAlone(framed('00'), schemas)
+  const bytes = spliceEdit(layout, { op: 'set', path: layout.path(layout.rowCount - 1), value: 1 })
+  expect(resolve(bytes, schemas).text).toBe('{"a":"0"}')
+})

@@ -1,11 +1,9 @@
 /** The logical types of Avro 1.12, as text. The specification says to ignore unknown and invalid ones. */
-import { hexEncode } from '../../bytes/hex.ts'
-import { unzigzag32, uvarintAt, varintEnd } from '../../bytes/varint.ts'
-import { formatGuid } from '../registry/framing.ts'
+import type { Notation, ParsedBytes } from '../../layout/notation.ts'
+import { formatGuid, GUID_NOTATION } from '../registry/framing.ts'
+import { formatBigDecimal, formatDecimal, parseBigDecimal, parseDecimal } from './decimal.ts'
 import type { LogicalType } from './types.ts'
 
-/** Converting a number to decimal digits takes quadratic time. */
-const MAX_DECIMAL_DIGITS = 2000
 const DAY_SECONDS = 86_400
 /** The range of Date, in days around 1970. */
 const MAX_DAYS = 1e8
@@ -21,16 +19,26 @@ interface Annotation {
 }
 
 export function findLogicalType({ name, kind, size, precision = 0, scale = 0 }: Annotation): LogicalType | undefined {
-  const ofBytes = (format: (bytes: Uint8Array) => string | undefined, label = name): LogicalType => ({
+  const ofBytes = (
+    format: (bytes: Uint8Array) => string | undefined,
+    notation: Notation,
+    label = name,
+  ): LogicalType => ({
     name: label,
+    notation,
     format: (value) => format(value as Uint8Array),
   })
   if (name === 'decimal' && (kind === 'bytes' || kind === 'fixed') && precision > 0 && scale >= 0 && scale <= precision)
-    return ofBytes((bytes) => formatDecimal(bytes, scale), `decimal(${precision}, ${scale})`)
-  if (name === 'big-decimal' && kind === 'bytes') return ofBytes(formatBigDecimal)
-  if (name === 'uuid' && size === 16) return ofBytes(formatGuid)
+    return ofBytes(
+      (bytes) => formatDecimal(bytes, scale),
+      { name: 'decimal', parse: (text) => parseDecimal(text, { precision, scale, size }) },
+      `decimal(${precision}, ${scale})`,
+    )
+  if (name === 'big-decimal' && kind === 'bytes')
+    return ofBytes(formatBigDecimal, { name: 'decimal', parse: parseBigDecimal })
+  if (name === 'uuid' && size === 16) return ofBytes(formatGuid, GUID_NOTATION)
   if (name === 'uuid' && kind === 'string') return { name, format: () => undefined }
-  if (name === 'duration' && size === 12) return ofBytes(formatDuration)
+  if (name === 'duration' && size === 12) return ofBytes(formatDuration, { name: 'duration', parse: parseDuration })
   if (name === 'date' && kind === 'int') return { name, format: (days) => formatDate(Number(days)) }
   const [, what, unit = ''] = /^(time|timestamp|local-timestamp)-(millis|micros|nanos)$/.exec(name) ?? []
   if (what === undefined || kind !== (name === 'time-millis' ? 'int' : 'long')) return undefined
@@ -63,28 +71,23 @@ function createTimeFormat(what: string, digits: number): LogicalType['format'] {
   }
 }
 
-/** The unscaled value is big-endian two's complement. */
-function formatDecimal(bytes: Uint8Array, scale: number): string | undefined {
-  if (bytes.length === 0 || Math.max(2 * bytes.length, Math.abs(scale)) > MAX_DECIMAL_DIGITS) return undefined
-  const unscaled =
-    bytes.length <= 6
-      ? bytes.reduce((sum, byte) => sum * 256 + byte, bytes[0]! < 0x80 ? 0 : -1)
-      : BigInt.asIntN(8 * bytes.length, BigInt(`0x${hexEncode(bytes)}`))
-  if (scale <= 0) return String(unscaled) + '0'.repeat(-scale)
-  const digits = String(unscaled < 0 ? -unscaled : unscaled).padStart(scale + 1, '0')
-  return `${unscaled < 0 ? '-' : ''}${digits.slice(0, -scale)}.${digits.slice(-scale)}`
-}
-
-/** The content is Avro again: the unscaled value as bytes, then the scale as an int. */
-function formatBigDecimal(bytes: Uint8Array): string | undefined {
-  const start = varintEnd(bytes, 0, bytes.length, 5)
-  const end = start + unzigzag32(uvarintAt(bytes, 0))
-  if (start < 0 || end < start || varintEnd(bytes, end, bytes.length, 5) !== bytes.length) return undefined
-  return formatDecimal(bytes.subarray(start, end), unzigzag32(uvarintAt(bytes, end)))
-}
-
 /** Months, days and milliseconds, as an ISO 8601 duration. */
 function formatDuration(bytes: Uint8Array): string {
   const view = new DataView(bytes.buffer, bytes.byteOffset)
   return `P${view.getUint32(0, true)}M${view.getUint32(4, true)}DT${view.getUint32(8, true) / 1000}S`
+}
+
+const DURATION = /^P(?=.)(?:(\d+)M)?(?:(\d+)D)?(?:T(\d+)(?:\.(\d{1,3}))?S)?$/i
+const MAX_UINT32 = 2 ** 32 - 1
+
+function parseDuration(text: string): ParsedBytes {
+  const match = DURATION.exec(text.trim())
+  if (!match) return { message: 'a duration is written as P1M2DT3.5S: months, days and seconds' }
+  const [, months = '0', days = '0', seconds = '0', fraction = ''] = match
+  const parts = [months, days, seconds + fraction.padEnd(3, '0')].map(Number)
+  if (parts.some((part) => part > MAX_UINT32))
+    return { message: `months, days and milliseconds each hold 0 to ${MAX_UINT32}` }
+  const view = new DataView(new ArrayBuffer(12))
+  parts.forEach((part, i) => view.setUint32(4 * i, part, true))
+  return { value: new Uint8Array(view.buffer) }
 }

@@ -11,6 +11,8 @@ import type { AvroType } from './types.ts'
 export type AvroShape = Omit<NodeShape, 'region'>
 
 const MAX_ZERO_BYTES = 1 << 20
+/** A length of 1, the unscaled value, and the scale. */
+const BIG_DECIMAL_ZERO = new Uint8Array([2, 0, 0])
 
 const encodeInt = (value: Value): Uint8Array => encodeScalar('varint', value, 'value')
 const withLength = (bytes: Uint8Array): Uint8Array => concat([encodeInt(bytes.length), bytes])
@@ -32,8 +34,11 @@ export function encodeZero(root: AvroType): Uint8Array {
       )
       parts.push(encodeInt(index))
       if (type.branches[index]) add(type.branches[index], depth + 1)
-    } else if (type.kind === 'bytes' && type.logical) parts.push(withLength(new Uint8Array(1)))
-    else parts.push(new Uint8Array(size))
+    } else if (type.kind === 'bytes' && type.logical) {
+      // Empty bytes are no decimal.
+      const zero = type.logical.name === 'big-decimal' ? BIG_DECIMAL_ZERO : new Uint8Array(1)
+      parts.push(withLength(zero))
+    } else parts.push(new Uint8Array(size))
   }
   add(root, 0)
   return concat(parts)
@@ -72,6 +77,7 @@ export function describeAvroType(type: AvroType): Omit<AvroShape, 'name' | 'role
     type: logical?.name ?? type.name.slice(type.name.lastIndexOf('.') + 1),
     words: `avro.${kind}`,
     ...(logical && { meaning: (value: Value) => logical.format(value as number | bigint | Uint8Array) }),
+    ...(logical?.notation && { notation: logical.notation }),
     ...describeEncoding(type),
   }
 }

@@ -1,4 +1,5 @@
 /** Avro schemas with their names resolved, so a recursive schema is a cycle. */
+import type { Notation } from '../../layout/notation.ts'
 
 export const PRIMITIVES = ['null', 'boolean', 'int', 'long', 'float', 'double', 'bytes', 'string'] as const
 
@@ -7,6 +8,8 @@ export interface LogicalType {
   readonly name: string
   /** Undefined for a value outside its range, which is then shown as the underlying type. */
   readonly format: (value: number | bigint | Uint8Array) => string | undefined
+  /** For bytes and fixed. */
+  readonly notation?: Notation
 }
 
 export interface AvroField {

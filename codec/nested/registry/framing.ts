@@ -1,9 +1,10 @@
 /** Recognises how a key or value names its schema: the prefixes and headers of Confluent, Apicurio, AWS Glue and Avro. */
-import { hexEncode } from '../../bytes/hex.ts'
+import { hexDecode, hexEncode } from '../../bytes/hex.ts'
 import { int32At, int64At } from '../../bytes/numbers.ts'
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { unzigzag32, uvarintAt, varintEnd } from '../../bytes/varint.ts'
 import { indexEnds } from './prefix-format.ts'
+import type { Notation } from '../../layout/notation.ts'
 import type { RecordHeader } from '../../records/value.ts'
 import { isJsonDocument } from '../values/is-json.ts'
 import type { MessageSelector, RecordPart, Schemas } from '../values/types.ts'
@@ -36,6 +37,14 @@ export interface Framing {
 
 export const formatGuid = (bytes: Uint8Array): string =>
   hexEncode(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
+
+export const GUID_NOTATION: Notation = {
+  name: 'uuid',
+  parse: (text) => {
+    const value = hexDecode(text.replace(/[\s-]/g, ''))
+    return value?.length === 16 ? { value } : { message: 'a uuid is 32 hexadecimal digits, with or without dashes' }
+  },
+}
 
 /** The prefix that the first bytes would be, plausible or not. */
 export function readPrefix(bytes: Uint8Array): Framing | undefined {
