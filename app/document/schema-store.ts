@@ -12,7 +12,7 @@ interface SchemaState {
 }
 
 export const schemaStore = createStore<SchemaState>()(() => ({
-  sources: { files: [], bindings: [] },
+  sources: { files: [], bindings: [], areRemembered: false },
   schemas: NO_SCHEMAS,
   targets: [],
 }))

@@ -41,7 +41,11 @@ export const originOf = (file: string): SchemaSet['origin'] => (has(borrowed, fi
 export function compile(): Promise<void> {
   const work = async (): Promise<void> => {
     const files = [...borrowed.files, ...own.files.filter(({ name }) => !has(borrowed, name))]
-    const sources = { files, bindings: [...own.bindings, ...borrowed.bindings] }
+    const sources = {
+      files,
+      bindings: [...own.bindings, ...borrowed.bindings],
+      areRemembered: borrowed.files.length === 0,
+    }
     if (files.length + schemaStore.getState().sources.files.length === 0) return
     schemaStore.setState({ sources, schemas: await loadCode(() => loadSchemas(sources), 'The schema reader') })
   }

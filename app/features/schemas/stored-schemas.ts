@@ -3,7 +3,7 @@ import { parseSchemaSources, type SchemaSources } from '../../../codec/index.ts'
 
 export const SCHEMAS_KEY = 'wirescope.schemas.1'
 
-export interface SchemaSet extends Required<SchemaSources> {
+export interface SchemaSet extends Required<Pick<SchemaSources, 'files' | 'bindings'>> {
   /** Where borrowed schemas come from; undefined for the user's own. */
   readonly origin?: 'link' | 'sample' | 'CLI' | undefined
 }

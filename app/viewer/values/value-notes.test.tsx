@@ -1,7 +1,8 @@
 /** What the paste page says and offers for bytes that are no frame. */
 import { act, screen, waitFor } from '@testing-library/react'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { hexEncode, utf8Encode } from '../../../codec/index.ts'
+import { addFiles, borrow, chooseSchema, removeFiles } from '../../features/schemas/schema-library.ts'
 import { renderApp } from '../../testing/render-app.tsx'
 
 const expectVerdict = (text: string): Promise<void> =>
@@ -45,4 +46,31 @@ it('fixes a missing size, and notes a skipped newline', async () => {
 it('names a wrong correlation id beside another mistake', async () => {
   await renderApp('?paste#hex=000000140003000400000002000570726f6265ffffffff0000000006000000000000')
   await expectVerdict('The correlation id does not match either')
+})
+
+const FIELDS = [
+  { name: 'name', type: 'string' },
+  { name: 'level', type: 'double' },
+]
+const TIDE = { name: 'tide.avsc', text: JSON.stringify({ type: 'record', name: 'Tide', fields: FIELDS }) }
+const PROTOBUF_VALUE = '000000001602020a07736f7574682d351096011a0e6e6f7274682d776573742d313233'
+
+it('does not blame a value on a remembered schema, unless that is chosen', async () => {
+  onTestFinished(() => removeFiles([TIDE.name]))
+  await addFiles([TIDE])
+  await renderApp(`?paste#hex=${PROTOBUF_VALUE}`)
+  const note = await screen.findByRole('group', { name: 'Missing schema' })
+  expect(note.textContent).toContain('No schema for id 22. None of your schemas fits.')
+  await act(() => chooseSchema('id:22', { file: TIDE.name }))
+  await expectVerdict('does not fit its schema')
+})
+
+it('reports a remembered schema that reads most of a value, and any that came with it', async () => {
+  onTestFinished(() => removeFiles([TIDE.name]))
+  await addFiles([TIDE])
+  await renderApp('?paste#hex=00000000150c706965722d370102')
+  await expectVerdict('does not fit its schema')
+  await borrow({ files: [TIDE], bindings: [], origin: 'CLI' })
+  await renderApp(`?paste#hex=${PROTOBUF_VALUE}`)
+  await expectVerdict('does not fit its schema')
 })

@@ -75,6 +75,7 @@ export function ValueNotes() {
       {lacksSchema && (
         <SchemaDrop
           title={missing ? `No schema for id ${missing.actual}.` : 'No schema for these bytes.'}
+          hasTriedSome={(missing ? schemas.unbound : schemas.all).length > 0}
           onAdd={() => showSchemaDialog(listTargets())}
         />
       )}
@@ -88,10 +89,12 @@ export function ValueNotes() {
 /** A drop zone for a missing schema. It is only a hint: the whole page accepts a dropped file. */
 function SchemaDrop({
   title,
+  hasTriedSome = false,
   onAdd,
   children,
 }: {
   readonly title: string
+  readonly hasTriedSome?: boolean
   readonly onAdd: () => void
   readonly children?: ReactNode
 }) {
@@ -107,7 +110,8 @@ function SchemaDrop({
       onDrop={leave}
     >
       <p>
-        <b>{title}</b> Drop the .avsc or .proto file here, or paste it.
+        <b>{title}</b>{' '}
+        <span>{`${hasTriedSome ? 'None of your schemas fits. ' : ''}Drop the .avsc or .proto file here, or paste it.`}</span>
       </p>
       <Button variant="line" aria-haspopup="dialog" onClick={onAdd}>
         Add schema

@@ -10,7 +10,7 @@ import { baseName, InvalidSchema, type SchemaDocument } from './document.ts'
 import { isIdsFile, readSchemaDocuments, readIds, toBadDocument } from './read-documents.ts'
 import { cleanText } from './clean-schema-text.ts'
 
-export async function compileSchemas({ files, bindings = [] }: SchemaSources): Promise<Schemas> {
+export async function compileSchemas({ files, bindings = [], areRemembered }: SchemaSources): Promise<Schemas> {
   const problems: SchemaProblem[] = []
   const { documents, idsFiles } = readFiles(files, problems)
   const protos = documents.filter(({ kind }) => kind === 'protobuf')
@@ -55,6 +55,7 @@ export async function compileSchemas({ files, bindings = [] }: SchemaSources): P
     unbound,
     bound: new Map([...fingerprints, ...bound]),
     problems: [...distinct.values()],
+    ...(areRemembered && { areRemembered }),
   }
 }
 

@@ -20,7 +20,7 @@ const isListOf = (list: unknown, isValid: (item: Record<string, unknown>) => boo
 const areStrings = (...values: unknown[]): boolean => values.every((value) => typeof value === 'string')
 
 /** Files and bindings as one JSON object, whose other members stay. Undefined for any other text. */
-export function parseSchemaSources(json: string): Required<SchemaSources> | undefined {
+export function parseSchemaSources(json: string): Required<Pick<SchemaSources, 'files' | 'bindings'>> | undefined {
   try {
     const { files, bindings = [], ...others } = JSON.parse(json) as SchemaSources
     const isValid =

@@ -5,10 +5,9 @@ import type { RecordHeader } from '../../records/value.ts'
 import {
   type DecodeAttempt,
   findFit,
-  findClosestFit,
+  findMisfit,
   findOtherVersion,
   hasAllFields,
-  readsMajority,
   tryChosen,
   tryPrefixes,
 } from './try-schemas.ts'
@@ -164,11 +163,8 @@ function resolveWith(
     const doubt = `${guess.type.name} differs between ${guess.file} and ${other.file}, and both fit`
     return { ...value, problem: remark('schema-ambiguous', doubt, '') }
   }
-  // Schemas without any ids were given for this very value.
-  const isMeant = attempt !== undefined || (context.isAlone === true && schemas.unbound.length === schemas.all.length)
-  const nearest = attempt ?? findClosestFit(bytes, start, schemas.unbound, { framing, withErrors: isMeant })
-  if (nearest && (isMeant || readsMajority(nearest, bytes)))
-    return resolveMisfit(bytes, start, nearest, framing, schemas)
+  const nearest = attempt ?? findMisfit(bytes, start, schemas, { framing, isAlone: context.isAlone })
+  if (nearest) return resolveMisfit(bytes, start, nearest, framing, schemas)
   const problem =
     findWrongWidth(bytes, framing, schemas) ?? remark('schema-missing', schemas.unbound.length, framing.id)
   return { format: 'bytes', framing, problem }
@@ -241,7 +237,7 @@ function resolveUnframed(bytes: Uint8Array, context: ValueContext): ResolvedValu
       problem: own.suffix ? explainSuffix(bytes, own.suffix, name) : expectsPrefix ? lacksPrefix(name) : undefined,
     }
   }
-  const nearest = attempt ?? (isAlone ? findClosestFit(bytes, 0, schemas.all, { withErrors: true }) : undefined)
+  const nearest = attempt ?? (isAlone ? findMisfit(bytes, 0, schemas, { isAlone }) : undefined)
   // Protobuf that consists of strings is still text with a newline after it.
   if (text !== undefined && !(nearest?.suffix && bytes[0] === 0x0a))
     return { format: 'text', text, problem: lacksPrefix('text') }

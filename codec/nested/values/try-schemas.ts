@@ -2,7 +2,7 @@
 import { findFieldsEnd, findSuffix, type Suffix } from './damage.ts'
 import { type Framing, listFaultyPrefixes, listMessagePrefixes, type MessagePrefix } from '../registry/framing.ts'
 import { indexOf } from '../registry/guess-index.ts'
-import { type DecodeResult, ValueError, type ValueSchema, type ValueType } from './types.ts'
+import { type DecodeResult, type Schemas, ValueError, type ValueSchema, type ValueType } from './types.ts'
 
 /** Schemas whose errors are compared for a value that was given alone and fits none. */
 const MAX_COMPARED = 100
@@ -138,14 +138,35 @@ export function findOtherVersion(
 }
 
 /** Whether it decodes more than half of the bytes, as an older version of the right schema does. */
-export const readsMajority = ({ result, prefix }: DecodeAttempt, bytes: Uint8Array): boolean =>
+const readsMajority = ({ result, prefix }: DecodeAttempt, bytes: Uint8Array): boolean =>
   !(result instanceof ValueError) &&
   result.end - prefix.end > bytes.length - result.end &&
   result.json.length > bytes.length / 2 &&
   result.json !== '{}'
 
+/** Whether it fails only in the second half of the bytes, as the right schema does on a truncated value. */
+const failsLate = ({ result, prefix }: DecodeAttempt, bytes: Uint8Array): boolean =>
+  result instanceof ValueError && result.offset - prefix.end > bytes.length - result.offset
+
+/** For a value that fits no schema exactly: the attempt that is worth reporting, if any. */
+export function findMisfit(
+  bytes: Uint8Array,
+  start: number,
+  schemas: Schemas,
+  { framing, isAlone = false }: { readonly framing?: Framing; readonly isAlone?: boolean },
+): DecodeAttempt | undefined {
+  const among = framing ? schemas.unbound : schemas.all
+  // If some schemas have ids, an unknown id more likely names a missing one.
+  const mayBeMeant = isAlone && among.length === schemas.all.length
+  const nearest = findClosestFit(bytes, start, among, { framing, withErrors: mayBeMeant })
+  if (!nearest || readsMajority(nearest, bytes)) return nearest
+  if (!mayBeMeant) return undefined
+  const isGivenForValue = schemas.areRemembered !== true
+  return isGivenForValue || hasAllFields(nearest) || failsLate(nearest, bytes) ? nearest : undefined
+}
+
 /** The attempt that gets furthest. `withErrors` also compares those that fail, which is slow. */
-export function findClosestFit(
+function findClosestFit(
   bytes: Uint8Array,
   start: number,
   among: readonly ValueSchema[],
