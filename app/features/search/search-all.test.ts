@@ -219,3 +219,11 @@ it.each([
 ])('finds the API and the later version in “%s”', (query, href) => {
   expect(searchAll(query, index)[0]?.href).toBe(href)
 })
+
+it.each([
+  ['fetch topic id', 'uuid in Fetch request, v13+'],
+  ['OffsetCommit RetentionTimeMs', 'int64 in OffsetCommit request, v2-4'],
+  ['OffsetCommit CommitTimestamp', 'int64 in OffsetCommit request, v1'],
+])('the field for "%s" names its versions', (query, about) => {
+  expect(find(query).find(({ kind }) => kind === 'field')?.about).toBe(about)
+})

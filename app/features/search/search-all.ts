@@ -327,7 +327,7 @@ function fieldsFor(query: string, { fields }: SearchIndex): Ranked[] {
     [...new Set(fields.map(({ name }) => name))].map((name) => [name, matchName(wanted, name)]),
   )
   const seen = new Set<string>()
-  return fields.flatMap(({ name, api, side, path, type, version }): Ranked[] => {
+  return fields.flatMap(({ name, api, side, path, type, version, versions }): Ranked[] => {
     const whole = matchesByName.get(name)
     const byWord = words.length < 2 ? null : matchFieldAndApi(words, name, `${api.name} ${side}`)
     const match = whole ?? byWord
@@ -335,7 +335,8 @@ function fieldsFor(query: string, { fields }: SearchIndex): Ranked[] {
     if (!match || seen.has(key)) return []
     seen.add(key)
     const search = `?v=${String(version)}&values=example&side=${side}&at=${path}`
-    const about = `${type.replace('[]', 'array of ')} in ${api.name} ${side}`
+    const range = versions.hi === api.versions.hi ? `${versions.lo}+` : formatVersions(versions)
+    const about = `${type.replace('[]', 'array of ')} in ${api.name} ${side}, v${range}`
     const rank = api.brokerVersions ? match.rank : match.rank + RETIRED_PENALTY
     return [{ kind: 'field', name, about, href: apiHref(api.name, search), ...match, rank }]
   })

@@ -23,7 +23,9 @@ export interface IndexedField {
   readonly side: Side
   readonly path: string
   readonly type: string
+  /** The one that a match opens, and all that have the field. */
   readonly version: number
+  readonly versions: ApiInfo['versions']
 }
 
 export interface SearchIndex {
@@ -87,7 +89,7 @@ function fieldsOf(
     const inner = field.fields ?? commonStructs.find(({ name }) => name === type)?.fields ?? []
     const isArray = field.type.startsWith('[]')
     return [
-      { name: field.name, api, side, path, type: field.type, version },
+      { name: field.name, api, side, path, type: field.type, version, versions: { lo, hi } },
       ...fieldsOf(api, side, inner, isArray ? `${path}[0]` : path, { ...parentVersions, lo, hi }),
     ]
   })
