@@ -70,6 +70,7 @@ export function RecordTable(props: RecordTableProps) {
       filter={filter}
       className="record-table"
       data-empty={state.emptyColumns.join(' ')}
+      data-wide-keys={rows.some(({ hasStructKey }) => hasStructKey) || undefined}
       role="grid"
       aria-label="Records"
       aria-rowcount={count + 1}
@@ -96,6 +97,8 @@ export function RecordTable(props: RecordTableProps) {
             style={{ top: topOf(row.row - first), height: rowHeight }}
             onClick={() => {
               setChoice({ row: row.row, shown })
+              // Its bytes can take their height from the table.
+              setWanted({ row: row.row - first, isShown: true })
               onOpen(row)
             }}
           >

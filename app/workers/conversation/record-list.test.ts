@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { runWith } from '../../../cli/testing/fake-io.ts'
-import { encodeRecords, RECORD_FORMATS, utf8Encode } from '../../../codec/index.ts'
+import { encodeRecords, hexDecode, RECORD_FORMATS, utf8Encode } from '../../../codec/index.ts'
 import { readCapture, schemaFiles } from '../../../codec/testdata/values.ts'
 import { ConversationReader } from './conversation-reader.ts'
 import type { RecordsState } from './record-list.ts'
@@ -61,4 +61,17 @@ it('marks the records of a batch with a wrong CRC, counts it once, and starts CS
     Buffer.from(await (await reader.records.export(seen.records!.run, 0, 1, 'csv', isFirst)).arrayBuffer()).toString()
   expect(await part(true)).toMatch(/^\ufefftopic,[^]*"wrong CRC"/)
   expect(await part(false)).toMatch(/^orders,/)
+})
+
+it('shows the fields of a commit’s key first, and exports its type first', async () => {
+  const key = hexDecode('000100016700017400000003')!
+  const segment = await encodeRecords([{ records: [{ key, value: null }] }])
+  const { reader, seen, listed } = await open(segment, '__consumer_offsets-0/00000000000000000000.log')
+  await listed(1)
+  const data = '{"group":"g","topic":"t","partition":3}'
+  expect(await reader.records.rows(0, 1)).toMatchObject([
+    { key: { text: `${data} OffsetCommitKey` }, hasStructKey: true },
+  ])
+  const exported = await reader.records.export(seen.records!.run, 0, 1, 'jsonl', true)
+  expect(await exported.text()).toContain(`{"type":"OffsetCommitKey","data":${data}}`)
 })

@@ -71,6 +71,8 @@ export interface RecordRow extends RecordPosition, Readonly<Record<RecordPart, R
   readonly timestamp: string
   readonly headers: string
   readonly marks: readonly string[]
+  /** Whether the key is one of Kafka's own structs, as in `__consumer_offsets`. */
+  readonly hasStructKey: boolean
 }
 
 interface RecordListParts {
@@ -235,6 +237,7 @@ export class RecordList {
       value: toCell('value', record.value, name),
       headers: shorten(headersToText(record)),
       marks: listMarks(record),
+      hasStructKey: record.key?.format === 'kafka' && !record.batch.isControl,
     }
   }
 }
@@ -244,12 +247,18 @@ export const SCHEMA_ADVICE = 'Drop their .avsc or .proto files on the page.'
 export const shorten = (text: string): string =>
   visibleText(text.length > MAX_CELL_LENGTH ? `${text.slice(0, MAX_CELL_LENGTH)}…` : text)
 
+/** A key or value in a list. Kafka's own have their type last, because a cell shows only its beginning. */
+export function formatCell({ format, text }: DecodedPart): string {
+  if (format === 'kafka') return shorten(text.replace(/^\{"type":"(\w+)","data":(.*)\}$/s, '$2 $1'))
+  return shorten(format === 'bytes' ? `0x${text}` : text)
+}
+
 function toCell(part: RecordPart, decoded: DecodedPart | null, topic: string): RecordCell {
   if (!decoded) return { text: null, schema: '', targets: [] }
-  const { format, text, framing, problem, type } = decoded
+  const { format, framing, problem, type } = decoded
   if (format === 'unknown') return { text: null, isUnknown: true, schema: '', targets: [] }
   return {
-    text: shorten(format === 'bytes' ? `0x${text}` : text),
+    text: formatCell(decoded),
     schema: describeSchema(decoded),
     problem: describePartProblem(part, decoded),
     missingId: problem?.code === 'schema-missing' ? problem.actual : undefined,

@@ -9,7 +9,7 @@ import {
   toRecordFrame,
 } from '../../../../codec/index.ts'
 import { type ListAnalysis, MAX_PREVIEWS } from '../list-analysis.ts'
-import { shorten } from '../record-list.ts'
+import { formatCell, shorten } from '../record-list.ts'
 import type { RowList } from '../row-list.ts'
 import type { RowWindow } from '../shown-list.ts'
 import type { TransactionPart } from './log-transactions.ts'
@@ -134,5 +134,5 @@ function findFault(record: ListedRecord | undefined, isUnreadable: boolean): Bat
 function formatValue({ value }: ListedRecord): string {
   if (!value) return 'null'
   if (value.format === 'text') return shorten(`"${value.text}"`)
-  return shorten(value.format === 'bytes' ? `0x${value.text}` : value.text)
+  return formatCell(value)
 }
