@@ -98,7 +98,7 @@ test('a decimal is typed as a number in the tree and in Fields, and as hex on re
   await expectBytes(pastedGrid(page, /^Bytes of/), `${start} 0409f6`)
   await expect(tree(page)).toContainText('was 100.50')
 
-  await page.getByRole('radio', { name: 'Fields' }).click()
+  await page.getByRole('button', { name: 'Fields', exact: true }).click()
   await page.getByRole('textbox', { name: 'total as decimal' }).fill('-1')
   await page.getByRole('combobox', { name: 'Format' }).selectOption({ label: 'hex' })
   await expect(page.getByRole('textbox', { name: 'total as hex' })).toHaveValue('9c')

@@ -33,7 +33,7 @@ export function useRowScroller(
   const [shift, setShift] = useState(0)
   /** Cached, because reading them from the element would force a layout. */
   const metrics = useRef({ top: 0, shift: 0, height: 0 })
-  /** The row that stays in view while rows change their heights, until the user scrolls. */
+  /** The row that stays in view while rows change their heights or the list gets lower, until the user scrolls. */
   const pinned = useRef<{ row: number; readonly around: number }>(undefined)
   const settleTimer = useRef<ReturnType<typeof setTimeout>>(undefined)
 
@@ -75,6 +75,12 @@ export function useRowScroller(
     setPosition(top, above)
     element.scrollTop = top
   })
+  const onResize = useEffectEvent((visible: number): void => {
+    const hasShrunk = visible > 0 && visible < metrics.current.height
+    metrics.current.height = visible
+    if (hasShrunk && pinned.current) show(pinned.current.row, pinned.current.around)
+    reportView(false)
+  })
   useLayoutEffect(() => {
     const element = scroller.current
     if (!element) return
@@ -85,10 +91,7 @@ export function useRowScroller(
       clearTimeout(settleTimer.current)
       settleTimer.current = setTimeout(() => settle(element), SETTLE_DELAY_MS)
     }
-    const observer = new ResizeObserver(([entry]) => {
-      metrics.current.height = entry?.contentRect.height ?? 0
-      reportView(false)
-    })
+    const observer = new ResizeObserver(([entry]) => onResize(entry?.contentRect.height ?? 0))
     element.addEventListener('scroll', scrolled, { passive: true })
     observer.observe(element)
     return () => {

@@ -248,10 +248,10 @@ export function CapturePage({ visit, paste }: CapturePageProps) {
                   <Chips state={state} />
                 )}
               </div>
-              {tab !== 'records' && <SearchNotes notes={state.searchNotes} />}
             </div>
             <div className="capture-body">
               <div id="capture-panel" className="capture-panel" role="tabpanel" aria-label={title}>
+                {tab !== 'records' && <SearchNotes notes={state.searchNotes} />}
                 <Panel state={state} onOpen={open} errors={paste?.errors} />
               </div>
               {exchange && (

@@ -39,7 +39,7 @@ export function BatchList({ state, log, partitions, onOpen }: BatchListProps) {
   const columns = Object.entries(optional).flatMap(([name, isShown]) => (isShown ? name : []))
   const digits = partitions.reduce((max, { range }) => Math.max(max, String(range[1]).length), log.isFinal ? 1 : 7)
   const hasRanges = partitions.length === 0 || partitions.some(({ range, batches }) => range[1] - range[0] > batches)
-  const style = { '--offset-letters': hasRanges ? 2 * digits + 1 : digits, '--rows': state.rows } as CSSProperties
+  const style = { '--offset-letters': hasRanges ? 2 * digits + 1 : digits } as CSSProperties
   return (
     <>
       <LogStrip partitions={partitions} onOpen={onOpen} />

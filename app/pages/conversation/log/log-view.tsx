@@ -1,5 +1,5 @@
 /** The capture page when its files are a broker's log: Overview, Batches and Records, and the selected batch below them. */
-import { type ReactNode, useEffect, useEffectEvent } from 'react'
+import { type CSSProperties, type ReactNode, useEffect, useEffectEvent, useState } from 'react'
 import { sumOf, visibleText } from '../../../../codec/index.ts'
 import {
   type CaptureTab,
@@ -44,6 +44,7 @@ export function LogView({ state, log, visit, Records, onOpen, onBack }: LogViewP
   const isWhole = log.isFinal && state.filter === '' && sumOf(chosen, (one) => one.batches) === log.batches
   const records = listed ?? (isWhole ? sumOf(chosen, (one) => one.records) : undefined)
   const hasSelection = selected !== null
+  const listSize = useListSize(state, hasSelection ? tab : undefined)
   // The selected batch takes its height from the list, which can hide its row.
   useEffect(() => {
     if (hasSelection) conversation.showSelected(true)
@@ -67,10 +68,17 @@ export function LogView({ state, log, visit, Records, onOpen, onBack }: LogViewP
           />
           <LogChips state={state} log={log} />
         </div>
-        {tab !== 'records' && <SearchNotes notes={state.searchNotes} />}
       </div>
       <div className="capture-body log-body">
-        <div id="capture-panel" className="capture-panel" role="tabpanel" aria-label={TITLES[tab]}>
+        <div
+          id="capture-panel"
+          className="capture-panel"
+          role="tabpanel"
+          aria-label={TITLES[tab]}
+          data-list={tab}
+          style={listSize}
+        >
+          {tab !== 'records' && <SearchNotes notes={state.searchNotes} />}
           {tab === 'overview' && chosen.length === 1 && <LogStrip partitions={chosen} onOpen={onOpen} />}
           {tab === 'overview' && (
             <Overview state={state} onOpen={onOpen}>
@@ -91,6 +99,30 @@ export function LogView({ state, log, visit, Records, onOpen, onBack }: LogViewP
       </div>
     </>
   )
+}
+
+/** More rows than any window shows. */
+const MANY_ROWS = 1000
+
+/**
+ * The rows and notes of a tab's list at the time when a batch opens below it, for the style sheet. Later rows and
+ * filters do not move the batch.
+ */
+function useListSize(state: TabProps['state'], openTab: CaptureTab | undefined): CSSProperties {
+  const records = useConversationState((open) => open.records)
+  // Records that are listed but not counted have a note too.
+  const recordNotes = records ? records.notes.length + Number(records.count > records.counted) : 0
+  const { rows, notes, isComplete } =
+    openTab === 'records'
+      ? { rows: records?.count ?? 0, notes: recordNotes, isComplete: records?.status === 'done' }
+      : { rows: state.rows, notes: state.searchNotes.length, isComplete: state.phase === 'done' }
+  const size = { '--rows': isComplete ? rows : MANY_ROWS, '--notes': notes } as CSSProperties
+  const [held, setHeld] = useState<{ readonly tab?: CaptureTab; readonly size: CSSProperties }>({ size })
+  if (held.tab === openTab) return held.size
+  // After a reload, the batch can be there before its list.
+  const isKnown = rows > 0 || isComplete
+  if (isKnown || openTab === undefined) setHeld({ tab: openTab, size })
+  return size
 }
 
 const CONTROL_TYPE = 'records.batch[0].records[0].key.Type'
