@@ -193,6 +193,30 @@ it.each<{ days: number; attributes: number; partition: StructValue; warns: boole
   expect(notes.includes('retention can delete them')).toBe(sent.warns)
 })
 
+it.each([
+  { version: 3, producerIds: [0n], errors: [0], warns: true },
+  { version: 13, producerIds: [7n], errors: [0], warns: true },
+  { version: 9, producerIds: [-1n], errors: [0], warns: false },
+  { version: 9, producerIds: [7n], errors: [45], warns: false },
+  { version: 9, producerIds: [-1n, 7n], errors: [3, 0], warns: true },
+  { version: 9, producerIds: [-1n, 7n], errors: [0, 3], warns: false },
+])('warns of a retry only if a batch with a producer id was accepted: %#', async (sent) => {
+  const partitionData = await Promise.all(
+    sent.producerIds.map(async (producerId, index) => ({
+      index,
+      records: await encodeRecords([{ producerId, attributes: 1, records: [{ key: null, value: null }] }]),
+    })),
+  )
+  const partitionResponses = sent.errors.map((errorCode, index) => ({ index, errorCode })).reverse()
+  broker.respond = () => ({ responses: [{ partitionResponses }] })
+  const { notes } = await send(
+    requestOf('Produce', sent.version, { acks: -1, topicData: [{ partitionData }] }),
+    '--allow-writes',
+  )
+  expect(notes).toContain('responded in')
+  expect(notes.includes('may not have been stored')).toBe(sent.warns)
+})
+
 it('offers the coordinator without retrying, and knows only the nodes of the metadata', async () => {
   broker.respond = () => ({ groups: [{ groupId: 'billing', errorCode: 16 }] })
   expect((await send(REQUEST)).notes).toMatch(/NOT_COORDINATOR. The coordinator of "billing" is node 7 .* --node 7/)

@@ -14,6 +14,7 @@ import {
   formatRange,
   responseSpec,
   summarizeResults,
+  warnOfRetry,
 } from '../../codec/index.ts'
 import type { Layout, SendResult } from '../../codec/index.ts'
 import type { TapWatcher } from '../tap/tap-watcher.ts'
@@ -164,8 +165,8 @@ export class Sender {
       sentences.push('The bytes after the first frame were sent too, but only one response was read.')
     if (error >= 0 && layout.value(error) === ERROR.UNKNOWN_TOPIC_ID)
       sentences.push("Topic ids differ between clusters, so set TopicId to one from this cluster's metadata.")
-    const warning = error < 0 ? warnOfRetention(request, layout) : undefined
-    if (warning !== undefined) sentences.push(warning)
+    const warnings = [warnOfRetry(request, layout), error < 0 ? warnOfRetention(request, layout) : undefined]
+    sentences.push(...warnings.filter((warning) => warning !== undefined))
 
     const misrouting = findMisrouting(request, layout)
     const located = misrouting && (await orError(this.cluster.locate(misrouting, signal)))

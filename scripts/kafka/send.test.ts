@@ -240,6 +240,36 @@ it('warns that retention deletes old records, and it does', async () => {
     .toMatchObject({ topics: [{ partitions: [{ offset: 1n }] }] })
 })
 
+it.each([
+  { topic: 'idempotent', transactionalId: null, attributes: 0, advice: 'set producerId to -1.' },
+  { topic: 'transactional', transactionalId: 'shop', attributes: 0x10, advice: 'and clear the transactional flag.' },
+])(
+  'warns that an edited $topic batch is taken for a retry, and its advice works',
+  async ({ topic, transactionalId, attributes, advice }) => {
+    await sendRequest('CreateTopics', 7, newTopic(topic))
+    await untilLeader(topic)
+    const producer = await vi.waitFor(async () => {
+      await sendRequest('FindCoordinator', 3, { key: 'shop', keyType: 1 })
+      const init = { transactionalId, transactionTimeoutMs: TIMEOUT_MS }
+      const results = await Promise.all([0, 1].map((broker) => sendRequest('InitProducerId', 1, init, broker)))
+      const { producerId, producerEpoch } = results.find(({ errorCode }) => Number(errorCode) === 0)! as StructValue
+      return { producerId: producerId as bigint, producerEpoch: producerEpoch as number }
+    }, TIMEOUT_MS)
+    const produce = async (text: string, changes = {}) => {
+      const batch = { ...producer, attributes, baseSequence: 0, baseTimestamp: BigInt(Date.now()), ...changes }
+      const records = await encodeRecords([{ ...batch, records: [{ key: null, value: Buffer.from(text) }] }])
+      const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }]
+      // From v12 on, Produce adds its partition to the transaction.
+      const request = requestOf('Produce', 12, { transactionalId, acks: -1, timeoutMs: TIMEOUT_MS, topicData })
+      return (await send(request, [...plain, '--allow-writes'])).notes
+    }
+    await expect.poll(() => produce('original')).toContain('may not have been stored')
+    expect(await produce('edited')).toContain(advice)
+    expect(await produce('anew', { producerId: -1n, attributes: 0 })).not.toContain('may not have been stored')
+    expect(await kcat('-C', '-e', '-t', topic, '-X', 'isolation.level=read_uncommitted')).toBe('original\nanew\n')
+  },
+)
+
 it.each(['plain', 'secure'])(
   'creates a topic, produces and fetches in the browser: %s',
   async (topic) => {
