@@ -25,7 +25,7 @@ export const FIGURE_COLUMNS: readonly FigureColumn[] = [
   {
     key: 'p50Ms',
     title: 'p50',
-    about: 'Median latency, without long polls and time queued behind them',
+    about: 'Median latency, without long polls and time queued behind them. Omitted where long polls dominate',
     format: millis,
   },
   { key: 'p99Ms', title: 'p99', about: '99th percentile of the same', format: millis },

@@ -107,6 +107,7 @@ function findResets({ list, parties }: ClusterModel): Wait[] {
       session,
       request,
       apiKey: list.apiKey(request),
+      sentAt: start,
       start,
       end,
       isReplicated: false,

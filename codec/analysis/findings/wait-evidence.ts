@@ -15,11 +15,12 @@ export function proveWait({ session, request, apiKey, isAnswered, response }: Wa
 }
 
 export function claimWait(wait: Wait): Claim {
-  const { session, apiKey, isAnswered, start } = wait
+  const { session, apiKey, isAnswered, sentAt, start } = wait
+  const missing = start > sentAt ? 'is overdue by' : 'has not come after'
   const result = isAnswered
     ? `comes ${formatDuration(lengthOf(wait))} late`
-    : `has not come after ${formatDuration(lengthOf(wait))}`
-  const text = `${session.client} sends ${apiName(apiKey)} at ${formatTime(start)}. The response ${result}.`
+    : `${missing} ${formatDuration(lengthOf(wait))}`
+  const text = `${session.client} sends ${apiName(apiKey)} at ${formatTime(sentAt)}. The response ${result}.`
   return step(isAnswered ? 'A response is late' : 'No response comes', text, ...proveWait(wait))
 }
 

@@ -13,6 +13,8 @@ export interface Wait {
   readonly session: Session
   readonly request: number
   readonly apiKey: number
+  /** @internal */
+  readonly sentAt: number
   /** When the response became due. */
   readonly start: number
   readonly end: number
@@ -104,7 +106,17 @@ export class Waits {
     const isReplicated =
       responds === 'when-replicated' && mayBeReplicated(apiKey, asked) && !wasOvertaken(asked, start, end)
     const meanwhile = this.#findPrompt(session.listener, start, end)
-    return { session, request, apiKey, start, end, isReplicated, isAnswered, meanwhile }
+    return {
+      session,
+      request,
+      apiKey,
+      sentAt: this.list.time(request),
+      start,
+      end,
+      isReplicated,
+      isAnswered,
+      meanwhile,
+    }
   }
 }
 

@@ -264,3 +264,18 @@ it.each(someOf(['duplicates', 'broker-killed', 'slow-link', 'topic-recreated', '
     }
   },
 )
+
+it.each([
+  { what: 'heartbeat', call: heartbeat(), seconds: 3.6, arrows: 2 },
+  { what: 'heartbeat', call: heartbeat(), seconds: 0.3, arrows: 0 },
+  { what: 'poll of 5 s', call: [API.Fetch, 11, { maxWaitMs: 5000 }, {}] as Call, seconds: 5.1, arrows: 0 },
+  { what: 'poll of 5 s', call: [API.Fetch, 11, { maxWaitMs: 5000 }, {}] as Call, seconds: 8, arrows: 2 },
+])('gives an idle $what that took $seconds s $arrows arrows', async ({ call, seconds, arrows }) => {
+  const steps = stepsOf('app', [call, call, call])
+  const segments = scripted(steps)
+  const last = segments.findLastIndex(({ payload }) => payload.length > 0)
+  const delayed = segments.map((one, i) => (i < last ? one : { ...one, time: one.time + seconds * 1e6 }))
+  const [quick, slow] = await Promise.all([capture(steps), analyseCapture(pcapFile(toPackets(delayed), { link: 1 }))])
+  const countArrows = ({ draw }: typeof quick): number => draw().rows.filter(({ kind }) => kind !== 'fold').length
+  expect(countArrows(slow) - countArrows(quick)).toBe(arrows)
+})

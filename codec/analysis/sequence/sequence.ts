@@ -23,6 +23,7 @@ import { foldKindOf, QUIET, SAME } from '../changes/changes.ts'
 import { endTimeOf, endTitle, withoutRoutineCloses } from './connection-ends.ts'
 import { DEFAULT_FOLDS, type FoldKind, type Followed, type FrameRange } from './diagram.ts'
 import { type FollowScope, scopeOf } from './follow.ts'
+import { createOverdueTest, sharePartition } from './held-requests.ts'
 import { type LaneOptions, Lanes } from './lanes.ts'
 import { ALONE, findLateFrames, FOLDED, LEFT_OUT, WHOLE } from './marks.ts'
 import { type SequenceRowKind, RowTable } from './row-table.ts'
@@ -81,6 +82,7 @@ export class Sequence {
   readonly #end: FrameIndex
   readonly #marks: Uint8Array
   readonly #folds: ReadonlySet<FoldKind>
+  readonly #isOverdue: ReturnType<typeof createOverdueTest>
   /** By held request: the slot of its bar. */
   readonly #slots = new Map<number, number>()
   #fold: { readonly first: number; last: number; count: number } | undefined
@@ -95,6 +97,7 @@ export class Sequence {
     this.#end = Math.max(this.#first, analysis.searched)
     this.#marks = new Uint8Array(this.#end - this.#first)
     this.#folds = new Set(options.folds ?? DEFAULT_FOLDS)
+    this.#isOverdue = createOverdueTest(analysis)
     this.scope = options.follow && scopeOf(analysis, options.follow)
   }
 
@@ -210,7 +213,8 @@ export class Sequence {
     const kind = foldKindOf(list.apiKey(first))
     const isPoll = kind === 'polls'
     const isFree = this.#mayFold(first)
-    const mayFold = kind !== undefined && isFree && this.#folds.has(kind) && !(isShort && kind === 'handshakes')
+    const isFoldedKind = kind !== undefined && this.#folds.has(kind) && !(isShort && kind === 'handshakes')
+    const mayFold = isFoldedKind && isFree && !this.#isOverdue(first, response)
     const isQuietRequest = mayFold && this.#isQuiet(first, isPoll)
     const isQuietResponse =
       mayFold && (response < 0 ? !lacksResponse(this.analysis.exchangeAt(first)) : this.#isQuiet(response, isPoll))
@@ -377,14 +381,6 @@ export class Sequence {
       (isPlain(a) && isPlain(b) && String(analysis.factsOf(a)?.topics) === String(analysis.factsOf(b)?.topics))
     )
   }
-}
-
-function sharePartition({ changes }: ConversationAnalysis, one: number, other: number): boolean {
-  const own = new Set<unknown>()
-  let shared = 0
-  changes.forEachMention(one, (subject) => own.add(subject))
-  changes.forEachMention(other, (subject) => (shared += Number(own.has(subject))))
-  return shared > 0
 }
 
 /** Builds a sequence without yielding, for callers that need not share their thread. */

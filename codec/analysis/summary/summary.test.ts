@@ -34,6 +34,19 @@ it('keeps a long poll, and the time queued behind it, out of the latency', () =>
   ])
 })
 
+it.each([
+  { polls: 30, others: [2, 6000, 6000], p50Ms: null },
+  { polls: 30, others: [2], p50Ms: null },
+  { polls: 4, others: [6000], p50Ms: null },
+  { polls: 4, others: [2, 2, 6000], p50Ms: 2 },
+  { polls: 1, others: [6000, 6000], p50Ms: 6000 },
+])('gives the median $p50Ms for $polls long polls and latencies of $others', ({ polls, others, p50Ms }) => {
+  const { send, inspection } = connect()
+  for (const [i, latency] of [...Array<number>(polls).fill(500), ...others].entries())
+    send(i * 10_000, 'Fetch v11', { maxWaitMs: 500 })(i * 10_000 + latency)
+  expect(summarise(inspection).apis).toMatchObject([{ p50Ms, p99Ms: others.at(-1), longPolls: polls }])
+})
+
 it('gives each topic its own errors, records and bytes', () => {
   const { send, inspection } = connect()
   send(0, 'Produce v9', produce(records, ['a', 'b']))(1, produced({ a: 0, b: 10 }))

@@ -21,6 +21,10 @@ export class Latencies {
   readonly #values: number[] = []
   #buckets: Uint32Array | undefined
 
+  get count(): number {
+    return this.#count
+  }
+
   add(micros: number): void {
     this.#count++
     if (this.#buckets) this.#buckets[bucketOf(micros)]!++
@@ -97,6 +101,9 @@ const NO_LOADS: readonly RecordLoad[] = []
 
 const ratio = (a: number, b: number): number | null => (b === 0 ? null : Math.round((100 * a) / b) / 100)
 
+/** With more long polls than this, the other requests are too few to speak for a row. */
+const MAX_LONG_POLL_SHARE = 0.9
+
 class Sums {
   #requests = 0
   #requestBytes = 0
@@ -132,6 +139,15 @@ class Sums {
     }
   }
 
+  /** Latencies leave out long polls, but not those that overran. Null where their median would misrepresent the row. */
+  #median(): number | null {
+    const median = this.#latencies.percentile(50)
+    const longPollShare = this.#longPolls / (this.#longPolls + this.#latencies.count)
+    if (median === null || longPollShare > MAX_LONG_POLL_SHARE) return null
+    const areMostFaster = longPollShare > 0.5 && this.#longPollTime / this.#longPolls < median * 1000
+    return areMostFaster ? null : median
+  }
+
   figures(): TrafficFigures {
     const [requestBytes, responseBytes] = [Math.round(this.#requestBytes), Math.round(this.#responseBytes)]
     const { batches, records, bytes, uncompressedBytes } = this.#load
@@ -141,7 +157,7 @@ class Sums {
       requestBytes,
       responseBytes,
       errors: this.#errors,
-      p50Ms: this.#latencies.percentile(50),
+      p50Ms: this.#median(),
       p99Ms: this.#latencies.percentile(99),
       longPolls: this.#longPolls,
       longPollMs: Math.round(this.#longPollTime) / 1000,
