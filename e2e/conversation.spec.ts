@@ -206,7 +206,7 @@ test('on a phone the list comes first, and an exchange has the screen for itself
   await page.getByRole('button', { name: 'Back to the list' }).click()
   await expect(selected(page)).toBeInViewport()
   await selected(page).click()
-  await expect(frame(page, 'Response').getByRole('tree')).toBeVisible()
+  await expect(frame(page, 'Request').getByRole('tree')).toBeVisible()
   await page.goBack()
   await expect(selected(page)).toBeInViewport()
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
@@ -241,4 +241,32 @@ test('the Latency header leads to the slowest exchange', async ({ page }) => {
   await showExchanges(page)
   await page.getByRole('button', { name: 'Latency' }).press('Enter')
   await expect(selected(page)).toContainText('12.0 s')
+})
+
+test('the chosen side stays for the next exchange, but an error opens at its field', async ({ page }) => {
+  await page.goto('?capture=rebalance&tab=exchanges&filter=JoinGroup')
+  const sound = exchanges(page).filter({ hasNotText: 'MEMBER_ID_REQUIRED' })
+  const open = async (row: typeof sound, side: 'Request' | 'Response'): Promise<void> => {
+    const before = await page.locator('.exchange-head').allTextContents()
+    await row.click()
+    await expect(page.locator('.exchange-head')).not.toHaveText(before)
+    await expect(page.getByRole('tab', { name: side, selected: true })).toBeVisible()
+  }
+  const failed = exchanges(page).filter({ hasText: 'MEMBER_ID_REQUIRED' }).first()
+  await expect(failed).toBeVisible()
+  await open(sound.nth(0), 'Response')
+  await showFrame(page, 'Request')
+  await open(sound.nth(1), 'Request')
+  await open(failed, 'Response')
+  await open(sound.nth(0), 'Request')
+})
+
+test('Save and Export offer no empty file', async ({ page }) => {
+  await page.goto('?capture=first-steps&tab=records&filter=order-1142')
+  await page.getByRole('button', { name: 'Save exchanges' }).click()
+  await expect(page.getByRole('menu')).toContainText(/No exchanges to save\..* key:order-1142/)
+  await expect(page.getByRole('menuitem', { disabled: true })).toHaveCount(3)
+  await page.keyboard.press('Escape')
+  await page.getByRole('button', { name: 'Export records' }).click()
+  await expect(page.getByRole('menuitem', { name: 'CSV' })).toBeDisabled()
 })

@@ -54,6 +54,8 @@ export interface OpenConversation {
   readonly selected: number | null
   /** The selected exchange, or the previous one while that is being read. */
   readonly exchange: ReadExchange | null
+  /** The tab of an exchange that the user chose last. */
+  readonly chosenSide: 'request' | 'response' | null
   /** A row that has to come into view; a new object each time. */
   readonly wanted: FoundRow | null
 }
@@ -70,6 +72,7 @@ export const NO_CONVERSATION: OpenConversation = {
   map: new Uint8Array(0),
   selected: null,
   exchange: null,
+  chosenSide: null,
   wanted: null,
   tab: 'overview',
   overview: null,

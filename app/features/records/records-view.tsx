@@ -186,6 +186,7 @@ function ExportMenu(labels: MenuLabels) {
   const { count, status } = useConversationState(({ records }) => records) ?? NOT_STARTED
   const items = FORMATS.map(({ format, ...item }) => ({
     ...item,
+    disabled: count === 0,
     onSelect: () => void saveRecords(conversation, format).catch(report),
   }))
   return (

@@ -69,8 +69,13 @@ export function completeFilter(typed: string, names: FilterNames, terms?: Filter
   )
   // A finished term needs no list over its results.
   if (matching.some(({ text }) => text.toLowerCase() === part.toLowerCase())) return []
-  return matching.sort((a, b) => Math.sign(rank(a.text)) - Math.sign(rank(b.text))).slice(0, MAX_COMPLETIONS)
+  const best = matching.sort((a, b) => Math.sign(rank(a.text)) - Math.sign(rank(b.text))).slice(0, MAX_COMPLETIONS)
+  return best.map((one) => ({ ...one, text: toExactName(one.text) }))
 }
+
+/** A name that is chosen means only itself, but `topic:orders` would also match orders-retry. */
+const toExactName = (term: string): string =>
+  term.replace(/^(topic|group|client|broker):(?=.)/i, (_, key: string) => `${key.toLowerCase()}=`)
 
 const listTerms = (): FilterNames => ({
   filter: [...FILTER_WORDS, ...FILTER_KEYS.map((key) => `${key}:`), 'latency>', 'size>', 'time>'],

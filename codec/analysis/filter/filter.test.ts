@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { ConversationNotes, encodeFrame, FrameList, matchesFilter, parseFilter, type Exchange } from '../../index.ts'
+import { Scene } from '../../testdata/scene.ts'
 import { completeFilter, decodeFrame, filterForRow, narrowFilter, timeRangeOf, withTimeRange } from '../../index.ts'
 
 const ID = 'AAAAAAAAAAAAAAAAAAAABw'
@@ -207,10 +208,29 @@ describe('writing a filter', () => {
 
   it.each([
     ['error -maxw', 'MaxWaitMs=', 7],
-    ['(topic:or', 'topic:orders', 1],
+    ['(topic:or', 'topic=orders', 1],
+    ['-Client:m', 'client="my app"', 1],
+    ['topic!=or', 'topic!=orders', 0],
+    ['topi', 'topic:', 0],
+    ['is:f', 'is:failed', 0],
     ['client=', 'client="my app"', 0],
     ['lat', 'latency>', 0],
   ])('completes %j', (typed, text, start) => {
     expect(completeFilter(typed, { topic: ['errors', 'orders'], client: ['my app'] })[0]).toMatchObject({ text, start })
   })
+})
+
+it.each([
+  ['time>=1.546s time<=1.546s', [1545.6, 1546.4]],
+  ['time>1.546s', [1546.4, 1546.6]],
+  ['time<1.546s', [1545.4, 1545.6]],
+  ['time=1.546s', []],
+  ['time>=1.5460s', [1546.4, 1546.6]],
+  ['time<=1546.000ms', [1545.4, 1545.6]],
+])('rounds as the list does only for an inclusive bound with three decimals: %s', (text, expected) => {
+  const scene = new Scene()
+  const { send } = scene.connect()
+  const times = [1545.4, 1545.6, 1546.4, 1546.6]
+  for (const time of times) send(time, 'Metadata v9')
+  expect(times.filter((_, i) => matchesFilter(parseFilter(text), scene.inspection.exchangeAt(i)))).toEqual(expected)
 })

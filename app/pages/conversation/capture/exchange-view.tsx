@@ -56,7 +56,27 @@ function findStart({ request, response, row }: ReadExchange, field: OpenConversa
   // Compressed records have no rows until their batch is opened, so check the batch's path.
   const hasField = field?.path !== undefined && layout.row(field.path.replace(/\.records\[.*/, '')) >= 0
   const path = hasField ? field.path : error >= 0 ? layout.path(error) : undefined
-  return { side: frame === request ? 'request' : 'response', document, path, record: field?.record } as const
+  const side = frame === request ? 'request' : 'response'
+  return { side, isDefault: !field && row.errors.length === 0, document, path, record: field?.record } as const
+}
+
+/** The index of the frame in view. A side that the user chose stays for the next exchange, unless that opens at a field. */
+function useCurrentFrame(start: ReturnType<typeof findStart>, count: number) {
+  const conversation = useConversation()
+  const chosenSide = useConversationState((open) => open.chosenSide)
+  const [choice, setChoice] = useState<{ readonly start: typeof start; readonly index: number }>()
+  const side = start?.isDefault && chosenSide ? chosenSide : start?.side
+  const current = choice && choice.start === start ? choice.index : side === 'request' ? 0 : count - 1
+  const onCurrent = useCallback(
+    (index: number) => {
+      // The pane also reports the side that an exchange opens at, which is no choice.
+      if (index === current) return
+      setChoice({ start, index })
+      conversation.store.setState({ chosenSide: index === 0 ? 'request' : 'response' })
+    },
+    [conversation, current, start],
+  )
+  return [current, onCurrent] as const
 }
 
 export function ExchangeView({ exchange, storesEdits, onBack, heading }: ExchangeViewProps) {
@@ -84,9 +104,7 @@ export function ExchangeView({ exchange, storesEdits, onBack, heading }: Exchang
     () => findStart(exchange, path === undefined ? field : { isResponse: false, path }),
     [exchange, field, path],
   )
-  const [choice, setChoice] = useState<{ readonly start: typeof start; readonly index: number }>()
-  const current = choice && choice.start === start ? choice.index : start?.side === 'request' ? 0 : frames.length - 1
-  const onCurrent = useCallback((index: number) => setChoice({ start, index }), [start])
+  const [current, onCurrent] = useCurrentFrame(start, frames.length)
   useLayoutEffect(() => {
     selectionStore.getState().clear()
     if (start?.record) void revealRecord(start.document, start.record)

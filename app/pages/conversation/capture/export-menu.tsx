@@ -48,12 +48,17 @@ export function ExportMenu(labels: MenuLabels) {
   const isTraffic = (state?.brokers ?? 0) > 0
   const mayHaveSecrets = state?.hasSecrets === true || state?.phase === 'reading' || state?.phase === 'searching'
   const all = count === 1 ? 'One exchange' : `All ${formatNumber(count)} exchanges in the list`
+  // Of the formats, only a capture has the connections that failed.
+  const isEmptyAs = (form: ExportForm): boolean => count === 0 && (form !== 'pcapng' || !state?.failures)
+  const none = [`No ${state?.log ? 'batches' : 'exchanges'} to save.`, ...(state?.searchNotes ?? [])].join(' ')
+  const listTitle = state?.log || count === 0 ? 'Everything in the list' : all
   const items = (frame?: number) =>
     (state?.log ? LOG_FORMS : FORMS)
       .filter(({ form }) => form !== 'pcapng' || isTraffic)
       .map(({ form, end, label, hint }) => ({
         label,
         hint,
+        disabled: frame === undefined && isEmptyAs(form),
         onSelect: () => void save(form, end, frame),
       }))
   return (
@@ -63,7 +68,7 @@ export function ExportMenu(labels: MenuLabels) {
         subject: { title: 'Secrets', value: secrets, options: SECRET_CHOICES, onChange: setSecrets },
       })}
       groups={[
-        { title: state?.log ? 'Everything in the list' : all, items: items() },
+        { title: isEmptyAs('pcapng') ? none : listTitle, items: items() },
         ...(selected === null ? [] : [{ title: 'Only the selected one', items: items(selected) }]),
       ]}
     />
