@@ -10,6 +10,7 @@ import { flushWrites } from './ui/flush-writes.ts'
 import { LoadFailure } from './ui/load-code.ts'
 import { App } from './app.tsx'
 import { Embed, PAGES } from './page-table.tsx'
+import { cacheCliAssets } from './routing/cli-assets.ts'
 import { hasManifest, rootUrl } from './routing/root-url.ts'
 import { beginVisits, FRONT_HREF } from './routing/router.ts'
 import { preparePasteWorker } from './workers/run-job.ts'
@@ -56,6 +57,7 @@ function start(): void {
   // must never come from an older release.
   if (import.meta.env.PROD && hasManifest())
     addEventListener('load', () => setTimeout(() => void registerServiceWorker(), SERVICE_WORKER_DELAY_MS))
+  cacheCliAssets()
 
   const site = (
     <StrictMode>

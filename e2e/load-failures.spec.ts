@@ -64,6 +64,17 @@ for (const [name, script, open, arrived] of [
     await expectHex(page, 'request', EDITED)
   })
 
+test('a part whose style sheet could not be loaded has its styles at the next try', async ({ page }) => {
+  const styles = '**/menu-content-*.css'
+  await page.route(styles, (route) => route.abort())
+  await openApi(page, 'OffsetDelete')
+  await page.getByRole('button', { name: 'Copy the request as' }).click()
+  await expect(message(page)).toContainText('The menu could not be loaded')
+  await page.unroute(styles)
+  await message(page).getByRole('button', { name: 'Try again' }).click()
+  await expect(page.getByRole('menu')).toHaveCSS('border-top-style', 'solid')
+})
+
 test('a dialog that could not be loaded can be dismissed and opened again', async ({ page }) => {
   const bringBack = await lose(page, 'site-dialog')
   await openApi(page, 'OffsetDelete')

@@ -3,7 +3,7 @@
  * The prerendered pages are only for search engines and first visits, and would be most of the package.
  */
 // @ts-check
-import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 
 const FROM = 'dist'
@@ -14,10 +14,13 @@ await rm(TO, { recursive: true, force: true })
 await mkdir(TO, { recursive: true })
 for (const file of FILES) await cp(join(FROM, file), join(TO, file), { recursive: true })
 
+const assets = (await readdir(join(FROM, 'assets'))).sort()
 const page = await readFile(join(FROM, 'offline.html'), 'utf8')
 const served = page
   .replace('<base href="./"', '<base href="/"')
   // With a manifest, the browser would cache the site and show it again when another version of the CLI serves it.
   .replace(/<link rel="manifest"[^>]*>/, '')
   .replace(/<link rel="apple-touch-icon"[^>]*>/, '')
+  // For app/routing/cli-assets.ts.
+  .replace('</head>', `<meta name="cli-assets" content="${assets.join(' ')}" /></head>`)
 await writeFile(join(TO, 'index.html'), served)

@@ -11,7 +11,6 @@ import { filesOf } from './bundle-files.ts'
 const WORKER_URL = /(?<=new Worker\(new URL\()'(\.[^']+)'(?=, import\.meta\.url\))/g
 const PLACEHOLDER = /__WORKER_([\w.-]+)__/g
 const STUB = '\0worker-stub:'
-const PRELOAD_HELPER = 'vite/preload-helper'
 
 export const isWorkerStub = (id: string): boolean => id.startsWith(STUB)
 
@@ -37,10 +36,8 @@ export function workerChunks(preloads: Readonly<Record<string, string>>): Plugin
       handler: (id) => `import(${JSON.stringify(workers.get(id.slice(STUB.length)))})`,
     },
     transform: {
-      filter: { code: ['new Worker(', 'vite:preloadError'] },
+      filter: { code: 'new Worker(' },
       handler(code, id) {
-        // Vite preloads the dependencies of a dynamic import through the document, which a worker does not have.
-        if (id.includes(PRELOAD_HELPER)) return forWorkersToo(code)
         const toPlaceholder = (_: string, path: string): string => {
           const name = basename(path)
           if (!workers.has(name)) this.emitFile({ type: 'chunk', id: STUB + name, name: 'stub' })
@@ -72,13 +69,4 @@ export function workerChunks(preloads: Readonly<Record<string, string>>): Plugin
       }
     },
   }
-}
-
-function forWorkersToo(code: string): string {
-  const changed = code
-    .replace('deps && deps.length > 0', 'globalThis.document && $&')
-    .replace('window.dispatchEvent', 'globalThis.dispatchEvent')
-  if (!changed.includes('globalThis.document') || changed.includes('window.'))
-    throw new Error("Vite's preload helper has changed")
-  return changed
 }

@@ -11,6 +11,7 @@ import {
 } from '../../../features/conversation/conversation-store.ts'
 import { storeFiles } from '../../../features/conversation/stored-files.ts'
 import { openFiles } from '../../../features/conversation/open-files.ts'
+import { isServedByCli } from '../../../routing/cli-assets.ts'
 import { usePageCommands } from '../../../routing/page-commands.ts'
 import type { Visit } from '../../../routing/router.ts'
 import { ShareUrl } from '../../../features/share/share-dialog.tsx'
@@ -27,6 +28,7 @@ import { acceptInput } from '../../../features/paste/accept-input.ts'
 import { FileButton } from '../../../ui/file-button.tsx'
 import { FileHead } from './file-head.tsx'
 import { FILTER_FIELD } from './filter-field.tsx'
+import { PartitionLog } from './overview/lazy-logs.ts'
 import { Overview } from './overview/overview.tsx'
 import { RecordsView } from '../../../features/records/records-view.tsx'
 import type { RecordRow } from '../../../workers/conversation/record-list.ts'
@@ -35,6 +37,7 @@ import { FindingStory } from '../finding/lazy-finding.ts'
 import { LiveHead } from '../live/live-head.tsx'
 import { NoTap } from '../live/live-notices.tsx'
 import { lazyPart } from '../../../ui/lazy-part.tsx'
+import { ContextMenu, MenuContent } from '../../../ui/menu.tsx'
 import { SequenceMenus, SequenceTab } from '../sequence/lazy-sequence.ts'
 import { pageTitle } from '../../../text/page-title.ts'
 import './capture-page.css'
@@ -44,6 +47,9 @@ import './exchange-table.css'
 import '../live/live-page.css'
 
 const LogView = lazyPart(async () => (await import('../log/log-view.tsx')).LogView, 'The view of the log')
+
+/** Under the CLI these load at once: it can stop before all assets are cached, and a browser's cache can be off. */
+const ESSENTIAL_PARTS = [MenuContent, ContextMenu, SequenceTab, SequenceMenus, FindingStory, PartitionLog]
 
 /** The Records tab of a capture. A row opens its exchange at the bytes of the record. */
 function RecordsTab({ onOpen }: TabProps) {
@@ -160,6 +166,9 @@ export function CapturePage({ visit, paste }: CapturePageProps) {
     })
     return () => stop.abort()
   }, [visit, isPaste])
+  useEffect(() => {
+    if (isServedByCli()) for (const part of ESSENTIAL_PARTS) void part.preload()
+  }, [])
   useEffect(() => syncUrl(visit, isPaste), [visit, isPaste])
   const closeIfShown = useEffectEvent((): boolean => {
     const isShown = exchange !== null && (isOpen || !matchMedia(ONE_PART).matches)
