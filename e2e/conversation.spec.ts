@@ -136,7 +136,7 @@ test('compressed and empty files are accepted too, or the page says what is wron
   await drop(page, 'trace.pcap.gz', gzipped.subarray(0, gzipped.length - 500))
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('trace.pcap')
   await expect(
-    page.getByText(`trace.pcap.gz: The gzip data is truncated at offset ${gzipped.length - 500}.`),
+    page.getByText(`trace.pcap.gz: The gzip data is truncated at byte ${gzipped.length - 500}.`),
   ).toBeVisible()
   await page.getByRole('button', { name: 'Close the file' }).click()
   await page

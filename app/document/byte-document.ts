@@ -175,7 +175,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
   const original: DocumentSource = { bytes: first.bytes, spec: first.spec, formats: first.formats ?? NO_FORMATS }
   const store = createStore<DocumentState>()(() => ({
     ...original,
-    layout: layoutOf(original, first.topics?.names, first.printed),
+    layout: layoutOf(original, first.topics, first.printed),
     ...NO_MARKS,
     refusal: null,
     opened: parts.opened ?? [],
@@ -200,7 +200,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     bytes,
     spec,
     formats,
-    layout: layoutOf({ bytes, spec, formats }, first.topics?.names, first.printed),
+    layout: layoutOf({ bytes, spec, formats }, first.topics, first.printed),
   })
   const source = (): DocumentSource => {
     const { bytes, spec, formats } = store.getState()

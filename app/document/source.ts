@@ -9,6 +9,7 @@ import {
   type Layout,
   type PrintedPart,
 } from '../../codec/index.ts'
+import type { KnownTopics } from '../workers/paste-types.ts'
 import { schemaStore } from './schema-store.ts'
 
 /** Nested formats chosen by hand, by path. */
@@ -66,10 +67,10 @@ const MAX_VALUE_ROWS = 2 ** 20
 /** Decodes a source, including its nested formats and its record keys and values. */
 export function layoutOf(
   { bytes, spec, formats }: DocumentSource,
-  topicNames?: ReadonlyMap<string, string>,
+  { names: topicNames, precedents }: Partial<KnownTopics> = {},
   printed?: PrintedPart,
 ): Layout {
   const layout = decodeAs(bytes, spec)
-  const options = { schemas: schemaStore.getState().schemas, topicNames, printed, maxRows: MAX_VALUE_ROWS }
+  const options = { schemas: schemaStore.getState().schemas, topicNames, precedents, printed, maxRows: MAX_VALUE_ROWS }
   return openValues(formats.size === 0 ? layout : openedAs(layout, formats), options)
 }

@@ -1,5 +1,6 @@
 /** The results of the paste worker: an input, the frames in it, and diagnoses. */
 import type {
+  Precedent,
   Diagnosis,
   TextExplanation,
   FoundFrame as FrameWithRows,
@@ -19,6 +20,7 @@ export interface KnownTopics {
   /** Topic names by topic id. */
   readonly names: ReadonlyMap<string, string>
   readonly partitionCounts: ReadonlyMap<string, number>
+  readonly precedents?: readonly Precedent[]
   /** The partition of a log segment. */
   readonly partition?: number | undefined
 }

@@ -12,6 +12,7 @@ import {
   openAllCompressed,
   openValues,
   readAs,
+  RecordReader,
   withRecords,
   worstOf,
   type LayoutVerdict,
@@ -106,15 +107,26 @@ export async function* decodeFrames(
   let index = 0
   const requests = new RecentRequests()
   const reader = new FactReader(new FrameList())
+  const records = new RecordReader({ topics: reader.topics })
   for (const [id, name] of topicNames) reader.nameTopic(id, name)
   for await (const found of frames) {
     const diagnosed = diagnoseFound(found, { ...(!found.sure && markerKeyIn(topic, found.bytes)), ...chosen })
     const read = topic === undefined ? diagnosed.layout : readAs(diagnosed.layout, '', `topic:${topic}`)
-    const frame = { index, bytes: found.bytes, spec: { ...found.spec, ...chosen }, printed: found.printed?.record }
-    if (supply?.isGiven === true) reader.learn(frame)
+    const frame = {
+      index,
+      bytes: found.bytes,
+      spec: { ...found.spec, ...chosen, topic },
+      printed: found.printed?.record,
+    }
+    if (supply?.isGiven === true) {
+      reader.learn(frame)
+      records.schemas = await supply.fetchFor([frame], reader.topics)
+      records.learnPrefixes(frame)
+    }
     const whole = withRecords(read)
     const layout = openValues(whole, {
-      schemas: await supply?.fetchFor([frame], reader.topics),
+      schemas: supply?.schemas,
+      precedents: supply?.isGiven === true ? records.listPrecedents(frame) : undefined,
       topicNames: reader.topics.names,
       printed: found.printed,
     })

@@ -47,6 +47,8 @@ export async function printFrames(args: Arguments, io: Io, read: () => Promise<R
   const paint = painter(choiceOption(args, 'color', COLOUR_CHOICES) ?? 'auto', io)
   const showSecrets = flagOption(args, 'show-secrets')
   const descriptions = flagOption(args, 'explain') ? await loadDescriptions() : undefined
+  if (descriptions && format !== 'tree')
+    io.note(`--explain adds descriptions only to the tree, not to --format ${format}.`)
   const { found, frames, progress } = await read()
   let worst: number | undefined
   let hide = false

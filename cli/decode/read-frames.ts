@@ -25,6 +25,7 @@ import { checkVersion, choiceOption, findApi, integerOption, sideOption, sizeOpt
 import { type Arguments, UsageError } from '../command.ts'
 import type { Inputs } from '../frames/open-input.ts'
 import { FORM_OPTION, formOption, inputOptions, KEYLOG_OPTION, resolveInputs } from '../frames/input-options.ts'
+import { locateInPartition } from '../frames/locate-file.ts'
 import { TOPIC_NAME_OPTIONS } from '../frames/topic-names.ts'
 import type { Io } from '../io.ts'
 import { ProgressLine } from '../progress.ts'
@@ -99,16 +100,18 @@ export function formOptions(args: Arguments, file = '', usualSide?: Side): Pick<
 
 /** Reads `READ_OPTIONS`, and the schemas and keys that they name. Throws UsageError. */
 export async function frameOptions(args: Arguments, io: Io, files = args.positionals): Promise<FrameOptions> {
-  const { form, chosen } = formOptions(args, files[0])
+  const inputs = await resolveInputs({ ...inputOptions(args), files }, io)
+  const [file = '-'] = inputs.names
+  const { form, chosen } = formOptions(args, file)
   const limit = sizeOption(args, 'limit')
   const supply = await openSchemas(args, io)
-  const ofFolder = topicOfSegment(files[0] ?? '') ?? ''
+  const ofFolder = topicOfSegment(locateInPartition(file, io) ?? file)
   // The records of Kafka's own topics show their topic themselves.
-  const isInFolder = hasOwnFormats(ofFolder) && !KNOWN_TOPICS.includes(ofFolder)
+  const isInFolder = (supply.isGiven || hasOwnFormats(ofFolder)) && !KNOWN_TOPICS.includes(ofFolder ?? '')
   const named = textOption(args, 'topic') ?? (isInFolder ? ofFolder : undefined)
   // Other topics matter only for choosing a schema.
   const topic = supply.isGiven || hasOwnFormats(named) ? named : choiceOption(args, 'topic', KNOWN_TOPICS)
-  return { inputs: await resolveInputs({ ...inputOptions(args), files }, io), form, chosen, limit, topic, supply }
+  return { inputs, form, chosen, limit, topic, supply }
 }
 
 /** Reads the file or standard input, and prints notes on it. */

@@ -97,7 +97,7 @@ describe('wirescope frames', () => {
 
   it('reads what is there of a truncated gzip file', async () => {
     const outcome = await frames(gzipSync(session).subarray(0, 6000))
-    expect(outcome.notes).toContain('The gzip data is truncated at offset')
+    expect(outcome.notes).toContain('The gzip data is truncated at byte')
     expect(linesOf(outcome).length).toBeGreaterThan(15)
   })
 

@@ -8,7 +8,7 @@ import {
   NotTrafficError,
   WriterLookAhead,
 } from '../../codec/index.ts'
-import { choiceOption, textOption } from '../arguments.ts'
+import { choiceOption, flagOption, textOption } from '../arguments.ts'
 import { whileOutputIsOpen } from '../closed-output.ts'
 import { type Arguments, type Command, EXIT, UsageError } from '../command.ts'
 import { noteCoverage } from '../coverage.ts'
@@ -58,6 +58,7 @@ async function frames(args: Arguments, io: Io): Promise<number> {
   const diagram = format === 'mermaid' ? new MermaidDiagram(list, args) : undefined
   if (textOption(args, 'finding') !== undefined && (!diagram || textOption(args, 'filter') !== undefined))
     throw new UsageError('--finding needs --format mermaid, and no --filter')
+  if (diagram && flagOption(args, 'show-secrets')) io.note('A diagram masks secrets, also with --show-secrets.')
   const writer = openWriter(list, args, io, supply, {
     // A reader wants a lost request beside its retry. Programs keep the order that they know.
     unansweredLast: format !== undefined && format !== 'text',

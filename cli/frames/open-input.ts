@@ -1,4 +1,5 @@
 /** The input of `wirescope frames`: files, folders and standard input, decompressed where they are compressed. */
+import { resolve } from 'node:path'
 import type { Decryption, FrameList, InputForm, LookAhead, ReadOptions, SourceInput } from '../../codec/index.ts'
 import {
   createLookAhead,
@@ -12,6 +13,7 @@ import {
 import type { Io } from '../io.ts'
 import type { ProgressLine } from '../progress.ts'
 import { UsageError } from '../command.ts'
+import { locateInPartition } from './locate-file.ts'
 import { describeWrongNames } from './topic-names.ts'
 
 /** The first packet of a capture is within these bytes. */
@@ -55,7 +57,7 @@ async function* openInputs(inputs: Inputs, io: Io, { note, onDamage }: OpenInput
       onDamage?.()
       note(isNamed ? `${name}: ${text}` : text)
     })
-    yield { name, chunks: follow(name, chunks), isNamed }
+    yield { name, path: locateInPartition(name, io), chunks: follow(name, chunks), isNamed }
   }
 }
 
@@ -148,7 +150,8 @@ export async function* listInputs(
     yield files[0]!.name
     return
   }
-  const { captures, stored, others } = await orderInputs(files, ({ name }) =>
+  const located = files.map((file) => ({ ...file, path: locateInPartition(file.name, io) ?? resolve(file.name) }))
+  const { captures, stored, others } = await orderInputs(located, ({ name }) =>
     name === '-' || io.isFile?.(name) === false ? undefined : decompressFile(headOf(name, io)),
   )
   const isWanted = ({ name, folder }: (typeof files)[number]): boolean =>

@@ -71,6 +71,12 @@ describe('wirescope serve', () => {
     expect(await (await serve([first!])).text('/live/files')).toBe(JSON.stringify([names[0]]))
   })
 
+  it('serves the empty segment that a broker has just rolled', async () => {
+    const name = 'rolled-0/00000000000000000009.log'
+    const { text } = await serve([dirname(file(name, ''))])
+    expect([await text('/live/files'), await text('/live/files/0')]).toEqual([JSON.stringify([name]), ''])
+  })
+
   it('serves standard input more than once', async () => {
     const input = [Buffer.from('piped')]
     const { text } = await serve(['-'], { read: () => Promise.resolve(input.pop()!) })

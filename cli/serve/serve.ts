@@ -6,6 +6,7 @@ import { pipeline } from 'node:stream/promises'
 import { decompressedName, decompressFile, FrameList, peek, storedKind } from '../../codec/index.ts'
 import { flagOption, integerOption } from '../arguments.ts'
 import { type Arguments, type Command, EXIT, UsageError } from '../command.ts'
+import { locateInPartition } from '../frames/locate-file.ts'
 import { type Inputs, listInputs } from '../frames/open-input.ts'
 import { inputOptions, KEYLOG_HELP, KEYLOG_OPTION, resolveInputs } from '../frames/input-options.ts'
 import { TOPIC_NAME_HELP, TOPIC_NAME_OPTIONS } from '../frames/topic-names.ts'
@@ -132,9 +133,11 @@ async function openFile(path: string, io: Io): Promise<ServedFile> {
   // A pipe can be read only once, but the page asks again on each reload.
   const buffered = stats?.isFile() ? undefined : await readPipe(path, label, io)
   const chunks = (): AsyncIterable<Uint8Array> => (buffered ? Readable.from([buffered]) : io.chunks(path))
-  const name = servedName(label)
+  const name = servedName(locateInPartition(path, io) ?? label)
   for await (const chunk of chunks())
     if (chunk.length > 0) return { name, read: () => decompressFile(chunks(), io.note) }
+  // A segment that was just rolled is empty, and so are its indexes.
+  if (storedKind(name) !== undefined) return { name, read: chunks }
   throw new UsageError(`${label} is empty`)
 }
 

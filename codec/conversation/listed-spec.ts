@@ -35,7 +35,7 @@ export function specOf(list: FrameList, index: number, bytes?: Uint8Array): List
   const printed = kind === 'printed-record' ? list.printed.get(index) : undefined
   if (printed) return specOfPrinted(printed)
   if (kind !== 'message') {
-    const topic = kind === 'record-batch' ? topicOfFile(list.connections[list.connection(index)]!.names[0]) : undefined
+    const topic = kind === 'record-batch' ? topicOfBatch(list, index) : undefined
     return { format: KIND_FORMATS[kind], ...(topic !== undefined && { topic }) }
   }
   const side = list.isResponse(index) ? 'response' : 'request'
@@ -52,6 +52,17 @@ export function responseSpec({ apiKey, version }: Pick<FrameSpec, 'apiKey' | 've
   return { format: 'size+header+body', side: 'response', apiKey, version: isOldForm ? 0 : version }
 }
 
+function topicOfBatch(list: FrameList, index: number): string | undefined {
+  const { names, looseLog } = list.connections[list.connection(index)]!
+  return looseLog ? looseLog.topic : topicOfFile(names[0])
+}
+
+/** The offset in the name of a segment. */
+export function baseOffsetOfFile(name: string): number | undefined {
+  const digits = /(?:^|\/)(\d{20})\.log[^/]*$/.exec(name)?.[1]
+  return digits === undefined ? undefined : Number(digits)
+}
+
 /** The topic of the partition whose folder a file is in. Only the metadata log has `.checkpoint` files. */
 export function topicOfFile(name: string): string | undefined {
   if (/\.checkpoint(?:\.deleted)?$/.test(name)) return '__cluster_metadata'
@@ -59,9 +70,10 @@ export function topicOfFile(name: string): string | undefined {
   return /(?:^|\/)([^/]+)-\d+(?:\.[0-9a-f]{32}-[a-z]+)?\/[^/]+$/.exec(name)?.[1]
 }
 
-/** The partition of a log file's frame, from the name of its folder; 0 without one. */
-export function partitionOfFile(list: FrameList, index: number): number {
+/** The partition of a log file's frame, from the name of its folder. The metadata log has only partition 0. */
+export function partitionOfFile(list: FrameList, index: number): number | undefined {
   const [path] = list.connections[list.connection(index)]!.names
+  if (topicOfFile(path) === undefined) return undefined
   return Number(/-(\d+)(?:\.[\da-f]{32}-[a-z]+)?\/[^/]+$/.exec(path)?.[1] ?? 0)
 }
 

@@ -6,6 +6,6 @@ it('says in hexadecimal which bytes a checksum covers', async () => {
   new DataView(batch.buffer).setUint32(17, 0)
   const { rootCause, explanations } = diagnose(batch, { format: 'recordset' })
   expect(formatRootCause(rootCause!, explanations[0])).toContain(
-    'The checksum must cover the bytes from offset 21 (0x0015) on. ',
+    'The checksum must cover everything from byte 21 (0x0015) on. ',
   )
 })

@@ -465,7 +465,7 @@ function pointer({ code, offset, path, problem, actual, expected, facts }: RootC
   if (code === 'crc' && problem?.covers) {
     const { start } = problem.covers
     const wrong = problem.cause === 'range-from-epoch' ? ', and not those from partitionLeaderEpoch on' : ''
-    return `The checksum must cover the bytes from offset ${start} (0x${hexDigits(start)}) on${wrong}. `
+    return `The checksum must cover everything from byte ${start} (0x${hexDigits(start)}) on${wrong}. `
   }
   if (facts.frames !== undefined)
     return `These bytes are ${facts.frames} frames, each with its own size: decode them one by one. `

@@ -16,6 +16,7 @@ import type { RecordHeader } from '../records/value.ts'
 import { isAvroContainer } from '../nested/avro/container.ts'
 import { isSchemaHeader, readPrefix } from '../nested/registry/framing.ts'
 import { startsLikeMsgpackMap } from '../nested/values/msgpack.ts'
+import { type BatchPlace, type Precedent, Precedents } from '../nested/values/precedents.ts'
 import { type ResolvedValue, resolveValue, type ValueContext } from '../nested/values/resolve.ts'
 import { findStoreKeyType } from '../nested/values/self-describing.ts'
 import { NO_SCHEMAS, type RecordPart, type Schemas } from '../nested/values/types.ts'
@@ -37,6 +38,8 @@ export interface ValueOptions {
   readonly topicNames?: ReadonlyMap<string, string> | undefined
   /** The record around a key or value that is laid out alone. */
   readonly printed?: PrintedContext | undefined
+  /** @internal Records of the same topics, from this frame and earlier ones. */
+  readonly precedents?: readonly Precedent[] | undefined
   /** Values stay closed after this many rows were added. */
   readonly maxRows?: number
 }
@@ -48,7 +51,10 @@ export function openValues(layout: Layout, options: ValueOptions = {}, origin = 
   const { subject } = layout
   const isAlone = subject.format === RECORD_VALUE
   let tape = isAlone
-    ? decodeNested(layout.bytes, createValueFormat(options.schemas ?? NO_SCHEMAS, options.printed)).tape
+    ? decodeNested(
+        layout.bytes,
+        createValueFormat(options.schemas ?? NO_SCHEMAS, options.printed, chosenTopic(layout, 0)),
+      ).tape
     : new ValuePass(layout, options, origin).run()
   // Formats can be chosen for the new rows too.
   if (tape !== layout.tape && [...(subject.formats?.keys() ?? [])].some((path) => path.includes('payload')))
@@ -93,12 +99,17 @@ function readHeaders(layout: Layout, record: number): RecordHeader[] {
   })
 }
 
+const mayStartPrefix = (byte: number): boolean => byte <= 3 || byte === 0xc3
+
 class ValuePass {
   #graft: Graft | undefined
   #addedRows = 0
   #topic: string | undefined
-  /** The parts that had a schema id earlier in the batch. */
-  readonly #framed = new Set<RecordPart>()
+  /** The parts that should have a schema id in the current batch. */
+  #framed: readonly RecordPart[] = []
+  readonly #precedents = new Map<string | undefined, Precedents>()
+  /** By the index of a shape. */
+  readonly #parts: readonly (RecordPart | undefined)[]
   readonly #missingIds = new Set<string | number>()
   readonly #shapes = new Map<string, NodeShape>()
   readonly #chosen: ReadonlySet<number>
@@ -111,22 +122,20 @@ class ValuePass {
   ) {
     this.#schemas = options.schemas ?? NO_SCHEMAS
     this.#chosen = new Set([...(layout.subject.formats?.keys() ?? [])].map((path) => layout.row(path)))
+    this.#parts = layout.tape.shapes.map(recordPartOf)
     if (origin) this.#topic = findTopic(origin.layout, origin.row, options.topicNames)
   }
 
   run(): Tape {
     const { layout } = this
     const { tape } = layout
-    const { maxRows = MAX_ROWS, topicNames } = this.options
-    const parts = tape.shapes.map(recordPartOf)
+    const { maxRows = MAX_ROWS } = this.options
+    const parts = this.#parts
     if (parts.every((part) => part === undefined)) return tape
-    const needsTopic = this.#schemas.all.length + this.#schemas.bound.size > 0
+    if (this.origin) this.#enterBatch(0, this.origin.layout.start(this.origin.row))
     for (let row = 0; row < tape.length; row++) {
       const { role } = tape.shape(row)
-      if (role === 'batch' || role === 'message') {
-        this.#framed.clear()
-        if (!this.origin) this.#topic = needsTopic ? findTopic(layout, row, topicNames) : undefined
-      }
+      if (!this.origin && (role === 'batch' || role === 'message')) this.#enterBatch(row, layout.start(row))
       if (role !== 'record' && role !== 'message') continue
       if (this.#addedRows > maxRows) return this.#finishEarly(row)
       const end = tape.subtreeEnd(row)
@@ -139,6 +148,40 @@ class ValuePass {
       row = end - 1
     }
     return this.#graft?.finish() ?? tape
+  }
+
+  /** Finds the topic of the records below a row, and which of their parts should have a prefix. */
+  #enterBatch(batch: number, start: number): void {
+    const { layout } = this
+    const schemas = this.#schemas
+    const { topicNames, precedents: known = [] } = this.options
+    const candidates = this.#listPrefixCandidates(batch)
+    const mayHavePrefixes = candidates.length + known.length + this.#precedents.size > 0
+    const needsTopic = mayHavePrefixes || schemas.all.length + schemas.bound.size > 0
+    if (!this.origin) this.#topic = needsTopic ? findTopic(layout, batch, topicNames) : undefined
+    if (!mayHavePrefixes) return
+    const precedents = this.#precedents.get(this.#topic) ?? new Precedents(this.#topic, known)
+    this.#precedents.set(this.#topic, precedents)
+    const place: BatchPlace = { frame: 0, start }
+    for (const { part, row, headers } of candidates)
+      precedents.learn(place, part, layout.bytes.subarray(layout.start(row), layout.end(row)), headers, schemas)
+    this.#framed = precedents.partsAt(place, schemas)
+  }
+
+  /** The keys and values below a row that may name a schema. */
+  #listPrefixCandidates(batch: number): { part: RecordPart; row: number; headers: RecordHeader[] }[] {
+    const { layout } = this
+    const { tape } = layout
+    const candidates = []
+    let headers: RecordHeader[] = []
+    for (let row = batch, end = tape.subtreeEnd(batch); row < end; row++) {
+      if (tape.shape(row).role === 'record')
+        headers = this.#mayHaveKnownHeader(row, tape.subtreeEnd(row)) ? readHeaders(layout, row) : []
+      const part = this.#parts[shapeIndex(tape, row)]
+      if (!part || !this.#isClosed(row)) continue
+      if (headers.length > 0 || mayStartPrefix(tape.bytes[tape.start(row)]!)) candidates.push({ part, row, headers })
+    }
+    return candidates
   }
 
   #finishEarly(row: number): Tape {
@@ -181,8 +224,8 @@ class ValuePass {
     const schemas = this.#schemas
     const start = layout.start(row)
     const first = layout.bytes[start]!
-    const expectsPrefix = this.#framed.has(part)
-    const isPlain = first > 3 && first !== 0xc3 && !headers && !expectsPrefix && schemas.all.length === 0
+    const expectsPrefix = this.#framed.includes(part)
+    const isPlain = !mayStartPrefix(first) && !headers && !expectsPrefix && schemas.all.length === 0
     const end = layout.end(row)
     const mayBeWindowed = part === 'key' && findStoreKeyType(layout.bytes, start, end) !== undefined
     const isKnown =
@@ -191,8 +234,6 @@ class ValuePass {
     if (mayBeWindowed) this.#topic ??= findTopic(layout, row, this.options.topicNames)
     const context: ValueContext = { schemas, part, topic: this.#topic, headers, expectsPrefix }
     const value = resolveValue(layout.bytes.subarray(start, end), context)
-    // One binary value in 256 starts like a prefix, so only a decoded one says what the topic holds.
-    if (value.framing && value.type) this.#framed.add(part)
     const hasRows = value.framing !== undefined || value.type !== undefined
     if (!hasRows && !value.problem) return
     const write = (tape: Tape): void => {

@@ -6,6 +6,8 @@ export type Peer = 0 | 1
 
 /** The endpoints of a connection, and what is known about it. */
 export interface Connection {
+  /** @internal For a log segment without its partition's folder. Set before its first batch is listed. */
+  looseLog?: LooseLog
   /** Connections are numbered by their first packet, like Wireshark's TCP streams. */
   readonly index: number
   /** `10.0.0.7:43122` for each side; empty if unknown. */
@@ -152,3 +154,15 @@ export const endpointsOf = ({
 export const hostOf = (address: string): string => address.slice(0, Math.max(0, address.lastIndexOf(':')))
 
 export const portOf = (address: string): number => Number(address.slice(address.lastIndexOf(':') + 1))
+
+/** @internal Log segments without their partition's folder, whose offsets continue each other. */
+export interface LooseLog {
+  /** That of its first file, made unique. */
+  readonly name: string
+  readonly startOffset: number
+  /** The offset after the last batch so far. */
+  endOffset: number
+  segments: number
+  /** An internal topic of Kafka, if the records show it. */
+  topic: string | undefined
+}

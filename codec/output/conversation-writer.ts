@@ -239,6 +239,7 @@ export class ConversationWriter {
     this.#buffered?.delete(exchange.request)
     this.#buffered?.delete(exchange.response)
     if (schemas && this.#records) this.#records.reader.schemas = schemas()
+    if (schemas && filter?.terms.length && frames) this.#records?.learnPrefixes(frames)
     const withBytes = frames
       ? { ...exchange, someRecord: this.#records?.search(frames), bytes: () => frames.map(({ bytes }) => bytes) }
       : exchange

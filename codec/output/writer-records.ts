@@ -49,6 +49,10 @@ export class WriterRecords {
     this.#saved.learn(this.#toRecordFrame(frame))
   }
 
+  learnPrefixes(frames: readonly Frame[]): void {
+    for (const frame of frames) this.reader.learnPrefixes(this.#toRecordFrame(frame))
+  }
+
   search(frames: readonly Frame[]): Exchange['someRecord'] {
     return searchRecords(this.reader, () => frames.map(this.#toRecordFrame), this.notes)
   }

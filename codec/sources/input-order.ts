@@ -14,13 +14,14 @@ export interface OrderedInputs<Input> {
 }
 
 /** `open` gives the start of an input, or undefined if it can be read only once. It is read up to the first packet. */
-export async function orderInputs<Input extends { readonly name: string }>(
+export async function orderInputs<Input extends Pick<SourceInput, 'name' | 'path'>>(
   inputs: readonly Input[],
   open: (input: Input) => SourceInput['chunks'] | undefined,
 ): Promise<OrderedInputs<Input>> {
   const captures: { readonly input: Input; readonly start: number }[] = []
   const others: Input[] = []
-  for (const input of inputs.filter(({ name }) => storedKind(name) === undefined)) {
+  const pathOf = ({ name, path }: Input): string => path ?? name
+  for (const input of inputs.filter((one) => storedKind(pathOf(one)) === undefined)) {
     const chunks = open(input)
     const start = chunks && (await readStartTime({ name: input.name, chunks }))
     if (start === undefined) others.push(input)
@@ -28,8 +29,9 @@ export async function orderInputs<Input extends { readonly name: string }>(
   }
   const collator = new Intl.Collator('en', { numeric: true })
   captures.sort((a, b) => a.start - b.start || collator.compare(a.input.name, b.input.name))
-  const ranks = new Map(inStoredOrder(inputs.map(({ name }) => name)).map((name, rank) => [name, rank]))
-  const stored = inputs.filter(({ name }) => ranks.has(name)).sort((a, b) => ranks.get(a.name)! - ranks.get(b.name)!)
+  const ranks = new Map(inStoredOrder(inputs.map(pathOf)).map((path, rank) => [path, rank]))
+  const rankOf = (input: Input): number => ranks.get(pathOf(input)) ?? -1
+  const stored = inputs.filter((input) => rankOf(input) >= 0).sort((a, b) => rankOf(a) - rankOf(b))
   return { captures: captures.map(({ input }) => input), stored, others }
 }
 

@@ -41,7 +41,7 @@ export async function* decompressFile(input: Chunks, onDamage?: (note: string) =
     if (error.code === 'over-limit')
       throw new InputError(`The ${name} file exceeds the limit of 2 GiB when decompressed. Decompress it first.`)
     const cause = error.code === 'truncated' ? 'truncated' : 'corrupt'
-    onDamage?.(`The ${name} data is ${cause} at offset ${String(error.offset)}. Only the part before it was read.`)
+    onDamage?.(`The ${name} data is ${cause} at byte ${String(error.offset)}. Only the part before it was read.`)
   }
 }
 

@@ -10,6 +10,8 @@ import type { Decryption } from '../net/tls/tls-stage.ts'
 export interface SourceInput {
   /** The name of the file: some formats are only known by it. */
   readonly name: string
+  /** @internal A path through the folder of the file's partition, which `name` may lack. */
+  readonly path?: string | undefined
   /** Whether remarks start with the name, because there are several inputs. */
   readonly isNamed?: boolean
   /** All bytes from the start. A chunk may be overwritten when the next is requested. An empty one means that live input is idle. */

@@ -52,7 +52,9 @@ export class ListAnalysis extends ConversationAnalysis {
   override search(index: number, bytes: Uint8Array, gaps: readonly Gap[]): void {
     super.search(index, bytes, gaps)
     this.log.learn(index, bytes)
-    this.records.learn(toRecordFrame(this.list, index, bytes, gaps))
+    const frame = toRecordFrame(this.list, index, bytes, gaps)
+    this.records.learn(frame)
+    this.records.learnPrefixes(frame)
   }
 
   override dropBefore(frame: number): void {

@@ -34,8 +34,13 @@ export async function readExchange(
   await stored.readFrames(framesOf(list, first), (index, bytes, gaps) => {
     if (visible.analysis.log.isLog) visible.batches.learn(index, bytes)
     const { names, partitionCounts } = visible.analysis.topics
-    const { partition } = toRecordFrame(list, index, bytes).spec
-    found.set(index, { ...foundFrame(list, index, bytes, gaps), topics: { names, partitionCounts, partition } })
+    const records = toRecordFrame(list, index, bytes)
+    const { partition } = records.spec
+    const precedents = visible.analysis.records.listPrecedents(records)
+    found.set(index, {
+      ...foundFrame(list, index, bytes, gaps),
+      topics: { names, partitionCounts, partition, precedents },
+    })
   })
   const { request, response } = sidesOf(list, first)
   const [requestFrame, responseFrame] = [found.get(request), found.get(response)]

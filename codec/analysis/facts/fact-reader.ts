@@ -173,8 +173,9 @@ export class FactReader {
     const { topic, ...spec } = specOf(this.#list, index)
     if (topic !== undefined) this.#topic = this.#idOfText(topic)
     if (topic !== undefined) this.#key.add('topic', this.#topic)
-    const row = (this.#row = new PartitionRow(this.#topic, partitionOfFile(this.#list, index), 0))
-    if (topic !== undefined) this.details.rows.push(row)
+    const partition = partitionOfFile(this.#list, index)
+    const row = (this.#row = new PartitionRow(this.#topic, partition ?? 0, 0))
+    if (partition !== undefined) this.details.rows.push(row)
     this.#readRecords(0, bytes.length)
     if (topic === undefined || !KNOWN_TOPICS.includes(topic)) return this.#finishFacts()
     return {

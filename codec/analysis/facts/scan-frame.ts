@@ -15,6 +15,8 @@ export interface TopicRef {
 }
 
 export interface PartitionData {
+  /** Tells apart the logs whose partitions are unknown. */
+  readonly log?: string | undefined
   readonly topic: TopicRef
   readonly partition: number | null
   records?: Uint8Array

@@ -45,8 +45,8 @@ function search(endings: readonly Ending[], at: Long): number {
   return low
 }
 
-const keyOf = ({ topic, partition }: PartitionData, producerId: Long): string =>
-  `${topic.name ?? topic.id ?? ''} ${partition ?? ''} ${producerId}`
+const keyOf = ({ log, topic, partition }: PartitionData, producerId: Long): string =>
+  `${log ?? topic.name ?? topic.id ?? ''} ${partition ?? ''} ${producerId}`
 
 export class TransactionEndings {
   /** In order; markers by partition and producer, requests by producer. */

@@ -1,8 +1,9 @@
 /** Fills each partition's index of batches from Produce exchanges, fetches and log segments. Only where history is kept. */
 import { utf8Decode } from '../../bytes/utf8.ts'
 import { API } from '../../catalog/api-keys.ts'
-import { specOf } from '../../conversation/listed-spec.ts'
+import { baseOffsetOfFile, specOf } from '../../conversation/listed-spec.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
+import type { LooseLog } from '../../net/byte-stream.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { listBatches, listRecords, type PlainRecord } from '../../records/walk-records.ts'
 import { PartitionRow } from '../facts/partition-rows.ts'
@@ -18,7 +19,6 @@ import type { Write } from './writes.ts'
 /** In a longer batch, only the number of removed offsets is kept. */
 const MAX_MASKED_SPAN = 30
 const MAX_UNDECIDED = 100_000
-const SEGMENT_NAME = /(?:^|\/)(\d{20})\.log[^/]*$/
 
 export function recordsOf({ bytes, start, size }: BatchCursor): PlainRecord[] {
   const [batch] = listBatches(bytes.subarray(start, start + size))
@@ -26,11 +26,12 @@ export function recordsOf({ bytes, start, size }: BatchCursor): PlainRecord[] {
 }
 
 export class Logs {
-  /** The partitions that have log segments. A segment without its folder is one of its own, with index -1. */
+  /** The partitions that have log segments. Segments without their folder are in one with index -1. */
   readonly inFiles = new Set<Partition>()
   /** By the name of a partition: its high watermark in a checkpoint file; null if those of two brokers differ. */
   readonly #checkpoints = new Map<string, Observed<number> | null>()
   readonly #files = new WeakMap<Session, { partition: Partition; end: number; frame: number }>()
+  readonly #unnamed = new Map<LooseLog | Session, Partition>()
   /** By producer id: the batches of its open transaction. */
   readonly #undecided = new Map<number, { readonly index: BatchIndex; readonly offset: number }[]>()
   readonly #batches = new BatchCursor()
@@ -95,8 +96,8 @@ export class Logs {
     if (/\.checkpoint[^/]*$/.test(name)) return
     let [row] = details.rows
     const file = this.#files.get(session) ?? {
-      partition: row ? this.partitions.of(row) : new Partition({ id: -1, name, partitions: new Map() }, -1),
-      end: Number(SEGMENT_NAME.exec(name)?.[1] ?? Infinity),
+      partition: row ? this.partitions.of(row) : this.#unnamedPartitionOf(session),
+      end: baseOffsetOfFile(name) ?? Infinity,
       frame: session.first - 1,
     }
     this.#files.set(session, file)
@@ -128,6 +129,16 @@ export class Logs {
 
   checkpointOf(partition: Partition): Observed<number> | undefined {
     return this.inFiles.has(partition) ? (this.#checkpoints.get(partition.name) ?? undefined) : undefined
+  }
+
+  #unnamedPartitionOf(session: Session): Partition {
+    const { names, looseLog } = session.connection
+    const { name = names[0], segments = 1 } = looseLog ?? {}
+    const partition =
+      this.#unnamed.get(looseLog ?? session) ?? new Partition({ id: -1, name, partitions: new Map() }, -1)
+    this.#unnamed.set(looseLog ?? session, partition)
+    if (segments > 1) partition.topic.name = `${name} and ${segments - 1} more`
+    return partition
   }
 
   #hasTransactions(bytes: Uint8Array, { start, end }: PartitionRow): boolean {

@@ -2,6 +2,7 @@
 import { API } from '../../catalog/api-keys.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
 import type { FrameIndex } from '../../conversation/units.ts'
+import type { LooseLog } from '../../net/byte-stream.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { groupIndexOf, PartitionRow } from '../facts/partition-rows.ts'
 import { Lags } from './lags.ts'
@@ -31,8 +32,8 @@ export class Reads {
   readonly #fetchers = new WeakMap<Session, Fetcher>()
   /** By transactional id: offsets that hold only once the transaction commits. */
   readonly #pendingCommits = new Map<string, Map<GroupProgress, number>>()
-  /** For each segment without its folder. */
-  readonly #unnamed = new Map<Session, Partition>()
+  /** For segments without their folder, and for the batches of a text. */
+  readonly #unnamed = new Map<LooseLog | Session, Partition>()
   readonly #batches = new BatchCursor()
 
   constructor(
@@ -93,20 +94,27 @@ export class Reads {
     const { rows } = frame.details
     for (const row of rows) this.#takeBatchesOf(frame, this.partitions.of(row), row)
     if (frame.apiKey >= 0 || rows.length > 0) return
-    const [file] = frame.session.connection.names
+    const { names, looseLog } = frame.session.connection
+    const [file] = names
+    const log = looseLog ?? frame.session
     // A pipe, or bytes that were passed to the library, have no name that says anything.
     const name = file.endsWith('.log') ? file : 'the segment'
-    const partition = this.#unnamed.get(frame.session) ?? new Partition({ id: -1, name, partitions: new Map() }, -1)
-    this.#unnamed.set(frame.session, partition)
+    const partition = this.#unnamed.get(log) ?? new Partition({ id: -1, name, partitions: new Map() }, -1)
+    this.#unnamed.set(log, partition)
+    if (looseLog && looseLog.segments > 1) partition.topic.name = 'the log'
     this.#takeBatchesOf(frame, partition, Object.assign(new PartitionRow(-1, -1, 0), { end: frame.bytes.length }))
   }
 
   /**
-   * A segment without its folder, if it is the only one. Several could be parts of one partition, or of many.
+   * The logs without a folder, except those that another one might continue after a gap.
    * @internal
    */
-  get onlyUnnamedSegment(): Partition | undefined {
-    return this.#unnamed.size === 1 ? [...this.#unnamed.values()][0] : undefined
+  get lastUnnamedLogs(): Partition[] {
+    const logs = [...this.#unnamed]
+    const startOf = (log: LooseLog | Session): number => ('startOffset' in log ? log.startOffset : Infinity)
+    const mayContinue = (partition: Partition): boolean =>
+      logs.some(([log, other]) => other !== partition && startOf(log) >= partition.scannedOffset)
+    return [...this.#unnamed.values()].filter((partition) => !mayContinue(partition))
   }
 
   #takeBatchesOf(frame: SeenFrame, partition: Partition, row: PartitionRow): void {

@@ -44,8 +44,8 @@ export interface BatchContext {
   readonly isSecretTopic: boolean
   readonly showSecrets: boolean
   readonly schemas: Schemas
-  /** The parts that had a schema id in earlier records of the topic. */
-  readonly framedParts: Set<RecordPart>
+  /** The parts that have a schema id in this batch, or in an earlier one of the topic. */
+  readonly framedParts: ReadonlySet<RecordPart>
   /** Only for a record that a tool printed. */
   readonly caveats?: PrintedRecord['caveats'] | undefined
 }
@@ -183,15 +183,13 @@ export class ListedRecord {
 
   #resolve(bytes: Uint8Array, part: RecordPart): DecodedPart {
     const { schemas, topic, topicId, framedParts } = this.batch
-    const expectsPrefix = framedParts.has(part)
     const value = resolveValue(bytes, {
       schemas,
       part,
       topic: topic ?? topicId,
       headers: this.raw.headers,
-      expectsPrefix,
+      expectsPrefix: framedParts.has(part),
     })
-    if (value.framing && value.type && !expectsPrefix) framedParts.add(part)
     return value.text === undefined ? { ...value, text: hexEncode(bytes) } : (value as DecodedPart)
   }
 }

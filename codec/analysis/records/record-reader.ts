@@ -13,6 +13,7 @@ import {
   listBatches,
   listRecords,
   type Long,
+  type PlainRecord,
   type SkipRecords,
 } from '../../records/walk-records.ts'
 import { NO_SCHEMAS, type RecordPart, type Schemas } from '../../nested/values/types.ts'
@@ -20,12 +21,13 @@ import type { FrameList } from '../../conversation/frame-list.ts'
 import type { Caveat } from '../../conversation/coverage.ts'
 import { lacksSize, partitionOfFile, specOf } from '../../conversation/listed-spec.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
-import { setBounded } from '../../conversation/bounded-collections.ts'
+import type { Precedent } from '../../nested/values/precedents.ts'
 import { errorName } from '../facts/frame-facts.ts'
 import { TopicIndex } from '../facts/topic-index.ts'
 import { isOutcomeUnknown } from '../model/writes.ts'
 import { hasWrongCrc } from './batch-checksums.ts'
 import { areAllLiteral, type BatchContext, isPlainBatch, ListedRecord } from './listed-record.ts'
+import { PrefixIndex, type TopicPrefixes } from './topic-prefixes.ts'
 import { FrameScanner, messageNameOf, type PartitionData, type ScannedFrame } from '../facts/scan-frame.ts'
 import { TransactionEndings } from '../facts/transaction-endings.ts'
 
@@ -35,6 +37,8 @@ export interface RecordFrame {
   /** Up to the first byte that is missing. */
   readonly bytes: Uint8Array
   readonly spec: FrameSpec & { readonly topic?: string | undefined; readonly partition?: number | undefined }
+  /** @internal The name of its log, for a batch of a segment without its folder. */
+  readonly log?: string | undefined
   /** Whether the list counts it as truncated. */
   readonly isTruncated?: boolean
   /** The record, if a tool printed it. */
@@ -53,6 +57,8 @@ export function toRecordFrame(
   const isTruncated = !list.isComplete(index)
   if (lacksSize(list, index, bytes))
     return { index, bytes: captured, isTruncated, spec: { ...spec, format: 'header+body' } }
+  const log = list.connections[list.connection(index)]?.looseLog?.name
+  if (log !== undefined) return { index, bytes: captured, spec, log }
   if (spec.topic === undefined) return { index, bytes: captured, isTruncated, spec }
   return { index, bytes: captured, spec: { ...spec, partition: partitionOfFile(list, index) } }
 }
@@ -66,6 +72,9 @@ const BATCH_CAVEATS: Readonly<Record<BatchFault, Caveat>> = {
   'over-limit': 'large-batch',
 }
 
+/** So many records of a batch are searched for prefixes before the first is listed. It bounds the memory. */
+const READ_AHEAD_RECORDS = 1 << 14
+
 export type BytesTest = (bytes: Uint8Array) => boolean
 
 export interface RecordReaderOptions {
@@ -78,7 +87,7 @@ export interface RecordReaderOptions {
 
 interface BatchLocation extends Pick<
   BatchContext,
-  'frame' | 'start' | 'partition' | 'caveats' | 'hasWrongCrc' | 'isTruncated'
+  'frame' | 'start' | 'partition' | 'caveats' | 'hasWrongCrc' | 'isTruncated' | 'framedParts'
 > {
   readonly name: string | undefined
   readonly id: string | undefined
@@ -94,7 +103,7 @@ export class RecordReader {
   readonly topics: TopicIndex
   readonly #scanner = new FrameScanner()
   readonly #transactions = new TransactionEndings()
-  readonly #framedParts = new Map<string | undefined, Set<RecordPart>>()
+  readonly #prefixes = new PrefixIndex()
 
   constructor(readonly options: RecordReaderOptions = {}) {
     this.schemas = options.schemas ?? NO_SCHEMAS
@@ -107,6 +116,25 @@ export class RecordReader {
     if (isProduced(frame)) return
     const scanned = this.#scan(frame)
     if (scanned) this.#transactions.learn(frame.index, scanned)
+  }
+
+  /** @internal Learns which topics have a registry's prefix, from a frame whose records may never be listed. */
+  learnPrefixes(frame: RecordFrame): void {
+    if (frame.printed) this.#learnPrinted(frame.index, frame.printed)
+    for (const data of this.#recordSetsOf(frame)) {
+      const prefixes = this.#prefixesOf(data)
+      for (const batch of listBatches(data.records!)) {
+        const place = { frame: frame.index, start: startOf(batch, frame) }
+        if (!batch.isControl && prefixes.wantsBatch(place, this.schemas))
+          prefixes.learnRecords(place, listRecords(batch, undefined, this.options.decompressors), this.schemas)
+      }
+    }
+  }
+
+  /** @internal For `openValues`, so that a frame shows the same problems as its listed records. */
+  listPrecedents(frame: RecordFrame): Precedent[] {
+    const topics = new Set(this.#recordSetsOf(frame).map((data) => this.#prefixesOf(data)))
+    return [...topics].flatMap((prefixes) => prefixes.listFor(frame.index))
   }
 
   /** Forgets the transactions that ended before a frame. */
@@ -158,6 +186,22 @@ export class RecordReader {
     else report('malformed-frame')
   }
 
+  #recordSetsOf(frame: RecordFrame): PartitionData[] {
+    const scanned = canHoldRecords(frame.spec) ? this.#scan(frame) : undefined
+    return scanned?.partitions.filter(({ records }) => records) ?? []
+  }
+
+  #prefixesOf({ topic: { name, id }, log }: PartitionData): TopicPrefixes {
+    return this.#prefixes.of(name ?? this.topics.names.get(id ?? '') ?? id, log)
+  }
+
+  /** Returns the parts that should have a prefix. */
+  #learnPrinted(frame: number, record: PrintedRecord): RecordPart[] {
+    const prefixes = this.#prefixes.of(record.topic ?? undefined)
+    prefixes.learnRecords({ frame, start: 0 }, [record], this.schemas)
+    return prefixes.partsAt({ frame, start: 0 }, this.schemas)
+  }
+
   #readPrinted(frame: number, record: PrintedRecord): ListedRecord {
     const { topic, partition, offset, timestamp, caveats } = record
     this.hasLostRecords ||= caveats.key === 'reference' || caveats.value === 'reference'
@@ -170,6 +214,7 @@ export class RecordReader {
       caveats,
       hasWrongCrc: false,
       isTruncated: false,
+      framedParts: new Set(this.#learnPrinted(frame, record)),
     }
     return new ListedRecord(this.#createContext(location, false, false, 0), 0, record, offset, timestamp)
   }
@@ -191,20 +236,35 @@ export class RecordReader {
       if (next !== null) next = addToLong(next, Math.max(0, count))
       return true
     }
+    const prefixes = this.#prefixesOf(data)
     for (const batch of listBatches(data.records!, onFault)) {
-      const context = this.#describeBatch(frame, data, batch, isAssigned ? next : batch.baseOffset, errorCode)
+      const place = { frame: frame.index, start: startOf(batch, frame) }
+      const framedParts = new Set(prefixes.partsAt(place, this.schemas))
+      const context = this.#describeBatch(
+        frame,
+        data,
+        batch,
+        isAssigned ? next : batch.baseOffset,
+        errorCode,
+        framedParts,
+      )
       if (context.hasWrongCrc) report('wrong-crc')
       let index = 0
-      for (const record of listRecords(
-        batch,
-        onFault,
-        this.options.decompressors,
-        isPlainBatch(context) ? skip : undefined,
+      // A search that ends at an earlier record has not missed anything.
+      const faults: BatchFault[] = []
+      const skipPlain = isPlainBatch(context) ? skip : undefined
+      for (const records of readAhead(
+        listRecords(batch, (fault) => faults.push(fault), this.options.decompressors, skipPlain),
       )) {
-        const timestamp = next !== null && appendTime > 0 ? appendTime : record.timestamp
-        yield new ListedRecord(context, index++, record, isAssigned ? next : record.offset, timestamp)
-        if (next !== null) next = addToLong(next, 1)
+        if (!context.formats) prefixes.learnRecords(place, records, this.schemas)
+        for (const part of prefixes.partsAt(place, this.schemas)) framedParts.add(part)
+        for (const record of records) {
+          const timestamp = next !== null && appendTime > 0 ? appendTime : record.timestamp
+          yield new ListedRecord(context, index++, record, isAssigned ? next : record.offset, timestamp)
+          if (next !== null) next = addToLong(next, 1)
+        }
       }
+      for (const fault of faults) onFault(fault)
     }
   }
 
@@ -214,11 +274,12 @@ export class RecordReader {
     batch: Batch,
     offset: Long | null,
     errorCode: number,
+    framedParts: ReadonlySet<RecordPart>,
   ): BatchContext {
     const { id, name = this.topics.names.get(id ?? '') } = data.topic
-    const start = batch.bytes.byteOffset - frame.bytes.byteOffset
+    const start = startOf(batch, frame)
     const isAborted = this.#isAborted(frame, data, batch, offset) === true
-    const location = { frame: frame.index, start, name, id, partition: data.partition, caveats: undefined }
+    const location = { frame: frame.index, start, name, id, partition: data.partition, caveats: undefined, framedParts }
     return this.#createContext(
       { ...location, hasWrongCrc: hasWrongCrc(batch, name ?? id), isTruncated: batch.isTruncated },
       batch.isControl,
@@ -228,9 +289,7 @@ export class RecordReader {
   }
 
   #createContext(location: BatchLocation, isControl: boolean, isAborted: boolean, errorCode: number): BatchContext {
-    const { frame, start, name, id, partition, caveats } = location
-    const framedParts = this.#framedParts.get(name ?? id) ?? new Set()
-    setBounded(this.#framedParts, name ?? id, framedParts)
+    const { frame, start, name, id, partition, caveats, framedParts } = location
     return {
       frame,
       start,
@@ -256,12 +315,24 @@ export class RecordReader {
     return this.#transactions.isAborted(data, batch, offset, isProduced(frame) ? frame.index : undefined)
   }
 
-  #scan({ bytes, spec }: RecordFrame): ScannedFrame | undefined {
+  #scan({ bytes, spec, log }: RecordFrame): ScannedFrame | undefined {
     if (spec.format !== 'recordset') return this.#scanner.scan(bytes, spec)
     const topic = { name: spec.topic }
-    return { apiKey: -1, partitions: [{ topic, partition: spec.partition ?? null, records: bytes }], isComplete: true }
+    return {
+      apiKey: -1,
+      partitions: [{ log, topic, partition: spec.partition ?? null, records: bytes }],
+      isComplete: true,
+    }
   }
 }
+
+function* readAhead(records: Iterable<PlainRecord>): Generator<PlainRecord[], void> {
+  const group: PlainRecord[] = []
+  for (const record of records) if (group.push(record) === READ_AHEAD_RECORDS) yield group.splice(0)
+  if (group.length > 0) yield group
+}
+
+const startOf = (batch: Batch, frame: RecordFrame): number => batch.bytes.byteOffset - frame.bytes.byteOffset
 
 const isProduced = ({ spec }: RecordFrame): boolean => spec.apiKey === API.Produce
 

@@ -52,7 +52,7 @@ describe('what is said about damage', () => {
     bytes[startOf(3) - 3]! ^= 1
     const { list, remarks } = await read(bytes)
     expect(list.length).toBe(12)
-    expect(remarks).toEqual([`The file is damaged from offset ${String(startOf(2))} to ${String(startOf(3))}.`])
+    expect(remarks).toEqual([`The file is damaged from byte ${String(startOf(2))} to ${String(startOf(3))}.`])
   })
 
   it('a length that reaches over other batches does not hide them', async () => {
@@ -67,13 +67,13 @@ describe('what is said about damage', () => {
     const bytes = concat(batches)
     const truncated = await read(bytes.subarray(0, -5))
     expect(truncated.remarks).toEqual([
-      `The file is truncated: it ends inside the batch that begins at offset ${String(startOf(11))}.`,
+      `The file is truncated: it ends inside the batch that begins at byte ${String(startOf(11))}.`,
     ])
     expect([truncated.list.length, truncated.list.isComplete(11)]).toEqual([12, false])
     const part = await read(bytes.subarray(20), 1 << 20, 'part')
     expect(part.found).toEqual(batches.slice(1).map(hex))
     expect(part.remarks).toEqual([
-      `The file does not begin with a batch; the first one is at offset ${String(startOf(1) - 20)}.`,
+      `The file does not begin with a batch; the first one is at byte ${String(startOf(1) - 20)}.`,
     ])
   })
 })

@@ -1,9 +1,12 @@
 /** Finds the batches and messages of a log segment, also after damage, and adds them to the list. */
 import type { Connection, FrameList, NewFrame } from '../../conversation/frame-list.ts'
+import { topicOfFile } from '../../conversation/listed-spec.ts'
+import { BatchCursor } from '../../records/batch-header.ts'
 import type { FileRecordReader } from '../file-records.ts'
 import { hasRightChecksum } from '../../records/walk-records.ts'
 import type { ReadOptions } from '../source.ts'
 import { ENTRY_HEAD, entrySize, mayBegin, timestampOf } from './entry.ts'
+import { findLooseLog } from './loose-logs.ts'
 
 /**
  * Checksums of damaged or false entries waste time. Their bytes are charged to a credit that grows with the bytes
@@ -23,6 +26,8 @@ export class LogReader {
   readonly #list: FrameList
   readonly #connection: Connection
   readonly #options: ReadOptions
+  readonly #isLoose: boolean
+  readonly #batch = new BatchCursor()
   /** Where the next entry should begin. */
   #next = 0
   /** The offset at which the current damage begins; -1 if the last entry was valid. */
@@ -36,6 +41,7 @@ export class LogReader {
     this.#list = list
     this.#connection = connection
     this.#options = options
+    this.#isLoose = topicOfFile(connection.names[0]) === undefined
   }
 
   readonly read: FileRecordReader = (bytes, at, end, fileOffset, isLast) => {
@@ -48,12 +54,14 @@ export class LogReader {
       if (stop > end && !isLast) return at
       if (stop <= end && this.#isValid(bytes, at, stop)) {
         this.#leaveDamage(fileOffset)
+        this.#extendLooseLog(bytes, at, end)
         const frame = this.#frame(bytes, at, stop, fileOffset, size)
         this.#add(frame, this.#options.sink && bytes.slice(at, stop))
         this.#next = fileOffset + size
         return stop
       }
       if (isExpected && mayBegin(bytes, at, end)) {
+        this.#extendLooseLog(bytes, at, end)
         const known = Math.min(stop, end)
         const frame = this.#frame(bytes, at, known, fileOffset, size)
         this.#suspect = { frame, bytes: this.#options.sink && bytes.slice(at, known) }
@@ -74,9 +82,16 @@ export class LogReader {
     if (this.#damage < 0 || this.#isBlank) return
     this.#options.onDamage?.(
       isTruncated
-        ? `The file is truncated: it ends inside the batch that begins at offset ${String(this.#damage)}.`
-        : `The file is damaged from offset ${String(this.#damage)} to its end.`,
+        ? `The file is truncated: it ends inside the batch that begins at byte ${String(this.#damage)}.`
+        : `The file is damaged from byte ${String(this.#damage)} to its end.`,
     )
+  }
+
+  #extendLooseLog(bytes: Uint8Array, at: number, end: number): void {
+    if (!this.#isLoose) return
+    const connection = this.#connection
+    connection.looseLog ??= findLooseLog(this.#list, connection, bytes.subarray(at, end), this.#options.onRemark)
+    if (this.#batch.open(bytes, at, end).next()) connection.looseLog.endOffset = this.#batch.lastOffset + 1
   }
 
   #isValid(bytes: Uint8Array, at: number, end: number): boolean {
@@ -110,8 +125,8 @@ export class LogReader {
     this.#addSuspect(fileOffset)
     this.#options.onDamage?.(
       this.#damage === 0 && this.#next === 0
-        ? `The file does not begin with a batch; the first one is at offset ${String(fileOffset)}.`
-        : `The file is damaged from offset ${String(this.#damage)} to ${String(fileOffset)}.`,
+        ? `The file does not begin with a batch; the first one is at byte ${String(fileOffset)}.`
+        : `The file is damaged from byte ${String(this.#damage)} to ${String(fileOffset)}.`,
     )
     this.#damage = -1
   }

@@ -40,7 +40,7 @@ export const LOG: FileSource = {
     return kind === undefined ? beginsWithBatch(head) || hasBatch(head) : kind === 'record-batch'
   },
   async read(input, list, options) {
-    const reader = new LogReader(list, list.connect([folderAndFileName(input.name), '']), options)
+    const reader = new LogReader(list, list.connect([folderAndFileName(input.path ?? input.name), '']), options)
     let size = 0
     async function* counted(): AsyncGenerator<Uint8Array> {
       for await (const chunk of input.chunks) {
@@ -59,7 +59,7 @@ export const STORED_FILE: FileSource = {
   reread,
   accepts: (_, name) => storedKind(name) !== undefined,
   async read(input, list, options) {
-    const connection = list.connect([folderAndFileName(input.name), '']).index
+    const connection = list.connect([folderAndFileName(input.path ?? input.name), '']).index
     const chunks: Uint8Array[] = []
     let size = 0
     for await (const chunk of input.chunks) {

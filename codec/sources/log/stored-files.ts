@@ -36,6 +36,8 @@ export function formatOfStoredFile(path: string): Format | undefined {
   return !kind || kind === 'message' || kind === 'record-batch' || kind === 'text-file' ? undefined : KIND_FORMATS[kind]
 }
 
+export const isInPartitionFolder = (path: string): boolean => topicOfFile(folderAndFileName(path)) !== undefined
+
 /** The topic of a segment, from the name of its folder. */
 export const topicOfSegment = (path: string): string | undefined =>
   storedKind(path) === 'record-batch' ? topicOfFile(folderAndFileName(path)) : undefined

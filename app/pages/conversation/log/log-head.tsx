@@ -50,7 +50,9 @@ const CHIPS: readonly { readonly is: BatchState; readonly label: string }[] = [
 
 export function LogHead({ state, log }: LogProps) {
   const chosen = chosenPartitions(log, state.filter)
-  const name = chosen.length > 1 ? formatCount(chosen.length, 'partition') : visibleText(chosen[0]?.name ?? state.name)
+  // Segments without their folder can be parts of one partition.
+  const noun = chosen.some(({ partition }) => partition < 0) ? 'log' : 'partition'
+  const name = chosen.length > 1 ? formatCount(chosen.length, noun) : visibleText(chosen[0]?.name ?? state.name)
   const names = { is: CHIPS.map(({ is }) => is), log: log.partitions.map((one) => one.name) }
   const progress = state.phase === 'reading' ? '' : `${(state.searched * 100).toFixed(0)}% analysed`
   const parts = {

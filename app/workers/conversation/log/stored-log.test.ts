@@ -23,6 +23,17 @@ async function open(files: readonly { name: string; bytes: Uint8Array }[], filte
   return { ...seen, stored: seen.rows.map(({ stored }) => stored!) }
 }
 
+it('has the same figures for chosen segments as for their folder', async () => {
+  const files = STARTS.map((start, i) => ({ name: segment(i), bytes: PAID.subarray(start, STARTS[i + 1]) }))
+  const named = (await open(files)).state.log!
+  const loose = await open(files.map((file) => ({ ...file, name: file.name.replace('paid-0/', '') })).toReversed())
+  const name = '00000000000000000000.log and 4 more'
+  expect(loose.state.log).toEqual({
+    ...named,
+    partitions: [{ ...named.partitions[0], name, topic: name, partition: -1 }],
+  })
+})
+
 it('has the header of each batch as DumpLogSegments prints it', async () => {
   const files = storedFiles()
   const { stored, state } = await open(files)

@@ -1,0 +1,50 @@
+/** Segments without their partition's folder: their offsets say which are one log, and their records may show the topic. */
+import type { Connection, FrameList } from '../../conversation/frame-list.ts'
+import { baseOffsetOfFile } from '../../conversation/listed-spec.ts'
+import { decodeAs } from '../../frame/decode.ts'
+import type { LooseLog } from '../../net/byte-stream.ts'
+import { BatchCursor } from '../../records/batch-header.ts'
+
+/** The batches that begin within so many bytes are searched for records of Kafka's internal topics. */
+const SAMPLE_BYTES = 1 << 14
+
+const SEPARATE_LOG =
+  'This segment does not clearly continue an earlier one, so it is read as a separate log. If they belong to one partition, open their folder, which must have a name such as orders-0.'
+
+/** The log that a segment continues, or else a new one. `head` starts with the segment's first batch. */
+export function findLooseLog(
+  list: FrameList,
+  { names: [file] }: Connection,
+  head: Uint8Array,
+  onRemark?: (text: string) => void,
+): LooseLog {
+  const logs = [...new Set(list.connections.flatMap(({ looseLog }) => looseLog ?? []))]
+  // Compaction can remove a segment's first batches, but keeps its name.
+  const startOffset = baseOffsetOfFile(file) ?? new BatchCursor().open(head, 0, head.length).baseOffset
+  const continued = findContinued(logs, file, startOffset)
+  if (continued) {
+    continued.segments++
+    continued.topic ??= inferTopic(head)
+    return continued
+  }
+  if (logs.length > 0) onRemark?.(SEPARATE_LOG)
+  const isNameTaken = logs.some(({ name }) => name === file)
+  const name = isNameTaken ? `${file} (${logs.length + 1})` : file
+  return { name, segments: 1, startOffset, endOffset: NaN, topic: inferTopic(head) }
+}
+
+/** Undefined also if several logs end there, and the folder does not tell them apart. */
+function findContinued(logs: readonly LooseLog[], file: string, offset: number): LooseLog | undefined {
+  const neighbours = logs.filter(({ name }) => folderOf(name) === folderOf(file))
+  const ending = (neighbours.length > 0 ? neighbours : logs).filter(({ endOffset }) => endOffset === offset)
+  return ending.length === 1 ? ending[0] : undefined
+}
+
+const folderOf = (file: string): string => file.slice(0, file.lastIndexOf('/') + 1).replace(/^\.\/$/, '')
+
+function inferTopic(head: Uint8Array): string | undefined {
+  const batch = new BatchCursor().open(head, 0, head.length)
+  let end = 0
+  while (end < SAMPLE_BYTES && batch.next() && !batch.isTruncated) end += batch.size
+  return decodeAs(head.subarray(0, end), { format: 'recordset' }).subject.topic
+}
