@@ -14,10 +14,26 @@ import {
 import { type Arguments, UsageError } from './command.ts'
 
 /** `-h` and `--help` are always allowed. */
-export function readArguments(args: readonly string[], options: NonNullable<ParseArgsConfig['options']>): Arguments {
+export function readArguments(
+  args: readonly string[],
+  options: NonNullable<ParseArgsConfig['options']>,
+  note: (text: string) => void,
+): Arguments {
   const all = { ...options, help: { type: 'boolean', short: 'h' } as const }
   try {
-    const { values, positionals } = parseArgs({ args: [...args], options: all, allowPositionals: true, strict: true })
+    const { values, positionals, tokens } = parseArgs({
+      args: [...args],
+      options: all,
+      allowPositionals: true,
+      strict: true,
+      tokens: true,
+    })
+    const isReplaced = (name: string, value?: string): boolean =>
+      (textOption({ values, positionals }, name) ?? value) !== value
+    const repeated = tokens.flatMap((token) =>
+      token.kind === 'option' && isReplaced(token.name, token.value) ? token.name : [],
+    )
+    for (const name of new Set(repeated)) note(`--${name} is given more than once, and only the last one counts.`)
     return { values, positionals }
   } catch (error) {
     const [sentence = ''] = (error as Error).message.split(/\. (?=To )|\n/)
@@ -114,6 +130,8 @@ export function checkVersion({ name, versions }: ApiInfo, version: number): void
 export function findMessages(name: string, side?: Side): readonly MessageSchema[] {
   const lower = name.toLowerCase()
   const exact = listMessages().find((info) => info.name.toLowerCase() === lower)
+  const isOtherSide = side !== undefined && SIDES.some((one) => one === exact?.type && one !== side)
+  if (isOtherSide) throw new UsageError(`${name} is not a ${side}. Name only the API, or leave out --side`)
   if (exact) return [getMessage(exact.name)]
   const { api, side: own = side } = findApi(name)
   return (own === undefined ? SIDES : [own]).map((one) => messageOf(api, one))

@@ -14,6 +14,7 @@ import { outliveReader } from './closed-output.ts'
 import { PICTURE } from './picture.ts'
 import { RECORDS } from './records/records.ts'
 import { SCHEMA } from './schema.ts'
+import { moveSchemaFiles } from './schemas/schema-options.ts'
 import { SEND } from './send/send.ts'
 import { SERVE } from './serve/serve.ts'
 import { SUMMARY } from './summary.ts'
@@ -58,7 +59,8 @@ export async function run(args: readonly string[], rawIo: Io): Promise<number> {
 }
 
 async function runCommand(command: Command, rest: readonly string[], io: Io): Promise<number> {
-  const args = readArguments(rest, command.options)
+  const given = readArguments(rest, command.options, io.note)
+  const args = 'schemas' in command.options ? await moveSchemaFiles(given, io) : given
   if (flagOption(args, 'help')) return outliveReader(io, ({ write }) => write(command.help).then(() => EXIT.decoded))
   if (command.usesNetwork) return command.run(args, io)
   io.endInputOnSignal?.()

@@ -73,6 +73,7 @@ async function schema(args: Arguments, io: Io): Promise<number> {
   const hasOneVersion = found.every(({ validVersions }) => validVersions!.lo === validVersions!.hi)
   if (sample !== undefined && text === undefined && !hasOneVersion) throw new UsageError('--sample needs a --version')
   const descriptions = flagOption(args, 'explain') ? await loadDescriptions() : undefined
+  if (descriptions && sample !== undefined) io.note('--explain adds descriptions only to a schema, not to a sample.')
   for (const message of found) {
     const { lo, hi } = message.validVersions!
     const version = text === undefined ? undefined : toInteger(text, `the version of ${message.name}`, lo, hi)

@@ -3,8 +3,6 @@ import type { LoggedFrame, ParsedInput, TextSection, Side } from '../../codec/in
 import {
   countSkippedLines,
   encodeLogEntry,
-  hexDecode,
-  InputError,
   isInputProblem,
   parseExactJson,
   parseInput,
@@ -12,6 +10,7 @@ import {
   readSections,
 } from '../../codec/index.ts'
 import { SECTION_LENGTH } from '../input.ts'
+import { ListedFrames } from './listed-frames.ts'
 
 /** One message to encode. The options must give the values that are missing here. */
 export interface BodyDocument {
@@ -30,14 +29,19 @@ export interface LoggedDocument extends LoggedFrame {
   readonly kind: 'logged'
   /** Why the bytes are not those that were sent. */
   readonly warning?: string
+  readonly isIncomplete?: boolean
+  /** False for a SASL token, and for the parts of a log directory. */
+  readonly isMessage?: boolean
+  readonly lacksSize?: boolean
+  /** The version that its line was changed to. `version` is that of the bytes. */
+  readonly editedVersion?: number
+  /** The other properties of its line that do not agree with the bytes. */
+  readonly unread?: readonly string[]
 }
 
-export const MASKED_WARNING =
-  'has masked secrets, which are written as asterisks. List or decode it with --show-secrets.'
+export type JsonObject = Readonly<Record<string, unknown>>
 
-type JsonObject = Readonly<Record<string, unknown>>
-
-type Document = BodyDocument | LoggedDocument
+export type Document = BodyDocument | LoggedDocument
 
 export interface DocumentSection {
   readonly documents: readonly Document[]
@@ -49,6 +53,7 @@ export interface DocumentSection {
 /** One JSON text, or one on each line. Throws EncodeError if the text is not JSON. */
 export async function* readJsonDocuments(text: AsyncIterable<string>): AsyncGenerator<DocumentSection> {
   let isLog = false
+  const listed = new ListedFrames()
   const parse = (
     section: TextSection,
   ): ({ values: unknown[]; log?: ParsedInput } & Omit<DocumentSection, 'documents'>) | undefined => {
@@ -64,7 +69,7 @@ export async function* readJsonDocuments(text: AsyncIterable<string>): AsyncGene
     return values && { values, skippedLines: 0, damagedLines }
   }
   for await (const { values, log, ...lines } of readSections(text, parse, SECTION_LENGTH)) {
-    const documents = values.flatMap(framesIn)
+    const documents = values.flatMap((one) => framesIn(one, listed))
     for (const entry of log?.documents ?? [])
       for (const frame of await encodeLogEntry(entry)) documents.push({ kind: 'logged', ...frame })
     yield { documents, ...lines }
@@ -80,33 +85,12 @@ function parseValues({ source, line, isLast }: TextSection): unknown[] | undefin
   return isLast ? [parseExactJson(source.text)] : undefined
 }
 
-/** A masked byte becomes an asterisk. */
-export function parseFrameHex(hex: unknown): Uint8Array {
-  const bytes = typeof hex === 'string' ? hexDecode(hex.replaceAll('**', '2a')) : null
-  if (!bytes) throw new InputError('The "hex" of a frame must be pairs of hexadecimal digits.')
-  return bytes
-}
-
-/** A line of `wirescope frames --format jsonl`. */
-function readListedFrame({ dir, apiKey, version, hex, complete }: JsonObject): LoggedDocument {
-  const bytes = parseFrameHex(hex)
-  return {
-    kind: 'logged',
-    side: dir === 'response' ? dir : 'request',
-    apiKey: typeof apiKey === 'number' ? apiKey : -1,
-    version: typeof version === 'number' ? version : -1,
-    bytes,
-    leftOut: [],
-    ...(complete === false && { warning: 'is incomplete: only its captured bytes are written.' }),
-    ...(String(hex).includes('*') && { warning: MASKED_WARNING }),
-  }
-}
-
-function framesIn(json: unknown): Document[] {
-  if (Array.isArray(json) && json.length > 0 && json.every(isObject)) return json.flatMap(framesIn)
+function framesIn(json: unknown, listed: ListedFrames): Document[] {
+  if (Array.isArray(json) && json.length > 0 && json.every(isObject))
+    return json.flatMap((one) => framesIn(one, listed))
   if (!isObject(json)) return [{ kind: 'body', body: json }]
-  if (Array.isArray(json.frames)) return json.frames.flatMap(framesIn)
-  if ('dir' in json && 'hex' in json && !('body' in json)) return [readListedFrame(json)]
+  if (Array.isArray(json.frames)) return json.frames.flatMap((one) => framesIn(one, listed))
+  if ('dir' in json && 'hex' in json && !('body' in json)) return [listed.read(json)]
   const { apiKey, version, side, header, body, hex } = json
   const isFrame = 'header' in json && 'body' in json
   if (!isFrame) return [{ kind: 'body', body: json }]

@@ -9,6 +9,8 @@ import {
   fromKafkaJson,
   getApi,
   getMessage,
+  InputError,
+  int32At,
   isMasked,
   listMessages,
   messageOf,
@@ -17,6 +19,7 @@ import { findApi, checkVersion } from '../arguments.ts'
 import { UsageError } from '../command.ts'
 import type { BodyDocument } from './documents.ts'
 import { isObject } from './documents.ts'
+import { parseFrameHex } from './listed-frames.ts'
 
 export const LAYOUTS = ['size+header+body', 'header+body', 'body'] as const
 
@@ -36,6 +39,7 @@ export interface Encoded {
   readonly bytes: Uint8Array
   /** Whether the input had asterisks in place of secrets. */
   readonly isMasked?: boolean
+  readonly notes?: readonly string[]
 }
 
 /** Whether a secret in the frame was replaced by asterisks. Frames without an asterisk are not decoded. */
@@ -51,14 +55,15 @@ export function encodeDocument(document: BodyDocument, options: EncodeOptions): 
   if (version === undefined)
     throw new UsageError(`--version is missing; ${api.name} has ${api.versions.lo} to ${api.versions.hi}`)
   checkVersion(api, version)
+  const notes = checkHeader(document, options)
   const message = messageOf(api, side)
   const body = fromKafkaJson(message, version, document.body)
   const frame = encodeFrame({ side, apiKey: api.apiKey, version, header: headerOf(document, options, side), body })
   const { layout = 'size+header+body' } = options
   const name = `${message.name} v${version}`
   const masked = wasMasked(frame, (bytes) => decodeFrame(bytes, { side, apiKey: api.apiKey, version }))
-  if (layout === 'body') return { name, isMasked: masked, bytes: encodeMessage(message, version, body) }
-  return { name, isMasked: masked, bytes: layout === 'header+body' ? frame.subarray(4) : frame }
+  if (layout === 'body') return { name, notes, isMasked: masked, bytes: encodeMessage(message, version, body) }
+  return { name, notes, isMasked: masked, bytes: layout === 'header+body' ? frame.subarray(4) : frame }
 }
 
 function resolveApiAndSide(document: BodyDocument, options: EncodeOptions): { api: ApiInfo; side: Side } {
@@ -70,13 +75,37 @@ function resolveApiAndSide(document: BodyDocument, options: EncodeOptions): { ap
   return { api, side }
 }
 
+/**
+ * The JSON of `decode` has API key and version twice. The outer ones count, so a change of only the header is refused.
+ * Without `hex`, nothing says which was changed, and a note is returned.
+ */
+function checkHeader({ header, hex, apiKey, version }: BodyDocument, options: EncodeOptions): string[] {
+  if (!isObject(header) || apiKey === undefined || version === undefined) return []
+  const conflict = [
+    { inner: 'requestApiKey', outer: 'apiKey', value: apiKey, option: options.api },
+    { inner: 'requestApiVersion', outer: 'version', value: version, option: options.version },
+  ].find(({ inner, value, option }) => option === undefined && (header[inner] ?? value) !== value)
+  if (!conflict) return []
+  const { inner, outer, value } = conflict
+  if (hex === undefined) return [`.header.${inner} differs from .${outer}, so ${value} is written in its place.`]
+  const bytes = parseFrameHex(hex)
+  // A frame that lacks its size starts with its header.
+  const starts = int32At(bytes, 0) === bytes.length - 4 ? [4] : [0, 4]
+  if (starts.some((at) => int32At(bytes, at) === ((apiKey << 16) | version)))
+    throw new InputError(
+      `.header.${inner} was changed, but .${outer} is still ${value}. Change .${outer}, which sets both.`,
+    )
+  return []
+}
+
 /** The header fields from the document or the options; the encoder adds the others. */
 function headerOf({ header }: BodyDocument, { clientId, correlationId }: EncodeOptions, side: Side): Value {
-  const given = isObject(header) ? header : {}
+  const given = (isObject(header) ? header : {}) as Partial<Record<string, Value>>
   const client = clientId ?? given.clientId
+  // The encoder refuses a value of the wrong type.
   return {
-    correlationId: correlationId ?? (typeof given.correlationId === 'number' ? given.correlationId : 0),
-    ...(side === 'request' && (typeof client === 'string' || client === null) && { clientId: client }),
+    correlationId: correlationId ?? given.correlationId ?? 0,
+    ...(side === 'request' && client !== undefined && { clientId: client }),
   }
 }
 

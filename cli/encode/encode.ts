@@ -3,7 +3,6 @@ import {
   BYTE_FORMS,
   bytesToText,
   formatDamagedLine,
-  getApi,
   InputError,
   LITERAL_LANGUAGES,
   literalLabel,
@@ -17,9 +16,10 @@ import { whileOutputIsOpen } from '../closed-output.ts'
 import { noteCoverage } from '../coverage.ts'
 import type { Io } from '../io.ts'
 import { ProgressLine } from '../progress.ts'
-import { MASKED_WARNING, readJsonDocuments } from './documents.ts'
+import { readJsonDocuments } from './documents.ts'
 import type { Encoded, EncodeOptions } from './encode-document.ts'
-import { encodeDocument, LAYOUTS } from './encode-document.ts'
+import { LAYOUTS } from './encode-document.ts'
+import { FrameEncoder } from './frame-encoder.ts'
 
 const FORMS = ['hex', 'raw', ...BYTE_FORMS.filter((form) => form !== 'hex')] as const
 type Form = (typeof FORMS)[number]
@@ -33,8 +33,8 @@ Frames and log lines need no options.
 Options:
 ${columns([
   ['--api NAME|KEY', 'the API, or a nested structure such as OffsetCommitValue'],
-  ['--version N', 'its version'],
-  ['--side SIDE', 'request or response'],
+  ['--version N', 'its version; frames of one API are converted to it, unless a value would be lost'],
+  ['--side SIDE', 'request or response; of frames, only those are written'],
   [
     '--to FORM',
     `hex (default), raw, base64, base64url, printf (a line for a shell that\nsends the bytes to a broker), or a literal:\n${LITERAL_LANGUAGES.map((language) => `${language} (${literalLabel(language)})`).join(', ')}`,
@@ -90,7 +90,7 @@ async function encode(args: Arguments, io: Io): Promise<number> {
   const file = fileArgument(args)
   const form = choiceOption(args, 'to', FORMS) ?? 'hex'
   const options = readEncodeOptions(args)
-  const { side } = options
+  const encoder = new FrameEncoder(options, io.note)
   const progress = new ProgressLine(io)
   const input = await openInput(file, io, progress)
   if (!input.text)
@@ -105,20 +105,10 @@ async function encode(args: Arguments, io: Io): Promise<number> {
       damaged += damagedLines.length
       skipped += skippedLines
       const encoded: Encoded[] = []
-      for (const document of documents) {
+      for (const document of encoder.select(documents)) {
         const number = count + encoded.length + 1
         progress.step(`Encoding frame ${number}`)
-        if (document.kind === 'body') {
-          const frame = encodeDocument(document, options)
-          if (frame.isMasked === true) io.note(`Frame ${number} ${MASKED_WARNING}`)
-          encoded.push(frame)
-        } else if (side === undefined || side === document.side) {
-          if (document.warning !== undefined) io.note(`Frame ${number} ${document.warning}`)
-          for (const path of document.leftOut)
-            io.note(`The log leaves out the records at ${path} (${document.side}): an empty batch is there instead.`)
-          const { apiKey, side: own, version: at, bytes } = document
-          encoded.push({ name: `${getApi(apiKey)?.name ?? ''} ${own} v${at}`, bytes })
-        }
+        encoded.push(await encoder.encode(document, number))
       }
       progress.clear()
       const isSingle = count + encoded.length === 1
@@ -128,6 +118,7 @@ async function encode(args: Arguments, io: Io): Promise<number> {
       }
     }
   })
+  if (count === 0 && options.side) io.note(`The input has no ${options.side}.`)
   noteCoverage(io, undefined, { 'text-line': skipped })
   return input.isDamaged() || damaged > 0 ? EXIT.broken : EXIT.decoded
 }

@@ -1,5 +1,16 @@
 /** `--schemas` and `--registry`, for all commands that show keys and values. */
-import { emptySkipped, formatSchemaProblems, InputError, loadCodecs, loadSchemas } from '../../codec/index.ts'
+import { basename } from 'node:path'
+import {
+  emptySkipped,
+  formatSchemaProblems,
+  InputError,
+  isSchemaFileName,
+  loadCodecs,
+  loadSchemas,
+  looksLikeSchema,
+  parseSchemaSources,
+  readSchemaFile,
+} from '../../codec/index.ts'
 import { textOption } from '../arguments.ts'
 import type { Arguments } from '../command.ts'
 import type { Io } from '../io.ts'
@@ -19,6 +30,33 @@ export const SCHEMA_HELP = [
     'fetch schemas by id from a Confluent-compatible registry;\nto log in, set WIRESCOPE_REGISTRY_AUTH=user:password or WIRESCOPE_REGISTRY_TOKEN',
   ],
 ] as const
+
+/** A shell expands `--schemas *.avsc` to one option and further arguments. Those that are schemas join the option. */
+export async function moveSchemaFiles(args: Arguments, io: Io): Promise<Arguments> {
+  const given = (args.values.schemas ?? []) as readonly string[]
+  const found: string[] = []
+  for (const name of args.positionals) if (await isSchemaFile(name, given.length > 0, io)) found.push(name)
+  const positionals = args.positionals.filter((name) => !found.includes(name))
+  // Schemas alone stay the input.
+  if (given.length + positionals.length === 0) return args
+  return { values: { ...args.values, schemas: [...given, ...found] }, positionals }
+}
+
+/** A .json file can be a value, or a tool's records. */
+async function isSchemaFile(name: string, expectsSchemas: boolean, io: Io): Promise<boolean> {
+  if (!isSchemaFileName(name) || io.isFile?.(name) === false) return false
+  const isJson = /\.json(?:\.\w+)?$/i.test(name)
+  if (isJson && !expectsSchemas) return false
+  const file = await readSchemaFile(name, io.chunks(name)).catch(() => undefined)
+  if (!file) return false
+  if (/\.av(?:sc|dl)$/i.test(file.name) || basename(name) === 'ids.json') return true
+  if (!isJson) return looksLikeSchema(file.text)
+  if (parseSchemaSources(file.text)?.files.length) return true
+  if (!looksLikeSchema(file.text)) return false
+  // A record can have a schema inside it. In a folder, such a file is skipped.
+  const { problems } = await loadSchemas({ files: [{ ...file, isInFolder: true }] })
+  return problems.every(({ skipReason }) => skipReason === undefined)
+}
 
 /**
  * Reads the files of `--schemas` and sets up `--registry`. Rejects with UsageError for a wrong option, and with InputError

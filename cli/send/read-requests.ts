@@ -3,6 +3,7 @@ import { Readable } from 'node:stream'
 import {
   plural,
   decodeRequest,
+  EncodeError,
   encodeFrame,
   type FoundFrame,
   InputError,
@@ -19,7 +20,9 @@ import {
 import { fileArgument, findApi, textOption } from '../arguments.ts'
 import { type Arguments, UsageError } from '../command.ts'
 import { formOptions, readFrames } from '../decode/read-frames.ts'
-import { type BodyDocument, parseFrameHex, readJsonDocuments } from '../encode/documents.ts'
+import { type BodyDocument, readJsonDocuments } from '../encode/documents.ts'
+import { describeUnread } from '../encode/frame-encoder.ts'
+import { parseFrameHex } from '../encode/listed-frames.ts'
 import { encodeDocument, type EncodeOptions } from '../encode/encode-document.ts'
 import { readEncodeOptions } from '../encode/encode.ts'
 import type { Inputs } from '../frames/open-input.ts'
@@ -62,6 +65,7 @@ export async function readRequests(args: Arguments, io: Io): Promise<InputReques
   if (input.isDamaged()) throw new InputError('Nothing was sent, because the file is damaged.')
 
   const text = form === undefined ? textInBytes(bytes) : undefined
+  if (text !== undefined) await checkListedFrames(text, io)
   const frames =
     text !== undefined && hasBodies(text, options)
       ? encodeBodies(text, options, io)
@@ -103,12 +107,53 @@ function hasBodies(text: string, { api }: EncodeOptions): boolean {
   return api !== undefined && !JSON_WITH_BYTES.includes(parsed.form)
 }
 
+/** Refuses a line of `frames` whose version was edited, and notes other edits. */
+async function checkListedFrames(text: string, io: Io): Promise<void> {
+  if (!text.includes('"dir"')) return
+  const unread = new Set<string>()
+  try {
+    for await (const { documents } of readJsonDocuments(Readable.from([text])))
+      for (const document of documents) {
+        if (document.kind !== 'logged' || document.side === 'response') continue
+        if (document.editedVersion !== undefined) throw refuseChange('the edited "version"')
+        for (const key of document.unread ?? []) unread.add(key)
+      }
+  } catch (error) {
+    // Text that is not such JSON is judged by the reader that takes it.
+    if (!(error instanceof EncodeError || error instanceof InputError)) throw error
+  }
+  for (const key of unread) io.note(describeUnread(key))
+}
+
+const refuseChange = (what: string): UsageError =>
+  new UsageError(
+    `recorded bytes are sent unchanged, so ${what} cannot be applied. Convert them with "wirescope encode" first`,
+  )
+
+/** Throws UsageError if an option asks for another header than the request has. */
+function asRecorded(bytes: Uint8Array, { api, version, clientId, correlationId }: EncodeOptions): Uint8Array {
+  const asked = [
+    ['--api', 'apiKey', api === undefined ? undefined : findApi(api).api.apiKey],
+    ['--version', 'apiVersion', version],
+    ['--client-id', 'clientId', clientId],
+    ['--correlation-id', 'correlationId', correlationId],
+  ] as const
+  for (const [option, field, value] of asked) {
+    if (value === undefined) continue
+    const layout = decodeRequest(bytes)
+    const row = layout.row(`header.${field}`)
+    if (row >= 0 && layout.value(row) !== value) throw refuseChange(option)
+  }
+  return bytes
+}
+
 async function* encodeBodies(text: string, options: EncodeOptions, io: Io): AsyncGenerator<Frame> {
   for await (const { documents } of readJsonDocuments(Readable.from([text])))
     for (const document of documents) {
       if (document.side === 'response') yield 'response'
       else if (document.kind === 'body') yield { bytes: encodeRequest(document, options, io) }
-      else if (document.warning === undefined && document.leftOut.length === 0) yield { bytes: document.bytes }
+      else if (document.warning === undefined && document.leftOut.length === 0)
+        yield { bytes: asRecorded(document.bytes, options) }
       else throw new InputError(NOT_WHOLE)
     }
 }
@@ -118,9 +163,10 @@ function encodeRequest(document: BodyDocument, options: EncodeOptions, io: Io): 
   const original = document.hex === undefined ? undefined : parseFrameHex(document.hex)
   if (original && (document.body === null || (options.api ?? document.apiKey) === undefined)) {
     if (document.hex?.includes('*')) throw new InputError(NOT_WHOLE)
-    return original
+    return asRecorded(original, options)
   }
-  const { bytes } = encodeDocument(document, { ...options, side: 'request', layout: 'size+header+body' })
+  const { bytes, notes = [] } = encodeDocument(document, { ...options, side: 'request', layout: 'size+header+body' })
+  for (const text of notes) io.note(text)
   if (!original) return bytes
   if (sameBytes(bytes.subarray(4), original)) return options.layout === 'header+body' ? bytes : original
   if (sameBytes(bytes, reencode(original))) return original
@@ -158,7 +204,7 @@ async function* findRequests(
     if (isResponse(frame, found.count === 1)) yield 'response'
     else if (frame.holes.length + frame.leftOut.length > 0)
       throw new InputError(`Nothing was sent: the input leaves out or masks bytes of frame ${index + 1}.`)
-    else yield { bytes: complete(frame, options), connectionId: frame.connection?.id }
+    else yield { bytes: asRecorded(complete(frame, options), options), connectionId: frame.connection?.id }
   }
   if (found.isIncomplete) throw new InputError('Nothing was sent, because the input could not be read completely.')
   if (found.skipped.length + found.skippedLines > 0)

@@ -44,6 +44,13 @@ describe('the input', () => {
     expect(out).toMatch(/^DescribeGroups response v5, correlation id 5/)
   })
 
+  it('is not sent if an option or an edit contradicts its recorded bytes', async () => {
+    const edited = (await convert('frames -f jsonl', REQUEST)).replace('"version":5', '"version":4')
+    const outcomes = [await send(REQUEST, '--version 4'), await send(REQUEST, '--api Metadata'), await send(edited)]
+    expect([outcomes.map(({ status }) => status), broker.received]).toEqual([[2, 2, 2], []])
+    expect((await send(REQUEST, '--api DescribeGroups --version 5')).status).toBe(0)
+  })
+
   it('is the edited body of decoded JSON, and otherwise its exact bytes', async () => {
     const oddBoolean = Buffer.from(REQUEST.with(-2, 2))
     await send(await convert('decode -f jsonl', oddBoolean), '--allow-writes')

@@ -6,7 +6,8 @@ import { decodeFrames, type InputFrame } from '../decode/decode-frames.ts'
 import { PRINT_HELP } from '../decode/decode-help.ts'
 import { PRINT_OPTIONS, printFrames } from '../decode/decode.ts'
 import { type InputStatus, READ_OPTIONS, type ReadFrames } from '../decode/read-frames.ts'
-import { KEYLOG_HELP } from '../frames/input-options.ts'
+import { inputOptions, KEYLOG_HELP } from '../frames/input-options.ts'
+import { readTopicNames } from '../frames/topic-names.ts'
 import { columns } from '../help.ts'
 import type { Io } from '../io.ts'
 import { ProgressLine } from '../progress.ts'
@@ -82,6 +83,7 @@ async function startSending(args: Arguments, io: Io, reporter: Reporter): Promis
     limit: sizeOption(args, 'limit'),
     topic: textOption(args, 'topic'),
     supply: await openSchemas(args, io),
+    topicNames: await readTopicNames(inputOptions(args), io),
   }
   const requests = await readRequests(args, io)
   for (const [index, request] of requests.entries()) {
