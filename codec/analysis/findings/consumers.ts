@@ -147,7 +147,7 @@ export const openTransaction: FindingRule = ({ model }) => ({
     })
     return [
       ...byClientAndTopic(holds).map((all) => describeHold(model, all)),
-      ...[...model.partitions, ...model.reads.lastUnnamedLogs].flatMap(openInFiles),
+      ...[...model.partitions, ...model.reads.unnamed.listLast()].flatMap(openInFiles),
     ]
   },
 })

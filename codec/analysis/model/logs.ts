@@ -3,7 +3,6 @@ import { utf8Decode } from '../../bytes/utf8.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { baseOffsetOfFile, specOf } from '../../conversation/listed-spec.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
-import type { LooseLog } from '../../net/byte-stream.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { listBatches, listRecords, type PlainRecord } from '../../records/walk-records.ts'
 import { PartitionRow } from '../facts/partition-rows.ts'
@@ -12,8 +11,9 @@ import { controlTypeOf } from '../facts/transaction-endings.ts'
 import { BatchIndex, type BatchKind, type IndexedBatch } from './batch-index.ts'
 import { Observed } from './observed.ts'
 import type { Session } from './parties.ts'
-import { Partition, type Partitions } from './partitions.ts'
+import type { Partition, Partitions } from './partitions.ts'
 import type { SeenFrame } from './seen-frame.ts'
+import { UnnamedPartitions } from './unnamed-partitions.ts'
 import type { Write } from './writes.ts'
 
 /** In a longer batch, only the number of removed offsets is kept. */
@@ -31,7 +31,7 @@ export class Logs {
   /** By the name of a partition: its high watermark in a checkpoint file; null if those of two brokers differ. */
   readonly #checkpoints = new Map<string, Observed<number> | null>()
   readonly #files = new WeakMap<Session, { partition: Partition; end: number; frame: number }>()
-  readonly #unnamed = new Map<LooseLog | Session, Partition>()
+  readonly #unnamed = new UnnamedPartitions((file, count) => (count > 1 ? `${file} and ${count - 1} more` : file))
   /** By producer id: the batches of its open transaction. */
   readonly #undecided = new Map<number, { readonly index: BatchIndex; readonly offset: number }[]>()
   readonly #batches = new BatchCursor()
@@ -96,7 +96,7 @@ export class Logs {
     if (/\.checkpoint[^/]*$/.test(name)) return
     let [row] = details.rows
     const file = this.#files.get(session) ?? {
-      partition: row ? this.partitions.of(row) : this.#unnamedPartitionOf(session),
+      partition: row ? this.partitions.of(row) : this.#unnamed.of(session.connection),
       end: baseOffsetOfFile(name) ?? Infinity,
       frame: session.first - 1,
     }
@@ -129,16 +129,6 @@ export class Logs {
 
   checkpointOf(partition: Partition): Observed<number> | undefined {
     return this.inFiles.has(partition) ? (this.#checkpoints.get(partition.name) ?? undefined) : undefined
-  }
-
-  #unnamedPartitionOf(session: Session): Partition {
-    const { names, looseLog } = session.connection
-    const { name = names[0], segments = 1 } = looseLog ?? {}
-    const partition =
-      this.#unnamed.get(looseLog ?? session) ?? new Partition({ id: -1, name, partitions: new Map() }, -1)
-    this.#unnamed.set(looseLog ?? session, partition)
-    if (segments > 1) partition.topic.name = `${name} and ${segments - 1} more`
-    return partition
   }
 
   #hasTransactions(bytes: Uint8Array, { start, end }: PartitionRow): boolean {

@@ -18,7 +18,7 @@ export interface Topic {
   /** Its number in the `FactReader`, as in `PartitionRow.topic`. */
   readonly id: number
   /** The topic id as text, until a frame names it. */
-  name: string
+  readonly name: string
   /** By index. */
   readonly partitions: Map<number, Partition>
 }

@@ -2,16 +2,16 @@
 import { API } from '../../catalog/api-keys.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
 import type { FrameIndex } from '../../conversation/units.ts'
-import type { LooseLog } from '../../net/byte-stream.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { groupIndexOf, PartitionRow } from '../facts/partition-rows.ts'
 import { Lags } from './lags.ts'
 import { Observed } from './observed.ts'
 import type { Client, Session } from './parties.ts'
-import { Partition, type Partitions } from './partitions.ts'
+import type { Partition, Partitions } from './partitions.ts'
 import { type FetchRun, GroupProgress, Reader } from './readers.ts'
 import { Samples } from './samples.ts'
 import type { SeenFrame } from './seen-frame.ts'
+import { UnnamedPartitions } from './unnamed-partitions.ts'
 import type { Writes } from './writes.ts'
 import { endingBy } from '../facts/transaction-endings.ts'
 import { addRewind, checkCommit, checkJump, type Cursor, describeStart, fieldOf, noteOutcome } from './positions.ts'
@@ -32,8 +32,8 @@ export class Reads {
   readonly #fetchers = new WeakMap<Session, Fetcher>()
   /** By transactional id: offsets that hold only once the transaction commits. */
   readonly #pendingCommits = new Map<string, Map<GroupProgress, number>>()
-  /** For segments without their folder, and for the batches of a text. */
-  readonly #unnamed = new Map<LooseLog | Session, Partition>()
+  /** @internal */
+  readonly unnamed = new UnnamedPartitions(nameSegments)
   readonly #batches = new BatchCursor()
 
   constructor(
@@ -94,27 +94,8 @@ export class Reads {
     const { rows } = frame.details
     for (const row of rows) this.#takeBatchesOf(frame, this.partitions.of(row), row)
     if (frame.apiKey >= 0 || rows.length > 0) return
-    const { names, looseLog } = frame.session.connection
-    const [file] = names
-    const log = looseLog ?? frame.session
-    // A pipe, or bytes that were passed to the library, have no name that says anything.
-    const name = file.endsWith('.log') ? file : 'the segment'
-    const partition = this.#unnamed.get(log) ?? new Partition({ id: -1, name, partitions: new Map() }, -1)
-    this.#unnamed.set(log, partition)
-    if (looseLog && looseLog.segments > 1) partition.topic.name = 'the log'
+    const partition = this.unnamed.of(frame.session.connection)
     this.#takeBatchesOf(frame, partition, Object.assign(new PartitionRow(-1, -1, 0), { end: frame.bytes.length }))
-  }
-
-  /**
-   * The logs without a folder, except those that another one might continue after a gap.
-   * @internal
-   */
-  get lastUnnamedLogs(): Partition[] {
-    const logs = [...this.#unnamed]
-    const startOf = (log: LooseLog | Session): number => ('startOffset' in log ? log.startOffset : Infinity)
-    const mayContinue = (partition: Partition): boolean =>
-      logs.some(([log, other]) => other !== partition && startOf(log) >= partition.scannedOffset)
-    return [...this.#unnamed.values()].filter((partition) => !mayContinue(partition))
   }
 
   #takeBatchesOf(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
@@ -314,6 +295,12 @@ export class Reads {
       partition.logEndOffset.infer(row.highWatermark, frame, 'HighWatermark', row)
     return end
   }
+}
+
+function nameSegments(firstFile: string, count: number): string {
+  if (count > 1) return 'the log'
+  // A pipe, or bytes that were passed to the library, have no name that says anything.
+  return firstFile.endsWith('.log') ? firstFile : 'the segment'
 }
 
 /** A marker can have the next epoch (KIP-890), so only the producer id matches it. */

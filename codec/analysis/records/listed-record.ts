@@ -45,7 +45,7 @@ export interface BatchContext {
   readonly showSecrets: boolean
   readonly schemas: Schemas
   /** The parts that have a schema id in this batch, or in an earlier one of the topic. */
-  readonly framedParts: ReadonlySet<RecordPart>
+  readonly framedParts: Set<RecordPart>
   /** Only for a record that a tool printed. */
   readonly caveats?: PrintedRecord['caveats'] | undefined
 }

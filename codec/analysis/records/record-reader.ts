@@ -274,7 +274,7 @@ export class RecordReader {
     batch: Batch,
     offset: Long | null,
     errorCode: number,
-    framedParts: ReadonlySet<RecordPart>,
+    framedParts: Set<RecordPart>,
   ): BatchContext {
     const { id, name = this.topics.names.get(id ?? '') } = data.topic
     const start = startOf(batch, frame)
