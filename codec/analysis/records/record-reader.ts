@@ -74,6 +74,8 @@ const BATCH_CAVEATS: Readonly<Record<BatchFault, Caveat>> = {
 
 /** So many records of a batch are searched for prefixes before the first is listed. It bounds the memory. */
 const READ_AHEAD_RECORDS = 1 << 14
+/** A search of plain text lists no record, and often ends at the first. */
+const SEARCH_AHEAD_RECORDS = 16
 
 export type BytesTest = (bytes: Uint8Array) => boolean
 
@@ -253,9 +255,8 @@ export class RecordReader {
       // A search that ends at an earlier record has not missed anything.
       const faults: BatchFault[] = []
       const skipPlain = isPlainBatch(context) ? skip : undefined
-      for (const records of readAhead(
-        listRecords(batch, (fault) => faults.push(fault), this.options.decompressors, skipPlain),
-      )) {
+      const all = listRecords(batch, (fault) => faults.push(fault), this.options.decompressors, skipPlain)
+      for (const records of readAhead(all, mayMatch && skipPlain ? SEARCH_AHEAD_RECORDS : READ_AHEAD_RECORDS)) {
         if (!context.formats) prefixes.learnRecords(place, records, this.schemas)
         for (const part of prefixes.partsAt(place, this.schemas)) framedParts.add(part)
         for (const record of records) {
@@ -326,9 +327,9 @@ export class RecordReader {
   }
 }
 
-function* readAhead(records: Iterable<PlainRecord>): Generator<PlainRecord[], void> {
+function* readAhead(records: Iterable<PlainRecord>, count: number): Generator<PlainRecord[], void> {
   const group: PlainRecord[] = []
-  for (const record of records) if (group.push(record) === READ_AHEAD_RECORDS) yield group.splice(0)
+  for (const record of records) if (group.push(record) === count) yield group.splice(0)
   if (group.length > 0) yield group
 }
 
