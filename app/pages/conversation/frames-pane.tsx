@@ -34,6 +34,7 @@ import { lacksEnd, startsNoFrame } from './frame-documents.ts'
 import { OmittedRecords, OtherCandidates } from './other-candidates.tsx'
 import { ShareFrames } from '../../features/share/share-frames.tsx'
 import { useView } from '../../ui/view-store.ts'
+import { usePageGrowth } from './use-page-growth.ts'
 
 export interface ReportOptions {
   /** The index of the frame that is in view, or that commands act on in Both. */
@@ -82,6 +83,7 @@ export function FramesPane({
     return new PaneView(choice.mode === 'schema' ? { ...choice, mode: 'grid' } : choice)
   })
   useLayoutEffect(() => view.preferBoth(prefersBoth), [view, prefersBoth])
+  usePageGrowth()
   const first = usePaneFrame(frames[0]!, shown[0]!, shown[1], { isListed, isStale, Question })
   const second = usePaneFrame(frames.at(-1)!, shown.at(-1)!, shown[0], { isListed, isStale, Question })
   const judged = useVerdicts(frames.length > 1 ? [first, second] : [first])

@@ -1,12 +1,12 @@
 /** The foot of the window: the inspector and the legend. Only the user changes its height. */
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useState } from 'react'
 import { createStore, useStore, type StoreApi } from 'zustand'
 import { useSelection } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
 import { setSplit, Splitter, useSplit } from '../../ui/splitter.tsx'
-import { LOW, NARROW, useMedia } from '../../ui/use-media.ts'
+import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { usePrinting } from '../../ui/use-printing.ts'
 import { takesNewLines } from '../editors/use-draft.ts'
 import { KeyHint } from '../grid/grid-status.tsx'
@@ -53,15 +53,8 @@ export function InspectorSlot({ shown, view }: InspectorSlotProps) {
   const isSheet = useStore(sheetStore, ({ isOpen }) => isOpen) && isPhone
   const isExpanded = isPhone ? isSheet : (height ?? 0) >= MIN_EXPANDED
   useEffect(() => () => sheetStore.setState({ isOpen: false, opener: null }), [])
-  const slot = useRef<HTMLElement>(null)
-  const toggle = (): void => {
-    setSplit('inspector', isExpanded ? undefined : `${EXPANDED}dvh`)
-    // If grid and tree have no height to spare, the details open below the window.
-    if (!isExpanded && !matchMedia(LOW).matches) slot.current?.scrollIntoView({ block: 'nearest' })
-  }
   return (
     <aside
-      ref={slot}
       className={isSheet ? 'inspector-slot is-sheet' : 'inspector-slot'}
       aria-label="Selected field"
       onKeyDown={(event) => {
@@ -92,7 +85,7 @@ export function InspectorSlot({ shown, view }: InspectorSlotProps) {
           aria-label="More details"
           aria-expanded={isExpanded}
           title="The whole path, versions, formatted JSON and the bytes as other types"
-          onClick={toggle}
+          onClick={() => setSplit('inspector', isExpanded ? undefined : `${EXPANDED}dvh`)}
         >
           <Phrase>More </Phrase>
           <Icon name={isExpanded ? 'down' : 'up'} size={12} />
