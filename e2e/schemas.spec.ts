@@ -99,6 +99,7 @@ test('a decimal is typed as a number in the tree and in Fields, and as hex on re
   await expect(tree(page)).toContainText('was 100.50')
 
   await page.getByRole('button', { name: 'Fields', exact: true }).click()
+  await page.locator('.fields').getByText('25.50', { exact: true }).click()
   await page.getByRole('textbox', { name: 'total as decimal' }).fill('-1')
   await page.getByRole('combobox', { name: 'Format' }).selectOption({ label: 'hex' })
   await expect(page.getByRole('textbox', { name: 'total as hex' })).toHaveValue('9c')
