@@ -84,6 +84,7 @@ export function openWriter(
     unansweredLast,
     waitsForNames,
     onMatch,
+    holdsLastLine: true,
     decompressors: NODE_DECOMPRESSORS,
     showSecrets: flagOption(args, 'show-secrets'),
   })

@@ -34,6 +34,12 @@ const CAVEATS = {
     'kind of finding was not checked, because of an error in Wirescope',
     'kinds of finding were not checked, because of errors in Wirescope',
   ],
+  'omitted-exchange': ['skipped', 'exchange was left out', 'exchanges were left out'],
+  'unreadable-mark': [
+    'skipped',
+    'mark of what the file lacks is unreadable, so findings can be wrong',
+    'marks of what the file lacks are unreadable, so findings can be wrong',
+  ],
   'schema-file': ['skipped', 'file is not a readable schema', 'files are not readable schemas'],
 } as const satisfies Record<string, readonly [Kind, string, string]>
 
@@ -86,8 +92,15 @@ function formatCounts(label: string, counts: CoverageCounts): string[] {
   return clauses.length === 0 ? [] : [`${label}: ${clauses.join('; ')}.${advice}`]
 }
 
-/** Up to four lines; none if everything was read and nothing was guessed. */
-export const describeCoverage = ({ truncated, encrypted, corrupt, guessed, skipped }: Coverage): string[] => [
+/** Up to five lines; none if everything was read and nothing was guessed. */
+export const describeCoverage = ({
+  truncated,
+  encrypted,
+  corrupt,
+  guessed,
+  skipped: { 'omitted-exchange': omitted, ...skipped },
+}: Coverage): string[] => [
+  ...formatCounts('This is a saved part of a recording', omitted === undefined ? {} : { 'omitted-exchange': omitted }),
   ...formatCounts('Not fully read', truncated),
   ...formatCounts('Corrupt', corrupt),
   ...formatCounts('Guessed', guessed),

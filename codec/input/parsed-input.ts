@@ -126,6 +126,11 @@ export interface InputContext {
    * @internal
    */
   readonly ends?: readonly ConnectionEnd[]
+  /**
+   * In JSON Lines: the JSON of an `UnseenMark`.
+   * @internal
+   */
+  readonly unseen?: unknown
 }
 
 /**

@@ -38,6 +38,11 @@ export interface Connection {
    */
   gaps?: ConnectionGap[]
   /**
+   * When exchanges of it were left out of a saved file.
+   * @internal
+   */
+  omitted?: ExchangeGap[]
+  /**
    * Whether all its bytes so far were read as frames, from its start. Then what the input lacks was never sent.
    * @internal
    */
@@ -55,6 +60,14 @@ export interface ConnectionGap {
   to: number
   /** Whether whole frames can be missing, and not only a part of one. */
   hidesFrames: boolean
+}
+
+/** A time in which whole exchanges are missing. */
+export interface ExchangeGap {
+  readonly from: number
+  readonly to: number
+  /** Their APIs; -1 stands for an unknown one. */
+  readonly apiKeys: readonly number[]
 }
 
 /** Further gaps extend the last one. */

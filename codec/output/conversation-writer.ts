@@ -2,7 +2,7 @@
 import { concat } from '../bytes/byte-arrays.ts'
 import { plural } from '../bytes/quantities.ts'
 import { utf8Encode } from '../bytes/utf8.ts'
-import { ExchangeTracker } from '../analysis/exchanges.ts'
+import { ExchangeTracker, isFirst } from '../analysis/exchanges.ts'
 import { type Exchange, type Filter, matchesFilter } from '../analysis/filter/filter.ts'
 import type { FrameFacts } from '../analysis/facts/frame-facts.ts'
 import { type TopicIndex, topicIndexOf } from '../analysis/facts/topic-index.ts'
@@ -18,6 +18,8 @@ import { ExchangeLines, type LinePaint } from './exchange-line.ts'
 import { type FramePosition, JsonLines, type LineEvent } from './json-lines.ts'
 import type { Decompressors } from '../records/decompress.ts'
 import { WriterRecords } from './writer-records.ts'
+import { OmissionLog, type OmittedExchange } from './omission-log.ts'
+import { joinMarks, type UnseenMark } from '../conversation/unseen-mark.ts'
 
 export const CONVERSATION_FORMATS = ['text', 'jsonl', 'pcapng', 'raw'] as const
 export type ConversationFormat = (typeof CONVERSATION_FORMATS)[number]
@@ -41,6 +43,11 @@ export interface WriterOptions {
   readonly onMatch?: ((exchange: Exchange) => void) | undefined
   /** Colours parts of the text. */
   readonly paint?: LinePaint
+  /**
+   * The newest JSON line waits for `release` or `end`, so that it can say what is missing after it. A filter implies this.
+   * @internal
+   */
+  readonly holdsLastLine?: boolean
 }
 
 /** Thrown when a log segment or another file of a broker is to be written as pcapng. */
@@ -66,6 +73,8 @@ export class ConversationWriter {
   readonly #buffered: Map<number, Frame> | undefined
   readonly #lines: JsonLines | undefined
   readonly #packets: PcapngWriter | undefined
+  /** Undefined if the format has no marks. */
+  readonly #omissions: OmissionLog | undefined
   readonly #deferredCloses: Connection[] = []
   readonly #exchangeLines: ExchangeLines
   readonly #records: WriterRecords | undefined
@@ -96,8 +105,9 @@ export class ConversationWriter {
         showSecrets: options.showSecrets,
         decompressors: options.decompressors,
       })
-    if (format === 'jsonl') this.#lines = new JsonLines(list)
+    if (format === 'jsonl') this.#lines = new JsonLines(list, options.holdsLastLine === true || terms.length > 0)
     if (format === 'pcapng') this.#parts.push((this.#packets = new PcapngWriter(list)).head)
+    if (this.#lines ?? this.#packets) this.#omissions = new OmissionLog(list)
   }
 
   /** Connections that closed after their last JSON line was released, so that it lacks `closed`. */
@@ -124,6 +134,22 @@ export class ConversationWriter {
       this.#buffered?.set(index, { index, bytes: new Uint8Array(bytes), gaps, position })
       this.#tracker.take(index, bytes, gaps)
     } else this.#writeFrame({ index, bytes, gaps, position })
+  }
+
+  /**
+   * For a caller that gives `take` a subset: records an exchange that it leaves out, in the order of the list.
+   * @internal
+   */
+  omit(exchange: OmittedExchange): void {
+    this.#omissions?.omit(exchange)
+  }
+
+  /**
+   * Writes that the tap is still running, at a time of the list. Only pcapng can hold it.
+   * @internal
+   */
+  tick(tapTime: number): void {
+    this.#writeMark({ tapTime }, tapTime)
   }
 
   /** Ends a connection after its last frame. Its pending requests are unanswered. */
@@ -171,7 +197,7 @@ export class ConversationWriter {
 
   /** For live input: the JSON lines so far no longer wait to see whether their connection closes. */
   release(): void {
-    this.#lines?.release()
+    this.#lines?.release(() => this.#omissions!.drain())
   }
 
   /** Ends the input. Pending requests are unanswered. */
@@ -179,7 +205,10 @@ export class ConversationWriter {
     if (this.#held) this.resume()
     this.#tracker?.end()
     for (const connection of this.#deferredCloses.splice(0)) this.close(connection)
-    this.release()
+    const { tapEnds, endTime } = this.#list
+    const mark = joinMarks(this.#omissions?.drain(), tapEnds.length > 0 ? { tapEnds } : undefined)
+    this.#lines?.release(() => mark)
+    if (mark) this.#writeMark(mark, endTime)
   }
 
   /** The caveats of the records that were searched or printed, for `measureCoverage`. */
@@ -222,6 +251,10 @@ export class ConversationWriter {
     return false
   }
 
+  #writeMark(mark: UnseenMark, time: number): void {
+    if (this.#packets) this.#parts.push(this.#packets.mark(mark, this.#list.start + time))
+  }
+
   #writeClose(connection: Connection): void {
     this.#lines?.close(connection)
     if (this.#packets && connection.closed)
@@ -243,7 +276,7 @@ export class ConversationWriter {
     const withBytes = frames
       ? { ...exchange, someRecord: this.#records?.search(frames), bytes: () => frames.map(({ bytes }) => bytes) }
       : exchange
-    if (filter && !matchesFilter(filter, withBytes)) return
+    if (filter && !matchesFilter(filter, withBytes)) return this.omit(exchange)
     this.#hasMatches = true
     if (this.#options.onMatch) return this.#options.onMatch(withBytes)
     if (this.format === 'text') this.#text += `${this.#exchangeLines.format(exchange)}\n`
@@ -262,17 +295,19 @@ export class ConversationWriter {
     const list = this.#list
     this.#records?.learnSaved({ index, bytes, gaps })
     const secrets = this.#options.showSecrets === true ? [] : findFrameSecrets(list, index, bytes, gaps)
+    const mark = isFirst(list, index) ? this.#omissions?.keep(index) : undefined
     if (this.#lines) {
       const facts = known ?? (this.#notes ??= new ConversationNotes(list)).take(index, bytes, gaps)
       this.#notes?.clear()
-      this.#lines.write(index, bytes, gaps, secrets, position!, facts)
+      this.#lines.write(index, bytes, gaps, secrets, position!, facts, mark)
       return
     }
     const masked = maskBytes(bytes, secrets)
     const connection = list.connections[list.connection(index)]!
     const time = list.start + list.time(index)
     this.#parts.push(
-      this.#packets?.frame(connection, list.isResponse(index), time, masked, gaps) ?? new Uint8Array(masked),
+      this.#packets?.markedFrame(mark, connection, list.isResponse(index), time, masked, gaps) ??
+        new Uint8Array(masked),
     )
   }
 }

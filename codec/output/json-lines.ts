@@ -16,6 +16,7 @@ import { maskHex } from '../layout/secrets.ts'
 import { otherPeer } from '../net/byte-stream.ts'
 import { plural } from '../bytes/quantities.ts'
 import type { FrameLine } from './line-types.ts'
+import { joinMarks, markToJson, type UnseenMark } from '../conversation/unseen-mark.ts'
 
 /** The `apiName` of frames that are not messages. */
 const KIND_NAMES: Readonly<Record<Exclude<FrameKind, 'message'>, string>> = {
@@ -56,6 +57,7 @@ interface Line {
   json: string
   /** Whether it is the newest line of an open connection, and so may get `closed`. */
   isHeld: boolean
+  mark: UnseenMark | undefined
 }
 
 /** Characters that may queue up behind a held line. */
@@ -82,9 +84,13 @@ export class JsonLines {
   #next = 0
   readonly #queue: (Line | ConnectionEnd)[] = []
   #queued = 0
+  readonly #holdsNewest: boolean
+  /** The newest line, while it waits for the mark of what is left out after it. */
+  #newest: Line | undefined
 
-  constructor(list: FrameList) {
+  constructor(list: FrameList, holdsNewest: boolean) {
     this.#list = list
+    this.#holdsNewest = holdsNewest
   }
 
   /** Call it with frames in order. Skipped frames count too, so a frame has the same `n` in every selection. */
@@ -106,6 +112,7 @@ export class JsonLines {
     secrets: readonly Range[],
     { n, request, clientId }: FramePosition,
     { topics, records, hasMoreRecords, truncatedRecords, errors, isOneWay }: FrameFacts,
+    mark: UnseenMark | undefined,
   ): void {
     const list = this.#list
     const stream = list.connection(index)
@@ -145,7 +152,8 @@ export class JsonLines {
     const previous = this.#lastLines.get(stream)
     if (previous) previous.isHeld = false
     const requestRole = isTraffic && !isOneWay ? 'request' : 'alone'
-    const line: Line = { frame: index, role: isResponse ? 'response' : requestRole, json, isHeld: isTraffic }
+    const line: Line = { frame: index, role: isResponse ? 'response' : requestRole, json, isHeld: isTraffic, mark }
+    if (this.#holdsNewest || list.omitted.length > 0) this.#newest = line
     this.#lastLines.set(stream, line)
     this.#queue.push(line)
     this.#queued += json.length
@@ -168,7 +176,10 @@ export class JsonLines {
     }
   }
 
-  release(): void {
+  /** `drainMark` is called only if a line still waits that can carry the mark. */
+  release(drainMark: () => UnseenMark | undefined): void {
+    if (this.#newest) this.#newest.mark = joinMarks(this.#newest.mark, drainMark())
+    this.#newest = undefined
     for (const line of this.#queue) if ('json' in line) line.isHeld = false
   }
 
@@ -177,9 +188,10 @@ export class JsonLines {
     const events: LineEvent[] = []
     for (const line of this.#queue) {
       if (!('json' in line)) events.push(line)
-      else if (line.isHeld && this.#queued <= MAX_QUEUED_CHARACTERS) break
+      else if (line === this.#newest || (line.isHeld && this.#queued <= MAX_QUEUED_CHARACTERS)) break
       else {
-        events.push({ frame: line.frame, role: line.role, json: line.json })
+        const json = line.mark ? `${line.json.slice(0, -1)},"unseen":${markToJson(line.mark)}}` : line.json
+        events.push({ frame: line.frame, role: line.role, json })
         this.#queued -= line.json.length
         line.json = ''
       }

@@ -34,6 +34,19 @@ export interface FrameLine {
   readonly latencyMs: number | null
   /** On a connection's last line. */
   readonly closed?: { readonly by: 'client' | 'broker'; readonly reset: boolean; readonly t: number | null }
+  /** What the output lacks: exchanges that a filter left out, and the time after a tap ended. */
+  readonly unseen?: {
+    readonly version: number
+    readonly exchanges?: number
+    readonly gaps?: readonly {
+      readonly scope: 'connection' | 'client' | 'all'
+      readonly connection?: number
+      readonly from: number
+      readonly to: number
+      readonly apiKeys: readonly number[]
+    }[]
+    readonly tapEnds?: readonly number[]
+  }
 }
 
 /** One of the two can be null. A part of a broker's file, or a record that a tool printed, is a `request` alone. */

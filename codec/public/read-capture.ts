@@ -26,7 +26,13 @@ const SCHEMA_ADVICE = 'The CLI and the site decode them with their schemas.'
 export function readExchanges(input: CaptureInput, options: CaptureOptions = {}): CaptureItems<ExchangePair> {
   const reading = new CaptureReading(input, options)
   const { list, filter, showSecrets, lookAhead } = reading
-  const writer = new ConversationWriter(list, { format: 'jsonl', filter, showSecrets, waitsForNames: !!lookAhead })
+  const writer = new ConversationWriter(list, {
+    format: 'jsonl',
+    filter,
+    showSecrets,
+    waitsForNames: !!lookAhead,
+    holdsLastLine: true,
+  })
   const ahead = new WriterLookAhead(writer, list, lookAhead)
   const pairs = new LinePairs(list)
   async function* read(): AsyncGenerator<ExchangePair, void> {

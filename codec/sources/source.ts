@@ -86,6 +86,11 @@ export interface PacketSink {
   ) => void
   /** Receives an address of this length, then a zero-terminated name. Later connections use the name. */
   readonly nameHost: (bytes: Uint8Array, addressLength: number) => void
+  /**
+   * Gets the comment of the next packet, or of a block of statistics.
+   * @internal
+   */
+  readonly addComment?: (text: string) => void
 }
 
 export interface PacketFormat extends Omit<FrameSource, 'read'> {

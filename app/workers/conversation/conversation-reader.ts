@@ -27,7 +27,7 @@ import {
 } from '../../../codec/index.ts'
 import type { FoundFrame } from '../paste-types.ts'
 import { ListAnalysis, MAX_PREVIEWS } from './list-analysis.ts'
-import { exportFrames } from './export-frames.ts'
+import { exportFrames, selectDuring } from './export-frames.ts'
 import { FileLoader } from './file-loader.ts'
 import { LiveLoader, type TapEndpoint } from './live-loader.ts'
 import { BatchRows } from './log/batch-rows.ts'
@@ -235,16 +235,17 @@ export class ConversationReader {
 
   /** The exchanges of the list as a file, or only one of them. */
   async export(format: ExportForm, frame?: number, showSecrets = false): Promise<Blob> {
-    const { rows } = this.#shown
+    const { rows, all } = this.#shown
     const { list } = this.#stored
     const exchanges = frame === undefined ? rows.firstFrames() : [frame]
-    const failures = rows.failures === 0 || frame !== undefined ? [] : list.connections
+    const attempts = all.failures > 0 && frame === undefined ? list.connections : []
+    const failures = attempts.filter(({ failure }) => failure !== undefined)
     const saved = new FactReader(list, new TopicIndex())
     const blob = await exportFrames(
       this.#stored,
-      { format, showSecrets, saved, factsOf: (index) => this.#analysis.factsOf(index) },
+      { format, showSecrets, saved, end: all.lastFrame + 1, factsOf: (index) => this.#analysis.factsOf(index) },
       exchanges.flatMap((first) => framesOf(list, first)).filter((index) => list.kind(index) !== 'other-bytes'),
-      failures.filter(({ failure }) => failure !== undefined),
+      rows.failures > 0 ? failures : selectDuring(list, exchanges, failures),
     )
     for (const warning of describeLostTopicNames(this.#analysis.topics, saved.topics)) this.#emit({ warning })
     return blob

@@ -9,7 +9,7 @@ import type { KnownSecrets } from '../../nested/secrets/echoed-secrets.ts'
 import type { FoundFrame } from './found-frame.ts'
 
 export const contextOf = (
-  { connection, time, closed, isResponseOmitted, omitsRecords, ends }: InputContext,
+  { connection, time, closed, isResponseOmitted, omitsRecords, ends, unseen }: InputContext,
   isLast = true,
 ): InputContext => ({
   ...(connection && { connection }),
@@ -18,6 +18,7 @@ export const contextOf = (
   ...(isResponseOmitted && { isResponseOmitted }),
   ...(omitsRecords && { omitsRecords }),
   ...(ends && { ends }),
+  ...(unseen !== undefined && isLast && { unseen }),
 })
 
 /** Finds the problems and secrets that show only in nested formats, or by comparison with earlier frames. */

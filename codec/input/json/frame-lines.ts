@@ -189,7 +189,7 @@ function readHoles({ complete, size, problems }: Line, available: number): Input
   return holes.length > 0 && missing <= 0 ? holes : [...holes, { at: available }]
 }
 
-function readContext({ stream, client, broker, t, closed }: Line): InputContext {
+function readContext({ stream, client, broker, t, closed, unseen }: Line): InputContext {
   const time = toMicroseconds(t)
   const { by, reset, t: closedAt } = (closed ?? {}) as Line
   const endpoints = {
@@ -199,6 +199,7 @@ function readContext({ stream, client, broker, t, closed }: Line): InputContext 
   return {
     ...(isCount(stream) && { connection: { id: stream, ...endpoints } }),
     ...(time !== undefined && { time }),
+    ...(unseen !== undefined && unseen !== null && { unseen }),
     ...((by === 'client' || by === 'broker') && {
       closed: { by, reset: reset === true, time: toMicroseconds(closedAt) ?? time ?? 0 },
     }),

@@ -12,6 +12,7 @@ import { KeyLog } from '../../net/tls/key-log.ts'
 import { describeEncrypted } from '../../net/tls/remarks.ts'
 import { TlsStage } from '../../net/tls/tls-stage.ts'
 import type { PacketSink, ReadOptions, SegmentSink } from '../source.ts'
+import { CaptureMarks } from './capture-marks.ts'
 
 /** How far a rotated file can start before the previous one ends, in microseconds: CPUs deliver packets out of order. */
 const MAX_OVERLAP_US = 100_000
@@ -32,6 +33,7 @@ export class CaptureReader implements PacketSink {
   readonly #hosts = new Map<string, string>()
   /** The number of connections from earlier inputs. */
   readonly #firstConnection: number
+  readonly #marks: CaptureMarks
   #fileOffset = 0
   #fileStart: number | undefined
   #isFirstOfFile = false
@@ -42,11 +44,13 @@ export class CaptureReader implements PacketSink {
     this.keys = new KeyLog(options.tls?.keys)
     this.hasStart = list.start !== 0
     this.#firstConnection = list.connections.length
+    this.#marks = new CaptureMarks(list)
     this.#tcp = options.segments ?? this.#newReassembler()
   }
 
   /** Starts another file, whose first byte is at this offset in the whole capture. */
   startFile(offset: number): void {
+    this.#marks.endFile(this.#origin.time)
     this.#fileOffset = offset
     this.#isFirstOfFile = !this.#options.segments
   }
@@ -54,6 +58,11 @@ export class CaptureReader implements PacketSink {
   nameHost(bytes: Uint8Array, addressLength: number): void {
     const [name = ''] = utf8Decode(bytes.subarray(addressLength)).split('\0')
     if (/^[\w.-]{1,255}$/.test(name)) this.#hosts.set(formatIpAddress(bytes.subarray(0, addressLength)), name)
+  }
+
+  addComment(text: string): void {
+    // When frames are read again, the list has the marks already.
+    if (!this.#options.segments) this.#marks.addComment(text)
   }
 
   addPacket(
@@ -111,6 +120,7 @@ export class CaptureReader implements PacketSink {
   /** Ends all connections, and says what could not be read. */
   end(): void {
     this.#list.endTime = Math.max(this.#list.endTime, this.#origin.time)
+    this.#marks.endFile(this.#origin.time)
     this.#tcp.end(this.#origin.time)
     this.#list.skip('fragment', this.#parser.fragments.unused)
     const { onRemark } = this.#options

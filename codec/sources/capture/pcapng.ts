@@ -11,6 +11,7 @@ const INTERFACE = 1
 const OLD_PACKET = 2
 const SIMPLE_PACKET = 3
 const NAMES = 4
+export const STATISTICS = 5
 const PACKET = 6
 const SECRETS = 10
 /** "TLSK": the secrets are the lines of a key log. */
@@ -112,6 +113,10 @@ const FORMAT: PacketFormat = {
       if (uint32(bytes, at + 8) === TLS_KEY_LOG)
         capture.keys?.addLines(utf8Decode(bytes.subarray(at + 16, Math.min(at + 16 + uint32(bytes, at + 12), end))))
     }
+    const readComments = (bytes: Uint8Array, from: number, end: number): void => {
+      for (const [type, value, last] of entriesIn(bytes, from, end))
+        if (type === COMMENT_OPTION) capture.addComment?.(utf8Decode(bytes.subarray(value, last)))
+    }
     /** Microseconds since the first packet. */
     const timeOf = ({ unit, offset }: Interface, high: number, low: number): number => {
       // In seconds, as other programs do it, so that rounded times are the same as theirs.
@@ -154,11 +159,14 @@ const FORMAT: PacketFormat = {
         else if (type === INTERFACE) interfaces.push(readInterface(bytes, at, limit - 4))
         else if (type === SECRETS) readSecrets(bytes, at, limit - 4)
         else if (type === NAMES) readNames(bytes, at, limit - 4)
+        else if (type === STATISTICS) readComments(bytes, at + 20, limit - 4)
         else if (type === PACKET || type === OLD_PACKET) {
           const one = interfaces[type === PACKET ? uint32(bytes, at + 8) : uint16(bytes, at + 8)] ?? UNKNOWN_INTERFACE
           time = timeOf(one, uint32(bytes, at + 12), uint32(bytes, at + 16))
           const start = at + 28
           const length = uint32(bytes, at + 20)
+          const afterBytes = start + 4 * Math.ceil(length / 4)
+          if (afterBytes < limit - 4) readComments(bytes, afterBytes, limit - 4)
           if (length > 0)
             capture.addPacket(
               bytes,

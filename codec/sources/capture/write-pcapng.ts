@@ -4,8 +4,10 @@ import { uint16At } from '../../bytes/numbers.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
 import type { Connection, FrameList } from '../../conversation/frame-list.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
+import { markToJson, type UnseenMark } from '../../conversation/unseen-mark.ts'
 import { ACK, FIN, RST, SYN } from '../../net/segment.ts'
-import { COMMENT_OPTION } from './pcapng.ts'
+import { MARK_PREFIX } from './capture-marks.ts'
+import { COMMENT_OPTION, STATISTICS } from './pcapng.ts'
 
 const PUSH = 8
 const TCP = 6
@@ -15,6 +17,8 @@ const NO_BYTES = new Uint8Array(0)
 
 /** The type of a block with the names of hosts. */
 const NAMES = 4
+/** So many gaps fit into a comment, which has at most 65,535 bytes. */
+const MAX_COMMENT_GAPS = 100
 
 interface Endpoint {
   /** 4 or 16 bytes. */
@@ -43,6 +47,8 @@ export class PcapngWriter {
   readonly #hosts = new Map<string, number>()
   #newNames: Uint8Array[] = []
   #count = 0
+  /** By connection: the client's port, by which marks know it. */
+  readonly #ports: number[] = []
   readonly #list: Pick<FrameList, 'start' | 'hasTimes'> | undefined
 
   /** The start of the file. */
@@ -60,6 +66,21 @@ export class PcapngWriter {
     time: number,
     bytes: Uint8Array,
     gaps: readonly Gap[] = [],
+  ): Uint8Array {
+    return this.markedFrame(undefined, connection, isResponse, time, bytes, gaps)
+  }
+
+  /**
+   * The same, with a mark as the comment of its last packet.
+   * @internal
+   */
+  markedFrame(
+    mark: UnseenMark | undefined,
+    connection: Connection,
+    isResponse: boolean,
+    time: number,
+    bytes: Uint8Array,
+    gaps: readonly Gap[],
   ): Uint8Array {
     const packets: Uint8Array[] = []
     const stamp = this.#stamp(time)
@@ -82,7 +103,31 @@ export class PcapngWriter {
         at = end
         left -= length
       }
+    if (mark) {
+      const [first, ...others] = this.#commentsOf(mark)
+      const last = packets.pop()
+      packets.push(last ? withOptions(last, first!) : statistics(stamp, first!))
+      packets.push(...others.map((comment) => statistics(stamp, comment)))
+    }
     return concat(packets)
+  }
+
+  /**
+   * A mark that no frame carries. It is the comment of a block of statistics, because tshark calls an empty packet malformed.
+   * @internal
+   */
+  mark(mark: UnseenMark, time: number): Uint8Array {
+    // Its times count from the first packet.
+    if (this.#count === 0) return NO_BYTES
+    return concat(this.#commentsOf(mark).map((comment) => statistics(this.#stamp(time), comment)))
+  }
+
+  #commentsOf({ gaps = [], ...rest }: UnseenMark): Uint8Array[] {
+    const origin = this.#stamp(this.#list?.start ?? 0)
+    return Array.from({ length: Math.ceil(gaps.length / MAX_COMMENT_GAPS) || 1 }, (_, i) => {
+      const part = { ...(i === 0 && rest), gaps: gaps.slice(i * MAX_COMMENT_GAPS, (i + 1) * MAX_COMMENT_GAPS) }
+      return commentOf(MARK_PREFIX + markToJson(part, origin, (connection) => this.#ports[connection]!))
+    })
   }
 
   /** An attempt to connect that failed; `time` is as for frames. */
@@ -115,9 +160,7 @@ export class PcapngWriter {
 
   /** Something that a reader should know, in place of frames: a packet without bytes that has a comment. */
   remark(text: string, time: number): Uint8Array {
-    const stamp = Math.round(this.#stamp(time))
-    const comment = utf8Encode(text).subarray(0, 0xffff)
-    return block(6, [0, Math.floor(stamp / 2 ** 32), stamp, 0, 0], listOfOne(COMMENT_OPTION, comment))
+    return block(6, [0, ...halvesOf(this.#stamp(time)), 0, 0], commentOf(text))
   }
 
   /** A capture that starts at 0 is read as one without a clock, so times that are only relative start a second later. */
@@ -143,6 +186,7 @@ export class PcapngWriter {
     const before = this.#byKey.get(key)
     if (before) this.#open.delete(before.index)
     this.#open.set(index, open)
+    this.#ports[index] = from.port
     this.#byKey.set(key, open)
     return open
   }
@@ -165,6 +209,16 @@ export class PcapngWriter {
     return { address, port: Number(port) }
   }
 }
+
+/** A timestamp as its upper and lower 32 bits. */
+const halvesOf = (time: number): number[] => [Math.floor(Math.round(time) / 2 ** 32), Math.round(time)]
+
+const commentOf = (text: string): Uint8Array => listOfOne(COMMENT_OPTION, utf8Encode(text).subarray(0, 0xffff))
+
+const statistics = (time: number, options: Uint8Array): Uint8Array => block(STATISTICS, [0, ...halvesOf(time)], options)
+
+const withOptions = (packetBlock: Uint8Array, options: Uint8Array): Uint8Array =>
+  block(6, [], concat([packetBlock.subarray(8, -4), options]))
 
 /** A list of one option or record; an empty one ends it. */
 function listOfOne(type: number, value: Uint8Array): Uint8Array {

@@ -10,6 +10,8 @@ import { isGuessedRecord } from '../../input/format-input.ts'
 import type { ConnectionEnd, InputConnection, PrintedPart } from '../../input/parsed-input.ts'
 import type { ConnectionClose } from '../../net/byte-stream.ts'
 import type { ReadOptions } from '../source.ts'
+import { addMark } from '../../conversation/unseen.ts'
+import { markFromJson } from '../../conversation/unseen-mark.ts'
 
 /** Connections keep their numbers up to here. Each unused number below costs an empty connection. */
 const MAX_PRESERVED_ID = 1 << 18
@@ -123,6 +125,8 @@ export class FrameLister {
     if (request >= 0 && time === undefined && list.hasTimes) list.untimed.add(index)
     if (frame.connection && kind === 'message' && !list.isResponse(index))
       connection.clientId ??= clientIdOf(list, index, maskLogin(list, index, bytes), gaps)
+    if (frame.unseen !== undefined)
+      addMark(list, markFromJson(frame.unseen), (id) => [this.#connections.get(id) ?? []].flat())
     sink?.(index, bytes, gaps)
     if (closed) this.#close(connection, closed)
     for (const end of frame.ends ?? []) this.#end(end)

@@ -1,0 +1,53 @@
+/** Reads the comments by which our own captures say what they lack. They know a connection by its client's port. */
+import type { Connection, FrameList } from '../../conversation/frame-list.ts'
+import { addMark, addTapEnd } from '../../conversation/unseen.ts'
+import { markFromJson } from '../../conversation/unseen-mark.ts'
+import { endpointsOf, portOf } from '../../net/byte-stream.ts'
+
+/** The JSON of a mark follows it. */
+export const MARK_PREFIX = 'Wirescope unseen: '
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}
+
+export class CaptureMarks {
+  readonly #list: FrameList
+  readonly #byPort = new Map<number, Connection[]>()
+  /** The first connection that is not in `#byPort`. */
+  #next: number
+  /** Set while the file comes from a tap that has not said when it ended. */
+  #tapTime: number | undefined
+
+  constructor(list: FrameList) {
+    this.#list = list
+    this.#next = list.connections.length
+  }
+
+  addComment(text: string): void {
+    if (!text.startsWith(MARK_PREFIX)) return
+    const mark = markFromJson(parseJson(text.slice(MARK_PREFIX.length)), this.#list.start)
+    addMark(this.#list, mark, (port) => this.#connectionsAt(port))
+    this.#tapTime = mark?.tapTime
+  }
+
+  /** `time` is that of the file's last packet. */
+  endFile(time: number): void {
+    if (this.#tapTime !== undefined) addTapEnd(this.#list, Math.max(this.#tapTime, time))
+    this.#tapTime = undefined
+  }
+
+  #connectionsAt(port: number): readonly Connection[] {
+    const { connections } = this.#list
+    for (; this.#next < connections.length; this.#next++) {
+      const connection = connections[this.#next]!
+      const own = portOf(endpointsOf(connection).client)
+      this.#byPort.set(own, [...(this.#byPort.get(own) ?? []), connection])
+    }
+    return this.#byPort.get(port) ?? []
+  }
+}
