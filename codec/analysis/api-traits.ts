@@ -1,5 +1,6 @@
 /** What the analysis knows of each API, apart from its fields. A test requires a row for every API of the catalog. */
 import { getApi } from '../catalog/apis.ts'
+import { API } from '../catalog/api-keys.ts'
 
 export interface ApiTraits {
   /**
@@ -165,3 +166,15 @@ export function isLongPoll(apiKey: number): boolean {
   const { responds } = traitsOf(apiKey)
   return responds === 'when-records-arrive' || responds === 'when-group-is-ready'
 }
+
+/** Whether its exchanges show that a member of a group is alive, or has come or gone. */
+export const showsMembership = (apiKey: number): boolean =>
+  traitsOf(apiKey).groupProtocol !== undefined || apiKey === API.OffsetCommit
+
+/** Whether a member can join or leave its group with it. In the newer protocols, a heartbeat does that. */
+export const changesMembership = (apiKey: number): boolean =>
+  traitsOf(apiKey).groupProtocol !== undefined && apiKey !== API.Heartbeat && apiKey !== API.SyncGroup
+
+/** Whether its exchanges show where a consumer is in a partition. */
+export const showsPosition = (apiKey: number): boolean =>
+  apiKey === API.Fetch || traitsOf(apiKey).hasGroupOffsets === true

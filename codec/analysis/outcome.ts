@@ -5,6 +5,7 @@ import type { Note } from './notes.ts'
 import type { ListedRecord } from './records/listed-record.ts'
 import { isRoutineError } from './usual-errors.ts'
 import { isLongPoll } from './api-traits.ts'
+import { endOfWait } from '../conversation/unseen.ts'
 
 /** A request with its response, or one of them. */
 export interface Exchange {
@@ -83,7 +84,7 @@ export function outcomeOf(exchange: Exchange): ExchangeOutcome {
   if (exchange.isAwaited?.() === true) return 'awaited'
   const { closed } = list.connections[list.connection(request)]!
   if (closed?.by === 'broker') return 'broker-closed'
-  const overdue = (closed?.time ?? list.endTime) - list.time(request) - (facts?.maxWait ?? 0) * 1000
+  const overdue = endOfWait(list, request) - list.time(request) - (facts?.maxWait ?? 0) * 1000
   if (closed) return overdue < MIN_TIMEOUT_MICROS ? 'client-closed' : 'unanswered'
   return list.hasTimes && overdue < REQUEST_TIMEOUT_MICROS ? 'capture-ended' : 'unanswered'
 }

@@ -5,6 +5,7 @@ import { COUNTED_TERMS, FrameList, readConversation } from '../../../codec/index
 import { chunksOf } from '../../../codec/testdata/traffic/found-frames.ts'
 import { ConversationReader } from './conversation-reader.ts'
 import { MINIMAP_MARKS, type ConversationReply, type ConversationRow, type ConversationState } from './types.ts'
+import { openRecording } from '../../../codec/testdata/saved-parts.ts'
 
 const bytesOf = (name: string): Uint8Array<ArrayBuffer> =>
   new Uint8Array(gunzipSync(readFileSync(new URL(`../../../codec/testdata/captures/${name}.gz`, import.meta.url))))
@@ -202,3 +203,23 @@ it('finds the slowest of the listed exchanges', { tags: 'slow' }, async () => {
   await page.filtered('topic:absent')
   expect(page.reader.slowest()).toBeNull()
 })
+
+it.each(['pcapng', 'jsonl'] as const)(
+  'marks a filtered %s file as a part, which accuses no consumer',
+  { tags: 'slow' },
+  async (format) => {
+    const page = await opened(
+      new File([gunzipSync(readFileSync('codec/testdata/incidents/broker-killed.pcap.gz'))], 'a.pcap'),
+    )
+    const save = async () => openRecording(new Uint8Array(await (await page.reader.export(format)).arrayBuffer()))
+    await page.filtered('value:0')
+    const { list, findings } = await save()
+    expect(list.caveats['omitted-exchange']).toBe(page.state.exchanges - page.state.matches)
+    expect(findings.map(({ code }) => code)).not.toContain('offsets-skipped')
+    await page.filtered('size>0B')
+    const unfiltered = await save()
+    expect(unfiltered.list.caveats).not.toHaveProperty('omitted-exchange')
+    await page.filtered('')
+    expect(Buffer.compare((await save()).file, unfiltered.file)).toBe(0)
+  },
+)

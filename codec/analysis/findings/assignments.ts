@@ -11,6 +11,7 @@ import { inFrame, sentences, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
 import { type FindingRule, LONG_RECOVERY_MICROS, overlaps } from './rule.ts'
 import { adviseFor, adviseToReadFromStart, NEW_GROUP_CAVEAT } from './settings.ts'
+import { API } from '../../catalog/api-keys.ts'
 
 /** What is wrong with the assignment of one generation. */
 interface Misassignment {
@@ -28,12 +29,13 @@ interface Misassignment {
 const MIN_UNOWNED_MICROS = 15e6
 
 export const wrongAssignment: FindingRule = ({ model }) => ({
-  review: () =>
+  review: (sight) =>
     [...model.groups.all.values()].flatMap((group) => {
       // A cooperative rebalance leaves partitions without an owner for one short generation. Streams assigns tasks.
       const lasting = model.rounds
         .of(group)
         .filter((one) => one.stableUntil - one.end >= LONG_RECOVERY_MICROS && one.assignor !== 'stream')
+        .filter((one) => sight.keptAllOfPresent(one.end, one.stableUntil, [API.JoinGroup]))
       const wrong = lasting
         .map((round) => judgeAssignment(model, round))
         .findLast((one) => one.unowned[0] ?? one.foreign ?? one.shared)
@@ -154,7 +156,8 @@ export function findFatalSubscriptions({ groups, rounds, list }: ClusterModel, s
       const { departure, session } = leaderOf(round) ?? {}
       if (!round.malformed || round.plan >= 0 || departure?.how !== 'left') return false
       return (
-        departure.time - round.end < LONG_RECOVERY_MICROS && sight.sawAllOf(session!.party, round.end, departure.time)
+        departure.time - round.end < LONG_RECOVERY_MICROS &&
+        sight.sawAllOf(session!.party, round.end, departure.time, [API.SyncGroup])
       )
     })
     return fatal && fatal.malformed!.frame >= list.first ? describeFatal(group, fatal.malformed!, leaderOf(fatal)!) : []

@@ -25,6 +25,7 @@ import {
   mayDependOn,
 } from './rule.ts'
 import { proveWait } from './wait-evidence.ts'
+import type { Sight } from '../model/sight.ts'
 
 const CHECK_BROKER = "Check the broker's log and its host."
 
@@ -56,10 +57,10 @@ interface Delisting extends Harm {
 }
 
 export const brokerDown: FindingRule = ({ model }) => ({
-  review() {
+  review(sight) {
     const outages = findOutages(model)
     const waits = model.waits.all().filter(({ isReplicated }) => isReplicated)
-    const judged = outages.flatMap((outage) => judgeOutage(model, outage, waits) ?? [])
+    const judged = outages.flatMap((outage) => judgeOutage(model, sight, outage, waits) ?? [])
     const delistings = [...model.brokers.listings]
       .filter(([node]) => !outages.some((outage) => outage.node === node))
       .flatMap(([node, listing]) => judgeDelisting(model, node, listing, waits) ?? [])
@@ -82,13 +83,21 @@ function findShort(model: ClusterModel, node: number | null, start: number, end 
   })
 }
 
-function judgeOutage(model: ClusterModel, outage: Outage, waits: readonly Wait[]): JudgedOutage | undefined {
+function judgeOutage(
+  model: ClusterModel,
+  sight: Sight,
+  outage: Outage,
+  waits: readonly Wait[],
+): JudgedOutage | undefined {
   const { start, end, closed, moved, stuck, offline, delay, hasWorked, node } = outage
   const coincides = (wait: Wait): boolean =>
     Math.abs(wait.start - start) < EFFECT_MARGIN_MICROS || (!hasWorked && wait.start < start && start < wait.end)
   const stalls = waits.filter(coincides)
   const stall = stalls.length > 0 ? maxBy(stalls, lengthOf) : undefined
-  const isLong = Math.max(delay, stall ? lengthOf(stall) : 0) >= LONG_DELAY_MICROS
+  // Clients can have learnt of other leaders in responses that were left out.
+  const lastNamed = stuck.reduce((min, { leaderConfirmed }) => Math.min(min, leaderConfirmed), start)
+  const seenDelay = sight.keptAllOfPresent(lastNamed, start + delay, [API.Metadata]) ? delay : 0
+  const isLong = Math.max(seenDelay, stall ? lengthOf(stall) : 0) >= LONG_DELAY_MICROS
   // The other brokers then wait for it as a follower.
   const isMissed = stalls.some(
     (one) => !isAt(model, outage, one.session) && one.end - Math.max(one.start, start) >= LONG_DELAY_MICROS,

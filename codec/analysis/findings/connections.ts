@@ -16,7 +16,7 @@ import { adviseFor, hasSetting } from './settings.ts'
 import { isHandshake, traitsOf } from '../api-traits.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { FindingVerdict } from './finding-log.ts'
-import { sawFramesOn, type Sight } from '../model/sight.ts'
+import { keptAllOn, sawFramesOn, type Sight } from '../model/sight.ts'
 import { closeOf, inFrame, openingOf, step } from './evidence.ts'
 
 /** A client that has looked up brokers this often, and done nothing else, is stuck. */
@@ -79,6 +79,12 @@ function describeUnreachable(
   }
 }
 
+const isWork = (apiKey: number): boolean => traitsOf(apiKey).setup === undefined
+
+/** Whether the client can have used the address in exchanges that were left out. */
+const mayHaveWorked = (sight: Sight, { party }: Session): boolean =>
+  !sight.keptAllOf(party, -Infinity, Infinity, isWork)
+
 export const advertisedListenerUnreachable: FindingRule = ({ list, model: { parties }, report }) => {
   const advertisements = new Map<string, Advertisement>()
   const byFacts = new WeakMap<FrameFacts, Advertisement[]>()
@@ -101,7 +107,8 @@ export const advertisedListenerUnreachable: FindingRule = ({ list, model: { part
       all.some((one) => respondedAfter(-Infinity, (address) => isSame(one.address, address)))
     report(frame, '', () => ({
       path: all[0]!.path,
-      judge(frames) {
+      judge(frames, sight) {
+        if (mayHaveWorked(sight, frame.session)) return undefined
         const isReached = accounted.has(client) || isUsed((a, b) => normaliseAddress(a) === normaliseAddress(b))
         return frames.length < MIN_LOOKUPS || isReached
           ? undefined
@@ -125,8 +132,7 @@ export const advertisedListenerUnreachable: FindingRule = ({ list, model: { part
 
   return {
     request({ apiKey, session }) {
-      const isLookup = traitsOf(apiKey).setup !== undefined
-      if (!isLookup && !accounted.has(session.client)) setBounded(accounted, session.client, true)
+      if (isWork(apiKey) && !accounted.has(session.client)) setBounded(accounted, session.client, true)
     },
     response(frame) {
       const { facts, session, index } = frame
@@ -155,7 +161,10 @@ export const advertisedListenerUnreachable: FindingRule = ({ list, model: { part
       const session = parties.sessionOf(list.connection(index))
       setBounded(accounted, session.client, true)
       const verdict = describeUnreachable(session, attempt, source, index)
-      report({ session, index }, address, () => ({ path, judge: () => verdict }))
+      report({ session, index }, address, () => ({
+        path,
+        judge: (_, sight) => (mayHaveWorked(sight, session) ? { ...verdict, severity: 'info', advice: '' } : verdict),
+      }))
     },
   }
 }
@@ -177,6 +186,8 @@ export const closedByBroker: FindingRule = (context) => ({
     // Nodes reconnect by themselves. If one stays down, that is a finding of its own.
     if (session.last < 0 || party.node !== undefined) return false
     const index = model.parties.oldestPending(session)
+    // It was not idle, and how its last request ended is unknown.
+    if (index < 0 && !keptAllOn(session, list.time(session.last), time)) return false
     // The response can be among the missing packets.
     if (index < 0 || !sawFramesOn(session, list.time(index), time))
       return report({ session, index: session.last }, listener.address, () => ({
@@ -259,15 +270,16 @@ function judgeDrops(
   const closes = frames.map((frame) => closeTimeAt(model, frame))
   const [start, end] = [closes[0]!, closes.reduce((a, b) => Math.max(a, b))]
   // A client that looks for a broker, or polls, can go on with something else.
-  const successes =
-    isHandshake(apiKey) || apiKey === API.Metadata ? party.lastSuccess : [party.lastSuccess[apiKey] ?? -1]
+  const isLookup = isHandshake(apiKey) || apiKey === API.Metadata
+  const successes = isLookup ? party.lastSuccess : [party.lastSuccess[apiKey] ?? -1]
   const isPersistent = new Set(closes.map((close) => Math.round((close - start) / 1e6))).size >= MIN_PERSISTENT_CLOSES
   const isRepaired = successes.some((success) => success > end) && !isPersistent
-  const isUnknown = !isPersistent && !sight.sawAllOf(party, end, list.endTime)
+  const isUnknown = !isPersistent && !sight.sawAllOf(party, end, Infinity, isLookup ? undefined : [apiKey])
   // A consumer nearly always has a long poll pending, and only repeats it.
   const lasting = factsOf(frames[0]!).maxWait > 0 ? 'warning' : 'error'
   const limit = Math.max(MIN_REFUSED_BYTES, party.activity.largestRequest)
-  const isTooLarge = frames.every((frame) => list.size(frame) > limit)
+  const isTooLarge =
+    frames.every((frame) => list.size(frame) > limit) && sight.keptAllOf(party, -Infinity, Infinity, [apiKey])
   return { start, end, isRepaired, isTooLarge, severity: isRepaired || isUnknown ? 'info' : lasting }
 }
 

@@ -10,6 +10,8 @@ import { closeOf, inFrame, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
 import { byClientAndTopic, type FindingRule, formatTime, isOnSameRead, lengthOf, LONG_DELAY_MICROS } from './rule.ts'
 import { adviseFor } from './settings.ts'
+import { API } from '../../catalog/api-keys.ts'
+import type { Sight } from '../model/sight.ts'
 
 // The lag must grow for at least this long.
 const MIN_LAG_SPAN_MICROS = 4e6
@@ -55,15 +57,22 @@ interface Growth {
   readonly by: 'reads' | 'commits'
 }
 
+const SAMPLED_API = { reads: API.Fetch, commits: API.OffsetCommit } as const
+
 export const consumerLag: FindingRule = ({ model }) => ({
-  review() {
+  review(sight) {
     const findIn = (trends: Iterable<LagTrend>, by: Growth['by']): Growth[] =>
       [...trends].flatMap((trend) => {
         const samples = findGrowth(trend)
         return samples ? { reader: trend.reader, trend, samples, by } : []
       })
     const growing = [...findIn(model.reads.fetchLags, 'reads'), ...findIn(model.reads.commitLags, 'commits')]
-    return byClientAndTopic(growing).map(([first]) => describeGrowth(model, first!))
+    // It can have caught up in exchanges that are missing.
+    const isSeen = ({ reader, samples, by }: Growth): boolean =>
+      sight.keptAllOf(reader.client, samples[0]!.time, samples.at(-1)!.time, [API.Fetch, SAMPLED_API[by]])
+    const isLatest = ({ reader, samples, by }: Growth): boolean =>
+      sight.keptAllOf(reader.client, samples.at(-1)!.time + MIN_LAG_MICROS, Infinity, [SAMPLED_API[by]])
+    return byClientAndTopic(growing.filter(isSeen)).map(([first]) => describeGrowth(model, first!, isLatest(first!)))
   },
 })
 
@@ -78,7 +87,8 @@ function findLagCause(
   return by === 'reads' && isFetchBound ? 'fetching' : 'processing'
 }
 
-function describeGrowth({ list }: ClusterModel, growth: Growth): RuleResult {
+/** Without `isLatest`, the file lacks how the lag went on. */
+function describeGrowth({ list }: ClusterModel, growth: Growth, isLatest: boolean): RuleResult {
   const { reader, trend, samples, by } = growth
   const { client, partition } = reader
   const [first, last] = [samples[0]!, samples.at(-1)!]
@@ -100,7 +110,7 @@ function describeGrowth({ list }: ClusterModel, growth: Growth): RuleResult {
   const { name } = partition.topic
   const counted = first.delivered > 0 ? ', counted from where it fetches' : ''
   return {
-    severity: 'warning',
+    severity: isLatest ? 'warning' : 'info',
     outcome: 'delayed',
     client: client.name,
     start: first.time,
@@ -143,11 +153,13 @@ export const openTransaction: FindingRule = ({ model }) => ({
         return []
       // Within a fetch session, only one response says that the wait is over.
       const since = model.list.time(heldBack.frames.last!)
-      return since === heldBack.end || sight.sawAllOf(client, since, heldBack.end) ? { reader, heldBack } : []
+      return since === heldBack.end || sight.sawAllOf(client, since, heldBack.end, [API.Fetch])
+        ? { reader, heldBack }
+        : []
     })
     return [
       ...byClientAndTopic(holds).map((all) => describeHold(model, all)),
-      ...[...model.partitions, ...model.reads.unnamed.listLast()].flatMap(openInFiles),
+      ...[...model.partitions, ...model.reads.unnamed.listLast()].flatMap((one) => openInFiles(sight, one)),
     ]
   },
 })
@@ -218,9 +230,13 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
   }
 }
 
-function openInFiles({ name, openTransactions, fileTimestamp, scannedOffset }: Partition): RuleResult | [] {
+function openInFiles(
+  sight: Sight,
+  { name, openTransactions, fileTimestamp, scannedOffset }: Partition,
+): RuleResult | [] {
   const open = fileTimestamp < 0 ? [] : [...(openTransactions?.values() ?? [])]
-  if (open.length === 0) return []
+  // Its marker can be among the batches that were left out, whatever their timestamps.
+  if (open.length === 0 || !sight.keptAll(-Infinity, Infinity)) return []
   const { producerId, firstOffset, timestamp } = open[0]!
   const length = (fileTimestamp - timestamp) * 1000
   const others = open.length > 1 ? ` So ${formatCount(open.length - 1, 'other is', 'others are')}.` : ''

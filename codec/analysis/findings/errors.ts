@@ -27,6 +27,7 @@ import type { ClusterModel } from '../model/model.ts'
 import type { Sight } from '../model/sight.ts'
 import { inFrame, step } from './evidence.ts'
 import { NEW_GROUP_CAVEAT } from './settings.ts'
+import { showsMembership } from '../api-traits.ts'
 
 /** Healthy clients get these while a topic is created or a leader moves. */
 const STALE_METADATA_ERRORS: readonly number[] = [
@@ -173,7 +174,7 @@ function hasGoneElsewhere({ list, parties, brokers }: ClusterModel, { start, end
 function mayBeRepairedUnseen(
   model: ClusterModel,
   sight: Sight,
-  { client, error, group }: ErrorSeries,
+  { client, error, group, apiKey }: ErrorSeries,
   failure: Failure,
 ): boolean {
   const { subject, start, end } = failure
@@ -187,7 +188,22 @@ function mayBeRepairedUnseen(
     leader >= 0 &&
     !sight.seesBroker(client, leader) &&
     model.list.endTime - end >= LONG_DELAY_MICROS
-  return hasUnseenLeader || !sight.sawAllOf(client, start, model.list.endTime)
+  return hasUnseenLeader || !sight.sawAllOf(client, start, model.list.endTime, [apiKey])
+}
+
+/** Whether clients get over it by themselves: they retry, rejoin, reset their offset or split their batch. */
+function isRepairable({ error: { code, name }, group, rejected }: ErrorSeries): boolean {
+  if (name === 'MESSAGE_TOO_LARGE') return rejected.every(({ records }) => records > 1)
+  return isRetriable(code) || group !== undefined || RESEND_ERRORS.includes(code) || code === ERROR.OFFSET_OUT_OF_RANGE
+}
+
+/** Whether the exchange that repairs a failure can be among those that were left out of a saved file. */
+function mayBeRepairedInGap(sight: Sight, series: ErrorSeries, { start }: Failure): boolean {
+  const { client, apiKey, error, group, outsiderCommit } = series
+  if (!isRepairable(series)) return false
+  if (group !== undefined && outsiderCommit === undefined) return !sight.keptAll(start, Infinity, showsMembership)
+  const uses = error.name.startsWith('UNKNOWN_TOPIC') ? [API.Produce, API.Fetch] : []
+  return !sight.keptAllOf(client, start, Infinity, [apiKey, ...uses])
 }
 
 /** A follower can lack an offset that the leader then serves (KIP-392). */
@@ -232,7 +248,9 @@ function judgeSeries(model: ClusterModel, sight: Sight, series: ErrorSeries, cou
   // A client that tries again much later has not been waiting.
   const delayOf = ({ start, end, repairedAt = end }: Failure): number =>
     Math.min(repairedAt, end + LONG_RECOVERY_MICROS / 2) - start
-  const delay = failures.reduce((max, one) => Math.max(max, delayOf(one)), 0)
+  // Otherwise it can be several short failures.
+  const isUnbroken = (one: Failure): boolean => sight.keptAllOf(client, one.start, one.start + delayOf(one), [apiKey])
+  const delay = failures.filter(isUnbroken).reduce((max, one) => Math.max(max, delayOf(one)), 0)
   const isStarting =
     isTransientError(error.code) || (apiKey === API.Metadata && STALE_METADATA_ERRORS.includes(error.code))
   const isLong = delay >= (isStarting ? LONG_START_MICROS : LONG_RECOVERY_MICROS)
@@ -240,7 +258,11 @@ function judgeSeries(model: ClusterModel, sight: Sight, series: ErrorSeries, cou
     severity && { severity, open, isRepaired, hasLostRecords, delay, isLong }
   if (isRepaired && isLong) return judged('warning')
   if (isRepaired) return judged(isStarting || isFollowerBehind(series) ? undefined : 'info')
-  const isUnknown = open.length > 0 && open.every((one) => mayBeRepairedUnseen(model, sight, series, one))
+  const mayBeRepaired = (one: Failure): boolean =>
+    mayBeRepairedUnseen(model, sight, series, one) || (!isLong && mayBeRepairedInGap(sight, series, one))
+  // With no failure open, only the resending of a rejected batch is in question.
+  const isUnknown =
+    open.length > 0 ? open.every(mayBeRepaired) : failures.some((one) => mayBeRepairedInGap(sight, series, one))
   const attempts = open.reduce((max, one) => Math.max(max, one.attempts), 0)
   const severity = severityOf(apiKey, error, Math.min(count, attempts))
   return judged(isUnknown && (severity ?? REDIRECT_ERRORS.includes(error.code)) ? 'info' : severity)

@@ -15,6 +15,7 @@ import type { ClusterModel } from '../model/model.ts'
 import type { Sight } from '../model/sight.ts'
 import { hasCode } from './codes.ts'
 import { closeOf, endsOf, inFrame, step } from './evidence.ts'
+import { changesMembership, showsMembership } from '../api-traits.ts'
 
 /** A member that drops out accounts for these findings, and for membership errors, in its group. */
 const explainsIn =
@@ -41,7 +42,7 @@ interface LatePoll {
   readonly rejoin: FrameIndex
 }
 
-function findLatePolls({ members }: Group): LatePoll[] {
+function findLatePolls(sight: Sight, { members }: Group): LatePoll[] {
   const latestJoins = new Map(members.flatMap((one) => (one.joined ? [[one.joined.session, one] as const] : [])))
   return members.flatMap((member) => {
     const { departure, session, pollIntervalMs, lastJoin = 0 } = member
@@ -52,14 +53,20 @@ function findLatePolls({ members }: Group): LatePoll[] {
     const isCertain = /poll.(?:timeout|interval)/i.test(departure.reason ?? '')
     const hasOutlasted = intervalMs > 0 && departure.time - lastJoin >= intervalMs * 1000
     const isLikely = departure.reason === undefined && hasOutlasted && rejoin > departure.frame
-    return isCertain || isLikely ? { member, intervalMs, isCertain, rejoin } : []
+    const isSeen = (): boolean =>
+      sight.keptAllOf(session!.party, member.lastJoin ?? departure.time - intervalMs * 1000, departure.time, [
+        API.JoinGroup,
+      ])
+    return isCertain || (isLikely && isSeen()) ? { member, intervalMs, isCertain, rejoin } : []
   })
 }
 
 export const pollIntervalExceeded: FindingRule = ({ model }) => ({
-  review: () =>
+  review: (sight) =>
     [...model.groups.all.values()].flatMap((group) =>
-      groupBy(findLatePolls(group), ({ member }) => member.session!.party).map((all) => describeLatePolls(group, all)),
+      groupBy(findLatePolls(sight, group), ({ member }) => member.session!.party).map((all) =>
+        describeLatePolls(group, all),
+      ),
     ),
 })
 
@@ -111,7 +118,7 @@ const silenceOf = ({ departure, lastAccepted = Infinity }: GroupMember): number 
 function hasTimedOut(sight: Sight, member: GroupMember): boolean {
   const { departure, session, lastAccepted, sessionTimeoutMs = MIN_SESSION_TIMEOUT_MS } = member
   if (departure?.how !== 'expelled' || silenceOf(member) < sessionTimeoutMs * 1000) return false
-  return sight.sawAllOf(session!.party, lastAccepted!, departure.time)
+  return sight.sawAllOf(session!.party, lastAccepted!, departure.time, showsMembership)
 }
 
 export const sessionTimedOut: FindingRule = ({ model }) => ({
@@ -210,6 +217,7 @@ function longestChain({ members }: Group): readonly Ending[] {
   return longest
 }
 
+const JOIN_AND_LEAVE = [API.JoinGroup, API.LeaveGroup]
 const MAX_CHAIN_LENGTH = 200
 const MIN_CRASHES = 2
 const MIN_RESTARTS = 3
@@ -246,7 +254,7 @@ export const rebalanceLoop: FindingRule = ({ list, model, notes }) => ({
       const restarts = judgeRestarts(sight, group)
       if (restarts) return describeRestarts(group, restarts)
       // Connect's workers rebalance for each connector and task.
-      const rejoins = group.isOfConsumers && judgeRejoins(model, group, byGroup.get(group.name) ?? [])
+      const rejoins = group.isOfConsumers && judgeRejoins(model, sight, group, byGroup.get(group.name) ?? [])
       return rejoins ? describeRejoins(model, group, rejoins) : []
     })
   },
@@ -256,9 +264,10 @@ function judgeRestarts(sight: Sight, group: Group): Restarts | undefined {
   const chain = longestChain(group)
   // Its request to leave can be among the missing packets.
   const isSeen = ({ member: { session, lastAccepted }, time }: Ending): boolean =>
-    !session || sight.sawAllOf(session.party, lastAccepted ?? time, time)
+    !session || sight.sawAllOf(session.party, lastAccepted ?? time, time, changesMembership)
   const vanished = chain.filter((one) => one.hasVanished && isSeen(one))
   const [start, end] = [chain[0]?.time ?? 0, chain.at(-1)?.time ?? 0]
+  if (!sight.keptAllOfPresent(start, end, JOIN_AND_LEAVE)) return undefined
   // Consumers that run one after another disturb nobody.
   const hasBystander = group.members.some(
     (one) => (one.joined?.time ?? -Infinity) < (chain.at(-2)?.time ?? start) && (endingOf(one)?.time ?? Infinity) > end,
@@ -323,6 +332,7 @@ function describeRestarts(
 
 function judgeRejoins(
   { list, rounds }: ClusterModel,
+  sight: Sight,
   group: Group,
   rebalances: readonly Rebalance[],
 ): Rejoins | undefined {
@@ -337,6 +347,7 @@ function judgeRejoins(
   const run = runs.length > 0 ? maxBy(runs, ({ length }) => length).slice(1) : []
   if (run.length < MIN_IDLE_REBALANCES - 1) return undefined
   const [start, end] = [list.time(run[0]!.first), list.time(run.at(-1)!.first)]
+  if (!sight.keptAll(start, end, JOIN_AND_LEAVE)) return undefined
   // Only the leader's frames show the members outside the capture.
   const knowsAll = rounds
     .of(group)

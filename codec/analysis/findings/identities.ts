@@ -17,6 +17,7 @@ import { inFrame, step } from './evidence.ts'
 import type { FindingVerdict } from './finding-log.ts'
 import { type FindingRule, formatTime, LONG_RECOVERY_MICROS, overlaps, type SeenFrame } from './rule.ts'
 import { adviseFor } from './settings.ts'
+import { traitsOf } from '../api-traits.ts'
 
 const FENCING_ERRORS: readonly (number | undefined)[] = [ERROR.INVALID_PRODUCER_EPOCH, ERROR.PRODUCER_FENCED]
 
@@ -72,6 +73,9 @@ function judgeFencing(transaction: Transaction, { session, time }: SeenFrame): F
   return time - began >= timeoutMs * 1000 ? { by: 'timeout', began, openedBy, timeoutMs, claimedBy } : undefined
 }
 
+const movesTransaction = (apiKey: number): boolean =>
+  apiKey === API.Produce || traitsOf(apiKey).concerns === 'transaction'
+
 export const producerFenced: FindingRule = ({ list, model, report }) => ({
   error(frame, { code, name }) {
     const { session, asked } = frame
@@ -85,7 +89,7 @@ export const producerFenced: FindingRule = ({ list, model, report }) => ({
       return {
         path: refusal.path,
         judge: (_, sight) =>
-          fencing.by === 'rival' || sight.sawAllOf(session.party, since, refusal.time)
+          fencing.by === 'rival' || sight.sawAllOf(session.party, since, refusal.time, movesTransaction)
             ? describeFencing(model, transaction.id, fencing, refusal)
             : undefined,
       }
@@ -264,8 +268,13 @@ export const staleLeader: FindingRule = ({ list, model, report }) => {
           const isDecided = !failure && frames.every((one) => list.partner(one) >= 0)
           if (!leader || leader.value === node || leader.value === NO_LEADER || isDecided) return undefined
           // The client may have received newer metadata than the capture has.
-          const isSeen = wasKnown && sight.sawAllOf(client, list.time(news), list.endTime)
-          return describeMisrouting({ ...misrouting, news: isSeen ? news : -1 }, leader, inFrame(frames[0]!, path))
+          const isSeen = wasKnown && sight.sawAllOf(client, list.time(news), Infinity, [API.Metadata, apiKey])
+          const unbroken = failures?.filter(({ start, end }) => sight.keptAllOf(client, start, end, [apiKey]))
+          return describeMisrouting(
+            { ...misrouting, news: isSeen ? news : -1, failures: unbroken },
+            leader,
+            inFrame(frames[0]!, path),
+          )
         },
       }
     })

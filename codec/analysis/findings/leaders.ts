@@ -1,6 +1,6 @@
 /** Each partition has a leader, with an address of its own. These are the cases in which clients cannot reach one. */
 import { groupBy, maxBy } from '../../bytes/lists.ts'
-import { ERROR } from '../../catalog/api-keys.ts'
+import { API, ERROR } from '../../catalog/api-keys.ts'
 import { formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { SharedAddress } from '../model/brokers.ts'
 import type { ClusterModel } from '../model/model.ts'
@@ -20,6 +20,7 @@ import {
   LONG_RECOVERY_MICROS,
   mayDependOn,
 } from './rule.ts'
+import type { Sight } from '../model/sight.ts'
 
 const MISROUTING_ERRORS: readonly (number | undefined)[] = [ERROR.NOT_LEADER_OR_FOLLOWER, ERROR.NOT_COORDINATOR]
 
@@ -77,9 +78,18 @@ const endOf = ({ loss, election }: Offline): number =>
 const offlineFor = (period: Offline): number => endOf(period) - period.loss.time
 
 export const partitionOffline: FindingRule = ({ model }) => ({
-  review: () =>
-    groupBy(findOffline(model), ({ loss }) => loss.partition.topic).map((all) => describeOffline(model, all)),
+  review: (sight) =>
+    groupBy(
+      findOffline(model).filter((one) => isSeen(sight, one)),
+      ({ loss }) => loss.partition.topic,
+    ).map((all) => describeOffline(model, all)),
 })
+
+/** An election can be in a response that was left out. */
+function isSeen(sight: Sight, period: Offline): boolean {
+  const isDecided = period.election !== undefined || offlineFor(period) >= LONG_RECOVERY_MICROS
+  return sight.keptAllOfPresent(period.loss.time, isDecided ? endOf(period) : Infinity, [API.Metadata])
+}
 
 function findOffline({ partitions }: ClusterModel): Offline[] {
   const periods: Offline[] = []

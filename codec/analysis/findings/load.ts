@@ -74,7 +74,10 @@ export const smallBatches: FindingRule = ({ list, notes, report }) => {
       if (!isSmall) return
       report(frame, '', () => ({
         path: RECORD_COUNT,
-        judge: (frames) => (couldBatch(sums) ? describeSmallBatches(session, sums, allRequests, frames) : undefined),
+        judge(frames, sight) {
+          const isSeen = sight.keptAllOf(session.party, time, sums.time, [API.Produce])
+          return isSeen && couldBatch(sums) ? describeSmallBatches(session, sums, allRequests, frames) : undefined
+        },
       }))
     },
   }
@@ -140,13 +143,18 @@ export const producerChurn: FindingRule = ({ list, model }) => {
     response({ session, apiKey, facts, index }) {
       if (apiKey === API.InitProducerId && facts.errors.length === 0) startsOf(session.party).ids.add(index)
     },
-    review: () =>
+    review: (sight) =>
       // A log that omits the records cannot say how many each producer sent.
       groupBy(list.withoutRecords.size > 0 ? [] : starts.keys(), applicationOf).flatMap((clients) => {
         const churn = judgeChurn(model, clients, clients.map(startsOf))
-        return churn ? describeChurn(model, churn) : []
+        return churn && sawRecords(list, sight, churn) ? describeChurn(model, churn) : []
       }),
   }
+}
+
+function sawRecords(list: FrameList, sight: Sight, { clients, frames }: Churn): boolean {
+  const [from, to] = [maxBy(frames, (frame) => -frame), maxBy(frames, Number)].map((frame) => list.time(frame))
+  return clients.every((client) => sight.keptAllOf(client, from!, to!, [API.Produce]))
 }
 
 /** Connections that one client opens to a broker one after another, although the earlier ones are still open. */
@@ -271,6 +279,7 @@ function judgeSkew({ list, parties }: ClusterModel, sight: Sight, { partitions }
   const hot = maxBy(all, ({ produced }) => produced)
   if (!hot.firstWrite || hot.firstWrite.frame < list.first) return undefined
   const { party } = parties.sessionOf(list.connection(hot.firstWrite.frame))
+  if (!sight.keptAllOfPresent(list.time(hot.firstWrite.frame), hot.lastUsed, [API.Produce])) return undefined
   // What a partition with a leader outside the capture gets is unknown.
   const count = all.filter(({ produced, leader }) => produced > 0 || sight.seesBroker(party, leader.value ?? -1)).length
   // Halfway between an even share and everything.

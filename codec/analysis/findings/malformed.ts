@@ -11,6 +11,7 @@ import { closeOf, inFrame, openingOf, step } from './evidence.ts'
 import type { FindingDraft, FindingSeverity } from './finding-log.ts'
 import { titleOf } from './requests.ts'
 import { failureDraft, type FindingRule, type SeenFrame } from './rule.ts'
+import { keptAllOn, type Sight } from '../model/sight.ts'
 
 /** A client's malformed responses of one API: the latest, and whether the client has got past any. */
 interface Reception {
@@ -40,15 +41,20 @@ const MIN_FUTILE_ATTEMPTS = 3
 
 function judgeResponses(
   { list, parties }: ClusterModel,
+  sight: Sight,
   frames: readonly number[],
   { latest, hasProgress }: Reception,
   hasSpareBytes: boolean,
 ): FindingSeverity {
   // A client that cannot parse a frame normally closes the connection.
-  const staysConnected = frames.every((frame) => parties.sessionOf(list.connection(frame)).lastRequest > frame)
+  const staysConnected = frames.every((frame) => {
+    const session = parties.sessionOf(list.connection(frame))
+    return session.lastRequest > frame || !keptAllOn(session, list.time(frame), Infinity)
+  })
   if (!staysConnected && !hasSpareBytes) return 'error'
   const mayBeDone = hasSpareBytes && frames.length < MIN_FUTILE_ATTEMPTS && !traitsOf(latest.apiKey).hasRecords
-  return hasProgress || mayBeDone ? 'info' : 'warning'
+  const mayHaveProgress = !sight.keptAllOf(latest.session.party, list.time(frames.at(-1)!), Infinity)
+  return hasProgress || mayHaveProgress || mayBeDone ? 'info' : 'warning'
 }
 
 function advise(severity: FindingSeverity, reception: Reception | undefined): string {
@@ -68,14 +74,14 @@ function draftMalformed(model: ClusterModel, frame: SeenFrame, title: string, re
   const row = problem ? layout.at(Math.min(problem.start, layout.end(0) - 1)) : -1
   const isRead = problem !== undefined && layout.row(problem.path) >= 0
   const proof = inFrame(frame.index, isRead ? problem.path : row >= 0 && layout.path(row))
-  function severityOf(frames: readonly number[]): FindingSeverity {
-    if (reception) return judgeResponses(model, frames, reception, problem?.code === 'trailing-bytes')
+  function severityOf(frames: readonly number[], sight: Sight): FindingSeverity {
+    if (reception) return judgeResponses(model, sight, frames, reception, problem?.code === 'trailing-bytes')
     return frames.every((request) => model.list.partner(request) >= 0) ? 'info' : 'error'
   }
   return {
     path: problem?.path,
-    judge(frames) {
-      const severity = severityOf(frames)
+    judge(frames, sight) {
+      const severity = severityOf(frames, sight)
       return {
         severity,
         outcome: severity === 'info' ? 'recovered' : 'failed',

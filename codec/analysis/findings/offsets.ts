@@ -1,6 +1,6 @@
 /** A consumer reads each offset once, and commits what it has read. These read records again, or commit too far. */
 import { groupBy, maxBy } from '../../bytes/lists.ts'
-import { ERROR } from '../../catalog/api-keys.ts'
+import { API, ERROR } from '../../catalog/api-keys.ts'
 import { formatCount, formatDuration } from '../../bytes/quantities.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { fieldPath } from '../model/observed.ts'
@@ -18,6 +18,8 @@ import {
   LONG_RECOVERY_MICROS,
   overlaps,
 } from './rule.ts'
+import { showsPosition } from '../api-traits.ts'
+import type { Sight } from '../model/sight.ts'
 
 export const isOutOfRange = ({ error }: Finding): boolean => error === ERROR.OFFSET_OUT_OF_RANGE
 
@@ -31,7 +33,7 @@ const MIN_RESTARTS = 2
 interface Repetition {
   readonly reader: Reader
   readonly rewind: Rewind
-  readonly kind: 'reset' | 'uncommitted' | 'stuck' | 'passed' | 'restoring'
+  readonly kind: 'reset' | 'uncommitted' | 'stuck' | 'passed' | 'restoring' | 'repeated'
 }
 
 function judgeRewind(
@@ -55,8 +57,23 @@ function mayBeRestoring({ partitions }: ClusterModel, { partition, progress, rew
   return rewind!.restarts > 0 && !hasCommits(partition.topic) && partitions.topics.some(hasCommits)
 }
 
+const COMMITS = [API.OffsetCommit, API.TxnOffsetCommit]
+
+/** Fetches prove that it went back. That it got no further, or commits nothing, rests on what is not there. */
+function limitToSeen({ list }: ClusterModel, sight: Sight, repetition: Repetition): Repetition | [] {
+  const { reader, rewind, kind } = repetition
+  const since = list.time((rewind.before ?? rewind.source).frame)
+  const isWhole = sight.keptAllOf(reader.client, since, rewind.end, showsPosition)
+  // Only Metadata shows that the topic was created again.
+  if (kind === 'reset') return isWhole && sight.keptAllOfPresent(-Infinity, Infinity, [API.Metadata]) ? repetition : []
+  if (rewind.frames.count >= MIN_REWINDS) return isWhole ? repetition : { ...repetition, kind: 'repeated' }
+  // A few rewinds are usual if a later commit passes them.
+  const knowsOutcome = kind === 'restoring' || sight.keptAllOfPresent(rewind.end, Infinity, COMMITS)
+  return isWhole && knowsOutcome ? repetition : []
+}
+
 export const readAgain: FindingRule = ({ model }) => ({
-  review() {
+  review(sight) {
     const renewed = new Set(model.partitions.topicEnds.map(({ topic }) => topic))
     const repeating = [...model.reads].flatMap((reader): Repetition | [] => {
       const kind = reader.rewind && judgeRewind(reader, reader.rewind)
@@ -66,8 +83,9 @@ export const readAgain: FindingRule = ({ model }) => ({
         return reader.rewind!.restarts < MIN_RESTARTS ? [] : { reader, rewind: reader.rewind!, kind: 'restoring' }
       return kind ? { reader, rewind: reader.rewind!, kind } : []
     })
+    const seen = repeating.flatMap((one) => limitToSeen(model, sight, one))
     // Members that replace each other share a rewind.
-    const latest = groupBy(repeating, ({ rewind }) => rewind).map((all) => maxBy(all, ({ reader }) => reader.lastFetch))
+    const latest = groupBy(seen, ({ rewind }) => rewind).map((all) => maxBy(all, ({ reader }) => reader.lastFetch))
     const repeaters = new Set(latest.map(({ reader }) => reader.client))
     const overlaps = [...model.reads]
       .filter(({ client }) => !repeaters.has(client))
@@ -142,6 +160,8 @@ function wordRepetition(model: ClusterModel, repetition: Repetition): [what: str
   const { offset, delivered, frames, restarts } = rewind
   const location = `offset ${offset} of ${partition.name}`
   const repeats = `${formatTimes(frames.count + 1)} in ${formatDuration(lengthOf(rewind))}`
+  if (kind === 'repeated')
+    return [`${client.name} fetched ${location} ${repeats}. Exchanges that would show why are missing.`, '']
   if (kind === 'passed') return [`${client.name} fetched ${location} ${repeats} before it got past it.`, '']
   if (kind === 'reset')
     return [
@@ -189,10 +209,12 @@ function describeRepetition(model: ClusterModel, all: readonly Repetition[]): Ru
   const { client, partition } = reader
   const { start, end, frames, restarts, offset, delivered, source, before } = rewind
   const [what, advice] = wordRepetition(model, worst)
-  const isBrief = (kind === 'passed' || kind === 'stuck') && restarts === 0 && end - start < LONG_DELAY_MICROS
+  const isOneRun = kind === 'repeated' || ((kind === 'passed' || kind === 'stuck') && restarts === 0)
+  const isBrief = isOneRun && end - start < LONG_DELAY_MICROS
   const outcomes = {
     stuck: 'open',
     passed: isBrief ? 'recovered' : 'delayed',
+    repeated: 'open',
     reset: 'duplicated',
     uncommitted: 'duplicated',
     restoring: 'duplicated',
@@ -242,7 +264,9 @@ export const earlyCommit: FindingRule = ({ list, model }) => ({
       const { earlyCommit: commit, connections } = reader.fetching
       // Two consumers can share a client id, but not a connection.
       if (!commit?.delivery || connections > 1 || commit.position.frame < list.first) return []
-      const isSeen = sight.sawAllOf(reader.client, list.time(commit.position.frame), list.time(commit.delivery.frame))
+      const isSeen = sight.sawAllOf(reader.client, list.time(commit.position.frame), list.time(commit.delivery.frame), [
+        API.Fetch,
+      ])
       return isSeen ? { reader, commit } : []
     })
     return byClientAndTopic(all).map((own) => describeOverreach(model, own))

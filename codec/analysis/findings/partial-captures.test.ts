@@ -1,6 +1,6 @@
 /** Captures that begin late, have one broker or one client only, or several things going on at once. */
 import { describe, expect, it } from 'vitest'
-import { encodeRecords } from '../../index.ts'
+import { addTapEnd, encodeRecords } from '../../index.ts'
 import { type Body, Scene } from '../../testdata/scene.ts'
 import {
   ALL_TOPICS,
@@ -212,4 +212,17 @@ it.each([
   link.close(11, 'broker')
   if (isStopping) scene.connect('', 1, 100).refuse()
   expect(causesOf(scene)).toEqual(expected)
+})
+
+it.each([
+  [[], ['info offsets-skipped', 'warning slow-broker']],
+  [[500_000], []],
+])('blames nobody for the time after a tap has ended (%j)', (ends, expected) => {
+  const scene = new Scene()
+  const before = scene.connect()
+  fetchCommitted(before, 0, 10)
+  before.send(100, 'Metadata v9')
+  for (const time of ends) addTapEnd(scene.list, time)
+  fetch(scene.connect('shop', 1, 60_000), 60_000, 50, 60)
+  expect(scene.findings().toSorted()).toEqual(expected)
 })

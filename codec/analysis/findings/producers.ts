@@ -1,12 +1,12 @@
 /** An acknowledged record stays at its offset, once. These are producers whose records were lost or stored twice. */
 import { groupBy, maxBy, sumOf, unique } from '../../bytes/lists.ts'
-import { ERROR } from '../../catalog/api-keys.ts'
+import { API, ERROR } from '../../catalog/api-keys.ts'
 import { formatCount, formatNames } from '../../bytes/quantities.ts'
 import { countDeclared } from '../facts/frame-facts.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { fieldPath, type FieldRef } from '../model/observed.ts'
 import type { Session } from '../model/parties.ts'
-import type { Sight } from '../model/sight.ts'
+import { keptAllOn, type Sight } from '../model/sight.ts'
 import type { Truncation } from '../model/truncations.ts'
 import { isDeduplicated, isOutcomeUnknown, type Resend, type Write } from '../model/writes.ts'
 import { hasCode } from './codes.ts'
@@ -24,6 +24,8 @@ export const acks0ConnectionClosed: FindingRule = (context) => ({
     const { list, markLost, report } = context
     const index = session.unconfirmed
     if (index < list.first || time - list.time(index) > MAX_CLOSE_DELAY_MICROS) return false
+    // The response to a later request would confirm it.
+    if (!keptAllOn(session, list.time(index), time, (apiKey) => apiKey !== API.Produce)) return false
     markLost(index)
     return report({ session, index }, '', () => ({
       path: 'body.Acks',
@@ -74,7 +76,10 @@ const spansTwoLogs = ({ partitions }: ClusterModel, { partition, before, write }
 /** After a gap, a lower offset can belong to the retry of a batch that was not seen. */
 function isSeen({ list, parties }: ClusterModel, sight: Sight, { before, after, time }: Truncation): boolean {
   if (before.frame < list.first) return false
-  return sight.sawAllOf(parties.sessionOf(list.connection(after.frame)).party, list.time(before.frame), time)
+  return sight.sawAllOf(parties.sessionOf(list.connection(after.frame)).party, list.time(before.frame), time, [
+    API.Produce,
+    API.Fetch,
+  ])
 }
 
 function describeTruncation({ list, parties }: ClusterModel, all: readonly Truncation[]): RuleResult {
@@ -168,10 +173,10 @@ function judgeResend(sight: Sight, resend: Resend): Duplicate | undefined {
   const found = (certainty: Duplicate['certainty']): Duplicate => ({ resend, doubtful, offsets, certainty })
   if (offsets.length > 1) return found('seen')
   const [from, to] = [doubtful.time, storedAt ?? last.time]
-  if (!sight.sawAllOf(last.session.party, from, to)) return undefined
+  if (!sight.sawAllOf(last.session.party, from, to, [API.Produce])) return undefined
   const leavesGap = unaccounted === last.records
   if (unknown.length === 0)
-    return leavesGap && mayBeAppended(doubtful) && sight.sawAll(from, to) ? found('likely') : undefined
+    return leavesGap && mayBeAppended(doubtful) && sight.sawAll(from, to, [API.Produce]) ? found('likely') : undefined
   if (unaccounted <= 0 || (storedAt === undefined && unknown.length < 2)) return undefined
   // A broker that has responded, or that the client gave up on, has had the request. One that closed may not have read it.
   const wasReceived = unknown.some(({ error, session }) => error ?? session.connection.closed?.by === 'client')

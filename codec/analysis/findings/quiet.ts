@@ -3,9 +3,9 @@
  * it created. These are lines in the table of clients, and findings where they explain an empty or slow client.
  */
 import { groupBy, maxBy, sumOf, unique } from '../../bytes/lists.ts'
-import { apiName } from '../../catalog/api-keys.ts'
+import { API, apiName } from '../../catalog/api-keys.ts'
 import { formatCount, formatDuration, formatNames, formatNumber } from '../../bytes/quantities.ts'
-import { traitsOf } from '../api-traits.ts'
+import { showsMembership, traitsOf } from '../api-traits.ts'
 import type { HeldFetches, TopicCreation } from '../model/activity.ts'
 import { type Group, type GroupMember, owesRevocation } from '../model/members.ts'
 import type { ClusterModel } from '../model/model.ts'
@@ -73,7 +73,7 @@ export const startsAtEnd: FindingRule = ({ list, model }) => ({
     const staysEmpty = ({ client, fetching, position }: Reader): boolean => {
       const [from, to] = [list.time(fetching.start!.source.frame), list.time(fetching.run.last)]
       const hasMoved = position.value !== fetching.start!.offset || client.activity.deliveries > 0
-      return !hasMoved && to - from >= LONG_DELAY_MICROS && sight.sawAllOf(client, from, to)
+      return !hasMoved && to - from >= LONG_DELAY_MICROS && sight.sawAllOf(client, from, to, [API.Fetch])
     }
     return findStarts(model.reads)
       .filter((start) => start.at === 'end' && skippedBy(start) > 0 && start.readers.every(staysEmpty))
@@ -188,7 +188,7 @@ function listCreations({ partitions, activities }: ClusterModel, client: Client)
 }
 
 export const topicCreated: FindingRule = ({ model }) => ({
-  review() {
+  review(sight) {
     const clients = [...model.parties.clients.values()]
     const created = clients.flatMap((client) => listCreations(model, client)).filter(({ how }) => how === 'automatic')
     if (created.length === 0) return []
@@ -198,7 +198,9 @@ export const topicCreated: FindingRule = ({ model }) => ({
     const leavesEmpty = ({ topic, client }: Creation): boolean =>
       emptyClients.some((one) => one.client === client) ||
       (emptyClients.length > 0 && !readers.some(({ partition }) => partition.topic.name === topic))
-    return groupBy(created.filter(leavesEmpty), ({ topic }) => topic).map(([first]) =>
+    const isSeen = ({ time }: Creation): boolean =>
+      sight.keptAll(time, model.list.endTime, [API.CreateTopics, API.Fetch])
+    return groupBy(created.filter(leavesEmpty).filter(isSeen), ({ topic }) => topic).map(([first]) =>
       describeCreation(model, first!, emptyClients),
     )
   },
@@ -247,7 +249,9 @@ export const noPartitions: FindingRule = ({ model }) => ({
   review: (sight) =>
     [...model.groups.all.values()].flatMap((group) => {
       const idle = [...group.current.values()].filter(
-        (one) => isIdle(group, one) && sight.sawAllOf(one.session!.party, one.assignment.time, one.lastAccepted!),
+        (one) =>
+          isIdle(group, one) &&
+          sight.sawAllOf(one.session!.party, one.assignment.time, one.lastAccepted!, showsMembership),
       )
       return idle.length > 0 ? describeIdle(model, group, idle) : []
     }),

@@ -11,6 +11,8 @@ import { type Claim, closeOf, inFrame, sentences, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
 import { type FindingRule, formatTimes, isWithinMargin, lengthOf, LONG_RECOVERY_MICROS } from './rule.ts'
 import { adviseFor, adviseOnPolling } from './settings.ts'
+import { endOfWait } from '../../conversation/unseen.ts'
+import { changesMembership, showsMembership } from '../api-traits.ts'
 
 /** Members learn of a rebalance at their next heartbeat, and a new group waits some seconds for more of them. */
 const LONG_REBALANCE_MICROS = 10e6
@@ -43,7 +45,9 @@ export const slowRebalance: FindingRule = ({ model }) => ({
         ...model.rounds.of(group).flatMap((round) => judgeRound(group, round) ?? []),
         ...judgeRunning(model, group),
         ...group.members.flatMap((member) => judgeRevocation(model, member) ?? []),
-      ].filter((one) => lengthOf(one) >= LONG_REBALANCE_MICROS && isSeen(model, sight, one))
+      ]
+        .filter((one) => lengthOf(one) >= LONG_REBALANCE_MICROS && isSeen(model, sight, one))
+        .map((one) => withSeenStraggler(sight, one))
       return held.length > 0 ? describeHeld(group, held) : []
     }),
 })
@@ -54,8 +58,20 @@ function isSeen(
   { first, start, end, straggler }: HeldRebalance,
 ): boolean {
   if (first < list.first) return false
+  // One JoinGroup that took so long is proof enough, whatever a filter left out.
+  const isOneWait = list.partner(first) > first && list.time(list.partner(first)) - start >= LONG_REBALANCE_MICROS
   const sessions = [parties.sessionOf(list.connection(first)), straggler?.member.session]
-  return sessions.every((session) => !session || sight.sawAllOf(session.party, start, end))
+  return sessions.every(
+    (session) => !session || sight.sawAllOf(session.party, start, end, isOneWait ? [] : changesMembership),
+  )
+}
+
+/** A member is not silent if its heartbeats were left out. */
+function withSeenStraggler(sight: Sight, held: HeldRebalance): HeldRebalance {
+  const silent = held.straggler?.how === 'silent' ? held.straggler.member.session : undefined
+  return !silent || sight.keptAllOf(silent.party, held.start, held.end, showsMembership)
+    ? held
+    : { ...held, straggler: undefined }
 }
 
 /** A member of the group at `start` whose last sign of life is from before `end`. */
@@ -101,7 +117,7 @@ function judgeRunning({ list, parties, rounds }: ClusterModel, group: Group): He
     start,
   )
   const straggler = absent && { ...absent, reminders: rounds.remindersOf(absent.member) }
-  return [{ start, end: list.endTime, first: frames.join, last: -1, straggler, isStart: false }]
+  return [{ start, end: endOfWait(list, frames.join), first: frames.join, last: -1, straggler, isStart: false }]
 }
 
 /** Under KIP-848, a partition has no reader from when its owner is told to release it until it does. */

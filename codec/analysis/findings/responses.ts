@@ -12,6 +12,7 @@ import { titleOf } from './requests.ts'
 import { type FindingRule, isReconnectSymptom, isStormAfter, overlaps, type SeenFrame } from './rule.ts'
 import type { Target } from './scope.ts'
 import { familyOf } from './settings.ts'
+import type { Sight } from '../model/sight.ts'
 
 const LOST: readonly FindingCode[] = ['advertised-listener-unreachable', 'request-storm']
 const STUCK: readonly FindingCode[] = ['read-again', 'consumer-stalled', 'consumer-lag']
@@ -80,6 +81,9 @@ function stageAfter(apiKey: number, { locations }: ListedMismatch): Stage {
   return setup && locations.length === 0 ? 'broker' : 'leader'
 }
 
+const canReach = (stage: Stage, apiKey: number): boolean =>
+  stage === 'broker' ? traitsOf(apiKey).setup === undefined : traitsOf(apiKey).hasRecords === true
+
 export const responseMismatch: FindingRule = ({
   list,
   model: { parties, partitions, brokers },
@@ -97,7 +101,7 @@ export const responseMismatch: FindingRule = ({
   const sessionOf = ({ response }: ListedMismatch) => parties.sessionOf(list.connection(response))
 
   /** The result judges the mismatch later, when live traffic may have dropped its frames. */
-  function describe(mismatch: ListedMismatch): (frames: readonly number[]) => FindingVerdict {
+  function describe(mismatch: ListedMismatch): (frames: readonly number[], sight: Sight) => FindingVerdict {
     const { request, response, title, rule, path, requestPath } = mismatch
     const [session, api] = [sessionOf(mismatch), titleOf(list, request)]
     const stage = stageAfter(list.apiKey(request), mismatch)
@@ -114,12 +118,14 @@ export const responseMismatch: FindingRule = ({
         what: `A response to ${api} from ${listenerOf(session)} breaks a rule. ${title}`,
         advice: `${rule} ${mismatch.isHarmless ? 'Producers and consumers do' : 'The Java client does'} not depend on this.`,
       })
-    return (frames) => {
+    return (frames, sight) => {
       // It has got further after at least half of the wrong responses.
-      const carriesOn = (progress.get(session.party)?.[stage] ?? -1) > frames[(frames.length - 1) >> 1]!
+      const middle = frames[(frames.length - 1) >> 1]!
+      const carriesOn = (progress.get(session.party)?.[stage] ?? -1) > middle
+      const isSeen = sight.keptAllOf(session.party, list.time(middle), Infinity, (apiKey) => canReach(stage, apiKey))
       return {
         ...common,
-        ...(!carriesOn && { severity: 'warning', outcome: 'failed' }),
+        ...(!carriesOn && { severity: isSeen ? 'warning' : 'info', outcome: 'failed' }),
         what: `${session.client} got a wrong response to ${api} from ${listenerOf(session)}. ${title}`,
         advice,
         explains: (other, self) => isEffect(mismatch, other, self),
@@ -142,7 +148,7 @@ export const responseMismatch: FindingRule = ({
       own.add((partition === undefined ? undefined : partitions.named(topic, partition)) ?? topic)
     report(frame, key, () => {
       const judge = describe(mismatch)
-      return { path, judge: (frames) => ({ ...judge(frames), targets: [...own] }) }
+      return { path, judge: (frames, sight) => ({ ...judge(frames, sight), targets: [...own] }) }
     })
   }
 
@@ -166,7 +172,7 @@ export const responseMismatch: FindingRule = ({
       if (isSound !== false) addProgress(frame, mismatches !== undefined)
     },
     // A response without a request has no API, and so reaches no hook.
-    review() {
+    review(sight) {
       for (nextFrame = Math.max(nextFrame, list.first); nextFrame < list.length; nextFrame++) {
         const mismatch = order.check(nextFrame)
         if (mismatch) pushBounded(misordered, mismatch)
@@ -174,7 +180,7 @@ export const responseMismatch: FindingRule = ({
       const proven = misordered.filter((one) => order.isProven(one))
       return groupBy(proven, (one) => sessionOf(one).client).map((own) => {
         const frames = own.map(({ response }) => response)
-        return { ...describe(own[0]!)(frames), path: own[0]!.path, frames }
+        return { ...describe(own[0]!)(frames, sight), path: own[0]!.path, frames }
       })
     },
   }

@@ -85,9 +85,11 @@ function judgeRetries(
     attempts.some((one) => one.error?.code === error?.code && one.outcome !== 'stored'),
   )
   const delayOf = ({ attempts, storedAt = attempts.at(-1)!.time }: Resend): number => storedAt - attempts[0]!.time
-  const isSeen = sight.sawAllOf(client, related[0]?.attempts[0]!.time ?? last, list.endTime)
+  const since = related[0]?.attempts[0]!.time ?? last
+  const isSeen = sight.sawAllOf(client, since, Infinity, [apiKey])
+  const isFrequent = frames.length >= MANY_RETRIES && sight.keptAllOf(client, since, Infinity, [apiKey])
   const delay = related.reduce((max, one) => Math.max(max, delayOf(one)), 0)
-  const keepsFailing = !isRepaired && (frames.length >= MANY_RETRIES || (!error && isSeen))
+  const keepsFailing = !isRepaired && (isFrequent || (!error && isSeen))
   return {
     isRepaired,
     delay,

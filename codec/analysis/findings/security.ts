@@ -11,7 +11,7 @@ import { failureDraft, isReconnectSymptom, type FindingRule, type SeenFrame } fr
 import { familyOf, hasSetting, settingOf } from './settings.ts'
 import { isHandshake } from '../api-traits.ts'
 import { closeOf, inFrame, openingOf, step } from './evidence.ts'
-import { sawFramesOn } from '../model/sight.ts'
+import { keptAllOn, sawFramesOn } from '../model/sight.ts'
 
 /** A broker that rejects a request closes within this time. */
 const MAX_REJECT_DELAY_MICROS = 5e6
@@ -211,6 +211,7 @@ export const saslSessionExpired: FindingRule = ({ list, model: { parties }, list
     const { login, last, client } = session
     if (!login || login.lifetime === 0 || list.isResponse(last) || time - list.time(last) > MAX_EXPIRY_DELAY_MICROS)
       return false
+    if (!keptAllOn(session, login.time, time, [API.SaslAuthenticate])) return false
     const { lifetime } = login
     if (time - login.time < (lifetime === undefined ? MIN_LIFETIME_MICROS : LIFETIME_SHARE * lifetime)) return false
     report({ session, index: Math.max(login.frame, list.first) }, '', () => ({
@@ -290,6 +291,7 @@ export const saslRequired: FindingRule = ({ list, model: { parties }, listenerOf
       if (
         request < 0 ||
         !sawFramesOn(session, 0, time) ||
+        !keptAllOn(session, 0, time, (apiKey) => apiKey !== API.ApiVersions) ||
         session.hasSasl ||
         session.hasWorked ||
         time - list.time(request) > MAX_REJECT_DELAY_MICROS

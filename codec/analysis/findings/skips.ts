@@ -11,6 +11,8 @@ import type { RuleResult } from './finding-log.ts'
 import { isOutOfRange } from './offsets.ts'
 import { byClientAndTopic, type FindingRule, isOnSameRead } from './rule.ts'
 import { adviseFor, adviseToReadFromStart } from './settings.ts'
+import { API } from '../../catalog/api-keys.ts'
+import { showsPosition } from '../api-traits.ts'
 
 interface Skip extends Omit<OffsetSkip, 'reason'> {
   readonly reason: OffsetSkip['reason'] | 'new-partition' | 'new-group'
@@ -33,7 +35,12 @@ export const offsetsSkipped: FindingRule = ({ model }) => ({
 const GROUP_START_MICROS = 10e6
 
 /** A group that starts at the end does so again in each rebalance before its first commit. It merely starts later. */
-function isGroupStarting({ list, groups }: ClusterModel, { partition, progress }: Reader, skip: OffsetSkip): boolean {
+function isGroupStarting(
+  { list, groups }: ClusterModel,
+  sight: Sight,
+  { partition, progress }: Reader,
+  skip: OffsetSkip,
+): boolean {
   const first = firstFetchOf(partition, progress.group)
   const isEarly = first >= list.first && first < skip.lookup && skip.end - list.time(first) < GROUP_START_MICROS
   const hasNoRestart = groups.all
@@ -41,21 +48,38 @@ function isGroupStarting({ list, groups }: ClusterModel, { partition, progress }
     ?.members.every(
       ({ departure, session }) => ((departure ?? session?.connection.closed)?.time ?? Infinity) > skip.end,
     )
-  return skip.reason === 'no-commit' && isEarly && hasNoRestart === true && progress.lastCommit > skip.end
+  const mayCommitLater = progress.lastCommit > skip.end || !sight.keptAll(skip.end, Infinity, [API.OffsetCommit])
+  return skip.reason === 'no-commit' && isEarly && hasNoRestart === true && mayCommitLater
+}
+
+/** A seek is what remains when nothing else explains a jump. */
+function mayHaveOtherCause({ list }: ClusterModel, sight: Sight, reader: Reader, { reason, end }: OffsetSkip): boolean {
+  const { client, progress, fetching } = reader
+  const lacks = (...apis: number[]): boolean => !sight.keptAllOf(client, -Infinity, end, apis)
+  // A log that omits the records does not show how far a consumer has come.
+  if (list.withoutRecords.size > 0) return true
+  // A member keeps its position through a rebalance.
+  if (reason === 'start' && lacks(API.Fetch)) return true
+  if (progress.group !== undefined && !fetching.isGroupGuessed) return false
+  // It can follow its group's offset. Fetch has a topic's id where commits have its name, and only Metadata joins them.
+  return lacks(API.OffsetFetch) || (client.group !== undefined && lacks(API.Metadata))
 }
 
 function judgeSkips(model: ClusterModel, sight: Sight, reader: Reader): Skip[] {
   const { skips = [], partition, client } = reader
   // Without a commit, what any member of the group has received counts.
-  const isSeen = ({ reason, since, end }: OffsetSkip): boolean =>
-    reason === 'no-commit' ? sight.sawAll(since, end) : sight.sawAllOf(client, since, end)
+  function isSeen({ reason, since, end, lookup }: OffsetSkip): boolean {
+    if (reason === 'no-commit') return sight.sawAll(since, end, showsPosition)
+    // Only the first fetch after the lookup is the start.
+    if (reason === 'start' && !sight.keptAllOf(client, model.list.time(lookup), end, [API.Fetch])) return false
+    return sight.sawAllOf(client, since, end, showsPosition)
+  }
   return skips.filter(isSeen).flatMap((skip): Skip | [] => {
-    if (isGroupStarting(model, reader, skip)) return { ...skip, reader, reason: 'new-group' }
+    if (isGroupStarting(model, sight, reader, skip)) return { ...skip, reader, reason: 'new-group' }
     // sarama compares its offset with ListOffsets, and so never gets OFFSET_OUT_OF_RANGE.
     const isSeek = skip.reason === 'start' && skip.from >= (partition.logStartOffset.value ?? 0)
     const reason = isSeek ? 'seek' : skip.reason
-    // A log that omits the records does not show how far a consumer has come.
-    return reason === 'seek' && model.list.withoutRecords.size > 0 ? [] : { ...skip, reader, reason }
+    return reason === 'seek' && mayHaveOtherCause(model, sight, reader, skip) ? [] : { ...skip, reader, reason }
   })
 }
 
@@ -78,7 +102,8 @@ function judgeNewPartition({ list }: ClusterModel, sight: Sight, reader: Reader)
   if (committed?.value !== -1 || listed?.of !== 'end' || listed.offset !== to || to === 0) return []
   const wasReading = [...topic.partitions.values()].some((one) => firstFetchOf(one, progress.group) < before.frame)
   const [since, end] = [list.time(before.frame), list.time(source.frame)]
-  if (!wasReading || firstFetchOf(partition, progress.group) < source.frame || !sight.sawAll(since, end)) return []
+  if (!wasReading || firstFetchOf(partition, progress.group) < source.frame || !sight.sawAll(since, end, showsPosition))
+    return []
   return [
     { reader, reason: 'new-partition', from: 0, to, start: end, end, source, before, since, lookup: committed.frame },
   ]

@@ -14,6 +14,7 @@ import { inFrame, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
 import { type FindingRule, formatTime, isOnSameRead, LONG_DELAY_MICROS } from './rule.ts'
 import { API } from '../../catalog/api-keys.ts'
+import { changesMembership, showsMembership, showsPosition } from '../api-traits.ts'
 
 /** A partition that a live member owns and does not fetch. Times are in microseconds. */
 interface Stall {
@@ -100,6 +101,13 @@ function hasStoppedByItself({ list, parties }: ClusterModel, { fetching: { run, 
 const serversOf = ({ replicas, isListed, leader }: Partition): readonly number[] | undefined =>
   replicas ?? (isListed ? [leader.value!] : undefined)
 
+const canEndStall = (apiKey: number): boolean =>
+  showsPosition(apiKey) || changesMembership(apiKey) || apiKey === API.SyncGroup
+
+/** A stall counts only if it lasts until the member's last sign of life. */
+const sawStall = (sight: Sight, client: Client, start: Micros, end: Micros): boolean =>
+  sight.sawAllOf(client, start, end, canEndStall) && sight.keptAllOf(client, end, Infinity, showsMembership)
+
 function judgeStall(
   model: ClusterModel,
   sight: Sight,
@@ -115,7 +123,7 @@ function judgeStall(
   const end = member.lastAccepted ?? 0
   const idle = end - Math.max(start, committed?.time ?? 0)
   if (idle < Math.max(MIN_STALL_MICROS, 2 * (reader?.fetching.longestPause ?? 0))) return undefined
-  if (partition.leader.value === NO_LEADER || !sight.sawAllOf(client, start, end)) return undefined
+  if (partition.leader.value === NO_LEADER || !sawStall(sight, client, start, end)) return undefined
   const isCertain = serversOf(partition)?.every((node) => sight.seesBroker(client, node)) === true
   // Fetches by a topic id that has no name could be for this partition.
   const wouldBeSeen = isCertain && model.topics.unnamed.size === 0

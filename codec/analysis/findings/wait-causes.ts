@@ -17,7 +17,7 @@ import { API } from '../../catalog/api-keys.ts'
 import { traitsOf } from '../api-traits.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Session } from '../model/parties.ts'
-import { sawFramesOn, type Sight } from '../model/sight.ts'
+import { keptAllOn, sawFramesOn, type Sight } from '../model/sight.ts'
 import { MIN_WAIT_MICROS, type Wait } from '../model/waits.ts'
 import { lengthOf, type RuleContext } from './rule.ts'
 
@@ -139,6 +139,12 @@ function findPathCause(model: ClusterModel, unanswered: readonly Wait[], late: r
   return stallsOf(own).length >= MIN_AGE_LOSSES && own.every(isOldest) ? { waits: own, cause: 'age' } : undefined
 }
 
+/** Each cause on the path says that no other request of its kind got a response. */
+function sawPattern(sight: Sight, { waits, cause }: Losses): boolean {
+  if (cause === 'idle') return waits.every(({ session, start }) => keptAllOn(session, session.lastResponse, start))
+  return sight.keptAllOf(waits[0]!.session.party, waits[0]!.start, waits.at(-1)!.start)
+}
+
 export const topicsOf = ({ model, factsOf }: RuleContext, { request }: Wait): string[] =>
   factsOf(request).topics.map(model.topics.nameOf)
 
@@ -177,17 +183,20 @@ function sortByCause(context: RuleContext, sight: Sight): SortedWaits {
   const { model, list } = context
   // The last packets of a connection can be missing without a trace, so a capture that loses any cannot vouch for them.
   const isSeen = ({ isAnswered, session, start, end }: Wait): boolean =>
-    isAnswered || session.connection.closed !== undefined || sight.sawAll(start, end)
+    isAnswered || session.connection.closed !== undefined || sight.lostNoPacket(start, end)
   const all = model.waits.all().filter((wait) => wait.request >= list.first && isSeen(wait))
   const late = stallsOf(all.filter(({ isAnswered }) => isAnswered))
   const unanswered = [...all.filter(({ isAnswered }) => !isAnswered), ...findResets(model)].sort(
     (a, b) => a.start - b.start,
   )
-  const proved = groupBy(unanswered, ({ session }) => session.party).flatMap(
-    (own) => findPathCause(model, own, late) ?? [],
-  )
+  const proved = groupBy(unanswered, ({ session }) => session.party)
+    .flatMap((own) => findPathCause(model, own, late) ?? [])
+    .filter((losses) => sawPattern(sight, losses))
+  // The quick responses can be those that were left out.
+  const isAlwaysSlow = (wait: Wait): boolean =>
+    isOnSlowPath(wait) && sight.keptAllOfPresent(wait.session.listener.firstResponse, wait.end)
   const onPath = new Set(proved.flatMap(({ waits }) => waits))
-  const rest = all.filter((wait) => !onPath.has(wait) && !isOnSlowPath(wait))
+  const rest = all.filter((wait) => !onPath.has(wait) && !isAlwaysSlow(wait))
   const replicated = rest.length > 0 ? selectReplicated(context, rest) : new Set<Wait>()
   const others = rest.filter((wait) => !replicated.has(wait))
   const isLost = (wait: Wait): boolean =>
@@ -195,7 +204,7 @@ function sortByCause(context: RuleContext, sight: Sight): SortedWaits {
   const unexplained = groupBy(others.filter(isLost), ({ session }) => session.party)
   return {
     lost: [...proved, ...unexplained.map((waits) => ({ waits, cause: undefined }))],
-    onSlowPath: all.filter(isOnSlowPath),
+    onSlowPath: all.filter(isAlwaysSlow),
     forFollowers: [...replicated],
     alone: others.filter((wait) => wait.isAnswered && wait.meanwhile >= 0),
     forBroker: others.filter((wait) => !isLost(wait) && wait.meanwhile < 0),

@@ -44,7 +44,10 @@ export const slowBroker: FindingRule = (context) => ({
         const { longest } = delay
         const isWitness = (wait: Wait): boolean => wait.session !== longest.session && overlap(wait, longest)
         const witness = delay.waits.find(isWitness) ?? forFollowers.find(isWitness)
-        return describeSlowBroker(model, delay, witness)
+        // A stall is a time without any prompt response. Exchanges at its edges refute nothing.
+        const margin = lengthOf(longest) / 4
+        const isSeen = sight.keptAll(longest.start + margin, longest.end - margin)
+        return describeSlowBroker(model, delay, isSeen ? witness : undefined)
       })
     return [...paths.map((delay) => describeSlowPath(model, delay)), ...stalls]
   },

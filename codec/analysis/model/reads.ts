@@ -15,6 +15,7 @@ import { UnnamedPartitions } from './unnamed-partitions.ts'
 import type { Writes } from './writes.ts'
 import { endingBy } from '../facts/transaction-endings.ts'
 import { addRewind, checkCommit, checkJump, type Cursor, describeStart, fieldOf, noteOutcome } from './positions.ts'
+import { GapCursor } from './sight.ts'
 
 interface Fetcher {
   readonly cursors: Map<Partition, Cursor>
@@ -24,6 +25,9 @@ interface Fetcher {
   readonly caughtUp: Set<Cursor>
   lastResponse: FrameIndex
   run: FetchRun
+  readonly gaps: GapCursor
+  /** The first request after the latest that was left out, which can have moved any offset of the fetch session. */
+  knownFrom: FrameIndex
 }
 
 export class Reads {
@@ -52,6 +56,7 @@ export class Reads {
       return
     }
     const fetcher = this.#fetcherOf(frame.session)
+    if (fetcher.gaps.advance(frame.time, API.Fetch)) fetcher.knownFrom = frame.index
     if (frame.details.sessionEpoch <= 0) fetcher.run = { last: -1 }
     for (const row of rows) if (row.offset >= 0) this.#updatePosition(frame, fetcher, row)
     for (let at = 0; at < forgotten.length; at += 2) {
@@ -72,7 +77,8 @@ export class Reads {
       const partition = this.partitions.of(row)
       const delivered = hasRecords ? this.#scanBatches(frame, partition, row) : -1
       const cursor = frame.asked && fetcher?.cursors.get(partition)
-      if (cursor) this.#handleFetchResult(frame, fetcher!, cursor, row, delivered)
+      if (cursor && cursor.awaited >= fetcher!.knownFrom)
+        this.#handleFetchResult(frame, fetcher!, cursor, row, delivered)
     }
     if (!fetcher) return
     for (const { reader } of isWhole ? fetcher.caughtUp : []) {
@@ -194,6 +200,8 @@ export class Reads {
           caughtUp: new Set(),
           lastResponse: -1,
           run: { last: -1 },
+          gaps: new GapCursor(session),
+          knownFrom: -1,
         }),
       )
     return fetcher

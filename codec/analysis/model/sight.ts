@@ -1,14 +1,41 @@
 /** What the capture can vouch for. A finding that rests on something not being there asks here first. */
-import type { ConnectionGap } from '../../net/byte-stream.ts'
+import type { ConnectionGap, ExchangeGap } from '../../net/byte-stream.ts'
 import type { ClusterModel } from './model.ts'
 import type { Client, Session } from './parties.ts'
 
-const overlaps = (gap: ConnectionGap, from: number, to: number): boolean => gap.from <= to && gap.to >= from
+/** The APIs whose absence matters, by key or by a test; undefined for all. */
+type Apis = readonly number[] | ((apiKey: number) => boolean) | undefined
+
+const UNKNOWN_API = -1
+
+const overlaps = (gap: Pick<ConnectionGap, 'from' | 'to'>, from: number, to: number): boolean =>
+  gap.from <= to && gap.to >= from
+
+const matters = (apiKey: number, apis: Apis): boolean =>
+  !apis || apiKey === UNKNOWN_API || (typeof apis === 'function' ? apis(apiKey) : apis.includes(apiKey))
+
+const hides = (gaps: readonly ExchangeGap[] | undefined, from: number, to: number, apis: Apis): boolean =>
+  gaps?.some((gap) => overlaps(gap, from, to) && gap.apiKeys.some((key) => matters(key, apis))) === true
+
+/** The times between the end of a tap and the first frame of the next. */
+function listTapPauses({ list, parties }: ClusterModel): ExchangeGap[] {
+  return list.tapEnds.flatMap((from) => {
+    const firsts = parties.sessions.flatMap(({ first }) =>
+      first >= list.first && list.time(first) > from ? list.time(first) : [],
+    )
+    const to = firsts.reduce((min, time) => Math.min(min, time), Infinity)
+    // Both ends were seen.
+    return to < Infinity ? { from: from + 1, to: to - 1, apiKeys: [UNKNOWN_API] } : []
+  })
+}
 
 /** It describes the model at the time of its construction. Times are in microseconds. */
 export class Sight {
   /** By client; undefined for connections that never showed whose they are. */
   readonly #gaps = new Map<Client | undefined, ConnectionGap[]>()
+  /** By client; undefined for those of all clients. */
+  readonly #omitted = new Map<Client | undefined, ExchangeGap[]>()
+  readonly #tapPauses: readonly ExchangeGap[]
   #nodesByHost: Map<string, Set<number | undefined>> | undefined
 
   constructor(private readonly model: ClusterModel) {
@@ -18,15 +45,45 @@ export class Sight {
       if (!this.#gaps.has(client)) this.#gaps.set(client, [])
       this.#gaps.get(client)!.push(...gaps)
     }
+    for (const gap of model.list.omitted) {
+      if (gap.scope === 'connection') continue
+      const client = gap.scope === 'client' ? model.parties.sessionOf(gap.connection).party : undefined
+      if (!this.#omitted.has(client)) this.#omitted.set(client, [])
+      this.#omitted.get(client)!.push(gap)
+    }
+    this.#tapPauses = listTapPauses(model)
   }
 
-  /** Whether no byte of the client's connections is missing in this time. */
-  sawAllOf(client: Client, from: number, to: number): boolean {
+  /** Whether no exchange of the client in this time was left out of a saved file, or passed while no tap was running. */
+  keptAllOf(client: Client, from: number, to: number, apis?: Apis): boolean {
+    // The request that had its client id can be among those that were left out (KIP-1313).
+    if (client.id === '') return this.keptAll(from, to, apis)
+    return !hides(this.#omitted.get(client), from, to, apis) && !hides(this.#tapPauses, from, to, apis)
+  }
+
+  /** The same for the clients that the file has. Without the others, it is like a capture on these clients' hosts. */
+  keptAllOfPresent(from: number, to: number, apis?: Apis): boolean {
+    const hasGap = [...this.#omitted].some(([client, gaps]) => client && hides(gaps, from, to, apis))
+    return !hasGap && !hides(this.#tapPauses, from, to, apis)
+  }
+
+  /** The same for all clients. */
+  keptAll(from: number, to: number, apis?: Apis): boolean {
+    return !hides(this.#omitted.get(undefined), from, to, apis) && !hides(this.#tapPauses, from, to, apis)
+  }
+
+  /** Whether, in addition, no packet of the client's connections was lost in this time. */
+  sawAllOf(client: Client, from: number, to: number, apis?: Apis): boolean {
+    if (!this.keptAllOf(client, from, to, apis)) return false
     return ![client, undefined].some((one) => this.#gaps.get(one)?.some((gap) => overlaps(gap, from, to)))
   }
 
   /** The same for all connections. */
-  sawAll(from: number, to: number): boolean {
+  sawAll(from: number, to: number, apis?: Apis): boolean {
+    return this.keptAll(from, to, apis) && this.lostNoPacket(from, to)
+  }
+
+  lostNoPacket(from: number, to: number): boolean {
     return ![...this.#gaps.values()].some((gaps) => gaps.some((gap) => overlaps(gap, from, to)))
   }
 
@@ -45,6 +102,30 @@ export class Sight {
   }
 }
 
-/** Whether no frame of the connection is missing in this time. Some may be truncated. */
+/** Whether no exchange of the connection in this time was left out of a saved file. */
+export const keptAllOn = ({ connection }: Session, from: number, to: number, apis?: Apis): boolean =>
+  !hides(connection.omitted, from, to, apis)
+
+/** Follows the gaps of one connection through time. */
+export class GapCursor {
+  #next = 0
+
+  constructor(private readonly session: Session) {}
+
+  /** Whether an exchange of this API was left out between the previous call and this time. */
+  advance(time: number, apiKey: number): boolean {
+    const { omitted } = this.session.connection
+    if (!omitted) return false
+    const first = this.#next
+    while (this.#next < omitted.length && omitted[this.#next]!.from <= time) this.#next++
+    return hides(omitted.slice(first, this.#next), -Infinity, time, [apiKey])
+  }
+}
+
+/** Until when the exchanges that were left out before this time have kept the connection busy; -Infinity without any. */
+export const endOfOmitted = ({ connection: { omitted = [] } }: Session, time: number): number =>
+  omitted.reduce((end, { from, to }) => (from <= time ? Math.max(end, to) : end), -Infinity)
+
+/** Whether no frame of the connection was lost in this time. Some may be truncated. A filter loses no response to a request that it keeps. */
 export const sawFramesOn = ({ connection }: Session, from: number, to: number): boolean =>
   !connection.gaps?.some((gap) => gap.hidesFrames && overlaps(gap, from, to))

@@ -5,8 +5,9 @@ import { pushBounded } from '../../conversation/bounded-collections.ts'
 import type { Listener, Parties, Session } from './parties.ts'
 import type { RequestSummary, SeenFrame } from './seen-frame.ts'
 import { traitsOf } from '../api-traits.ts'
-import { sawFramesOn } from './sight.ts'
+import { endOfOmitted, sawFramesOn } from './sight.ts'
 import type { Write } from './writes.ts'
+import { endOfWait, tapEndAfter } from '../../conversation/unseen.ts'
 
 /** Times are in microseconds. */
 export interface Wait {
@@ -65,11 +66,13 @@ export class Waits {
   all(): Wait[] {
     const { list, parties } = this
     const unanswered = parties.sessions.flatMap((session) => {
-      const { closed, skipped } = session.connection
+      const { skipped } = session.connection
       const request = skipped ? -1 : parties.oldestPending(session)
       const asked = request < 0 ? undefined : this.askedIn(request)
-      const wait = asked && this.#measure(session, request, asked, closed?.time ?? list.endTime, false)
-      return wait && wait.end - wait.start < MAX_OPEN_WAIT_MICROS ? wait : []
+      const wait = asked && this.#measure(session, request, asked, endOfWait(list, request), false)
+      if (!wait) return []
+      // A tap sees every close.
+      return wait.end - wait.start < MAX_OPEN_WAIT_MICROS || tapEndAfter(list, request) !== undefined ? wait : []
     })
     return [...this.#finished, ...unanswered]
       .filter(({ session, request, end }) => sawFramesOn(session, list.time(request), end))
@@ -95,13 +98,14 @@ export class Waits {
     isAnswered: boolean,
   ): Wait | undefined {
     const apiKey = this.list.apiKey(request)
+    const freeAt = Math.max(session.freeAt, endOfOmitted(session, this.list.time(request)))
     // Without an earlier response, the broker may be starting, or the capture may have only one direction.
     const isMidStream = isAnswered && session.connection.time === this.list.time(session.first)
     const { responds } = traitsOf(apiKey)
     // A rebalance is judged as a whole.
-    if (responds === undefined || responds === 'when-group-is-ready' || (session.freeAt === -Infinity && !isMidStream))
+    if (responds === undefined || responds === 'when-group-is-ready' || (freeAt === -Infinity && !isMidStream))
       return undefined
-    const start = Math.max(this.list.time(request), session.freeAt) + asked.facts.maxWait * 1000
+    const start = Math.max(this.list.time(request), freeAt) + asked.facts.maxWait * 1000
     if (end - start < MIN_WAIT_MICROS) return undefined
     const isReplicated =
       responds === 'when-replicated' && mayBeReplicated(apiKey, asked) && !wasOvertaken(asked, start, end)

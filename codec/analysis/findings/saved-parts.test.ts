@@ -1,0 +1,121 @@
+/** What a filter left out of a saved file supports no finding, and what it kept still does. */
+import { readdirSync, readFileSync } from 'node:fs'
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { apiName } from '../../catalog/api-keys.ts'
+import { MARK_PREFIX } from '../../sources/capture/capture-marks.ts'
+import { runs, someOf } from '../../testdata/runs.ts'
+import {
+  openRecording,
+  type Recording,
+  saveAsCli,
+  saveAsPage,
+  select,
+  selectAround,
+} from '../../testdata/saved-parts.ts'
+import { parseFilter } from '../filter/filter.ts'
+import { firstFrameOf } from '../outcome.ts'
+import type { Finding } from './finding-log.ts'
+
+const FOLDER = 'codec/testdata/incidents'
+const NAMES = readdirSync(FOLDER).flatMap((file) => /^(.*)\.pcap\.gz$/.exec(file)?.[1] ?? [])
+const OF_CONSUMERS = new Set(['offsets-skipped', 'read-again', 'consumer-stalled'])
+
+const open = (name: string) => openRecording(readFileSync(`${FOLDER}/${name}.pcap.gz`))
+const keyOf = ({ code, error }: Finding) => `${code} ${error ?? ''}`
+const keysIn = ({ findings }: Recording) => findings.map(keyOf)
+
+async function partOf(whole: Recording, text: string, save: typeof saveAsCli | typeof saveAsPage = saveAsPage) {
+  const filter = parseFilter(text)
+  expect(filter.problem).toBeUndefined()
+  return openRecording(await save(whole, 'pcapng', await select(whole, filter)))
+}
+
+function listAccusations(name: string, whole: Recording, part: Recording): string[] {
+  const isNew = (one: Finding) => !whole.findings.some(({ code, client }) => code === one.code && client === one.client)
+  const isAlarm = ({ severity }: Finding) => name.startsWith('healthy-') && severity !== 'info'
+  return part.findings
+    .filter((one) => isAlarm(one) || (OF_CONSUMERS.has(one.code) && isNew(one)))
+    .map(({ what }) => what)
+}
+
+function filtersFor({ list, exchanges }: Recording): fc.Arbitrary<string> {
+  const ofExchange = fc.constantFrom(...exchanges.map(firstFrameOf)).chain((frame) => {
+    const { index, clientId = '' } = list.connections[list.connection(frame)]!
+    const api = list.apiKey(frame) < 0 ? 'Fetch' : apiName(list.apiKey(frame))
+    const time = (list.time(frame) / 1e6).toFixed(2)
+    return fc.constantFrom(api, `connection:${index}`, `client="${clientId || 'none'}"`, `time>${time}s`)
+  })
+  const general = fc.constantFrom(
+    'error',
+    'records',
+    'waiting',
+    'rebalance',
+    '>3ms',
+    'size>200B',
+    'partition:1',
+    'value:0',
+  )
+  const term = fc.tuple(fc.constantFrom('', '-'), fc.oneof(ofExchange, general)).map((parts) => parts.join(''))
+  return fc.oneof(
+    term,
+    fc.tuple(term, fc.constantFrom(' ', ' || '), term).map((parts) => parts.join('')),
+  )
+}
+
+const withoutMarks = (file: Uint8Array) =>
+  Buffer.from(Buffer.from(file).toString('latin1').replaceAll(MARK_PREFIX, ' '.repeat(MARK_PREFIX.length)), 'latin1')
+
+// Those about certificates have no frames.
+describe.each(someOf(NAMES.filter((name) => !name.includes('certificate'))))('%s', (name) => {
+  it('accuses nobody under random filters', { tags: 'slow' }, async () => {
+    const whole = await open(name)
+    const property = fc.asyncProperty(filtersFor(whole), fc.boolean(), async (filter, isCli) => {
+      expect(listAccusations(name, whole, await partOf(whole, filter, isCli ? saveAsCli : saveAsPage))).toEqual([])
+    })
+    await fc.assert(property, { numRuns: runs(4), plugins: [fc.unbiased()] })
+  })
+
+  it('is an ordinary file if nothing is left out, and its parts keep their findings', { tags: 'slow' }, async () => {
+    const whole = await open(name)
+    const saved = await partOf(whole, 'size>0B')
+    expect(Buffer.from(saved.file).equals(saveAsPage(whole, 'pcapng'))).toBe(true)
+    for (const finding of saved.findings.filter(({ severity }) => severity !== 'info')) {
+      const fromStart = saveAsPage(saved, 'pcapng', selectAround(saved, { ...finding, start: 0 }))
+      expect(keysIn(await openRecording(fromStart))).toContain(keyOf(finding))
+      const part = saveAsPage(saved, 'pcapng', selectAround(saved, finding))
+      // Some findings also need the Metadata or joins from before their time, with marks or without.
+      if (!keysIn(await openRecording(part)).includes(keyOf(finding)))
+        expect(keysIn(await openRecording(withoutMarks(part)))).not.toContain(keyOf(finding))
+    }
+  })
+})
+
+it.each([
+  ['broker-killed', 'value:0'],
+  ['dead-consumer', 'records'],
+  ['healthy-backlog', '>20ms || -records'],
+  ['healthy-skip-backlog', 'time>1.63s'],
+  ['healthy-leader-election', 'error'],
+  ['poll-interval-librdkafka', '-size>100B'],
+  ['recreated', '-broker=127.0.0.1:33432 -Metadata'],
+])('%s with the filter %s accuses nobody, thanks to its marks', { tags: 'slow' }, async (name, filter) => {
+  const whole = await open(name)
+  const part = await partOf(whole, filter)
+  expect(listAccusations(name, whole, part)).toEqual([])
+  expect(listAccusations(name, whole, await openRecording(withoutMarks(part.file)))).not.toEqual([])
+})
+
+it.each([
+  ['offsets-skipped', '-Heartbeat -Produce', 'error offsets-skipped'],
+  ['poison-record', 'records', 'warning read-again'],
+  ['consumer-lag', 'Fetch OffsetCommit', 'warning consumer-lag'],
+  ['paused-partition', 'client=triage-0', 'warning consumer-stalled'],
+  ['broker-frozen', 'slow', 'warning slow-broker'],
+  ['timestamp-unit', 'error', 'error error-response'],
+  ['rebalance-held', 'rebalance', 'info slow-rebalance'],
+])('%s with the filter %s keeps its %s', { tags: 'slow' }, async (name, filter, expected) => {
+  const { findings, list } = await partOf(await open(name), filter)
+  expect(list.caveats['omitted-exchange']).toBeGreaterThan(0)
+  expect(findings.map(({ severity, code }) => `${severity} ${code}`)).toContain(expected)
+})
