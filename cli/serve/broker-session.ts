@@ -53,9 +53,9 @@ export function startBrokerSession(options: SenderOptions, note: Io['note']): Br
       'POST /live/send': jsonRoute(send),
     },
     close: () => {
+      conversation.end()
       stop.abort()
       sender.close()
-      conversation.buffer.end()
     },
   }
 }

@@ -2,6 +2,17 @@
 import { ConversationWriter } from '../../codec/index.ts'
 import { type BufferEntry, type FrameBuffer, readBuffer } from './frame-buffer.ts'
 
+/** Without traffic, the stream says this often that the tap is running. In a long silence, it says so ever more rarely. */
+const MIN_TICK_MS = 250
+const TICK_SHARE = 0.01
+
+/** Resolves to undefined after the timeout. */
+async function within<Result>(timeoutMs: number, promise: Promise<Result>): Promise<Result | undefined> {
+  let timer: NodeJS.Timeout | undefined
+  const timeout = new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), timeoutMs).unref()))
+  return Promise.race([promise, timeout]).finally(() => clearTimeout(timer))
+}
+
 /** With `skipsCleared`, it leaves out the frames that were cleared in a page. */
 export async function* captureStream(buffer: FrameBuffer, skipsCleared = false): AsyncGenerator<Uint8Array> {
   const { list } = buffer
@@ -22,10 +33,19 @@ export async function* captureStream(buffer: FrameBuffer, skipsCleared = false):
     } else writer.remark(entry.remark ?? '', time)
   }
   yield writer.output()
-  for await (const entries of readBuffer(buffer, skipsCleared)) {
-    for (const entry of entries) write(entry)
+  const slices = readBuffer(buffer, skipsCleared)
+  let next = slices.next()
+  while (true) {
+    const silenceMs = (buffer.now() - time) / 1000
+    const slice = await within(Math.max(MIN_TICK_MS, TICK_SHARE * silenceMs), next)
+    if (slice?.done === true) break
+    if (slice) for (const entry of slice.value) write(entry)
+    else writer.tick(buffer.now())
     yield writer.output()
+    if (slice) next = slices.next()
   }
+  writer.end()
+  yield writer.output()
 }
 
 export const describeLostFrames = (count: number): string =>

@@ -39,6 +39,7 @@ export class FrameBuffer {
   readonly #blockSize: number
   readonly #blocks: Block[] = []
   readonly #events: TapEvent[] = []
+  readonly #started = performance.now()
   #droppedEvents = 0
   #size = 0
   #waiting: (() => void)[] = []
@@ -47,6 +48,11 @@ export class FrameBuffer {
     this.list = list
     this.#limit = limit
     this.#blockSize = Math.min(MAX_BLOCK_BYTES, Math.ceil(limit / 16))
+  }
+
+  /** Microseconds since the start of the list, for a time of `performance.now()`. */
+  now(time = performance.now()): number {
+    return (time - this.#started) * 1000
   }
 
   /** The oldest frame whose bytes are kept. */

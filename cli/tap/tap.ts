@@ -113,10 +113,10 @@ async function tap(args: Arguments, io: Io): Promise<number> {
     )
     await Promise.race([io.stopped(), printed])
   } finally {
+    conversation.end()
     ending.abort()
     example?.close()
     await forwarding.close()
-    buffer.end()
     const timer = setTimeout(() => io.note('Flushing the output. Press Ctrl+C again to quit now.'), 1000)
     await Promise.allSettled([printed, recorded])
     clearTimeout(timer)

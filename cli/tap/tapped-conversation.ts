@@ -1,5 +1,6 @@
 /** Splits the bytes that go through the tap into frames, masks their secrets, and buffers them. */
 import {
+  addTapEnd,
   apiName,
   ExchangeChecker,
   FrameList,
@@ -28,13 +29,14 @@ export class TappedConversation implements TapWatcher {
   readonly list = new FrameList()
   readonly buffer: FrameBuffer
   readonly #options: ConversationOptions
-  readonly #started = performance.now()
   /** Host and protocol of the clients that do not speak Kafka. They often reconnect, and are reported once. */
   readonly #foreignClients = new Set<string>()
   readonly #exchanges = new ExchangeChecker(this.list, () => this.#announceSampling())
   readonly #order = new OrderChecker(this.list)
   /** Each broken rule is reported once for each API. */
   readonly #brokenRules = new Set<string>()
+  /** For each open connection, what to do when the tap ends. */
+  readonly #onEnd = new Set<() => void>()
   #isFull = false
   #lastSkip = -Infinity
 
@@ -52,10 +54,18 @@ export class TappedConversation implements TapWatcher {
     const origin = { time: 0, place: 0, mark: 0 }
     let isKafka = true
     let close: PeerClose | undefined
+    const closed = (): void => {
+      if (!this.#onEnd.delete(onEnd)) return
+      stream.end(this.buffer.now(), close)
+      this.buffer.addEvent({ closed: connection })
+    }
+    // A close that one side has begun still counts.
+    const onEnd = (): void => close && closed()
+    if (!this.buffer.isEnded) this.#onEnd.add(onEnd)
     return {
       bytes: (isResponse, data, time) => {
-        if (!isKafka) return
-        origin.time = this.#now(time)
+        if (!isKafka || this.buffer.isEnded) return
+        origin.time = this.buffer.now(time)
         stream.push(isResponse ? 1 : 0, plainBytes(data), 0, data.length, origin)
         if (connection.protocol === undefined) return
         isKafka = false
@@ -65,12 +75,9 @@ export class TappedConversation implements TapWatcher {
         this.remark(notKafka(client, connection.protocol))
       },
       closing: (by, reset) => {
-        close ??= { peer: by === 'client' ? 0 : 1, reset, time: this.#now() }
+        close ??= { peer: by === 'client' ? 0 : 1, reset, time: this.buffer.now() }
       },
-      closed: () => {
-        stream.end(this.#now(), close)
-        this.buffer.addEvent({ closed: connection })
-      },
+      closed,
     }
   }
 
@@ -79,8 +86,13 @@ export class TappedConversation implements TapWatcher {
     this.buffer.addEvent({ remark: text })
   }
 
-  /** Microseconds since the start of the list. */
-  readonly #now = (time = performance.now()): number => (time - this.#started) * 1000
+  /** Call it before the sockets are closed: those closes are neither a client's nor a broker's. */
+  end(): void {
+    for (const onEnd of this.#onEnd) onEnd()
+    this.#onEnd.clear()
+    addTapEnd(this.list, this.buffer.now())
+    this.buffer.end()
+  }
 
   #announceSampling(): void {
     const time = this.list.time(this.list.length - 1)

@@ -1,5 +1,5 @@
 /** Loads the frames of a running `wirescope tap` into a conversation. It retains the newest and drops older ones. */
-import { isFirst, loadCodecs, type StoredInput } from '../../../codec/index.ts'
+import { addTapEnd, isFirst, loadCodecs, type StoredInput } from '../../../codec/index.ts'
 import { NO_CODECS, type Loader, type LoaderContext, type LoaderState } from './loader.ts'
 import { readInTimeSlices } from './time-slices.ts'
 import type { TapInfo, TapState } from './types.ts'
@@ -67,6 +67,15 @@ const EVICTED_SHARE = 1 / 16
 
 const NO_INFO: TapInfo = { address: '', brokers: [], keep: 256 << 20, dropped: 0 }
 
+/** A broken connection ends the stream like a normal close, so that its reader finishes. */
+async function* untilBroken(stream: AsyncGenerator<Uint8Array>): AsyncGenerator<Uint8Array> {
+  try {
+    yield* stream
+  } catch {
+    // The tap was killed, or the page has stopped reading.
+  }
+}
+
 export class LiveLoader implements Loader {
   readonly #parts: LoaderContext
   readonly #bytes = new NewestBytes()
@@ -133,12 +142,7 @@ export class LiveLoader implements Loader {
     if (known.since !== undefined && known.since === this.#info.since) this.#forgetAll()
     this.#setStatus('open')
     const timer = setInterval(() => this.#update(), UPDATE_INTERVAL_MS)
-    try {
-      await this.#read(readInTimeSlices(response.body))
-    } catch {
-      // A broken connection ends the stream like a normal close.
-    }
-    clearInterval(timer)
+    await this.#read(untilBroken(readInTimeSlices(response.body))).finally(() => clearInterval(timer))
     // A newer connection has replaced this one.
     if (this.#tap !== tap) return
     this.#recentCounts = []
@@ -169,6 +173,7 @@ export class LiveLoader implements Loader {
     // The next frame may have begun already, so its bytes must stay.
     const offset = list.first < list.length ? this.#offsetOf(list.length - 1) : this.#oldest
     this.#dropBefore(list.length, offset)
+    list.tapEnds.length = 0
   }
 
   /** Sends an HTTP request to the tap. Resolves to undefined if the tap does not respond. */
@@ -225,6 +230,8 @@ export class LiveLoader implements Loader {
         if (this.#isPaused && isFirst(list, index)) this.#waiting++
       },
     })
+    // A tap that is killed in busy traffic has said nothing about its time.
+    if (list.length > list.first && (list.tapEnds.at(-1) ?? -1) < list.endTime) addTapEnd(list, list.endTime)
   }
 
   /** Drops the bytes before `offset`, and the frames that begin in them. */
