@@ -1,6 +1,7 @@
 /**
  * Writes "the production mix": a capture of Produce and Fetch with JSON values, in batches of 16 kB to 1 MB before
- * compression, in all four codecs. The versions are those that tshark 4.0 dissects. Needs the `zstd` program, because our
+ * compression, in all four codecs. Each batch is new, and is produced once and fetched once.
+ * The versions are those that tshark 4.0 dissects. Needs the `zstd` program, because our
  * encoder writes simpler streams than clients do.
  */
 import { execFileSync } from 'node:child_process'
@@ -60,21 +61,24 @@ async function encodeBatch(records, codec) {
   return batch
 }
 
-/** The bodies of an exchange that carries the batch. @param {Uint8Array} records @param {boolean} isFetch */
-function makeExchange(records, isFetch) {
-  if (!isFetch)
-    return {
+/** The bodies of the Produce and the Fetch that carry a batch. @param {Uint8Array} records @param {bigint} baseOffset */
+function makeExchanges(records, baseOffset) {
+  const stored = Buffer.from(records)
+  stored.writeBigInt64BE(baseOffset)
+  return [
+    {
       apiKey: 0,
       version: 7,
       request: { acks: -1, topicData: [{ name: 'orders', partitionData: [{ index: 0, records }] }] },
-      response: { responses: [{ name: 'orders', partitionResponses: [{ index: 0 }] }] },
-    }
-  return {
-    apiKey: 1,
-    version: 11,
-    request: { topics: [{ topic: 'orders', partitions: [{ partition: 0 }] }] },
-    response: { responses: [{ topic: 'orders', partitions: [{ partitionIndex: 0, records }] }] },
-  }
+      response: { responses: [{ name: 'orders', partitionResponses: [{ index: 0, baseOffset }] }] },
+    },
+    {
+      apiKey: 1,
+      version: 11,
+      request: { topics: [{ topic: 'orders', partitions: [{ partition: 0, fetchOffset: baseOffset }] }] },
+      response: { responses: [{ topic: 'orders', partitions: [{ partitionIndex: 0, records: stored }] }] },
+    },
+  ]
 }
 
 /**
@@ -88,21 +92,22 @@ export async function writeMix(file, size) {
   const connections = [list.connect(), list.connect()]
   const rare = []
   let [written, time] = [writeSync(output, writer.head), 1.79e15]
-  for (let correlationId = 0; written < size; correlationId++) {
+  for (let index = 0, offset = 0; written < size; index++) {
     const records = []
     for (let left = BATCH_SIZES[random(BATCH_SIZES.length)]; left > 0; left -= records.at(-1).value.length)
       records.push(makeOrder(random, STATUSES[random(STATUSES.length)]))
-    if (correlationId % RARE_EVERY === 0) {
-      records[random(records.length)] = makeOrder(random, RARE_TEXT)
-      rare.push(correlationId)
+    const isRare = index % RARE_EVERY === 0
+    if (isRare) records[random(records.length)] = makeOrder(random, RARE_TEXT)
+    const batch = await encodeBatch(records, Object.keys(CODEC_IDS)[index % 4])
+    for (const [i, { apiKey, version, ...bodies }] of makeExchanges(batch, BigInt(offset)).entries()) {
+      const correlationId = 2 * index + i
+      if (isRare) rare.push(correlationId)
+      for (const [side, body] of Object.entries(bodies)) {
+        const frame = encodeFrame({ side, apiKey, version, header: { correlationId }, body })
+        written += writeSync(output, writer.frame(connections[i], side === 'response', (time += 500), frame))
+      }
     }
-    const direction = random(2)
-    const batch = await encodeBatch(records, Object.keys(CODEC_IDS)[correlationId % 4])
-    const { apiKey, version, ...bodies } = makeExchange(batch, direction === 1)
-    for (const [side, body] of Object.entries(bodies)) {
-      const frame = encodeFrame({ side, apiKey, version, header: { correlationId }, body })
-      written += writeSync(output, writer.frame(connections[direction], side === 'response', (time += 500), frame))
-    }
+    offset += records.length
   }
   closeSync(output)
   return rare
