@@ -14,7 +14,6 @@ import {
   listRecords,
   type Long,
   type PlainRecord,
-  type SkipRecords,
 } from '../../records/walk-records.ts'
 import { NO_SCHEMAS, type RecordPart, type Schemas } from '../../nested/values/types.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
@@ -26,7 +25,8 @@ import { errorName } from '../facts/frame-facts.ts'
 import { TopicIndex } from '../facts/topic-index.ts'
 import { isOutcomeUnknown } from '../model/writes.ts'
 import { hasWrongCrc } from './batch-checksums.ts'
-import { areAllLiteral, type BatchContext, isPlainBatch, ListedRecord } from './listed-record.ts'
+import { type BatchContext, isPlainBatch, ListedRecord } from './listed-record.ts'
+import { searchBatch } from './search-batch.ts'
 import { PrefixIndex, type TopicPrefixes } from './topic-prefixes.ts'
 import { FrameScanner, messageNameOf, type PartitionData, type ScannedFrame } from '../facts/scan-frame.ts'
 import { TransactionEndings } from '../facts/transaction-endings.ts'
@@ -228,18 +228,17 @@ export class RecordReader {
     report: (fault: Caveat) => void,
     mayMatch: BytesTest | undefined,
   ): Generator<ListedRecord, void> {
-    const onFault = (fault: BatchFault): void => report(BATCH_CAVEATS[fault])
+    const { decompressors } = this.options
+    const reportFault = (fault: BatchFault): void => report(BATCH_CAVEATS[fault])
     const { errorCode = 0, baseOffset = -1, appendTime = -1 } = result ?? {}
     const isAssigned = isProduced(frame)
     // The broker numbers produced records consecutively, whatever the request says.
     let next = errorCode === 0 && baseOffset >= 0 ? baseOffset : null
-    const skip: SkipRecords = (records, count) => {
-      if (!mayMatch || mayMatch(records) || !areAllLiteral(records, count)) return false
-      if (next !== null) next = addToLong(next, Math.max(0, count))
-      return true
+    const onSkip = (count: number): void => {
+      if (next !== null) next = addToLong(next, count)
     }
     const prefixes = this.#prefixesOf(data)
-    for (const batch of listBatches(data.records!, onFault)) {
+    for (const batch of listBatches(data.records!, reportFault)) {
       const place = { frame: frame.index, start: startOf(batch, frame) }
       const framedParts = new Set(prefixes.partsAt(place, this.schemas))
       const context = this.#describeBatch(
@@ -254,9 +253,12 @@ export class RecordReader {
       let index = 0
       // A search that ends at an earlier record has not missed anything.
       const faults: BatchFault[] = []
-      const skipPlain = isPlainBatch(context) ? skip : undefined
-      const all = listRecords(batch, (fault) => faults.push(fault), this.options.decompressors, skipPlain)
-      for (const records of readAhead(all, mayMatch && skipPlain ? SEARCH_AHEAD_RECORDS : READ_AHEAD_RECORDS)) {
+      const onFault = (fault: BatchFault): void => void faults.push(fault)
+      const maySkip = mayMatch && isPlainBatch(context)
+      const all = maySkip
+        ? searchBatch(batch, { mayMatch, hasWrongCrc: context.hasWrongCrc, decompressors, onFault, onSkip })
+        : listRecords(batch, onFault, decompressors)
+      for (const records of readAhead(all, maySkip ? SEARCH_AHEAD_RECORDS : READ_AHEAD_RECORDS)) {
         if (!context.formats) prefixes.learnRecords(place, records, this.schemas)
         for (const part of prefixes.partsAt(place, this.schemas)) framedParts.add(part)
         for (const record of records) {
@@ -265,7 +267,7 @@ export class RecordReader {
           if (next !== null) next = addToLong(next, 1)
         }
       }
-      for (const fault of faults) onFault(fault)
+      for (const fault of faults) reportFault(fault)
     }
   }
 
