@@ -40,3 +40,5 @@ export function spliced(bytes: Uint8Array, changes: readonly Splice[]): Uint8Arr
   parts.push(bytes.subarray(from))
   return concat(parts)
 }
+
+export const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.length)

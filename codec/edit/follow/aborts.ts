@@ -2,6 +2,7 @@
  * Aborted transactions in a Fetch response. A marker alone aborts nothing: a consumer with read_committed drops only
  * transactional batches, and only those of the producers in `AbortedTransactions` (KIP-98).
  */
+import { viewOf } from '../../bytes/byte-arrays.ts'
 import { uint16At } from '../../bytes/numbers.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { valueOfRow } from '../../message/value.ts'
@@ -13,7 +14,7 @@ import { fieldRow, recordRows } from '../derived-fields.ts'
 import { type Edit, elementRows, isRecordSet, nearestRow, spliceEdit } from '../edit.ts'
 import { sealBatch } from '../edit-inside.ts'
 import { headerAfter, magicAt, messageAround, newBatch, smallestLike, valueForKey } from './new-records.ts'
-import { type Entry, listEntries, viewOf } from './record-offsets.ts'
+import { type Entry, listEntries } from './record-offsets.ts'
 
 interface MarkerEdit {
   readonly edit: Edit

@@ -1,5 +1,5 @@
 /** New records and batches that continue their neighbours. `record-offsets.ts` numbers them. */
-import { concat, sameBytes } from '../../bytes/byte-arrays.ts'
+import { concat, sameBytes, viewOf } from '../../bytes/byte-arrays.ts'
 import { EncodeError } from '../../bytes/encode-error.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { messageOfShape } from '../../layout/shape.ts'
@@ -14,7 +14,7 @@ import { fieldRow, recordRows } from '../derived-fields.ts'
 import { elementRows } from '../edit.ts'
 import { sealBatch } from '../edit-inside.ts'
 import { EXAMPLE_TIMESTAMP, magicOf } from '../samples.ts'
-import { type Entry, listEntries, viewOf } from './record-offsets.ts'
+import { type Entry, listEntries } from './record-offsets.ts'
 
 const EMPTY = new Uint8Array(0)
 const LEADER_EPOCH_OFFSET = 12

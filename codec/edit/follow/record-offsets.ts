@@ -4,7 +4,7 @@
  *
  *     batch 0-2, batch 3-4, HighWatermark 5     add a record to the first     batch 0-3, batch 4-5, HighWatermark 6
  */
-import { sameBytes } from '../../bytes/byte-arrays.ts'
+import { sameBytes, viewOf } from '../../bytes/byte-arrays.ts'
 import { encodeScalar } from '../../bytes/scalars.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { BATCH_OFFSETS, BatchCursor, MESSAGE_OFFSETS } from '../../records/batch-header.ts'
@@ -36,8 +36,6 @@ export interface Entry {
   /** The content of a compressed message. */
   readonly wrapped?: RecordBatch | undefined
 }
-
-export const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 
 /** The bytes of a record set, without the length before them. */
 export const recordSetBytes = (layout: Layout, set: number): Uint8Array | null =>

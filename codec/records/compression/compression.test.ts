@@ -34,6 +34,13 @@ const contents = fc
   )
   .map((parts) => utf8Encode(parts.map(([text, count]) => text.repeat(count % 90) + String(count)).join('')))
 
+/** Leaves the fast paths no room. */
+class CheckedOutput extends Output {
+  override get fastEnd(): number {
+    return -1
+  }
+}
+
 describe.each([
   ['snappy, xerial', snappyCompress, snappyDecompress],
   ['snappy, raw', compressBlock, snappyDecompress],
@@ -71,6 +78,25 @@ describe.each([
     for (let end = 0; end < whole.length; end++) attempt(whole.subarray(0, end))
     for (let at = 0; at < whole.length; at++)
       for (const bit of [1, 16, 128, 255]) attempt(whole.map((byte, i) => (i === at ? byte ^ bit : byte)))
+  })
+
+  it('gives the same bytes and error with and without its fast path', () => {
+    const change = fc.option(fc.tuple(fc.nat(), fc.nat(255)), { freq: 3 })
+    const property = fc.property(contents, change, fc.nat(6000), (content, damage, limit) => {
+      const bytes = compress(content)
+      if (damage) bytes[damage[0] % bytes.length] = damage[1]
+      const [fast, checked] = [Output.into(new Uint8Array(2000).fill(0xee), limit), new CheckedOutput(limit)]
+      const [actual, expected] = [fast, checked].map((output) => {
+        try {
+          return decompress(bytes, output)
+        } catch (error) {
+          return error
+        }
+      })
+      expect(actual).toEqual(expected)
+      expectSame(fast.view(), checked.view())
+    })
+    fc.assert(property, { numRuns: runs(800) })
   })
 
   it('stops at the limit', () => {

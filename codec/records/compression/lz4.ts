@@ -2,11 +2,12 @@
  * LZ4 frames (lz4_Frame_format.md) with Kafka's quirk: in messages of magic 0 the header checksum covers too many bytes
  * (KAFKA-3160).
  */
+import { viewOf } from '../../bytes/byte-arrays.ts'
 import { hexEncode } from '../../bytes/hex.ts'
 import { Writer } from '../../bytes/writer.ts'
 import type { StreamCodec } from './codecs.ts'
 import type { Output } from './output.ts'
-import { partly, StreamError } from './output.ts'
+import { copyWords, OVERRUN_BYTES, partly, StreamError, WORD_BYTES } from './output.ts'
 import { xxhash32 } from './xxhash32.ts'
 
 const MAGIC = 0x184d2204
@@ -123,8 +124,10 @@ function verify(stored: number, computed: number, at: number): void {
 
 /** One compressed block (lz4_Block_format.md); matches can go back to `from`. */
 function readBlock(bytes: Uint8Array, start: number, end: number, output: Output, from: number): void {
+  const source = viewOf(bytes)
   let at = start
   while (at < end) {
+    at = readFast(source, at, end, output, from)
     const token = bytes[at++]!
     let literals = token >> 4
     if (literals === 15) {
@@ -147,6 +150,37 @@ function readBlock(bytes: Uint8Array, start: number, end: number, output: Output
     }
     output.repeat(distance, length, from, at - 2)
   }
+}
+
+/**
+ * The fast path. It stops at the first sequence that is long, wrong or near the end of a buffer, and returns where that
+ * begins. So `readBlock` always has a sequence left, and raises all errors.
+ */
+function readFast(source: DataView, start: number, end: number, output: Output, from: number): number {
+  const { target, fastEnd } = output
+  let to = output.length
+  let at = start
+  while (at + OVERRUN_BYTES < end) {
+    const token = source.getUint8(at)
+    let next = at + 1
+    const moreLiterals = token >> 4 === 15 ? source.getUint8(next++) : 0
+    const literals = (token >> 4) + moreLiterals
+    const literalsStart = next
+    next += literals + 2
+    if (moreLiterals === 255 || next + OVERRUN_BYTES > end) break
+    const distance = source.getUint16(next - 2, true)
+    const moreLength = (token & 15) === 15 ? source.getUint8(next++) : 0
+    const length = (token & 15) + 4 + moreLength
+    const matchStart = to + literals
+    if (moreLength === 255 || matchStart + length > fastEnd) break
+    if (distance < WORD_BYTES || distance > matchStart - from) break
+    copyWords(source, literalsStart, target, to, literals)
+    copyWords(target, matchStart - distance, target, matchStart, length)
+    to = matchStart + length
+    at = next
+  }
+  output.length = to
+  return at
 }
 
 /** Where the bytes end that add to a length: after the first that is not 255. */

@@ -37,6 +37,20 @@ export interface Deviation {
 /** Up to this many bytes, a loop is faster than `set`. */
 const MAX_LOOP_COPY_BYTES = 48
 
+/** How far `copyWords` can read and write past its ranges. The next copy replaces what it wrote there. */
+export const OVERRUN_BYTES = 8
+/** `copyWords` can repeat earlier output only from this far back. */
+export const WORD_BYTES = 4
+
+/** Copies two words at a time, and checks nothing. */
+export function copyWords(source: DataView, start: number, target: DataView, at: number, count: number): void {
+  let i = 0
+  do {
+    target.setInt32(at + i, source.getInt32(start + i, true), true)
+    target.setInt32(at + i + 4, source.getInt32(start + i + 4, true), true)
+  } while ((i += 8) < count)
+}
+
 export class Output {
   #bytes: Uint8Array
   #view: DataView
@@ -58,6 +72,16 @@ export class Output {
     output.#bytes = scratch.subarray(0, limit)
     output.#view = new DataView(scratch.buffer, scratch.byteOffset, output.#bytes.length)
     return output
+  }
+
+  /** A decoder's fast path writes here, up to `fastEnd`, and then sets `length`. Other writes can replace the view. @internal */
+  get target(): DataView {
+    return this.#view
+  }
+
+  /** Never beyond the limit. @internal */
+  get fastEnd(): number {
+    return (this.#bytes.length - OVERRUN_BYTES) | 0
   }
 
   /** Makes room for `count` more bytes, or for those that fit before the limit. */
@@ -116,9 +140,7 @@ export class Output {
     }
     const view = this.#view
     const source = (at - distance) | 0
-    // Steps of four bytes can write up to three bytes too many. They are after the end, and the next call replaces them.
-    if (distance >= 4 && count + 4 <= view.byteLength - at)
-      for (let i = 0; i < count; i += 4) view.setInt32(at + i, view.getInt32(source + i, true), true)
+    if (distance >= WORD_BYTES && at + count <= this.fastEnd) copyWords(view, source, view, at, count)
     else for (let i = 0; i < count; i++) view.setInt8(at + i, view.getInt8(source + i))
     this.length = at + count
   }

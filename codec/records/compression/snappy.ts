@@ -2,10 +2,11 @@
  * Snappy: the raw block format (google/snappy format_description.txt) and the xerial framing that Kafka's Java client
  * puts around it.
  */
+import { viewOf } from '../../bytes/byte-arrays.ts'
 import { Writer } from '../../bytes/writer.ts'
 import type { StreamCodec } from './codecs.ts'
 import type { Output } from './output.ts'
-import { partly, StreamError } from './output.ts'
+import { copyWords, OVERRUN_BYTES, partly, StreamError, WORD_BYTES } from './output.ts'
 import { isXerial, XERIAL, XERIAL_HEADER } from './xerial.ts'
 
 const XERIAL_BLOCK = 32 * 1024
@@ -73,43 +74,63 @@ function readBlock(bytes: Uint8Array, start: number, end: number, output: Output
   // Three bytes of input give at most 64 bytes.
   output.reserve(Math.min(claimed, 22 * (end - at)))
   const stop = from + claimed
-  while (at < end) at = readElements(bytes, at, end, output, from, stop)
+  const source = viewOf(bytes)
+  while (at < end) {
+    at = readFast(source, at, end, output, from, stop)
+    at = readElement(bytes, at, end, output, from, stop)
+  }
   if (output.length !== stop) throw new StreamError('truncated', end, claimed, output.length - from)
 }
 
-/** Elements that are read in one call. V8 compiles a function well only if it is called often and returns often. */
-const ELEMENTS_PER_CALL = 1024
-
-/** Reads some elements of a block that began at `from` in the output and fills it up to `stop`. Returns where the next one begins. */
-function readElements(
-  bytes: Uint8Array,
-  start: number,
-  end: number,
-  output: Output,
-  from: number,
-  stop: number,
-): number {
+/**
+ * The fast path. It stops at the first element that is long, wrong or near the end of a buffer, and returns where that
+ * begins. So `readElement` always has an element left, and raises all errors.
+ */
+function readFast(source: DataView, start: number, end: number, output: Output, from: number, stop: number): number {
+  const { target } = output
+  const fastEnd = Math.min(stop, output.fastEnd) | 0
+  let to = output.length
   let at = start
-  for (let i = 0; i < ELEMENTS_PER_CALL && at < end; i++) {
-    const tag = bytes[at]!
-    const kind = tag & 3
-    const high = tag >> 2
-    const extra = kind === 0 ? (high < 60 ? 0 : high - 59) : kind === 3 ? 4 : kind
-    const next = at + 1 + extra
-    if (next > end) throw new StreamError('truncated', at, 1 + extra, end - at)
-    const number = extra === 0 ? high : littleEndian(bytes, at + 1, extra)
-    const length = kind === 0 ? number + 1 : kind === 1 ? (high & 7) + 4 : high + 1
-    if (length > stop - output.length) throw new StreamError('corrupt', at, stop - from, output.length - from + length)
+  while (at + OVERRUN_BYTES < end) {
+    const word = source.getInt32(at, true)
+    const kind = word & 3
+    const high = (word >> 2) & 63
+    const length = kind === 1 ? (high & 7) + 4 : high + 1
+    if (to + length > fastEnd) break
     if (kind === 0) {
-      if (length > end - next) throw new StreamError('truncated', at, length, end - next)
-      output.copy(bytes, next, next + length, at)
-      at = next + length
+      if (high >= 60 || at + 1 + length + OVERRUN_BYTES > end) break
+      copyWords(source, at + 1, target, to, length)
+      at += 1 + length
     } else {
-      output.repeat(kind === 1 ? ((tag >> 5) << 8) | number : number, length, from, at)
-      at = next
+      const distance = kind === 1 ? ((high >> 3) << 8) | ((word >> 8) & 0xff) : (word >> 8) & 0xffff
+      if (kind === 3 || distance < WORD_BYTES || distance > to - from) break
+      copyWords(target, to - distance, target, to, length)
+      at += 1 + kind
     }
+    to += length
   }
+  output.length = to
   return at
+}
+
+/** Reads an element of a block that began at `from` in the output and fills it up to `stop`. Returns where the next one begins. */
+function readElement(bytes: Uint8Array, at: number, end: number, output: Output, from: number, stop: number): number {
+  const tag = bytes[at]!
+  const kind = tag & 3
+  const high = tag >> 2
+  const extra = kind === 0 ? (high < 60 ? 0 : high - 59) : kind === 3 ? 4 : kind
+  const next = at + 1 + extra
+  if (next > end) throw new StreamError('truncated', at, 1 + extra, end - at)
+  const number = extra === 0 ? high : littleEndian(bytes, at + 1, extra)
+  const length = kind === 0 ? number + 1 : kind === 1 ? (high & 7) + 4 : high + 1
+  if (length > stop - output.length) throw new StreamError('corrupt', at, stop - from, output.length - from + length)
+  if (kind !== 0) {
+    output.repeat(kind === 1 ? ((tag >> 5) << 8) | number : number, length, from, at)
+    return next
+  }
+  if (length > end - next) throw new StreamError('truncated', at, length, end - next)
+  output.copy(bytes, next, next + length, at)
+  return next + length
 }
 
 /** One to four bytes as an unsigned number. */

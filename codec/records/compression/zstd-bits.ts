@@ -39,6 +39,14 @@ export class ForwardBits {
  */
 const PADDING = 16
 
+/** The `count` bits (at most 25) from bit `low` on, in the view of a `BackwardBits`. */
+export const bitsAt = (view: DataView, low: number, count: number): number =>
+  (view.getInt32(PADDING + (low >> 3), true) >> (low & 7)) & ((1 << count) - 1)
+
+/** The same for at most 31 bits. */
+export const longBitsAt = (view: DataView, low: number, count: number): number =>
+  count <= 25 ? bitsAt(view, low, count) : bitsAt(view, low + 16, count - 16) * 65536 + bitsAt(view, low, 16)
+
 /**
  * Reads bits backwards, from the bit below the end mark in the last byte. Before the first byte it reads zeros, for at
  * most `PADDING` bytes: a caller looks at `left` before it reads more.
@@ -46,30 +54,20 @@ const PADDING = 16
 export class BackwardBits {
   /** Bits that are left; negative if more bits were read than there are. */
   left: number
-  readonly #view: DataView
+  readonly view: DataView
 
   constructor(bytes: Uint8Array, start: number, end: number) {
     const last = end > start ? bytes[end - 1]! : 0
     if (last === 0) throw new StreamError('corrupt', Math.max(start, end - 1), 'an end mark in the last byte', last)
     const padded = new Uint8Array(end - start + 2 * PADDING)
     padded.set(bytes.subarray(start, end), PADDING)
-    this.#view = new DataView(padded.buffer)
+    this.view = new DataView(padded.buffer)
     this.left = (end - start - 1) * 8 + (31 - Math.clz32(last))
-  }
-
-  /** The `count` bits (at most 25) from bit `low` on. */
-  at(low: number, count: number): number {
-    return (this.#view.getInt32(PADDING + (low >> 3), true) >>> (low & 7)) & ((1 << count) - 1)
-  }
-
-  /** The same for at most 31 bits. */
-  longAt(low: number, count: number): number {
-    return count <= 25 ? this.at(low, count) : this.at(low + 16, count - 16) * 65536 + this.at(low, 16)
   }
 
   /** At most 25 bits. */
   read(count: number): number {
     this.left -= count
-    return this.at(this.left, count)
+    return bitsAt(this.view, this.left, count)
   }
 }

@@ -4,17 +4,18 @@
 import type { Output } from './output.ts'
 import { StreamError } from './output.ts'
 import { BackwardBits } from './zstd-bits.ts'
-import { LITERAL_LENGTHS, MATCH_LENGTHS, MAX_OFFSET_CODE, predefined } from './zstd-codes.ts'
+import { MAX_OFFSET_CODE, predefined } from './zstd-codes.ts'
 import type { FseTable } from './zstd-fse.ts'
 import { readTable, rleTable } from './zstd-fse.ts'
 import type { HuffmanTable } from './zstd-huffman.ts'
 import { readHuffman, readHuffmanStream } from './zstd-huffman.ts'
+import { SequenceDecoder, type SequenceTables, SequenceWriter } from './zstd-sequences.ts'
 
 /** State that one block passes to the next: tables to repeat and the last three offsets. */
 export class BlockReader {
   #huffman: HuffmanTable | undefined
   #tables: (FseTable | undefined)[] = []
-  readonly #offsets: [number, number, number] = [1, 4, 8]
+  readonly #offsets = Uint32Array.of(1, 4, 8)
 
   constructor(
     readonly bytes: Uint8Array,
@@ -121,40 +122,13 @@ export class BlockReader {
     at = this.#table(1, (modes >> 4) & 3, fixed.offsets, at, end, 8, MAX_OFFSET_CODE)
     at = this.#table(2, (modes >> 2) & 3, fixed.matches, at, end, 9, 52)
     const stream = new BackwardBits(this.bytes, at, end)
-    const [lengths, offsets, matches] = this.#tables as [FseTable, FseTable, FseTable]
-    let lengthState = stream.read(lengths.log)
-    let offsetState = stream.read(offsets.log)
-    let matchState = stream.read(matches.log)
-    // The position in the stream is a local variable, because this loop takes most of the time.
-    let { left } = stream
-    let used = 0
-    for (let i = 0; i < count; i++) {
-      const offsetCode = offsets.symbols[offsetState]!
-      const matchCode = matches.symbols[matchState]!
-      const lengthCode = lengths.symbols[lengthState]!
-      left -= offsetCode
-      const offsetValue = ((1 << offsetCode) >>> 0) + stream.longAt(left, offsetCode)
-      left -= MATCH_LENGTHS.bits[matchCode]!
-      const match = MATCH_LENGTHS.bases[matchCode]! + stream.at(left, MATCH_LENGTHS.bits[matchCode]!)
-      left -= LITERAL_LENGTHS.bits[lengthCode]!
-      const length = LITERAL_LENGTHS.bases[lengthCode]! + stream.at(left, LITERAL_LENGTHS.bits[lengthCode]!)
-      if (i < count - 1) {
-        left -= lengths.bits[lengthState]!
-        lengthState = lengths.bases[lengthState]! + stream.at(left, lengths.bits[lengthState]!)
-        left -= matches.bits[matchState]!
-        matchState = matches.bases[matchState]! + stream.at(left, matches.bits[matchState]!)
-        left -= offsets.bits[offsetState]!
-        offsetState = offsets.bases[offsetState]! + stream.at(left, offsets.bits[offsetState]!)
-      }
-      if (left < 0) throw new StreamError('corrupt', at, `${count} sequences`, i)
-      if (length > literals.length - used)
-        throw new StreamError('corrupt', at, `${literals.length - used} literals`, length)
-      output.copy(literals, used, used + length, at)
-      used += length
-      output.repeat(this.#offset(offsetValue, length, at), match, this.from, at)
-    }
-    if (left !== 0) throw new StreamError('corrupt', at, 'a stream used up to its last bit', `${left} bits left`)
-    output.copy(literals, used, literals.length, at)
+    const decoder = new SequenceDecoder(stream, this.#tables as SequenceTables, count)
+    const writer = new SequenceWriter(output, this.from, literals, this.#offsets, at)
+    while (decoder.decoded < count && stream.left >= 0) writer.writeRound(decoder.decodeRound())
+    if (decoder.decoded < count) throw new StreamError('corrupt', at, `${count} sequences`, decoder.decoded)
+    if (stream.left !== 0)
+      throw new StreamError('corrupt', at, 'a stream used up to its last bit', `${stream.left} bits left`)
+    writer.finish()
   }
 
   #table(
@@ -185,17 +159,5 @@ export class BlockReader {
         if (!this.#tables[which]) throw new StreamError('corrupt', at, 'a table to repeat', 'none')
         return at
     }
-  }
-
-  /** Values up to 3 name one of the last three offsets, shifted by one where no literal came before. */
-  #offset(value: number, literals: number, at: number): number {
-    const [first, second, third] = this.#offsets
-    const which = value > 3 ? 3 : value - 1 + (literals === 0 ? 1 : 0)
-    const offset = value > 3 ? value - 3 : which === 0 ? first : which === 1 ? second : which === 2 ? third : first - 1
-    if (offset === 0) throw new StreamError('corrupt', at, 'an offset above 0', 0)
-    if (which > 1) this.#offsets[2] = second
-    if (which > 0) this.#offsets[1] = first
-    this.#offsets[0] = offset
-    return offset
   }
 }

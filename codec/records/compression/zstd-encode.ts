@@ -4,7 +4,7 @@
  */
 import { Writer } from '../../bytes/writer.ts'
 import { LITERAL_LENGTHS, MATCH_LENGTHS, predefined, type CodeTable } from './zstd-codes.ts'
-import type { FseTable } from './zstd-fse.ts'
+import { baseOf, bitsOf, type FseTable, symbolOf } from './zstd-fse.ts'
 
 const BLOCK_BYTES = 128 * 1024
 const MIN_MATCH_BYTES = 4
@@ -134,12 +134,13 @@ class Encoder {
   constructor(readonly table: FseTable) {}
 
   step(symbol: number, bits: BitWriter): void {
-    const { symbols, bases, bits: counts } = this.table
-    for (let state = 0; state < symbols.length; state++) {
-      if (symbols[state] !== symbol) continue
-      const rest = this.#state - bases[state]!
-      if (this.#state >= 0 && (rest < 0 || rest >= 1 << counts[state]!)) continue
-      if (this.#state >= 0) bits.put(rest, counts[state]!)
+    const { states } = this.table
+    for (let state = 0; state < states.length; state++) {
+      const entry = states[state]!
+      if (symbolOf(entry) !== symbol) continue
+      const rest = this.#state - baseOf(entry)
+      if (this.#state >= 0 && (rest < 0 || rest >= 1 << bitsOf(entry))) continue
+      if (this.#state >= 0) bits.put(rest, bitsOf(entry))
       this.#state = state
       return
     }

@@ -3,49 +3,39 @@ import { StreamError } from './output.ts'
 import type { BackwardBits } from './zstd-bits.ts'
 import { ForwardBits } from './zstd-bits.ts'
 
-/** For each state its symbol, and how to compute the next state: `base` plus a number of `bits`. */
 export interface FseTable {
   readonly log: number
-  readonly symbols: Uint8Array
-  readonly bits: Uint8Array
-  readonly bases: Uint16Array
+  /** For each state, packed into one word: its symbol, and the base and number of bits that give the next state. */
+  readonly states: Int32Array
 }
 
+export const symbolOf = (entry: number): number => entry & 0xff
+export const bitsOf = (entry: number): number => (entry >> 8) & 0xff
+export const baseOf = (entry: number): number => entry >> 16
+
 /** A table that always gives one symbol. */
-export const rleTable = (symbol: number): FseTable => ({
-  log: 0,
-  symbols: Uint8Array.of(symbol),
-  bits: Uint8Array.of(0),
-  bases: Uint16Array.of(0),
-})
+export const rleTable = (symbol: number): FseTable => ({ log: 0, states: Int32Array.of(symbol) })
 
 /** The table of normalised counts, in which -1 means "less than one". */
 export function buildTable(counts: readonly number[], log: number): FseTable {
   const size = 1 << log
-  const symbols = new Uint8Array(size)
-  const next = new Uint16Array(counts.length)
+  const states = new Int32Array(size)
+  const next = Uint16Array.from(counts, Math.abs)
   let high = size
-  counts.forEach((count, symbol) => {
-    next[symbol] = Math.abs(count)
-    if (count === -1) symbols[--high] = symbol
-  })
+  for (let symbol = 0; symbol < counts.length; symbol++) if (counts[symbol] === -1) states[--high] = symbol
   const step = (size >> 1) + (size >> 3) + 3
-  let at = 0
-  counts.forEach((count, symbol) => {
-    for (let i = 0; i < count; i++) {
-      symbols[at] = symbol
+  for (let symbol = 0, at = 0; symbol < counts.length; symbol++)
+    for (let left = counts[symbol]!; left > 0; left--) {
+      states[at] = symbol
       do at = (at + step) & (size - 1)
       while (at >= high)
     }
-  })
-  const bits = new Uint8Array(size)
-  const bases = new Uint16Array(size)
   for (let state = 0; state < size; state++) {
-    const value = next[symbols[state]!]!++
-    bits[state] = log - (31 - Math.clz32(value))
-    bases[state] = (value << bits[state]!) - size
+    const value = next[states[state]!]!++
+    const bits = log - (31 - Math.clz32(value))
+    states[state]! |= (((value << bits) - size) << 16) | (bits << 8)
   }
-  return { log, symbols, bits, bases }
+  return { log, states }
 }
 
 /** Reads a table's description at `start`, and returns also where it ends. */
@@ -99,10 +89,10 @@ export class FseState {
     this.state = bits.read(table.log)
   }
   get symbol(): number {
-    return this.table.symbols[this.state]!
+    return symbolOf(this.table.states[this.state]!)
   }
   advance(bits: BackwardBits): void {
-    const { state, table } = this
-    this.state = table.bases[state]! + bits.read(table.bits[state]!)
+    const entry = this.table.states[this.state]!
+    this.state = baseOf(entry) + bits.read(bitsOf(entry))
   }
 }

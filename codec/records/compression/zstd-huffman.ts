@@ -1,12 +1,12 @@
 /** Huffman-coded literals of Zstandard (RFC 8878, 4.2). */
 import { StreamError } from './output.ts'
-import { BackwardBits } from './zstd-bits.ts'
+import { BackwardBits, bitsAt } from './zstd-bits.ts'
 import { FseState, readTable } from './zstd-fse.ts'
 
 export interface HuffmanTable {
   readonly log: number
-  readonly symbols: Uint8Array
-  readonly bits: Uint8Array
+  /** By the next `log` bits: the symbol, and above its eight bits the length of its code. */
+  readonly codes: Uint16Array
 }
 
 const MAX_LOG = 11
@@ -56,18 +56,11 @@ function tableOf(weights: readonly number[], at: number): HuffmanTable {
   // Weight 1 stands for codes of `log` bits. Like the reference decoder, this one refuses a tree without any.
   if (log > MAX_LOG || (rest & (rest - 1)) !== 0 || !all.includes(1))
     throw new StreamError('corrupt', at, 'weights of a Huffman tree', 'others')
-  const symbols = new Uint8Array(1 << log)
-  const bits = new Uint8Array(1 << log)
-  let index = 0
-  for (let weight = 1; weight <= log; weight++)
-    all.forEach((own, symbol) => {
-      if (own !== weight) return
-      const span = 1 << (weight - 1)
-      symbols.fill(symbol, index, index + span)
-      bits.fill(log + 1 - weight, index, index + span)
-      index += span
-    })
-  return { log, symbols, bits }
+  const codes = new Uint16Array(1 << log)
+  for (let weight = 1, index = 0; weight <= log; weight++)
+    for (let symbol = all.indexOf(weight); symbol >= 0; symbol = all.indexOf(weight, symbol + 1))
+      for (let left = 1 << (weight - 1); left > 0; left--) codes[index++] = ((log + 1 - weight) << 8) | symbol
+  return { log, codes }
 }
 
 /** Decodes one stream into `target[from, to)`. No bit may be left. */
@@ -81,26 +74,25 @@ export function readHuffmanStream(
   to: number,
 ): void {
   const stream = new BackwardBits(bytes, start, end)
-  const { log, symbols, bits } = table
+  const { log, codes } = table
+  const { view } = stream
   let { left } = stream
   let at = from
   // Two symbols from one read, while there are bits for both.
   for (; at + 1 < to && left >= 24; at += 2) {
-    const low = left - 24
-    const word = stream.at(low, 24)
-    const first = word >>> (24 - log)
-    left -= bits[first]!
-    const second = (word >>> (left - low - log)) & (symbols.length - 1)
-    left -= bits[second]!
-    target[at] = symbols[first]!
-    target[at + 1] = symbols[second]!
+    const word = bitsAt(view, left - 24, 24)
+    const first = codes[word >> (24 - log)]!
+    const second = codes[((word << (first >> 8)) & 0xffffff) >> (24 - log)]!
+    left -= (first >> 8) + (second >> 8)
+    target[at] = first
+    target[at + 1] = second
   }
   for (; at < to && left > 0; at++) {
-    const index = stream.at(left - log, log)
-    target[at] = symbols[index]!
-    left -= bits[index]!
+    const code = codes[bitsAt(view, left - log, log)]!
+    target[at] = code
+    left -= code >> 8
   }
   // The symbols for which no bits are left are read from zeros.
-  left -= (to - at) * bits[0]!
+  left -= (to - at) * (codes[0]! >> 8)
   if (left !== 0) throw new StreamError('corrupt', start, 'a stream used up to its last bit', `${left} bits left`)
 }
