@@ -21,3 +21,10 @@ export const sumOf = <Item>(items: readonly Item[], measure: (item: Item) => num
   items.reduce((sum, item) => sum + measure(item), 0)
 
 export const unique = <Item>(items: readonly Item[]): Item[] => [...new Set(items)]
+
+/** Made on first use, because loading its tables would delay the start of every command. */
+let collator: Intl.Collator | undefined
+
+/** Orders numbers in names by their value. */
+export const compareNames = (a: string, b: string): number =>
+  a === b ? 0 : (collator ??= new Intl.Collator('en', { numeric: true })).compare(a, b)

@@ -1,4 +1,5 @@
 /** The order in which several files are read. */
+import { compareNames } from '../bytes/lists.ts'
 import { FrameList } from '../conversation/frame-list.ts'
 import { inStoredOrder, storedKind } from './log/stored-files.ts'
 import type { PacketSink, SourceInput } from './source.ts'
@@ -27,8 +28,7 @@ export async function orderInputs<Input extends Pick<SourceInput, 'name' | 'path
     if (start === undefined) others.push(input)
     else captures.push({ input, start })
   }
-  const collator = new Intl.Collator('en', { numeric: true })
-  captures.sort((a, b) => a.start - b.start || collator.compare(a.input.name, b.input.name))
+  captures.sort((a, b) => a.start - b.start || compareNames(a.input.name, b.input.name))
   const ranks = new Map(inStoredOrder(inputs.map(pathOf)).map((path, rank) => [path, rank]))
   const rankOf = (input: Input): number => ranks.get(pathOf(input)) ?? -1
   const stored = inputs.filter((input) => rankOf(input) >= 0).sort((a, b) => rankOf(a) - rankOf(b))

@@ -1,5 +1,5 @@
 /** Puts connections on lanes: clients on the left, brokers on the right. A broker that acts as a client stays on its own lane. */
-import { groupBy } from '../../bytes/lists.ts'
+import { groupBy, compareNames } from '../../bytes/lists.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import { API } from '../../catalog/api-keys.ts'
 import type { ConversationAnalysis } from '../analysis.ts'
@@ -42,8 +42,6 @@ export const PROXIES = 'proxies'
 const BROKERS = 'brokers'
 
 const rankOf = (section: string): number => ({ [PRODUCERS]: 0, [OTHERS]: 2, [PROXIES]: 3, [BROKERS]: 4 })[section] ?? 1
-const collator = /* @__PURE__ */ new Intl.Collator('en', { numeric: true })
-const compareNames = (a: string, b: string): number => (a === b ? 0 : collator.compare(a, b))
 
 export class Lanes {
   /** All lanes, including hidden ones. */

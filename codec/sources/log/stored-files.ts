@@ -1,4 +1,5 @@
 /** Recognises the files in a broker's log directory by name: their content, and their order within a partition. */
+import { compareNames } from '../../bytes/lists.ts'
 import type { FrameKind } from '../../conversation/frame-list.ts'
 import { KIND_FORMATS, topicOfFile } from '../../conversation/listed-spec.ts'
 import type { Format } from '../../frame/frame-spec.ts'
@@ -47,7 +48,6 @@ export const topicOfSegment = (path: string): string | undefined =>
  * Text files come last.
  */
 export function inStoredOrder(paths: readonly string[]): string[] {
-  const collator = new Intl.Collator('en', { numeric: true })
   return paths
     .map((path) => {
       const name = baseName(path)
@@ -56,9 +56,9 @@ export function inStoredOrder(paths: readonly string[]): string[] {
     .filter(({ rank }) => rank >= 0)
     .sort(
       (a, b) =>
-        collator.compare(a.folder, b.folder) ||
+        compareNames(a.folder, b.folder) ||
         (a.offset < b.offset ? -1 : a.offset > b.offset ? 1 : a.rank - b.rank) ||
-        collator.compare(a.path, b.path),
+        compareNames(a.path, b.path),
     )
     .map(({ path }) => path)
 }
