@@ -26,7 +26,7 @@ export async function rows() {
         tsharkFilter: TSHARK_FILTER,
         tsharkOptions: TSHARK_OPTIONS,
         check: (tshark) => checkMatches(file, tshark, expected),
-        goal: 0.7,
+        goal: 0.65,
       }),
       ...['records', 'summary', 'frames'].map((command) => ({
         what: `wirescope ${command}, ${INPUT}`,
