@@ -223,3 +223,15 @@ it.each(['pcapng', 'jsonl'] as const)(
     expect(Buffer.compare((await save()).file, unfiltered.file)).toBe(0)
   },
 )
+
+it('saves all matches of a search that is still running, or nothing if its filter changes', async () => {
+  const { reader } = await opened(fileOf('kafkajs-session.pcap'))
+  reader.filter('"events"')
+  const early = await (await reader.export('jsonl')).text()
+  expect(early).toContain('Produce')
+  expect(await (await reader.export('jsonl')).text()).toBe(early)
+  reader.filter('"events" Fetch')
+  const overtaken = reader.export('jsonl')
+  reader.filter('')
+  await expect(overtaken).rejects.toThrow('the filter changed')
+})

@@ -235,6 +235,10 @@ export class ConversationReader {
 
   /** The exchanges of the list as a file, or only one of them. */
   async export(format: ExportForm, frame?: number, showSecrets = false): Promise<Blob> {
+    // A search of live traffic never ends.
+    const needsAllMatches = frame === undefined && this.#phase !== 'live' && this.#shown.isFiltering
+    if (needsAllMatches && !(await this.#shown.finishSearch()))
+      throw new Error('Nothing was saved, because the filter changed before its search had ended.')
     const { rows, all } = this.#shown
     const { list } = this.#stored
     const exchanges = frame === undefined ? rows.firstFrames() : [frame]

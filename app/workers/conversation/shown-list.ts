@@ -28,6 +28,8 @@ interface Matches {
   readonly rows: RowList
   readonly run: FilterRun
   isDone: boolean
+  /** Resolves when the search is done, or another has replaced it. */
+  readonly ended: Promise<void>
 }
 
 /** Rows from `from` to before `to`. */
@@ -111,6 +113,13 @@ export class ShownList {
     this.#view = view
   }
 
+  /** Waits for all matches. Resolves to false if the filter was changed meanwhile. */
+  async finishSearch(): Promise<boolean> {
+    const { text } = this.filter
+    while (this.isFiltering && this.filter.text === text) await this.#matches!.ended
+    return this.filter.text === text
+  }
+
   /** Shows only exchanges that match. */
   setFilter(text: string): void {
     const { log } = this.#analysis
@@ -173,8 +182,7 @@ export class ShownList {
         else this.#inPlace(() => rows.set(exchange, isMatch))
       },
     })
-    const matches: Matches = { rows, run, isDone: false }
-    void run
+    const ended = run
       .run()
       .catch(this.#parts.onFailure)
       .then(() => {
@@ -183,6 +191,7 @@ export class ShownList {
         matches.isDone = true
         this.#parts.onFiltered()
       })
+    const matches: Matches = { rows, run, ended, isDone: false }
     return matches
   }
 
