@@ -173,10 +173,16 @@ function describeShortage({ short }: Harm): Claim | undefined {
     : undefined
 }
 
-function describeMoves(moved: readonly LeaderChange[], start: number | undefined): Claim | undefined {
+function describeMoves(
+  { list }: ClusterModel,
+  moved: readonly LeaderChange[],
+  start: number | undefined,
+): Claim | undefined {
   const [first, ...others] = moved.filter(({ to }) => to !== NO_LEADER)
   if (!first) return undefined
-  const when = start === undefined ? '' : ` after ${formatDuration(first.time - start)}`
+  // A saved part can lack the first response that named the new leader.
+  const bound = list.omitted.length > 0 ? 'within' : 'after'
+  const when = start === undefined ? '' : ` ${bound} ${formatDuration(first.time - start)}`
   const more = others.length > 0 ? `, and so did ${formatCount(others.length, 'more partition')}` : ''
   return step(
     `${first.partition.name} gets a new leader`,
@@ -244,7 +250,7 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage): RuleResult {
   const evidence = [
     describeStop(model, judged),
     stalled,
-    describeMoves(moved, start),
+    describeMoves(model, moved, start),
     ...describeLeaderless(judged),
     describeShortage(judged),
   ]
@@ -299,7 +305,7 @@ function describeDelisting(model: ClusterModel, delisting: Delisting): RuleResul
   const gone = `Broker ${node} left the cluster: Metadata no longer listed it${list.hasTimes ? ` at ${formatTime(time)}` : ''}.`
   const stalled = describeStall(delisting)
   const left = step('Metadata drops the broker', gone, ...listings)
-  const effects = [describeMoves(moved, undefined), describeShortage(delisting)]
+  const effects = [describeMoves(model, moved, undefined), describeShortage(delisting)]
   const evidence = [left, stalled, ...effects]
   const hasStalledFirst = stall !== undefined && stall.end <= time
   return {

@@ -119,3 +119,10 @@ it.each([
   expect(list.caveats['omitted-exchange']).toBeGreaterThan(0)
   expect(findings.map(({ severity, code }) => `${severity} ${code}`)).toContain(expected)
 })
+
+it('gives the time until a new leader only as an upper bound', { tags: 'slow' }, async () => {
+  const whole = await open('broker-killed')
+  const outageIn = ({ findings }: Recording) => findings.find(({ code }) => code === 'broker-down')!.what
+  expect(outageIn(whole)).toMatch(/moved to broker \d after/)
+  expect(outageIn(await partOf(whole, '-ApiVersions'))).toMatch(/moved to broker \d within/)
+})
