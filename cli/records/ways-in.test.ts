@@ -116,6 +116,15 @@ describe('a missing prefix', () => {
     ])
   })
 
+  it('is noted for a value that is listed or searched, and for no other', async () => {
+    const records = [await batch(0, 0, [FRAMED], '61'), await batch(1, 0, [PLAIN], '62')]
+    const root = writeFiles({ [`t-0/${segment(0)}`]: Buffer.concat(records), '12.avsc': SCHEMA })
+    const notesFor = async (filter: string) =>
+      (await runOnDisk('records', `${root}/t-0`, '--schemas', `${root}/12.avsc`, '--filter', filter)).notes
+    expect(await notesFor('key:a')).toBe('')
+    for (const filter of ['key:b', 'value:k']) expect(await notesFor(filter)).toContain('The first, at offset 1')
+  })
+
   it('takes the schemas of an expanded pattern as schemas, and a JSON value as input', async () => {
     const root = writeFiles({
       '11.avsc': '"long"',

@@ -34,6 +34,12 @@ export class RecordNotes {
     if (!record.isLiteral('value')) this.#addPart(record, 'value', record.value)
   }
 
+  /** @internal For a record that does not match: only a part that was searched can have hidden a match. */
+  addMissed(record: ListedRecord): void {
+    if (record.hasDecoded('key')) this.#addPart(record, 'key', record.key)
+    if (record.hasDecoded('value')) this.#addPart(record, 'value', record.value)
+  }
+
   #addPart({ offset }: ListedRecord, part: RecordPart, decoded: DecodedPart | null): void {
     if (decoded?.match === 'fits') this.addFault('guessed-schema')
     if (!decoded?.problem) return

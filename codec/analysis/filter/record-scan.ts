@@ -134,7 +134,7 @@ export function createRecordTest({ exchange, frames }: RecordExchange, filter: F
     }
     narrowed.record = record
     const isMatch = matchesFilter(filter, narrowed)
-    if (!isMatch && record.isDecoded) notes?.addDecoded(record)
+    if (!isMatch) notes?.addMissed(record)
     return isMatch
   }
 }

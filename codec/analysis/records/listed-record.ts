@@ -140,6 +140,11 @@ export class ListedRecord {
     )
   }
 
+  /** @internal Whether the part was decoded so far. */
+  hasDecoded(part: RecordPart): boolean {
+    return (part === 'key' ? this.#key : this.#value) !== undefined
+  }
+
   get key(): DecodedPart | null {
     if (this.isUnknown('key')) return UNKNOWN
     const { key } = this.raw
