@@ -35,6 +35,13 @@ describe('compare', () => {
     )
   })
 
+  it('says when a request overrules --version or --api', async () => {
+    const notesFor = async (...options: string[]) => (await compare(request(1), request(1), ...options)).notes
+    expect(await notesFor('--version', '4')).toMatch(/b: .*names version 9, but 4 was selected/)
+    expect(await notesFor('--api', 'Fetch', '--side', 'request')).toMatch(/a: .*was selected/)
+    expect(await notesFor('--api', 'Produce', '--version', '9')).toBe('')
+  })
+
   it('shows where two long values differ', async () => {
     const heartbeat = (end: string) =>
       hexEncode(encodeFrame({ side: 'request', apiKey: 12, version: 0, body: { groupId: 'x'.repeat(300) + end } }))

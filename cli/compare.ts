@@ -8,6 +8,7 @@ import {
   type Difference,
   DIFFERENCE_LABELS,
   formatDeparture,
+  formatProblem,
   type FrameSpec,
   InputError,
   type Layout,
@@ -122,6 +123,9 @@ async function compare(args: Arguments, io: Io): Promise<number> {
   return isSame ? 0 : 1
 }
 
+/** The problems of a frame that contradicts `--api`, `--version` or `--side`. */
+const OVERRULED_OPTIONS: readonly string[] = ['wrong-api', 'wrong-version', 'not-this-side']
+
 /** Unreadable input is a UsageError, because status 1 means that the frames differ. */
 async function readInput(file: string, option: string, args: Arguments, io: Io): Promise<Input> {
   const number = integerOption(args, option, 1, Number.MAX_SAFE_INTEGER)
@@ -135,6 +139,8 @@ async function readInput(file: string, option: string, args: Arguments, io: Io):
       if (found.isIncomplete) throw new UsageError(`${file} could not be read completely`)
       if (number === undefined && found.count !== 1)
         io.note(`${file} has several frames; this is the first. --${option} chooses another.`)
+      for (const problem of diagnosis.problems)
+        if (OVERRULED_OPTIONS.includes(problem.code)) io.note(`${file}: ${formatProblem(problem)}`)
       return { bytes, sure: frame.found.sure, spec: diagnosis.spec, layouts: spaces, counts: countFrame(frame, found) }
     }
   } catch (error) {
