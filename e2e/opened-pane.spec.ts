@@ -53,7 +53,9 @@ function listFaults(): string[] {
     })
     const rows = part.matches('.byte-body, .tree') ? [...part.querySelectorAll('[role=row], [role=treeitem]')] : []
     const rowHeight = Math.min(...rows.map((row) => row.clientHeight || Infinity))
-    const isLow = rows.length > 0 && part.clientHeight < Math.min(3 * rowHeight, part.scrollHeight)
+    // A long value and its problem make the selected row higher than the others.
+    const selectedHeight = rows.find((row) => row.ariaSelected === 'true')?.clientHeight ?? rowHeight
+    const isLow = rows.length > 0 && part.clientHeight < Math.min(selectedHeight + 2 * rowHeight, part.scrollHeight)
     return [
       ...overlapped.map((other) => `${part.className} overlaps ${other.className}`),
       ...(isLow ? [`${part.className} is ${part.clientHeight} px high`] : []),
@@ -74,6 +76,20 @@ const WAYS_IN: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     await expect(page.locator('.tree [aria-selected=true]')).toBeInViewport()
     await page.evaluate(() => scrollTo(0, 0))
     await expect(records(page).and(page.locator('[aria-selected=true]'))).toBeInViewport()
+  },
+  async 'a long value with a problem'(page) {
+    const json = Buffer.from(JSON.stringify({ seats: Array.from({ length: 60 }, (_, i) => i) }))
+    await page.goto('')
+    await startDrop(
+      page,
+      '00000000000000000000.log',
+      Buffer.concat([encodeBatch({ records: [...RECORDS, { key: null, value: json }] })]),
+    )
+    await showTab(page, 'Records')
+    await startDrop(page, '22.avsc', Buffer.from('"string"'))
+    await expect(records(page).nth(2)).toContainText('prefix missing')
+    await records(page).nth(2).click()
+    await expect(page.locator('.tree [aria-selected=true]')).toContainText('without a registry prefix')
   },
   async 'a batch below the lowest splitter'(page) {
     await openLog(page, 'Batches')
