@@ -202,3 +202,16 @@ test('the records of a lone segment have no empty columns, and its markers are c
   await expect(page.locator('.records-bar [role=status]')).toHaveText('2 control records')
   await expect(tab(page, 'Records')).toHaveText('Records 2')
 })
+
+test('a renamed segment is a log, but a text log and other files of batches are pastes', async ({ page }) => {
+  await dropFiles(page, [{ ...PAID, name: '00000000000000000000 (1).log' }])
+  await expect(page.getByRole('button', { name: 'Step through' })).toBeVisible()
+  await expect(tab(page, 'Batches')).toBeVisible()
+  for (const file of [
+    { name: 'batches.bin', bytes: PAID.bytes },
+    { name: 'client.log', bytes: Buffer.from(PAID.bytes.toString('hex')) },
+  ]) {
+    await dropFiles(page, [file])
+    await expect(page.getByRole('heading', { name: 'Record set' })).toBeVisible()
+  }
+})

@@ -1,5 +1,6 @@
 /** Sorts dropped or chosen files into key logs, schemas, conversations and pastes. Loaded with the first file. */
 import {
+  beginsWithBatch,
   captureForm,
   decompressedName,
   detectCompression,
@@ -114,7 +115,9 @@ const readHead = async (file: File): Promise<Uint8Array> =>
 
 async function isConversation(file: File): Promise<boolean> {
   const head = await readHead(file)
-  if (captureForm(head) !== undefined || storedKind(file.name) !== undefined) return true
+  // A second download or a copy has a name such as `00000000000000000000 (1).log`.
+  const isRenamedSegment = /\.log$/i.test(file.name) && beginsWithBatch(head)
+  if (captureForm(head) !== undefined || storedKind(file.name) !== undefined || isRenamedSegment) return true
   const text = file.size > MAX_BOX_LOG_BYTES ? textInBytes(head) : undefined
   return text !== undefined && (file.size > MAX_FILE_BYTES || LINE_BASED.test(text) || TOOL_OUTPUT.test(text))
 }

@@ -2,6 +2,7 @@
 import { int32At, int64At } from '../../bytes/numbers.ts'
 import { BATCH_OFFSETS, MESSAGE_OFFSETS } from '../../records/batch-header.ts'
 import { BATCH_HEADER, LOG_OVERHEAD, MAGIC_OFFSET, MESSAGE_HEAD } from '../../records/value.ts'
+import { hasRightChecksum } from '../../records/walk-records.ts'
 
 /** Bytes up to the magic, which say where an entry ends. */
 export const ENTRY_HEAD = MAGIC_OFFSET + 1
@@ -27,6 +28,16 @@ export function mayBegin(bytes: Uint8Array, at: number, end: number): boolean {
   const { attributes, lastOffsetDelta, recordCount } = BATCH_OFFSETS
   return bytes[at + attributes] === 0 && bytes[at + lastOffsetDelta]! < 0x80 && bytes[at + recordCount]! < 0x80
 }
+
+export function beginsWithBatch(head: Uint8Array): boolean {
+  const size = entrySize(head, 0, head.length)
+  if (size <= 0 || size > head.length) return size > 0 && isBatchHeader(head)
+  return hasRightChecksum(head, 0, size)
+}
+
+/** Other bytes look like a message of the older formats too often. */
+const isBatchHeader = (head: Uint8Array): boolean =>
+  head.length >= BATCH_HEADER && head[MAGIC_OFFSET] === 2 && mayBegin(head, 0, head.length)
 
 /** The latest timestamp in an entry, in ms since 1970; undefined if it has none. */
 export function timestampOf(bytes: Uint8Array, at: number, end: number): number | undefined {

@@ -1,11 +1,10 @@
 /** Reads the files that a broker stores: segments and snapshots batch by batch, each other file as one frame. */
 import { concat } from '../../bytes/byte-arrays.ts'
 import { int32At } from '../../bytes/numbers.ts'
-import { BATCH_HEADER, MAGIC_OFFSET } from '../../records/value.ts'
 import { hasRightChecksum } from '../../records/walk-records.ts'
 import { readFileRecords } from '../file-records.ts'
 import type { FileSource } from '../source.ts'
-import { entrySize, mayBegin } from './entry.ts'
+import { beginsWithBatch, entrySize, mayBegin } from './entry.ts'
 import { LogReader } from './log-reader.ts'
 import { folderAndFileName, storedKind } from './stored-files.ts'
 
@@ -85,16 +84,6 @@ export const STORED_FILE: FileSource = {
     options.sink?.(index, concat(chunks), [])
   },
 }
-
-function beginsWithBatch(head: Uint8Array): boolean {
-  const size = entrySize(head, 0, head.length)
-  if (size <= 0 || size > head.length) return size > 0 && isBatchHeader(head)
-  return hasRightChecksum(head, 0, size)
-}
-
-/** Other bytes look like a message of the older formats too often. */
-const isBatchHeader = (head: Uint8Array): boolean =>
-  head.length >= BATCH_HEADER && head[MAGIC_OFFSET] === 2 && mayBegin(head, 0, head.length)
 
 /** Whether a whole batch is in these bytes and they are not frames, which can have batches too. */
 function hasBatch(head: Uint8Array): boolean {
