@@ -53,6 +53,20 @@ it.each([
   expect(await encode((await list('decode', V0)).replace(from, to))).toMatchObject({ status: 1, out: '' })
 })
 
+it.each(['decode', 'frames', 'picture'])('%s says that it reads the hex of an edited frame', async (command) => {
+  const json = await list('decode', V0)
+  const notesFor = async (text: string) => (await runWith([command], text)).notes
+  for (const [from, to] of [
+    ['"groupId":"g"', '"groupId":"h"'],
+    ['"groupId":"g"', '"groupId":7'],
+    ['"clientId":"a"', '"clientId":"b"'],
+  ] as const)
+    expect(await notesFor(json.replace(from, to))).toContain('"hex" was read')
+  const withHeaderTag = '00000019000c000400000007000161 010501ff 026700000001026d0000'
+  for (const untouched of [json, json.replace(/"header":\{.*?\},/, ''), await list('decode', withHeaderTag)])
+    expect(await notesFor(untouched)).toBe('')
+})
+
 it('sets the correlation id of a response without its request', async () => {
   const json = JSON.stringify({ dir: 'response', apiKey: null, version: null, hex: RESPONSE_V0 })
   expect((await encode(json, '--correlation-id', '9')).out).toBe('0000000600000009001b\n')

@@ -127,7 +127,7 @@ async function checkListedFrames(text: string, io: Io): Promise<void> {
 
 const refuseChange = (what: string): UsageError =>
   new UsageError(
-    `recorded bytes are sent unchanged, so ${what} cannot be applied. Convert them with "wirescope encode" first`,
+    `recorded bytes are sent unchanged, so ${what} cannot be applied. Convert them with "wirescope encode" first, which reads the JSON of "wirescope decode -f json"`,
   )
 
 /** Throws UsageError if an option asks for another header than the request has. */
@@ -142,7 +142,10 @@ function asRecorded(bytes: Uint8Array, { api, version, clientId, correlationId }
     if (value === undefined) continue
     const layout = decodeRequest(bytes)
     const row = layout.row(`header.${field}`)
-    if (row >= 0 && layout.value(row) !== value) throw refuseChange(option)
+    if (row < 0 || layout.value(row) === value) continue
+    throw field === 'apiKey'
+      ? new UsageError('the recorded request is of another API than --api')
+      : refuseChange(option)
   }
   return bytes
 }

@@ -179,6 +179,8 @@ export function describeReading({ form, skipped, chunks }: DescribedInput): stri
       `The records follow their length, as in a records field. That length (${plural(width, 'byte')}) is right, and is not shown.`,
     chunks.some(({ hasSizeFromText }) => hasSizeFromText) &&
       'The size prefix was taken from the text beside the bytes. Check that it was really sent.',
+    chunks.some(({ hasUnreadEdit }) => hasUnreadEdit) &&
+      'The fields of a frame differ from its "hex", and "hex" was read. To read the edited fields, remove "hex", or pipe the JSON through "wirescope encode".',
     chunks.some(({ isGuess }) => isGuess) &&
       'Which parts of the text are bytes is a guess: no size or checksum confirms it. Any diagnosis depends on how the text was read, so check the skipped text, or paste the bytes alone.',
   ].filter((sentence) => typeof sentence === 'string')

@@ -233,6 +233,8 @@ export interface InputChunk extends InputContext {
    * @internal
    */
   readonly hasSizeFromText?: true
+  /** @internal Whether its JSON has fields that contradict its `hex`. */
+  readonly hasUnreadEdit?: true
   /**
    * The width of a length at the start of the bytes, which the record batches after it have in a request or response.
    * @internal

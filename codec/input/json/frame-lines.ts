@@ -3,16 +3,20 @@
  * An array of them is read too, and so is what `wirescope encode` takes: `side`, `header` and `body`.
  * Unlike bytes alone, they say of which API a response is. docs/json-output.md describes the other properties.
  */
+import { sameBytes } from '../../bytes/byte-arrays.ts'
 import { EncodeError } from '../../bytes/encode-error.ts'
 import { hexDecode } from '../../bytes/hex.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import { getApi } from '../../catalog/apis.ts'
+import { decodeAs } from '../../frame/decode.ts'
 import { encodeFrame } from '../../frame/encode-frame.ts'
 import { messageOf } from '../../frame/header.ts'
 import type { Format } from '../../frame/frame-spec.ts'
+import { partOf } from '../../frame/value-of.ts'
+import { isBroken } from '../../layout/problem.ts'
 import { parseExactJson } from '../../message/exact-json.ts'
-import { fromKafkaJson } from '../../message/kafka-json.ts'
+import { fromKafkaJson, toKafkaJson } from '../../message/kafka-json.ts'
 import type { InputChunk, InputContext, InputHole } from '../parsed-input.ts'
 import { type FormReader, problemAt, Skips } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
@@ -113,11 +117,30 @@ const frameIn = (line: Line): InputChunk | undefined =>
   'dir' in line || !('side' in line) ? readListed(line) : readDecoded(line)
 
 /** A frame as `wirescope decode` prints it. Its `hex` has priority, because the body of a broken frame is incomplete. */
-function readDecoded({ side, apiKey, version, header, body, hex, confidence }: Line): InputChunk | undefined {
-  if (hex !== undefined) {
-    const chunk = readListed({ dir: side, apiKey, version, hex, confidence })
-    return chunk && int32At(chunk.bytes, 0) + 4 === chunk.bytes.length ? chunk : undefined
-  }
+function readDecoded(line: Line): InputChunk | undefined {
+  const { side, apiKey, version, hex, confidence } = line
+  if (hex === undefined) return encodeFields(line)
+  const chunk = readListed({ dir: side, apiKey, version, hex, confidence })
+  if (!chunk || int32At(chunk.bytes, 0) + 4 !== chunk.bytes.length) return undefined
+  return hasUnreadEdit(line, chunk) ? { ...chunk, hasUnreadEdit: true } : chunk
+}
+
+/** Compares two encodings of fields, because a sound frame need not be encoded as Kafka would. */
+function hasUnreadEdit(line: Line, { bytes, frame }: InputChunk): boolean {
+  if (!line.body) return false
+  const given = encodeFields(line)?.bytes
+  if (given && sameBytes(given, bytes)) return false
+  const layout = decodeAs(bytes, { ...frame, format: 'size+header+body' })
+  const { schema, version, readAs } = layout.subject
+  const body = partOf(layout, 'body')
+  const isSound = readAs === undefined && !layout.problems.some(({ severity }) => isBroken(severity))
+  if (!isSound || !schema || version === undefined || body === undefined) return false
+  const header = line.header ? partOf(layout, 'header') : undefined
+  const original = encodeFields({ ...line, version, header, body: toKafkaJson(schema, version, body) })?.bytes
+  return original !== undefined && !(given && sameBytes(given, original))
+}
+
+function encodeFields({ side, apiKey, version, header, body }: Line): InputChunk | undefined {
   const api = isCount(apiKey) ? getApi(apiKey) : undefined
   if (!api || !isCount(version) || version > api.versions.hi || (side !== 'request' && side !== 'response'))
     return undefined
