@@ -234,4 +234,6 @@ it('saves all matches of a search that is still running, or nothing if its filte
   const overtaken = reader.export('jsonl')
   reader.filter('')
   await expect(overtaken).rejects.toThrow('the filter changed')
+  reader.filter('"no such text"')
+  await expect(reader.export('pcapng')).rejects.toThrow('the list is empty')
 })

@@ -242,6 +242,8 @@ export class ConversationReader {
     const { rows, all } = this.#shown
     const { list } = this.#stored
     const exchanges = frame === undefined ? rows.firstFrames() : [frame]
+    const isEmpty = exchanges.length === 0 && (format !== 'pcapng' || rows.failures === 0)
+    if (isEmpty) throw new Error('Nothing was saved, because the list is empty.')
     const attempts = all.failures > 0 && frame === undefined ? list.connections : []
     const failures = attempts.filter(({ failure }) => failure !== undefined)
     const saved = new FactReader(list, new TopicIndex())

@@ -44,14 +44,18 @@ export function ExportMenu(labels: MenuLabels) {
     }
   }
   const count = state?.filter === '' ? state.exchanges : (state?.matches ?? 0)
+  // Saving waits for the search, except in live traffic.
+  const isSearching = state?.isFiltering === true && state.phase !== 'live'
   // Log segments and other broker files were never sent, so they cannot be saved as a capture.
   const isTraffic = (state?.brokers ?? 0) > 0
   const mayHaveSecrets = state?.hasSecrets === true || state?.phase === 'reading' || state?.phase === 'searching'
   const all = count === 1 ? 'One exchange' : `All ${formatNumber(count)} exchanges in the list`
   // Of the formats, only a capture has the connections that failed.
-  const isEmptyAs = (form: ExportForm): boolean => count === 0 && (form !== 'pcapng' || !state?.failures)
+  const isEmptyAs = (form: ExportForm): boolean =>
+    !isSearching && count === 0 && (form !== 'pcapng' || !state?.failures)
   const none = [`No ${state?.log ? 'batches' : 'exchanges'} to save.`, ...(state?.searchNotes ?? [])].join(' ')
   const listTitle = state?.log || count === 0 ? 'Everything in the list' : all
+  const title = isEmptyAs('pcapng') ? none : listTitle
   const items = (frame?: number) =>
     (state?.log ? LOG_FORMS : FORMS)
       .filter(({ form }) => form !== 'pcapng' || isTraffic)
@@ -68,7 +72,7 @@ export function ExportMenu(labels: MenuLabels) {
         subject: { title: 'Secrets', value: secrets, options: SECRET_CHOICES, onChange: setSecrets },
       })}
       groups={[
-        { title: isEmptyAs('pcapng') ? none : listTitle, items: items() },
+        { title: isSearching ? 'All matches, once the search has ended' : title, items: items() },
         ...(selected === null ? [] : [{ title: 'Only the selected one', items: items(selected) }]),
       ]}
     />
