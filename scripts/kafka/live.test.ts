@@ -85,7 +85,11 @@ it(
 
     // The broker writes the epoch of the partition's leader into the batch: 0 at first.
     const records = await encodeRecords([
-      { partitionLeaderEpoch: 0, records: [{ key: null, value: utf8Encode('hello') }] },
+      {
+        partitionLeaderEpoch: 0,
+        baseTimestamp: BigInt(Date.now()),
+        records: [{ key: null, value: utf8Encode('hello') }],
+      },
     ])
     const topicData = [{ topicId, partitionData: [{ index: 0, records }] }]
     const produced = await sendNewest('Produce', { acks: -1, timeoutMs: 60_000, topicData })

@@ -26,7 +26,11 @@ async function run(program: string, ...options: string[]): Promise<string> {
 /** Stores two records in one batch with these attributes. */
 async function store(topic: string, attributes: number): Promise<void> {
   const values = [utf8Encode('packed'), null]
-  const records = await encodeRecords([{ attributes, records: values.map((value) => ({ key: null, value })) }])
+  // Retention would delete records from 1970 at its first check, 30 s after the broker's start.
+  const baseTimestamp = BigInt(Date.now())
+  const records = await encodeRecords([
+    { attributes, baseTimestamp, records: values.map((value) => ({ key: null, value })) },
+  ])
   const topicData = [{ name: topic, partitionData: [{ index: 0, records }] }]
   const body = { acks: -1, timeoutMs: 30_000, topicData }
   const frame = encodeFrame({ side: 'request', apiKey: 0, version: 9, header: { correlationId: 1 }, body })
