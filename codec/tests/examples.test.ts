@@ -12,9 +12,9 @@ import {
   SIDES,
   type Side,
   valueOf,
-} from './index.ts'
-import { hasSecrets } from './layout/secrets.ts'
-import { EXAMPLE_CLUSTER } from './message/example-cluster.ts'
+} from '../index.ts'
+import { hasSecrets } from '../layout/secrets.ts'
+import { EXAMPLE_CLUSTER } from '../message/example-cluster.ts'
 
 const NAMES = new Map<string, string>(
   EXAMPLE_CLUSTER.topic.flatMap(({ topic, id }) => [[id, topic] as const, [topic, topic] as const]),

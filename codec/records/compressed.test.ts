@@ -1,13 +1,13 @@
 /** Compressed batches and messages, decompressed, compared with Kafka's own reader; then written again in every format. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Layout, RecordBatch, RecordValue } from './index.ts'
-import { base64Encode, decodeRecords, encodeRecords, openCompressed, valueOf } from './index.ts'
-import { openBatches } from './records/opened-batches.ts'
-import { anyBatch } from './testdata/arbitrary.ts'
-import type { ExpectedBatch } from './testdata/fixtures.ts'
-import { bytesOf, recordSets } from './testdata/fixtures.ts'
-import { layoutFault } from './testdata/layout-fault.ts'
+import type { Layout, RecordBatch, RecordValue } from '../index.ts'
+import { base64Encode, decodeRecords, encodeRecords, openCompressed, valueOf } from '../index.ts'
+import { openBatches } from './opened-batches.ts'
+import { anyBatch } from '../testdata/arbitrary.ts'
+import type { ExpectedBatch } from '../testdata/fixtures.ts'
+import { bytesOf, recordSets } from '../testdata/fixtures.ts'
+import { layoutFault } from '../testdata/layout-fault.ts'
 
 const sets = recordSets().filter(({ expect: { error } }) => error === undefined)
 const isCompressed = ({ compression }: ExpectedBatch): boolean => compression !== 'none'

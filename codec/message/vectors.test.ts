@@ -1,6 +1,6 @@
 /** Every message at every version, compared with what Kafka's own code writes. */
 import { describe, expect, it } from 'vitest'
-import type { Layout, MessageSchema } from './index.ts'
+import type { Layout, MessageSchema } from '../index.ts'
 import {
   decodeAs,
   decodeMessage,
@@ -13,11 +13,11 @@ import {
   sampleValue,
   toKafkaJson,
   valueOf,
-} from './index.ts'
-import { forEachVector } from './testdata/for-each-vector.ts'
-import { coverFault, layoutFault } from './testdata/layout-fault.ts'
-import type { Vector } from './testdata/fixtures.ts'
-import { bytesOf, messageVectors, testMessageVectors, testSchema, unknownTagVectors } from './testdata/fixtures.ts'
+} from '../index.ts'
+import { forEachVector } from '../testdata/for-each-vector.ts'
+import { coverFault, layoutFault } from '../testdata/layout-fault.ts'
+import type { Vector } from '../testdata/fixtures.ts'
+import { bytesOf, messageVectors, testMessageVectors, testSchema, unknownTagVectors } from '../testdata/fixtures.ts'
 
 const schemaOf = ({ message }: Vector): MessageSchema =>
   message.startsWith('Simple') || message.startsWith('NullableStruct') ? testSchema(message) : getMessage(message)

@@ -1,12 +1,12 @@
 /** What people pasted, and what the tool must say: every case is read as the layout that it names. */
 import { describe, expect, it } from 'vitest'
-import { applyEdit, formatProblem, hexEncode, layoutToText, loadWords } from './index.ts'
-import type { Severity } from './index.ts'
-import type { CaseFile } from './testdata/case-files.ts'
-import { caseFiles } from './testdata/case-files.ts'
-import type { ReadCase } from './testdata/case-reader.ts'
-import { foundField, readCase } from './testdata/case-reader.ts'
-import { layoutFault } from './testdata/layout-fault.ts'
+import { applyEdit, formatProblem, hexEncode, layoutToText, loadWords } from '../index.ts'
+import type { Severity } from '../index.ts'
+import type { CaseFile } from '../testdata/case-files.ts'
+import { caseFiles } from '../testdata/case-files.ts'
+import type { ReadCase } from '../testdata/case-reader.ts'
+import { foundField, readCase } from '../testdata/case-reader.ts'
+import { layoutFault } from '../testdata/layout-fault.ts'
 
 const all = caseFiles()
 const ofKind = (...kinds: CaseFile['kind'][]): [string, CaseFile][] =>

@@ -1,12 +1,12 @@
 /** Traffic of real clients: every frame with records gives the records that an independent dissection found in it. */
 import { describe, expect, it } from 'vitest'
-import type { Layout } from './index.ts'
-import { decodeFrame } from './index.ts'
-import type { RecordsFrame } from './testdata/capture-files.ts'
-import { CAPTURES, frameName, recordsFrames } from './testdata/capture-files.ts'
-import { recordSetsOf } from './testdata/capture-reader.ts'
-import { bytesOf } from './testdata/fixtures.ts'
-import { layoutFault } from './testdata/layout-fault.ts'
+import type { Layout } from '../index.ts'
+import { decodeFrame } from '../index.ts'
+import type { RecordsFrame } from '../testdata/capture-files.ts'
+import { CAPTURES, frameName, recordsFrames } from '../testdata/capture-files.ts'
+import { recordSetsOf } from '../testdata/capture-reader.ts'
+import { bytesOf } from '../testdata/fixtures.ts'
+import { layoutFault } from '../testdata/layout-fault.ts'
 
 const frames = recordsFrames()
 const framesOf = (capture: string): RecordsFrame[] => frames.filter((frame) => frame.capture === capture)

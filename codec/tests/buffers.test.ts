@@ -8,7 +8,7 @@ import {
   hexEncode,
   identifyFrames,
   sampleValue,
-} from './index.ts'
+} from '../index.ts'
 
 /** A frame in a Node Buffer, whose `slice` shares memory. */
 const frame = (): Buffer =>

@@ -1,13 +1,13 @@
 /** Whole conversations of real clients with the real broker: every frame decodes, and encodes to the same bytes. */
 import { describe, expect, it } from 'vitest'
-import type { Layout, Problem, StructValue } from './index.ts'
-import { decodeFrame, decodeRecords, encodeFrame, hexEncode, readAs, valueOf } from './index.ts'
-import type { CapturedFrame } from './testdata/capture-files.ts'
-import { frameName, kafkaFrames, kafkaSegments } from './testdata/capture-files.ts'
-import { recordSetsOf } from './testdata/capture-reader.ts'
-import { bytesOf } from './testdata/fixtures.ts'
-import { layoutFault } from './testdata/layout-fault.ts'
-import { valueAt } from './testdata/value-at.ts'
+import type { Layout, Problem, StructValue } from '../index.ts'
+import { decodeFrame, decodeRecords, encodeFrame, hexEncode, readAs, valueOf } from '../index.ts'
+import type { CapturedFrame } from '../testdata/capture-files.ts'
+import { frameName, kafkaFrames, kafkaSegments } from '../testdata/capture-files.ts'
+import { recordSetsOf } from '../testdata/capture-reader.ts'
+import { bytesOf } from '../testdata/fixtures.ts'
+import { layoutFault } from '../testdata/layout-fault.ts'
+import { valueAt } from '../testdata/value-at.ts'
 
 const frames = kafkaFrames()
 const conversations = [...new Set(frames.map(({ capture }) => capture))]

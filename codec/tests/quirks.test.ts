@@ -1,6 +1,6 @@
 /** Traps of the format, one test each: an encoder that only follows the general rules gets these wrong. */
 import { describe, expect, it } from 'vitest'
-import type { Layout, MessageSchema, RecordBatch, StructValue, Value } from './index.ts'
+import type { Layout, MessageSchema, RecordBatch, StructValue, Value } from '../index.ts'
 import {
   decodeAs,
   decodeFrame,
@@ -20,9 +20,9 @@ import {
   toKafkaJson,
   utf8Encode,
   valueOf,
-} from './index.ts'
-import { bytesOf, recordSets } from './testdata/fixtures.ts'
-import { pinnedVersion } from './testdata/pinned-versions.ts'
+} from '../index.ts'
+import { bytesOf, recordSets } from '../testdata/fixtures.ts'
+import { pinnedVersion } from '../testdata/pinned-versions.ts'
 
 const encoded = (name: string, version: number, value: Value): string =>
   hexEncode(encodeMessage(getMessage(name), version, value))

@@ -1,13 +1,13 @@
 /** The contents of bytes fields in frames from real clients, compared with an independent dissection. */
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
-import type { Layout } from './index.ts'
-import { decodeAs, decodeFrame, hexEncode, layoutToText, openCompressed } from './index.ts'
-import type { PayloadFrame } from './testdata/capture-files.ts'
-import { frameName, payloadFrames, saslTokens } from './testdata/capture-files.ts'
-import { bytesFieldsOf, readMember } from './testdata/capture-payloads.ts'
-import { bytesOf } from './testdata/fixtures.ts'
-import { layoutFault } from './testdata/layout-fault.ts'
+import type { Layout } from '../index.ts'
+import { decodeAs, decodeFrame, hexEncode, layoutToText, openCompressed } from '../index.ts'
+import type { PayloadFrame } from '../testdata/capture-files.ts'
+import { frameName, payloadFrames, saslTokens } from '../testdata/capture-files.ts'
+import { bytesFieldsOf, readMember } from '../testdata/capture-payloads.ts'
+import { bytesOf } from '../testdata/fixtures.ts'
+import { layoutFault } from '../testdata/layout-fault.ts'
 
 const read = ({ hex, side, apiKey, version }: PayloadFrame): Layout =>
   decodeFrame(bytesOf(hex), { side, apiKey, version })

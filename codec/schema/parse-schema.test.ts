@@ -1,6 +1,6 @@
 /** Any schema in Kafka's format: what it can contain, and what the errors say about a wrong one. */
 import { describe, expect, it } from 'vitest'
-import type { Value } from './index.ts'
+import type { Value } from '../index.ts'
 import {
   decodeMessage,
   encodeMessage,
@@ -11,8 +11,8 @@ import {
   resolveMessage,
   SchemaError,
   valueOf,
-} from './index.ts'
-import { testSchemaText } from './testdata/fixtures.ts'
+} from '../index.ts'
+import { testSchemaText } from '../testdata/fixtures.ts'
 
 const schemaOf = (fields: string, more = ''): string =>
   `{ "type": "data", "name": "Mine", "validVersions": "0-3", "flexibleVersions": "2+", ${more} "fields": [${fields}] }`

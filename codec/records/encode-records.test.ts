@@ -1,7 +1,7 @@
 /** Record batches from values: what is computed, what is kept as stated, and what is refused. */
 import { describe, expect, it } from 'vitest'
-import type { Layout, RecordBatch, RecordValue } from './index.ts'
-import { crc32c, decodeRecords, EncodeError, encodeRecords, utf8Encode, valueOf } from './index.ts'
+import type { Layout, RecordBatch, RecordValue } from '../index.ts'
+import { crc32c, decodeRecords, EncodeError, encodeRecords, utf8Encode, valueOf } from '../index.ts'
 
 const codes = (layout: Layout): string[] => layout.problems.map(({ code, severity }) => `${severity} ${code}`)
 const valueAt = (layout: Layout, path: string): unknown => layout.value(layout.row(path))

@@ -1,6 +1,6 @@
 /** Every row that a tree can show has an explanation: everything in the fixtures has its sentence. */
 import { beforeAll, expect, it } from 'vitest'
-import type { Layout, Words } from './index.ts'
+import type { Layout, Words } from '../index.ts'
 import {
   decodeAs,
   decodeFrame,
@@ -13,12 +13,12 @@ import {
   loadWords,
   openCompressed,
   sampleValue,
-} from './index.ts'
-import { payloadFrames, recordsFrames, saslTokens } from './testdata/capture-files.ts'
-import { caseFiles } from './testdata/case-files.ts'
-import { bytesOf } from './testdata/fixtures.ts'
-import { readCase } from './testdata/case-reader.ts'
-import { storedFiles } from './testdata/stored-files.ts'
+} from '../index.ts'
+import { payloadFrames, recordsFrames, saslTokens } from '../testdata/capture-files.ts'
+import { caseFiles } from '../testdata/case-files.ts'
+import { bytesOf } from '../testdata/fixtures.ts'
+import { readCase } from '../testdata/case-reader.ts'
+import { storedFiles } from '../testdata/stored-files.ts'
 
 let words: Words
 

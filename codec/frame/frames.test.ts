@@ -1,6 +1,6 @@
 /** Whole frames, with size and header, compared with what Kafka's own code writes. */
 import { describe, expect, it } from 'vitest'
-import type { Layout, Side, StructValue } from './index.ts'
+import type { Layout, Side, StructValue } from '../index.ts'
 import {
   decodeAs,
   decodeFrame,
@@ -12,11 +12,11 @@ import {
   hexEncode,
   toKafkaJson,
   valueOf,
-} from './index.ts'
-import type { Vector } from './testdata/fixtures.ts'
-import { bytesOf, messageVectors, unknownTagVectors } from './testdata/fixtures.ts'
-import { forEachVector } from './testdata/for-each-vector.ts'
-import { coverFault, layoutFault } from './testdata/layout-fault.ts'
+} from '../index.ts'
+import type { Vector } from '../testdata/fixtures.ts'
+import { bytesOf, messageVectors, unknownTagVectors } from '../testdata/fixtures.ts'
+import { forEachVector } from '../testdata/for-each-vector.ts'
+import { coverFault, layoutFault } from '../testdata/layout-fault.ts'
 
 const framed = [...messageVectors(), ...unknownTagVectors()].filter(({ frame }) => frame !== undefined)
 const whole = framed.filter((vector) => vector.unknownTags === undefined)

@@ -1,6 +1,6 @@
 /** Message sets of magic 0 and 1, with and without batches between them, compared with Kafka's own reader. */
 import { describe, expect, it } from 'vitest'
-import type { Layout, RecordBatch } from './index.ts'
+import type { Layout, RecordBatch } from '../index.ts'
 import {
   base64Encode,
   decodeMessage,
@@ -12,10 +12,10 @@ import {
   getMessage,
   utf8Encode,
   valueOf,
-} from './index.ts'
-import type { ExpectedMessage, RecordSet } from './testdata/fixtures.ts'
-import { bytesOf, recordSets } from './testdata/fixtures.ts'
-import { layoutFault } from './testdata/layout-fault.ts'
+} from '../index.ts'
+import type { ExpectedMessage, RecordSet } from '../testdata/fixtures.ts'
+import { bytesOf, recordSets } from '../testdata/fixtures.ts'
+import { layoutFault } from '../testdata/layout-fault.ts'
 
 const all = recordSets()
 const sets = all.filter(({ expect: { error, batches } }) => error === undefined && batches.some((b) => b.magic < 2))

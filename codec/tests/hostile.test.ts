@@ -1,7 +1,7 @@
 /** Random and damaged bytes as messages: nothing throws, no byte is lost, and the work is linear in the input. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { Layout, MessageSchema, RecordBatch } from './index.ts'
+import type { Layout, MessageSchema, RecordBatch } from '../index.ts'
 import {
   decodeAs,
   decodeFrame,
@@ -14,11 +14,11 @@ import {
   hexEncode,
   UnreadableError,
   valueOf,
-} from './index.ts'
-import { anyBatch, anyFrameSubject, anySubject, anyValue } from './testdata/arbitrary.ts'
-import { bytesOf, recordSets } from './testdata/fixtures.ts'
-import { coverFault, layoutFault } from './testdata/layout-fault.ts'
-import { runs } from './testdata/runs.ts'
+} from '../index.ts'
+import { anyBatch, anyFrameSubject, anySubject, anyValue } from '../testdata/arbitrary.ts'
+import { bytesOf, recordSets } from '../testdata/fixtures.ts'
+import { coverFault, layoutFault } from '../testdata/layout-fault.ts'
+import { runs } from '../testdata/runs.ts'
 
 /** Steps for each byte of the input, and a constant: the most rows that bytes can need, each visited twice. */
 const STEPS_PER_BYTE = 8

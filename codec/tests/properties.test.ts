@@ -1,7 +1,7 @@
 /** Properties of every value of every message, tested with random values. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { RecordBatch, StructValue } from './index.ts'
+import type { RecordBatch, StructValue } from '../index.ts'
 import {
   decodeFrame,
   decodeMessage,
@@ -16,8 +16,8 @@ import {
   sampleValue,
   toKafkaJson,
   valueOf,
-} from './index.ts'
-import { getApi, getMessage } from './index.ts'
+} from '../index.ts'
+import { getApi, getMessage } from '../index.ts'
 import {
   anyBatch,
   anyFrameSubject,
@@ -26,9 +26,9 @@ import {
   anyValue,
   resolved,
   subjectName,
-} from './testdata/arbitrary.ts'
-import { layoutFault } from './testdata/layout-fault.ts'
-import { runs } from './testdata/runs.ts'
+} from '../testdata/arbitrary.ts'
+import { layoutFault } from '../testdata/layout-fault.ts'
+import { runs } from '../testdata/runs.ts'
 
 /** A subject with a random value of it. */
 const valued = anySubject.chain((subject) => fc.tuple(fc.constant(subject), anyValue(subject)))

@@ -1,8 +1,8 @@
 /** Nested formats in bytes fields and records: every structure from Kafka's own code, by itself and in its usual place. */
 import fc from 'fast-check'
-import { isMeasure } from './layout/shape.ts'
+import { isMeasure } from '../layout/shape.ts'
 import { describe, expect, it } from 'vitest'
-import type { Layout, Value } from './index.ts'
+import type { Layout, Value } from '../index.ts'
 import {
   applyEdit,
   decodeAs,
@@ -15,13 +15,13 @@ import {
   listFormats,
   readAs,
   sampleValue,
-} from './index.ts'
-import { listRecordTypes } from './catalog/record-types.ts'
-import type { Vector } from './testdata/fixtures.ts'
-import { bytesOf, messageVectors, nameOf, recordSets } from './testdata/fixtures.ts'
-import { layoutFault } from './testdata/layout-fault.ts'
-import { runs } from './testdata/runs.ts'
-import { valueAt as at } from './testdata/value-at.ts'
+} from '../index.ts'
+import { listRecordTypes } from '../catalog/record-types.ts'
+import type { Vector } from '../testdata/fixtures.ts'
+import { bytesOf, messageVectors, nameOf, recordSets } from '../testdata/fixtures.ts'
+import { layoutFault } from '../testdata/layout-fault.ts'
+import { runs } from '../testdata/runs.ts'
+import { valueAt as at } from '../testdata/value-at.ts'
 
 /** Rows below `row` except lengths: path from there on, type, value and position. */
 function rowsBelow(layout: Layout, row: number): object[] {

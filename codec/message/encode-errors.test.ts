@@ -1,11 +1,11 @@
 /** A value that does not fit its field is refused with the field's path, and only an EncodeError is thrown. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { ResolvedField, ResolvedStruct, ResolvedType, StructValue, Value } from './index.ts'
-import { EncodeError, encodeMessage, fromKafkaJson, getMessage, toKafkaJson } from './index.ts'
-import { anySubject, anyValue, resolved } from './testdata/arbitrary.ts'
-import { changed } from './testdata/random-edit.ts'
-import { runs } from './testdata/runs.ts'
+import type { ResolvedField, ResolvedStruct, ResolvedType, StructValue, Value } from '../index.ts'
+import { EncodeError, encodeMessage, fromKafkaJson, getMessage, toKafkaJson } from '../index.ts'
+import { anySubject, anyValue, resolved } from '../testdata/arbitrary.ts'
+import { changed } from '../testdata/random-edit.ts'
+import { runs } from '../testdata/runs.ts'
 
 type Keys = readonly (string | number)[]
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { partOf } from './frame/value-of.ts'
-import { decodeFrame, encodeFrame, encodeRecords } from './index.ts'
+import { partOf } from './value-of.ts'
+import { decodeFrame, encodeFrame, encodeRecords } from '../index.ts'
 
 const produce = async (): Promise<Uint8Array> => {
   const records = await encodeRecords([{ records: [{ key: null, value: Uint8Array.of(1) }] }])

@@ -1,6 +1,6 @@
 /** Record sets, whole and damaged, compared with Kafka's own reader. */
 import { describe, expect, it } from 'vitest'
-import type { Layout, RecordBatch } from './index.ts'
+import type { Layout, RecordBatch } from '../index.ts'
 import {
   base64Encode,
   decodeMessage,
@@ -10,10 +10,10 @@ import {
   getMessage,
   hexEncode,
   valueOf,
-} from './index.ts'
-import type { ExpectedBatch, ExpectedRecord, RecordSet } from './testdata/fixtures.ts'
-import { bytesOf, recordSets } from './testdata/fixtures.ts'
-import { layoutFault } from './testdata/layout-fault.ts'
+} from '../index.ts'
+import type { ExpectedBatch, ExpectedRecord, RecordSet } from '../testdata/fixtures.ts'
+import { bytesOf, recordSets } from '../testdata/fixtures.ts'
+import { layoutFault } from '../testdata/layout-fault.ts'
 
 const all = recordSets()
 const isPlain = ({ magic, compression }: ExpectedBatch): boolean => magic === 2 && compression === 'none'
