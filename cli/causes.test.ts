@@ -6,7 +6,7 @@ import { memoize } from '../codec/testdata/runs.ts'
 import { runWith } from './testing/fake-io.ts'
 
 const run = async (name: string, ...command: string[]): Promise<string> =>
-  (await runWith(command, readFileSync(`codec/testdata/causes/${name}`))).out
+  (await runWith(command, readFileSync(`codec/testdata/captures/misleading-symptoms/${name}`))).out
 const summaryOf = memoize(async (name) => JSON.parse(await run(name, 'summary', '-f', 'json')) as Summary)
 
 it.each([

@@ -7,7 +7,7 @@ import { runWith } from './testing/fake-io.ts'
 import { type Io, OutputClosed } from './io.ts'
 import { startScriptedBroker } from './testing/scripted-broker.ts'
 
-const fixture = (name: string) => readFileSync(new URL(`../codec/testdata/faults/${name}`, import.meta.url))
+const fixture = (name: string) => readFileSync(new URL(`../codec/testdata/captures/damaged/${name}`, import.meta.url))
 const write = () => Promise.reject(new OutputClosed())
 /** Several chunks long. */
 const HEALTHY = pcapFile(toPackets(scripted(exchanges(...Array.from({ length: 60 }, (_, i) => i + 1)))))

@@ -8,8 +8,8 @@ import { runWith } from './testing/fake-io.ts'
 
 const fixture = (path: string) => readFileSync(new URL(`../codec/testdata/${path}`, import.meta.url))
 const run = (command: string, input: Uint8Array) => runWith(command.split(' '), input)
-const SNAPPED = fixture('faults/snaplen-hides-error.pcap')
-const WRONG_CRC = fixture('faults/wrong-crc.pcap')
+const SNAPPED = fixture('captures/damaged/snaplen-hides-error.pcap')
+const WRONG_CRC = fixture('captures/damaged/wrong-crc.pcap')
 const ENCRYPTED = gunzipSync(fixture('captures/kcat-tls-opaque.pcap.gz'))
 
 const produce = (topic: string, records: Uint8Array): Uint8Array =>
@@ -87,7 +87,7 @@ describe('a summary', () => {
 
   it('does not repeat itself on a terminal, and has no note if all was read', async () => {
     expect((await runWith(['summary'], SNAPPED, { outIsTerminal: true })).notes).toBe('')
-    expect((await run('summary', fixture('faults/denied.pcap'))).notes).toBe('')
+    expect((await run('summary', fixture('captures/damaged/denied.pcap'))).notes).toBe('')
   })
 
   const responses = [1, 2, 3].map((id) => ['broker', heartbeat('response', id)] as const)
@@ -136,7 +136,7 @@ describe('the records of a batch with a wrong CRC', () => {
 })
 
 it('keeps ordinary text in CSV, and escapes bidirectional characters', async () => {
-  expect((await run('records -f csv', fixture('faults/csv-text.hex'))).out).toContain('10\u00a0000 €')
+  expect((await run('records -f csv', fixture('captures/damaged/csv-text.hex'))).out).toContain('10\u00a0000 €')
   const values = ['a\u200cb\\c\u202e', '{"a":"1\u00a0€\u202e"}'].map((text) => ({
     key: null,
     value: utf8Encode(text),

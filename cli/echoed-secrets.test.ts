@@ -30,7 +30,7 @@ const login = (password: string, errorMessage: string): Step[] =>
 const capture = (steps: readonly Step[]): Uint8Array => pcapFile(toPackets(scripted(steps)))
 
 const CAPTURES = {
-  "Kafka's wording": readFileSync(new URL('../codec/testdata/faults/echoed-password.pcap', import.meta.url)),
+  "Kafka's wording": readFileSync(new URL('../codec/testdata/captures/damaged/echoed-password.pcap', import.meta.url)),
   'other words': capture(alter('ssl.key.password', PASSWORD, `Überprüfung: <${PASSWORD}> is weak`)),
   'a part of a JAAS entry': capture(alter('sasl.jaas.config', `M required password="${PASSWORD}";`, `Bad ${PASSWORD}`)),
   'a word of an invalid JAAS entry': capture(

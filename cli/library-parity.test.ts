@@ -12,8 +12,8 @@ const FILES = [
   'codec/testdata/captures/sasl-raw-tokens.pcap.gz',
   'codec/testdata/incidents/lost-response.pcap',
   'codec/testdata/incidents/paid-0/00000000000000000000.log',
-  'codec/testdata/secrets/connect-configs.pcap',
-  'codec/testdata/tool-output/kcat.json',
+  'codec/testdata/captures/secrets/connect-configs.pcap',
+  'codec/testdata/paste/tool-output/kcat.json',
 ]
 const INPUTS = [
   ...FILES.map((file) => [file, readFileSync(file)] as const),

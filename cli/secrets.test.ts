@@ -9,7 +9,7 @@ import { TappedConversation } from './tap/tapped-conversation.ts'
 
 /** Also in the captures of the folder, which were made for these tests. */
 const SECRET = 'Pw7testQz9abcdefX'
-const FOLDER = 'codec/testdata/secrets'
+const FOLDER = 'codec/testdata/captures/secrets'
 const { utf8Encode } = codec
 
 /** Looks for the start of the secret, at every alignment of base64. */

@@ -61,7 +61,7 @@ test('masked bytes do not leave the page in a link, also in that of the other si
 
 test('Save masks a password unless secrets are included', { tag: '@main' }, async ({ page }) => {
   await page.goto('')
-  await page.getByLabel('A file with bytes').setInputFiles('codec/testdata/secrets/sasl-plain.pcap')
+  await page.getByLabel('A file with bytes').setInputFiles('codec/testdata/captures/secrets/sasl-plain.pcap')
   for (const isIncluded of [false, true]) {
     await page.getByRole('button', { name: /^Save/ }).click()
     if (isIncluded) await page.getByText('Include secrets').click()

@@ -46,10 +46,10 @@ interface Explained {
 }
 
 const TESTDATA = fileURLToPath(new URL('../../codec/testdata/', import.meta.url))
-const FOLDER = `${TESTDATA}misread-records/`
+const FOLDER = `${TESTDATA}paste/keys-and-values/`
 const MIXED = `${TESTDATA}mixed-texts/`
 
-const pastes = readFileSync(`${TESTDATA}misread-pastes.jsonl`, 'utf8')
+const pastes = readFileSync(`${TESTDATA}paste/misread-pastes.jsonl`, 'utf8')
   .trim()
   .split('\n')
   .map((line) => JSON.parse(line) as Expected & { name: string; input: string; args: string[] })
@@ -134,7 +134,7 @@ const parseLines = ({ out }: Outcome) =>
     .split('\n')
     .map((line) => JSON.parse(line) as { latencyMs?: number | null; value?: unknown })
 
-it.each([FOLDER, MIXED, `${TESTDATA}lost-frames/`].flatMap(filesOf))(
+it.each([FOLDER, MIXED, `${TESTDATA}paste/bytes-in-prose/`].flatMap(filesOf))(
   '$file',
   { tags: 'slow' },
   async ({ folder, file, args, ...expected }) => {
@@ -177,7 +177,7 @@ it('keeps a guess a guess in rows, in JSON Lines, and when those are read again'
 })
 
 it('says that Node has truncated a value', async () => {
-  const text = readFileSync(`${TESTDATA}lost-frames/logged-message.txt`)
+  const text = readFileSync(`${TESTDATA}paste/bytes-in-prose/logged-message.txt`)
   expect((await runWith(['decode'], text)).out).toContain('50 bytes, truncated')
   expect((await runWith(['records'], text)).notes).toContain('is truncated')
 })

@@ -46,7 +46,10 @@ it.each(someOf(['time<20s', 'time>30s time<36s', 'time>165s time<172s']))(
 )
 
 it('stays within the 50,000 characters that Mermaid accepts', async () => {
-  const { out } = await draw(readFileSync('codec/testdata/edge-cases/mermaid-long-labels.pcap.gz'), '--filter=Produce')
+  const { out } = await draw(
+    readFileSync('codec/testdata/captures/rare-incidents/mermaid-long-labels.pcap.gz'),
+    '--filter=Produce',
+  )
   expect(out.length).toBeLessThanOrEqual(50_000)
   expect(out.match(/->>p\d+: Produce /g)).toHaveLength(190)
   expect(await mermaid.parse(out)).toMatchObject({ diagramType: 'sequence' })
@@ -131,7 +134,7 @@ it('shortens a client id that would exceed the size limit of Mermaid', async () 
 })
 
 it('has no password, also where a broker repeats it', async () => {
-  const { out } = await draw(readFileSync('codec/testdata/faults/echoed-password.pcap'), '--show-secrets')
+  const { out } = await draw(readFileSync('codec/testdata/captures/damaged/echoed-password.pcap'), '--show-secrets')
   expect((await parse(out)).arrows.length).toBeGreaterThan(1)
   expect(out).not.toContain('Pw7test')
 })

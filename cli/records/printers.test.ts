@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { runWith } from '../testing/fake-io.ts'
 
 const read = (name: string): Buffer =>
-  readFileSync(new URL(`../../codec/testdata/tool-output/${name}`, import.meta.url))
+  readFileSync(new URL(`../../codec/testdata/paste/tool-output/${name}`, import.meta.url))
 const raw = (text: string): Buffer => Buffer.from(text, 'latin1')
 
 async function listRecords(input: string | Uint8Array, ...options: string[]) {

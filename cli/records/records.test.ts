@@ -209,7 +209,7 @@ describe('a segment', () => {
 })
 
 it.each(['connect-configs', 'metadata-lz4'])('masks the secrets in %s', async (name) => {
-  const file = `codec/testdata/secrets/${name}.pcap`
+  const file = `codec/testdata/captures/secrets/${name}.pcap`
   const [masked, shown] = [await list([file]), await list([file, '--show-secrets'])]
   expect(shown.out).toContain('Pw7testQz9abcdefX')
   expect(masked.out).not.toContain('Pw7testQz9abcdefX')

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { runWith } from '../testing/fake-io.ts'
 
 const read = (name: string): Buffer =>
-  readFileSync(new URL(`../../codec/testdata/tool-output/${name}`, import.meta.url))
+  readFileSync(new URL(`../../codec/testdata/paste/tool-output/${name}`, import.meta.url))
 
 async function listRecords(input: string | Uint8Array, ...options: string[]) {
   const { out, notes, status } = await runWith(['records', '--format', 'jsonl', ...options], input)

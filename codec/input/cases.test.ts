@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { caseFiles } from '../testdata/case-files.ts'
 import { hexEncode, isInputProblem, parseInput } from '../index.ts'
 
-const files = [...caseFiles(), ...caseFiles('text-cases')]
+const files = [...caseFiles(), ...caseFiles('text-forms')]
   // The frame of this line has no known end; logs/message-log.test.ts has a test of it.
   .filter(({ id }) => id !== 'java-log-line-cut-short')
 

@@ -24,7 +24,7 @@ import { runs } from '../testdata/runs.ts'
 import { FRAMEWORK_FORMATS } from './framework-formats.ts'
 
 const SAMPLES = new Map(
-  readFileSync(new URL('../testdata/framework-samples.txt', import.meta.url), 'utf8')
+  readFileSync(new URL('../testdata/vectors/framework-samples.txt', import.meta.url), 'utf8')
     .trim()
     .split('\n')
     .map((line) => [line.split(' ')[0]!, hexDecode(line.split(' ')[1]!.trim())!]),

@@ -16,7 +16,8 @@ const CLOSE = [
   ['client', 'FIN'],
   ['broker', 'FIN'],
 ] as const
-const fixture = (name: string) => new Uint8Array(readFileSync(new URL(`../testdata/faults/${name}`, import.meta.url)))
+const fixture = (name: string) =>
+  new Uint8Array(readFileSync(new URL(`../testdata/captures/damaged/${name}`, import.meta.url)))
 
 /** With the ACK that ends the handshake, and `pause` microseconds between packets. */
 function connect(hasHandshake = true, pause = 1000): Segment[] {

@@ -124,8 +124,8 @@ it("takes a segment's partition from the name of its file", async () => {
 })
 
 it('masks secrets unless asked to show them', async () => {
-  const login = readFileSync('codec/testdata/secrets/sasl-plain.pcap')
-  const configs = readFileSync('codec/testdata/secrets/connect-configs.pcap')
+  const login = readFileSync('codec/testdata/captures/secrets/sasl-plain.pcap')
+  const configs = readFileSync('codec/testdata/captures/secrets/connect-configs.pcap')
   const isMasked = async (showSecrets?: boolean) => [
     JSON.stringify(await collect(readExchanges(login, { showSecrets }))).includes('****'),
     JSON.stringify(await collect(readRecords(configs, { showSecrets }))).includes('••••'),

@@ -60,7 +60,7 @@ it('says of no accepted request that brokers reject it', { tags: 'slow' }, async
     readdirSync(folder, { recursive: true, encoding: 'utf8' })
       .filter((name) => /\.pcap(?:ng)?(?:\.gz)?$/.test(name))
       // No broker sent the responses of these hand-made captures.
-      .filter((name) => !/^faults[\\/]/.test(name))
+      .filter((name) => !/^captures[\\/]damaged[\\/]/.test(name))
       .map((name) => new URL(name, folder)),
   )
   const claims = new Set(pairKafkaFrames().flatMap(listFalseClaims))

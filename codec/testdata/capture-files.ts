@@ -71,7 +71,7 @@ export const CAPTURES = [
 ] as const
 
 function load(name: string): unknown[] {
-  const compressed = readFileSync(new URL(`capture-${name}.jsonl.gz`, import.meta.url))
+  const compressed = readFileSync(new URL(`${name}.jsonl.gz`, import.meta.url))
   return gunzipSync(compressed)
     .toString('utf8')
     .trimEnd()
@@ -79,18 +79,18 @@ function load(name: string): unknown[] {
     .map((line) => JSON.parse(line) as unknown)
 }
 
-export const recordsFrames = (): RecordsFrame[] => load('records') as RecordsFrame[]
-export const payloadFrames = (): PayloadFrame[] => load('payloads') as PayloadFrame[]
+export const recordsFrames = (): RecordsFrame[] => load('frames/capture-records') as RecordsFrame[]
+export const payloadFrames = (): PayloadFrame[] => load('frames/capture-payloads') as PayloadFrame[]
 /** Size and token, without a header, as they follow SaslHandshake v0; `apiKey` and `version` are null. */
 export const saslTokens = (): Pick<CapturedFrame, 'capture' | 'side' | 'hex'>[] =>
-  load('sasl-tokens') as CapturedFrame[]
+  load('frames/capture-sasl-tokens') as CapturedFrame[]
 
 /** Whole conversations of real clients with Apache Kafka 4.4.0, in the order in which frames ended. */
-export const kafkaFrames = (): CapturedFrame[] => load('kafka') as CapturedFrame[]
+export const kafkaFrames = (): CapturedFrame[] => load('frames/capture-kafka') as CapturedFrame[]
 
 /** The first log segment of each of Kafka's own topics, after these conversations. */
 export const kafkaSegments = (): { topic: string; hex: string }[] =>
-  load('segments') as { topic: string; hex: string }[]
+  load('files/capture-segments') as { topic: string; hex: string }[]
 
 /** The name of a frame in a failure. */
 export const frameName = ({ capture, stream, n }: CapturedFrame): string => `${capture}, stream ${stream}, frame ${n}`

@@ -80,9 +80,9 @@ export interface CaseLocation {
   readonly inputChar?: number
 }
 
-/** All cases, by id. `text-cases` has those that are about forms of text, without the earlier ones. */
-export function caseFiles(name: 'cases' | 'text-cases' = 'cases'): CaseFile[] {
-  const folder = new URL(`${name}/`, import.meta.url)
+/** All cases, by id. `text-forms` has those that are about forms of text, without the earlier ones. */
+export function caseFiles(name: 'bug-reports' | 'text-forms' = 'bug-reports'): CaseFile[] {
+  const folder = new URL(`paste/${name}/`, import.meta.url)
   return readdirSync(folder)
     .sort()
     .map((file) => JSON.parse(readFileSync(new URL(file, folder), 'utf8')) as CaseFile)

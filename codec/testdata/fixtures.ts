@@ -100,7 +100,7 @@ export interface ExpectedRecord {
   readonly headers: readonly { readonly key: string; readonly value: string | null }[]
 }
 
-const file = (name: string): URL => new URL(name, import.meta.url)
+const file = (name: string): URL => new URL(`vectors/${name}`, import.meta.url)
 
 function load(name: string): unknown[] {
   const text = gunzipSync(readFileSync(file(`${name}.jsonl.gz`))).toString('utf8')

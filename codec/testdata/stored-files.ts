@@ -13,7 +13,7 @@ export interface StoredFile {
 }
 
 export const storedFiles = (): StoredFile[] =>
-  gunzipSync(readFileSync(new URL('stored-files.jsonl.gz', import.meta.url)))
+  gunzipSync(readFileSync(new URL('files/stored-files.jsonl.gz', import.meta.url)))
     .toString('utf8')
     .trimEnd()
     .split('\n')

@@ -12,7 +12,7 @@ import org.apache.kafka.streams.state.HostInfo;
 import org.apache.kafka.streams.state.internals.*;
 
 /**
- * Prints codec/testdata/framework-samples.txt: structures of Connect, MirrorMaker 2 and Streams as Kafka's classes write them.
+ * Prints codec/testdata/vectors/framework-samples.txt: structures of Connect, MirrorMaker 2 and Streams as Kafka's classes write them.
  * Run it with connect-runtime, connect-mirror and kafka-streams on the class path.
  */
 public class FrameworkSamples {

@@ -36,7 +36,7 @@ try {
       .map((name) => read(`${folder}/${name}`)),
   )
   const compressed = gzipSync(files.map((file) => `${JSON.stringify(file)}\n`).join(''), { level: 9 })
-  writeFileSync(fileURLToPath(new URL('../../codec/testdata/stored-files.jsonl.gz', import.meta.url)), compressed)
+  writeFileSync(fileURLToPath(new URL('../../codec/testdata/files/stored-files.jsonl.gz', import.meta.url)), compressed)
   console.log(`${files.length} files, ${compressed.length} bytes`)
 } finally {
   await kafka.stop()

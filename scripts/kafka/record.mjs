@@ -39,9 +39,9 @@ const three = await startKafka({ brokers: 3, advertise: (port) => proxies.open(p
 await record('brokers', java('replicas'), three).finally(three.stop)
 await proxies.close()
 
-write('capture-kafka', frames)
-write('capture-segments', segments)
-write('java-log', log)
+write('frames/capture-kafka', frames)
+write('files/capture-segments', segments)
+write('logs/java-log', log)
 
 /** @param {string} name @param {import('./sessions.mjs').Session} session @param {import('./brokers.mjs').Kafka} kafka */
 async function record(name, session, kafka) {

@@ -88,7 +88,7 @@ it.each([
 
 it('the names that the unit tests know are those of this Kafka', async () => {
   const names = [...new Set(definitions.map((row) => row[1]))].sort()
-  await expect(`${names.join('\n')}\n`).toMatchFileSnapshot('../../codec/testdata/setting-names.txt')
+  await expect(`${names.join('\n')}\n`).toMatchFileSnapshot('../../codec/testdata/vectors/setting-names.txt')
 })
 
 it('the table of settings has the definitions of this Kafka and librdkafka', async () => {

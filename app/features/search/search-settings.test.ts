@@ -24,7 +24,7 @@ function listDottedWords(): Set<string> {
 }
 
 it('every setting that a text names has an entry in app/text/reference/settings.ts', () => {
-  const ofKafka = new Set(readFileSync('codec/testdata/setting-names.txt', 'utf8').split('\n'))
+  const ofKafka = new Set(readFileSync('codec/testdata/vectors/setting-names.txt', 'utf8').split('\n'))
   // The list has only the configs of Apache Kafka. Those of other clients are known by their form.
   const isSetting = (word: string): boolean => ofKafka.has(word) || /\..+\.(?:ms|enable|location)$/.test(word)
   const named = [...listDottedWords()].filter(isSetting)

@@ -263,7 +263,7 @@ it.each<[string, readonly (RecordBatch | Uint8Array)[], RegExp?]>([
 })
 
 describe('recorded responses of Kafka', () => {
-  const recorded = gunzipSync(readFileSync('codec/testdata/capture-kafka.jsonl.gz'))
+  const recorded = gunzipSync(readFileSync('codec/testdata/frames/capture-kafka.jsonl.gz'))
     .toString()
     .trim()
     .split('\n')

@@ -85,7 +85,9 @@ it('names the first warning of an edit in the verdict, and lists all only on req
 })
 
 it('remarks on what a race can explain, and keeps the verdict', async () => {
-  const frames = readFileSync('codec/testdata/causes/watermark-last-offset.hex', 'utf8').trim().split('\n')
+  const frames = readFileSync('codec/testdata/captures/misleading-symptoms/watermark-last-offset.hex', 'utf8')
+    .trim()
+    .split('\n')
   await renderApp(`?paste#hex=${frames.join('%20')}`)
   expect((await findBar()).textContent).toContain('Either the value is too low, or the log grew')
   await waitFor(() => expect(verdict().textContent.trim()).toBe('Well-formed'))

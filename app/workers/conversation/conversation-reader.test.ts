@@ -143,7 +143,10 @@ it('says what a client could not reach, as a row, and in no remark beside its fi
 
 it('remarks on a refused connection that no finding shows', async () => {
   const { state } = await opened(
-    new File([gunzipSync(readFileSync('codec/testdata/causes/zookeeper-stop.pcap.gz'))], 'stop.pcap'),
+    new File(
+      [gunzipSync(readFileSync('codec/testdata/captures/misleading-symptoms/zookeeper-stop.pcap.gz'))],
+      'stop.pcap',
+    ),
   )
   expect(state.remarks).toEqual(['127.0.0.1:27191 refused the connection: 11 attempts.'])
 })

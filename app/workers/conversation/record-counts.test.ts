@@ -15,9 +15,10 @@ function readCapture(path: string): Uint8Array {
   return path.endsWith('.gz') ? gunzipSync(bytes) : bytes
 }
 
+const SUBFOLDERS = ['clients', 'consumer', 'findings', 'tls'].map((name) => `captures/${name}`)
 const CAPTURES = new Map<string, () => Uint8Array>([
-  ...['captures', 'incidents', 'values'].flatMap((folder) =>
-    readdirSync(new URL(folder, TESTDATA), { recursive: true, encoding: 'utf8' })
+  ...['captures', ...SUBFOLDERS, 'incidents', 'values'].flatMap((folder) =>
+    readdirSync(new URL(folder, TESTDATA))
       .filter((name) => /\.pcap(ng)?(\.gz)?$/.test(name))
       .map((name) => [`${folder}/${name}`, () => readCapture(`${folder}/${name}`)] as const),
   ),

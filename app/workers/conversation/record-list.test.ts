@@ -52,7 +52,7 @@ it('reads any rows of a segment, and can be cancelled', async () => {
 
 it('marks the records of a batch with a wrong CRC, counts it once, and starts CSV with a BOM', async () => {
   const { reader, seen, listed } = await open(
-    readFileSync(new URL('../../../codec/testdata/faults/wrong-crc.pcap', import.meta.url)),
+    readFileSync(new URL('../../../codec/testdata/captures/damaged/wrong-crc.pcap', import.meta.url)),
   )
   await listed(1)
   expect(await reader.records.rows(0, 1)).toMatchObject([{ marks: ['wrong CRC'] }])

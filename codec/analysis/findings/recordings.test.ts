@@ -1,4 +1,4 @@
-/** The evidence of every finding in the recordings, and the rare cases of codec/testdata/edge-cases/. */
+/** The evidence of every finding in the recordings, and the rare cases of codec/testdata/captures/rare-incidents/. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { decodeFrame, hexDecode } from '../../index.ts'
@@ -10,9 +10,9 @@ import { analyseCapture, incidentBytes } from '../../testdata/sequences.ts'
 
 const read = (path: string): Buffer => readFileSync(`codec/testdata/${path}`)
 const summaryOf = memoize((path: string) => summarise(read(path)))
-const edgeCase = (name: string) => summaryOf(`edge-cases/${name}.pcap.gz`)
+const edgeCase = (name: string) => summaryOf(`captures/rare-incidents/${name}.pcap.gz`)
 
-const RECORDINGS = ['incidents', 'captures/findings', 'captures/consumer', 'edge-cases']
+const RECORDINGS = ['incidents', 'captures/findings', 'captures/consumer', 'captures/rare-incidents']
   .flatMap((folder) => readdirSync(`codec/testdata/${folder}`).map((name) => `${folder}/${name}`))
   .filter((path) => path.includes('.pcap') && !/healthy|six-stories/.test(path))
 
@@ -114,7 +114,7 @@ it.each([
 
 it("takes a static member's restart for no rebalance, and a Connect worker for no consumer", async () => {
   const rebalancing: number[] = []
-  for await (const { request } of readExchanges(read('edge-cases/static-member-restarts.pcap.gz'), {
+  for await (const { request } of readExchanges(read('captures/rare-incidents/static-member-restarts.pcap.gz'), {
     filter: 'rebalance',
   }))
     rebalancing.push(request!.stream)
@@ -124,7 +124,9 @@ it("takes a static member's restart for no rebalance, and a Connect worker for n
 
 it('has no negative time after a lost packet, and reads a connection that begins with a response', async () => {
   expect(Math.min(...(await edgeCase('lost-packet')).apis.map(({ queuedMs }) => queuedMs))).toBe(0)
-  expect((await summarise(read('edge-cases/response-first.jsonl'))).findings).toMatchObject([{ code: 'stale-leader' }])
+  expect((await summarise(read('captures/rare-incidents/response-first.jsonl'))).findings).toMatchObject([
+    { code: 'stale-leader' },
+  ])
 })
 
 it('lists the records of a transaction that a new epoch has ended as aborted', async () => {

@@ -43,7 +43,7 @@ interface LoggedLine {
   readonly hex: string
 }
 
-const LINES = gunzipSync(readFileSync(new URL('../../testdata/java-log.jsonl.gz', import.meta.url)))
+const LINES = gunzipSync(readFileSync(new URL('../../testdata/logs/java-log.jsonl.gz', import.meta.url)))
   .toString()
   .trimEnd()
   .split('\n')
@@ -145,7 +145,7 @@ it('names the comma in an array of strings without quotes, because it may be par
 })
 
 describe('a line that was truncated', () => {
-  const { input } = caseFiles('text-cases').find(({ id }) => id === 'java-log-line-cut-short')!
+  const { input } = caseFiles('text-forms').find(({ id }) => id === 'java-log-line-cut-short')!
 
   it('gives the fields before the truncation, without a size, and the rest is missing', async () => {
     const [chunk] = parsed(input).chunks

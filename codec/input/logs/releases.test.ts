@@ -6,7 +6,7 @@ import { hexEncode } from '../../bytes/hex.ts'
 import { parseInput } from '../parse-input.ts'
 import type { ParsedInput } from '../parsed-input.ts'
 
-const LINES = gunzipSync(readFileSync(new URL('../../testdata/java-releases.jsonl.gz', import.meta.url)))
+const LINES = gunzipSync(readFileSync(new URL('../../testdata/logs/java-releases.jsonl.gz', import.meta.url)))
   .toString()
   .trimEnd()
   .split('\n')

@@ -10,7 +10,7 @@ import { documentOf } from '../frame-documents.ts'
 const REQUEST = '00000012 0012 0000 00000007 0008 64656d6f2d617070'
 const RESPONSE = '00000010 00000007 0000 00000001 0012 0000 0004'
 const LATER = '0000001a 002f 0000 00000008 0000 0000 00000001 0000 00000001 00000000'
-const FOLDER = 'codec/testdata/misread-records'
+const FOLDER = 'codec/testdata/paste/keys-and-values'
 
 const box = (): HTMLTextAreaElement => screen.getByRole('textbox', { name: 'Bytes in any form' })
 const texts = (selector: string): string[] => [...document.querySelectorAll(selector)].map((one) => one.textContent)
@@ -191,7 +191,7 @@ it('shows a binary key beside its value', async () => {
 
 it('shows no bytes where Java printed none', { tags: 'slow' }, async () => {
   await renderApp('?paste')
-  await drop('codec/testdata/tool-output/java-ByteArray.txt')
+  await drop('codec/testdata/paste/tool-output/java-ByteArray.txt')
   await screen.findByText(/Java printed a reference/)
   expect((await findRecords(6))[0]!.textContent).toContain('not printed')
   expect(document.querySelector('.pane')).toBeNull()

@@ -1,5 +1,5 @@
 /**
- * Packs captured traffic into the fixtures beside this file: `node codec/testdata/capture-pack.mjs <captures>`, where
+ * Packs captured traffic into the fixtures beside this file: `node codec/testdata/frames/pack.mjs <captures>`, where
  * `<captures>` holds for each capture NAME.frames.jsonl and NAME.kmsg.jsonl.gz, an independent dissection of the frames.
  */
 // @ts-check
@@ -10,7 +10,7 @@ import { gunzipSync, gzipSync } from 'node:zlib'
 
 const [captures] = process.argv.slice(2)
 if (captures === undefined) {
-  console.error('usage: node codec/testdata/capture-pack.mjs <captures>')
+  console.error('usage: node codec/testdata/frames/pack.mjs <captures>')
   process.exit(1)
 }
 const folder = captures

@@ -1,5 +1,5 @@
 /**
- * Packs reference vectors into the fixtures beside this file: `node codec/testdata/pack.mjs <vectors> <schemas>`, where
+ * Packs reference vectors into the fixtures beside this file: `node codec/testdata/vectors/pack.mjs <vectors> <schemas>`, where
  * `<vectors>` holds JSON Lines, one file a message, and `<schemas>` has a folder `test` of message schemas.
  */
 // @ts-check
@@ -10,7 +10,7 @@ import { gzipSync } from 'node:zlib'
 
 const [vectors, schemas] = process.argv.slice(2)
 if (vectors === undefined || schemas === undefined) {
-  console.error('usage: node codec/testdata/pack.mjs <vectors> <schemas>')
+  console.error('usage: node codec/testdata/vectors/pack.mjs <vectors> <schemas>')
   process.exit(1)
 }
 const here = fileURLToPath(new URL('.', import.meta.url))
