@@ -13,13 +13,14 @@ import {
   realpathSync,
   statSync,
 } from 'node:fs'
-import { open as openFile, readdir } from 'node:fs/promises'
+import { open as openFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { markIdle, plainBytes, readAllBytes } from '../codec/index.ts'
 import { EXIT, UsageError } from './command.ts'
 import { hexAdvice } from './arguments.ts'
+import { listFolder } from './folders.mjs'
 import { Interrupt, openPipe } from './live-input.ts'
 import { node } from './node-modules.ts'
 import { readTerminal } from './terminal-input.ts'
@@ -132,11 +133,11 @@ export function processIo(): Io & { readonly isGivenUp: () => boolean; readonly 
     isFile,
     realPath: (name) => realpathSync(name),
     sizeOf: (name) => (isFile(name) ? statSync(name).size : undefined),
-    filesIn: async (name) => {
+    filesIn: (name) => {
       try {
-        return (await readdir(name)).map((file) => join(name, file))
+        return Promise.resolve(listFolder(name).map((file) => join(name, file)))
       } catch {
-        return undefined
+        return Promise.resolve(undefined)
       }
     },
     write: async (text) => {

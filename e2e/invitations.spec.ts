@@ -1,6 +1,7 @@
 /** Follows each invitation of the site word for word, with real mouse and key events. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
+import { listFolder } from '../cli/folders.mjs'
 import { isCommonApi, someOf } from '../codec/testdata/runs.ts'
 import { hex, openApi } from './support/editor.ts'
 import { locateByte } from './support/grid-geometry.ts'
@@ -13,11 +14,11 @@ const invitation = (page: Page) => page.locator('.inspector-idle p').last()
 
 /** The built pages of a folder that contain a text. */
 const pagesWith = (folder: string, text: RegExp) =>
-  readdirSync(`dist/${folder}`, { withFileTypes: true })
-    .filter(
-      (entry) => entry.isDirectory() && text.test(readFileSync(`dist/${folder}/${entry.name}/index.html`, 'utf8')),
-    )
-    .map(({ name }) => name)
+  listFolder(`dist/${folder}`).filter(
+    (name) =>
+      statSync(`dist/${folder}/${name}`).isDirectory() &&
+      text.test(readFileSync(`dist/${folder}/${name}/index.html`, 'utf8')),
+  )
 
 /** Does what "Try it" says, and checks what it promises. */
 async function tryIt(page: Page, side: 'request' | 'response') {

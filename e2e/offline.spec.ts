@@ -1,9 +1,10 @@
 /** The site without a network, and a page that is open while a new release is published. */
-import { cpSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test, type Page } from '@playwright/test'
+import { copyTree, listFolder } from '../cli/folders.mjs'
 import { createStaticServer } from '../cli/server/static-server.mjs'
 import { expectHex, grid, openApi, showSide, type, showView } from './support/editor.ts'
 import { waitUntilCached } from './support/service-worker.ts'
@@ -64,10 +65,10 @@ test('a site that the CLI serves is not cached', async ({ page }) => {
 /** Publishes the same site with other names for its scripts and style sheets, as a new release does. */
 function publishAgain(folder: string): void {
   const assets = join(folder, 'assets')
-  const files = readdirSync(assets).filter((file) => /\.(js|css)$/.test(file))
+  const files = listFolder(assets).filter((file) => /\.(js|css)$/.test(file))
   const renamed = (text: string): string =>
     files.reduce((all, file) => (all.includes(file) ? all.replaceAll(file, file.replace('-', '-2-')) : all), text)
-  for (const path of readdirSync(folder, { recursive: true, encoding: 'utf8' }))
+  for (const path of listFolder(folder, { recursive: true }))
     if (/\.(html|js|css)$/.test(path)) {
       const file = join(folder, path)
       const text = renamed(readFileSync(file, 'utf8'))
@@ -78,7 +79,7 @@ function publishAgain(folder: string): void {
 
 test('a new release does not break an open page, and is there on the next one', async ({ context }) => {
   const folder = mkdtempSync(join(tmpdir(), 'wirescope-'))
-  cpSync('dist', folder, { recursive: true })
+  await copyTree('dist', folder)
   const server = createStaticServer(folder, '/')
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const site = `http://127.0.0.1:${String((server.address() as AddressInfo).port)}/`

@@ -1,9 +1,10 @@
 /** A page of the CLI shows and saves its frames after the CLI has stopped. Routing would turn off the cache that this needs. */
 import { once } from 'node:events'
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect, test, type Page } from '@playwright/test'
 import { startScriptedBroker } from '#sources'
+import { listFolder } from '../cli/folders.mjs'
 import { captureBytes, drop, exchanges, frame, showExchanges, showFrame } from './support/conversation.ts'
 import { startCli, type RunningCli } from './support/start-cli.ts'
 
@@ -14,7 +15,7 @@ test.afterEach(() => cli.child.kill())
 async function open(page: Page, args: readonly string[]): Promise<string[]> {
   const home = test.info().outputPath()
   cli = await startCli(args, { env: { ...process.env, HOME: home, XDG_STATE_HOME: home } })
-  const missing = new Set(readdirSync('lib/site/assets'))
+  const missing = new Set(listFolder('lib/site/assets'))
   const failed: string[] = []
   page.on('requestfinished', (request) => missing.delete(request.url().split('/').at(-1)!))
   page.on('requestfailed', (request) => request.url().includes('/assets/') && failed.push(request.url()))

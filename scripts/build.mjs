@@ -6,8 +6,9 @@
 // @ts-check
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, lstatSync, mkdirSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { listFolder } from '../cli/folders.mjs'
 
 const SCRIPTS = ['build:site', 'build:lib', 'build:copy-site']
 const OUTPUTS = ['dist', 'lib', 'codec/catalog/generated']
@@ -55,13 +56,11 @@ function build() {
 
 /** The top-level folders and configuration files, without the logs and tarballs that collect beside them. */
 function listSources() {
-  return readdirSync('.', { withFileTypes: true })
-    .filter((entry) =>
-      entry.isDirectory()
-        ? !entry.name.startsWith('.')
-        : /\.(m?[jt]s|json|html)$|^(README\.md|LICENSE|NOTICE)$/.test(entry.name),
-    )
-    .map(({ name }) => name)
+  return listFolder('.').filter((name) =>
+    lstatSync(name).isDirectory()
+      ? !name.startsWith('.')
+      : /\.(m?[jt]s|json|html)$|^(README\.md|LICENSE|NOTICE)$/.test(name),
+  )
 }
 
 /**
@@ -75,7 +74,7 @@ function fingerprint(paths, isIgnored) {
   const add = (path) => {
     if (isIgnored?.(path)) return
     const stats = statSync(path, { throwIfNoEntry: false })
-    if (stats?.isDirectory()) for (const name of readdirSync(path)) add(`${path}/${name}`)
+    if (stats?.isDirectory()) for (const name of listFolder(path)) add(`${path}/${name}`)
     else hash.update(`${path} ${stats?.size} ${stats?.mtimeMs}\n`)
   }
   paths.forEach(add)

@@ -40,7 +40,8 @@ it('keeps the output of its steps in a log', () => {
   expect(readFileSync(join(project, '.cache/build.log'), 'utf8')).toBe('build:site\nbuild:lib\nbuild:copy-site\n')
 })
 
-it('reuses a build when only tests, logs and tarballs have changed', () => {
+it('reuses a build when only tests, logs, tarballs and the files of Finder have changed', () => {
+  for (const path of ['app/.DS_Store', 'dist/.DS_Store', '._package.json']) write(path)
   for (const path of ['app/ui/a.test.ts', 'e2e/a.spec.ts', 'test.log', 'wirescope.tgz']) write(path)
   expect(build()).toMatchObject(REUSED)
 })

@@ -2,9 +2,10 @@
  * Checks the size of everything that an API page loads before it can be edited. e2e/first-paint.spec.ts proves that
  * the page needs no more.
  */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
+import { listFolder } from '../../cli/folders.mjs'
 import { initialScripts, pagePaths } from './site-files.ts'
 
 /** An alarm, not a goal: raise it rather than load a part of the editor lazily. */
@@ -41,7 +42,7 @@ it('asks Chromium to compile the editor during its download', () => {
 })
 
 it('has the codec once for the page and all workers', () => {
-  const scripts = readdirSync('dist/assets').filter((file) => file.endsWith('.js'))
+  const scripts = listFolder('dist/assets').filter((file) => file.endsWith('.js'))
   // The name of a field, from the catalog.
   expect(scripts.filter((file) => readFileSync(`dist/assets/${file}`, 'utf8').includes('ZkMigrationReady'))).toEqual([
     expect.stringMatching(/^codec-/),

@@ -1,10 +1,11 @@
 /** Runs the manual's recipe for nginx, as it is printed, on the built site. */
 import { spawn, spawnSync } from 'node:child_process'
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { copyTree } from '../../cli/folders.mjs'
 import { freePort } from '../../e2e/support/free-port.ts'
 import { initialScripts } from './site-files.ts'
 
@@ -21,7 +22,7 @@ describe.runIf(HAS_NGINX)('with the recipe for nginx', { tags: 'slow' }, () => {
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'wirescope-nginx-'))
     origin = `http://127.0.0.1:${await freePort()}`
-    cpSync('dist', join(folder, 'site'), { recursive: true })
+    await copyTree('dist', join(folder, 'site'))
     const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((kind) => `${kind}_temp_path tmp;`)
     const server = `listen ${new URL(origin).host}; ${RECIPE.replace('/srv/wirescope', join(folder, 'site'))}`
     writeFileSync(

@@ -1,6 +1,6 @@
 /** Installs the package outside the checkout as users do, then uses its CLI, library, types and site. */
 import { execFile, spawn } from 'node:child_process'
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { delimiter, join, resolve } from 'node:path'
@@ -10,6 +10,7 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { publint } from 'publint'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { copyTree, listFolder } from '../../cli/folders.mjs'
 import { API, decodeFrame, encodeFrame, encodeRecords, valueOf } from '../../codec/index.ts'
 import { startCli } from '../../e2e/support/start-cli.ts'
 import packageJson from '../../package.json' with { type: 'json' }
@@ -55,7 +56,7 @@ async function snapshot(): Promise<string> {
   await run(folder, 'git', 'init')
   // Listed through the new repository, so that the sources need not be in one.
   const files = await run('.', 'git', `--git-dir=${folder}/.git`, 'ls-files', '-z', '--others', '--exclude-standard')
-  for (const file of files.split('\0').filter(existsSync)) cpSync(file, join(folder, file))
+  for (const file of files.split('\0').filter(existsSync)) await copyTree(file, join(folder, file))
   await run(folder, 'git', 'add', '.')
   const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.org']
   await run(folder, 'git', ...author, 'commit', '--no-gpg-sign', '--no-verify', '-m', 'Snapshot')
@@ -92,7 +93,7 @@ for (const { name, prepare } of SOURCES)
     }, TIMEOUT_MS)
 
     it('is one package, which passes publint', async () => {
-      expect(readdirSync(join(project, 'node_modules')).filter((file) => !file.startsWith('.'))).toEqual(['wirescope'])
+      expect(listFolder(join(project, 'node_modules')).filter((file) => !file.startsWith('.'))).toEqual(['wirescope'])
       const { messages } = await publint({ pkgDir: join(project, 'node_modules/wirescope'), pack: false })
       expect(messages).toEqual([])
     })
@@ -112,7 +113,7 @@ for (const { name, prepare } of SOURCES)
       const EXAMPLES = ['list-produced', 'committed-offsets']
       let errors = ''
       beforeAll(async () => {
-        for (const example of EXAMPLES) cpSync(`examples/${example}.ts`, join(project, `${example}.ts`))
+        for (const example of EXAMPLES) await copyTree(`examples/${example}.ts`, join(project, `${example}.ts`))
         const strict = ['--strict', '--noUncheckedIndexedAccess', '--verbatimModuleSyntax', '--module', 'nodenext']
         const node = ['--target', 'es2022', '--types', 'node', '--typeRoots', resolve('node_modules/@types')]
         const files = EXAMPLES.map((example) => `${example}.ts`)
@@ -181,7 +182,7 @@ for (const { name, prepare } of SOURCES)
 
 it('fails to pack without the build tools, and names the remedy', { tags: 'slow' }, async () => {
   const clone = newFolder()
-  for (const file of ['package.json', 'scripts/build.mjs']) cpSync(file, join(clone, file))
+  for (const file of ['package.json', 'scripts/build.mjs', 'cli/folders.mjs']) await copyTree(file, join(clone, file))
   await expect(pack(clone)).rejects.toThrow(/Wirescope cannot be built.*npm ci/)
 })
 

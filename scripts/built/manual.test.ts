@@ -1,16 +1,17 @@
 /** Runs the manual's shell examples with the built CLI, and checks what the manual refers to. */
 import { spawnSync } from 'node:child_process'
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { copyTree, listFolder } from '../../cli/folders.mjs'
 import { runWith } from '../../cli/testing/fake-io.ts'
 import { listInputForms } from '../../codec/index.ts'
 import packageJson from '../../package.json' with { type: 'json' }
 import { HAS_SH } from '../../codec/testdata/shell.ts'
 
-const DOCS = readdirSync('docs', { recursive: true, encoding: 'utf8' }).map((name) => join('docs', name))
-const PAGES = [...readdirSync('.'), ...DOCS].filter((path) => path.endsWith('.md'))
+const DOCS = listFolder('docs', { recursive: true }).map((name) => join('docs', name))
+const PAGES = [...listFolder('.'), ...DOCS].filter((path) => path.endsWith('.md'))
 
 const read = (page: string): string => readFileSync(page, 'utf8')
 
@@ -31,9 +32,9 @@ describe.runIf(HAS_SH)('console examples', { tags: 'slow' }, () => {
   const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
 
   let cwd = ''
-  beforeAll(() => {
+  beforeAll(async () => {
     cwd = mkdtempSync(join(tmpdir(), 'wirescope-'))
-    cpSync('public/captures/samples', cwd, { recursive: true })
+    await copyTree('public/captures/samples', cwd)
   })
   afterAll(() => rmSync(cwd, { recursive: true }))
 

@@ -1,11 +1,12 @@
 /** Tests the packaged CLI as a process in an empty folder, with only Node. */
 import { execFileSync, execSync, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { listFolder } from '../../cli/folders.mjs'
 import { captureForm, encodeFrame, encodeRecords } from '../../codec/index.ts'
 import { startCli } from '../../e2e/support/start-cli.ts'
 import packageJson from '../../package.json' with { type: 'json' }
@@ -66,7 +67,7 @@ describe('the package', () => {
 
   it('has a command that imports only Node’s own modules and files of the package', () => {
     const files = ['lib', 'lib/cli'].flatMap((path) =>
-      readdirSync(join(root, path)).map((name) => join(root, path, name)),
+      listFolder(join(root, path)).map((name) => join(root, path, name)),
     )
     for (const file of files.filter((name) => name.endsWith('.js'))) {
       const text = readFileSync(file, 'utf8')
@@ -81,15 +82,15 @@ describe('the package', () => {
   })
 
   it('is below its size alarm of 5 MB', () => {
-    const [size] = readdirSync(folder)
+    const [size] = listFolder(folder)
       .filter((name) => name.endsWith('.tgz'))
       .map((name) => statSync(join(folder, name)).size)
     expect(size).toBeLessThan(5_000_000)
   })
 
   it('has the library too, and its licence and README', () => {
-    expect(readdirSync(root)).toEqual(expect.arrayContaining(['LICENSE', 'NOTICE', 'README.md', 'lib']))
-    expect(readdirSync(join(root, 'lib'))).toEqual(expect.arrayContaining(['index.js', 'index.d.ts']))
+    expect(listFolder(root)).toEqual(expect.arrayContaining(['LICENSE', 'NOTICE', 'README.md', 'lib']))
+    expect(listFolder(join(root, 'lib'))).toEqual(expect.arrayContaining(['index.js', 'index.d.ts']))
   })
 })
 

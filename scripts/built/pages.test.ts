@@ -1,8 +1,9 @@
 /** Checks that the built site has a page for every API, which says everything without a script, and that each works from any folder of a server. */
-import { existsSync, readFileSync, readdirSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
+import { listFolder } from '../../cli/folders.mjs'
 import {
   apiHelp,
   getMessage,
@@ -31,7 +32,7 @@ const OTHER_PAGES = [
   ...REFERENCE.map(({ id }) => articleHref('reference', id)),
   ...listApis().map(({ name }) => apiReferenceHref(name)),
   ...EXERCISE_PAGES.map(({ id }) => articleHref('exercises', id)),
-  ...readdirSync('docs').flatMap((file) => (file.endsWith('.md') ? `manual/${file.slice(0, -3)}/` : [])),
+  ...listFolder('docs').flatMap((file) => (file.endsWith('.md') ? `manual/${file.slice(0, -3)}/` : [])),
 ]
 
 const pageOf = ({ name }: ApiInfo): string => `api/${name}/index.html`
@@ -49,7 +50,7 @@ const textOf = (html: string): string =>
 
 describe('the pages', () => {
   it('are the front page, one per API, lesson and article, one for unknown URLs, and one for offline use', () => {
-    const apis = readdirSync('codec/catalog/messages').flatMap((file) => /^(.*)Request\.json$/.exec(file)?.[1] ?? [])
+    const apis = listFolder('codec/catalog/messages').flatMap((file) => /^(.*)Request\.json$/.exec(file)?.[1] ?? [])
     expect(apis).toContain('Fetch')
     const expected = [
       '404.html',
@@ -233,7 +234,7 @@ describe('for search engines and previews of links', () => {
 describe('the style sheets', () => {
   it('load nothing from another host or from the root of their host', () => {
     const assets = join(SITE, 'assets')
-    const sheets = readdirSync(assets).filter((file) => file.endsWith('.css'))
+    const sheets = listFolder(assets).filter((file) => file.endsWith('.css'))
     expect(sheets).not.toEqual([])
     for (const sheet of sheets) {
       const css = readFileSync(join(assets, sheet), 'utf8')

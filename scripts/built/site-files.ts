@@ -1,15 +1,15 @@
 /** Reads dist/ for the tests of the built site: its pages, and the scripts that a page needs to start. */
-import { existsSync, readFileSync, readdirSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { parseSync } from 'vite'
+import { listFolder } from '../../cli/folders.mjs'
 
 /** The built site's folder, relative to the project's. */
 export const SITE = 'dist'
 
 /** Paths of all pages, relative to the site, `404.html` included. */
 export function pagePaths(): string[] {
-  const paths = readdirSync(SITE, { recursive: true, encoding: 'utf8' })
-  return paths.filter((path) => path.endsWith('.html')).map((path) => path.replaceAll('\\', '/'))
+  return listFolder(SITE, { recursive: true }).filter((path) => path.endsWith('.html'))
 }
 
 /** A page's HTML. */

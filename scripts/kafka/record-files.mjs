@@ -4,11 +4,12 @@
  */
 // @ts-check
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
+import { copyTree, listFolder } from '../../cli/folders.mjs'
 import { startKafka } from './brokers.mjs'
 import { CACHE, javaArguments, LIBRARIES } from './installed.mjs'
 
@@ -24,13 +25,12 @@ const kafka = await startKafka({ settings: { 'metadata.log.max.snapshot.interval
 try {
   run(javaArguments('StoredFiles.java').concat(kafka.addresses[0] ?? ''))
   const storage = kafka.storage[0] ?? ''
-  const countSnapshots = () => readdirSync(join(storage, '__cluster_metadata-0')).filter(isSnapshot).length
+  const countSnapshots = () => listFolder(join(storage, '__cluster_metadata-0')).filter(isSnapshot).length
   for (let tries = 0; tries < 60 && countSnapshots() < 2; tries++) await sleep(1000)
   // The broker goes on writing into its own files.
-  cpSync(storage, copy, { recursive: true })
+  await copyTree(storage, copy)
   const files = FOLDERS.flatMap((folder) =>
-    readdirSync(join(copy, folder))
-      .sort()
+    listFolder(join(copy, folder))
       // The first snapshot is from the start of the broker; all later ones are nearly the same.
       .filter((name, _, names) => !isSnapshot(name) || names.filter(isSnapshot).indexOf(name) < 2)
       .map((name) => read(`${folder}/${name}`)),

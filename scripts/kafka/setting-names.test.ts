@@ -1,7 +1,8 @@
 /** Every setting that we name exists in the real Java client, librdkafka or broker, with the definition that we have. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { listDescribedSettings, SETTINGS_BY_OWNER } from '../../app/text/reference/settings.ts'
+import { listFolder } from '../../cli/folders.mjs'
 import { hasSetting, settingOf } from '../../codec/analysis/findings/settings.ts'
 import { type Setting, SETTINGS } from '../../codec/catalog/settings/client-names.ts'
 import type { SettingOwner } from '../../codec/catalog/settings/definition.ts'
@@ -59,7 +60,7 @@ it.each(['consumer', 'share', 'streams'])('the broker has the settings of the %s
 
 it('names only settings that exist in the sentences of findings', () => {
   const folder = new URL('../../codec/analysis/findings/', import.meta.url)
-  const sentences = readdirSync(folder)
+  const sentences = listFolder(folder)
     .filter((name) => /(?<!\.test|^settings)\.ts$/.test(name))
     .flatMap((name) => readFileSync(new URL(name, folder), 'utf8').split('\n'))
     .filter((line) => !/^\s*(?:import |\/?\*|\/\/)/.test(line))

@@ -1,9 +1,10 @@
 /** A page's style sheet stays loaded after the visitor has left it, so its class names must be its own. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import { expect, it } from 'vitest'
+import { listFolder } from '../../cli/folders.mjs'
 
-const FILES = readdirSync('app', { recursive: true, encoding: 'utf8' })
+const FILES = listFolder('app', { recursive: true })
 /** A selector that is one class, and so applies wherever that class is used. */
 const BARE_CLASS = /^\.([\w-]+)(?: \{|,)$/gm
 

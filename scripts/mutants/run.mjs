@@ -3,11 +3,12 @@
  * runs a sample of all possible changes, lists those that no test noticed, and fails under 80 %. Texts are not changed.
  */
 // @ts-check
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { Stryker } from '@stryker-mutator/core'
 import { Instrumenter } from '@stryker-mutator/instrumenter'
+import { listFolder } from '../../cli/folders.mjs'
 import { draw, nameOf } from './draw.mjs'
 
 /** The folders whose sources are changed. The tests in the same folder must notice the changes. */
@@ -35,7 +36,7 @@ const mutator = { plugins: null, excludedMutations: ['StringLiteral'] }
 
 /** @param {string} folder */
 async function mutantsOf(folder) {
-  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  const files = listFolder(folder, { recursive: true })
     .filter((name) => /(?<!\.test|\.d)\.tsx?$/.test(name))
     .map((name) => ({ name: `${folder}/${name}`, mutate: true, content: readFileSync(`${folder}/${name}`, 'utf8') }))
   const silent = /** @type {any} */ ({ debug() {}, info() {}, isDebugEnabled: () => false })

@@ -1,5 +1,5 @@
 /** The tests that run on a mutant: those in the folder that the environment variable MUTATED names, the quickest first. */
-import { defineConfig } from 'vitest/config'
+import { configDefaults, defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 class QuickestFirst extends BaseSequencer {
@@ -14,6 +14,7 @@ export default defineConfig({
     expect: { poll: { timeout: 20_000 } },
     setupFiles: ['./scripts/testing/setup.ts'],
     include: [`${process.env.MUTATED ?? ''}/**/*.test.{ts,tsx}`],
+    exclude: [...configDefaults.exclude, '**/._*'],
     sequence: { sequencer: QuickestFirst },
   },
 })

@@ -2,13 +2,14 @@
 // @ts-check
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { constants, gunzipSync } from 'node:zlib'
+import { listFolder } from '../../cli/folders.mjs'
 import { listDifferences, readResult } from './results.mjs'
 
 const USAGE = `Usage: npm run regressions -- OTHER_CHECKOUT [FOLDER | FILE]... [--no-generated]
@@ -89,7 +90,7 @@ function generateTexts() {
 /** @param {string} path @returns {string[]} */
 function listFiles(path) {
   if (!existsSync(path)) fail(`${path} does not exist.`)
-  return statSync(path).isDirectory() ? readdirSync(path).flatMap((name) => listFiles(join(path, name))) : [path]
+  return statSync(path).isDirectory() ? listFolder(path).flatMap((name) => listFiles(join(path, name))) : [path]
 }
 
 /** @param {string} checkout */

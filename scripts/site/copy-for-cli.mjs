@@ -3,8 +3,9 @@
  * The prerendered pages are only for search engines and first visits, and would be most of the package.
  */
 // @ts-check
-import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { copyTree, listFolder } from '../../cli/folders.mjs'
 
 const FROM = 'dist'
 const TO = join('lib', 'site')
@@ -12,9 +13,9 @@ const FILES = ['assets', 'captures', 'before-paint.js', 'favicon.svg']
 
 await rm(TO, { recursive: true, force: true })
 await mkdir(TO, { recursive: true })
-for (const file of FILES) await cp(join(FROM, file), join(TO, file), { recursive: true })
+for (const file of FILES) await copyTree(join(FROM, file), join(TO, file))
 
-const assets = (await readdir(join(FROM, 'assets'))).sort()
+const assets = listFolder(join(FROM, 'assets'))
 const page = await readFile(join(FROM, 'offline.html'), 'utf8')
 const served = page
   .replace('<base href="./"', '<base href="/"')

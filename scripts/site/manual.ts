@@ -1,11 +1,12 @@
 /** Turns the README and `docs/*.md` into pages of the site: importing `cli.md?manual` gives its title and HTML. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { basename, dirname, join, posix } from 'node:path'
 import { Marked, type Token } from 'marked'
 import { gfmHeadingId } from 'marked-gfm-heading-id'
 import type { Plugin } from 'vite'
 import { kipHref } from '../../app/text/kip-links.tsx'
 import { articleHref } from '../../app/text/reference/articles.ts'
+import { listFolder } from '../../cli/folders.mjs'
 
 const QUERY = '?manual'
 
@@ -95,7 +96,7 @@ export const manualPages = (): Plugin => ({
   },
   // Outside assets/, so that they add nothing to the offline copy and the package.
   generateBundle() {
-    for (const name of readdirSync('docs').filter((file) => file.endsWith('.png')))
+    for (const name of listFolder('docs').filter((file) => file.endsWith('.png')))
       this.emitFile({ type: 'asset', fileName: `manual/${name}`, source: readFileSync(join('docs', name)) })
   },
 })

@@ -1,7 +1,8 @@
 /** Prepends the list of files to cache to the service worker (public/offline.js). */
 import { createHash } from 'node:crypto'
-import { readdir, readFile } from 'node:fs/promises'
-import { join, sep } from 'node:path'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { listFolder } from '../../cli/folders.mjs'
 
 /** The page that is shown for every URL without a network. */
 export const OFFLINE_PAGE = 'offline.html'
@@ -11,10 +12,10 @@ const OTHERS = [OFFLINE_PAGE, 'before-paint.js', 'favicon.svg', 'manifest.webman
 
 /** The service worker for the built site in `folder`. Any other content of any file gives another worker, and so a new release. */
 export async function offlineWorker(folder: string): Promise<string> {
-  const assets = (await readdir(join(folder, 'assets'))).sort().map((file) => `assets/${file}`)
+  const assets = listFolder(join(folder, 'assets')).map((file) => `assets/${file}`)
   // The lessons' recordings, and the samples of the front page.
-  const captures = (await readdir(join(folder, 'captures'), { recursive: true })).filter((file) => file.includes('.'))
-  const files = [...assets, ...captures.sort().map((file) => `captures/${file.replaceAll(sep, '/')}`), ...OTHERS]
+  const captures = listFolder(join(folder, 'captures'), { recursive: true }).filter((file) => file.includes('.'))
+  const files = [...assets, ...captures.map((file) => `captures/${file}`), ...OTHERS]
   const hash = createHash('sha256')
   for (const file of files) hash.update(file).update(await readFile(join(folder, file)))
   const release = { id: hash.digest('hex').slice(0, 12), files, page: OFFLINE_PAGE }

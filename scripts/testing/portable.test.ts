@@ -1,9 +1,10 @@
 /** Finds in the sources of tests and scripts what works on Linux, but not on macOS or Windows. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { listFolder } from '../../cli/folders.mjs'
 
 const SOURCES = ['bench', 'cli', 'e2e', 'scripts']
-  .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => `${folder}/${name}`))
+  .flatMap((folder) => listFolder(folder, { recursive: true }).map((name) => `${folder}/${name}`))
   .filter((path) => /\.(?:ts|mjs)$/.test(path) && !/node_modules|portable\.test|caret-keys/.test(path))
   .map((path) => ({ path, text: readFileSync(path, 'utf8') }))
 

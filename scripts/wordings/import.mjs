@@ -4,9 +4,10 @@
  */
 // @ts-check
 import { execFileSync } from 'node:child_process'
-import { existsSync, readdirSync, writeFileSync } from 'node:fs'
+import { existsSync, writeFileSync } from 'node:fs'
 import { delimiter, join, resolve } from 'node:path'
 import { runnerImport } from 'vite'
+import { listFolder } from '../../cli/folders.mjs'
 import { LIBRARIES } from '../kafka/installed.mjs'
 import { readGoWordings, readJavaWordings, readKafkaJsWordings, readLibrdkafkaWordings } from './client-wordings.mjs'
 
@@ -28,7 +29,7 @@ function fetchOlderJar(release) {
 function fetchNewerLibrdkafka() {
   const folder = join(CACHE, 'confluent_kafka.libs')
   if (!existsSync(folder)) execFileSync('python3', ['-m', 'pip', 'install', '-q', '--target', CACHE, CONFLUENT_KAFKA])
-  return join(folder, readdirSync(folder).find((name) => name.startsWith('librdkafka')) ?? '')
+  return join(folder, listFolder(folder).find((name) => name.startsWith('librdkafka')) ?? '')
 }
 
 const installed = join(LIBRARIES, '*')

@@ -1,7 +1,8 @@
 /** Finds and reads the catalog's own JSON files. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { listFolder } from '../../../cli/folders.mjs'
 
 /** The folder that holds the catalog. */
 export const CATALOG = fileURLToPath(new URL('..', import.meta.url))
@@ -12,7 +13,7 @@ const FOLDERS = ['messages', 'metadata', 'storage']
 /** Every message schema with its file, by name. Throws an error with the name of a file that is not JSON. */
 export function readMessages(catalog = CATALOG) {
   return FOLDERS.flatMap((folder) =>
-    readdirSync(join(catalog, folder))
+    listFolder(join(catalog, folder))
       .filter((name) => name.endsWith('.json'))
       .map((name) => {
         const file = join(folder, name)

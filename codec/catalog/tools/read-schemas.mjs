@@ -2,8 +2,9 @@
  * Reads a folder of Kafka's own schema files: JSON with comments, also in subfolders. Checks them before the import
  * uses them.
  */
-import { readdirSync, readFileSync } from 'node:fs'
-import { join, sep } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { listFolder } from '../../../cli/folders.mjs'
 import { parseRange } from './ranges.mjs'
 import { isCatalogKey } from './schema-text.mjs'
 
@@ -33,9 +34,7 @@ export function readSchemas(folder) {
 }
 
 const jsonFiles = (folder) =>
-  readdirSync(folder, { recursive: true })
-    .filter((file) => file.endsWith('.json') && !file.split(sep).includes('test'))
-    .sort()
+  listFolder(folder, { recursive: true }).filter((file) => file.endsWith('.json') && !file.split('/').includes('test'))
 
 function readWithComments(file) {
   const text = readFileSync(file, 'utf8')

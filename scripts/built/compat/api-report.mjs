@@ -8,10 +8,11 @@
  *     wirescope/codec:Layout  Layout      an export, and its declaration
  */
 // @ts-check
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
+import { listFolder } from '../../../cli/folders.mjs'
 
 /** @type {Readonly<Record<string, string>>} */
 const ENTRIES = {
@@ -87,7 +88,7 @@ function messageLines(node) {
 
 /** The sorted lines for a build's `lib/`. @param {string} folder */
 export function reportApi(folder) {
-  const lines = readdirSync(folder)
+  const lines = listFolder(folder)
     .filter((file) => file.endsWith('.d.ts'))
     .flatMap((file) => {
       const { statements } = ts.createSourceFile(

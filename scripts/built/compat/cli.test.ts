@@ -1,6 +1,7 @@
 /** Command lines and files of earlier releases still give the same results. */
-import { readdirSync, readFileSync, statSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { listFolder } from '../../../cli/folders.mjs'
 import { runWith } from '../../../cli/testing/fake-io.ts'
 import type { Io } from '../../../cli/io.ts'
 import { CLI_RELEASES, isChecked, type Names, parseJsonLines, readFixture, readJson, RELEASES } from './fixtures.ts'
@@ -48,7 +49,7 @@ function withFiles(input: string): Partial<Io> {
     },
     filesIn: (name) =>
       Promise.resolve(
-        name !== '-' && statSync(name).isDirectory() ? readdirSync(name).map((file) => `${name}/${file}`) : undefined,
+        name !== '-' && statSync(name).isDirectory() ? listFolder(name).map((file) => `${name}/${file}`) : undefined,
       ),
   }
 }

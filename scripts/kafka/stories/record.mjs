@@ -6,10 +6,10 @@
 // @ts-check
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { readdirSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
+import { listFolder } from '../../../cli/folders.mjs'
 import { freePorts, startKafka } from '../brokers.mjs'
 import { captureToFile } from '../capture.mjs'
 import { CACHE, JVM_OPTIONS, LIBRARIES } from '../installed.mjs'
@@ -187,7 +187,7 @@ const prefixes = process.argv.length > 2 ? process.argv.slice(2) : ['']
 const all = CLUSTERS.flatMap(({ scenes }) => Object.keys(scenes))
 const unknown = prefixes.find((prefix) => !all.some((name) => name.startsWith(prefix)))
 if (unknown !== undefined) throw new Error(`There is no recording "${unknown}". There are: ${all.join(', ')}.`)
-const sources = readdirSync(HERE).filter((name) => name.endsWith('.java'))
+const sources = listFolder(HERE).filter((name) => name.endsWith('.java'))
 execFileSync('javac', ['-proc:none', '-cp', CLASS_PATH, '-d', CLASSES, ...sources], {
   cwd: HERE,
   stdio: 'inherit',
