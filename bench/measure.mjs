@@ -65,9 +65,12 @@ export async function measure(contenders, rounds = ROUNDS) {
   for (const { name, run } of contenders) {
     const start = process.cpuUsage()
     let fastest = Infinity
-    for (let calls = 0; calls < 3 || cpuTime(start) < WARM_UP_MS; calls++)
+    let calls = 0
+    for (; calls < 3 || cpuTime(start) < WARM_UP_MS; calls++)
       fastest = Math.min(fastest, (await measureCalls(run, 1)).cpu)
-    all.push({ name, run, count: Math.max(1, Math.round(SAMPLE_MS / fastest)), times: /** @type {Times[]} */ ([]) })
+    // Windows counts CPU time in ticks of 15.6 ms, so a call can seem to take none. A round then lasts as long as the warm-up.
+    const count = fastest === 0 ? calls : Math.max(1, Math.round(SAMPLE_MS / fastest))
+    all.push({ name, run, count, times: /** @type {Times[]} */ ([]) })
   }
   for (let round = 0; round < rounds; round++)
     for (const { run, count, times } of all) {

@@ -2,7 +2,8 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import type { Socket } from 'node:net'
 import { text } from 'node:stream/consumers'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
+import { measure } from './measure.mjs'
 
 /** Measures three rounds, then prints the signals of the other build that it has not waited for. */
 const BUILD = `
@@ -22,4 +23,18 @@ it.each([
   })
   const peer = (child.stdio[3] as Socket).end(signals)
   expect(await Promise.all([text(peer), text(child.stdout!), once(child, 'exit')])).toEqual(['...', unread, [0, null]])
+})
+
+it('measures a call of 1 ms with the coarse CPU clock of Windows', async () => {
+  const TICK_MICROS = 15_625
+  let micros = 0
+  vi.spyOn(process, 'cpuUsage').mockImplementation((before) => ({
+    user: micros - (micros % TICK_MICROS) - (before?.user ?? 0),
+    system: 0,
+  }))
+  const run = (): void => {
+    micros += 1000
+    if (micros > 60_000_000) throw new Error('The measurement does not end.')
+  }
+  expect((await measure([{ name: 'call', run }], 3)).get('call')?.cpu).toBeCloseTo(1, 1)
 })

@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { gzipSync } from 'node:zlib'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { runWith } from '../testing/fake-io.ts'
@@ -60,7 +61,8 @@ describe('wirescope serve', () => {
     for (const name of ['ring/2.pcap', 'ring/1.pcap']) file(name)
     const { get, text } = await serve([dirname(other)])
     expect(await text('/live/files')).toBe('["1.pcap","2.pcap"]')
-    for (const path of ['/live/files/2', '/live/files/notes.txt', '/..%2Fring/notes.txt', '/1.pcap', other])
+    const absolute = pathToFileURL(other).pathname
+    for (const path of ['/live/files/2', '/live/files/notes.txt', '/..%2Fring/notes.txt', '/1.pcap', absolute])
       expect((await get(path)).status, path).toBe(404)
   })
 

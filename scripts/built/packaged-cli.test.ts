@@ -20,9 +20,9 @@ beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'wirescope-'))
   // On Windows, only a shell can start npm. A path in the environment needs no quotes.
   const env = { ...process.env, npm_config_pack_destination: folder }
-  const [{ filename }] = JSON.parse(execSync('npm pack --json --ignore-scripts', { encoding: 'utf8', env })) as [
-    { filename: string },
-  ]
+  const output = execSync('npm pack --json --ignore-scripts', { encoding: 'utf8', env })
+  // An array, or from npm 12 an object by package name.
+  const { filename } = Object.values(JSON.parse(output) as Record<string, { filename: string }>)[0]!
   execFileSync('tar', ['-xzf', filename], { cwd: folder })
   root = join(folder, 'package')
 })

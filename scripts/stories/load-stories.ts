@@ -8,10 +8,13 @@ import type { Story, Variant } from '../../app/pages/story/story.ts'
 import { getUnit } from '../../app/text/course.ts'
 import type { StoryInfo } from '../../app/text/stories.ts'
 
-const FILES = import.meta.glob<Story>(['../../app/pages/story/stories/*.ts', '!**/*.test.ts'], {
-  import: 'default',
-  eager: true,
-})
+const FILES = import.meta.glob<Story>(
+  ['../../app/pages/story/stories/*.ts', '!../../app/pages/story/stories/*.test.ts'],
+  {
+    import: 'default',
+    eager: true,
+  },
+)
 
 /** In the order of the course. */
 export const STORIES: readonly Story[] = Object.values(FILES).sort(

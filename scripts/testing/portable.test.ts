@@ -1,11 +1,11 @@
-/** Finds in the sources of tests and scripts what works on Linux, but not on macOS or Windows. */
+/** Finds in the sources what works on Linux, but not on macOS, on Windows or in an unusual path. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { listFolder } from '../../cli/folders.mjs'
 
-const SOURCES = ['bench', 'cli', 'e2e', 'scripts']
+const SOURCES = ['app', 'bench', 'cli', 'codec', 'e2e', 'scripts']
   .flatMap((folder) => listFolder(folder, { recursive: true }).map((name) => `${folder}/${name}`))
-  .filter((path) => /\.(?:ts|mjs)$/.test(path) && !/node_modules|portable\.test|caret-keys/.test(path))
+  .filter((path) => /\.(?:tsx?|mjs)$/.test(path) && !/node_modules|portable\.test|caret-keys/.test(path))
   .map((path) => ({ path, text: readFileSync(path, 'utf8') }))
 
 describe.each([
@@ -32,6 +32,18 @@ describe.each([
     fault: /^(?![^]*HAS_SIGNALS)[^]*\.kill\('SIG(?:INT|TERM)'\)\s+expect\(/,
     wrong: "child.kill('SIGINT')\nexpect(await exit)",
     right: "child.kill('SIGINT')\nif (HAS_SIGNALS) expect(await exit)",
+  },
+  {
+    rule: 'a glob excludes by a relative path, because ** does not match in a checkout whose path has parentheses',
+    fault: /['"`]!\*\*/,
+    wrong: "glob(['./*.ts', '!**/*.test.ts'])",
+    right: "glob(['./*.ts', '!./*.test.ts'])",
+  },
+  {
+    rule: 'paths and URLs are converted with node:url, because of drive letters and percent signs',
+    fault: /import\.meta\.url\)\.pathname|file:\/\/\$\{|\bimport\((?:join|resolve)\(/,
+    wrong: "new URL('a', import.meta.url).pathname",
+    right: "fileURLToPath(new URL('a', import.meta.url))",
   },
 ])('$rule', ({ fault, wrong, right }) => {
   it('is kept by every file', () => {

@@ -17,7 +17,7 @@ import { LiveFigure } from './figure/live-figure.tsx'
 import { useAnchor } from './use-anchor.ts'
 import { RecordingLink } from './recording-link.tsx'
 
-const SOURCES = import.meta.glob<string>(['../../../examples/*.mjs', '!**/broker.mjs'], {
+const SOURCES = import.meta.glob<string>(['../../../examples/*.mjs', '!../../../examples/broker.mjs'], {
   query: '?raw',
   import: 'default',
   eager: true,
