@@ -2,12 +2,13 @@
 // @ts-check
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { delimiter, join } from 'node:path'
+import { posix } from 'node:path'
 import { chromium } from '@playwright/test'
 
+const NAME_A_BROWSER = 'set E2E_CHROMIUM to the path of Chromium, Chrome or Edge'
 const NO_BROWSER_MESSAGE =
   'No Chromium found for the browser tests: run `npx playwright install chromium`, or install one' +
-  ' (`apt-get install chromium`), or set E2E_CHROMIUM to the path of one.'
+  ` (\`apt-get install chromium\`), or ${NAME_A_BROWSER}.`
 
 /**
  * @typedef {object} Environment what the search depends on; tests override it
@@ -92,7 +93,7 @@ export async function ensureBrowser({ find, isNamed, isRoot, hasApt, log, run, l
   }
   if ('problem' in browser) {
     const remedy = hasApt && !isRoot ? 'sudo apt-get install chromium' : PLAYWRIGHT_INSTALL
-    return `Chromium could not be installed. Check the network connection and run \`${remedy}\`.`
+    return `Chromium could not be installed. Check the network connection and run \`${remedy}\`, or ${NAME_A_BROWSER}.`
   }
   let error = await launchError(browser)
   // Playwright's download does not include the system libraries that it needs.
@@ -100,7 +101,8 @@ export async function ensureBrowser({ find, isNamed, isRoot, hasApt, log, run, l
     run(PLAYWRIGHT_LIBRARIES)
     error = await launchError(browser)
   }
-  if (error !== undefined) return `${error}\nChromium does not start. Run \`${PLAYWRIGHT_LIBRARIES}\`.`
+  if (error !== undefined)
+    return `${error}\nChromium does not start. Run \`${PLAYWRIGHT_LIBRARIES}\`, or ${NAME_A_BROWSER}.`
   log(describeBrowser(browser))
   return undefined
 }
@@ -119,15 +121,17 @@ function shellFolder(path) {
 /** @param {Environment['env']} env @param {NodeJS.Platform} platform @returns {string[]} */
 function systemBrowsers(env, platform) {
   if (platform === 'darwin') {
-    return ['Chromium', 'Google Chrome'].map((name) => `/Applications/${name}.app/Contents/MacOS/${name}`)
+    return ['Chromium', 'Google Chrome', 'Microsoft Edge'].map(
+      (name) => `/Applications/${name}.app/Contents/MacOS/${name}`,
+    )
   }
   if (platform === 'win32') {
     const folders = [env['PROGRAMFILES'], env['PROGRAMFILES(X86)'], env['LOCALAPPDATA']]
-    return folders.flatMap((folder) =>
-      folder === undefined ? [] : [`${folder}\\Google\\Chrome\\Application\\chrome.exe`],
+    return ['Google\\Chrome\\Application\\chrome.exe', 'Microsoft\\Edge\\Application\\msedge.exe'].flatMap((program) =>
+      folders.flatMap((folder) => (folder === undefined ? [] : [`${folder}\\${program}`])),
     )
   }
-  const folders = [...(env['PATH'] ?? '').split(delimiter), '/usr/bin', '/opt/google/chrome'].filter(
+  const folders = [...(env['PATH'] ?? '').split(posix.delimiter), '/usr/bin', '/opt/google/chrome'].filter(
     (path) => path !== '',
   )
   // The headless shell needs half the CPU time.
@@ -138,6 +142,8 @@ function systemBrowsers(env, platform) {
     'google-chrome-stable',
     'google-chrome',
     'chrome',
+    'microsoft-edge-stable',
+    'microsoft-edge',
   ]
-  return names.flatMap((name) => folders.map((folder) => join(folder, name)))
+  return names.flatMap((name) => folders.map((folder) => posix.join(folder, name)))
 }

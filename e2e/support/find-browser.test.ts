@@ -40,6 +40,20 @@ describe('findBrowser', () => {
     expect(findAmong([windows], { PROGRAMFILES: 'C:\\Program Files' }, 'win32')).toEqual({ executablePath: windows })
   })
 
+  it.each([
+    ['linux', '/usr/bin/microsoft-edge', '/usr/bin/google-chrome'],
+    [
+      'darwin',
+      '/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge',
+      '/Applications/Chromium.app/Contents/MacOS/Chromium',
+    ],
+    ['win32', 'C:\\x86\\Microsoft\\Edge\\Application\\msedge.exe', 'C:\\me\\Google\\Chrome\\Application\\chrome.exe'],
+  ] as const)('takes Edge on %s if there is no other', (platform, edge, other) => {
+    const env = { 'PROGRAMFILES(X86)': 'C:\\x86', LOCALAPPDATA: 'C:\\me' }
+    expect(findAmong([edge], env, platform)).toEqual({ executablePath: edge })
+    expect(findAmong([edge, other], env, platform)).toEqual({ executablePath: other })
+  })
+
   it('names three cures in one line if there is no browser', () => {
     const found = findAmong([])
     const problem = 'problem' in found ? found.problem : ''
@@ -85,6 +99,7 @@ describe('ensureBrowser', () => {
   ])('names `%s` when it cannot use apt', async (remedy, machine) => {
     const { problem, commands } = await ensure(machine)
     expect(problem).toContain(remedy)
+    expect(problem).toContain('E2E_CHROMIUM')
     expect(commands).toEqual(['npx playwright install --only-shell chromium'])
   })
 

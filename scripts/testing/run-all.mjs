@@ -87,12 +87,15 @@ const STAGES = [
 ]
 
 const missing = OPTIONAL_PROGRAMS.filter((program) => spawnSync(program, ['--version']).error !== undefined)
-const problem = await checkSetup()
+const problem = checkSetup()
 if (problem !== undefined) {
   console.error(problem)
   console.log('0 passed, 1 failed')
   process.exit(1)
 }
+
+const browserProblem = await ensureBrowser()
+if (browserProblem !== undefined) console.error(`${browserProblem}\nThe other stages run without a browser.`)
 
 // A change must not fail because a rare random value appeared in this run, and not in the one before it.
 process.env.TEST_SEED ??= '1'
@@ -117,17 +120,18 @@ printSummary()
 process.exitCode = reports.sum(results).failed === 0 ? 0 : 1
 
 /** Why the tests cannot run. Checked first, because the stages take minutes. */
-async function checkSetup() {
+function checkSetup() {
   const unknown = args.find((arg) => arg !== '--all' && arg !== '--slow')
   if (unknown !== undefined)
     return `Unknown argument ${unknown}: the options are --slow and --all. To run some tests, use \`npm run test:unit -- PATH\`.`
   if (isAll && missing.length > 0) return `--all needs more programs: run \`apt-get install ${missing.join(' ')}\`.`
-  return (isAll ? kafkaTestsProblem() : undefined) ?? ensureBrowser()
+  return isAll ? kafkaTestsProblem() : undefined
 }
 
 /** Output goes to a log, so that stages do not interleave. It is printed on failure. @param {Stage} stage @returns {Promise<Result>} */
 async function runStage(stage) {
   const { name, script } = stage
+  if (stage === E2E && browserProblem !== undefined) return { name, ms: 0, passed: 0, failed: 1 }
   const start = performance.now()
   const log = openSync(logPathOf(stage), 'w')
   running.add(stage)
@@ -192,5 +196,6 @@ function printSummary() {
     console.log(
       "Only `npm test -- --all` has complete sweeps, older releases, React's development checks, real Kafka, Firefox and WebKit.",
     )
+  if (browserProblem !== undefined) console.log(`Not run: the browser tests (${E2E.name}). ${browserProblem}`)
   console.log(`${total.passed} passed, ${total.failed} failed`)
 }
