@@ -23,6 +23,8 @@ jobs:
       - run: .ci/run
       - id: pages
         uses: actions/configure-pages@v6
+      # .ci/run has installed the build tools only in its copy.
+      - run: npm ci --ignore-scripts
       - run: npm run build:site
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}

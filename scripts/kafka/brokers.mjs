@@ -78,8 +78,7 @@ export async function startKafka({
       // Older releases refuse to advertise a controller's listener.
       'advertised.listeners': listeners(advertised[i - firstBroker], libraries ? undefined : advertisedControllers[i]),
       'controller.quorum.voters': advertisedControllers.map((port, i) => `${i + 1}@127.0.0.1:${port}`).join(),
-      // A backslash begins an escape in a properties file.
-      'log.dirs': join(folder, String(i + 1)).replaceAll('\\', '/'),
+      'log.dirs': join(folder, String(i + 1)),
       ...commonSettings(brokers),
       ...more,
     }
@@ -154,10 +153,14 @@ export async function startKafka({
   }
 }
 
+/** Java reads a properties file as Latin-1, and a backslash begins an escape. @param {string} value */
+export const escapeProperty = (value) =>
+  value.replace(/[^ -~]|\\/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
+
 /** @param {Record<string, string | number>} settings */
 const formatProperties = (settings) =>
   Object.entries(settings)
-    .map((setting) => `${setting.join('=')}\n`)
+    .map(([name, value]) => `${name}=${escapeProperty(String(value))}\n`)
     .join('')
 
 /** @param {number} brokers how many there are */

@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { startKafka } from './brokers.mjs'
+import { escapeProperty, startKafka } from './brokers.mjs'
 import { CACHE, POM } from './installed.mjs'
 
 /**
@@ -18,7 +18,7 @@ export async function logRequests(run, release) {
     settings,
     `appender.file.type = File
 appender.file.name = file
-appender.file.fileName = ${log}
+appender.file.fileName = ${escapeProperty(log)}
 appender.file.layout.type = PatternLayout
 appender.file.layout.pattern = [%d] %p %m (%c)%n
 rootLogger.level = OFF
