@@ -44,7 +44,7 @@ it('copies a folder without metadata', async () => {
 })
 
 it.each(['summary', 'frames', 'records'])('%s reads no metadata in a folder', async (command) => {
-  const folder = createFolder([...METADATA, '._00000000000000000000.log'])
+  const folder = createFolder(['.DS_Store', '._a.pcap', '._00000000000000000000.log'])
   writeFileSync(join(folder, 'a.pcap'), readFileSync(CAPTURE))
   const { out, notes } = await run(command, CAPTURE)
   expect(await run(command, folder)).toMatchObject({ out, notes, status: 0 })

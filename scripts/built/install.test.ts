@@ -182,7 +182,8 @@ for (const { name, prepare } of SOURCES)
 
 it('fails to pack without the build tools, and names the remedy', { tags: 'slow' }, async () => {
   const clone = newFolder()
-  for (const file of ['package.json', 'scripts/build.mjs', 'cli/folders.mjs']) await copyTree(file, join(clone, file))
+  for (const file of ['package.json', 'scripts/build.mjs', 'cli/folders.mjs', 'cli/node-version.mjs'])
+    await copyTree(file, join(clone, file))
   await expect(pack(clone)).rejects.toThrow(/Wirescope cannot be built.*npm ci/)
 })
 

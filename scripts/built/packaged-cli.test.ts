@@ -49,6 +49,16 @@ it('reports an internal error with its stack, and without a line of source', () 
   expect(stderr).toMatch(/^TypeError: .*broken.*\n +at /)
 })
 
+it('stops with one line on a Node that lacks what it needs', () => {
+  const asNode18 = 'data:text/javascript,delete Array.prototype.toSorted'
+  const args = ['--import', asNode18, join(root, packageJson.bin.wirescope), 'decode']
+  expect(spawnSync(process.execPath, args, { encoding: 'utf8' })).toMatchObject({
+    status: 1,
+    stdout: '',
+    stderr: `Wirescope needs Node.js 20.19+, 22.13+ or 24+, and this is ${process.versions.node}.\n`,
+  })
+})
+
 const manifest = () => JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Record<string, unknown>
 const command = () => join(root, (manifest().bin as { wirescope: string }).wirescope)
 

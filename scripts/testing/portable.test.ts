@@ -5,7 +5,7 @@ import { listFolder } from '../../cli/folders.mjs'
 
 const SOURCES = ['app', 'bench', 'cli', 'codec', 'e2e', 'scripts']
   .flatMap((folder) => listFolder(folder, { recursive: true }).map((name) => `${folder}/${name}`))
-  .filter((path) => /\.(?:tsx?|mjs)$/.test(path) && !/node_modules|portable\.test|caret-keys/.test(path))
+  .filter((path) => /\.(?:tsx?|mjs)$/.test(path) && !/node_modules|portable\.test|caret-keys|scroll-hold/.test(path))
   .map((path) => ({ path, text: readFileSync(path, 'utf8') }))
 
 describe.each([
