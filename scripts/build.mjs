@@ -35,7 +35,7 @@ function build() {
     // `npm install -g GIT_URL` skips them, and then links to a temporary clone that it deletes.
     const remedy =
       process.env['npm_config_global'] === 'true'
-        ? 'For a global install from git, run `npm install -g "$(npm pack --silent GIT_URL)"`.'
+        ? 'For a global install from git, run `npm install -g "$(npm pack --silent --allow-git=all GIT_URL)"`.'
         : 'Run `npm ci --include=dev` first.'
     fail(`its build tools are not installed. ${remedy}`)
   }

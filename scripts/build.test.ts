@@ -75,7 +75,7 @@ it('names the way to a global install from git, where npm does not install the b
   remove('node_modules')
   const { status, stderr } = build({ npm_config_global: 'true' }, [])
   expect(status).toBe(1)
-  expect(stderr).toContain('npm pack --silent GIT_URL')
+  expect(stderr).toContain('npm pack --silent --allow-git=all GIT_URL')
 })
 
 const asNode = (version: string, more = '') => ({

@@ -54,6 +54,8 @@ Examples:
     wirescope encode --api ApiVersions --version 3 --side request
   wirescope encode body.json --api Fetch --version 12 --side request --to go
   wirescope decode dump.txt --format json | wirescope encode --to raw > frames.bin
+
+Windows PowerShell 5.1 breaks raw bytes that are saved with >. Use cmd there.
 `
 
 export const ENCODE: Command = {

@@ -40,6 +40,8 @@ Examples:
   sudo tcpdump -U -w - port 9092 | wirescope frames -
   wirescope frames trace.pcap --filter error --format pcapng > errors.pcapng
   wirescope frames trace.pcap --filter group=shop --format mermaid
+
+Windows PowerShell 5.1 breaks a pcapng that is saved with >. Use cmd there.
 `
 
 export const FRAMES: Command = {

@@ -89,7 +89,7 @@ for (const { name, prepare } of SOURCES)
     const cli = join(project, 'node_modules/.bin/wirescope')
     beforeAll(async () => {
       writeFileSync(join(project, 'package.json'), '{ "type": "module" }')
-      await run(project, 'npm', 'install', await prepare())
+      await run(project, 'npm', 'install', '--allow-git=root', await prepare())
     }, TIMEOUT_MS)
 
     it('is one package, which passes publint', async () => {
