@@ -1,13 +1,14 @@
 /** Incidents and healthy workloads on real brokers. The README of the recordings says what happened in each. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { FINDING_CODES } from '../codec/analysis/findings/codes.ts'
 import { decodeFrame, hexDecode, type Side, type Summary } from '../codec/index.ts'
 import { memoize, someOf } from '../codec/testdata/runs.ts'
+import { listFolder } from './folders.mjs'
 import { runWith } from './testing/fake-io.ts'
 
 const FOLDER = 'codec/testdata/incidents'
-const FILES = readdirSync(FOLDER).filter((file) => file.includes('.pcap'))
+const FILES = listFolder(FOLDER).filter((file) => file.includes('.pcap'))
 const read = (name: string): Buffer => readFileSync(`${FOLDER}/${FILES.find((file) => file.startsWith(`${name}.`))!}`)
 const summaryOf = memoize(
   async (name) => JSON.parse((await runWith(['summary', '-f', 'json'], read(name))).out) as Summary,
@@ -214,7 +215,7 @@ it('takes an assignment in an unknown format for no empty one', async () => {
 it('has a recording and a row in the docs for every finding', () => {
   const recorded = [
     ...Object.values(INCIDENTS).map(([kind]) => kind.split(' ')[1]),
-    ...readdirSync('codec/testdata/captures/findings').map((file) => file.split('.')[0]),
+    ...listFolder('codec/testdata/captures/findings').map((file) => file.split('.')[0]),
     // cli/responses.test.ts has its recordings.
     'response-mismatch',
     // cli/summary.test.ts has a recording of it.
@@ -323,7 +324,7 @@ it("takes a proxy's copy of a request for no retry", async () => {
 })
 
 it('finds a transaction that is open at the end of a log segment', async () => {
-  const [file] = readdirSync(`${FOLDER}/paid-0`).filter((name) => name.endsWith('.log'))
+  const [file] = listFolder(`${FOLDER}/paid-0`).filter((name) => name.endsWith('.log'))
   const { out } = await runWith(['summary', `paid-0/${file!}`], readFileSync(`${FOLDER}/paid-0/${file!}`))
   expect(out).toMatch(/open at the end of these files: it began at offset \d+ of paid-0/)
   const alone = await runWith(['summary', file!], readFileSync(`${FOLDER}/paid-0/${file!}`))

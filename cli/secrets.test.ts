@@ -1,9 +1,10 @@
 /** Sends each kind of secret through each output of CLI, tap, page and library, and searches for it as text, hex and base64. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { ConversationReader } from '../app/workers/conversation/conversation-reader.ts'
 import * as codec from '../codec/index.ts'
 import { chunksOf } from '../codec/testdata/traffic/found-frames.ts'
+import { listFolder } from './folders.mjs'
 import { runWith } from './testing/fake-io.ts'
 import { TappedConversation } from './tap/tapped-conversation.ts'
 
@@ -55,7 +56,7 @@ async function fetched(topic: Body, key: string, value: unknown, attributes = 0)
 }
 
 const KINDS: Record<string, Uint8Array> = {
-  ...Object.fromEntries(readdirSync(FOLDER).map((name) => [name, new Uint8Array(readFileSync(`${FOLDER}/${name}`))])),
+  ...Object.fromEntries(listFolder(FOLDER).map((name) => [name, new Uint8Array(readFileSync(`${FOLDER}/${name}`))])),
   OAUTHBEARER: login(`n,,\x01auth=Bearer ${SECRET}\x01\x01`),
   'AWS IAM': login(`{"x-amz-signature":"${SECRET}"}`),
   'SCRAM salt': login('n,,n=app,r=abc', `r=abcdef,s=${SECRET},i=4096`),

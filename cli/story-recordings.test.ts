@@ -1,11 +1,12 @@
 /** Each story ends with "Open this capture", so its recording must stand alone, and raise only the alarm that the story is about. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import type { Summary } from '../codec/index.ts'
+import { listFolder } from './folders.mjs'
 import { runWith } from './testing/fake-io.ts'
 
 const FOLDER = 'public/captures/stories'
-const NAMES = readdirSync(FOLDER).map((file) => file.replace('.pcap.gz', ''))
+const NAMES = listFolder(FOLDER).map((file) => file.replace('.pcap.gz', ''))
 const run = async (name: string, ...args: string[]) =>
   (await runWith(args, readFileSync(`${FOLDER}/${name}.pcap.gz`))).out
 

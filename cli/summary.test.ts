@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { listFolder } from './folders.mjs'
 
 import { decodeFrame, hexDecode, type Side, type Summary } from '../codec/index.ts'
 import { runs } from '../codec/testdata/runs.ts'
@@ -36,10 +37,7 @@ const linesOf = async (input: Uint8Array, ...options: readonly string[]): Promis
 
 const EXPECTED: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(
-    readdirSync(`${FOLDER}/findings`).map((file) => [
-      `findings/${file.replace('.pcap.gz', '')}`,
-      [file.split('.')[0]!],
-    ]),
+    listFolder(`${FOLDER}/findings`).map((file) => [`findings/${file.replace('.pcap.gz', '')}`, [file.split('.')[0]!]]),
   ),
   // Its third-party broker leaves ThrottleTimeMs out of DeleteTopics v1.
   'sarama-versions': ['malformed-frame'],

@@ -1,7 +1,6 @@
 /** `wirescope records`, and schemas and record filters in the other commands. */
 import { once } from 'node:events'
 import { createReadStream, existsSync } from 'node:fs'
-import { readdir } from 'node:fs/promises'
 import { createServer, type RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Readable } from 'node:stream'
@@ -16,6 +15,7 @@ import { sendRequest, startBroker } from '../testing/fake-broker.ts'
 
 const SEGMENT = 'orders-3/00000000000000000000.log'
 const SCHEMAS = ['--schemas', SCHEMA_FOLDER]
+const { filesIn } = processIo()
 
 /** Reads real files; standard input and SEGMENT have `input`, in small chunks. */
 function run(args: readonly string[], input: Uint8Array = new Uint8Array(0), env: Io['env'] = {}) {
@@ -25,11 +25,7 @@ function run(args: readonly string[], input: Uint8Array = new Uint8Array(0), env
     isFile: (name) => name === SEGMENT || existsSync(name),
     chunks: (name = '-') =>
       (name === '-' || name === SEGMENT ? Readable.from(pieces) : createReadStream(name)).map(plainBytes),
-    filesIn: (name) =>
-      readdir(name).then(
-        (files) => files.map((file) => `${name}/${file}`),
-        () => undefined,
-      ),
+    filesIn,
   })
 }
 
@@ -244,7 +240,7 @@ describe('--registry', () => {
 
   /** Runs a command that serves the page until `use` has finished with what it printed. */
   async function whileServing(args: readonly string[], use: (notes: string) => Promise<void>) {
-    const { read, chunks, filesIn } = processIo()
+    const { read, chunks } = processIo()
     let notes = ''
     let stop = (): void => undefined
     const stopped = new Promise<void>((resolve) => (stop = resolve))

@@ -1,8 +1,9 @@
 /** `--schemas` with folders as people have them. */
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
+import { copyTree } from '../folders.mjs'
 import { runWith } from '../testing/fake-io.ts'
 import { processIo } from '../io.ts'
 
@@ -23,10 +24,10 @@ async function list(input: string, paths: readonly string[], folder = FOLDER) {
   return { value, valueMatch, notes, status }
 }
 
-function copyProject(): string {
+async function copyProject(): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'wirescope-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  cpSync(`${FOLDER}/project`, folder, { recursive: true })
+  await copyTree(`${FOLDER}/project`, folder)
   return folder
 }
 
@@ -73,7 +74,7 @@ it('says what to do with Avro IDL', async () => {
 })
 
 it('skips and counts the other files of a project, but not one that is named', async () => {
-  const folder = copyProject()
+  const folder = await copyProject()
   const files = {
     'big.json': `[${'1,'.repeat(3 << 20)}1]`,
     'binary.json': Uint8Array.of(0, 1, 2, 255, 0),
@@ -92,7 +93,7 @@ it('skips and counts the other files of a project, but not one that is named', a
 })
 
 it('follows links to folders, but not in circles', async () => {
-  const folder = copyProject()
+  const folder = await copyProject()
   const links = { self: '.', 'examples/up': '..', 'examples/parent': '../..', samples: 'examples' }
   for (const [name, target] of Object.entries(links)) symlinkSync(target, join(folder, name), 'junction')
   const { notes, ...result } = await list('price', ['.'], folder)
@@ -119,7 +120,7 @@ it.each([
   ['an id as a string', `${OTHER}\n${WANTED.replace('12', '"12"')}`, ''],
   ['an expanded schema', WANTED.replace(/"(\{.*\})"/, (_, text: string) => text.replaceAll('\\', '')), ''],
 ])('reads saved responses with %s', { tags: 'slow' }, async (_, text, notes) => {
-  const folder = copyProject()
+  const folder = await copyProject()
   writeFileSync(join(folder, 'saved.json'), text)
   expect(await list('price', ['saved.json'], folder)).toEqual({ value: PRICE, valueMatch: 'id', notes, status: 0 })
 })
@@ -132,7 +133,7 @@ it.each(['decode', 'picture'])('counts guessed schemas in %s', async (command) =
 })
 
 it('says why it stops if every file is skipped', async () => {
-  const folder = copyProject()
+  const folder = await copyProject()
   writeFileSync(join(folder, 'settings.json'), '{"retries": 3}')
   const { value, notes, status } = await list('price', ['settings.json'], folder)
   expect(notes).toMatch(/Skipped 1 file .*\n--schemas names no schema\.$/)

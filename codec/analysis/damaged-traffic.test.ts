@@ -1,8 +1,9 @@
 /** Pasted text can give what no capture does, such as a response of a known API without its request. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { Readable } from 'node:stream'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { listFolder } from '../../cli/folders.mjs'
 import { FrameList } from '../conversation/frame-list.ts'
 import { encodeFrame, getApi, readConversation } from '../index.ts'
 import { runs, someOf } from '../testdata/runs.ts'
@@ -43,7 +44,7 @@ const damage = fc.oneof(
   fc.constantFrom(...(Object.keys(DAMAGES) as (keyof typeof DAMAGES)[])),
 )
 
-it.each(someOf(readdirSync(FOLDER), (name) => name.includes('group-')))(
+it.each(someOf(listFolder(FOLDER), (name) => name.includes('group-')))(
   '%s is analysed to its end with lost and damaged frames',
   { tags: 'slow' },
   async (name) => {

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
+import { listFolder } from '../../cli/folders.mjs'
 import { parseSchema } from '../schema/parse.ts'
 import { listMessages } from './all-messages.ts'
 import { getApi } from './apis.ts'
@@ -8,7 +9,7 @@ import { getMessage } from './message-schemas.ts'
 
 const here = (path: string) => new URL(path, import.meta.url)
 const files = ['messages', 'metadata', 'storage'].flatMap((folder) =>
-  readdirSync(here(`${folder}/`)).map((name) => here(`${folder}/${name}`)),
+  listFolder(here(`${folder}/`)).map((name) => here(`${folder}/${name}`)),
 )
 
 describe('the schemas of messages', () => {

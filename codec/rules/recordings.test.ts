@@ -1,7 +1,8 @@
 /** No request that a broker accepted in our recordings is said to be rejected. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
+import { listFolder } from '../../cli/folders.mjs'
 import { API, decodeFrame, findField, FrameList, readConversation } from '../index.ts'
 import { kafkaFrames } from '../testdata/capture-files.ts'
 import { bytesOf } from '../testdata/fixtures.ts'
@@ -57,10 +58,10 @@ function listFalseClaims([request, response]: Exchange): string[] {
 
 it('says of no accepted request that brokers reject it', { tags: 'slow' }, async () => {
   const files = FOLDERS.flatMap((folder) =>
-    readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    listFolder(folder, { recursive: true })
       .filter((name) => /\.pcap(?:ng)?(?:\.gz)?$/.test(name))
       // No broker sent the responses of these hand-made captures.
-      .filter((name) => !/^captures[\\/]damaged[\\/]/.test(name))
+      .filter((name) => !name.startsWith('captures/damaged/'))
       .map((name) => new URL(name, folder)),
   )
   const claims = new Set(pairKafkaFrames().flatMap(listFalseClaims))

@@ -1,11 +1,12 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
+import { listFolder } from '../../cli/folders.mjs'
 import { FrameList, readConversation, StoredConversation, type FrameSink, type StoredInput } from '../index.ts'
 import { chunksOf } from '../testdata/traffic/found-frames.ts'
 
 const folder = new URL('../testdata/captures/', import.meta.url)
-const captures = readdirSync(folder).filter((name) => /\.pcap(ng)?\.gz$/.test(name))
+const captures = listFolder(folder).filter((name) => /\.pcap(ng)?\.gz$/.test(name))
 const bytesOf = (name: string): Uint8Array => new Uint8Array(gunzipSync(readFileSync(new URL(name, folder))))
 
 const stored = (name: string, bytes: Uint8Array): StoredInput => ({

@@ -2,7 +2,8 @@
  * Reads the cases: small inputs from real reports, each with the expected result; README.md beside this file describes
  * them.
  */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
+import { listFolder } from '../../cli/folders.mjs'
 
 /** One reported input, and what a tool should show for it. */
 export interface CaseFile {
@@ -83,7 +84,5 @@ export interface CaseLocation {
 /** All cases, by id. `text-forms` has those that are about forms of text, without the earlier ones. */
 export function caseFiles(name: 'bug-reports' | 'text-forms' = 'bug-reports'): CaseFile[] {
   const folder = new URL(`paste/${name}/`, import.meta.url)
-  return readdirSync(folder)
-    .sort()
-    .map((file) => JSON.parse(readFileSync(new URL(file, folder), 'utf8')) as CaseFile)
+  return listFolder(folder).map((file) => JSON.parse(readFileSync(new URL(file, folder), 'utf8')) as CaseFile)
 }

@@ -1,8 +1,9 @@
 /** Captures with Avro, Protobuf and JSON records, their schemas, and helpers for tests of values. For tests only. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { gunzipSync } from 'node:zlib'
 import fc from 'fast-check'
+import { listFolder } from '../../cli/folders.mjs'
 import { decodeAs, type Layout, loadSchemas, openValues, type Schemas } from '../index.ts'
 
 const FOLDER = fileURLToPath(new URL('./values/', import.meta.url))
@@ -12,7 +13,7 @@ export const VALUE_CAPTURES = ['avro', 'protobuf', 'json-schema']
 export const capturePath = (name: string): string => `${FOLDER}${name}.pcap.gz`
 export const readCapture = (name: string): Uint8Array => new Uint8Array(gunzipSync(readFileSync(capturePath(name))))
 export const schemaText = (name: string): string => readFileSync(`${SCHEMA_FOLDER}/${name}`, 'utf8')
-export const schemaFiles = (names = readdirSync(SCHEMA_FOLDER)) =>
+export const schemaFiles = (names = listFolder(SCHEMA_FOLDER)) =>
   names.map((name) => ({ name, text: schemaText(name) }))
 
 interface TruePart {

@@ -3,9 +3,12 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { listFolder } from '../../cli/folders.mjs'
 
+/** These name what the rules forbid, or are what the rules advise. */
+const EXEMPT = /node_modules|portable\.test|caret-keys|scroll-hold|^cli\/folders\.mjs/
+
 const SOURCES = ['app', 'bench', 'cli', 'codec', 'e2e', 'scripts']
   .flatMap((folder) => listFolder(folder, { recursive: true }).map((name) => `${folder}/${name}`))
-  .filter((path) => /\.(?:tsx?|mjs)$/.test(path) && !/node_modules|portable\.test|caret-keys|scroll-hold/.test(path))
+  .filter((path) => /\.(?:tsx?|mjs)$/.test(path) && !EXEMPT.test(path))
   .map((path) => ({ path, text: readFileSync(path, 'utf8') }))
 
 describe.each([
@@ -44,6 +47,12 @@ describe.each([
     fault: /import\.meta\.url\)\.pathname|file:\/\/\$\{|\bimport\((?:join|resolve)\(/,
     wrong: "new URL('a', import.meta.url).pathname",
     right: "fileURLToPath(new URL('a', import.meta.url))",
+  },
+  {
+    rule: 'folders are listed and copied with cli/folders.mjs, which leaves out files such as .DS_Store',
+    fault: /\b(?:readdir|opendir|cp)(?:Sync)?\(/,
+    wrong: 'readdirSync(folder)',
+    right: 'listFolder(folder)',
   },
 ])('$rule', ({ fault, wrong, right }) => {
   it('is kept by every file', () => {

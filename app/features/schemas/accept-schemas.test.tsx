@@ -1,7 +1,8 @@
 /** Folders, and files of the same name or id, dropped on the page. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { act, screen, waitFor } from '@testing-library/react'
 import { expect, it, onTestFinished } from 'vitest'
+import { listFolder } from '../../../cli/folders.mjs'
 import { decodeAs, hexDecode, openValues, resolveValue, type Schemas } from '../../../codec/index.ts'
 import { linkSchemas } from '../../document/schema-link.ts'
 import { schemaStore } from '../../document/schema-store.ts'
@@ -37,9 +38,9 @@ const drop = (files: Readonly<Record<string, string>>) =>
 
 const readFolder = (folder: string): Record<string, string> =>
   Object.fromEntries(
-    readdirSync(`${FOLDER}/${folder}`, { recursive: true, encoding: 'utf8' })
+    listFolder(`${FOLDER}/${folder}`, { recursive: true })
       .filter((name) => name.includes('.'))
-      .map((name) => [`${folder}/${name.replaceAll('\\', '/')}`, readFileSync(`${FOLDER}/${folder}/${name}`, 'utf8')]),
+      .map((name) => [`${folder}/${name}`, readFileSync(`${FOLDER}/${folder}/${name}`, 'utf8')]),
   )
 
 it("takes the file of each folder's own ids.json", async () => {

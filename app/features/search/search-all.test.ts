@@ -1,5 +1,5 @@
-import { readdirSync } from 'node:fs'
 import { beforeAll, describe, expect, it } from 'vitest'
+import { listFolder } from '../../../cli/folders.mjs'
 import { decodeFrame, exampleFrame, getApi, type Side } from '../../../codec/index.ts'
 import { CONCEPTS } from './concepts.ts'
 import { describeVersion } from '../../text/version-marks.ts'
@@ -146,7 +146,7 @@ describe('the search', () => {
   })
 
   it('finds every page of the manual', () => {
-    const pages = readdirSync('docs').filter((file) => file.endsWith('.md'))
+    const pages = listFolder('docs').filter((file) => file.endsWith('.md'))
     expect(SEARCHED_PAGES.map(([, href]) => href)).toEqual(
       expect.arrayContaining(pages.map((file) => `manual/${file.replace(/\.md$/, '')}/`)),
     )

@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { beforeAll, expect, it } from 'vitest'
+import { listFolder } from '../../../cli/folders.mjs'
 import { SETTING_NAMES } from '../../../codec/index.ts'
 import { someOf } from '../../../codec/testdata/runs.ts'
 import { listDescribedSettings } from '../../text/reference/settings.ts'
@@ -15,7 +16,7 @@ const NAMES = listDescribedSettings().map(({ name }) => name)
 /** All dotted words in what the site can show: its sources without comments, the catalog and the manual. */
 function listDottedWords(): Set<string> {
   const files = ['app', 'codec', 'docs']
-    .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file}`))
+    .flatMap((folder) => listFolder(folder, { recursive: true }).map((file) => `${folder}/${file}`))
     .filter((path) => /\.(?:tsx?|json|md)$/.test(path) && !/\.test\.|testdata|generated|internals/.test(path))
   const texts = [...files, 'README.md'].map((path) =>
     readFileSync(path, 'utf8').replace(/^\s*(?:\/\/|\/\*| \*).*/gm, ''),

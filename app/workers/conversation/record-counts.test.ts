@@ -1,7 +1,8 @@
 /** `frames`, `summary`, `records` and the page count the same records, for each topic, with and without `topic:`. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
+import { listFolder } from '../../../cli/folders.mjs'
 import { runWith } from '../../../cli/testing/fake-io.ts'
 import { someOf } from '../../../codec/testdata/runs.ts'
 import { ORDERS_ID, topicIdCaptures } from '../../../codec/testdata/topic-id-captures.ts'
@@ -18,7 +19,7 @@ function readCapture(path: string): Uint8Array {
 const SUBFOLDERS = ['clients', 'consumer', 'findings', 'tls'].map((name) => `captures/${name}`)
 const CAPTURES = new Map<string, () => Uint8Array>([
   ...['captures', ...SUBFOLDERS, 'incidents', 'values'].flatMap((folder) =>
-    readdirSync(new URL(folder, TESTDATA))
+    listFolder(new URL(folder, TESTDATA))
       .filter((name) => /\.pcap(ng)?(\.gz)?$/.test(name))
       .map((name) => [`${folder}/${name}`, () => readCapture(`${folder}/${name}`)] as const),
   ),

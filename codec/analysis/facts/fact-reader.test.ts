@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
+import { listFolder } from '../../../cli/folders.mjs'
 import {
   ConversationNotes,
   decodeAs,
@@ -99,7 +100,7 @@ describe('facts that are read without rows are those of the rows', () => {
   })
 
   const folder = new URL('../../testdata/captures/', import.meta.url)
-  const captures = readdirSync(folder).filter((name) => /\.pcap(ng)?\.gz$/.test(name))
+  const captures = listFolder(folder).filter((name) => /\.pcap(ng)?\.gz$/.test(name))
   it.each(captures)('in %s', { tags: 'slow' }, async (name) => {
     const list = new FrameList()
     const notes = new ConversationNotes(list)

@@ -1,6 +1,7 @@
 /** The evidence of every finding in the recordings, and the rare cases of codec/testdata/captures/rare-incidents/. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { listFolder } from '../../../cli/folders.mjs'
 import { decodeFrame, hexDecode } from '../../index.ts'
 import type { FrameLine } from '../../output/line-types.ts'
 import { readExchanges, readRecords, summarise } from '../../public/read-capture.ts'
@@ -13,7 +14,7 @@ const summaryOf = memoize((path: string) => summarise(read(path)))
 const edgeCase = (name: string) => summaryOf(`captures/rare-incidents/${name}.pcap.gz`)
 
 const RECORDINGS = ['incidents', 'captures/findings', 'captures/consumer', 'captures/rare-incidents']
-  .flatMap((folder) => readdirSync(`codec/testdata/${folder}`).map((name) => `${folder}/${name}`))
+  .flatMap((folder) => listFolder(`codec/testdata/${folder}`).map((name) => `${folder}/${name}`))
   .filter((path) => path.includes('.pcap') && !/healthy|six-stories/.test(path))
 
 it.each(someOf(RECORDINGS))(

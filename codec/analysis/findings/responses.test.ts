@@ -1,14 +1,15 @@
 /** No response of Apache Kafka in our recordings is said to break a rule, even if the capture has lost packets. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
+import { listFolder } from '../../../cli/folders.mjs'
 import { checkResponse, decodeAs, FrameList, Inspection, type Layout, readConversation, specOf } from '../../index.ts'
 import { someOf } from '../../testdata/runs.ts'
 import { chunksOf } from '../../testdata/traffic/found-frames.ts'
 
 const FOLDERS = ['incidents', 'logs', ...['findings', 'clients', 'consumer'].map((name) => `captures/${name}`)]
 const FILES = [...FOLDERS.map((folder) => `codec/testdata/${folder}`), 'public/captures'].flatMap((folder) =>
-  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  listFolder(folder, { recursive: true })
     .filter((name) => /\.(?:pcap|pcapng|log\.gz)(?:\.gz)?$/.test(name))
     .map((name) => `${folder}/${name}`),
 )

@@ -1,7 +1,8 @@
 /** What a filter left out of a saved file supports no finding, and what it kept still does. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { listFolder } from '../../../cli/folders.mjs'
 import { apiName } from '../../catalog/api-keys.ts'
 import { MARK_PREFIX } from '../../sources/capture/capture-marks.ts'
 import { runs, someOf } from '../../testdata/runs.ts'
@@ -18,7 +19,7 @@ import { firstFrameOf } from '../outcome.ts'
 import type { Finding } from './finding-log.ts'
 
 const FOLDER = 'codec/testdata/incidents'
-const NAMES = readdirSync(FOLDER).flatMap((file) => /^(.*)\.pcap\.gz$/.exec(file)?.[1] ?? [])
+const NAMES = listFolder(FOLDER).flatMap((file) => /^(.*)\.pcap\.gz$/.exec(file)?.[1] ?? [])
 const OF_CONSUMERS = new Set(['offsets-skipped', 'read-again', 'consumer-stalled'])
 
 const open = (name: string) => openRecording(readFileSync(`${FOLDER}/${name}.pcap.gz`))

@@ -1,6 +1,7 @@
 /** A harmless oddity or an unrelated event leaves the findings of every recording as they were. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { listFolder } from '../../../cli/folders.mjs'
 import {
   apiName,
   decodeAs,
@@ -17,7 +18,7 @@ import { fetch, type Link, NO_RECORDS, produce, produced, ten, times } from '../
 import { chunksOf } from '../../testdata/traffic/found-frames.ts'
 
 const FOLDER = 'codec/testdata/incidents'
-const FILES = readdirSync(FOLDER).filter((file) => file.includes('.pcap'))
+const FILES = listFolder(FOLDER).filter((file) => file.includes('.pcap'))
 
 const listIn = (struct: Body, key: string): Body[] => (struct[key] ?? []) as Body[]
 const partitionsOf = (body: Body, topics = 'topics'): Body[] =>

@@ -1,8 +1,9 @@
 /** What was not seen is unknown: no part of a healthy recording may give a warning. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { listFolder } from '../../../cli/folders.mjs'
 import { readExchanges, summarise } from '../../public/read-capture.ts'
 import { runs, someOf } from '../../testdata/runs.ts'
 
@@ -40,7 +41,7 @@ async function listParties(file: Buffer): Promise<Set<number>[]> {
   return [...parties.values()]
 }
 
-describe.each(someOf(readdirSync(FOLDER).filter((name) => name.startsWith('healthy-'))))('%s', (name) => {
+describe.each(someOf(listFolder(FOLDER).filter((name) => name.startsWith('healthy-'))))('%s', (name) => {
   it(
     'gives no warning without some packets, or cut to one broker, one client or a later start',
     { tags: 'slow' },

@@ -1,9 +1,10 @@
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join, sep } from 'node:path'
+import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { copyTree, listFolder } from '../../../cli/folders.mjs'
 import { parseSchema } from '../../schema/parse.ts'
 import { resolveMessage } from '../../schema/resolve.ts'
 import type { ResolvedStruct, ResolvedType } from '../../schema/types.ts'
@@ -19,12 +20,12 @@ let temporary = ''
 let catalog = ''
 let folder = ''
 
-beforeEach(() => {
+beforeEach(async () => {
   temporary = mkdtempSync(join(tmpdir(), 'wirescope-import-'))
   catalog = join(temporary, 'catalog')
   folder = join(temporary, 'kafka')
   mkdirSync(folder)
-  for (const part of PARTS) cpSync(join(original, part), join(catalog, part), { recursive: true })
+  for (const part of PARTS) await copyTree(join(original, part), join(catalog, part))
   pinCatalog()
 })
 
@@ -59,8 +60,7 @@ const run = (...options: string[]) => {
   return { status, stdout: stdout.join('\n'), stderr: stderr.join('\n') }
 }
 
-const files = (root: string) =>
-  readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.json'))
+const files = (root: string) => listFolder(root, { recursive: true }).filter((name) => name.endsWith('.json'))
 const contents = (root: string) => files(root).map((name) => [name, readFileSync(join(root, name), 'utf8')] as const)
 const ours = (path: string, root = catalog) => JSON.parse(readFileSync(join(root, path), 'utf8')) as Json
 const field = (schema: Json, name: string): Json => {
@@ -97,9 +97,9 @@ function layout(schema: Json, version: number): unknown {
 const versions = (schema: Json) => versionsOf(parseSchema(JSON.stringify(schema)).validVersions)
 
 describe('importing a newer Kafka', () => {
-  it('changes nothing if the schemas are the same, except for descriptions and removed versions', () => {
-    const messages = files(catalog).filter((name) => name.includes(sep))
-    for (const part of PARTS) cpSync(join(original, part), join(catalog, part), { recursive: true })
+  it('changes nothing if the schemas are the same, except for descriptions and removed versions', async () => {
+    const messages = files(catalog).filter((name) => name.includes('/'))
+    for (const part of PARTS) await copyTree(join(original, part), join(catalog, part))
     for (const path of messages) give(ours(path), path)
     const produce = ours('messages/ProduceRequest.json')
     give({ ...produce, validVersions: produce.validVersions.replace(/^0/, '3') }, 'messages/ProduceRequest.json')
@@ -155,7 +155,7 @@ describe('importing a newer Kafka', () => {
   })
 
   it('merges every message that was split in two without loss', { tags: 'slow' }, () => {
-    const paths = files(catalog).filter((name) => name.includes(sep))
+    const paths = files(catalog).filter((name) => name.includes('/'))
     const whole = paths.map((path) => ours(path))
     whole.forEach((schema, i) => {
       const all = versions(schema)
@@ -311,7 +311,7 @@ describe('a folder that cannot be used', () => {
   it('is refused when a message exists twice, or when there is none', () => {
     give(ours('messages/FetchRequest.json'), 'a/FetchRequest.json')
     give(ours('messages/FetchRequest.json'), 'b/FetchRequest.json')
-    refused(`FetchRequest is in ${join('a', 'FetchRequest.json')} as well`)
+    refused('FetchRequest is in a/FetchRequest.json as well')
     rmSync(folder, { recursive: true })
     mkdirSync(folder)
     expect(run()).toMatchObject({ status: 1, stderr: expect.stringContaining('no message schema') as string })

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto'
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
+import { listFolder } from '../../../cli/folders.mjs'
 import { FrameList, getApi, hexEncode, readConversation } from '../../index.ts'
 import { chunksOf } from '../../testdata/traffic/found-frames.ts'
 
@@ -18,7 +19,7 @@ const known = read('frames.jsonl.gz')
   .toString()
   .split('\n')
   .map((line) => JSON.parse(line) as KnownFrame)
-const files = readdirSync(folder).filter((name) => /\.pcap(ng)?\.gz$/.test(name))
+const files = listFolder(folder).filter((name) => /\.pcap(ng)?\.gz$/.test(name))
 
 /** The complete frames of a capture as the other program writes them. */
 async function framesOf(file: string, chunkSize: number): Promise<KnownFrame[]> {

@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process'
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { listFolder } from '../../../cli/folders.mjs'
 import { concat } from '../../bytes/byte-arrays.ts'
 import { FrameList, PcapngWriter, readConversation } from '../../index.ts'
 import type { Connection, Gap } from '../../index.ts'
@@ -69,7 +70,7 @@ function frameOf(size: number, isResponse: boolean, id: number): Uint8Array {
 }
 
 const folder = new URL('../../testdata/captures/', import.meta.url)
-const captures = readdirSync(folder).filter((name) => /\.pcap(ng)?\.gz$/.test(name))
+const captures = listFolder(folder).filter((name) => /\.pcap(ng)?\.gz$/.test(name))
 const captured = (name: string): Promise<Read> => read(new Uint8Array(gunzipSync(readFileSync(new URL(name, folder)))))
 
 describe('a capture that is written', () => {

@@ -4,10 +4,11 @@
  */
 // @ts-check
 import { createHash } from 'node:crypto'
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
+import { listFolder } from '../../../cli/folders.mjs'
 
 const [folder] = process.argv.slice(2)
 if (folder === undefined) {
@@ -17,7 +18,7 @@ if (folder === undefined) {
 const here = fileURLToPath(new URL('.', import.meta.url))
 /** @type {string[]} */
 const lines = []
-for (const file of readdirSync(folder).filter((name) => /\.pcap(ng)?$/.test(name))) {
+for (const file of listFolder(folder).filter((name) => /\.pcap(ng)?$/.test(name))) {
   writeFileSync(join(here, `${file}.gz`), gzipSync(readFileSync(join(folder, file)), { level: 9 }))
   for (const line of readFileSync(join(folder, file.replace(/\.pcap(ng)?$/, '.frames.jsonl')), 'utf8').split('\n')) {
     if (line === '') continue

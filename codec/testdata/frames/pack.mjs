@@ -3,10 +3,11 @@
  * `<captures>` holds for each capture NAME.frames.jsonl and NAME.kmsg.jsonl.gz, an independent dissection of the frames.
  */
 // @ts-check
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { gunzipSync, gzipSync } from 'node:zlib'
+import { listFolder } from '../../../cli/folders.mjs'
 
 const [captures] = process.argv.slice(2)
 if (captures === undefined) {
@@ -88,9 +89,8 @@ function write(name, entries) {
   console.log(`${name}: ${retained.length} frames, ${compressed.length} bytes`)
 }
 
-const all = readdirSync(folder)
+const all = listFolder(folder)
   .filter((file) => file.endsWith('.frames.jsonl'))
-  .sort()
   .flatMap((file) => framesOf(file.replace('.frames.jsonl', '')))
 const sound = all.filter(({ dissection }) => dissection?.ok === true)
 

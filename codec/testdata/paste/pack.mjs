@@ -3,9 +3,10 @@
  * `<paste>` holds pairs `NAME.txt` and `NAME.expected.hex`, and `<cases>` JSON files with `input`, `form` and `expect.hex`.
  */
 // @ts-check
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
+import { listFolder } from '../../../cli/folders.mjs'
 
 const [paste, cases] = process.argv.slice(2)
 if (paste === undefined || cases === undefined) {
@@ -15,9 +16,8 @@ if (paste === undefined || cases === undefined) {
 
 const read = (/** @type {string[]} */ ...path) => readFileSync(join(...path), 'utf8')
 const named = (/** @type {string} */ folder, /** @type {string} */ end) =>
-  readdirSync(folder)
+  listFolder(folder)
     .filter((file) => file.endsWith(end))
-    .sort()
     .map((file) => file.slice(0, -end.length))
 
 const forms = named(paste, '.txt').map((name) => ({

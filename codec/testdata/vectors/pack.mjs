@@ -3,10 +3,11 @@
  * `<vectors>` holds JSON Lines, one file a message, and `<schemas>` has a folder `test` of message schemas.
  */
 // @ts-check
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
+import { listFolder } from '../../../cli/folders.mjs'
 
 const [vectors, schemas] = process.argv.slice(2)
 if (vectors === undefined || schemas === undefined) {
@@ -34,9 +35,8 @@ function write(name, entries) {
 }
 
 const OWN_FILE = ['record-batches', 'unknown-tagged-fields']
-const messages = readdirSync(vectors)
+const messages = listFolder(vectors)
   .filter((file) => file.endsWith('.jsonl') && !OWN_FILE.includes(file.replace('.jsonl', '')))
-  .sort()
   .flatMap((file) => lines(join(vectors, file)))
 
 const isOf = (/** @type {string} */ type, /** @type {string} */ line) => JSON.parse(line).type === type
@@ -51,13 +51,11 @@ write(
 for (const name of OWN_FILE) write(name, lines(join(vectors, `${name}.jsonl`)))
 write(
   'test-messages',
-  readdirSync(join(vectors, 'test'))
-    .sort()
-    .flatMap((file) => lines(join(vectors, 'test', file))),
+  listFolder(join(vectors, 'test')).flatMap((file) => lines(join(vectors, 'test', file))),
 )
 
 mkdirSync(join(here, 'schemas'), { recursive: true })
-for (const file of readdirSync(join(schemas, 'test'))) {
+for (const file of listFolder(join(schemas, 'test'))) {
   const schema = JSON.parse(readFileSync(join(schemas, 'test', file), 'utf8'))
   delete schema.releases
   writeFileSync(join(here, 'schemas', file), `${JSON.stringify(schema, null, 2)}\n`)
