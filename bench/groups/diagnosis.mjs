@@ -6,30 +6,46 @@ import { cpuTime, meetOtherBuild } from '../measure.mjs'
 
 /** For each source of frames and each number of mistakes. */
 const TRIALS = 1000
+const TRIALS_PER_UNKNOWN_KIND = 300
 const TIMED_TRIALS = 100
 const SEED = 20270101
 
 const importTestData = async (name) =>
   (await runnerImport(fileURLToPath(new URL(`../../codec/testdata/${name}.ts`, import.meta.url)))).module
-const { exampleFrames, recordedFrames, generateTrials, isIdentified, isRestored } =
+const { exampleFrames, recordedFrames, generateTrials, isIdentified, isRestored, isSure } =
   await importTestData('diagnosis-trials')
 const { generateSlips, judgeFirstFix, MAX_WRONG_FIXES, SLIPS } = await importTestData('slip-trials')
+const { judgeCause, MAX_SURE_AND_WRONG, UNKNOWN_MISTAKES } = await importTestData('unknown-mistakes')
+
+/** @type {(count: number, total?: number) => { value: number, unit: string }} */
+const share = (count, total = TRIALS) => ({ value: (100 * count) / total, unit: '%' })
 
 export function rows() {
   const sources = { examples: exampleFrames(), 'recorded frames': recordedFrames() }
   const all = []
   const restored = Object.entries(sources).flatMap(([source, frames]) =>
-    [1, 2].map((mistakes) => {
+    [1, 2].flatMap((mistakes) => {
       const trials = [...generateTrials(frames, mistakes, TRIALS, SEED)]
       all.push(...trials)
-      const { length } = trials.filter((trial) => isRestored(trial, diagnose(trial.broken, trial.known)))
-      const what = `first fix restores ${source}, ${mistakes === 1 ? 'one mistake' : 'two mistakes'}`
-      return { what, value: (100 * length) / TRIALS, unit: '%', goal: mistakes === 1 ? 95 : 80, isLeast: true }
+      const right = trials
+        .map(({ broken, known }) => diagnose(broken, known))
+        .filter((diagnosis, i) => isRestored(trials[i], diagnosis))
+      const isSingle = mistakes === 1
+      const what = `${source}, ${isSingle ? 'one mistake' : 'two mistakes'}`
+      return [
+        { what: `first fix restores ${what}`, ...share(right.length), goal: isSingle ? 95 : 80, isLeast: true },
+        {
+          what: `right and sure: ${what}`,
+          ...share(right.filter(isSure).length),
+          ...(isSingle && { goal: 80, isLeast: true }),
+        },
+      ]
     }),
   )
   return [
     ...restored,
     ...slips(sources['recorded frames']),
+    ...unknownMistakes(sources['recorded frames']),
     ...withoutContext(all),
     ...times(Object.values(sources).flat()),
   ]
@@ -41,17 +57,36 @@ function slips(frames) {
     for (const trial of generateSlips(frames, slip, TRIALS, SEED)) {
       const diagnosis = diagnose(trial.broken, trial.known)
       const result = judgeFirstFix(trial, diagnosis)
-      const [best] = diagnosis.explanations
       counts[result]++
-      if (result === 'wrong' && best.fix && !best.doubt && diagnosis.rootCause?.code === best.code) counts.certain++
+      if (result === 'wrong' && diagnosis.explanations[0].fix && isSure(diagnosis)) counts.certain++
     }
-    const share = (count) => ({ value: (100 * count) / TRIALS, unit: '%' })
     return [
       { what: `${name}: first fix is right`, ...share(counts.right), goal, isLeast: true },
       { what: `${name}: first fix is wrong`, ...share(counts.wrong), goal: MAX_WRONG_FIXES },
       { what: `${name}: wrong, and called the cause`, ...share(counts.certain) },
     ]
   })
+}
+
+/** @param {readonly import('../../codec/testdata/diagnosis-trials.ts').SoundFrame[]} frames */
+function unknownMistakes(frames) {
+  const byKind = UNKNOWN_MISTAKES.map((kind) =>
+    Array.from(generateSlips(frames, kind.slip, TRIALS_PER_UNKNOWN_KIND, SEED), (trial) =>
+      judgeCause(kind, trial, diagnose(trial.broken, trial.known)),
+    ),
+  )
+  const shareOf = (result, results = byKind.flat()) =>
+    share(results.filter((one) => one === result).length, results.length)
+  return [
+    ...UNKNOWN_MISTAKES.map(({ name }, i) => ({
+      what: `unknown, ${name}: wrong and sure`,
+      ...shareOf('sure', byKind[i]),
+    })),
+    { what: 'all unknown mistakes: right cause', ...shareOf('right') },
+    { what: 'all unknown mistakes: no cause', ...shareOf('none') },
+    { what: 'all unknown mistakes: wrong, as a possible cause', ...shareOf('hedged') },
+    { what: 'all unknown mistakes: wrong and sure', ...shareOf('sure'), goal: MAX_SURE_AND_WRONG },
+  ]
 }
 
 function withoutContext(trials) {

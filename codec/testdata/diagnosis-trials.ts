@@ -66,6 +66,10 @@ export function* generateTrials(
 export const isRestored = ({ bytes, broken }: Trial, { explanations }: Diagnosis): boolean =>
   sameBytes(spliced(broken, explanations.find(({ fix }) => fix)?.fix?.changes ?? []), bytes)
 
+/** Whether the first explanation is called the cause, without a doubt. */
+export const isSure = ({ rootCause, explanations: [best] }: Diagnosis): boolean =>
+  best !== undefined && best.code === rootCause?.code && best.doubt === undefined
+
 /** Whether side, API and version are right. A little-endian header is identified by its fix. */
 export function isIdentified({ known }: Trial, { spec, explanations }: Diagnosis): boolean {
   const { side, apiKey, version } = explanations[0]?.code.includes('little-endian') ? explanations[0] : spec

@@ -1,9 +1,10 @@
 /**
- * Slips in sound frames: a wrong value of a length or count, a field left out, an integer of another width. They are made
+ * Slips in sound frames: a wrong or missing length or count, a missing or misplaced field, a wrong width. They are made
  * from the rows of a layout, without the diagnosis's table of mistakes. For tests and benchmarks only.
  */
-import { spliced, type Splice } from '../bytes/byte-arrays.ts'
+import { concat, spliced, type Splice } from '../bytes/byte-arrays.ts'
 import { hexEncode } from '../bytes/hex.ts'
+import type { Range } from '../bytes/range.ts'
 import { uvarintBytes } from '../bytes/varint.ts'
 import { int16Bytes, int32Bytes } from '../diagnose/change-bytes.ts'
 import type { Diagnosis } from '../diagnose/diagnosis.ts'
@@ -12,14 +13,33 @@ import { contentStart } from '../layout/read-value.ts'
 import { layoutOf, seededPick, type SoundFrame, type Trial } from './diagnosis-trials.ts'
 
 /** The ways in which a slip can change one row. */
-type Slip = (layout: Layout, row: number) => Splice[]
+export type Slip = (layout: Layout, row: number) => Splice[]
 
-const isString = (layout: Layout, row: number): boolean => /^(?:string|compactString)$/.test(layout.shape(row).code)
+export const isString = (layout: Layout, row: number): boolean =>
+  /^(?:string|compactString)$/.test(layout.shape(row).code)
 const isCount = (layout: Layout, row: number): boolean =>
   layout.shape(row).role === 'compactCount' || layout.shape(row).words === 'array.count'
-const isBodyField = (layout: Layout, row: number): boolean =>
+export const isBodyField = (layout: Layout, row: number): boolean =>
   layout.shape(row).role === 'field' && /^body\.(?!.*_tags)/.test(layout.path(row))
-const rangeOf = (layout: Layout, row: number) => ({ start: layout.start(row), end: layout.end(row) })
+export const rangeOf = (layout: Layout, row: number): Range => ({ start: layout.start(row), end: layout.end(row) })
+export const bytesAt = (layout: Layout, row: number): Uint8Array =>
+  layout.bytes.subarray(layout.start(row), layout.end(row))
+
+/** The fields of the struct that a field of the body is in, itself included. */
+export const fieldsBeside = (layout: Layout, row: number): number[] =>
+  isBodyField(layout, row) ? layout.children(layout.parent(row)).filter((other) => isBodyField(layout, other)) : []
+
+/** Makes the first field of a struct its last, or the reverse. */
+export const moveToOtherEnd: Slip = (layout, row) => {
+  const fields = fieldsBeside(layout, row)
+  const [first, last] = [fields[0]!, fields.at(-1)!]
+  if (row !== first && row !== last) return []
+  const others = fields.filter((other) => other !== row)
+  const moved = row === first ? [...others, row] : [row, ...others]
+  return [
+    { start: layout.start(first), end: layout.end(last), bytes: concat(moved.map((one) => bytesAt(layout, one))) },
+  ]
+}
 
 const wrongStringLength: Slip = (layout, row) => {
   const { start, end } = rangeOf(layout, row)
@@ -68,7 +88,7 @@ function rowsOutsideBatches(layout: Layout): number[] {
   const rows: number[] = []
   for (let row = 0; row < layout.rowCount; row++)
     if (['batch', 'message'].includes(layout.shape(row).role)) row = layout.subtreeEnd(row) - 1
-    else if (layout.isLeaf(row)) rows.push(row)
+    else rows.push(row)
   return rows
 }
 
@@ -97,7 +117,7 @@ export function* generateSlips(
 function stringsAndCounts(layout: Layout): string {
   return rowsOutsideBatches(layout)
     .filter((row) => isString(layout, row) || isCount(layout, row))
-    .map((row) => `${layout.path(row)}=${hexEncode(layout.bytes.subarray(layout.start(row), layout.end(row)))}`)
+    .map((row) => `${layout.path(row)}=${hexEncode(bytesAt(layout, row))}`)
     .join()
 }
 
