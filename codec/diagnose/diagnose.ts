@@ -29,6 +29,7 @@ import { otherHeaderVersion, wrongCorrelationId } from './hypotheses/header.ts'
 import { nullFields, wrongEncoding } from './hypotheses/encoding.ts'
 import { batchCountsItself, littleEndianBatches, wrongChecksum } from './hypotheses/records.ts'
 import { noSize, oddSize, oddSizeOf, surplusBytes, wrongSize } from './hypotheses/size.ts'
+import { misplacedThrottleTime } from './hypotheses/throttle-time.ts'
 import { valueVersion } from './hypotheses/value-version.ts'
 import { identify } from './identify.ts'
 import { splitChunks } from './split-chunks.ts'
@@ -129,6 +130,7 @@ const ALL_HYPOTHESES: readonly Hypothesis[] = [
   valueVersion,
   ...BATCH_HYPOTHESES,
   nullFields,
+  misplacedThrottleTime,
   wrongEncoding,
   otherVersion,
   otherSide,

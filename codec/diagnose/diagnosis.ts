@@ -35,6 +35,9 @@ export type ExplanationCode =
   | 'length-off' // a length of a string or of bytes with a wrong value
   | 'length-in-characters' // a string's length that counts characters, not UTF-8 bytes
   | 'count-off' // an array's count that is not the number of its elements
+  | 'count-missing' // the elements of an array without its count
+  | 'length-missing' // the text of a string without its length
+  | 'throttle-time-misplaced' // ThrottleTimeMs as the last field where it is the first, or the reverse
   | 'null-fields' // nulls in fields that are not nullable, and nothing else
   | 'null-marker' // a null struct that is not marked as null
   | 'zigzag-length' // a compact length written as a signed varint

@@ -45,6 +45,9 @@ const TITLES: Record<ExplanationCode, string> = {
   'length-off': 'Wrong length',
   'length-in-characters': 'Length counts characters, not bytes',
   'count-off': 'Wrong array count',
+  'count-missing': 'Array count missing',
+  'length-missing': 'String length missing',
+  'throttle-time-misplaced': 'ThrottleTimeMs at the wrong end',
   'null-fields': 'Null where it is not allowed',
   'null-marker': 'Null struct not marked as null',
   'zigzag-length': 'Zigzag in a compact length',
@@ -194,6 +197,18 @@ const SENTENCES: Record<ExplanationCode, (context: SentenceContext) => Wording> 
     `${where} declares ${plural(Number(facts.stated), 'element')}, but has ${facts.length}: the count is ${difference(facts)}`,
     writeValue(facts, at),
   ],
+  'count-missing': ({ facts, where, at }) => [
+    `The count of ${where} is missing. An array begins with its count, and this one has ${plural(Number(facts.length), 'element')}`,
+    insertValue(facts, at),
+  ],
+  'length-missing': ({ facts, where, at }) => [
+    `The length of ${where} is missing. A string begins with its length, and this one has ${plural(Number(facts.length), 'byte')}`,
+    insertValue(facts, at),
+  ],
+  'throttle-time-misplaced': ({ facts, where, api }) => [
+    `${where} belongs at the ${facts.belongs} of the ${api} response's body`,
+    `Move its 4 bytes ${facts.belongs === 'start' ? 'before' : 'after'} ${facts.neighbour}`,
+  ],
   'null-fields': ({ facts, where }) => [
     `${where}${facts.others === '' ? ' is' : ` and ${facts.others} are`} null, which this version does not allow`,
     `Write a value, or ${facts.hex} for an empty one`,
@@ -299,6 +314,9 @@ function whyLengthIsOff(facts: ExplanationDetails): string {
 
 const writeValue = (facts: ExplanationDetails, at: string): string =>
   `Write ${facts.hex} at ${at}${facts.plus === 1 ? `, the compact form of ${facts.length}` : ''}${elsewhere(facts)}`
+
+const insertValue = (facts: ExplanationDetails, at: string): string =>
+  `Insert ${facts.hex} at ${at}${String(facts.own).endsWith('N+1') ? `, the compact form of ${facts.length}` : ''}`
 
 /** The remedy for a size. Where other mistakes change the frame's length, it gives only the final size. */
 const writeSize = ({ facts, finalSize = Number(facts.rest) }: SentenceContext): string =>

@@ -6,6 +6,7 @@ import type { FrameSpec } from '../frame/frame-spec.ts'
 import type { Explanation } from './diagnosis.ts'
 import { wrongEncoding } from './hypotheses/encoding.ts'
 import { wrongSize } from './hypotheses/size.ts'
+import { misplacedThrottleTime } from './hypotheses/throttle-time.ts'
 import { valueVersion } from './hypotheses/value-version.ts'
 import { onlyErrorCode } from './hypotheses/versions.ts'
 import type { Meter } from './meter.ts'
@@ -38,6 +39,7 @@ export function scoreRepaired(bytes: Uint8Array, spec: FrameSpec, meter: Meter):
     wrongSize,
     onlyErrorCode,
     valueVersion,
+    misplacedThrottleTime,
     wrongEncoding,
     ...BATCH_HYPOTHESES,
   ])

@@ -207,6 +207,7 @@ export const MISTAKE_COSTS: Partial<Record<ExplanationCode, number>> = {
   'size-twice': 2,
   'size-form': 2,
   'size-little-endian': 7,
+  'throttle-time-misplaced': 12,
   'other-version': 12,
   'other-side': 16,
   'client-id-missing': 17,
@@ -225,6 +226,8 @@ export const SIZE_AGREES_BONUS = 6
 export const TRUNCATION_PENALTY = 9
 /** Two explanations are about as likely if their scores differ by less. */
 export const RIVAL_MARGIN = 8
+/** A written length or count that is off by at most this much still confirms the right one. */
+export const MAX_NEAR_ERROR = 2
 /** An explanation with this score or less is listed, but is not the cause. */
 export const MIN_CAUSE_SCORE = -20
 /** With a lower score, the bytes may fit another API or format by chance. */
@@ -279,6 +282,8 @@ export const LOCAL_COSTS = {
   littleEndianLength: 13,
   zigzag: 16,
   noTagCount: 10,
+  noCount: 17,
+  noStringLength: 16,
   integerWidth: 19,
   omittedValue: 18,
   omittedLength: 20,
@@ -300,5 +305,7 @@ export const MAX_COMMON_COST = 10
 export const MAX_UNSIZED_COST = 17
 /** Once a walk is complete, others end when their values are this much less plausible. */
 export const PENALTY_MARGIN = 40
+/** An array without a count ends at the latest before an element whose values lose more than this. */
+export const MAX_ELEMENT_LOSS = 4
 /** Where hundreds of specs are searched, each gets one common mistake and few implausible values. */
 export const QUICK_SEARCH_LIMITS = { maxCost: 12, maxPenalty: 14 } as const

@@ -74,12 +74,24 @@ const wrongWidth: Slip = (layout, row) => {
     .map((width) => ({ start, end, bytes: int64.slice(8 - width) }))
 }
 
+const omittedCount: Slip = (layout, row) =>
+  isCount(layout, row) && Number(layout.value(row)) > 0 ? [{ ...rangeOf(layout, row), bytes: new Uint8Array(0) }] : []
+
+const omittedStringLength: Slip = (layout, row) =>
+  isString(layout, row) && layout.value(row) ? [{ ...rangeOf(layout, row), bytes: layout.content(row)! }] : []
+
+const misplacedThrottleTime: Slip = (layout, row) =>
+  layout.path(row) === 'body.ThrottleTimeMs' ? moveToOtherEnd(layout, row) : []
+
 /** `goal` is the share in percent that the first fix must restore. */
 export const SLIPS: readonly { readonly name: string; readonly goal: number; readonly slip: Slip }[] = [
   { name: 'a string length off by 1 or 2', goal: 85, slip: wrongStringLength },
   { name: 'an array count off by 1', goal: 80, slip: wrongCount },
   { name: 'an omitted field', goal: 80, slip: omittedField },
   { name: 'an integer of another width', goal: 75, slip: wrongWidth },
+  { name: 'an array without its count', goal: 80, slip: omittedCount },
+  { name: 'a string without its length', goal: 80, slip: omittedStringLength },
+  { name: 'ThrottleTimeMs at the wrong end', goal: 80, slip: misplacedThrottleTime },
 ]
 /** The share in percent of each slip whose first fix may be wrong. */
 export const MAX_WRONG_FIXES = 15

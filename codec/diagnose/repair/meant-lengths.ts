@@ -3,6 +3,7 @@ import { int32At } from '../../bytes/numbers.ts'
 import { isUtf8 } from '../../bytes/utf8.ts'
 import { LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
 import { isText } from '../value-scores.ts'
+import { MAX_NEAR_ERROR } from '../weights.ts'
 import { type GrammarSlot, isLength } from './grammar.ts'
 
 /** `start` is the offset after the number that was written. */
@@ -35,6 +36,16 @@ export const withoutTerminator: Intended = (written) => (written > 0 ? written -
 /** All the text that follows, however far that is from the written length. */
 export const wholeText: Intended = (written, _, bytes, start) =>
   (written >= 0 && written <= MAX_TEXT_BYTES && lengthOfText(bytes, start, MAX_TEXT_BYTES)) || NaN
+
+/** The lengths that a string can have if only its text was written, longest first. The next field may look like more text. */
+export function lengthsOfBareText(slot: GrammarSlot, bytes: Uint8Array, start: number): number[] {
+  const longest = lengthOfText(bytes, start, MAX_TEXT_BYTES)
+  const count = mayBeginWithText(slot.next) ? longest : Math.min(1, longest)
+  const isFirstByteItsLength = (length: number): boolean =>
+    slot.encoding.width === 'uvarint' && Math.abs(bytes[start]! - length) <= MAX_NEAR_ERROR
+  if (isFirstByteItsLength(longest)) return []
+  return Array.from({ length: count }, (_, i) => longest - i).filter((length) => !isFirstByteItsLength(length))
+}
 
 /** Longer text is not scanned, so that a step of the search stays cheap. */
 const MAX_TEXT_BYTES = 1024

@@ -64,11 +64,12 @@ const addedZero: Rule = ({ kind }) => kind === 'gap' && { width: 1 }
 const noPlusOne: Rule = (slot) => isCompact(slot) && { plus: 0 }
 const classic: Rule = (slot) => isCompact(slot) && { width: classicWidth(slot.kind), plus: 0 }
 const compact: Rule = (slot) => isLength(slot) && !isCompact(slot) && { width: 'uvarint', plus: 1 }
+const notWritten: Rule = () => ({ width: 0, plus: 0 })
 /** An element of an array is no field: without it, the count is wrong. */
 const omitted =
   (scope: Scope): Rule =>
   (slot) =>
-    inBody(slot) && !slot.path.endsWith(']') && scope(slot) && { width: 0, plus: 0 }
+    inBody(slot) && !slot.path.endsWith(']') && scope(slot) && notWritten(slot)
 const zigzag =
   (plus: number): Rule =>
   (slot) =>
@@ -206,6 +207,9 @@ const LOCAL: readonly EncoderMistake[] = [
       only(isValue, () => ({ width })),
     ),
   ),
+  // Only what follows shows which number was meant: see `Walk.branches`.
+  mistake('count-missing', LOCAL_COSTS.noCount, only(isArray, notWritten)),
+  mistake('length-missing', LOCAL_COSTS.noStringLength, only(isString, notWritten)),
   mistake('field-missing', LOCAL_COSTS.omittedValue, omitted(isFixedWidth), (_, { kind, field }) =>
     kind === 'uuid' ? 0 : Number(field?.default),
   ),

@@ -116,8 +116,7 @@ class Search {
       for (const mistake of mistakesIn(point.slot!)) {
         if (!this.#hasSteps) return
         if (mistake.cost > maxCost) continue
-        const branch = point.fork()
-        if (branch.step(mistake)) visit(branch)
+        for (const branch of point.branches(mistake)) if (this.#hasSteps) visit(branch)
       }
   }
 }

@@ -3,11 +3,12 @@ import { unzigzag32, uvarintAt, uvarintSize, varintEnd } from '../../bytes/varin
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { scoreBool, scoreInteger, scoreText, scoreUuid } from '../value-scores.ts'
 import type { NumberEncoding, GrammarSlot } from './grammar.ts'
-import { lengthOfBatches } from './meant-lengths.ts'
+import { lengthOfBatches, lengthsOfBareText } from './meant-lengths.ts'
 import type { EncoderMistake } from './mistakes.ts'
 import {
   BATCHES_BONUS,
   CHANGED_MEANING_COST,
+  MAX_ELEMENT_LOSS,
   NO_BATCHES_PENALTY,
   PROBLEM_PENALTIES,
   UNKNOWN_TAG_PENALTY,
@@ -43,6 +44,9 @@ export interface WalkContext {
   maxPenalty: number
   steps: number
 }
+
+/** Any run of zeros reads as elements, so without a limit one array could use up the search. */
+const MAX_MISSING_COUNT = 1000
 
 export class Walk {
   loop: Loop | undefined
@@ -93,6 +97,52 @@ export class Walk {
     return !Number.isNaN(value) && this.#accept(slot, value, start) && this.penalty <= this.context.maxPenalty
   }
 
+  /** The walks that go on from here with a local mistake. For a missing count or length, there is one for each that fits. */
+  branches(mistake: EncoderMistake): Walk[] {
+    if (mistake.code === 'count-missing') return this.fork().#withoutCount(mistake)
+    if (mistake.code !== 'length-missing') return this.#after(mistake)
+    const lengths = lengthsOfBareText(this.slot!, this.context.bytes, this.offset)
+    return lengths.flatMap((length) => this.#after({ ...mistake, intended: () => length }))
+  }
+
+  #after(mistake: EncoderMistake): Walk[] {
+    const branch = this.fork()
+    return branch.step(mistake) ? [branch] : []
+  }
+
+  /** Reads elements while they are plausible. Each gives a walk in which it was the last one. */
+  #withoutCount(mistake: EncoderMistake): Walk[] {
+    const branches: Walk[] = []
+    const { loop, offset: start } = this
+    const slot = this.slot!
+    const written = { ...slot.encoding, ...mistake.encode(slot) }
+    this.slot = slot.next
+    this.cost += mistake.cost
+    for (let count = 1; count <= MAX_MISSING_COUNT; count++) {
+      this.loop = { index: count - 2, count, outer: loop }
+      if (!this.#readElement()) break
+      const branch = this.fork()
+      branch.#correct({ slot, loop, start, end: start, value: count, written, mistake, previous: this.corrections })
+      branches.push(branch)
+    }
+    return branches
+  }
+
+  /** Whether one more element of the open array follows, with plausible values. */
+  #readElement(): boolean {
+    const { slot, offset, score } = this
+    do if (!this.step()) return false
+    while (this.slot !== slot)
+    return this.offset > offset && score - this.score <= MAX_ELEMENT_LOSS
+  }
+
+  #correct(correction: Correction): void {
+    const { slot, start, end, value } = correction
+    const { width, plus } = slot.encoding
+    this.growth += (typeof width === 'number' ? width : uvarintSize(value + plus)) - (end - start)
+    this.corrections = correction
+  }
+
   /** NaN if the number is truncated. */
   #read({ width, plus, littleEndian }: NumberEncoding): number {
     const { bytes } = this.context
@@ -141,11 +191,10 @@ export class Walk {
     const isSameWidth = this.offset === literalEnd
     const fillsNull = slot.nullable && slot.kind !== 'records' && literal === -1 && value === 0
     if (isSameWidth && (value === literal || fillsNull)) return local ? NaN : literal
-    const { width, plus } = slot.encoding
+    const { width } = slot.encoding
     if (Number.isNaN(value) || (written.width !== width && !fitsWidth(value, width))) return NaN
     if (local) this.cost += local.cost + (fillsNull && slot.kind === 'array' ? CHANGED_MEANING_COST : 0)
-    this.growth += (typeof width === 'number' ? width : uvarintSize(value + plus)) - (this.offset - start)
-    this.corrections = {
+    this.#correct({
       slot,
       loop: this.loop,
       start,
@@ -154,7 +203,7 @@ export class Walk {
       written,
       mistake,
       previous: this.corrections,
-    }
+    })
     return value
   }
 
