@@ -10,7 +10,8 @@
  * A hypothesis (hypotheses/) yields attempts such as "insert a tag buffer at offset 0x12". An attempt becomes an
  * explanation only if the bytes then decode cleanly (try-attempts.ts). Its score is the plausibility of the decoded
  * values minus the cost of the mistake. Without a convincing explanation, the root cause comes from the decoder's first
- * severe problem (root-cause.ts). A `Meter` limits the number of decodes, so that no input takes long.
+ * severe problem (root-cause.ts). An explanation with little evidence is only a possible cause (doubts.ts). A `Meter`
+ * limits the number of decodes, so that no input takes long.
  */
 import { MAX_SIZE_ERROR } from '../input/whole-frames.ts'
 import { plainBytes } from '../bytes/plain-bytes.ts'
@@ -20,8 +21,8 @@ import { worstOf } from '../layout/problem.ts'
 import { hasSecrets, secretsIn } from '../layout/secrets.ts'
 import { type Candidate, candidatesFor } from './candidates.ts'
 import { type Chosen, requestAt } from './possible-specs.ts'
-import type { Diagnosis, Explanation, FixChange, Foreign } from './diagnosis.ts'
-import { plausibility } from './plausibility.ts'
+import type { Diagnosis, Explanation, Foreign } from './diagnosis.ts'
+import { withDoubts } from './doubts.ts'
 import { type Hypothesis, Probe } from './probe.ts'
 import { decodesCleanly, isStructural, severeProblems } from './severe-problems.ts'
 import { onlyErrorCode, otherSide, otherVersion, wrongFrameVersion } from './hypotheses/versions.ts'
@@ -48,11 +49,10 @@ import { decodeAs, decodePlain } from '../frame/decode.ts'
 import { type Remark, remarksOn } from './remarks.ts'
 import { isCompleteSpec, recognise, type Recognised } from './recognise.ts'
 import { consequencesOf, rootCauseOf } from './root-cause.ts'
-import { sameBytes, spliced } from '../bytes/byte-arrays.ts'
+import { spliced } from '../bytes/byte-arrays.ts'
 import { strictBreaks } from './strict-break.ts'
 import { BATCH_HYPOTHESES, costOf, ranked, tryHypotheses } from './try-attempts.ts'
-import { MIN_ALTERNATIVE_SCORE, RIVAL_MARGIN, TRUNCATION_PENALTY } from './weights.ts'
-import { isSizeChange } from './change-bytes.ts'
+import { MIN_ALTERNATIVE_SCORE } from './weights.ts'
 
 /** Marks the new bytes of a fix that are a password or a token. Some fixes rewrite a whole body. */
 function withSecrets(bytes: Uint8Array, explanation: Explanation): Explanation {
@@ -72,47 +72,6 @@ function withSecrets(bytes: Uint8Array, explanation: Explanation): Explanation {
       return inside.length === 0 ? change : { ...change, secrets: inside }
     })
   return { ...explanation, fix: { ...fix, changes } }
-}
-
-/**
- * Marks the explanations that are uncertain, so that their text and the root cause say so. They are sorted best first.
- */
-function withDoubts(
-  { isTruncated, mayBeTruncated, layout }: Probe,
-  explanations: readonly Explanation[],
-): readonly Explanation[] {
-  const [best, ...others] = explanations
-  // A truncated frame needs no other explanation than its size. Without a size, a fix must beat truncation.
-  const gainsNothing = mayBeTruncated && best?.fix && !beatsTruncation(best, layout)
-  if (isTruncated || gainsNothing)
-    return explanations.map((one) => (one.code.startsWith('size-') ? one : { ...one, doubt: 'cut' as const }))
-  return best && others.some((other) => isRival(other, best)) ? [{ ...best, doubt: 'others' }, ...others] : explanations
-}
-
-function beatsTruncation({ code, at, score }: Explanation, layout: Layout): boolean {
-  // Any truncated string fits if its length is set to what is left of it.
-  const onlyShortens = code === 'length-off' && severeProblems(layout).some(({ start }) => start === at.offset)
-  return !onlyShortens && score >= plausibility(layout, true) - TRUNCATION_PENALTY
-}
-
-/** Whether another explanation is about as likely, and neither the same mistake nor an addition to it. */
-function isRival(other: Explanation, best: Explanation): boolean {
-  const { code, score } = other
-  // A compact null is a zero, like a tag count, so one lost tag count can look like several nulls.
-  const explainsNulls = best.code === 'null-fields' && (code === 'tags-missing' || code === 'tag-count-missing')
-  // Which of several versions fits best does not change the cause.
-  const isSameMistake = code === 'other-version' && best.code === code
-  return (explainsNulls || best.score - score < RIVAL_MARGIN) && !isSameMistake && !includesFix(other, best)
-}
-
-/** Whether the first explanation makes all changes of the second. A size that only follows from them does not count. */
-function includesFix({ fix }: Explanation, { fix: part }: Explanation): boolean {
-  const isMade = (change: FixChange): boolean =>
-    fix?.changes.some(
-      ({ start, end, bytes }) => start === change.start && end === change.end && sameBytes(bytes, change.bytes),
-    ) === true
-  const own = part && (part.changes.length > 1 ? part.changes.filter((change) => !isSizeChange(change)) : part.changes)
-  return own?.every(isMade) === true
 }
 
 /** How many times one frame may be decoded to explain a mistake. */

@@ -111,9 +111,10 @@ export interface Explanation extends FrameSpec {
   readonly fixedSpec?: FrameSpec
   /**
    * Why it is uncertain: the frame is more likely just truncated (`cut`), other explanations are about as likely
-   * (`others`), or the values are still absurd after the fix (`values`).
+   * (`others`), the values are still absurd after the fix (`values`), or the evidence is so weak that an unknown mistake
+   * may only look like this one (`weak`).
    */
-  readonly doubt?: 'cut' | 'others' | 'values'
+  readonly doubt?: 'cut' | 'others' | 'values' | 'weak'
   readonly facts: ExplanationDetails
   /** For sorting: how much in the bytes supports it, minus how unlikely the mistake is. */
   readonly score: number

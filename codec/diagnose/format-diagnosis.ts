@@ -393,6 +393,7 @@ const DOUBTS: Record<NonNullable<Explanation['doubt']>, string> = {
   cut: 'Possible cause, unless the input is truncated: ',
   values: 'Possible cause, although implausible values remain: ',
   others: 'One of several possible causes: ',
+  weak: 'Possible cause: ',
 }
 
 /** One mistake of an explanation, in words. */

@@ -61,9 +61,26 @@ export function hasAbsurdValues(layout: Layout): boolean {
   return loss >= ABSURD_VALUES.minLoss && loss > gain * ABSURD_VALUES.shareOfGain
 }
 
-/** The points of the plausible values, and those against the others. */
-function weighValues(layout: Layout, ignored?: ReadonlySet<string>): { gain: number; loss: number } {
-  let [gain, loss] = [0, 0]
+/** Whether any one value is implausible, however many others make sense. */
+export function hasImplausibleValue(layout: Layout): boolean {
+  return weighValues(layout, ANY_VALUE_FIELDS).hasOddValue || hasCountAsStatus(layout)
+}
+
+/**
+ * In shifted bytes, the count of one element reads as 1, or as 2 if it is compact. Hardly any throttle time is that short,
+ * and the errors with these codes concern a partition, not a whole response.
+ */
+const hasCountAsStatus = (layout: Layout): boolean =>
+  ['body.ThrottleTimeMs', 'body.ErrorCode']
+    .map((path) => layout.row(path))
+    .some((row) => row >= 0 && [1, 2].includes(Number(layout.value(row))))
+
+/** The points of the plausible values, those against the others, and whether a decoded value is among the others. */
+function weighValues(
+  layout: Layout,
+  ignored?: ReadonlySet<string>,
+): { gain: number; loss: number; hasOddValue: boolean } {
+  let [gain, loss, hasOddValue] = [0, 0, false]
   const { bytes, tape } = layout
   const { batch, message } = entryBonus(layout)
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
@@ -78,9 +95,10 @@ function weighValues(layout: Layout, ignored?: ReadonlySet<string>): { gain: num
         points -= unexplained(layout.end(row) - layout.start(row))
       if (points < 0) loss -= points
       else gain += points
+      hasOddValue ||= points < 0 && shape.role !== 'undecoded'
     }
   }
-  return { gain, loss }
+  return { gain, loss, hasOddValue }
 }
 
 /** A layout with many undecoded bytes explains little. */

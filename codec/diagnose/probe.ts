@@ -28,6 +28,11 @@ export interface FixAttempt {
   readonly cost?: number
   /** Rare mistakes and pairs repair nearly any bytes, so the values after their fix must make sense too. */
   readonly isRare?: boolean
+  /**
+   * `fit` if the only evidence is that the bytes then fit, and `ambiguous` if they suggest another mistake too. Undefined
+   * for evidence of its own, such as a size, a checksum or a batch.
+   */
+  readonly evidence?: 'fit' | 'ambiguous' | undefined
 }
 
 /** Yields what could explain the bytes; may also read them in other ways. */

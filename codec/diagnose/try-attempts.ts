@@ -7,6 +7,7 @@ import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'
 import { composeChanges, fixOf, withSizeChange } from './change-bytes.ts'
 import type { Cause, Fix, Explanation, ExplanationCode } from './diagnosis.ts'
+import { isWeak } from './doubts.ts'
 import { decodesCleanly, severeProblems, lacksOnlyItsEnd } from './severe-problems.ts'
 import { recordNumbers } from './hypotheses/record-numbers.ts'
 import {
@@ -88,7 +89,7 @@ const OTHER_READINGS = new Set<ExplanationCode>(['other-version', 'other-side'])
 
 function tryAttempt(probe: Probe, attempt: FixAttempt, isFollowUp: boolean): Tried | undefined {
   const { bytes } = probe
-  const { code, spec } = attempt
+  const { code, spec, cost = costOf(code) } = attempt
   const usual = usualHeaderVersion(spec)
   const asIs = attempt.asIs === true ? (readCleanly(probe, bytes, spec) ?? readTruncated(probe, spec)) : undefined
   // Only a header of another version can be both: correct with that version, and corrected for the usual one.
@@ -113,9 +114,10 @@ function tryAttempt(probe: Probe, attempt: FixAttempt, isFollowUp: boolean): Tri
     ...(repaired && repaired.also.length > 0 && { also: repaired.also }),
     problems: severeProblems(shown),
     ...(repaired ? { fix: repaired.fix, fixedSpec, fixed: repaired.fixed } : {}),
+    ...(isWeak(attempt, cost, shown) && { doubt: 'weak' }),
     ...(isAbsurd && { doubt: 'values' }),
     facts: attempt.facts ?? {},
-    score: plausibility(shown, !decodesCleanly(shown)) - (attempt.cost ?? costOf(code)) - (repaired?.cost ?? 0),
+    score: plausibility(shown, !decodesCleanly(shown)) - cost - (repaired?.cost ?? 0),
   }
 }
 

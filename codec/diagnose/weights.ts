@@ -226,6 +226,8 @@ export const SIZE_AGREES_BONUS = 6
 export const TRUNCATION_PENALTY = 9
 /** Two explanations are about as likely if their scores differ by less. */
 export const RIVAL_MARGIN = 8
+/** A fix that costs more, as the rarest mistakes and many pairs do, is only a possible cause. */
+export const MAX_SURE_COST = 18
 /** A written length or count that is off by at most this much still confirms the right one. */
 export const MAX_NEAR_ERROR = 2
 /** An explanation with this score or less is listed, but is not the cause. */

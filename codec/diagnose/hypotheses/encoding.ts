@@ -7,6 +7,7 @@ import { hexEncode } from '../../bytes/hex.ts'
 import { uvarintBytes } from '../../bytes/varint.ts'
 import { writtenAt } from '../../bytes/written-length.ts'
 import { type FrameSpec, hasHeader, hasSize, isFrame, usualHeaderVersion } from '../../frame/frame-spec.ts'
+import type { Layout } from '../../layout/layout.ts'
 import type { Cause } from '../diagnosis.ts'
 import { swappedRequestAt } from '../possible-specs.ts'
 import type { FixAttempt, Probe } from '../probe.ts'
@@ -33,6 +34,7 @@ export function* nullFields(probe: Probe): Iterable<FixAttempt> {
   const [path = '', ...others] = nulls.map((problem) => withoutLead(problem.path))
   yield {
     code: 'null-fields',
+    evidence: nulls.some((one) => mayBeSwapped(probe.layout, withoutLead(one.path))) ? 'ambiguous' : 'fit',
     spec: resolvedSpec(probe),
     changes,
     at: { offset: changes[0]!.start, end: changes[0]!.end, path },
@@ -41,6 +43,17 @@ export function* nullFields(probe: Probe): Iterable<FixAttempt> {
       hex: hexEncode(changes[0]!.bytes, ' '),
     },
   }
+}
+
+/** Whether a null may belong to the field beside it, which is nullable and has a value of the same type. */
+function mayBeSwapped(layout: Layout, path: string): boolean {
+  const row = layout.row(path)
+  if (row < 0) return false
+  return [layout.start(row) - 1, layout.end(row)].some((offset) => {
+    const beside = layout.at(offset)
+    const isAlike = beside >= 0 && layout.shape(beside).code === layout.shape(row).code
+    return isAlike && layout.shape(beside).nullable === true && Boolean(layout.content(beside)?.length)
+  })
 }
 
 /** This many of the best repairs are verified and scored by the decoder. */
@@ -69,7 +82,9 @@ export function* wrongEncoding(probe: Probe): Iterable<FixAttempt> {
       .map((group) => describe(bytes, spec, group))
       .sort((a, b) => a.at.offset - b.at.offset)
     const changes = corrections.map((one) => toSplice(bytes, one))
-    yield { ...first!, also, spec, cost: walk.cost, changes, isRare: walk.cost > MAX_COMMON_COST }
+    const isShownByBatches = first!.code === 'records-length' && also.length === 0
+    const evidence = isShownByBatches ? undefined : 'fit'
+    yield { ...first!, also, spec, evidence, cost: walk.cost, changes, isRare: walk.cost > MAX_COMMON_COST }
   }
 }
 

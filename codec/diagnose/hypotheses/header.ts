@@ -29,6 +29,7 @@ export function* otherHeaderVersion(probe: Probe): Iterable<FixAttempt> {
     if (end < 0 && !lacksClientId) continue
     yield {
       code,
+      evidence: 'fit',
       spec: { ...resolvedSpec(probe), headerVersion: other },
       asIs: true,
       ...(isFixable || lacksClientId

@@ -43,11 +43,13 @@ export function* surplusBytes(probe: Probe): Iterable<FixAttempt> {
   const count = countSpareBytes(probe.layout)
   if (count === 0 || count > MAX_SPARE_BYTES || !isFrame(probe.spec)) return
   const { start, end, path } = severeProblems(probe.layout)[0]!
-  const cost =
-    SURPLUS_COSTS.any + SURPLUS_COSTS.nonZeroByte * probe.bytes.subarray(start, end).filter((byte) => byte !== 0).length
+  const nonZero = probe.bytes.subarray(start, end).filter((byte) => byte !== 0).length
+  const cost = SURPLUS_COSTS.any + SURPLUS_COSTS.nonZeroByte * nonZero
   const changes = [{ start, end, bytes: NOTHING }]
   yield {
     code: 'surplus-bytes',
+    // The fix may discard the value of a field that was shifted.
+    evidence: nonZero > 0 ? 'ambiguous' : 'fit',
     spec: resolvedSpec(probe),
     changes,
     cost,

@@ -26,6 +26,7 @@ export function* misplacedThrottleTime(probe: Probe): Iterable<FixAttempt> {
   if (from + WIDTH > bytes.length) return
   yield {
     code: 'throttle-time-misplaced',
+    evidence: 'fit',
     spec: resolvedSpec(probe),
     changes: [removal(from), insertion(to, bytes.slice(from, from + WIDTH))].sort((a, b) => a.start - b.start),
     at: { offset: from, end: from + WIDTH, path: `body.${NAME}` },

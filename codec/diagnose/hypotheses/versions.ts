@@ -46,6 +46,7 @@ export function* otherVersion(probe: Probe): Iterable<FixAttempt> {
       if (probe.bytes.length < at + 2) return
       yield {
         code: 'other-version',
+        evidence: 'fit',
         spec: { ...spec, version, headerVersion: undefined },
         changes: [{ start: at, end: at + 2, bytes: int16Bytes(version) }],
         at: { offset: at, end: at + 2, path: 'header.apiVersion' },
@@ -55,6 +56,7 @@ export function* otherVersion(probe: Probe): Iterable<FixAttempt> {
       const refused = version === 0 && side === 'response' && startsWithUnsupported(probe, body)
       yield {
         code: refused ? 'error-35-v0' : 'other-version',
+        evidence: refused ? undefined : 'fit',
         spec: { ...spec, version, headerVersion: undefined },
         asIs: true,
         at: { offset: Math.max(0, body), end: probe.bytes.length, path: 'body' },
