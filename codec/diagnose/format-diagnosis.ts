@@ -174,6 +174,8 @@ function pointer({ code, offset, path, problem, actual, expected, facts }: RootC
   if (code === 'record-length' && /batchLength$/.test(path))
     return `The length ${actual} at ${at} (${path}) is too small for a message or batch; the minimum is ${expected}. `
   if (code === 'crc' && problem?.covers) {
+    const fitsOtherRange = problem.cause?.startsWith('range-') === true
+    if (!fitsOtherRange) return 'The CRC does not match. '
     const { start } = problem.covers
     const wrong = problem.cause === 'range-from-epoch' ? ', and not those from partitionLeaderEpoch on' : ''
     return `The checksum must cover everything from byte ${start} (0x${hexDigits(start)}) on${wrong}. `
