@@ -5,6 +5,7 @@ import {
   compareOpened,
   decodeAs,
   describeMistake,
+  statesDoubt,
   type Difference,
   DIFFERENCE_LABELS,
   formatDeparture,
@@ -103,7 +104,10 @@ async function compare(args: Arguments, io: Io): Promise<number> {
         `${name}: ${sure ? '' : 'likely '}${specLabel(spec)}, ${plural(bytes.length, 'byte')}`,
     ),
     ...(departure ? [formatDeparture(departure)] : []),
-    ...(mistakes ?? []).map((mistake) => `Cause in ${mistake.side.toUpperCase()}: ${describeMistake(mistake)}`),
+    ...(mistakes ?? []).map(
+      (mistake) =>
+        `${statesDoubt(mistake.message) ? 'In' : 'Cause in'} ${mistake.side.toUpperCase()}: ${describeMistake(mistake)}`,
+    ),
     ...listed.map((difference, i) =>
       i < MAX_MEANINGS ? formatDifference(difference, a, b) : formatDifference(difference),
     ),

@@ -61,7 +61,8 @@ export interface Mistake {
   readonly replacement?: Uint8Array | undefined
   /** Whether the frame only lacks its end. The lengths that reach beyond it are then no faults. */
   readonly isTruncation?: boolean
-  readonly isUnsure?: boolean | undefined
+  /** `Possible` if the diagnosis has a doubt, and otherwise `Likely` if the reading of the bytes is a guess. */
+  readonly hedge?: 'Possible' | 'Likely' | undefined
 }
 
 export interface RuleMark extends Pick<Mistake, 'number' | 'path'> {

@@ -182,9 +182,11 @@ const REMARK_TITLES: Partial<Record<WorkerDiagnosis['remarks'][number]['code'], 
 function listCauses({ rootCause, explanations: [best] }: WorkerDiagnosis): ExplainedCause[] | undefined {
   if (!best || best.code !== rootCause?.code) return undefined
   const { causes, newSize } = formatCauses(best)
-  return causes.map(({ title, text, remedy: advice, at: { offset, end, path } }, i) => {
+  return causes.map(({ code, title, text, remedy: advice, at: { offset, end, path } }, i) => {
+    // Half of a move would read as a removal.
+    const changes = code === 'throttle-time-misplaced' ? [] : best.fix?.changes
     const remedy = [advice, i === causes.length - 1 && newSize].filter(Boolean).join(' ')
-    const change = best.fix?.changes.find(({ start }) => start === offset || (start > offset && start < end))
+    const change = changes?.find(({ start }) => start === offset || (start > offset && start < end))
     return { title, text, remedy, path, offset, end, change }
   })
 }

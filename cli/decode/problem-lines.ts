@@ -23,6 +23,7 @@ import {
   UNRECOGNISED_FORMAT,
   withoutViolations,
   severityOfMismatch,
+  statesDoubt,
 } from '../../codec/index.ts'
 import type { Ink, Paint } from '../colours.ts'
 import type { DiagnosedFrame } from './decode-frames.ts'
@@ -64,8 +65,6 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
   const sentences = [...problems, ...inside].map(formatProblem)
   const isMistake = rootCause && problems.some(({ severity }) => isBroken(severity))
   const mistake = isMistake ? withoutEnd(formatRootCause(rootCause, explanations[0]), sentences) : ''
-  // A doubtful explanation says so itself, and gets no label.
-  const isPossible = rootCause?.problem === undefined && explanations[0]?.doubt !== undefined
   const label = found.sure && !found.isTextGuessed ? 'Cause' : 'Likely cause'
   const unlessPrinted = (text: string): string => (text === mistake ? '' : `: ${text}`)
   const offered = [
@@ -84,7 +83,7 @@ export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets:
   )
   return [
     ...(recognition === undefined ? [] : [recognition]),
-    ...(mistake === '' ? [] : [isPossible ? mistake : `${paint('bold', label)}: ${mistake}`]),
+    ...(mistake === '' ? [] : [statesDoubt(mistake) ? mistake : `${paint('bold', label)}: ${mistake}`]),
     ...(mistake === '' ? [...independent, ...folded] : [...folded, ...independent]),
     ...(isMistake && found.isTextGuessed ? [DEPENDS_ON_READING] : []),
     ...(malformed ? [formatReaction(malformed.reaction, isMisread(diagnosis))] : []),

@@ -5,6 +5,7 @@ import {
   decodeAs,
   decodeRequest,
   diagnoseRequest,
+  statesDoubt,
   ERROR,
   errorName,
   findField,
@@ -120,7 +121,7 @@ export class Sender {
   ): Promise<string> {
     if (outcome !== 'closed' && outcome !== 'timeout') return ''
     const diagnosis = diagnoseRequest(request)
-    if (diagnosis !== undefined) return `Likely cause: ${diagnosis}`
+    if (diagnosis !== undefined) return statesDoubt(diagnosis) ? diagnosis : `Likely cause: ${diagnosis}`
     if (outcome === 'timeout') return ''
     const unsupported = await this.#checkSupport(request, nodeId, signal)
     if (unsupported !== undefined) return `Likely cause: ${unsupported}`

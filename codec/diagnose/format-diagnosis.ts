@@ -88,6 +88,9 @@ const DOUBTS: Record<NonNullable<Explanation['doubt']>, string> = {
   weak: 'Possible cause: ',
 }
 
+/** Whether the text of a cause begins by calling it a possible one. It then takes no label such as "Cause". */
+export const statesDoubt = (text: string): boolean => Object.values(DOUBTS).some((doubt) => text.startsWith(doubt))
+
 /** One mistake of an explanation, in words. */
 interface FormattedCause extends Cause, Advice {
   readonly title: string

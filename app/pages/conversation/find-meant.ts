@@ -15,8 +15,7 @@ export function findMeant(
   // A wrong checksum moves no field.
   if (layout.problems.length > 0 && layout.problems.every(({ code }) => code === 'crc-mismatch')) return undefined
   const { fix, fixedSpec, problems = [] } = explanation ?? {}
-  if (!fix || !fixedSpec || !mistakes || problems.length > 0 || mistakes.some(({ isUnsure }) => isUnsure))
-    return undefined
+  if (!fix || !fixedSpec || !mistakes || problems.length > 0 || mistakes.some(({ hedge }) => hedge)) return undefined
   const fixed = layoutOf({ bytes: spliced(bytes, fix.changes), spec: fixedSpec, formats: NO_FORMATS })
   // A malformed frame masks more than the fixed one would, in case its lengths are wrong.
   if (!secretsShown && (hasSecrets(layout) || hasSecrets(fixed))) return undefined

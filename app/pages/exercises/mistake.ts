@@ -74,7 +74,8 @@ export function explainDiagnosis(
 ): SolutionMistake {
   if (!rootCause) return explainProblem(problem)
   const location = describeLocation(rootCause.path, rootCause.offset)
-  const fix = withRowLabels(formatRootCause(rootCause, best))
+  // The cause states the doubt, so the fix does not repeat it.
+  const fix = withRowLabels(formatRootCause(rootCause, best && { ...best, doubt: undefined }))
   if (rootCause.code === 'foreign') return { cause: fix }
   if (best?.code !== rootCause.code) return { ...explainProblem(rootCause.problem ?? problem), location, fix }
   // The usual advice, to decode the bytes as something else, is no option here.

@@ -89,7 +89,7 @@ export function Remarks({ frame }: SlotProps) {
 /** Says which reading of a pasted frame with a certain cause is shown, and offers the other one. */
 export function MeantNote({ frame }: SlotProps) {
   const { shown, findMeant, toggleMeant } = frame
-  if (!findMeant || !shown.mistakes?.every(({ isUnsure }) => !isUnsure) || !frame.verdict.fix) return null
+  if (!findMeant || !shown.mistakes?.every(({ hedge }) => !hedge) || !frame.verdict.fix) return null
   const asRead = `${nameReader(frame)} reads it`
   return (
     <p className="meant-note">

@@ -27,7 +27,7 @@ export function findPath(layout: Layout, path: string, offset: number): string {
   return layout.path(Math.max(0, named >= 0 ? named : layout.at(Math.min(offset, layout.bytes.length - 1))))
 }
 
-export function listMistakes(layout: Layout, causes: readonly ExplainedCause[], isUnsure: boolean): Mistake[] {
+export function listMistakes(layout: Layout, causes: readonly ExplainedCause[], hasDoubt: boolean): Mistake[] {
   return causes.map(({ title, text, remedy, path, offset, end, change }, i) => {
     const isBrief = change && Math.max(change.end - change.start, change.bytes.length) <= MAX_MISTAKE_BYTES
     const place = end > offset && end - offset <= MAX_MISTAKE_BYTES ? { start: offset, end } : undefined
@@ -39,7 +39,7 @@ export function listMistakes(layout: Layout, causes: readonly ExplainedCause[], 
       path: findPath(layout, path, offset),
       range: isBrief ? { start: change.start, end: change.end } : place,
       replacement: isBrief && !hasSecrets(layout) ? change.bytes : undefined,
-      isUnsure,
+      hedge: hasDoubt ? 'Possible' : undefined,
     }
   })
 }
@@ -104,5 +104,5 @@ export function blameTruncation(layout: Layout): Mistake {
   }
 }
 
-export const titleOfCause = ({ title, isUnsure }: Mistake): string =>
-  isUnsure ? `Likely cause: ${title.replace(/^[A-Z](?=[a-z]+\b)/, (first) => first.toLowerCase())}` : title
+export const titleOfCause = ({ title, hedge }: Mistake): string =>
+  hedge ? `${hedge} cause: ${title.replace(/^[A-Z](?=[a-z]+\b)/, (first) => first.toLowerCase())}` : title

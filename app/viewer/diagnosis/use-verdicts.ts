@@ -182,6 +182,8 @@ export const SEARCHING: FrameVerdict = { level: 'error', title: 'Malformed.', no
 /** For a frame whose page gives the verdict itself, as an exercise does after Check. It is never shown. */
 export const WITHHELD: FrameVerdict = { level: 'ok', title: '' }
 
+const asGuess = (mistake: Mistake): Mistake => ({ ...mistake, hedge: mistake.hedge ?? 'Likely' })
+
 function withCaveat(verdict: FrameVerdict, caveat: string | undefined): FrameVerdict {
   const { fault, mistakes } = verdict
   if (!fault || caveat === undefined) return verdict
@@ -189,8 +191,7 @@ function withCaveat(verdict: FrameVerdict, caveat: string | undefined): FrameVer
     ...verdict,
     fault: { ...fault, cause: `${fault.cause} ${caveat}`, isUnsure: true },
     mistakes: mistakes?.map((one) => ({
-      ...one,
-      isUnsure: true,
+      ...asGuess(one),
       text: one === mistakes.at(-1) ? `${one.text} ${caveat}` : one.text,
     })),
   }
@@ -200,11 +201,11 @@ function withCaveat(verdict: FrameVerdict, caveat: string | undefined): FrameVer
 function withMistakes(verdict: FrameVerdict, isGuess: boolean): FrameVerdict {
   const { level, title, fault, fix } = verdict
   if (level !== 'error' || !fault) return verdict
-  const explained = verdict.mistakes?.map((one) => (isGuess ? { ...one, isUnsure: true } : one))
+  const explained = verdict.mistakes?.map((one) => (isGuess ? asGuess(one) : one))
   const mistakes = explained ?? [
     { title: title.replace(/\.$/, ''), text: fault.cause, remedy: fault.fix, path: fault.path },
   ]
-  const isCounted = fix !== undefined && explained?.every(({ isUnsure }) => !isUnsure)
+  const isCounted = fix !== undefined && explained?.every(({ hedge }) => !hedge)
   return { ...verdict, mistakes, title: isCounted ? `Malformed: ${plural(mistakes.length, 'mistake')}.` : 'Malformed.' }
 }
 

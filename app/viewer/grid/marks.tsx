@@ -267,7 +267,7 @@ function MismatchMark({ path, ...area }: MarkArea & { readonly path: string }) {
 
 /** A box around the bytes of a mistake, or a bar where bytes are missing, with its number. */
 function MistakeMark({ mistake, ...area }: MarkArea & { readonly mistake: Mistake & { readonly range: Range } }) {
-  const { range, number, isUnsure } = mistake
+  const { range, number, hedge } = mistake
   const { layout, columns } = area
   // What is missing at the very end is marked after the last byte, not in a new row.
   const labelled = Math.min(range.start, layout.bytes.length - 1)
@@ -275,7 +275,7 @@ function MistakeMark({ mistake, ...area }: MarkArea & { readonly mistake: Mistak
   return (
     <>
       {range.end > range.start ? (
-        <NodeBoxes {...area} range={range} name="" kind={isUnsure ? 'cause' : 'cause is-certain'} />
+        <NodeBoxes {...area} range={range} name="" kind={hedge ? 'cause' : 'cause is-certain'} />
       ) : (
         <div className="mark-missing" style={cellBox(area, row, range.start - row * columns, 0)} />
       )}
@@ -290,11 +290,8 @@ function MistakeMark({ mistake, ...area }: MarkArea & { readonly mistake: Mistak
   )
 }
 
-function nameMistake(
-  layout: Layout,
-  { range, replacement, path, isUnsure }: Mistake & { readonly range: Range },
-): string {
-  if (isUnsure) return 'likely cause'
+function nameMistake(layout: Layout, { range, replacement, path, hedge }: Mistake & { readonly range: Range }): string {
+  if (hedge) return `${hedge.toLowerCase()} cause`
   if (range.end === range.start) return replacement ? `${plural(replacement.length, 'byte')} missing` : 'missing'
   if (replacement?.length === 0) return `${plural(range.end - range.start, 'byte')} too many`
   const row = layout.row(path)
