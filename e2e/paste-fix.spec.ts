@@ -191,3 +191,16 @@ test('after a fix, text that is no plain hex is marked as the original, and can 
   await expect(box(page)).toHaveValue(/^00 00 00 30 /)
   await expect(box(page)).toBeFocused()
 })
+
+test('a fix with weak evidence is a possible cause in heading and marks, and can be applied', async ({ page }) => {
+  const withLength = (length: string) =>
+    `00000021000c000000000001000163${length}6f72646572730000000700086d656d6265722d31`
+  await paste(page, withLength('0020'))
+  const grid = pastedGrid(page, 'Heartbeat v0 request')
+  await expect(causes(page)).toHaveText('Possible cause: wrong length')
+  await expect(grid.locator('.byte-marks')).toContainText('possible cause')
+  await expect(verdict(page)).toContainText('Malformed.')
+  await expect(verdict(page)).not.toContainText('1 mistake')
+  await fixButton(page).click()
+  await expectBytes(grid, withLength('0006'))
+})

@@ -112,11 +112,18 @@ describe('a failure', () => {
     Buffer.from('0000000f0912000000000001000568656c6c6f', 'hex'),
     REQUEST.subarray(4),
     Buffer.from(REQUEST.with(4, 9)),
-    Buffer.from(REQUEST.with(20, 99)),
   ])('of broken request %# comes with a diagnosis', async (bytes) => {
     broker.respond = closeConnection
     const { status, notes } = await send(bytes, '--allow-writes')
     expect(notes).toContain('closed the connection without a response. Likely cause: ')
+    expect([status, broker.received]).toEqual([1, [bytes]])
+  })
+
+  it('with only a possible cause does not call it likely', async () => {
+    broker.respond = closeConnection
+    const bytes = Buffer.from(REQUEST.with(20, 99))
+    const { status, notes } = await send(bytes, '--allow-writes')
+    expect(notes).toContain('closed the connection without a response. One of several possible causes: ')
     expect([status, broker.received]).toEqual([1, [bytes]])
   })
 

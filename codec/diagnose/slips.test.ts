@@ -10,14 +10,12 @@ import {
   spliced,
 } from '../index.ts'
 import { recordedFrames } from '../testdata/diagnosis-trials.ts'
-import { bytesOf } from '../testdata/fixtures.ts'
+import { bytesOf, framed } from '../testdata/fixtures.ts'
 import { runs } from '../testdata/runs.ts'
 import { generateSlips, judgeFirstFix, MAX_WRONG_FIXES, SLIPS } from '../testdata/slip-trials.ts'
-import { int32Bytes } from './change-bytes.ts'
 import { specOfPrinted } from './find/printed-frames.ts'
 
 const hex = (text: string): Uint8Array => bytesOf(text.replaceAll(' ', ''))
-const framed = (text: string): Uint8Array => Uint8Array.from([...int32Bytes(hex(text).length), ...hex(text)])
 const heartbeat = (groupId: string, memberId = '0002 6d31') =>
   `000c0000 00000001 000163 ${groupId} 00000001 ${memberId}`
 const NO_ID = '00'.repeat(16)

@@ -285,7 +285,7 @@ export const LOCAL_COSTS = {
   zigzag: 16,
   noTagCount: 10,
   noCount: 17,
-  noStringLength: 16,
+  noStringLength: 17,
   integerWidth: 19,
   omittedValue: 18,
   omittedLength: 20,
@@ -295,6 +295,8 @@ export const BATCHES_BONUS = 40
 export const NO_BATCHES_PENALTY = 6
 /** A null array means "all" in several APIs, and an empty one "none". */
 export const CHANGED_MEANING_COST = 6
+/** For a missing count, if a value at its place must then look like it by chance. */
+export const CHANCE_COUNT_COST = 6
 /** For a pair, besides the cost of each mistake. */
 export const PAIR_COST = 3
 /** Rare mistakes would explain nearly any bytes if two of them were allowed. */

@@ -139,3 +139,8 @@ export function bytesOf(hex: string): Uint8Array {
 /** The name of a vector in a failure. */
 export const nameOf = ({ message, version, case: kind, seed }: Vector): string =>
   `${message} v${version} ${kind}${seed === undefined ? '' : ` ${seed}`}`
+/** Hex, which may have spaces, with its size before it. */
+export function framed(text: string): Uint8Array {
+  const hex = text.replaceAll(' ', '')
+  return bytesOf((hex.length / 2).toString(16).padStart(8, '0') + hex)
+}

@@ -47,6 +47,13 @@ export function lengthsOfBareText(slot: GrammarSlot, bytes: Uint8Array, start: n
   return Array.from({ length: count }, (_, i) => longest - i).filter((length) => !isFirstByteItsLength(length))
 }
 
+/** Whether an array seems to have its int32 count after all: one field too early, or in its place and about right. */
+export function seemsCounted(count: number, slot: GrammarSlot, bytes: Uint8Array, start: number): boolean {
+  if (slot.encoding.width !== 4) return false
+  const [before, here] = [int32At(bytes, start - 4), int32At(bytes, start)]
+  return before === count || (here > 0 && Math.abs(here - count) <= MAX_NEAR_ERROR)
+}
+
 /** Longer text is not scanned, so that a step of the search stays cheap. */
 const MAX_TEXT_BYTES = 1024
 

@@ -173,6 +173,9 @@ const LOCAL: readonly EncoderMistake[] = [
   wrongValue('length-in-characters', LOCAL_COSTS.characters, isString, bytesOfCharacters),
   mistake('no-plus-one', LOCAL_COSTS.noPlusOne, noPlusOne),
   ...[1, -1, 2, -2].map((error) => wrongValue('length-off', LOCAL_COSTS.stringLengthNear, isString, textOffBy(error))),
+  // Only what follows shows which number was meant: see `Walk.branches`.
+  mistake('count-missing', LOCAL_COSTS.noCount, only(isArray, notWritten)),
+  mistake('length-missing', LOCAL_COSTS.noStringLength, only(isString, notWritten)),
   wrongValue('length-off', LOCAL_COSTS.stringLengthFar, isString, wholeText),
   ...[1, -1, 2, -2, 4].map((error) => wrongValue('length-off', LOCAL_COSTS.bytesLength, isBytes, offBy(error))),
   ...[1, -1].map((error) => wrongValue('count-off', LOCAL_COSTS.countOffByOne, isArray, offBy(error))),
@@ -207,9 +210,6 @@ const LOCAL: readonly EncoderMistake[] = [
       only(isValue, () => ({ width })),
     ),
   ),
-  // Only what follows shows which number was meant: see `Walk.branches`.
-  mistake('count-missing', LOCAL_COSTS.noCount, only(isArray, notWritten)),
-  mistake('length-missing', LOCAL_COSTS.noStringLength, only(isString, notWritten)),
   mistake('field-missing', LOCAL_COSTS.omittedValue, omitted(isFixedWidth), (_, { kind, field }) =>
     kind === 'uuid' ? 0 : Number(field?.default),
   ),

@@ -3,10 +3,11 @@ import { unzigzag32, uvarintAt, uvarintSize, varintEnd } from '../../bytes/varin
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { scoreBool, scoreInteger, scoreText, scoreUuid } from '../value-scores.ts'
 import type { NumberEncoding, GrammarSlot } from './grammar.ts'
-import { lengthOfBatches, lengthsOfBareText } from './meant-lengths.ts'
+import { lengthOfBatches, lengthsOfBareText, seemsCounted } from './meant-lengths.ts'
 import type { EncoderMistake } from './mistakes.ts'
 import {
   BATCHES_BONUS,
+  CHANCE_COUNT_COST,
   CHANGED_MEANING_COST,
   MAX_ELEMENT_LOSS,
   NO_BATCHES_PENALTY,
@@ -123,6 +124,7 @@ export class Walk {
       if (!this.#readElement()) break
       const branch = this.fork()
       branch.#correct({ slot, loop, start, end: start, value: count, written, mistake, previous: this.corrections })
+      if (seemsCounted(count, slot, this.context.bytes, start)) branch.cost += CHANCE_COUNT_COST
       branches.push(branch)
     }
     return branches
