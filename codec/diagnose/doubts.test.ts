@@ -1,6 +1,6 @@
 /** Which causes are sure, and which only possible. */
 import { describe, expect, it } from 'vitest'
-import { diagnose, formatRootCause } from '../index.ts'
+import { diagnose, formatRootCause, spliced } from '../index.ts'
 import { generateTrials, isRestored, isSure, recordedFrames } from '../testdata/diagnosis-trials.ts'
 import { framed } from '../testdata/fixtures.ts'
 import { generateSlips } from '../testdata/slip-trials.ts'
@@ -21,7 +21,8 @@ it.each([
   ['fills a null that may belong beside it', 'null-fields', heartbeat(3, `0006 ${GROUP} 00000007 ffff 0008 ${MEMBER}`)],
 ])('a fix that %s is a possible cause, and is still offered', (_, code, bytes) => {
   const { rootCause, explanations } = diagnose(bytes)
-  expect(explanations[0]).toMatchObject({ code, doubt: 'weak', fix: expect.anything() })
+  expect(explanations[0]).toMatchObject({ code, doubt: 'weak' })
+  expect(diagnose(spliced(bytes, explanations[0]!.fix!.changes)).problems).toEqual([])
   expect(formatRootCause(rootCause!, explanations[0])).toMatch(/^Possible cause: /)
 })
 

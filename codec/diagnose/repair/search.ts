@@ -116,7 +116,10 @@ class Search {
       for (const mistake of mistakesIn(point.slot!)) {
         if (!this.#hasSteps) return
         if (mistake.cost > maxCost) continue
-        for (const branch of point.branches(mistake)) if (this.#hasSteps) visit(branch)
+        for (const branch of point.branches(mistake)) {
+          visit(branch)
+          if (this.context.steps >= this.limits.maxSteps) return
+        }
       }
   }
 }
