@@ -154,4 +154,10 @@ describe('a count', () => {
     const { problems } = groups(size, count)
     expect(problems.at(-1)).toMatchObject({ code: 'count-exceeds', severity: 'error', path: 'body.Groups.length' })
   })
+
+  it('is compared with the bytes that are there, not with those that the size promises', () => {
+    const { problems, bytes } = groups('0000001e', '00000040')
+    const { start, expected } = problems.at(-1)!
+    expect(expected).toBe(bytes.length - start - 4)
+  })
 })

@@ -194,8 +194,8 @@ export class Decoder extends Cursor {
 
   /** Fails if even the whole input cannot hold `count` elements of `minSize` bytes. Missing ones are found later. */
   #checkCount(count: number, minSize: number, shape: number, start: number): void {
-    const remains = this.declaredEnd - this.pos
-    if (count * minSize <= remains) return
+    if (count * minSize <= this.declaredEnd - this.pos) return
+    const remains = this.limit - this.pos
     this.pos = start
     this.fail('count-exceeds', shape, start, remains, count, Infinity, { least: minSize })
   }
