@@ -30,15 +30,18 @@ export function otherFits(frame: Pick<DiagnosedFrame, 'found' | 'diagnosis' | 's
   return [...topicFits(frame), ...otherReadings(frame)]
 }
 
+const FITS_WITH_SIZE = 'The first 4 bytes can also be a wrong size, or the size of a truncated frame.'
+
 function otherReadings({ found, diagnosis }: Pick<DiagnosedFrame, 'found' | 'diagnosis'>): OtherFit[] {
   if (found.sure) return []
   const offered = [found.spec, diagnosis.spec, ...diagnosis.explanations.filter(({ asIs }) => asIs)]
-  const clean = found.candidates.filter((one) => one.clean && !one.isAbsurd)
-  return groupCandidates(clean)
+  const likely = found.candidates.filter((one) => (one.clean || one.isRival) && !one.isAbsurd)
+  return groupCandidates(likely)
+    .sort((a, b) => Number(b.best.isRival === true) - Number(a.best.isRival === true))
     .filter(({ all }) => all.some(({ spec }) => !offered.some((one) => isSame(spec, one))))
-    .map(({ best: { spec }, versions }) => ({
+    .map(({ best: { spec, clean }, versions }) => ({
       what: nameOf(spec, versions),
-      why: `The bytes fit. To decode them this way: ${optionsFor(spec)}`,
+      why: `${clean ? 'The bytes fit.' : FITS_WITH_SIZE} To decode them this way: ${optionsFor(spec, clean)}`,
       spec,
     }))
 }
@@ -63,8 +66,8 @@ export function nameOf(
   return format === 'body' ? `body of ${named}` : named
 }
 
-function optionsFor({ format, side, apiKey, version }: FrameSpec): string {
-  const options = [format === 'size+header+body' ? '' : `--layout ${format}`]
+function optionsFor({ format, side, apiKey, version }: FrameSpec, isClean: boolean): string {
+  const options = [format === 'size+header+body' && isClean ? '' : `--layout ${format}`]
   if (apiKey !== undefined) options.push(`--api ${getApi(apiKey)?.name ?? apiKey}`)
   if (version !== undefined) options.push(`--version ${version}`)
   if (side !== undefined) options.push(`--side ${side}`)

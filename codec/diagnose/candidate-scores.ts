@@ -10,6 +10,7 @@ import type { SizeMatch } from './possible-specs.ts'
 import { decodesCleanly, severeProblems } from './severe-problems.ts'
 import {
   API_PRIORS,
+  CLEAN_BONUS,
   FORMAT_PRIORS,
   HEADER_PRIORS,
   SIZE_PRIORS,
@@ -22,6 +23,9 @@ export interface Context {
   readonly meter: Meter
   readonly sizeMatch: SizeMatch
 }
+
+export const rankOf = ({ clean, score }: Candidate): number => score + (clean ? CLEAN_BONUS : 0)
+export const byRank = (a: Candidate, b: Candidate): number => rankOf(b) - rankOf(a)
 
 /** How likely each format is to be pasted. */
 function formatPrior({ format }: FrameSpec, { sizeMatch }: Context): number {

@@ -21,7 +21,7 @@ import { API } from '../catalog/api-keys.ts'
 import { getApi } from '../catalog/apis.ts'
 import type { Layout } from '../layout/layout.ts'
 import { isBroken } from '../layout/problem.ts'
-import { type Context, priorOf, scoreLayout } from './candidate-scores.ts'
+import { byRank, type Context, priorOf, rankOf, scoreLayout } from './candidate-scores.ts'
 import { int16Bytes, int32Bytes } from './change-bytes.ts'
 import { decodesCleanly, severeProblems } from './severe-problems.ts'
 import { MAX_SPARE_BYTES } from './hypotheses/size.ts'
@@ -44,6 +44,8 @@ import {
   startsPartialBatch,
 } from './possible-specs.ts'
 import { findRepairable, scoreRepaired } from './repaired-specs.ts'
+import { isDoubtfulRequest } from './request-header.ts'
+import { hasDoubtfulSize, isSoundWithoutSize, weighSizeAgainstId } from './size-or-id.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import { decodePlain } from '../frame/decode.ts'
 import { hasHeader, hasSize, headerStart, isFrame, sameSpec } from '../frame/frame-spec.ts'
@@ -92,6 +94,8 @@ export interface Candidate {
    * @internal
    */
   readonly isRepairedRequest?: true
+  /** @internal Whether it is the likely other reading of the first four bytes: as a size, or as a correlation id. */
+  readonly isRival?: true
 }
 
 /** On large input, every spec decodes only this prefix, and only the best ones go on to decode all bytes. */
@@ -116,7 +120,7 @@ export function candidatesFor(
   }
   const fitting = search(chosen.apiKey !== undefined && chosen.version !== undefined)
   const needsBrokenVersions = chosen.apiKey !== undefined && chosen.version === undefined && !isGoodEnough(fitting[0])
-  const ranked = needsBrokenVersions ? mergeCandidates(fitting, search(true)) : fitting
+  const ranked = weighSizeAgainstId(context, needsBrokenVersions ? mergeCandidates(fitting, search(true)) : fitting)
   // Next to a request with a client id, a lower-ranked response is a coincidence.
   return ranked[0]?.named ? ranked.filter((one) => one.named) : ranked.slice(0, MAX_CANDIDATES)
 }
@@ -149,6 +153,10 @@ function listCandidates(context: Context, chosen: Chosen, seen: readonly FrameSp
   }
   if (known || !candidates.some(({ clean, spec, score }) => hasSize(spec) && (clean || score > FRAMED_SCORE)))
     candidates.push(...findFitting(context, specsOfEveryApi(chosen, BARE_FORMATS), known))
+  else if (hasDoubtfulSize(context, candidates.sort(byRank)[0])) {
+    const unsized = specsOfEveryApi(chosen, [['header+body', 'response']])
+    candidates.push(...findFitting(context, unsized, false).filter(isSoundWithoutSize))
+  }
   return candidates.sort(byRank)
 }
 
@@ -199,9 +207,6 @@ function withRepaired(context: Context, candidates: Candidate[], chosen: Chosen,
   const hasFit = isFrameFit && best.score > 0
   return [...scored, ...guesses.filter(({ spec, score }) => score > (hasFit ? prior(spec) + CLEAN_BONUS : 0))]
 }
-
-export const rankOf = ({ clean, score }: Candidate): number => score + (clean ? CLEAN_BONUS : 0)
-export const byRank = (a: Candidate, b: Candidate): number => rankOf(b) - rankOf(a)
 
 /** Whether the first candidate is certain, not only the best of several guesses. */
 export function isSure([best, ...others]: readonly Candidate[]): boolean {
@@ -321,6 +326,8 @@ const hasMisreadLength = (layout: Layout): boolean =>
  */
 function fromHeader(context: Context, spec: FrameSpec): Candidate[] {
   const { bytes, meter, sizeMatch } = context
+  // Any body decodes as a newer version, so the correlation id 14 before a count and a name would be Produce v14.
+  if (!hasSize(spec) && mayBeNewer(spec) && isDoubtfulRequest(bytes, spec)) return []
   const layout = meter.count(decodePlain(bytes, spec))
   const hasClientId = requestAt(bytes, headerStart(spec))?.hasClientId === true
   if (decodesCleanly(layout)) return [{ ...scoreLayout(context, spec, layout), ...(hasClientId && { named: true }) }]

@@ -1,6 +1,7 @@
 /** Lets an API's name in the text decide among the ways in which bytes decode cleanly. It makes nothing certain. */
 import type { ApiHint } from '../input/parsed-input.ts'
-import { type Candidate, candidatesFor, rankOf } from './candidates.ts'
+import { rankOf } from './candidate-scores.ts'
+import { type Candidate, candidatesFor } from './candidates.ts'
 import { Meter } from './meter.ts'
 import type { Chosen } from './possible-specs.ts'
 import type { Recognised } from './recognise.ts'

@@ -6,7 +6,8 @@ import { BATCHES_WITHIN } from '../nested/batches-within.ts'
 import { SASL_FRAME, startsLikeSasl } from '../nested/sasl/frame.ts'
 import type { Candidate } from './candidates.ts'
 import { type Chosen, matchSize } from './possible-specs.ts'
-import { byRank, candidatesFor, isSure, mayBeTruncatedFrame, mayBeOtherResponse } from './candidates.ts'
+import { byRank } from './candidate-scores.ts'
+import { candidatesFor, isSure, mayBeTruncatedFrame, mayBeOtherResponse } from './candidates.ts'
 import type { Foreign } from './diagnosis.ts'
 import { foreignProtocol } from './foreign.ts'
 import { isOfUnknownApi, mayBeBrokenRequest, requestAt } from './possible-specs.ts'
@@ -15,6 +16,7 @@ import type { Meter } from './meter.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import { findRequestHeader, isDoubtfulRequest } from './request-header.ts'
 import { hasSize, isFrame, UNRECOGNISED_FORMAT } from '../frame/frame-spec.ts'
+import { withRivalSecond } from './size-or-id.ts'
 import { isValueSpec } from './value-reading.ts'
 import { MIN_CHOSEN_SCORE, MIN_SCORES, MIN_SCORE_AGAINST_VALUE, PROVEN_VALUE, VALID_SIZE_PENALTY } from './weights.ts'
 import { isText } from './value-scores.ts'
@@ -151,7 +153,7 @@ function asBestCandidate(ranking: Ranking): Recognised {
   if (!accepted && !isMeantAsFrame(ranking)) return { spec: { format: UNRECOGNISED_FORMAT }, sure: false, candidates }
   const spec = { ...chosen, ...(accepted ?? closestSpec(ranking)) }
   const sure = isSettledByChoice(ranking) || (accepted !== undefined && isSettledByBytes(accepted, ranking))
-  return { spec, sure: sure && !mayHaveSize(spec, ranking), candidates }
+  return { spec, sure: sure && !mayHaveSize(spec, ranking), candidates: withRivalSecond(candidates) }
 }
 
 /** A piece from the middle of a frame or a segment. With a size that fits, it is rather a frame with a mistake. */

@@ -12,7 +12,8 @@ import { decodePlain } from '../frame/decode.ts'
 import { type Format, type FrameSpec, hasHeader, headerStart } from '../frame/frame-spec.ts'
 import { MIN_FRAME_BYTES } from '../input/proof.ts'
 import { areFrames } from '../input/whole-frames.ts'
-import { type Candidate, candidatesFor, rankOf } from './candidates.ts'
+import { rankOf } from './candidate-scores.ts'
+import { type Candidate, candidatesFor } from './candidates.ts'
 import { mayFit } from './may-fit.ts'
 import type { Meter } from './meter.ts'
 import { matchSize } from './possible-specs.ts'
@@ -80,7 +81,8 @@ const hasIdAt = (bytes: Uint8Array, at: number, { id }: Asked): boolean =>
 function hasSizeField(bytes: Uint8Array, asked: Asked): boolean {
   const sizeMatch = matchSize(bytes)
   const hasId = hasIdAt(bytes, 4, asked)
-  if (!hasId && sizeMatch !== 'whole' && sizeMatch !== 'near') return false
+  const isLikeSize = sizeMatch === 'whole' || (sizeMatch === 'near' && !hasIdAt(bytes, 0, asked))
+  if (!hasId && !isLikeSize) return false
   if (isSound(bytes.subarray(4), responseSpec(asked, 'header+body'))) return true
   if (!hasId || hasIdAt(bytes, 0, asked) || sizeMatch === 'none') return false
   return sizeMatch === 'whole' || lacksOnlyItsEnd(decodePlain(bytes, responseSpec(asked, 'size+header+body')))

@@ -6,7 +6,8 @@ import { decodePlain } from '../frame/decode.ts'
 import { type FrameSpec, hasSize, isFrame } from '../frame/frame-spec.ts'
 import { SASL_FRAME } from '../nested/sasl/frame.ts'
 import { countNewlineBytes } from '../nested/values/damage.ts'
-import { type Candidate, candidatesFor, rankOf } from './candidates.ts'
+import { rankOf } from './candidate-scores.ts'
+import { type Candidate, candidatesFor } from './candidates.ts'
 import { decodesCleanly } from './severe-problems.ts'
 import { hasSizeTwice, withRightSize } from './hypotheses/size.ts'
 import { Meter } from './meter.ts'
@@ -169,15 +170,19 @@ function lacksSize(
   if (id === int32At(bytes, 0) && id !== int32At(bytes, 4)) return true
   const spec = knownSpec(first, chosen, previousRequest)
   const isChain = pieces.at(-1)!.end === bytes.length
-  if (spec ? decodesCleanly(decodePlain(first, spec)) : bytes.length > MAX_COMPARED_BYTES) return false
+  const rest = bytes.subarray(first.length)
+  const isFrameNext = pieces.length > 1 || isChain || matchSize(rest) !== 'none'
+  if (spec && decodesCleanly(decodePlain(first, spec))) {
+    const isConfirmed = isFrameNext || id === int32At(bytes, 4)
+    return !isConfirmed && decodesCleanly(decodePlain(bytes, { ...spec, format: 'header+body' }))
+  }
+  if (!spec && bytes.length > MAX_COMPARED_BYTES) return false
   if (!spec && isChain && pieces.length > MAX_CHANCE_PIECES) return false
   const [best] = candidatesFor(bytes, chosen, new Meter())
   const isUnsized = best !== undefined && !hasSize(best.spec)
   if (spec) return isUnsized && (best.clean || (!isChain && spec.side === 'response'))
   const isChosenFit = isUnsized && best.clean && chosen.apiKey !== undefined
   const fits = isUnsized && (isChosenFit || (best.score > MIN_UNSIZED_SCORE && (best.clean || isFrame(best.spec))))
-  const rest = bytes.subarray(first.length)
-  const isFrameNext = pieces.length > 1 || isChain || matchSize(rest) !== 'none'
   if (!fits) return !isFrameNext && rest.length > MAX_SIZE_ERROR && fitsNothing(first)
   if (!best.clean) return !isChain && rankOf(best) > scoreFrame(first, isFrameNext ? {} : chosen)
   return (
@@ -227,10 +232,12 @@ function isHandshake(bytes: Uint8Array, { start, end }: SplitPiece): boolean {
 /** SaslHandshake v0. Messages without a header follow it (KIP-43). */
 export const SASL_HANDSHAKE_V0 = { format: 'size+header+body', apiKey: 17, version: 0 } as const
 
-/** Whether a frame is a SaslHandshake response that lists mechanisms. */
+/** Whether a frame, with or without its size, is a SaslHandshake response that lists mechanisms. */
 export const isHandshakeResponse = (frame: Uint8Array): boolean =>
   frame.length > MIN_HANDSHAKE_RESPONSE_BYTES &&
-  decodesCleanly(decodePlain(frame, { ...SASL_HANDSHAKE_V0, side: 'response' }))
+  (['size+header+body', 'header+body'] as const).some((format) =>
+    decodesCleanly(decodePlain(frame, { ...SASL_HANDSHAKE_V0, format, side: 'response' })),
+  )
 /** Size, correlation id, error code, the number of mechanisms, and the length of the first one. */
 const MIN_HANDSHAKE_RESPONSE_BYTES = 16
 

@@ -53,7 +53,7 @@ function scoreUnprovenEntry(layout: Layout): number {
   for (let row = layout.rowCount - 1; row >= 0; row--) {
     const { role } = layout.tape.shape(row)
     if (role !== 'batch' && role !== 'message') continue
-    const entry = layout.bytes.subarray(layout.start(row))
+    const entry = layout.bytes.subarray(layout.start(row), layout.end(row))
     const isComplete = entry.length > LOG_OVERHEAD && LOG_OVERHEAD + int32At(entry, 8) <= entry.length
     return isComplete || startsPartialBatch(entry) ? 0 : ENTRY_BONUS.verified[role]
   }

@@ -135,8 +135,13 @@ export const MIN_HEADER_SCORE = 10
 export const STRONG_EVIDENCE = 40
 /** A response that begins with zeros can decode as a Produce request, but with a score below this. */
 export const WEAK_SCORE = 40
-/** If a frame with a size scores higher, formats without a size are not tried. */
+/** If a frame with a size scores higher, only a sound response is tried without a size. */
 export const FRAMED_SCORE = 24
+/**
+ * A sound response without a size beats a broken frame with one, unless its values score `maxDeficit` less. For each sign
+ * of a fit by chance, they must score `minLead` more.
+ */
+export const UNSIZED_RESPONSE = { maxDeficit: 24, minLead: 8 } as const
 /** An exact fit with this score needs no comparison with repaired responses. */
 export const CONVINCING_SCORE = 30
 /** A repaired response with this score ends the search among other APIs. */

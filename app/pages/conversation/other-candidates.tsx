@@ -45,7 +45,10 @@ function headingOf(sure: boolean, others: readonly Candidate[]): string {
 /** Lists the other specs that could decode the frame, best first, with one entry for all versions of an API. */
 export function OtherCandidates({ frame, document }: { readonly frame: FoundFrame; readonly document: ByteDocument }) {
   const now = useDocument(document, ({ spec }) => specLabel(spec))
-  const same = ({ spec }: Candidate): boolean => specLabel(spec) === now
+  const format = useDocument(document, ({ spec }) => spec.format)
+  // A rival can be the same message, with or without a size.
+  const hasRival = frame.candidates.some(({ isRival }) => isRival)
+  const same = ({ spec }: Candidate): boolean => specLabel(spec) === now && (!hasRival || spec.format === format)
   const others = frame.candidates.filter((candidate) => !same(candidate) && !candidate.isAbsurd)
   const groups = groupCandidates(others)
   const [all, setAll] = useState(false)
