@@ -84,6 +84,6 @@ export function explainDiagnosis(
     return { ...explainProblem(problem), cause: `These bytes fit v${best.version!}, but ${wanted} v${spec.version!}.` }
   }
   if (best.asIs && best.code.startsWith('other-')) return explainProblem(problem)
-  const title = explanationTitle(best).replace(/^./, (first) => first.toLowerCase())
+  const title = explanationTitle(best).replace(/^[A-Z](?=[a-z]+\b)/, (first) => first.toLowerCase())
   return { cause: `${best.doubt ? 'Possible' : 'Likely'} cause: ${title}.`, location, fix }
 }

@@ -57,6 +57,9 @@ export function prefixLength(layout: Layout, row: number): number {
   const start = layout.start(row)
   const size = layout.end(row) - start
   if (LENGTH_ROLES.has(role)) return size
+  // In a frame as it was meant, the written length can have another width, or be missing.
+  const meant = layout.subject.fixed?.content(row)
+  if (meant) return Math.max(0, size - meant.length)
   if (CODES_WITH_INT16.has(code)) return Math.min(2, size)
   if (CODES_WITH_INT32.has(code)) return Math.min(4, size)
   if (CODES_WITH_VARINT.has(code)) {
