@@ -28,7 +28,9 @@ export function FileButton({ variant, label, isFolder = false, onFiles, children
         tabIndex={-1}
         aria-label={label}
         onChange={(event) => {
-          const files = [...(event.target.files ?? [])]
+          const chosen = [...(event.target.files ?? [])]
+          // As in a dropped folder. macOS can put a hidden `._a.avsc` beside each `a.avsc`.
+          const files = isFolder ? chosen.filter(({ name }) => !name.startsWith('.')) : chosen
           // Clear the input, so that choosing the same file again fires `change`.
           event.target.value = ''
           if (files.length > 0) onFiles(files)
