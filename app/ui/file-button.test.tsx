@@ -1,8 +1,10 @@
-import { fireEvent, render, screen } from '@testing-library/react'
-import { expect, it } from 'vitest'
+import { cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { afterEach, expect, it } from 'vitest'
 import { FileButton } from './file-button.tsx'
 
 const NAMES = ['._a.avsc', 'a.avsc']
+
+afterEach(cleanup)
 
 it.each([
   ['leaves out the hidden files of a folder', true, ['a.avsc']],
