@@ -27,7 +27,8 @@ async function clickByte(page: Page): Promise<void> {
 
 async function setField(page: Page, path: string, value: string): Promise<void> {
   await field(page, path).locator('.row-value').click()
-  await page.keyboard.type(value)
+  // As one input: a pause of a second between two keys would begin another undo step.
+  await page.keyboard.insertText(value)
   await page.keyboard.press('Enter')
 }
 
