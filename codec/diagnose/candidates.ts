@@ -43,7 +43,7 @@ import {
   SIZED_FORMATS,
   startsPartialBatch,
 } from './possible-specs.ts'
-import { findRepairable, scoreRepaired } from './repaired-specs.ts'
+import { findRepairable, fitsWithMovedThrottleTime, scoreRepaired } from './repaired-specs.ts'
 import { isDoubtfulRequest } from './request-header.ts'
 import { hasDoubtfulSize, isSoundWithoutSize, weighSizeAgainstId } from './size-or-id.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
@@ -188,7 +188,9 @@ function withRepaired(context: Context, candidates: Candidate[], chosen: Chosen,
     const total = score + prior(spec) + bonus - MISTAKE_PENALTY
     return { spec, clean: false, score: total, ...(isRequest && { isRepairedRequest: true }) }
   }
-  const broken = candidates.filter(({ clean, nearly }) => !clean && (isKnown || !nearly)).slice(0, MAX_REPAIRED)
+  const broken = candidates
+    .filter(({ clean, nearly }) => !clean && (isKnown || !nearly))
+    .filter(({ spec }, i) => i < MAX_REPAIRED || (isKnown && fitsWithMovedThrottleTime(bytes, spec, meter)))
   const scored = candidates.map((one) => {
     const fixed = broken.includes(one) ? repaired(one.spec) : one
     return { ...one, ...fixed, score: Math.max(one.score, fixed.score) }

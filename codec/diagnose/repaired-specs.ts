@@ -11,7 +11,7 @@ import { valueVersion } from './hypotheses/value-version.ts'
 import { onlyErrorCode } from './hypotheses/versions.ts'
 import type { Meter } from './meter.ts'
 import { hasPlausibleRequestHeader } from './possible-specs.ts'
-import { Probe } from './probe.ts'
+import { type Hypothesis, Probe } from './probe.ts'
 import { type SearchLimits, searchRepairs, netScore } from './repair/search.ts'
 import { BATCH_HYPOTHESES, tryHypotheses } from './try-attempts.ts'
 import { CONCLUSIVE_REPAIR_SCORE, QUICK_SEARCH_LIMITS, SURE_MARGIN } from './weights.ts'
@@ -31,18 +31,25 @@ const NO_FIX: RepairedScore = { score: -Infinity, isRequest: false }
 /** It has records too, and its count of topics and first name read as a correlation id and a client id. */
 const LIKE_PRODUCE: FrameSpec = { format: 'size+header+body', side: 'response', apiKey: API.Fetch, version: 0 }
 
-export function scoreRepaired(bytes: Uint8Array, spec: FrameSpec, meter: Meter): RepairedScore {
+const HYPOTHESES: readonly Hypothesis[] = [
+  wrongSize,
+  onlyErrorCode,
+  valueVersion,
+  misplacedThrottleTime,
+  wrongEncoding,
+  ...BATCH_HYPOTHESES,
+]
+
+export function scoreRepaired(
+  bytes: Uint8Array,
+  spec: FrameSpec,
+  meter: Meter,
+  hypotheses = HYPOTHESES,
+): RepairedScore {
   if (!meter.mayTry) return NO_FIX
   const own = meter.part(MAX_READS)
   const probe = new Probe(bytes, spec, own.count(decodePlain(bytes, spec)), own)
-  const explanations = tryHypotheses(probe, [
-    wrongSize,
-    onlyErrorCode,
-    valueVersion,
-    misplacedThrottleTime,
-    wrongEncoding,
-    ...BATCH_HYPOTHESES,
-  ])
+  const explanations = tryHypotheses(probe, hypotheses)
   meter.use(own)
   const best = explanations.find(({ format }) => format === spec.format)
   if (!best) return NO_FIX
@@ -54,6 +61,10 @@ export function scoreRepaired(bytes: Uint8Array, spec: FrameSpec, meter: Meter):
   const rival = spec.apiKey === API.Produce ? scoreRepaired(bytes, LIKE_PRODUCE, meter) : NO_FIX
   return { score, isRequest: score - rival.score > SURE_MARGIN }
 }
+
+/** A misplaced ThrottleTimeMs breaks the right version at its first field, so that version ranks too low for a full search. */
+export const fitsWithMovedThrottleTime = (bytes: Uint8Array, spec: FrameSpec, meter: Meter): boolean =>
+  spec.side === 'response' && scoreRepaired(bytes, spec, meter, [misplacedThrottleTime]).score > -Infinity
 
 /** Whether a fix leaves API key, version and correlation id in their places. If one is missing, any of them may be. */
 const keepsHeaderNumbers = (bytes: Uint8Array, fixed: Uint8Array, { code, also = [] }: Explanation): boolean =>

@@ -48,3 +48,8 @@ it('appends a ThrottleTimeMs that is missing', () => {
   const { rootCause } = diagnose(framed(`0000000b ${PRODUCED}`), { side: 'response', apiKey: 0, version: 7 })
   expect(rootCause).toMatchObject({ code: 'field-missing', path: 'body.ThrottleTimeMs' })
 })
+
+it('finds the version if only the API is chosen', () => {
+  const { rootCause } = diagnose(framed(`0000000b 00000000 ${PRODUCED}`), { side: 'response', apiKey: 0 })
+  expect(rootCause?.code).toBe('throttle-time-misplaced')
+})
