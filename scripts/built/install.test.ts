@@ -1,9 +1,9 @@
 /** Installs the package outside the checkout as users do, then uses its CLI, library, types and site. */
 import { execFile, spawn } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
-import { delimiter, join, resolve } from 'node:path'
+import { delimiter, dirname, join, resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { buffer } from 'node:stream/consumers'
 import { pathToFileURL } from 'node:url'
@@ -56,7 +56,10 @@ async function snapshot(): Promise<string> {
   await run(folder, 'git', 'init')
   // Listed through the new repository, so that the sources need not be in one.
   const files = await run('.', 'git', `--git-dir=${folder}/.git`, 'ls-files', '-z', '--others', '--exclude-standard')
-  for (const file of files.split('\0').filter(existsSync)) await copyTree(file, join(folder, file))
+  for (const file of files.split('\0').filter(existsSync)) {
+    mkdirSync(dirname(join(folder, file)), { recursive: true })
+    copyFileSync(file, join(folder, file))
+  }
   await run(folder, 'git', 'add', '.')
   const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.org']
   await run(folder, 'git', ...author, 'commit', '--no-gpg-sign', '--no-verify', '-m', 'Snapshot')
