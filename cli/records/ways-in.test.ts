@@ -92,6 +92,34 @@ describe("a partition's log", () => {
   )
 })
 
+describe('a folder whose name ends in a number', () => {
+  const internal = storedFiles().filter(({ name }) => name.startsWith('__') && name.endsWith(segment(0)))
+
+  it.each(internal)('does not hide the formats of $name', async ({ name, bytes }) => {
+    const root = writeFiles({ [`broker-1/${segment(0)}`]: bytes, [`copy/${segment(0)}`]: bytes })
+    const { out, notes } = await runOnDisk('records', `${root}/broker-1`)
+    expect(out).toBe((await runOnDisk('records', `${root}/copy`)).out)
+    expect(notes).toContain(`the format of ${name.split('-')[0]!}`)
+  })
+
+  it('still names a mirror of an internal topic', async () => {
+    const { name, bytes } = internal[0]!
+    const root = writeFiles({ [`east.${name}`]: bytes })
+    expect((await runOnDisk('records', `${root}/east.${name}`)).out).toMatch(/^east\.__consumer_offsets\[0\] /)
+  })
+
+  it.each([
+    { folder: 'dump-2027-01-05', files: [segment(0)], start: 'offset=0' },
+    { folder: 'ticket-4711', files: ['a.log'], start: 'offset=0' },
+    { folder: 'orders-10', files: ['a.log', 'partition.metadata'], start: 'orders[10]' },
+    { folder: 'orders-10', files: [segment(0)], start: 'orders[10]' },
+  ])('gives $start for ./$files.0 in $folder', async ({ folder, files, start }) => {
+    const bytes = await batch(0, 0, ['61'])
+    const root = writeFiles(Object.fromEntries(files.map((file) => [`${folder}/${file}`, bytes])))
+    expect((await runOnDisk('records', `${root}/${folder}/./${files[0]!}`)).out.split(' ')[0]).toBe(start)
+  })
+})
+
 describe('a missing prefix', () => {
   const [FRAMED, PLAIN] = ['000000000c026b', '706c61696e']
   const SCHEMA = '{"type":"record","name":"A","fields":[{"name":"a","type":"string"}]}'

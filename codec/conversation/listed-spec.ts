@@ -66,14 +66,15 @@ export function baseOffsetOfFile(name: string): number | undefined {
 /** The topic of the partition whose folder a file is in. Only the metadata log has `.checkpoint` files. */
 export function topicOfFile(name: string): string | undefined {
   if (/\.checkpoint(?:\.deleted)?$/.test(name)) return '__cluster_metadata'
-  // The folder of a deleted or moved partition has an id and a word behind its number.
-  return /(?:^|\/)([^/]+)-\d+(?:\.[0-9a-f]{32}-[a-z]+)?\/[^/]+$/.exec(name)?.[1]
+  // The folder of a deleted or moved partition has an id and a word behind its number. Unlike a date, that has no leading zero.
+  return /(?:^|\/)([^/]+)-(?:0|[1-9]\d*)(?:\.[0-9a-f]{32}-[a-z]+)?\/[^/]+$/.exec(name)?.[1]
 }
 
 /** The partition of a log file's frame, from the name of its folder. The metadata log has only partition 0. */
 export function partitionOfFile(list: FrameList, index: number): number | undefined {
-  const [path] = list.connections[list.connection(index)]!.names
-  if (topicOfFile(path) === undefined) return undefined
+  const { names, looseLog } = list.connections[list.connection(index)]!
+  const [path] = names
+  if (looseLog || topicOfFile(path) === undefined) return undefined
   return Number(/-(\d+)(?:\.[\da-f]{32}-[a-z]+)?\/[^/]+$/.exec(path)?.[1] ?? 0)
 }
 

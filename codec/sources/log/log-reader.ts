@@ -1,6 +1,5 @@
 /** Finds the batches and messages of a log segment, also after damage, and adds them to the list. */
 import type { Connection, FrameList, NewFrame } from '../../conversation/frame-list.ts'
-import { topicOfFile } from '../../conversation/listed-spec.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import type { FileRecordReader } from '../file-records.ts'
 import { hasRightChecksum } from '../../records/walk-records.ts'
@@ -26,8 +25,8 @@ export class LogReader {
   readonly #list: FrameList
   readonly #connection: Connection
   readonly #options: ReadOptions
-  readonly #isLoose: boolean
   readonly #batch = new BatchCursor()
+  #isFirstBatch = true
   /** Where the next entry should begin. */
   #next = 0
   /** The offset at which the current damage begins; -1 if the last entry was valid. */
@@ -41,7 +40,6 @@ export class LogReader {
     this.#list = list
     this.#connection = connection
     this.#options = options
-    this.#isLoose = topicOfFile(connection.names[0]) === undefined
   }
 
   readonly read: FileRecordReader = (bytes, at, end, fileOffset, isLast) => {
@@ -88,10 +86,12 @@ export class LogReader {
   }
 
   #extendLooseLog(bytes: Uint8Array, at: number, end: number): void {
-    if (!this.#isLoose) return
     const connection = this.#connection
-    connection.looseLog ??= findLooseLog(this.#list, connection, bytes.subarray(at, end), this.#options.onRemark)
-    if (this.#batch.open(bytes, at, end).next()) connection.looseLog.endOffset = this.#batch.lastOffset + 1
+    if (this.#isFirstBatch)
+      connection.looseLog = findLooseLog(this.#list, connection, bytes.subarray(at, end), this.#options.onRemark)
+    this.#isFirstBatch = false
+    if (connection.looseLog && this.#batch.open(bytes, at, end).next())
+      connection.looseLog.endOffset = this.#batch.lastOffset + 1
   }
 
   #isValid(bytes: Uint8Array, at: number, end: number): boolean {

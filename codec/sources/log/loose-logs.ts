@@ -1,7 +1,8 @@
 /** Segments without their partition's folder: their offsets say which are one log, and their records may show the topic. */
 import type { Connection, FrameList } from '../../conversation/frame-list.ts'
-import { baseOffsetOfFile } from '../../conversation/listed-spec.ts'
+import { baseOffsetOfFile, topicOfFile } from '../../conversation/listed-spec.ts'
 import { decodeAs } from '../../frame/decode.ts'
+import { KNOWN_TOPICS } from '../../nested/field-formats.ts'
 import type { LooseLog } from '../../net/byte-stream.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 
@@ -11,26 +12,38 @@ const SAMPLE_BYTES = 1 << 14
 const SEPARATE_LOG =
   'This segment does not clearly continue an earlier one, so it is read as a separate log. If they belong to one partition, open their folder, which must have a name such as orders-0.'
 
-/** The log that a segment continues, or else a new one. `head` starts with the segment's first batch. */
+/**
+ * The log that a segment continues, or else a new one; undefined if the segment is in its partition's folder. `head` starts
+ * with its first batch.
+ */
 export function findLooseLog(
   list: FrameList,
   { names: [file] }: Connection,
   head: Uint8Array,
   onRemark?: (text: string) => void,
-): LooseLog {
+): LooseLog | undefined {
+  const named = topicOfFile(file)
+  // A mirrored topic has a prefix.
+  if (KNOWN_TOPICS.some((known) => named?.endsWith(known))) return undefined
+  const topic = inferTopic(head)
+  if (named !== undefined) {
+    if (topic === undefined) return undefined
+    // A folder such as broker-1 only looks like that of a partition.
+    onRemark?.(`These records have the format of ${topic}, so the folder's name is not taken for their topic.`)
+  }
   const logs = [...new Set(list.connections.flatMap(({ looseLog }) => looseLog ?? []))]
   // Compaction can remove a segment's first batches, but keeps its name.
   const startOffset = baseOffsetOfFile(file) ?? new BatchCursor().open(head, 0, head.length).baseOffset
   const continued = findContinued(logs, file, startOffset)
   if (continued) {
     continued.segments++
-    continued.topic ??= inferTopic(head)
+    continued.topic ??= topic
     return continued
   }
   if (logs.length > 0) onRemark?.(SEPARATE_LOG)
   const isNameTaken = logs.some(({ name }) => name === file)
   const name = isNameTaken ? `${file} (${logs.length + 1})` : file
-  return { name, segments: 1, startOffset, endOffset: NaN, topic: inferTopic(head) }
+  return { name, segments: 1, startOffset, endOffset: NaN, topic }
 }
 
 /** Undefined also if several logs end there, and the folder does not tell them apart. */
