@@ -76,6 +76,13 @@ describe('wirescope frames', () => {
     expect(outcome.notes).toContain('encrypted with TLS')
   })
 
+  it.each(['json', 'jsonl'])('reads raw SASL tokens in the %s of decode', async (format) => {
+    const decoded = await runWith(['decode', '-f', format], capture('sasl-raw-tokens.pcap'))
+    const listHex = async (input: string | Uint8Array) =>
+      (await runWith(['frames', '-f', 'jsonl'], input)).out.match(/"(?:apiName|hex)":"[^"]*"/g)
+    expect(await listHex(decoded.out)).toEqual(await listHex(capture('sasl-raw-tokens.pcap')))
+  })
+
   it('masks passwords and tokens unless they are asked for', async () => {
     for (const name of ['sasl-authenticate.pcap', 'sasl-raw-tokens.pcap']) {
       const secret = /SaslAuthenticate|SaslRawToken/

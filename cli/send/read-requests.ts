@@ -11,10 +11,9 @@ import {
   isBroken,
   isInputProblem,
   parseInput,
-  partOf,
+  reencodeFields,
   sameBytes,
   textInBytes,
-  toKafkaJson,
   plainBytes,
 } from '../../codec/index.ts'
 import { fileArgument, findApi, textOption } from '../arguments.ts'
@@ -172,20 +171,10 @@ function encodeRequest(document: BodyDocument, options: EncodeOptions, io: Io): 
   for (const text of notes) io.note(text)
   if (!original) return bytes
   if (sameBytes(bytes.subarray(4), original)) return options.layout === 'header+body' ? bytes : original
-  if (sameBytes(bytes, reencode(original))) return original
+  const unedited = reencodeFields(decodeRequest(original))
+  if (unedited && sameBytes(bytes, unedited)) return original
   io.note('A request\'s "header" and "body" differ from its "hex". They are sent, and "hex" is ignored.')
   return bytes
-}
-
-/** What `decode` and then `encode` make of a request; no bytes if it has no body. */
-function reencode(bytes: Uint8Array): Uint8Array {
-  const layout = decodeRequest(bytes)
-  const { schema, apiKey, version, readAs } = layout.subject
-  const value = partOf(layout, 'body')
-  if (!schema || version === undefined || readAs !== undefined || value === undefined) return new Uint8Array(0)
-  const body = toKafkaJson(schema, version, value)
-  return encodeDocument({ kind: 'body', side: 'request', apiKey, version, header: partOf(layout, 'header'), body }, {})
-    .bytes
 }
 
 async function* findRequests(

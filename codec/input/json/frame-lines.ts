@@ -14,6 +14,7 @@ import { encodeFrame } from '../../frame/encode-frame.ts'
 import { messageOf } from '../../frame/header.ts'
 import type { Format } from '../../frame/frame-spec.ts'
 import { partOf } from '../../frame/value-of.ts'
+import type { Layout } from '../../layout/layout.ts'
 import { isBroken } from '../../layout/problem.ts'
 import { parseExactJson } from '../../message/exact-json.ts'
 import { fromKafkaJson, toKafkaJson } from '../../message/kafka-json.ts'
@@ -120,7 +121,9 @@ const frameIn = (line: Line): InputChunk | undefined =>
 function readDecoded(line: Line): InputChunk | undefined {
   const { side, apiKey, version, hex, confidence } = line
   if (hex === undefined) return encodeFields(line)
-  const chunk = readListed({ dir: side, apiKey, version, hex, confidence })
+  // Of all that has no side, only a raw SASL token begins with its size.
+  const apiName = side === null ? 'SaslRawToken' : undefined
+  const chunk = readListed({ dir: side, apiKey, apiName, version, hex, confidence })
   if (!chunk || int32At(chunk.bytes, 0) + 4 !== chunk.bytes.length) return undefined
   return hasUnreadEdit(line, chunk) ? { ...chunk, hasUnreadEdit: true } : chunk
 }
@@ -131,13 +134,18 @@ function hasUnreadEdit(line: Line, { bytes, frame }: InputChunk): boolean {
   const given = encodeFields(line)?.bytes
   if (given && sameBytes(given, bytes)) return false
   const layout = decodeAs(bytes, { ...frame, format: 'size+header+body' })
-  const { schema, version, readAs } = layout.subject
-  const body = partOf(layout, 'body')
-  const isSound = readAs === undefined && !layout.problems.some(({ severity }) => isBroken(severity))
-  if (!isSound || !schema || version === undefined || body === undefined) return false
-  const header = line.header ? partOf(layout, 'header') : undefined
-  const original = encodeFields({ ...line, version, header, body: toKafkaJson(schema, version, body) })?.bytes
+  if (layout.problems.some(({ severity }) => isBroken(severity))) return false
+  const original = reencodeFields(layout, Boolean(line.header))
   return original !== undefined && !(given && sameBytes(given, original))
+}
+
+/** What `decode` and then `encode` make of a frame; undefined if it has no body. */
+export function reencodeFields(layout: Layout, withHeader = true): Uint8Array | undefined {
+  const { schema, side, apiKey, version, readAs } = layout.subject
+  const body = partOf(layout, 'body')
+  if (!schema || version === undefined || readAs !== undefined || body === undefined) return undefined
+  const header = withHeader ? partOf(layout, 'header') : undefined
+  return encodeFields({ side, apiKey, version, header, body: toKafkaJson(schema, version, body) })?.bytes
 }
 
 function encodeFields({ side, apiKey, version, header, body }: Line): InputChunk | undefined {
