@@ -1,7 +1,7 @@
 /**
  * `npm run bench`: one table with the speed of Wirescope beside other programs and beside its goals. `-- --json` prints the
  * rows as JSON, `-- --only records,metadata` measures only these groups, and `-- --against FOLDER` also measures a built
- * checkout of the last release, and compares every time and amount of memory with it. docs/performance.md explains the table.
+ * checkout of the last release, and compares every time and amount of memory with it. docs/internals/benchmarks.md explains the table.
  *
  * The two builds run at the same time, and on one core where `taskset` can pin them. So a change in the machine's speed
  * affects both alike. One after the other, it can look like a difference of 20%.
