@@ -9,8 +9,8 @@ import { listenForPasteAndDrop } from '../features/paste/paste-and-drop.ts'
 import { hasOwnUndo, isCharacter, isTextField, undoDirection } from '../ui/keys.ts'
 import {
   copyFromSelection,
+  isAimedAtValue,
   isFieldSelected,
-  isValueSelected,
   pasteIntoSelection,
   typeIntoSelection,
 } from '../viewer/editors/type-to-edit.ts'
@@ -30,8 +30,8 @@ export function listenForShortcuts(): () => void {
     if (event.key === '/') document.getElementById('search')?.focus()
     else if (event.key === 'v' && !isFieldSelected()) showPasteBox()
     else if (event.key === '?') viewStore.getState().openDialog('help')
-    else if (event.key === ',') stepVersion(-1)
-    else if (event.key === '.') stepVersion(1)
+    else if (event.key === ',') stepVersion(event, -1)
+    else if (event.key === '.') stepVersion(event, 1)
     else if (event.key === 'm') pageCommands().toggleBoth?.()
     else return
     event.preventDefault()
@@ -46,9 +46,10 @@ export function listenForShortcuts(): () => void {
 }
 
 /** On an editable value, a comma or a full stop is more likely the start of a text than a wish for another version. */
-function stepVersion(by: number): void {
+function stepVersion(event: KeyboardEvent, by: number): void {
   const { stepVersion: step } = pageCommands()
-  if (step && isValueSelected()) say('Press Enter to edit the value, or Escape first to change the version.')
+  if (step && isAimedAtValue(event))
+    say('Typing replaces the selected value. To change the version, press Escape first.')
   else step?.(by)
 }
 

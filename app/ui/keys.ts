@@ -19,6 +19,9 @@ export function commandLetter({ key, code, altKey, ctrlKey, metaKey }: Keystroke
   return /^[\p{L}\p{M}]$/u.test(key) ? /^Key(\w)$/.exec(code)?.[1]?.toLowerCase() : undefined
 }
 
+/** Whether the key only modifies the next one. */
+export const isModifier = (key: string): boolean => /^(Shift|Control|Alt|AltGraph|Meta|CapsLock)$/.test(key)
+
 export function undoDirection(keystroke: Keystroke): 'undo' | 'redo' | undefined {
   const letter = commandLetter(keystroke)
   if (letter === 'z') return keystroke.shiftKey ? 'redo' : 'undo'

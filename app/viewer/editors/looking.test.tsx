@@ -38,7 +38,7 @@ describe.each(VIEWS)('in the %s view', (view) => {
       const focused = document.activeElement
       await user.keyboard('  ,.')
       expect(document.activeElement).toBe(focused)
-      expect(screen.getAllByText(/^Press Enter to edit the value/)).not.toEqual([])
+      expect(screen.getAllByText(/^Typing replaces the selected value/)).not.toEqual([])
       await user.keyboard('/')
       await waitFor(() => expect(document.activeElement?.id).toBe('search'))
       act(() => (focused as HTMLElement).focus())

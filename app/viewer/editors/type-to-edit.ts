@@ -13,7 +13,7 @@ import { flushSync } from 'react-dom'
 import { looksLikeSchema, printable, type Layout } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { bufferKeys, pasteText, pressKey } from '../../ui/input-buffer.ts'
-import { isCharacter, isTextField } from '../../ui/keys.ts'
+import { isCharacter, isModifier, isTextField } from '../../ui/keys.ts'
 import { say } from '../../ui/messages.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
 import { pasteOnPage } from '../../ui/page-paste.ts'
@@ -36,6 +36,8 @@ interface SelectingView {
   readonly documentId: string | undefined
   /** Returns undefined if the selected field has no editor. */
   readonly findValue: () => SelectedValue | undefined
+  /** The last key, if it was one of HELD_KEYS. */
+  heldKey?: string | undefined
 }
 
 /** The views that have a selection, the latest last. */
@@ -51,9 +53,14 @@ export function useTypeToEdit(
   const find = useEffectEvent(findValue)
   useLayoutEffect(() => {
     if (selection === undefined || selection === null || !ref.current) return undefined
-    const view = { element: ref.current, documentId, findValue: () => find() }
+    const view: SelectingView = { element: ref.current, documentId, findValue: () => find() }
     views.add(view)
-    return () => void views.delete(view)
+    const dropHeldKey = (): void => void (view.heldKey = undefined)
+    addEventListener('pointerdown', dropHeldKey, true)
+    return () => {
+      views.delete(view)
+      removeEventListener('pointerdown', dropHeldKey, true)
+    }
   }, [ref, selection, documentId])
 }
 
@@ -67,7 +74,8 @@ const findLatestView = (): SelectingView | undefined =>
 
 export const isFieldSelected = (): boolean => findLatestView() !== undefined
 
-export const isValueSelected = (): boolean => findLatestView()?.findValue() !== undefined
+/** Whether typing would go into a value. In a grid it would not. */
+export const isAimedAtValue = (event: Event): boolean => findView(event)?.findValue() !== undefined
 
 /** Focuses the editor of the selected field, if it has one. */
 export const editSelectedField = (): void => findLatestView()?.findValue()?.focusEditor()
@@ -85,6 +93,8 @@ function findView({ defaultPrevented }: Event): SelectingView | undefined {
 
 /** These scroll, search, open the help or step the version, and hardly any value begins with them. */
 const READING_KEYS = /^[ /?,.]$/
+/** Like dead keys, these change nothing alone, but are typed with the next character: `.5` must not become 5. */
+const HELD_KEYS = /^[,.]$/
 /** While the focus is outside the view, these select the previous and the next field. */
 const FIELD_KEYS = /^[[\]]$/
 
@@ -116,15 +126,19 @@ export function focusAndSelect(editor: HTMLElement, options?: FocusOptions): voi
 export function typeIntoSelection(event: KeyboardEvent): boolean {
   const { key, target } = event
   const isTyping = isCharacter(event) || ['Backspace', 'Dead', 'Process'].includes(key)
-  const view = isTyping ? findView(event) : undefined
-  const value = view?.findValue()
-  if (!value || !startsEdit(key, value, target === view?.element)) return false
+  const view = isModifier(key) ? undefined : findView(event)
+  if (!view) return false
+  const { heldKey } = view
+  view.heldKey = isTyping && HELD_KEYS.test(key) ? key : undefined
+  const value = isTyping ? view.findValue() : undefined
+  if (!value || !startsEdit(key, value, target === view.element)) return false
   event.stopImmediatePropagation()
   flushSync(value.focusEditor)
   const editor = document.activeElement
   const isSwitch = editor instanceof HTMLButtonElement && editor !== target
   const isShortening = key === 'Backspace' && isTextBox(editor)
   if (isShortening) editor.setSelectionRange(editor.value.length, editor.value.length)
+  else if (heldKey !== undefined && isTextBox(editor)) pasteText(heldKey)
   // Unlike a character, these act on `keydown`, which went to another element.
   if (isSwitch || isShortening) {
     event.preventDefault()

@@ -1,7 +1,6 @@
 /** Keeps a tree from scrolling after a mouse's click on Add, because the next click may be meant for the same button. */
+import { isModifier, undoDirection } from '../../ui/keys.ts'
 import { sayRetractably } from '../../ui/messages.ts'
-
-const MODIFIER_KEYS = ['Shift', 'Control', 'Alt', 'Meta']
 
 export class ScrollHold {
   #listening: AbortController | undefined
@@ -15,11 +14,10 @@ export class ScrollHold {
     this.#listening?.abort()
     const listening = (this.#listening = new AbortController())
     const options = { capture: true, signal: listening.signal }
-    const onKey = ({ key, ctrlKey, metaKey }: KeyboardEvent): void => {
-      if (MODIFIER_KEYS.includes(key)) return
+    const onKey = (event: KeyboardEvent): void => {
+      if (isModifier(event.key)) return
       listening.abort()
-      const isUndo = (ctrlKey || metaKey) && key === 'z'
-      if (!isUndo) reveal()
+      if (undoDirection(event) !== 'undo') reveal()
     }
     addEventListener('keydown', onKey, options)
     addEventListener('pointerdown', () => listening.abort(), options)
