@@ -110,7 +110,7 @@ export function AlignedTree(props: AlignedTreeProps) {
   useTypeToEdit(element, selected, () => {
     const editor = element.current?.querySelector<HTMLElement>('[data-editor]')
     const node = selected?.[slot]
-    return editor && node ? { ...node, focusEditor: () => focusAndSelect(editor) } : undefined
+    return editor && node ? { ...node, document, focusEditor: () => focusAndSelect(editor) } : undefined
   })
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.target !== event.currentTarget) return

@@ -4,19 +4,25 @@
  */
 import { sameBytes, type Layout } from '../../../codec/index.ts'
 
-let copied: { readonly text: string; readonly bytes: Uint8Array } | undefined
+export interface CopiedPart {
+  readonly bytes: Uint8Array
+  /** Set for a null and for the content of a string or byte array, whose text another field may read differently. */
+  readonly kind?: 'null' | 'content' | undefined
+}
+
+let copied: (CopiedPart & { readonly text: string }) | undefined
 
 /** The clipboard of Windows changes line endings. */
 const withLineFeeds = (text: string): string => text.replace(/\r\n?/g, '\n')
 
 /** Call it when `text` goes to the clipboard, with the bytes of `layout` that it stands for. A whole frame is no part. */
-export function rememberCopy(text: string, bytes: Uint8Array, layout: Layout): void {
-  copied = bytes.length < layout.bytes.length ? { text: withLineFeeds(text), bytes: bytes.slice() } : undefined
+export function rememberCopy(text: string, bytes: Uint8Array, layout: Layout, kind?: CopiedPart['kind']): void {
+  copied = bytes.length < layout.bytes.length ? { text: withLineFeeds(text), bytes: bytes.slice(), kind } : undefined
 }
 
-/** The bytes that a pasted text was copied from; undefined for any other text. */
-export const findCopiedPart = (text: string): Uint8Array | undefined =>
-  copied?.text === withLineFeeds(text) ? copied.bytes : undefined
+/** The part that a pasted text was copied from; undefined for any other text. */
+export const findCopiedPart = (text: string): CopiedPart | undefined =>
+  copied?.text === withLineFeeds(text) ? copied : undefined
 
 /** Whether a row has exactly these bytes, with or without its length. */
 export function hasBytes(layout: Layout, row: number, bytes: Uint8Array): boolean {
@@ -25,3 +31,4 @@ export function hasBytes(layout: Layout, row: number, bytes: Uint8Array): boolea
 }
 
 export const SAME_BYTES_NOTE = 'The pasted bytes are already there'
+export const SECRET_NOTE = 'Not copied: these bytes hold a password or a token. Choose Show secrets first'

@@ -1,7 +1,7 @@
 /** The copy actions of a row: its path, its value, and its bytes as hex. */
 import { formatNotation, hexText, printable, secretsIn, type Layout, type Value } from '../../../codec/index.ts'
 import { copyAndSay } from '../../ui/copy-text.ts'
-import { rememberCopy } from './copied-part.ts'
+import { type CopiedPart, rememberCopy } from './copied-part.ts'
 
 export interface RowCopy {
   readonly name: 'path' | 'value' | 'hex'
@@ -18,7 +18,8 @@ export function rowCopies(layout: Layout, row: number, showSecrets: boolean): Ro
   const offer = (name: RowCopy['name'], getText: () => string): RowCopy => {
     const take = (): string => {
       const text = getText()
-      if (name !== 'path') rememberCopy(text, bytes, layout)
+      if (name === 'hex') rememberCopy(text, bytes, layout)
+      if (name === 'value') rememberCopy(text, layout.content(row) ?? bytes, layout, findKind(layout, row))
       return text
     }
     return {
@@ -34,6 +35,11 @@ export function rowCopies(layout: Layout, row: number, showSecrets: boolean): Ro
       : [offer('value', () => formatNotation(layout, row, showSecrets) ?? valueToCopy(layout.value(row)))]),
     ...(isMasked || bytes.length === 0 ? [] : [offer('hex', () => hexText(bytes))]),
   ]
+}
+
+function findKind(layout: Layout, row: number): CopiedPart['kind'] {
+  if (layout.content(row)) return layout.shape(row).notation ? undefined : 'content'
+  return layout.value(row) === null ? 'null' : undefined
 }
 
 /** The value as a user would paste it: text without quotes, other bytes as hex. */

@@ -27,6 +27,12 @@ async function select(user: UserEvent, path: string, view: (typeof VIEWS)[number
   act(() => find('.tree, .fields', pane('request')).focus())
 }
 
+function pressCopy(): DataTransfer {
+  const clipboardData = new DataTransfer()
+  fireEvent(document.activeElement!, new ClipboardEvent('copy', { clipboardData, bubbles: true, cancelable: true }))
+  return clipboardData
+}
+
 describe.each(VIEWS)('in the %s view', (view) => {
   test.each([TOPIC, 'body.TimeoutMs', 'body.TransactionalId', `${RECORD}.value`])(
     'the keys for reading leave %s and the version alone',
@@ -166,6 +172,47 @@ describe('what the page has copied', () => {
     expect(await readBytes()).toBe(before)
   })
 
+  test.each<[string, Value, Value]>([
+    ['null', null, utf8Encode('old')],
+    ['the text null', utf8Encode('null'), null],
+    ['binary over text', hexDecode('0000002a')!, utf8Encode('old')],
+    ['digits over binary', utf8Encode('1001'), hexDecode('00ff')!],
+    ['a last line break', utf8Encode('line\n'), utf8Encode('old')],
+  ])('arrives unchanged in another field: %s', { tags: 'slow' }, async (_, value, old) => {
+    const user = await renderApp(PRODUCE)
+    await set(`${RECORD}.value`, value)
+    await set(`${RECORD}.key`, value)
+    const wanted = await readBytes()
+    await set(`${RECORD}.value`, old)
+    await select(user, `${RECORD}.key`)
+    const data = pressCopy()
+    await select(user, `${RECORD}.value`)
+    await user.paste(data)
+    expect(await readBytes()).toBe(wanted)
+  })
+
+  test('is refused if it is a null, and the field cannot be one', async () => {
+    const user = await renderApp(PRODUCE)
+    const before = await readBytes()
+    await select(user, 'body.TransactionalId')
+    const data = pressCopy()
+    await select(user, TOPIC)
+    await user.paste(data)
+    await screen.findAllByText(/^Nothing was pasted/)
+    expect(await readBytes()).toBe(before)
+  })
+
+  test('is written to the grid as its bytes, although its digits look like hex', async () => {
+    const user = await renderApp(FETCH)
+    await set('body.MaxWaitMs', 1500)
+    await select(user, 'body.MaxWaitMs')
+    const data = pressCopy()
+    await focusGrid(user, 'body.MinBytes')
+    await user.paste(data)
+    await screen.findAllByText('4 bytes are written')
+    expect(await readBytes()).toContain('000005dc000005dc')
+  })
+
   test.each<Value>([utf8Encode('line\n'), hexDecode('0000000a00120000000000010000')!, null])(
     'keeps the value %s when it is pasted back in the tree',
     { tags: 'slow' },
@@ -189,14 +236,18 @@ test.each(VIEWS)(
     const user = await renderApp(PRODUCE)
     const before = await readBytes()
     await select(user, TOPIC, view)
-    const data = new DataTransfer()
-    fireEvent(
-      document.activeElement!,
-      new ClipboardEvent('copy', { clipboardData: data, bubbles: true, cancelable: true }),
-    )
+    const data = pressCopy()
     expect(data.getData('text/plain')).toBe('orders')
     await user.paste(data)
     await screen.findAllByText('The pasted bytes are already there')
     expect(await readBytes()).toBe(before)
   },
 )
+
+test('Ctrl+C on a masked value says that it copies nothing', async () => {
+  const user = await renderApp('api/SaslAuthenticate/?v=2')
+  await set('body.AuthBytes', utf8Encode('\0alice\0secret'))
+  await select(user, 'body.AuthBytes.password')
+  expect(pressCopy().getData('text/plain')).toBe('')
+  await screen.findAllByText(/^Not copied/)
+})

@@ -10,7 +10,8 @@
  */
 import { useEffectEvent, useLayoutEffect, type RefObject } from 'react'
 import { flushSync } from 'react-dom'
-import { looksLikeSchema, printable, type Layout } from '../../../codec/index.ts'
+import { looksLikeSchema, printable, secretsIn, type Edit, type Layout } from '../../../codec/index.ts'
+import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { bufferKeys, pasteText, pressKey } from '../../ui/input-buffer.ts'
 import { isCharacter, isModifier, isTextField } from '../../ui/keys.ts'
@@ -19,12 +20,13 @@ import { isOverlayOpen } from '../../ui/overlay.ts'
 import { pasteOnPage } from '../../ui/page-paste.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { holdsFrame } from '../../workers/run-job.ts'
-import { findCopiedPart, hasBytes, SAME_BYTES_NOTE } from '../copy/copied-part.ts'
+import { type CopiedPart, findCopiedPart, hasBytes, SAME_BYTES_NOTE, SECRET_NOTE } from '../copy/copied-part.ts'
 import { rowCopies } from '../copy/copy-row.ts'
-import { showsSecret } from './edit-kind.ts'
+import { rowEditKind, showsSecret } from './edit-kind.ts'
 
 /** A selected field that has an editor. */
 export interface SelectedValue {
+  readonly document: ByteDocument
   readonly layout: Layout
   readonly row: number
   readonly focusEditor: () => void
@@ -153,6 +155,7 @@ export function copyFromSelection(event: ClipboardEvent): void {
   if (!value || !event.clipboardData) return
   const copies = rowCopies(value.layout, value.row, viewStore.getState().secretsShown)
   const copy = copies.find(({ name }) => name === 'value')
+  if (!copy && secretsIn(value.layout, value.row).length > 0) say(SECRET_NOTE)
   if (!copy) return
   event.preventDefault()
   copy.copyTo(event.clipboardData)
@@ -174,9 +177,27 @@ export function pasteIntoSelection(event: ClipboardEvent): boolean {
     else say('Nothing was pasted, because this value is chosen from a list.')
   }
   if (!part) bufferKeys(holdsFrame(text).then(deliver))
-  else if (hasBytes(value.layout, value.row, part)) say(SAME_BYTES_NOTE)
-  else bufferKeys(Promise.resolve(false).then(deliver))
+  else if (hasBytes(value.layout, value.row, part.bytes)) say(SAME_BYTES_NOTE)
+  else {
+    const edit = findExactEdit(value, part)
+    bufferKeys(edit ? applyPasted(value.document, edit) : Promise.resolve(false).then(deliver))
+  }
   return true
+}
+
+/** In an editor, a null would become the text "null", and bytes would be read as text or hex by the old value's format. */
+function findExactEdit({ layout, row }: SelectedValue, { kind, bytes }: CopiedPart): Edit | undefined {
+  const path = layout.path(row)
+  if (kind === 'null') return { op: 'null', path }
+  const takesBytes = rowEditKind(layout, row) === 'bytes' && !layout.shape(row).notation
+  return kind === 'content' && takesBytes ? { op: 'set', path, value: bytes } : undefined
+}
+
+async function applyPasted(document: ByteDocument, edit: Edit): Promise<void> {
+  await document.edit(edit)
+  const { refusal } = document.store.getState()
+  say(refusal ? `Nothing was pasted. ${refusal.message}` : 'The value is pasted')
+  document.settle()
 }
 
 /**

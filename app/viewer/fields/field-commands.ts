@@ -61,7 +61,7 @@ export class FieldCommands implements EditorHost {
       const open = this.#state.element?.querySelector<HTMLElement>('[data-editor]')
       if (open) focusAndSelect(open)
     }
-    return { layout: cell.layout, row: cell.row, focusEditor }
+    return { document: this.document, layout: cell.layout, row: cell.row, focusEditor }
   }
 
   focus(): void {

@@ -5,7 +5,7 @@ import { say } from '../../ui/messages.ts'
 import { pasteOnPage } from '../../ui/page-paste.ts'
 import { viewStore } from '../../ui/view-store.ts'
 import { bytesInWorker, holdsFrame } from '../../workers/run-job.ts'
-import { findCopiedPart, hasBytes, rememberCopy, SAME_BYTES_NOTE } from '../copy/copied-part.ts'
+import { findCopiedPart, hasBytes, rememberCopy, SAME_BYTES_NOTE, SECRET_NOTE } from '../copy/copied-part.ts'
 import type { GridEditor } from './grid-editor.ts'
 
 /** -1 if the selection is not in this grid. */
@@ -21,8 +21,7 @@ export function copyFromGrid(editor: GridEditor, data: DataTransfer): boolean {
   const range = editor.range() ?? (row < 0 ? null : { start: layout.start(row), end: layout.end(row) })
   if (!range || document.getSelection()?.isCollapsed === false) return false
   const isSecret = secretsIn(layout, 0).some(({ start, end }) => start < range.end && end > range.start)
-  if (isSecret && !viewStore.getState().secretsShown)
-    say('Not copied: these bytes hold a password or a token. Choose Show secrets first')
+  if (isSecret && !viewStore.getState().secretsShown) say(SECRET_NOTE)
   else {
     const bytes = layout.bytes.subarray(range.start, range.end)
     const text = (editor.mode.getState().isText ? printable(bytes) : null) ?? hexText(bytes)
@@ -45,7 +44,7 @@ function isSelected(editor: GridEditor, bytes: Uint8Array): boolean {
  * unless it can replace the selected bytes without overwriting their neighbours. Returns the message for the user.
  */
 async function writeText(editor: GridEditor, text: string): Promise<string | undefined> {
-  const part = findCopiedPart(text)
+  const part = findCopiedPart(text)?.bytes
   if (part && isSelected(editor, part)) return SAME_BYTES_NOTE
   const range = editor.writer && editor.range()
   const isAllSelected = range?.start === 0 && range.end === editor.getView().length
@@ -54,7 +53,8 @@ async function writeText(editor: GridEditor, text: string): Promise<string | und
   if (!editor.canWrite()) return undefined
   editor.endWrite()
   const isText = editor.mode.getState().isText && !isFrame
-  const ownBytes = part && text === hexText(part) ? part : undefined
+  // A copied value, such as 1500, can look like hex.
+  const ownBytes = part && (!isText || text === hexText(part)) ? part : undefined
   const bytes = ownBytes ?? (isText ? utf8Encode(text) : await bytesInWorker(text, new AbortController()))
   // Writing them would correct a wrong length or checksum around them.
   if (range && isSelected(editor, bytes)) return SAME_BYTES_NOTE

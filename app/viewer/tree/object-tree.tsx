@@ -131,7 +131,7 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
       element.current?.focus({ preventScroll: true })
       commands.focusEditor(selected)
     }
-    return { layout: flat.layoutOf(selected), row: flat.row(selected), focusEditor }
+    return { document: bytes.document, layout: flat.layoutOf(selected), row: flat.row(selected), focusEditor }
   }
   useTypeToEdit(element, located, findValue, id)
   const was = useDocument(bytes.document, (state) => state.was)
