@@ -49,6 +49,22 @@ test('undo takes back text that does not fit, and nothing before it', async ({ p
   await expect(input(page)).toHaveValue('x')
 })
 
+test('redo returns the whole text, also if only its start fits, and Escape still cancels it', async ({ page }) => {
+  await openApi(page, 'Heartbeat', '?v=4&values=example')
+  const before = await hex(page, 'request')
+  await row(page, 'request', 'body.GenerationId').locator('.row-name').click()
+  for (const typed of ['42x', '42']) {
+    await page.keyboard.type(typed)
+    await undo(page)
+    await expect(input(page)).not.toHaveValue(typed)
+    await redo(page)
+    await redo(page)
+    await expect(input(page)).toHaveValue(typed)
+    await page.keyboard.press('Escape')
+    await expectHex(page, 'request', before)
+  }
+})
+
 test('undo restores a null that was typed over', async ({ page }) => {
   await openApi(page, 'Produce', '?v=9&values=example')
   const before = await hex(page, 'request')

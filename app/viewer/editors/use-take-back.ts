@@ -11,9 +11,7 @@ import { undoDirection } from '../../ui/keys.ts'
 import { announce } from '../../ui/messages.ts'
 
 interface TakenBack {
-  readonly draft: string | null
-  /** How many undo steps the typing was. */
-  readonly steps: number
+  readonly draft: string
   /** The bytes without it. */
   readonly bytes: Uint8Array
 }
@@ -23,9 +21,10 @@ interface TypedInput {
   /** The text in the input, if it is not the document's. */
   readonly draft: string | null
   readonly setDraft: (draft: string | null) => void
+  readonly retype: (text: string) => void
 }
 
-export function useTakeBack(document: ByteDocument, { path, draft, setDraft }: TypedInput) {
+export function useTakeBack(document: ByteDocument, { path, draft, setDraft, retype }: TypedInput) {
   /** The document's last edit before the typing; undefined while nothing is typed. */
   const editBefore = useRef<LastEdit | null>(undefined)
   const takenBack = useRef<TakenBack>(undefined)
@@ -40,21 +39,16 @@ export function useTakeBack(document: ByteDocument, { path, draft, setDraft }: T
   const undo = async (input: HTMLInputElement | HTMLTextAreaElement): Promise<void> => {
     await document.flush()
     const start = findStart() ?? getBytes()
-    let steps = 0
-    while (!sameBytes(getBytes(), start) && document.undo()) steps++
+    while (!sameBytes(getBytes(), start)) if (!document.undo()) break
     await document.cancel(path)
-    takenBack.current = { draft, steps, bytes: getBytes() }
+    takenBack.current = draft === null ? undefined : { draft, bytes: getBytes() }
     flushSync(() => setDraft(null))
     input.select()
     announce('Undone')
   }
-  const redo = ({ draft: typed, steps }: TakenBack): void => {
-    takenBack.current = undefined
-    flushSync(() => {
-      for (let step = 0; step < steps; step++) document.redo()
-    })
-    // With a step to undo, the document has the text or its last valid state.
-    if (steps === 0) setDraft(typed)
+  /** The document's own redo would return only the last valid text, which Escape could not cancel. */
+  const redo = ({ draft: typed }: TakenBack): void => {
+    retype(typed)
     announce('Redone')
   }
 
@@ -67,6 +61,7 @@ export function useTakeBack(document: ByteDocument, { path, draft, setDraft }: T
     /** Call it when the input is left. What was typed is then an ordinary change. */
     end(): void {
       editBefore.current = undefined
+      takenBack.current = undefined
     },
     /** Returns whether it took the key. In an untouched input it does not, and the page goes on in the same history. */
     onKeyDown(event: KeyboardEvent<HTMLInputElement | HTMLTextAreaElement>): boolean {
@@ -74,7 +69,8 @@ export function useTakeBack(document: ByteDocument, { path, draft, setDraft }: T
       const isTouched = draft !== null || findStart() !== undefined
       if (direction === 'undo' && isTouched) bufferKeys(undo(event.currentTarget))
       else if (direction === 'redo' && takenBack.current?.bytes === getBytes()) redo(takenBack.current)
-      else return false
+      // The page's redo would replace the typed text.
+      else if (direction !== 'redo' || draft === null) return false
       event.preventDefault()
       return true
     },
