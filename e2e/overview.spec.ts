@@ -115,12 +115,14 @@ freshTest(
   'a dropped folder of rotated files is one capture, and its empty and truncated files are named',
   async ({ page }, info) => {
     const folder = info.outputPath('parts')
-    mkdirSync(`${folder}/older`, { recursive: true })
+    // Of hidden folders, only one that is named like a partition is read.
+    for (const name of ['older', '.git', '.audit-0']) mkdirSync(`${folder}/${name}`, { recursive: true })
     const packets = toPackets(scripted([...heartbeats(1, 2), ['client', 'FIN']]))
     const files = {
       'older/b.pcap': pcapFile(packets.slice(0, 3)),
       'a.pcap': pcapFile(packets.slice(3)).subarray(0, -1),
-      'c.pcap': '',
+      '.audit-0/c.pcap': '',
+      '.git/HEAD': '',
       '.lock': '',
     }
     for (const [name, content] of Object.entries(files)) writeFileSync(`${folder}/${name}`, content)
@@ -138,7 +140,7 @@ freshTest(
     await expect(page.getByText('1 client · 1 broker · 1 connection')).toBeVisible()
     await expect(page.getByRole('row', { name: /^app 2 / })).toBeVisible()
     await page.getByText('1 empty file').click()
-    await expect(page.getByText('parts/c.pcap is empty.')).toBeVisible()
+    await expect(page.getByText('parts/.audit-0/c.pcap is empty.')).toBeVisible()
     await expect(page.getByText('parts/a.pcap: The capture is truncated')).toBeVisible()
   },
 )

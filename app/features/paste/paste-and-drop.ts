@@ -1,4 +1,5 @@
 /** Handles a paste outside any field, and a drop anywhere on the page. */
+import { isInPartitionFolder } from '../../../codec/index.ts'
 import { pageCommands } from '../../routing/page-commands.ts'
 import { tryToLoad } from '../../ui/load-code.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
@@ -28,14 +29,18 @@ async function listFiles(entries: readonly FileSystemEntry[]): Promise<File[]> {
   return (await Promise.all(lists)).flat()
 }
 
-/** Lists a folder, without hidden files such as `.lock`, which the user does not see there either. */
+/** Such as `.lock` or `.git`. A topic's name can begin with a dot too, but its partitions are wanted. */
+const isHidden = ({ name, isDirectory }: FileSystemEntry): boolean =>
+  name.startsWith('.') && !(isDirectory && isInPartitionFolder(`${name}/0.log`))
+
+/** Lists a folder without its hidden entries, which the user does not see there either. */
 async function readFolder(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
   const reader = folder.createReader()
   const next = (): Promise<FileSystemEntry[]> => new Promise((resolve, reject) => reader.readEntries(resolve, reject))
   const entries: FileSystemEntry[] = []
   // Chromium returns at most 100 entries for each call.
   for (let batch = await next(); batch.length > 0; batch = await next()) entries.push(...batch)
-  return entries.filter(({ name }) => !name.startsWith('.'))
+  return entries.filter((entry) => !isHidden(entry))
 }
 
 /**
