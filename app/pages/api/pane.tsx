@@ -1,6 +1,5 @@
 /** The request and the response of an API in the frame pane, and what only this page does with them. */
 import { useCallback, useMemo, useState } from 'react'
-import { useStore } from 'zustand'
 import { sameBytes, SIDES, type Side } from '../../../codec/index.ts'
 import { brokerStore } from '../../document/broker-store.ts'
 import { selectionStore } from '../../document/selection.ts'
@@ -8,7 +7,7 @@ import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { NO_FORMATS, sourceOfResponse } from '../../document/source.ts'
 import { isWholeFrame, openExchange } from '../../features/share/open-exchange.ts'
 import { useIsHydrated } from '../../ui/use-is-hydrated.ts'
-import { ONE_SIDE, useMedia } from '../../ui/use-media.ts'
+import { useIsBoth } from '../../features/pane/pane-view.ts'
 import { pasteStore } from '../../features/paste/paste-store.ts'
 import { openPaste } from '../../features/paste/show-paste-box.ts'
 import { sendRequest } from '../../features/send/broker-client.ts'
@@ -96,9 +95,8 @@ function chooseCheck(exchange: EditorExchange, isRequestShown: boolean): Respons
 }
 
 function useIsRequestShown(): boolean {
-  const isBoth = useStore(useExchange().view.store, (view) => view.isBoth)
-  const fitsBoth = !useMedia(ONE_SIDE)
-  return useExchangeState((state) => state.shownSide === 'request') || (isBoth && fitsBoth)
+  const isBoth = useIsBoth(useExchange().view, SIDES.length)
+  return useExchangeState((state) => state.shownSide === 'request') || isBoth
 }
 
 function useSide(side: Side): PaneFrame {

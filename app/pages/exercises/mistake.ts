@@ -10,6 +10,7 @@ import {
   type Problem,
   type ProblemCode,
 } from '../../../codec/index.ts'
+import { hedgeCause } from '../../text/hedged-cause.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
 
 export interface SolutionMistake {
@@ -84,6 +85,5 @@ export function explainDiagnosis(
     return { ...explainProblem(problem), cause: `These bytes fit v${best.version!}, but ${wanted} v${spec.version!}.` }
   }
   if (best.asIs && best.code.startsWith('other-')) return explainProblem(problem)
-  const title = explanationTitle(best).replace(/^[A-Z](?=[a-z]+\b)/, (first) => first.toLowerCase())
-  return { cause: `${best.doubt ? 'Possible' : 'Likely'} cause: ${title}.`, location, fix }
+  return { cause: `${hedgeCause(best.doubt ? 'Possible' : 'Likely', explanationTitle(best))}.`, location, fix }
 }

@@ -13,6 +13,7 @@ import {
   sameBytes,
   type Splice,
 } from '../../../codec/index.ts'
+import { hedgeCause } from '../../text/hedged-cause.ts'
 import type { Mistake } from '../../document/shown-bytes.ts'
 import { withRowLabels } from '../../text/row-labels.ts'
 import type { ExplainedCause } from '../../workers/paste-types.ts'
@@ -104,5 +105,4 @@ export function blameTruncation(layout: Layout): Mistake {
   }
 }
 
-export const titleOfCause = ({ title, hedge }: Mistake): string =>
-  hedge ? `${hedge} cause: ${title.replace(/^[A-Z](?=[a-z]+\b)/, (first) => first.toLowerCase())}` : title
+export const titleOfCause = ({ title, hedge }: Mistake): string => (hedge ? hedgeCause(hedge, title) : title)
