@@ -199,6 +199,8 @@ test('a fix with weak evidence is a possible cause in heading and marks, and can
   const grid = pastedGrid(page, 'Heartbeat v0 request')
   await expect(causes(page)).toHaveText('Possible cause: wrong length')
   await expect(grid.locator('.byte-marks')).toContainText('possible cause')
+  const label = (await grid.locator('.mark-name.cause').boundingBox())!
+  expect((await grid.locator('.mark-stop').boundingBox())!.y).toBeGreaterThan(label.y + label.height - 1)
   await expect(verdict(page)).toContainText('Malformed.')
   await expect(verdict(page)).not.toContainText('1 mistake')
   await fixButton(page).click()

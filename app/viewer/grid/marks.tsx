@@ -33,15 +33,20 @@ interface OverLabelProps extends MarkArea {
   readonly number?: number | undefined
 }
 
+/** The columns that a temporary label takes in its row. */
+function placeOverLabel(offset: number, text: string, number: number | undefined, columns: number): Range {
+  const width = measureLabel(number === undefined ? text : `MM${text}`)
+  const start = Math.max(0, Math.min(offset % columns, columns - width))
+  return { start, end: start + width }
+}
+
 /** A temporary label, such as the name of the hovered field. It hides each label that it touches completely. */
 function OverLabel({ offset, text, className, number, ...area }: OverLabelProps) {
   const { layout, columns, cell, gutter, rowHeight, runHeight } = area
   const row = Math.floor(offset / columns)
   if (row < area.firstRow || row >= area.lastRow) return null
   const rowStart = row * columns
-  const ownWidth = measureLabel(number === undefined ? text : `MM${text}`)
-  const start = Math.max(0, Math.min(offset - rowStart, columns - ownWidth))
-  const end = start + ownWidth
+  const { start, end } = placeOverLabel(offset, text, number, columns)
   let [from, to] = [start, end]
   for (const [at, label] of placeLabels(findLabels(layout, rowStart, rowStart + columns), columns)) {
     const width = measureLabel(label.text)
@@ -265,12 +270,14 @@ function MismatchMark({ path, ...area }: MarkArea & { readonly path: string }) {
   return <NodeBoxes {...area} range={{ start, end: isLarge ? layout.end(row + 1) : end }} name="" kind="mismatch" />
 }
 
+/** What is missing at the very end is marked after the last byte, not in a new row. */
+const findLabelledByte = ({ bytes }: Layout, { start }: Range): number => Math.min(start, bytes.length - 1)
+
 /** A box around the bytes of a mistake, or a bar where bytes are missing, with its number. */
 function MistakeMark({ mistake, ...area }: MarkArea & { readonly mistake: Mistake & { readonly range: Range } }) {
   const { range, number, hedge } = mistake
   const { layout, columns } = area
-  // What is missing at the very end is marked after the last byte, not in a new row.
-  const labelled = Math.min(range.start, layout.bytes.length - 1)
+  const labelled = findLabelledByte(layout, range)
   const row = Math.floor(labelled / columns)
   return (
     <>
@@ -313,7 +320,13 @@ function StopMark(area: MarkArea) {
   const row = Math.floor(offset / columns) - (behind ? 1 : 0)
   if (row < area.firstRow || row >= area.lastRow) return null
   const flip = column > columns / 2
-  const coversCause = mistakes.some(({ range }) => range && Math.abs(range.start - offset) < STOP_LABEL_BYTES)
+  const left = flip ? column - STOP_LABEL_BYTES : column
+  const coversCause = mistakes.some(({ range, ...mistake }) => {
+    if (!range) return false
+    const labelled = findLabelledByte(layout, range)
+    const { start, end } = placeOverLabel(labelled, nameMistake(layout, { ...mistake, range }), mistake.number, columns)
+    return Math.floor(labelled / columns) === row && start <= left + STOP_LABEL_BYTES && end >= left
+  })
   return (
     <div className={`mark-stop${flip ? ' flipped' : ''}`} style={cellBox(area, row, column, 0)}>
       {!coversCause && <span>stops at {hexDigits(offset)}</span>}
