@@ -155,6 +155,15 @@ const batching: Variant = {
 export default {
   id: 'batching',
   title: 'Records are batched',
-  keywords: ['batching', 'linger', 'partitioner', 'sticky partitioner', 'partition key', 'murmur2', 'record too large'],
+  keywords: [
+    'batching',
+    'linger',
+    'partitioner',
+    'sticky partitioner',
+    'partition key',
+    'murmur2',
+    'record too large',
+    'throughput',
+  ],
   variants: [batching],
 } satisfies Story

@@ -207,6 +207,15 @@ const duplicate: Variant = {
 export default {
   id: 'retry',
   title: 'A response is lost',
-  keywords: ['retry', 'retries', 'idempotence', 'idempotent producer', 'duplicate', 'sequence number', 'exactly once'],
+  keywords: [
+    'retry',
+    'retries',
+    'idempotence',
+    'idempotent producer',
+    'duplicate',
+    'duplicate message',
+    'sequence number',
+    'exactly once',
+  ],
   variants: [idempotent, duplicate],
 } satisfies Story

@@ -178,6 +178,15 @@ const transaction: Variant = {
 export default {
   id: 'transaction',
   title: 'A transaction commits or aborts',
-  keywords: ['transaction', 'exactly once', 'zombie', 'fencing', 'last stable offset', 'LSO'],
+  keywords: [
+    'transaction',
+    'exactly once',
+    'zombie',
+    'fencing',
+    'last stable offset',
+    'LSO',
+    'offset gap',
+    'missing offset',
+  ],
   variants: [transaction],
 } satisfies Story
