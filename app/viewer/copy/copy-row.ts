@@ -1,6 +1,8 @@
 /** The copy actions of a row: its path, its value, and its bytes as hex. */
-import { formatNotation, hexText, printable, secretsIn, type Layout, type Value } from '../../../codec/index.ts'
+import { formatNotation, hexText, printable, secretsIn, type Layout } from '../../../codec/index.ts'
 import { copyAndSay } from '../../ui/copy-text.ts'
+import { formatElements } from '../editors/list-text.ts'
+import { holdsScalars } from '../tree/compact-rules.ts'
 import { type CopiedPart, rememberCopy } from './copied-part.ts'
 
 export interface RowCopy {
@@ -32,7 +34,7 @@ export function rowCopies(layout: Layout, row: number, showSecrets: boolean): Ro
     offer('path', () => layout.path(row)),
     ...(isMasked || !hasValue
       ? []
-      : [offer('value', () => formatNotation(layout, row, showSecrets) ?? valueToCopy(layout.value(row)))]),
+      : [offer('value', () => formatNotation(layout, row, showSecrets) ?? valueToCopy(layout, row))]),
     ...(isMasked || bytes.length === 0 ? [] : [offer('hex', () => hexText(bytes))]),
   ]
 }
@@ -43,7 +45,9 @@ function findKind(layout: Layout, row: number): CopiedPart['kind'] {
 }
 
 /** The value as a user would paste it: text without quotes, other bytes as hex. */
-function valueToCopy(value: Value | undefined): string {
+function valueToCopy(layout: Layout, row: number): string {
+  const value = layout.value(row)
+  if (value !== null && holdsScalars(layout, row)) return `[${formatElements(layout, row)}]`
   if (value instanceof Uint8Array) return printable(value) ?? hexText(value)
   return value === undefined || typeof value === 'object' ? 'null' : Object.is(value, -0) ? '-0' : String(value)
 }

@@ -1,7 +1,8 @@
 /** An array of scalars, typed in one line: `1, 2, 3` or `"a", "b"`. */
-import { visibleJson, type NodeShape, type Value, type ValueCode } from '../../../codec/index.ts'
+import type { NodeShape, Value, ValueCode } from '../../../codec/index.ts'
 import { layoutWith, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
 import { DraftField } from './draft-field.tsx'
+import { formatElements, formatList } from './list-text.ts'
 import { parseText, type Parsed } from './parse-text.ts'
 import { useDraft } from './use-draft.ts'
 
@@ -46,15 +47,13 @@ export function ListEditor({ shape, path, label }: ListEditorProps) {
   const layout = useDocument(document, (state) => layoutWith(state, path))
   const row = layout.row(path)
   const code = shape.element!.kind as ValueCode
-  const elements = row < 0 ? [] : layout.children(row).filter((child) => layout.shape(child).role === 'element')
-  const formatOne = (value: unknown): string => (code === 'string' ? visibleJson(value) : String(value))
   const isTagged = (shape.field?.tag ?? -1) >= 0
   const draft = useDraft({
     path,
     label,
-    shown: elements.map((child) => formatOne(layout.value(child))).join(', '),
+    shown: row < 0 ? '' : formatElements(layout, row),
     parse: (text) => parseList(code, text),
-    format: (values) => (values as readonly Value[]).map(formatOne).join(', '),
+    format: (values) => formatList(shape, values as readonly Value[]),
     // An empty tagged array is not sent.
     waits: isTagged ? (values) => (values as readonly Value[]).length === 0 : undefined,
     set: (values) => document.type(path, values),

@@ -251,3 +251,11 @@ test('Ctrl+C on a masked value says that it copies nothing', async () => {
   expect(pressCopy().getData('text/plain')).toBe('')
   await screen.findAllByText(/^Not copied/)
 })
+
+test('Ctrl+C on a list copies its elements, not their count', async () => {
+  const user = await renderApp('api/ElectLeaders/?v=2&values=example&tree=compact')
+  const path = 'body.TopicPartitions[0].Partitions'
+  await set(path, [7, 8, 9])
+  await select(user, path)
+  expect(pressCopy().getData('text/plain')).toBe('[7, 8, 9]')
+})
