@@ -270,3 +270,22 @@ test('Save and Export offer no empty file', async ({ page }) => {
   await page.getByRole('button', { name: 'Export records' }).click()
   await expect(page.getByRole('menuitem', { name: 'CSV' })).toBeDisabled()
 })
+
+test('the open record stays through a reload and Back', async ({ page }) => {
+  await page.goto('?capture=avro-protobuf&tab=records&filter=Fetch')
+  const row = page.locator('.record-row[aria-rowindex="4"]')
+  const field = page.locator('[data-path*=".value"][aria-selected=true]')
+  await row.click()
+  const path = (await field.getAttribute('data-path'))!
+  const expectRecord = async (): Promise<void> => {
+    await expect(row).toHaveAttribute('aria-selected', 'true')
+    await expect(field).toHaveAttribute('data-path', path)
+  }
+  await page.reload()
+  await expectRecord()
+  await showExchanges(page)
+  await exchanges(page).last().click()
+  await expect(field).toHaveCount(0)
+  await page.goBack()
+  await expectRecord()
+})

@@ -4,6 +4,7 @@
  * `currentEntry` give what is about to be written, so read them instead of `location` and `history.state`.
  */
 import { onFlushWrites } from '../ui/flush-writes.ts'
+import type { RecordRef } from '../workers/conversation/record-list.ts'
 
 /** What the browser stores with each entry of its history. */
 export interface HistoryEntry {
@@ -13,6 +14,8 @@ export interface HistoryEntry {
   readonly document?: string
   /** The filter of the table of pasted records. */
   readonly recordFilter?: string
+  /** The open record of the exchange or batch that the URL names. */
+  readonly record?: RecordRef | null
 }
 
 export type PageUrl = Readonly<Pick<URL, 'href' | 'pathname' | 'search' | 'hash'>>

@@ -14,7 +14,14 @@ import { getApi, type ApiInfo, type Side } from '../../codec/index.ts'
 import type { SendAttempt } from '../document/broker-store.ts'
 import { flushWrites } from '../ui/flush-writes.ts'
 import type { DocumentSource } from '../document/source.ts'
-import { currentEntry, currentUrl, pushUrl, replaceUrl, resetHistoryWrites } from './browser-history.ts'
+import {
+  currentEntry,
+  currentUrl,
+  type HistoryEntry,
+  pushUrl,
+  replaceUrl,
+  resetHistoryWrites,
+} from './browser-history.ts'
 import { rootUrl } from './root-url.ts'
 import { routeOf, type Route } from './route-of.ts'
 
@@ -160,14 +167,14 @@ export function navigate(to: string, handover?: Handover): void {
 }
 
 /** Writes the state of a page into its URL; does nothing if another page is shown by now. */
-export function replacePageUrl(visit: Visit, search: string, hash: string): void {
-  if (visit.id === current.id) replaceUrl({ search: withPresent(search, readPresent()), hash })
+export function replacePageUrl(visit: Visit, search: string, hash: string, entry?: HistoryEntry): void {
+  if (visit.id === current.id) replaceUrl({ search: withPresent(search, readPresent()), hash }, entry)
 }
 
 /** The same, but as a new entry of the history for the same document. */
-export function pushPageUrl(visit: Visit, search: string, hash: string): void {
+export function pushPageUrl(visit: Visit, search: string, hash: string, entry?: HistoryEntry): void {
   if (visit.id !== current.id) return
-  pushUrl(Object.assign(new URL(currentUrl().href), { search, hash }).href, { document: visit.document })
+  pushUrl(Object.assign(new URL(currentUrl().href), { search, hash }).href, { ...entry, document: visit.document })
 }
 
 /** The value of `present` for each frame of a page. The second is the response, except in a comparison. */

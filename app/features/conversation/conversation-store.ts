@@ -12,7 +12,7 @@ import { warn } from '../../ui/messages.ts'
 import type { ConversationReader } from '../../workers/conversation/conversation-reader.ts'
 import type { TapEndpoint } from '../../workers/conversation/live-loader.ts'
 import type { ReaderHost } from '../../workers/conversation/reader-host.ts'
-import type { RecordList } from '../../workers/conversation/record-list.ts'
+import type { RecordList, RecordRef } from '../../workers/conversation/record-list.ts'
 import type { SequenceRun } from '../../workers/conversation/sequence-run.ts'
 import type { ConversationReply, ConversationRow, FoundRow, ReadExchange } from '../../workers/conversation/types.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
@@ -60,7 +60,7 @@ export class Conversation {
   open(files: readonly File[], { frames, ...view }: FirstView & Partial<Pick<OpenConversation, 'frames'>>): void {
     const { filter, selected, tab = 'overview', follow = '', finding = '', findingStep = 1 } = view
     const topicNames = recallTopicNames(files[0]!)
-    this.#begin({ files, frames, filter, tab, follow, finding, findingStep, topicNames }, selected)
+    this.#begin({ files, frames, filter, tab, follow, finding, findingStep, topicNames }, selected, view.record)
     if (topicNames.size > 0) this.#send((reader) => reader.nameTopics(topicNames))
     if (tab === 'overview') this.watchOverview(true)
     if (frames) return this.#send((reader) => reader.openPaste(frames, filter, files[0]!.name))
@@ -98,10 +98,15 @@ export class Conversation {
   }
 
   /** Shows an exchange; `wanted` brings its row into view. */
-  async select(selected: number, wanted?: FoundRow, field: OpenConversation['field'] = null): Promise<void> {
+  async select(
+    selected: number,
+    wanted?: FoundRow,
+    field: OpenConversation['field'] = null,
+    record: RecordRef | null = null,
+  ): Promise<void> {
     const { store } = this
     this.#hasSelected = true
-    store.setState({ selected, ...(wanted && { wanted }) })
+    store.setState({ selected, record, ...(wanted && { wanted }) })
     const now = await this.#call((reader) => reader.read(selected)).catch((error: unknown) => {
       if (store.getState().selected === selected) warn(`The selected bytes cannot be read: ${messageOf(error)}`)
       return null
@@ -110,6 +115,13 @@ export class Conversation {
     const exchange = now && { ...now, ...(request && { request }), ...(response && { response }) }
     if (exchange) this.#seen.set(exchange.frame, exchange)
     if (store.getState().selected === selected) store.setState({ exchange, field })
+  }
+
+  /** Selects the exchange of a record, and opens it at that record. */
+  selectRecord({ exchange, ordinal, isResponse, batchStart, index }: RecordRef): Promise<void> {
+    // A row also has the key and value, which must not get into the browser's history.
+    const record = { exchange, ordinal, isResponse, batchStart, index }
+    return this.select(exchange, undefined, { isResponse, path: undefined, record }, record)
   }
 
   /** Selects the exchange of a request or response, and opens it at a field of that frame. */
@@ -128,12 +140,14 @@ export class Conversation {
   }
 
   /** Selects the exchange of a frame, and that frame in the sequence, if it `isWanted` once it is read. */
-  selectFrame(frame: number, isWanted = (): boolean => true): void {
+  selectFrame(frame: number, isWanted = (): boolean => true, record?: RecordRef | null): void {
     this.#send(async (reader) => {
       const exchange = await reader.read(frame)
       if (!exchange || !isWanted()) return
+      // While the file is being read, the request can be listed before its response.
+      if (record?.isResponse && !exchange.response && this.store.getState().state?.phase === 'reading') return
       this.store.setState({ step: { exchange: exchange.frame, frame } })
-      await this.select(exchange.frame)
+      await (record ? this.selectRecord(record) : this.select(exchange.frame))
       this.showSelected(true)
     })
   }
@@ -150,7 +164,7 @@ export class Conversation {
   }
 
   deselect(): void {
-    this.store.setState({ selected: null, exchange: null })
+    this.store.setState({ selected: null, record: null, exchange: null })
   }
 
   showTab(tab: CaptureTab): void {
@@ -294,7 +308,7 @@ export class Conversation {
     if (!(error instanceof Stopped)) this.store.setState({ failure: messageOf(error) })
   }
 
-  #begin(what: Partial<OpenConversation>, first: number | null): void {
+  #begin(what: Partial<OpenConversation>, first: number | null, record?: RecordRef | null): void {
     if (this.#isOpen) this.close()
     this.#isOpen = true
     this.#hasSelected = false
@@ -303,7 +317,7 @@ export class Conversation {
       if ('warning' in update) return warn(update.warning)
       this.store.setState(update)
       if ('rows' in update) this.#showResponse(update.rows)
-      if ('state' in update && first !== null) this.#selectIfListed(first)
+      if ('state' in update && first !== null) this.#selectIfListed(first, record)
     }
     const sendSchemas = (): void => this.#send((reader) => reader.setSchemas(schemaStore.getState().sources))
     if (schemaStore.getState().sources.files.length > 0) sendSchemas()
@@ -319,9 +333,9 @@ export class Conversation {
   }
 
   /** Selects the exchange that the URL names, unless the user has chosen one meanwhile. */
-  #selectIfListed(frame: number): void {
+  #selectIfListed(frame: number, record?: RecordRef | null): void {
     const isFree = (): boolean => !this.#hasSelected
-    if (isFree()) this.selectFrame(frame, isFree)
+    if (isFree()) this.selectFrame(frame, isFree, record)
   }
 }
 

@@ -1,5 +1,5 @@
 /** What the store of a conversation holds. */
-import type { RecordPosition, RecordsState } from '../../workers/conversation/record-list.ts'
+import type { RecordPosition, RecordRef, RecordsState } from '../../workers/conversation/record-list.ts'
 import type { SequenceState } from '../../workers/conversation/sequence-run.ts'
 import type {
   ConversationRow,
@@ -52,6 +52,8 @@ export interface OpenConversation {
   readonly map: Uint8Array
   /** The frame that the selected exchange begins with. */
   readonly selected: number | null
+  /** The record of the table by which it was selected. */
+  readonly record: RecordRef | null
   /** The selected exchange, or the previous one while that is being read. */
   readonly exchange: ReadExchange | null
   /** The tab of an exchange that the user chose last. */
@@ -71,6 +73,7 @@ export const NO_CONVERSATION: OpenConversation = {
   rows: [],
   map: new Uint8Array(0),
   selected: null,
+  record: null,
   exchange: null,
   chosenSide: null,
   wanted: null,
@@ -94,4 +97,5 @@ export interface FirstView {
   readonly finding?: string
   readonly findingStep?: number
   readonly selected: number | null
+  readonly record?: RecordRef | null
 }

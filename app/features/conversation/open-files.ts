@@ -1,6 +1,6 @@
 /** Opens files on the conversation page, and reads the tab, filter and selection of that page from the URL. */
 import { storedKind } from '../../../codec/index.ts'
-import { currentUrl } from '../../routing/browser-history.ts'
+import { currentEntry, currentUrl } from '../../routing/browser-history.ts'
 import { navigate } from '../../routing/router.ts'
 import { CAPTURE_TABS, captureConversation, type CaptureTab, type FirstView } from './conversation-store.ts'
 import { captureHref, findSample } from './samples.ts'
@@ -20,7 +20,7 @@ export const defaultTab = (search: URLSearchParams): CaptureTab =>
       ? 'records'
       : 'overview'
 
-/** The tab, finding, filter and selected exchange in the URL. */
+/** The tab, finding, filter and selected exchange in the URL, and the open record in its entry of the history. */
 export function readViewFromUrl(search = new URLSearchParams(currentUrl().search)): Required<FirstView> {
   const named = search.get('tab') === LOG_URL_NAMES.tab ? 'exchanges' : search.get('tab')
   const tab = CAPTURE_TABS.find((name) => name === named) ?? defaultTab(search)
@@ -28,6 +28,7 @@ export function readViewFromUrl(search = new URLSearchParams(currentUrl().search
   const follow = search.get('follow') ?? ''
   const finding = search.get('finding') ?? ''
   const findingStep = Math.max(1, Number.parseInt(search.get('step') ?? '', 10) || 1)
+  const record = currentEntry()?.record
   return {
     tab,
     follow,
@@ -35,6 +36,7 @@ export function readViewFromUrl(search = new URLSearchParams(currentUrl().search
     findingStep,
     filter: search.get('filter') ?? '',
     selected: Number.isNaN(frame) ? null : frame,
+    record: record?.exchange === frame ? record : null,
   }
 }
 

@@ -2,7 +2,7 @@
 import { memo, useEffect, useEffectEvent, useId, useRef, useState } from 'react'
 import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { VirtualList } from '../../ui/virtual-list.tsx'
-import type { RecordCell, RecordRow, RecordsState } from '../../workers/conversation/record-list.ts'
+import type { RecordCell, RecordRef, RecordRow, RecordsState } from '../../workers/conversation/record-list.ts'
 
 const ROW_HEIGHT = { wide: 28, narrow: 48 }
 /** Rows are requested in steps of this many, with one step beyond each edge. */
@@ -19,7 +19,9 @@ interface RecordTableProps {
    * The exchange of the one record that the page shows below the table. Without it, the table keeps its own selection.
    */
   readonly shown?: number | undefined
-  readonly findRow: (exchange: number) => Promise<number | undefined>
+  /** Where its own selection starts: the record that is still open after a reload, another tab or another filter. */
+  readonly opened: RecordRef | null
+  readonly findRow: (exchange: number, ordinal?: number) => Promise<number | undefined>
   readonly onView: (from: number, to: number) => void
   /** Called when the arrow keys reach a row. */
   readonly onPreview?: ((row: RecordRow) => void) | undefined
@@ -27,7 +29,7 @@ interface RecordTableProps {
 }
 
 export function RecordTable(props: RecordTableProps) {
-  const { state, rows, filter, isLive, shown, findRow, onView, onPreview, onOpen } = props
+  const { state, rows, filter, isLive, shown, opened, findRow, onView, onPreview, onOpen } = props
   const { first, count } = state
   const id = useId()
   const rowHeight = useMedia(NARROW) ? ROW_HEIGHT.narrow : ROW_HEIGHT.wide
@@ -53,6 +55,15 @@ export function RecordTable(props: RecordTableProps) {
     })
   })
   useEffect(() => revealShown(), [shown, count])
+  const chooseOpened = useEffectEvent((row: number | undefined) => {
+    if (row === undefined || choice) return
+    setChoice({ row: first + row, shown })
+    setWanted({ row, isShown: true })
+  })
+  const findOpened = useEffectEvent(() => {
+    if (opened && !choice) void findRow(opened.exchange, opened.ordinal).then((row) => chooseOpened(row))
+  })
+  useEffect(() => findOpened(), [opened, state.revision])
   // The page now shows another record. Store that, so that a return to the previous one counts as a change too.
   if (choice && choice.shown !== shown && shownRow !== undefined) setChoice({ row: shownRow, shown })
 

@@ -51,6 +51,7 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
   const isLive = useConversationState((open) => open.isLive)
   const isLog = useConversationState((open) => open.state?.log !== undefined)
   const filter = useConversationState((open) => open.state?.filter ?? '')
+  const opened = useConversationState(({ record }) => record)
   const [rows, onView] = useRows(state)
   const isOpen = useConversationState((open) => open.state !== null)
   useEffect(() => {
@@ -119,7 +120,10 @@ export function RecordsView({ isPasted = false, children, ...props }: RecordsVie
         filter={filter}
         isLive={isLive}
         onView={onView}
-        findRow={(exchange) => conversation.callRecords((records) => records.find(exchange)).catch(report)}
+        opened={opened}
+        findRow={(exchange, ordinal) =>
+          conversation.callRecords((records) => records.find(exchange, ordinal)).catch(report)
+        }
       />
       {count === 0 && status === 'done' && (
         <p className="records-empty">

@@ -61,9 +61,15 @@ export interface RecordPosition {
   readonly index: number
 }
 
-export interface RecordRow extends RecordPosition, Readonly<Record<RecordPart, RecordCell>> {
-  readonly row: number
+/** Identifies a record of the table under any filter. */
+export interface RecordRef extends RecordPosition {
   readonly exchange: number
+  /** Its position among all records of the exchange. */
+  readonly ordinal: number
+}
+
+export interface RecordRow extends RecordRef, Readonly<Record<RecordPart, RecordCell>> {
+  readonly row: number
   readonly api: string
   readonly topic: string
   readonly partition: number | null
@@ -159,8 +165,8 @@ export class RecordList {
       })
   }
 
-  find(exchange: number): number | undefined {
-    return this.#run?.find(exchange)
+  find(exchange: number, ordinal?: number): number | undefined {
+    return this.#run?.find(exchange, ordinal)
   }
 
   async rows(from: number, to: number): Promise<RecordRow[]> {
@@ -218,13 +224,14 @@ export class RecordList {
     })
   }
 
-  #toRow(record: ListedRecord, row: number, exchange: number): RecordRow {
+  #toRow(record: ListedRecord, row: number, exchange: number, ordinal: number): RecordRow {
     const { list } = this.parts.stored
     const { frame, start, topic, topicId, partition } = record.batch
     const name = topic ?? topicId ?? ''
     return {
       row,
       exchange,
+      ordinal,
       isResponse: list.isResponse(frame),
       batchStart: start,
       index: record.index,

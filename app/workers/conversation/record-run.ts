@@ -79,7 +79,7 @@ export class RecordRun {
   async forEach(
     from: number,
     to: number,
-    visit: (record: ListedRecord, row: number, exchange: number) => void,
+    visit: (record: ListedRecord, row: number, exchange: number, ordinal: number) => void,
   ): Promise<void> {
     const wanted = new Map<number, Map<number, number>>()
     for (let row = Math.max(from, this.dropped); row < Math.min(to, this.dropped + this.count); row++) {
@@ -95,15 +95,16 @@ export class RecordRun {
         let ordinal = 0
         for (const record of this.analysis.records.read(frames)) {
           const row = rows.get(ordinal)
-          if (row !== undefined) visit(record, row, exchange)
+          if (row !== undefined) visit(record, row, exchange, ordinal)
           if (rows.delete(ordinal++) && rows.size === 0) break
         }
       }
   }
 
-  /** The position of an exchange's first row among the rows that are still there. */
-  find(exchange: number): number | undefined {
-    for (let row = 0; row < this.count; row++) if (this.#exchanges.at(row) === exchange) return row
+  /** The position of a record, by default the exchange's first listed one, among the rows that are still there. */
+  find(exchange: number, ordinal?: number): number | undefined {
+    const hasOrdinal = (row: number): boolean => ordinal === undefined || this.#ordinals.at(row) === ordinal
+    for (let row = 0; row < this.count; row++) if (this.#exchanges.at(row) === exchange && hasOrdinal(row)) return row
     return undefined
   }
 

@@ -55,8 +55,7 @@ const ESSENTIAL_PARTS = [MenuContent, ContextMenu, SequenceTab, SequenceMenus, F
 function RecordsTab({ onOpen }: TabProps) {
   const conversation = useConversation()
   const hasSelection = useConversationState(({ selected }) => selected !== null)
-  const select = (record: RecordRow): void =>
-    void conversation.select(record.exchange, undefined, { isResponse: record.isResponse, path: undefined, record })
+  const select = (record: RecordRow): void => void conversation.selectRecord(record)
   return (
     <RecordsView
       onPreview={hasSelection ? select : undefined}

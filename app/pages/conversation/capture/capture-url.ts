@@ -5,7 +5,7 @@ import { currentUrl } from '../../../routing/browser-history.ts'
 import { pushPageUrl, replacePageUrl, type Visit } from '../../../routing/router.ts'
 
 const PLACE = ['tab', 'finding', 'follow'] as const
-const IN_URL = [...PLACE, 'findingStep', 'filter', 'selected', 'step'] as const
+const IN_URL = [...PLACE, 'findingStep', 'filter', 'selected', 'record', 'step'] as const
 
 function searchOf(open: OpenConversation, isPaste: boolean): string {
   const { isLive, filter, selected, tab, follow, step, finding, findingStep } = open
@@ -44,7 +44,7 @@ export function syncUrl(visit: Visit, isPaste: boolean): () => void {
   return captureConversation.store.subscribe((now, before) => {
     if ((now.files.length > 0 || now.isLive) && IN_URL.some((key) => now[key] !== before[key])) {
       const write = hasMoved(now, before) ? pushPageUrl : replacePageUrl
-      write(visit, searchOf(now, isPaste), currentUrl().hash)
+      write(visit, searchOf(now, isPaste), currentUrl().hash, { record: now.record })
     }
     if (now.state && before.state && now.state.filter !== before.state.filter) captureConversation.showSelected()
   })

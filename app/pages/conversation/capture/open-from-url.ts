@@ -41,7 +41,7 @@ export function showFiles(files: readonly File[], isReturn: boolean, frames?: re
 }
 
 /** Shows a place in the conversation that is still open. */
-function returnTo({ selected, ...place }: Required<FirstView>, isReturn: boolean): void {
+function returnTo({ selected, record, ...place }: Required<FirstView>, isReturn: boolean): void {
   const open = captureConversation.store.getState()
   // All at once, so that the URL is never written for a mixture of two places.
   captureConversation.store.setState(place)
@@ -50,7 +50,8 @@ function returnTo({ selected, ...place }: Required<FirstView>, isReturn: boolean
   const isListed = open.selected !== null || (isReturn && open.state?.phase === 'done')
   const isSelected =
     open.selected === selected || (open.step?.frame === selected && open.step.exchange === open.selected)
-  if (selected !== null && isListed && !isSelected) captureConversation.selectFrame(selected)
+  const isShown = isSelected && (!record || record.ordinal === open.record?.ordinal)
+  if (selected !== null && isListed && !isShown) captureConversation.selectFrame(selected, undefined, record)
   else captureConversation.showSelected(true)
 }
 
