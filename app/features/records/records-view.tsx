@@ -14,6 +14,7 @@ import { saveBlob } from '../../ui/save-bytes.ts'
 import type { RecordRow, RecordsState } from '../../workers/conversation/record-list.ts'
 import { Stopped } from '../../workers/worker-client.ts'
 import { type Conversation, useConversation, useConversationState } from '../conversation/conversation-store.ts'
+import { savedNameOf } from '../conversation/saved-name.ts'
 import { RecordTable } from './record-table.tsx'
 import './records.css'
 
@@ -216,6 +217,6 @@ async function saveRecords(conversation: Conversation, format: RecordFormat): Pr
   } finally {
     progress.close()
   }
-  const name = (state?.name ?? 'kafka').replace(/\.\w+$/, '')
+  const name = savedNameOf(state)
   if (!stop.signal.aborted) saveBlob(new Blob(parts), `${name}-records.${format === 'text' ? 'txt' : format}`)
 }

@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { formatNumber } from '../../../../codec/index.ts'
 import { SECRET_CHOICES } from '../../../document/secret-content.ts'
 import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
+import { savedNameOf } from '../../../features/conversation/saved-name.ts'
 import { MenuContent, type MenuLabels } from '../../../ui/menu.tsx'
 import { say, warn } from '../../../ui/messages.ts'
 import { saveBlob } from '../../../ui/save-bytes.ts'
@@ -30,7 +31,7 @@ export function ExportMenu(labels: MenuLabels) {
   const selected = useConversationState((open) => open.selected)
   const [secrets, setSecrets] = useState('mask')
   const save = async (form: ExportForm, end: string, frame?: number): Promise<void> => {
-    const name = (state?.name ?? 'frames').replace(/\.(pcap|pcapng|cap|log)$/i, '')
+    const name = savedNameOf(state)
     // Including secrets is chosen for one file at a time.
     setSecrets('mask')
     say('Writing the file')
