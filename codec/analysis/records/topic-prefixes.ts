@@ -6,6 +6,8 @@ import type { PlainRecord } from '../../records/walk-records.ts'
 
 /** So many batches of a topic are searched before there are schemas. More would slow down every file. */
 const MAX_UNASKED_BATCHES = 16
+/** The same with remembered schemas. Most files have nothing to do with them, and would be decompressed to their end. */
+const MAX_BATCHES_IF_REMEMBERED = 128
 
 export class TopicPrefixes extends Precedents {
   #batches = 0
@@ -26,6 +28,7 @@ export class TopicPrefixes extends Precedents {
   /** Counts a batch that is not listed, and says whether it is worth decompressing. */
   wantsBatch(place: BatchPlace, schemas: Schemas): boolean {
     if (this.#batches++ < MAX_UNASKED_BATCHES) return true
+    if (schemas.areRemembered && this.#batches > MAX_BATCHES_IF_REMEMBERED) return false
     return schemas.all.length > 0 && !this.partsAt(place, schemas).includes('value')
   }
 }
