@@ -279,6 +279,7 @@ test('the open record stays through a reload and Back', async ({ page }) => {
   const path = (await field.getAttribute('data-path'))!
   const expectRecord = async (): Promise<void> => {
     await expect(row).toHaveAttribute('aria-selected', 'true')
+    await expect(row).toBeInViewport()
     await expect(field).toHaveAttribute('data-path', path)
   }
   await page.reload()

@@ -56,7 +56,8 @@ export function RecordTable(props: RecordTableProps) {
   })
   useEffect(() => revealShown(), [shown, count])
   const chooseOpened = useEffectEvent((row: number | undefined) => {
-    if (row === undefined || choice) return
+    // The worker can find a row before it has reported it, and the table cannot scroll there yet.
+    if (row === undefined || row >= count || choice) return
     setChoice({ row: first + row, shown })
     setWanted({ row, isShown: true })
   })
