@@ -36,7 +36,7 @@ const digitsOf = (text: string, { start, end }: Range): string => text.slice(sta
 /** Tools print a multiple of this many bytes in a row. */
 const USUAL_ROW_BYTES = 8
 const MIN_ROW_BYTES = 4
-/** For a dump of one row, which has any length, and its closing address. */
+/** For rows of any other length: several that rise, or one with its closing address. */
 const MIN_ROW_CELLS = 5
 
 function haveRisingAddresses(text: string, rows: readonly Row[], isAmongHex: boolean): boolean {
@@ -47,8 +47,9 @@ function haveRisingAddresses(text: string, rows: readonly Row[], isAmongHex: boo
   if (!steps[0] || 2 * steps.length < rows.length - 1) return false
   const { row, byteCount } = steps[0]
   const [address, ...cells] = row
-  const isOnlyRow = rows.length === 2 && rows[1]!.length === 1 && cells.length >= MIN_ROW_CELLS
-  if (cells.length > 1 && areUniform(cells) && (isOnlyRow || byteCount % USUAL_ROW_BYTES === 0)) return true
+  const isOnlyRow = rows.length === 2 && rows[1]!.length === 1
+  const hasLongRows = cells.length >= MIN_ROW_CELLS && (isOnlyRow || steps.length > 1)
+  if (cells.length > 1 && areUniform(cells) && (hasLongRows || byteCount % USUAL_ROW_BYTES === 0)) return true
   // A zero, one more field, and a small number on the next line are a step too. So other rows must be all that is there.
   const isAddressDistinct = widthOf(address!) !== widthOf(cells[0]!) && byteCount >= MIN_ROW_BYTES
   return !isAmongHex && steps.length === rows.length - 1 && (steps.length > 1 || isAddressDistinct)

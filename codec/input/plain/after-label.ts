@@ -25,6 +25,8 @@ export function preferPlainAfterLabel(source: SourceText, found: Parsed): Parsed
     const startsInLabel = other?.chunks.some((chunk) => extentOf(chunk).start < start) === true
     // The reader of lists takes a label's last number for a byte, as in `Kafka 3.6.1`. Only proof refutes that.
     if (startsInLabel && other.form !== 'hex-list') continue
+    const [first] = other?.chunks ?? []
+    if (first && isEndOfLabel(source.text.slice(start, extentOf(first).start))) continue
     const removed = [{ start: 0, end: start, by: '' }]
     const plain = readChanged(source, { ...applyTextChanges(source.text, removed), removed }, readPlain)
     if (!plain) continue
@@ -32,8 +34,10 @@ export function preferPlainAfterLabel(source: SourceText, found: Parsed): Parsed
     if (startsInLabel && !isProven(bytes)) continue
     // Where the readers saw no bytes, a small number is rather an id.
     if (proofOf(bytes) < (other ? PROOF.smallNumber : PROOF.nearSize)) continue
-    if (other && (isBetterThanPlain(source, other, bytes) || onlyAddsNumbers(bytesOf(other), bytes, plain.form)))
-      return found
+    if (other && isBetterThanPlain(source, other, bytes)) return found
+    if (other && plain.form !== 'hex' && LINE_AFTER_PADDING.test(source.text.slice(start))) return found
+    const mayEndInText = plain.form === 'hex' || WORD_AS_LAST_LINE.test(source.text)
+    if (other && mayEndInText && addsUnprovenEnd(bytesOf(other), bytes)) return found
     if (textHasSecrets(source.text)) return found
     const direction = directionOf(bytes, source.text.slice(0, start))
     const chunk = {
@@ -46,9 +50,15 @@ export function preferPlainAfterLabel(source: SourceText, found: Parsed): Parsed
   return found
 }
 
-/** Below a sentence and its bytes, a last line of digits can be a number. It counts only if it makes them more of a frame. */
-const onlyAddsNumbers = (found: Uint8Array, plain: Uint8Array, form: string): boolean =>
-  form === 'hex' && sameBytes(found, plain.subarray(0, found.length)) && proofOf(plain) <= proofOf(found)
+/** Too short for a row, as in `port 9092`. With the zeros after it, any such number looks like a little-endian size. */
+const isEndOfLabel = (skipped: string): boolean => /^(?!00)\w{1,7}$/.test(skipped.replace(/\s/g, ''))
+
+const LINE_AFTER_PADDING = /=\s+\w+\s*$/
+const WORD_AS_LAST_LINE = /\n[ \t]*(?:[A-Z]?[a-z]+|[B-Z]+|\d+)\s*$/
+
+/** A last line that can be text counts only if it makes the bytes more of a frame. */
+const addsUnprovenEnd = (found: Uint8Array, plain: Uint8Array): boolean =>
+  sameBytes(found, plain.subarray(0, found.length)) && proofOf(plain) <= proofOf(found)
 
 /** Where plain bytes can begin: at the words of hex that end the first line, at its last word, or on the next line. */
 function findLabelEnds(source: SourceText): number[] {

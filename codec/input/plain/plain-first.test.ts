@@ -191,6 +191,33 @@ it('takes the last number of a label for no byte of a batch', async () => {
   expect(read(`Kafka 3.6.1\n${hexEncode(batch, ' ')}`)).toBe(hexEncode(batch))
 })
 
+it.each(['Connected to port 9092\n', 'partition 12\n', 'offset 1234 ', 'from node 01\n'])(
+  'takes the end of the label %j for no bytes of a value or a truncated frame',
+  (label) => {
+    for (const hex of ['00000000070a68656c6c6f0a776f726c64', '0000001900000002000000000000000100076b6166'])
+      expect(read(label + hex)).toBe(hex)
+  },
+)
+
+it.each(['Thanks', 'null', 'EOF', '38'])('takes the line %j below labelled base64 for no bytes', (line) => {
+  for (const base64 of ['AAAAAAcKaGVsbG8Kd29ybGQ=', 'AAAADgAAAA4AAAAAAAA=', 'AAAABwAAAAAAAAABAAdrYWZrYWpzAAAA'])
+    expect(read(`payload: ${base64}\n${line}`)).toBe(read(base64))
+})
+
+it('keeps two requests in base64 without padding apart', () => {
+  const lines = [
+    'AAkABwAAAAcAB3Jka2Fma2EADWtjYXQtcmVhZGVycwILdG8tY2xhc3NpYwMAAAAAAAAAAQABAA',
+    'ABYAAQAAAAIAB2thZmthanP__wAA6mA',
+  ]
+  expect(read(lines.join('\n\n'))).toBe(lines.map((line) => read(line)).join('|'))
+})
+
+it('reads two broken frames that are dumped with ten bytes in a row', () => {
+  const hex = '0000001c004a000100000029000b61646d696e2d61646d696e000100'
+  const rows = inRows(pieces(hex, 2), 10).map((row, i) => `00${i}0 ${row}`)
+  expect(read([...rows, ...rows].join('\n'))).toBe(`${hex}|${hex}`)
+})
+
 it('takes no name for base64', () => {
   for (const { name } of listApis())
     for (const word of [name, `${name}Request`, `${name}Response`]) expect(read(word), word).toBe('no-bytes')

@@ -107,6 +107,8 @@ export function isBetterThanPlain(source: SourceText, other: Reading, plain: Uin
   if (ownProof === PROOF.mistakenSize && other.form === 'hex') return proof === PROOF.proven
   // Hex is hardly ever in groups that are octal words too, so their right size outweighs a header.
   if (other.form === 'od-octal-words' && proof === PROOF.proven) return true
+  // Without padding, the lines of several messages look like one block.
+  if (other.form.startsWith('base64') && proof === PROOF.proven) return true
   if (ownProof === PROOF.header) return hasRequestHeader(first.bytes, 4)
   const mayBeSwapped = DUMP_FORMS.includes(other.form) && !beginWithRequest(first.bytes)
   return !mayBeSwapped || !hasLittleEndianSize(source, plain)
