@@ -1,5 +1,6 @@
 /** Decides how to read one piece of bytes: as the user chose, as the bytes say, as the best candidate, or as the closest one. */
 import { int32At } from '../bytes/numbers.ts'
+import { API } from '../catalog/api-keys.ts'
 import { startsValidRecords } from '../records/valid-records.ts'
 import { findValidBatch } from '../records/unaligned.ts'
 import { BATCHES_WITHIN } from '../nested/batches-within.ts'
@@ -18,7 +19,14 @@ import { findRequestHeader, isDoubtfulRequest } from './request-header.ts'
 import { hasSize, isFrame, UNRECOGNISED_FORMAT } from '../frame/frame-spec.ts'
 import { withRivalSecond } from './size-or-id.ts'
 import { isValueSpec } from './value-reading.ts'
-import { MIN_CHOSEN_SCORE, MIN_SCORES, MIN_SCORE_AGAINST_VALUE, PROVEN_VALUE, VALID_SIZE_PENALTY } from './weights.ts'
+import {
+  MIN_CHOSEN_SCORE,
+  MIN_SCORES,
+  MIN_SCORE_AGAINST_VALUE,
+  PROVEN_VALUE,
+  STRONG_EVIDENCE,
+  VALID_SIZE_PENALTY,
+} from './weights.ts'
 import { isText } from './value-scores.ts'
 import { isMarkerKey, MARKER_KEY_FORMAT } from '../frame/nested-formats.ts'
 
@@ -171,13 +179,16 @@ const namesMessage = ({ apiKey, version }: Chosen): boolean => apiKey !== undefi
 
 /** A candidate that may fit by chance is offered, but not used. */
 function isLikely(
-  { spec, score, clean, endsNear, isRepairedRequest }: Candidate,
+  { spec, score, clean, nearly, endsNear, isRepairedRequest }: Candidate,
   { bytes, chosen, value }: Ranking,
 ): boolean {
   if (namesMessage(chosen)) return true
   const isConfirmedByFix = isRepairedRequest === true && matchSize(bytes) !== 'none'
-  if (!clean && !isConfirmedByFix && isDoubtfulRequest(bytes, spec)) return false
+  const isConfirmedByValues = spec.apiKey !== API.Produce && score >= STRONG_EVIDENCE
+  if (!clean && !isConfirmedByFix && !isConfirmedByValues && isDoubtfulRequest(bytes, spec)) return false
   if (isFrame(spec) && chosen.apiKey !== undefined) {
+    // A size vouches for a frame that is sound as far as it goes, even if that ends inside its first name.
+    if (nearly && matchSize(bytes) === 'truncated' && score > MIN_SCORES.frame) return true
     const { nearEnd, min, perByte, max } = MIN_CHOSEN_SCORE
     return clean || score > (endsNear ? nearEnd : Math.min(max, Math.max(min, perByte * bytes.length)))
   }

@@ -5,7 +5,7 @@ import { type FrameSpec, hasHeader, hasSize, headerStart } from '../frame/frame-
 import type { Layout } from '../layout/layout.ts'
 import { findValidBatch } from '../records/unaligned.ts'
 import { hasAbsurdValues, TRUNCATION_CODES } from './plausibility.ts'
-import { matchSize, requestAt, requestSpecs } from './possible-specs.ts'
+import { matchSize, mayBeNewer, requestAt, requestSpecs } from './possible-specs.ts'
 import { decodesCleanly, severeProblems } from './severe-problems.ts'
 import { decodeAsTruncated } from './truncated-message.ts'
 import { isText } from './value-scores.ts'
@@ -15,7 +15,7 @@ export const findRequestHeader = (bytes: Uint8Array): FrameSpec | undefined =>
   [...requestSpecs(bytes)].find((spec) => !isDoubtfulRequest(bytes, spec))
 
 /**
- * Whether neither a size nor a client id supports the API key in broken bytes. Produce needs more: a throttle time of 0, a
+ * Whether no size, client id or sound body supports the API key in broken bytes. Produce needs more: a throttle time of 0, a
  * count and a topic read as its key and version, a correlation id and a client id.
  */
 export function isDoubtfulRequest(bytes: Uint8Array, spec: FrameSpec): boolean {
@@ -24,13 +24,19 @@ export function isDoubtfulRequest(bytes: Uint8Array, spec: FrameSpec): boolean {
   const sizeMatch = hasSize(spec) ? matchSize(bytes) : 'none'
   const hasNullClientId = bytes[at + 8] === 0xff && bytes[at + 9] === 0xff
   const hasClientId = hasNullClientId || requestAt(bytes, at)?.hasClientId === true
-  if (spec.apiKey !== API.Produce) return !hasClientId && sizeMatch === 'none'
-  if (hasClientId && sizeMatch === 'whole') return false
   const request = bytes.subarray(at)
-  if (decodesCleanly(decodePlain(request, { ...spec, format: 'header+body' })) && hasBatch(request)) return false
+  const unsized: FrameSpec = { ...spec, format: 'header+body' }
+  const isSound = (): boolean => decodesCleanly(decodePlain(request, unsized))
+  if (spec.apiKey !== API.Produce) {
+    if (hasClientId || sizeMatch !== 'none') return false
+    const hasOnlyWrongSize = hasSize(spec) && !mayBeNewer(spec) && isSound()
+    return !hasOnlyWrongSize
+  }
+  if (hasClientId && sizeMatch === 'whole') return false
+  if (isSound() && hasBatch(request)) return false
   const isHeaderDistinct = hasClientId && spec.version !== 0
   if (isHeaderDistinct && sizeMatch === 'near') return false
-  const layout = decodeAsTruncated(request, { ...spec, format: 'header+body' })
+  const layout = decodeAsTruncated(request, unsized)
   if (hasUsualSettings(layout)) return !hasClientId && sizeMatch === 'none'
   return !(isHeaderDistinct && sizeMatch === 'truncated' && isSoundSoFar(layout))
 }

@@ -48,7 +48,9 @@ export function findUnsizedLayout(bytes: Uint8Array, asked: Asked): Format | und
   // The response to an earlier request can have the length of this one without its size.
   if (areFrames(bytes) && !startsWithId) return undefined
   const formats: readonly Format[] = startsWithId ? ['header+body', 'body'] : ['body', 'header+body']
-  const format = formats.find((one) => isSound(bytes, responseSpec(asked, one)))
+  const format = formats.find(
+    (one) => isSound(bytes, responseSpec(asked, one)) && !hasFalseThrottleTime(bytes, responseSpec(asked, one), asked),
+  )
   return format && !hasSizeField(bytes, asked) ? format : undefined
 }
 
@@ -70,12 +72,26 @@ export function findLayout(bytes: Uint8Array, asked: Asked, meter: Meter): Forma
   const ofOtherVersions = candidatesFor(bytes, ofApi, meter, [], false).filter(
     ({ clean, isAbsurd }) => clean && !isAbsurd,
   )
-  const candidates = [...candidatesFor(bytes, { ...ofApi, version: asked.version }, meter), ...ofOtherVersions]
+  const candidates = [...candidatesFor(bytes, { ...ofApi, version: asked.version }, meter), ...ofOtherVersions].filter(
+    ({ spec }) => !hasFalseThrottleTime(bytes, spec, asked),
+  )
   return candidates.sort((a, b) => rankAsResponse(b) - rankAsResponse(a))[0]?.spec.format ?? usual
 }
 
 const hasIdAt = (bytes: Uint8Array, at: number, { id }: Asked): boolean =>
   bytes.length >= at + 4 && int32At(bytes, at) === id
+
+/**
+ * Any bytes of the right length are a body of fixed fields. Few responses are throttled, so its first number is rather the
+ * correlation id, or the size of a frame that is truncated before its id.
+ */
+function hasFalseThrottleTime(bytes: Uint8Array, spec: FrameSpec, asked: Asked): boolean {
+  const mayStartFrame = hasIdAt(bytes, 0, asked) || bytes.length < MIN_FRAME_BYTES
+  if (hasHeader(spec) || !mayStartFrame || int32At(bytes, 0) === 0) return false
+  const layout = decodePlain(bytes, spec)
+  const row = layout.row('body.ThrottleTimeMs')
+  return row >= 0 && layout.start(row) === 0
+}
 
 /** Whether a sound response follows the first four bytes, or the start of one that is as long as they say. */
 function hasSizeField(bytes: Uint8Array, asked: Asked): boolean {

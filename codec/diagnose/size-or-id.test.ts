@@ -41,13 +41,19 @@ describe('a sound response without its size', () => {
     ['with its version chosen', ({ apiKey, version, side }) => ({ apiKey, version, side })],
   ])('is one clean message with any correlation id, %s', (_, choose) => {
     const property = fc.property(anyResponse, ({ frame, id }) => {
-      // A known gap: 13 bytes with nothing but an error code, which reads as a usual correlation id.
+      // Without its API, this one is ambiguous. The next test has it.
       fc.pre(choose(frame).apiKey !== undefined || getApi(frame.apiKey)!.name !== 'DescribeDelegationToken')
       const bytes = withoutSize(frame, id)
       const found = read([bytes], choose(frame)).map((one) => [hasSize(one), one.candidates[0]?.clean])
       expect(found, hexEncode(bytes)).toEqual([[false, true]])
     })
     fc.assert(property, { numRuns: runs(120) })
+  })
+
+  it('is the first alternative to a guess if it has only an error code, which reads as a usual correlation id', () => {
+    const [found] = read(['0000000e 00 0040 01 00000000 00'])
+    const spec = { format: UNSIZED, apiKey: getApi('DescribeDelegationToken')!.apiKey }
+    expect([found!.sure, found!.candidates[1]]).toMatchObject([false, { clean: true, spec }])
   })
 
   it('belongs to its request with any correlation id', () => {

@@ -71,9 +71,17 @@ export function splitFrames(
   if (!startsNext && needsMore(bytes.subarray(last.start), last.end - last.start, chosen, before)) return withRest
   // The bytes after the last complete frame must be the start of another one; otherwise the sizes were not sizes.
   const sized = bytes.length - at < 4 || startsFrame(bytes, at)
-  return sized || pieces.length > 1 || requestAt(bytes, 4)
+  return sized || pieces.length > 1 || standsAlone(bytes, last.end, chosen, previousRequest)
     ? [...pieces, { start: at, end: bytes.length, sized }]
     : whole(false)
+}
+
+/** Whether the first piece is a frame although none follows it. Any small number looks like the key and version of Produce. */
+function standsAlone(bytes: Uint8Array, end: number, chosen: Chosen, previousRequest?: Uint8Array): boolean {
+  if (!requestAt(bytes, 4)) return false
+  const piece = bytes.subarray(0, end)
+  const isKnown = (findRequestHeader(piece) ?? knownSpec(piece, chosen, previousRequest)) !== undefined
+  return isKnown || scoreFrame(piece, chosen) > -Infinity
 }
 
 /** The complete frames, as far as each size leads to the next. */

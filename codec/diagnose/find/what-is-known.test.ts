@@ -93,6 +93,20 @@ describe('a chosen API', () => {
     expect(found).toMatchObject({ spec: { format: 'body' }, layout: { problems: [{ code: 'trailing-bytes' }] } })
   })
 
+  it('fits a frame that is truncated inside its first name', async () => {
+    const hex = '000000400000002a00000000000000000001002c6b61666b616a732d36633036633338612d323830642d346337662d62'
+    expect(await framesIn(hex, { apiKey: API.LeaveGroup })).toMatchObject([
+      { spec: { format: 'size+header+body', version: 3 }, worst: 'incomplete' },
+    ])
+  })
+
+  it('divides no broken response at its correlation id', async () => {
+    const hex = '00000007000000000000000900001200000004000000000000'
+    expect(await framesIn(hex, { apiKey: API.ApiVersions, side: 'response' })).toMatchObject([
+      { bytes: hexDecode(hex) },
+    ])
+  })
+
   it('says so if no version fits', async () => {
     const [found] = await framesIn('8f3a11c4 9be07d52 a6f1e8d3 77c2b905 e4', { apiKey: API.Metadata })
     const [short] = await framesIn('00000000000007', { apiKey: API.Fetch })
@@ -138,6 +152,33 @@ describe('a request', () => {
       if (name !== 'without its last byte') expect(rootCause?.offset, text).toBe(0)
     })
     await fc.assert(property, { numRuns: runs(240) })
+  })
+
+  const initProducerId = (id: string): string => `0000001700160001${id}00076b61666b616a73ffff0000ea60`
+
+  it.each([
+    ['00000001', '00000001', 'header+body', 'incomplete'],
+    ['0000002a', '0000002a', 'header+body', 'incomplete'],
+    ['0000002a', '00000064', 'body', 'none'],
+  ])('with the id %s reads as many bytes as a body has, from %s on, as %s', async (id, start, format, worst) => {
+    const [, found] = await framesIn(`${initProducerId(id)}\n${start}000000000000000000000000`)
+    expect(found).toMatchObject({ spec: { format }, worst })
+  })
+
+  it('takes the size of a truncated response for no throttle time', async () => {
+    const [, found] = await framesIn('00000015000c0001000000070001610001670000000100016d 0000000a0000')
+    expect(found).toMatchObject({ spec: { format: 'size+header+body' }, worst: 'incomplete' })
+  })
+
+  it.each([
+    ['an empty client id and a size of 0', '0000000000120003000000070000000261026200', API.ApiVersions],
+    [
+      'a client id in UTF-8, and neither size nor end',
+      '001900010000000a00046bc3a46600076b61666b616a73000000000000000b0000000e6b61666b',
+      API.AddOffsetsToTxn,
+    ],
+  ])('is recognised by its body if it has %s', async (_, hex, apiKey) => {
+    expect(await framesIn(hex)).toMatchObject([{ spec: { side: 'request', apiKey } }])
   })
 
   it('keeps its version for the body of another, and the diagnosis names that', async () => {
