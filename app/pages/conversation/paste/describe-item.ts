@@ -19,7 +19,7 @@ import { foreignProtocolName } from '../../../text/foreign-protocol.ts'
 import { isTruncated } from '../../../viewer/diagnosis/mistakes.ts'
 import { countRecords, type FoundFrame, type InputResult, type PasteItem } from '../../../workers/paste-types.ts'
 import { documentOf, lacksEnd, withEdits } from '../frame-documents.ts'
-import { formOf, nameForm, nameSpec } from './describe-paste.ts'
+import { formOf, nameForm, nameRecords, nameSpec } from './describe-paste.ts'
 import type { ShownText } from './shown-text.ts'
 
 interface ItemWords {
@@ -66,7 +66,7 @@ function describeRecords({ index, count }: PasteItem, { found }: ShownText): Ite
   if (records === 1 && !found!.hasSecrets)
     return { name: 'Record', about: summarisePrinted(first.printed!.record), notes, origin }
   const topics = new Set(frames.flatMap(({ printed }) => printed?.record.topic ?? []))
-  return { name: formatCount(records, 'record'), about: formatNames([...topics]), notes, origin }
+  return { name: nameRecords(frames), about: formatNames([...topics]), notes, origin }
 }
 
 const layoutNow = (frame: FoundFrame): Layout => documentOf(frame).store.getState().layout

@@ -57,12 +57,20 @@ export function nameFound(found: InputResult): string {
   if (isPair(found)) return `${specTitle(documentOf(first!).store.getState().spec)} request and response`
   if (first && !first.printed && frames.length === 1 && !explanation) return nameFrame(first)
   const runs = items.filter(({ kind }) => kind === 'records')
-  const counts = {
-    frame: items.filter(({ kind }) => kind === 'frame').length,
-    record: countRecords(runs.flatMap(({ index, count }) => frames.slice(index, index + count))),
-    'error message': explanation ? explanation.answers.length + explanation.omitted : 0,
-  }
-  return joinWithAnd(Object.entries(counts).flatMap(([noun, count]) => (count > 0 ? formatCount(count, noun) : [])))
+  const frameCount = items.filter(({ kind }) => kind === 'frame').length
+  const errorCount = explanation ? explanation.answers.length + explanation.omitted : 0
+  const parts = [
+    frameCount > 0 && formatCount(frameCount, 'frame'),
+    runs.length > 0 && nameRecords(runs.flatMap(({ index, count }) => frames.slice(index, index + count))),
+    errorCount > 0 && formatCount(errorCount, 'error message'),
+  ]
+  return joinWithAnd(parts.filter((part) => part !== false))
+}
+
+/** Only a tool's output shows which keys and values belong to one record. */
+export function nameRecords(frames: readonly FoundFrame[]): string {
+  const isCountKnown = frames.length === 1 || frames.some(({ printed }) => printed)
+  return isCountKnown ? formatCount(countRecords(frames), 'record') : `${formatNumber(frames.length)} keys or values`
 }
 
 function nameFrame(selected: FoundFrame): string {

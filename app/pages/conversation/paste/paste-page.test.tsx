@@ -60,6 +60,13 @@ const expectTitle = (title: string) => waitFor(() => expect(texts('h1')).toEqual
 
 const ROW = '.paste-items [role=option]'
 
+it('does not count a key and its value as two records', async () => {
+  await paste(
+    '{\n  key: <Buffer 6e 6f 72 74 68 2d 6b 69 6c 6e>,\n  value: <Buffer 64 6f 6f 72 20 63 6c 6f 73 65 64>\n}',
+  )
+  await expectTitle('2 keys or values')
+})
+
 it('names no single origin for records of different tools', async () => {
   const lines = readMixed('frames-record-and-error').split('\n')
   const fromKcat = { topic: 'orders', partition: 0, offset: 5, tstype: 'create', ts: 1, key: 'a', payload: 'open' }
