@@ -55,3 +55,12 @@ test('Ctrl+Z in a box takes back half-typed text, and then goes through the hist
     await expectGrids(...texts)
   }
 })
+
+test('Ctrl+Z after a stray key keeps the pasted text with all its frames', async () => {
+  const { user } = await compareTwo()
+  await fillIn(user, box('B'), `${LITERAL}\n${METADATA}`)
+  await expectGrids(HELLO, HELLO)
+  await user.keyboard('{Enter}x{Control>}z{/Control}')
+  await expectBoxes(LITERAL, LITERAL + METADATA)
+  expect(screen.getByLabelText('Frame of B').children).toHaveLength(2)
+})

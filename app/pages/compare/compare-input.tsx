@@ -26,7 +26,7 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
   const name = slot.toUpperCase()
   const document = useStore(comparison.store, (documents) => documents[slot])
   const { files, failure, overview, state } = useStore(conversation.store)
-  const { frame, draft, reading, shownIndex, setInput, discard, showFrame } = useSideInput(comparison, slot)
+  const { frame, draft, reading, shownIndex, setInput, discard, revert, showFrame } = useSideInput(comparison, slot)
   const showsSecrets = useView((view) => view.secretsShown)
   const frames = reading?.found?.frames ?? []
   const isMasked = !showsSecrets && reading?.found?.hasSecrets === true
@@ -66,7 +66,7 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
     event.preventDefault()
     const isOnlyInBox = draft !== undefined && (shownIndex < 0 || draft.before === frame.bytes)
     if (direction === 'redo') comparison.history.redo()
-    else if (isOnlyInBox) discard()
+    else if (isOnlyInBox) revert()
     else comparison.history.undo()
   }
   const openCapture = (chosen: readonly File[]): void => {

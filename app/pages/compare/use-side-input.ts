@@ -37,6 +37,8 @@ export function useSideInput(comparison: ComparisonModel, slot: Slot) {
   const frame = useSyncExternalStore(document?.store.subscribe ?? subscribeToNothing, getFrame, getFrame)
   const [draft, setDraft] = useState<Draft>()
   const [lastReading, setReading] = useState<Reading>()
+  /** The last reading that changed the side's bytes. */
+  const [applied, setApplied] = useState<Reading>()
   const reading = lastReading?.draft === draft ? lastReading : undefined
 
   const show = (found: FoundFrame | undefined): void => {
@@ -46,11 +48,15 @@ export function useSideInput(comparison: ComparisonModel, slot: Slot) {
     comparison.show(slot, { bytes: found.bytes, spec, formats: formatsOf(found) })
   }
   const onRead = useEffectEvent((read: Draft, found: InputResult) => {
-    setReading({ draft: read, found, message: describeInput(found), chosen: 0 })
-    show(found.frames[0])
+    const next = { draft: read, found, message: describeInput(found), chosen: 0 }
+    setReading(next)
+    const [first] = found.frames
+    if (first && !(read.before && sameBytes(first.bytes, read.before))) setApplied(next)
+    show(first)
   })
+  const isRead = reading !== undefined
   useEffect(() => {
-    if (!draft || draft.input === '') return
+    if (!draft || isRead) return
     const controller = new AbortController()
     const { signal } = controller
     const onError = (error: unknown): void => {
@@ -65,7 +71,7 @@ export function useSideInput(comparison: ComparisonModel, slot: Slot) {
       clearTimeout(timer)
       controller.abort()
     }
-  }, [draft])
+  }, [draft, isRead])
 
   const setInput = useCallback(
     (input: string | File): void => {
@@ -93,6 +99,11 @@ export function useSideInput(comparison: ComparisonModel, slot: Slot) {
     shownIndex,
     setInput,
     discard: (): void => setDraft(undefined),
+    /** Takes back typing that changed no byte. The text before it can hold other frames too. */
+    revert: (): void => {
+      setDraft(applied?.draft === draft ? undefined : applied?.draft)
+      setReading(applied)
+    },
     showFrame: (chosen: number): void => {
       setReading(reading && { ...reading, chosen })
       show(frames[chosen])
