@@ -42,6 +42,15 @@ describe('compare', () => {
     expect(await notesFor('--api', 'Produce', '--version', '9')).toBe('')
   })
 
+  it.each([
+    ['0008', /^Cause in B: /m],
+    ['0020', /^In B: Possible cause: /m],
+  ])('labels the cause of the wrong length %s by how sure it is', async (length, label) => {
+    const heartbeat = (groupLength: string) =>
+      `00000021 000c0000 00000001 000163 ${groupLength} 6f7264657273 00000007 0008 6d656d6265722d31`
+    expect((await compare(heartbeat('0006'), heartbeat(length))).out).toMatch(label)
+  })
+
   it('shows where two long values differ', async () => {
     const heartbeat = (end: string) =>
       hexEncode(encodeFrame({ side: 'request', apiKey: 12, version: 0, body: { groupId: 'x'.repeat(300) + end } }))
