@@ -17,7 +17,7 @@ import { alternativesTo } from '../read-bytes.ts'
 import { skipSpace, type SourceText } from '../source-text.ts'
 import { beginWithRequest, hasRequestHeader, sizesOf } from '../whole-frames.ts'
 import { readPlainBase64 } from './base64.ts'
-import { findHexGroups, widthOf } from './hex-groups.ts'
+import { areUniform, findHexGroups, widthOf } from './hex-groups.ts'
 import { readPlainHex } from './plain-hex.ts'
 
 export type Parsed = ParsedInput | InputProblem
@@ -129,9 +129,14 @@ const MIN_COLUMN_DIGITS = 12
 
 /** The user's choice yields only to strong evidence. Numbers before one long word look like columns, and need little. */
 function minProof(source: SourceText, { form, chunks }: Reading, chosen: InputForm | undefined): Proof {
-  if (chosen !== undefined) return PROOF.header
   const { start } = extentOf(chunks[0]!)
-  const last = findHexGroups(source, source.lineAt(start))?.at(-1)
+  const groups = findHexGroups(source, source.lineAt(start)) ?? []
+  // Groups that have letters, and the width of all others, are no column of numbers.
+  const before = source.text.slice(groups[0]?.start ?? start, start)
+  const startsAmongBytes = form === 'hex' && areUniform(groups) && /[a-f]/i.test(before)
+  if (startsAmongBytes) return PROOF.proven
+  if (chosen !== undefined) return PROOF.header
+  const last = groups.at(-1)
   const isColumn = form === 'hex' && last?.start === start && widthOf(last) >= MIN_COLUMN_DIGITS
   return isColumn ? PROOF.smallNumber : PROOF.nearSize
 }
