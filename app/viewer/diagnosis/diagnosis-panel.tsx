@@ -53,11 +53,11 @@ function FixPreview({ layout, fix }: FixPreviewProps) {
   return (
     <div className="fix">
       <ol>
-        {changes.slice(0, MAX_CHANGES).map(({ start, end, bytes: now, secrets: hidden = [] }) => {
+        {changes.slice(0, MAX_CHANGES).map(({ start, end, bytes: now, secrets: hidden = [] }, i) => {
           const before = old(start, end)
           const after = hiddenHex(now, secretsShown ? [] : hidden)
           return (
-            <li key={`${String(start)} ${String(end)}`}>
+            <li key={i}>
               <code className="fix-at">{offsetText(start)}</code>
               <code className="fix-bytes">
                 {start > 0 && <span>{old(Math.max(0, start - CONTEXT_BYTES), start)}</span>}
