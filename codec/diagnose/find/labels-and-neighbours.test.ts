@@ -160,6 +160,12 @@ it('takes a field before a note for no pointer', async () => {
   expect(await readHex(text)).toEqual(['0000000a001200007ffe12a0ffff'])
 })
 
+it('takes a broken frame in a list for no label of the hex below it', async () => {
+  const text =
+    '[0, 0, 0, 15, 0, 18, 0, 0, 0, 0, 0, 7, 0, 5, 104, 101, 108, 108]\n\n00 00 00 0a 00 00 00 07 00 00 00 00 00 00'
+  expect(await readHex(text)).toEqual(['0000000f0012000000000007000568656c6c', '0000000a00000007000000000000'])
+})
+
 it('reads a frame beside one in any other form', { tags: 'slow' }, async () => {
   const cases = fc.noBias(fc.tuple(EXCHANGE, fc.constantFrom('\n', '\n\n', '\nand got:\n'), ANY_FORM, ANY_FORM))
   const property = fc.asyncProperty(cases, ([frames, between, ...writers]) => {

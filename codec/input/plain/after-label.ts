@@ -26,6 +26,8 @@ export function preferPlainAfterLabel(source: SourceText, found: Parsed): Parsed
     // The reader of lists takes a label's last number for a byte, as in `Kafka 3.6.1`. Only proof refutes that.
     if (startsInLabel && other.form !== 'hex-list') continue
     const [first] = other?.chunks ?? []
+    const isLabelFrame = first && extentOf(first).end <= start && proofOf(first.bytes) > PROOF.none
+    if (isLabelFrame) continue
     if (first && isEndOfLabel(source.text.slice(start, extentOf(first).start))) continue
     const removed = [{ start: 0, end: start, by: '' }]
     const plain = readChanged(source, { ...applyTextChanges(source.text, removed), removed }, readPlain)
