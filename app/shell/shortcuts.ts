@@ -1,6 +1,6 @@
 /** The keys that work anywhere on a page; grid, tree and stepper have keys of their own. */
 import { selectionStore } from '../document/selection.ts'
-import { announce, say } from '../ui/messages.ts'
+import { announce, say, sayRetractably } from '../ui/messages.ts'
 import { isOverlayOpen } from '../ui/overlay.ts'
 import { viewStore } from '../ui/view-store.ts'
 import { pageCommands } from '../routing/page-commands.ts'
@@ -48,9 +48,9 @@ export function listenForShortcuts(): () => void {
 /** On an editable value, a comma or a full stop is more likely the start of a text than a wish for another version. */
 function stepVersion(event: KeyboardEvent, by: number): void {
   const { stepVersion: step } = pageCommands()
-  if (step && isAimedAtValue(event))
-    say('Typing replaces the selected value. To change the version, press Escape first.')
-  else step?.(by)
+  if (!step || !isAimedAtValue(event)) return step?.(by)
+  const retract = sayRetractably('Typing replaces the selected value. To change the version, press Escape first.')
+  addEventListener('input', retract, { once: true })
 }
 
 function undoOrRedo(event: KeyboardEvent): void {

@@ -189,6 +189,11 @@ describe('what the page has copied', () => {
     await select(user, `${RECORD}.value`)
     await user.paste(data)
     expect(await readBytes()).toBe(wanted)
+    await set(`${RECORD}.value`, old)
+    await user.keyboard('{Enter}')
+    expect(document.activeElement!.matches('[data-editor]')).toBe(true)
+    await user.paste(data)
+    expect(await readBytes()).toBe(wanted)
   })
 
   test('is refused if it is a null, and the field cannot be one', async () => {

@@ -185,6 +185,17 @@ export function pasteIntoSelection(event: ClipboardEvent): boolean {
   return true
 }
 
+/** The same for a paste over all of an untouched input, as after a click on the value. */
+export function pasteOverValue(text: string, input: HTMLElement, leaveEditor: () => void): boolean {
+  const value = [...views].find(({ element }) => element.contains(input))?.findValue()
+  const part = findCopiedPart(text)
+  const edit = value && part && findExactEdit(value, part)
+  if (!edit) return false
+  leaveEditor()
+  bufferKeys(applyPasted(value.document, edit))
+  return true
+}
+
 /** In an editor, a null would become the text "null", and bytes would be read as text or hex by the old value's format. */
 function findExactEdit({ layout, row }: SelectedValue, { kind, bytes }: CopiedPart): Edit | undefined {
   const path = layout.path(row)
