@@ -6,6 +6,7 @@ import { STORIES, STORY_STEPS } from '../../text/stories.ts'
 import { parseTypedHex } from '../../text/typed-hex.ts'
 import { apiExampleHref, apiHref, PASTE_HREF } from '../../routing/router.ts'
 import { exampleHref, CONCEPTS } from './concepts.ts'
+import { findKeyword } from './find-keyword.ts'
 import { KIPS } from './kips.ts'
 import { SEARCHED_PAGES } from './pages.ts'
 import { RECORD_CONCEPTS } from './record-concepts.ts'
@@ -55,12 +56,16 @@ const RETIRED_PENALTY = 10
 
 /**
  * All matches, the kind with the best match first. Without an index only APIs are found. If nothing matches, it
- * searches again with one typo corrected, or for only the API and version that the query names.
+ * searches again with one typo corrected, for only the API and version that the query names, or for a story's keyword in it.
  */
 export function searchAll(typed: string, index: SearchIndex | null): SearchMatch[] {
   const found = matchesFor(typed, index)
-  const corrected = found.length === 0 && index ? (correctTypo(typed, index) ?? findApiVersion(typed)) : undefined
-  return corrected === undefined ? found : matchesFor(corrected, index)
+  if (found.length > 0 || !index) return found
+  for (const query of [correctTypo(typed, index), findApiVersion(typed), findKeyword(typed)]) {
+    const matches = query === undefined ? [] : matchesFor(query, index)
+    if (matches.length > 0) return matches
+  }
+  return []
 }
 
 function matchesFor(typed: string, index: SearchIndex | null): SearchMatch[] {

@@ -164,6 +164,7 @@ export default {
     'murmur2',
     'record too large',
     'throughput',
+    'slow producer',
   ],
   variants: [batching],
 } satisfies Story

@@ -237,7 +237,6 @@ export default {
     'keeps rebalancing',
     'rebalance storm',
     'slow consumer',
-    'consumer too slow',
     'stuck',
   ],
   variants: [poll, session],

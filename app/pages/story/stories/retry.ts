@@ -214,6 +214,7 @@ export default {
     'idempotent producer',
     'duplicate',
     'duplicate message',
+    'twice',
     'sequence number',
     'exactly once',
   ],
