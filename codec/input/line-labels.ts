@@ -131,6 +131,7 @@ const AFTER_BYTES =
   /(?<![\w.:/-])(?:(?:0[\da-f]+|[a-f]\d|\d[a-f]|ff)[ ,]+\d\d[ ,]+$|(?:0x)?00(?!:\d\d:\d\d[. ])[\da-f]*[ :,|-].*\d)/i
 /** The same for bytes with colons or dashes. A time has fewer parts. */
 const AFTER_JOINED_BYTES = /(?:[\da-f]{2}[:-]){4}$/i
+const START_OF_UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-$/i
 const NAMES_NUMBER =
   /\b(?:len|length|size|n|conn|connection|port|stream|frame|packet|fd|id|node|broker|client)[ =:]{1,3}\d+ $/i
 /** A packet without payload, in the fields that tshark prints. */
@@ -155,7 +156,7 @@ function parseHexLine(text: string, start: number): HexLine | undefined {
   const match = NUMBERED_HEX.exec(text) ?? HEX_BEFORE_NUMBER.exec(text)
   const [, label = '', hex = '', tail = ''] = match ?? []
   const isByte = AFTER_BYTES.test(label) || AFTER_JOINED_BYTES.test(label)
-  return match && !isByte ? { start: start + match.index, label, hex, tail } : undefined
+  return match && !isByte && !START_OF_UUID.test(label) ? { start: start + match.index, label, hex, tail } : undefined
 }
 
 /** Whether the number is written like the bytes behind it: as wide as they are, and with the same separator. */

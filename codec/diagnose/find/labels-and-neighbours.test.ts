@@ -160,6 +160,10 @@ it('takes a field before a note for no pointer', async () => {
   expect(await readHex(text)).toEqual(['0000000a001200007ffe12a0ffff'])
 })
 
+it('takes the start of a UUID for no label of its last group', async () => {
+  expect((await findFrames('no response for member 01000000-0000-1000-8000-00000000013a')).count).toBe(0)
+})
+
 it('takes a broken frame in a list for no label of the hex below it', async () => {
   const text =
     '[0, 0, 0, 15, 0, 18, 0, 0, 0, 0, 0, 7, 0, 5, 104, 101, 108, 108]\n\n00 00 00 0a 00 00 00 07 00 00 00 00 00 00'
