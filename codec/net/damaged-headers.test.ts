@@ -100,7 +100,8 @@ describe('damaged headers', () => {
     'lose only their own segment if its sequence number is far off, and claim no large gap',
     { tags: 'slow' },
     async () => {
-      const far = fc.integer({ min: 2, max: 255 }).map((high) => high * 2 ** 24)
+      // 1 and 255 are exactly 16 MiB ahead and behind, which still counts as a gap.
+      const far = fc.integer({ min: 2, max: 254 }).map((high) => high * 2 ** 24)
       await fc.assert(
         fc.asyncProperty(anyConnection, fc.nat(TALK.length - 1), far, async (segments, step, by) => {
           const at = segments.length - CLOSE.length - TALK.length + step
