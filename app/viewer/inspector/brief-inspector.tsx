@@ -61,9 +61,9 @@ function describeLength(layout: Layout, row: number, isMasked: boolean): string 
     kind === 'fixed'
       ? `${content.length}, big-endian`
       : `${unsignedVarint(prefix, 32).value}, which stands for ${content.length}`
-  const { code } = layout.shape(row)
-  const isText =
-    /string|text/i.test(code) || (!isMasked && content.length <= MAX_TEXT_BYTES && printable(content) !== null)
+  const { code, notation } = layout.shape(row)
+  const mayBeText = !isMasked && !notation && content.length <= MAX_TEXT_BYTES
+  const isText = /string|text/i.test(code) || (mayBeText && printable(content) !== null)
   const follows =
     content.length === 0 ? 'No bytes follow.' : `That many bytes follow${isText ? ', here UTF-8 text' : ''}.`
   return `${lead} is ${value}. ${follows}`
