@@ -88,3 +88,20 @@ test('the clients of two captures are compared, and those of one are checked aga
   await page.getByRole('combobox', { name: 'Kafka release' }).selectOption('0.10.2.2')
   await expect(page.getByRole('table', { name: 'Refused versions' })).toContainText(/Fetch v\d+ \(supported: 0-3\)/)
 })
+
+test('the verdict gets the focus when undo removes the splitter of a diagnosis', async ({ page }) => {
+  await page.goto('compare/', { waitUntil: 'networkidle' })
+  for (const name of ['Input A', 'Input B']) await page.getByRole('textbox', { name }).fill(metadata(['a'], 1))
+  const pane = page.locator('.pane').first()
+  // The count of topics.
+  await pane
+    .locator('.run', { hasText: /^\s*02\s*$/ })
+    .first()
+    .click()
+  await page.keyboard.type('7f')
+  await expect(pane.locator('.causes')).toBeVisible()
+  await pane.getByRole('separator').first().focus()
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect(pane.getByRole('separator')).toHaveCount(0)
+  await expect(page.locator('.verdict p')).toBeFocused()
+})

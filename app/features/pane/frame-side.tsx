@@ -61,6 +61,7 @@ export function FrameSide({ frame, schema, showsFields, hasTree, ref, ...props }
   const isPhone = useMedia(NARROW)
   const diagnosis = hasCauses(frame) && <Diagnosis frame={frame} />
   const isDiagnosisOnTop = hasTree && (isPhone || showsFields)
+  const isGridOnly = (!hasTree && !diagnosis) || (isPhone && Boolean(frame.question))
   return (
     <ShownBytesProvider value={shown}>
       <section
@@ -82,21 +83,17 @@ export function FrameSide({ frame, schema, showsFields, hasTree, ref, ...props }
           {showsFields ? (
             <PaneFields />
           ) : (
-            <div
-              className={
-                (hasTree || diagnosis) && !(isPhone && frame.question) ? 'parts-inside' : 'parts-inside is-grid-only'
-              }
-            >
+            <div className={isGridOnly ? 'parts-inside is-grid-only' : 'parts-inside'}>
               <div className={hasContents || schema ? 'grid-part is-steady' : 'grid-part'}>
                 <div className="grid-box">
                   {schema ?? (
                     <Grid key={content} ref={grid} shown={shown} content={content} showsText={props.showsText} />
                   )}
                 </div>
-                <Splitter name="grid-height" label="Grid height" orientation="horizontal" />
+                {!isGridOnly && <Splitter name="grid-height" label="Grid height" orientation="horizontal" />}
                 <MeantNote frame={frame} />
               </div>
-              <Splitter name="grid-width" label="Grid width" orientation="vertical" />
+              {!isGridOnly && <Splitter name="grid-width" label="Grid width" orientation="vertical" />}
               <div className="tree-part">
                 {!isDiagnosisOnTop && diagnosis}
                 {!isDiagnosisOnTop && frame.question}
