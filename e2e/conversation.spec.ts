@@ -271,6 +271,20 @@ test('Save and Export offer no empty file', async ({ page }) => {
   await expect(page.getByRole('menuitem', { name: 'CSV' })).toBeDisabled()
 })
 
+test('Save writes the exchanges of the records that a bare word has found', async ({ page }) => {
+  const save = async (text: string, title: string): Promise<string> => {
+    await page.goto(`?capture=first-steps&tab=records&filter=${text}`)
+    await page.getByRole('button', { name: 'Save exchanges' }).click()
+    await expect(page.getByRole('menu')).toContainText(title)
+    const download = page.waitForEvent('download')
+    await page.getByRole('menuitem', { name: 'JSON Lines' }).click()
+    return readFileSync(await (await download).path(), 'utf8')
+  }
+  const saved = await save('order-2', 'The exchanges of the listed records')
+  expect(saved).toContain(Buffer.from('order-2').toString('hex'))
+  expect(saved).toBe(await save('key:order-2', 'All 2 exchanges in the list'))
+})
+
 test('the open record stays through a reload and Back', async ({ page }) => {
   await page.goto('?capture=avro-protobuf&tab=records&filter=Fetch')
   const row = page.locator('.record-row[aria-rowindex="4"]')

@@ -274,7 +274,7 @@ export class Conversation {
     this.#send((reader) => reader.clear())
   }
 
-  /** Writes the exchanges of the list, or only one, as a file. */
+  /** Writes exchanges as a file. */
   export(...options: Parameters<ConversationReader['export']>): Promise<Blob> {
     return this.#call((reader) => reader.export(...options))
   }

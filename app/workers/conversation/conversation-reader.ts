@@ -39,7 +39,15 @@ import { RecordList } from './record-list.ts'
 import { SequenceRun } from './sequence-run.ts'
 import { ShownList } from './shown-list.ts'
 import { pause } from './time-slices.ts'
-import type { ConversationReply, ConversationState, ExportForm, FoundRow, ReadExchange, SentRows } from './types.ts'
+import type {
+  ConversationReply,
+  ConversationState,
+  ExportForm,
+  ExportScope,
+  FoundRow,
+  ReadExchange,
+  SentRows,
+} from './types.ts'
 import { VisibleRows } from './visible-rows.ts'
 
 const PROGRESS_INTERVAL_MS = 100
@@ -233,18 +241,19 @@ export class ConversationReader {
     return this.#shown.rows.slowest()
   }
 
-  /** The exchanges of the list as a file, or only one of them. */
-  async export(format: ExportForm, frame?: number, showSecrets = false): Promise<Blob> {
+  /** Exchanges as a file. */
+  async export(format: ExportForm, scope: ExportScope = 'list', showSecrets = false): Promise<Blob> {
     // A search of live traffic never ends.
-    const needsAllMatches = frame === undefined && this.#phase !== 'live' && this.#shown.isFiltering
+    const needsAllMatches = scope === 'list' && this.#phase !== 'live' && this.#shown.isFiltering
     if (needsAllMatches && !(await this.#shown.finishSearch()))
       throw new Error('Nothing was saved, because the filter changed before its search had ended.')
     const { rows, all } = this.#shown
     const { list } = this.#stored
-    const exchanges = frame === undefined ? rows.firstFrames() : [frame]
+    const exchanges =
+      scope === 'list' ? rows.firstFrames() : scope === 'records' ? this.records.listExchanges() : [scope]
     const isEmpty = exchanges.length === 0 && (format !== 'pcapng' || rows.failures === 0)
     if (isEmpty) throw new Error('Nothing was saved, because the list is empty.')
-    const attempts = all.failures > 0 && frame === undefined ? list.connections : []
+    const attempts = all.failures > 0 && scope === 'list' ? list.connections : []
     const failures = attempts.filter(({ failure }) => failure !== undefined)
     const saved = new FactReader(list, new TopicIndex())
     const blob = await exportFrames(

@@ -137,6 +137,10 @@ export class RecordList {
     previous.cancel()
   }
 
+  listExchanges(): number[] {
+    return this.#run?.listExchanges() ?? []
+  }
+
   cancel(): void {
     if (!this.#run) return
     this.#run.isStopped = true

@@ -108,6 +108,13 @@ export class RecordRun {
     return undefined
   }
 
+  /** The first frame of each exchange that has a row. */
+  listExchanges(): number[] {
+    const exchanges = new Set<number>()
+    for (let row = 0; row < this.count; row++) exchanges.add(this.#exchanges.at(row))
+    return [...exchanges].filter((first) => first >= this.stored.list.first).sort((a, b) => a - b)
+  }
+
   /** Drops the rows up to the last one whose frames are gone. */
   dropOld(): void {
     const { first } = this.stored.list

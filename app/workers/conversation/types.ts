@@ -210,3 +210,6 @@ export type ConversationReply =
 
 /** The marks of the minimap, in ascending order of severity. */
 export const MINIMAP_MARKS = ['none', 'rebalance', 'unanswered', 'error'] as const
+
+/** What is saved: the exchanges of the list, those of the listed records, or the one that begins with this frame. */
+export type ExportScope = 'list' | 'records' | number

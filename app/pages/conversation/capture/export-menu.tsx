@@ -7,7 +7,7 @@ import { savedNameOf } from '../../../features/conversation/saved-name.ts'
 import { MenuContent, type MenuLabels } from '../../../ui/menu.tsx'
 import { say, warn } from '../../../ui/messages.ts'
 import { saveBlob } from '../../../ui/save-bytes.ts'
-import type { ExportForm } from '../../../workers/conversation/types.ts'
+import type { ExportForm, ExportScope } from '../../../workers/conversation/types.ts'
 
 const FORMS: readonly {
   readonly form: ExportForm
@@ -29,16 +29,17 @@ export function ExportMenu(labels: MenuLabels) {
   const conversation = useConversation()
   const state = useConversationState((open) => open.state)
   const selected = useConversationState((open) => open.selected)
+  const records = useConversationState((open) => (open.tab === 'records' ? open.records : null))
   const [secrets, setSecrets] = useState('mask')
-  const save = async (form: ExportForm, end: string, frame?: number): Promise<void> => {
+  const save = async (form: ExportForm, end: string, scope: ExportScope): Promise<void> => {
     const name = savedNameOf(state)
     // Including secrets is chosen for one file at a time.
     setSecrets('mask')
     say('Writing the file')
     try {
       saveBlob(
-        await conversation.export(form, frame, secrets === 'include'),
-        `${name}${frame !== undefined ? `-${String(frame)}` : state?.filter === '' ? '' : '-part'}.${end}`,
+        await conversation.export(form, scope, secrets === 'include'),
+        `${name}${typeof scope === 'number' ? `-${String(scope)}` : state?.filter === '' ? '' : '-part'}.${end}`,
       )
     } catch (error) {
       warn(error instanceof Error ? error.message : 'The file could not be written.')
@@ -54,17 +55,22 @@ export function ExportMenu(labels: MenuLabels) {
   // Of the formats, only a capture has the connections that failed.
   const isEmptyAs = (form: ExportForm): boolean =>
     !isSearching && count === 0 && (form !== 'pcapng' || !state?.failures)
-  const none = [`No ${state?.log ? 'batches' : 'exchanges'} to save.`, ...(state?.searchNotes ?? [])].join(' ')
+  // A bare word finds records by their content, but exchanges only by names.
+  const hasOnlyRecords = isEmptyAs('pcapng') && (records?.count ?? 0) > 0
+  const isListing = records?.status === 'listing' && state?.phase !== 'live'
+  const units = state?.log ? 'batches' : 'exchanges'
+  const recordsTitle = `The ${units} of the listed records${isListing ? ', once the search has ended' : ''}`
+  const none = [`No ${units} to save.`, ...(state?.searchNotes ?? [])].join(' ')
   const listTitle = state?.log || count === 0 ? 'Everything in the list' : all
   const title = isEmptyAs('pcapng') ? none : listTitle
-  const items = (frame?: number) =>
+  const items = (scope: ExportScope) =>
     (state?.log ? LOG_FORMS : FORMS)
       .filter(({ form }) => form !== 'pcapng' || isTraffic)
       .map(({ form, end, label, hint }) => ({
         label,
         hint,
-        disabled: frame === undefined && isEmptyAs(form),
-        onSelect: () => void save(form, end, frame),
+        disabled: scope === 'list' ? isEmptyAs(form) : scope === 'records' && isListing,
+        onSelect: () => void save(form, end, scope),
       }))
   return (
     <MenuContent
@@ -73,7 +79,9 @@ export function ExportMenu(labels: MenuLabels) {
         subject: { title: 'Secrets', value: secrets, options: SECRET_CHOICES, onChange: setSecrets },
       })}
       groups={[
-        { title: isSearching ? 'All matches, once the search has ended' : title, items: items() },
+        hasOnlyRecords
+          ? { title: recordsTitle, items: items('records') }
+          : { title: isSearching ? 'All matches, once the search has ended' : title, items: items('list') },
         ...(selected === null ? [] : [{ title: 'Only the selected one', items: items(selected) }]),
       ]}
     />
