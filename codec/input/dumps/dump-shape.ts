@@ -76,6 +76,8 @@ function measureStep(text: string, [address, ...cells]: Row, next: Row): number 
 }
 
 const MAX_SINGLE_ROW_BYTES = 16
+/** As od prints an address. No field has three bytes. */
+const OD_ADDRESS_WIDTH = 6
 
 /** For one row, or rows with gaps: the address 0 is set apart from the cells by more space, or else stands alone before single bytes. */
 function startAtZero(text: string, rows: readonly Row[], isAmongHex: boolean): boolean {
@@ -83,6 +85,7 @@ function startAtZero(text: string, rows: readonly Row[], isAmongHex: boolean): b
   const [cell, nextCell] = cells
   if (!address || !cell || !nextCell || parseInt(digitsOf(text, address), 16) !== 0 || !areUniform(cells)) return false
   if (cell.start - address.end > nextCell.start - cell.end) return true
-  const isRowOfBytes = widthOf(cell) === 2 && cells.length >= MIN_ROW_BYTES && cells.length <= MAX_SINGLE_ROW_BYTES
-  return isRowOfBytes && !isAmongHex && rows.every(([own]) => widthOf(own!) === widthOf(address))
+  const isRowOfBytes = widthOf(cell) === 2 && cells.length >= MIN_ROW_BYTES
+  const mayBeField = widthOf(address) !== OD_ADDRESS_WIDTH && (isAmongHex || cells.length > MAX_SINGLE_ROW_BYTES)
+  return isRowOfBytes && !mayBeField && rows.every(([own]) => widthOf(own!) === widthOf(address))
 }

@@ -223,6 +223,13 @@ it('reads two broken frames that are dumped with ten bytes in a row', () => {
   expect(read([...rows, ...rows].join('\n'))).toBe(`${hex}|${hex}`)
 })
 
+it('skips the address of one long row of od, but no size of zero', () => {
+  const hex = '00030004000000020007' + '72646b61666b61' + '0000000100046b636174'
+  const row = pieces(hex, 2).join(' ')
+  for (const label of ['', 'I get this:\n', 'data: ']) expect(read(`${label}000000 ${row}`), label).toBe(hex)
+  expect(read(`00000000 ${row}`)).toBe(`00000000${hex}`)
+})
+
 it('takes no name for base64', () => {
   for (const { name } of listApis())
     for (const word of [name, `${name}Request`, `${name}Response`]) expect(read(word), word).toBe('no-bytes')
