@@ -64,3 +64,17 @@ test('Ctrl+Z after a stray key keeps the pasted text with all its frames', async
   await expectBoxes(LITERAL, LITERAL + METADATA)
   expect(screen.getByLabelText('Frame of B').children).toHaveLength(2)
 })
+
+test('Ctrl+Z takes back the first paste of each side, and redo returns its text', async () => {
+  const { user } = await compareTwo()
+  await waitFor(() => expect(location.hash).not.toBe(''))
+  await user.keyboard('{Control>}z{/Control}')
+  await expectBoxes(LITERAL, '')
+  await expectGrids()
+  await user.keyboard('{Control>}z{/Control}')
+  await expectBoxes('', '')
+  await waitFor(() => expect(location.hash).toBe(''))
+  await user.keyboard('{Control>}{Shift>}zz{/Shift}{/Control}')
+  await expectBoxes(LITERAL, METADATA)
+  await expectGrids(HELLO, METADATA)
+})

@@ -45,11 +45,12 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
   }, [comparison, slot, setInput])
   useEffect(() => {
     const { [slot]: own, [otherSlot(slot)]: other } = comparison.store.getState()
-    if (own || !other) return undefined
+    const isUndone = comparison.history.store.getState().canRedo
+    if (own || !(other ?? isUndone)) return undefined
     // The shell focuses the heading of a new page first.
     const request = requestAnimationFrame(() => area.current?.focus())
     return () => cancelAnimationFrame(request)
-  }, [comparison, slot])
+  }, [comparison, slot, document])
 
   const change = (next: string | File): void => {
     conversation.close()
@@ -62,9 +63,10 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
   // The browser's undo would bring back an earlier text, which the page would record as one more edit.
   const undoOnKey = (event: KeyboardEvent): void => {
     const direction = undoDirection(event)
-    if (!direction || !frame) return
+    const hasOnlyText = !frame && draft !== undefined
+    if (!direction || hasOnlyText) return
     event.preventDefault()
-    const isOnlyInBox = draft !== undefined && (shownIndex < 0 || draft.before === frame.bytes)
+    const isOnlyInBox = draft !== undefined && (shownIndex < 0 || draft.before === frame?.bytes)
     if (direction === 'redo') comparison.history.redo()
     else if (isOnlyInBox) revert()
     else comparison.history.undo()

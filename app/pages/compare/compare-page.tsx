@@ -42,6 +42,8 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
   const clientsB = useStore(conversations.b.store, ({ overview }) => overview?.profiles)
   const clients = clientsA ?? clientsB
   const [showsInputs, showInputs] = useState(!a || !b || visit.handover.showsInputs === true)
+  // Undo can empty a side. Its box must then stay for the next paste.
+  if (!showsInputs && !(a && b)) showInputs(true)
   const shown = useMemo(
     () => [a, b].flatMap((document) => (document ? { document, title: document.id.toUpperCase() } : [])),
     [a, b],
@@ -55,10 +57,14 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
     selectionStore.getState().clear()
     return () => SLOTS.forEach((slot) => conversations[slot].close())
   }, [conversations])
-  useEffect(() => (shown.length > 0 ? mirrorInUrl(comparison, visit) : undefined), [comparison, visit, shown])
+  useEffect(() => {
+    const isUntouched = shown.length === 0 && !comparison.history.store.getState().canRedo
+    return isUntouched ? undefined : mirrorInUrl(comparison, visit)
+  }, [comparison, visit, shown])
 
   const showSample = (): void => {
     const api = getApi('Fetch')!
+    history.clear()
     for (const [slot, version] of [
       ['a', 11],
       ['b', 13],

@@ -2,7 +2,7 @@
 import { createStore, type StoreApi } from 'zustand'
 import { bareSpec, exampleFrame, getApi, SIDES, type Format, type FrameSpec, type Side } from '../../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
-import { createHistory } from '../../document/history.ts'
+import { createHistory, type Undoable } from '../../document/history.ts'
 import { decodeFragment, encodeFragment } from '../../document/link-fragment.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
 import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'
@@ -29,8 +29,10 @@ export function findComparedVersions(a: DocumentSource, b: DocumentSource): Comp
   return isPair ? { apiKey, side, a: version, b: b.spec.version } : undefined
 }
 
+type Sides = Partial<Record<Slot, ByteDocument>>
+
 export class ComparisonModel {
-  readonly store: StoreApi<Partial<Record<Slot, ByteDocument>>> = createStore(() => ({}))
+  readonly store: StoreApi<Sides> = createStore(() => ({}))
   readonly history = createHistory()
   /** Why the link could not be opened. */
   readonly problem: string | undefined
@@ -49,6 +51,14 @@ export class ComparisonModel {
     if (known) known.replace({ bytes, spec, formats })
     else
       this.store.setState({ [slot]: createByteDocument({ id: slot, bytes, spec, formats }, { history: this.history }) })
+  }
+
+  /** Shows a frame that was typed or dropped. Here, filling an empty side is a step too. */
+  enter(slot: Slot, source: DocumentSource): void {
+    const { getState, setState } = this.store
+    const sides: Undoable<Sides> = { source: getState, restore: (earlier) => setState(earlier, true) }
+    if (!getState()[slot]) this.history.record(sides, getState())
+    this.show(slot, source)
   }
 
   swap(): void {
