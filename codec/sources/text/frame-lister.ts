@@ -109,7 +109,8 @@ export class FrameLister {
     const isShort = spec.format === 'size+header+body' && int32At(bytes, 0) + 4 > bytes.length
     if (isListed && isShort && frame.holes.length === 0)
       list.addCaveat(hasAllFields(frame) ? 'wrong-size' : 'truncated-frame')
-    if (frame.hasSecrets && !printed) list.specsWithSecrets.set(index, spec)
+    // Asking a printed record for its secrets would decode it.
+    if (!printed && frame.hasSecrets) list.specsWithSecrets.set(index, spec)
     if (frame.isResponseOmitted) list.loggedAlone.add(index)
     if (spec.holes || spec.hasStandIns) list.omissions?.set(index, { spec, leftOut: frame.leftOut })
     if (frame.omitsRecords || frame.leftOut.length > 0) {
