@@ -19,13 +19,16 @@ it('publishes exactly what api-report.txt lists', () => {
   ).toEqual({ added: [], removed: [] })
 })
 
-it.each(['0.4.0-bd29b11f', '1.1.0', '1.2.0'] as const)('has every export, type and member of %s', (release) => {
-  // Users know a function only by the name of its export.
-  const promised = toLines(readFixture(release, 'api-report.txt')).filter(
-    (line) => !/^\w+ {2}(function|const) /.test(line),
-  )
-  expect(without(promised.map(keyOf), today.map(keyOf))).toEqual([])
-})
+it.each(['0.4.0-bd29b11f', '1.1.0', '1.2.0', '1.3.0'] as const)(
+  'has every export, type and member of %s',
+  (release) => {
+    // Users know a function only by the name of its export.
+    const promised = toLines(readFixture(release, 'api-report.txt')).filter(
+      (line) => !/^\w+ {2}(function|const) /.test(line),
+    )
+    expect(without(promised.map(keyOf), today.map(keyOf))).toEqual([])
+  },
+)
 
 it('keeps the types of the deprecated model as they were released, and adds nothing to them', () => {
   const model = reachedOnlyThrough(released, DEPRECATED_MODEL)

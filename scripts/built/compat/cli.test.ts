@@ -116,3 +116,8 @@ describe.runIf(isChecked('0.1.0-fea7e06'))('conversations of fea7e06', () => {
     },
   )
 })
+
+it.runIf(isChecked('1.3.0'))('a saved part has the marks that 1.3.0 wrote', async () => {
+  const frames = await listFrames(readFileSync('public/captures/ping.pcap'), '--filter=Metadata')
+  expect(frames).toMatchObject(parseJsonLines(readFixture('1.3.0', 'part.jsonl')))
+})

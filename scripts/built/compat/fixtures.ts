@@ -4,12 +4,20 @@ import { TEST_ALL } from '../../../codec/testdata/runs.ts'
 
 export const RELEASES = ['0.1.0-a2f8dc3', '0.1.0-fea7e06'] as const
 /** The releases with a `names.json` and a `commands.jsonl`. */
-export const CLI_RELEASES = [...RELEASES, '0.4.0-34350ba6', '0.4.0-bd29b11f', '1.0.0', '1.1.0', '1.2.0'] as const
+export const CLI_RELEASES = [
+  ...RELEASES,
+  '0.4.0-34350ba6',
+  '0.4.0-bd29b11f',
+  '1.0.0',
+  '1.1.0',
+  '1.2.0',
+  '1.3.0',
+] as const
 
 /** Later releases have only the formats that they added. */
 type Folder = (typeof CLI_RELEASES)[number] | '0.3.0-267ac80' | '1.1.0-2d83edda'
 
-const LAST_RELEASE = '1.2.0'
+const LAST_RELEASE = '1.3.0'
 
 /** `npm test` checks the last release, and `--all` every one. */
 export const isChecked = (release: Folder): boolean => TEST_ALL || release.startsWith(LAST_RELEASE)
