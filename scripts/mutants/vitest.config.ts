@@ -11,6 +11,8 @@ class QuickestFirst extends BaseSequencer {
 export default defineConfig({
   test: {
     testTimeout: 30_000,
+    // The main configuration defines and checks the tags.
+    strictTags: false,
     expect: { poll: { timeout: 20_000 } },
     setupFiles: ['./scripts/testing/setup.ts'],
     include: [`${process.env.MUTATED ?? ''}/**/*.test.{ts,tsx}`],
