@@ -283,6 +283,8 @@ test('Save writes the exchanges of the records that a bare word has found', asyn
   const saved = await save('order-2', 'The exchanges of the listed records')
   expect(saved).toContain(Buffer.from('order-2').toString('hex'))
   expect(saved).toBe(await save('key:order-2', 'All 2 exchanges in the list'))
+  const withNames = await save('order-2 || Metadata', 'of the listed records, and all other matches')
+  expect(withNames).toBe(await save('key:order-2 || Metadata', 'exchanges in the list'))
 })
 
 test('the open record stays through a reload and Back', async ({ page }) => {

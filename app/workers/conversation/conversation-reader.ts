@@ -243,17 +243,18 @@ export class ConversationReader {
 
   /** Exchanges as a file. */
   async export(format: ExportForm, scope: ExportScope = 'list', showSecrets = false): Promise<Blob> {
+    const isSingle = typeof scope === 'number'
     // A search of live traffic never ends.
-    const needsAllMatches = scope === 'list' && this.#phase !== 'live' && this.#shown.isFiltering
+    const needsAllMatches = !isSingle && this.#phase !== 'live' && this.#shown.isFiltering
     if (needsAllMatches && !(await this.#shown.finishSearch()))
       throw new Error('Nothing was saved, because the filter changed before its search had ended.')
     const { rows, all } = this.#shown
     const { list } = this.#stored
-    const exchanges =
-      scope === 'list' ? rows.firstFrames() : scope === 'records' ? this.records.listExchanges() : [scope]
+    const listed = isSingle ? [scope] : rows.firstFrames()
+    const exchanges = scope === 'records' ? this.records.addExchanges(listed) : listed
     const isEmpty = exchanges.length === 0 && (format !== 'pcapng' || rows.failures === 0)
     if (isEmpty) throw new Error('Nothing was saved, because the list is empty.')
-    const attempts = all.failures > 0 && scope === 'list' ? list.connections : []
+    const attempts = all.failures > 0 && !isSingle ? list.connections : []
     const failures = attempts.filter(({ failure }) => failure !== undefined)
     const saved = new FactReader(list, new TopicIndex())
     const blob = await exportFrames(
@@ -347,6 +348,7 @@ export class ConversationReader {
       problem: filter.problem,
       hint: filter.hint,
       searchNotes: this.#shown.searchNotes,
+      hasBareWord: this.#shown.filter.hasBareWord,
       filtered,
       // Live traffic never ends, so it is enough that the filter keeps up with it.
       isFiltering: this.#shown.isFiltering && (this.#phase !== 'live' || filtered < 1),

@@ -137,8 +137,8 @@ export class RecordList {
     previous.cancel()
   }
 
-  listExchanges(): number[] {
-    return this.#run?.listExchanges() ?? []
+  addExchanges(others: number[]): number[] {
+    return this.#run?.addExchanges(others) ?? others
   }
 
   cancel(): void {

@@ -108,9 +108,9 @@ export class RecordRun {
     return undefined
   }
 
-  /** The first frame of each exchange that has a row. */
-  listExchanges(): number[] {
-    const exchanges = new Set<number>()
+  /** These exchanges and all that have a row, each by its first frame. */
+  addExchanges(others: readonly number[]): number[] {
+    const exchanges = new Set(others)
     for (let row = 0; row < this.count; row++) exchanges.add(this.#exchanges.at(row))
     return [...exchanges].filter((first) => first >= this.stored.list.first).sort((a, b) => a - b)
   }

@@ -57,6 +57,8 @@ export interface ConversationState {
   readonly hint: string | undefined
   /** What the filter could not search, a sentence each. */
   readonly searchNotes: readonly string[]
+  /** As in Filter. */
+  readonly hasBareWord?: boolean | undefined
   /** The number of exchanges that match the filter. */
   readonly matches: number
   /** The number of rows for failed connections. */
@@ -211,5 +213,5 @@ export type ConversationReply =
 /** The marks of the minimap, in ascending order of severity. */
 export const MINIMAP_MARKS = ['none', 'rebalance', 'unanswered', 'error'] as const
 
-/** What is saved: the exchanges of the list, those of the listed records, or the one that begins with this frame. */
+/** What is saved: the exchanges of the list, also those of the listed records, or only the one that begins with this frame. */
 export type ExportScope = 'list' | 'records' | number

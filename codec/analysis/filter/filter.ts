@@ -17,6 +17,8 @@ export interface Filter {
   readonly hint?: string
   /** Whether it depends on the names of topics. */
   readonly usesTopics?: boolean
+  /** @internal Whether it has a bare word, which can match a record without matching its exchange. */
+  readonly hasBareWord?: boolean
 }
 
 /** The `key:value` terms that only one caller has, such as the page of a log. Undefined for all others. */
@@ -47,6 +49,7 @@ const not = (terms: readonly FilterTerm[]): FilterTerm[] =>
 class Parser {
   problem: string | undefined
   hint: string | undefined
+  hasBareWord = false
   #at = 0
   #depth = 0
 
@@ -112,7 +115,11 @@ class Parser {
     if (/^(?:[<>]=?)?$/.test(text)) return []
     if (/^(?:or|\|)$/i.test(text)) this.hint ??= `"${text}" is searched for in names. For alternatives, write ||.`
     if (/^and$/i.test(text)) this.hint ??= `"${text}" is searched for in names. All terms have to match without it.`
-    return getApi(text)?.apiKey ?? asTerms(word(text))
+    const api = getApi(text)
+    if (api) return api.apiKey
+    const term = word(text)
+    this.hasBareWord ||= typeof term !== 'string' && term.word !== undefined
+    return asTerms(term)
   }
 
   #comparison(name: string, operator: Operator, start: number): FilterTerm[] | string {
@@ -157,10 +164,11 @@ export function parseFilter(text: string): Filter {
 export function parseFilterWith(text: string, ownTerms?: OwnTerms): Filter {
   const parser = new Parser(text, ownTerms)
   const terms = parser.alternatives()
-  const { problem, hint } = parser
+  const { problem, hint, hasBareWord } = parser
   const usesTopics = /\btopic\s*[:=!]/i.test(text) || terms.some((term) => term.word !== undefined)
   return {
     terms,
+    ...(hasBareWord && { hasBareWord }),
     ...(usesTopics && { usesTopics }),
     ...(problem !== undefined && { problem }),
     ...(hint !== undefined && { hint }),

@@ -56,10 +56,11 @@ export function ExportMenu(labels: MenuLabels) {
   const isEmptyAs = (form: ExportForm): boolean =>
     !isSearching && count === 0 && (form !== 'pcapng' || !state?.failures)
   // A bare word finds records by their content, but exchanges only by names.
-  const hasOnlyRecords = isEmptyAs('pcapng') && (records?.count ?? 0) > 0
+  const addsRecords = state?.hasBareWord === true && (records?.count ?? 0) > 0
   const isListing = records?.status === 'listing' && state?.phase !== 'live'
   const units = state?.log ? 'batches' : 'exchanges'
-  const recordsTitle = `The ${units} of the listed records${isListing ? ', once the search has ended' : ''}`
+  const others = count > 0 ? ', and all other matches' : ''
+  const recordsTitle = `The ${units} of the listed records${others}${isListing ? ', once the search has ended' : ''}`
   const none = [`No ${units} to save.`, ...(state?.searchNotes ?? [])].join(' ')
   const listTitle = state?.log || count === 0 ? 'Everything in the list' : all
   const title = isEmptyAs('pcapng') ? none : listTitle
@@ -79,7 +80,7 @@ export function ExportMenu(labels: MenuLabels) {
         subject: { title: 'Secrets', value: secrets, options: SECRET_CHOICES, onChange: setSecrets },
       })}
       groups={[
-        hasOnlyRecords
+        addsRecords
           ? { title: recordsTitle, items: items('records') }
           : { title: isSearching ? 'All matches, once the search has ended' : title, items: items('list') },
         ...(selected === null ? [] : [{ title: 'Only the selected one', items: items(selected) }]),
