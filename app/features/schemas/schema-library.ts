@@ -8,6 +8,7 @@ import { loadCode } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { fetchFromCli } from '../conversation/tap-token.ts'
+import { pasteStore } from '../paste/paste-store.ts'
 import { decodeFragment } from '../../document/link-fragment.ts'
 import {
   EMPTY_SET,
@@ -24,6 +25,14 @@ const POLL_MS = 2000
 let own = readSchemaSet('localStorage')
 let borrowed = { ...readSchemaSet('sessionStorage') }
 let compiling = Promise.resolve()
+/** Whether the user has added a schema for the text that is pasted now. */
+let areGivenForPaste = false
+
+pasteStore.subscribe((now, before) => {
+  if (!areGivenForPaste || now.text === before.text) return
+  areGivenForPaste = false
+  void compile()
+})
 
 addEventListener('storage', ({ key }) => {
   if (key !== SCHEMAS_KEY) return
@@ -44,7 +53,7 @@ export function compile(): Promise<void> {
     const sources = {
       files,
       bindings: [...own.bindings, ...borrowed.bindings],
-      areRemembered: borrowed.files.length === 0,
+      areRemembered: borrowed.files.length === 0 && !areGivenForPaste,
     }
     if (files.length + schemaStore.getState().sources.files.length === 0) return
     schemaStore.setState({ sources, schemas: await loadCode(() => loadSchemas(sources), 'The schema reader') })
@@ -96,6 +105,7 @@ export async function addFiles(added: readonly SchemaFile[]): Promise<Displaced>
   let folder = 'earlier'
   for (let n = 2; [...own.files, ...added].some(({ name }) => topOf(name) === folder); n++) folder = `earlier-${n}`
   const move = (name: string): string => (tops.has(topOf(name)) ? `${folder}/${name}` : name)
+  areGivenForPaste = pasteStore.getState().text !== ''
   await change((set) => {
     const rename = set === own ? move : (name: string) => name
     const others = set.files

@@ -2,6 +2,7 @@
 import { act, screen, waitFor } from '@testing-library/react'
 import { expect, it, onTestFinished } from 'vitest'
 import { hexEncode, utf8Encode } from '../../../codec/index.ts'
+import { pasteStore } from '../../features/paste/paste-store.ts'
 import { addFiles, borrow, chooseSchema, removeFiles } from '../../features/schemas/schema-library.ts'
 import { renderApp } from '../../testing/render-app.tsx'
 
@@ -63,6 +64,16 @@ it('does not blame a value on a remembered schema, unless that is chosen', async
   expect(note.textContent).toContain('No schema for id 22. None of your schemas fits.')
   await act(() => chooseSchema('id:22', { file: TIDE.name }))
   await expectVerdict('does not fit its schema')
+})
+
+it('says where a schema fails that was added for the value, but does not blame the next paste on it', async () => {
+  onTestFinished(() => removeFiles([TIDE.name]))
+  await renderApp(`?paste#hex=${PROTOBUF_VALUE}`)
+  await screen.findByRole('group', { name: 'Missing schema' })
+  await act(() => addFiles([TIDE]))
+  await expectVerdict('does not fit its schema')
+  act(() => pasteStore.getState().setText(PROTOBUF_VALUE.replace('16', '17')))
+  await waitFor(() => expect(document.body.textContent).toContain('No schema for id 23. None of your schemas fits.'))
 })
 
 it('reports a remembered schema that reads most of a value, and any that came with it', async () => {
