@@ -74,6 +74,8 @@ it('says where a schema fails that was added for the value, but does not blame t
   await expectVerdict('does not fit its schema')
   act(() => pasteStore.getState().setText(PROTOBUF_VALUE.replace('16', '17')))
   await waitFor(() => expect(document.body.textContent).toContain('No schema for id 23. None of your schemas fits.'))
+  act(() => pasteStore.getState().setText(PROTOBUF_VALUE))
+  await expectVerdict('does not fit its schema')
 })
 
 it('reports a remembered schema that reads most of a value, and any that came with it', async () => {
