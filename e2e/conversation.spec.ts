@@ -287,6 +287,25 @@ test('Save writes the exchanges of the records that a bare word has found', asyn
   expect(withNames).toBe(await save('key:order-2 || Metadata', 'exchanges in the list'))
 })
 
+test('a warning about a saved file is shown at once, and ends with the next file', async ({ page }) => {
+  await page.goto('?capture=avro-protobuf&tab=records&filter=buyer3')
+  const save = async (title: string): Promise<void> => {
+    await page.getByRole('button', { name: 'Save exchanges' }).click()
+    await expect(page.getByRole('menu')).toContainText(title)
+    const download = page.waitForEvent('download')
+    await page.getByRole('menuitem', { name: 'Capture' }).click()
+    await download
+  }
+  const [confirmation, warning] = [page.getByText('pcapng is saved'), page.getByText('lose topic names')]
+  await save('of the listed records')
+  expect(await confirmation.count()).toBe(0)
+  await expect(warning.first()).toBeVisible()
+  await page.getByRole('searchbox', { name: /^Filter/ }).fill('buyer3 || Metadata')
+  await save('and all other matches')
+  await expect(confirmation).toHaveCount(0)
+  await expect(warning).toHaveCount(0)
+})
+
 test('the open record stays through a reload and Back', async ({ page }) => {
   await page.goto('?capture=avro-protobuf&tab=records&filter=Fetch')
   const row = page.locator('.record-row[aria-rowindex="4"]')

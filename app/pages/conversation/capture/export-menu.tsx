@@ -5,7 +5,7 @@ import { SECRET_CHOICES } from '../../../document/secret-content.ts'
 import { useConversation, useConversationState } from '../../../features/conversation/conversation-store.ts'
 import { savedNameOf } from '../../../features/conversation/saved-name.ts'
 import { MenuContent, type MenuLabels } from '../../../ui/menu.tsx'
-import { say, warn } from '../../../ui/messages.ts'
+import { closeMessage, type Message, messageStore, say, warn } from '../../../ui/messages.ts'
 import { saveBlob } from '../../../ui/save-bytes.ts'
 import type { ExportForm, ExportScope } from '../../../workers/conversation/types.ts'
 
@@ -25,6 +25,21 @@ const LOG_FORMS: typeof FORMS = [
   { form: 'raw', end: 'bin', label: 'Raw bytes', hint: 'the bytes of complete batches, concatenated' },
 ]
 
+/** The warnings about the file that was saved last. They do not hold for the next one. */
+let fileWarnings: readonly Message[] = []
+
+async function writeAndSave(write: () => Promise<Blob>, name: string): Promise<void> {
+  for (const { id } of fileWarnings) closeMessage(id)
+  say('Writing the file')
+  const { open: before } = messageStore.getState()
+  const listNewWarnings = (): Message[] =>
+    messageStore.getState().open.filter((message) => message.isWarning && !before.includes(message))
+  saveBlob(await write(), name)
+  // Otherwise the confirmation would cover them.
+  for (const warning of listNewWarnings()) warn(warning.text, warning)
+  fileWarnings = listNewWarnings()
+}
+
 export function ExportMenu(labels: MenuLabels) {
   const conversation = useConversation()
   const state = useConversationState((open) => open.state)
@@ -35,10 +50,9 @@ export function ExportMenu(labels: MenuLabels) {
     const name = savedNameOf(state)
     // Including secrets is chosen for one file at a time.
     setSecrets('mask')
-    say('Writing the file')
     try {
-      saveBlob(
-        await conversation.export(form, scope, secrets === 'include'),
+      await writeAndSave(
+        () => conversation.export(form, scope, secrets === 'include'),
         `${name}${typeof scope === 'number' ? `-${String(scope)}` : state?.filter === '' ? '' : '-part'}.${end}`,
       )
     } catch (error) {
