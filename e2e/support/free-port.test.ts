@@ -6,3 +6,7 @@ it('gives no port twice, although the system does', async () => {
   for (let i = 0; i < 500; i++) ports.add(await freePort())
   expect(ports.size).toBe(500)
 })
+
+it('gives no ephemeral port, which any connection could take before its server starts', async () => {
+  expect(await freePort()).toBeLessThan(32_768)
+})

@@ -1,6 +1,7 @@
 /** Starts brokers of the real Apache Kafka on this machine, in KRaft mode, and stops them. */
 // @ts-check
 import { spawn } from 'node:child_process'
+import { randomInt } from 'node:crypto'
 import { once } from 'node:events'
 import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { connect, createServer } from 'node:net'
@@ -181,17 +182,36 @@ function commonSettings(brokers) {
   }
 }
 
-/** A port stays free until its broker has started, so the system can offer it twice. @type {Set<number>} */
-const reservedPorts = new Set()
+/** Below the ephemeral ports, which the system can give to any other program while a broker is starting. */
+const FIRST_PORT = 12_400
+const PORT_COUNT = 3000
 
-/** Ports that are free at the moment, and that no earlier call has returned. @param {number} count @returns {Promise<number[]>} */
+/** Undefined if the port is taken. @param {number} port @returns {Promise<import('node:net').Server | undefined>} */
+function tryToListen(port) {
+  const server = createServer().listen(port, '127.0.0.1')
+  return once(server, 'listening').then(
+    () => server,
+    () => undefined,
+  )
+}
+
+/**
+ * Free ports that no other call gets while this process runs, not even in another process. Each is locked by listening
+ * on a second port.
+ * @param {number} count @returns {Promise<number[]>}
+ */
 export async function freePorts(count) {
-  const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'))
-  await Promise.all(servers.map((server) => once(server, 'listening')))
-  const ports = servers.map((server) => /** @type {import('node:net').AddressInfo} */ (server.address()).port)
-  await Promise.all(servers.map((server) => once(server.close(), 'close')))
-  if (ports.some((port) => reservedPorts.has(port))) return freePorts(count)
-  for (const port of ports) reservedPorts.add(port)
+  const ports = []
+  for (let i = 0; ports.length < count; i++) {
+    if (i === PORT_COUNT) throw new Error(`Too few ports from ${FIRST_PORT} on are free.`)
+    const port = FIRST_PORT + randomInt(PORT_COUNT)
+    const lock = await tryToListen(port + PORT_COUNT)
+    lock?.unref()
+    const probe = lock && (await tryToListen(port))
+    if (!probe) continue
+    await once(probe.close(), 'close')
+    ports.push(port)
+  }
   return ports
 }
 
