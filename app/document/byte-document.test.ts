@@ -40,9 +40,31 @@ describe('a document', () => {
   it('ends with the last keystroke when edits follow each other without waiting, as one step', async () => {
     const document = commit()
     const path = pathOf(document, 'metadata')
-    await Promise.all(['a', 'ab', 'abc'].map((value) => document.edit({ op: 'set', path, value })))
+    await Promise.all(['a', 'ab', 'abc'].map((value) => document.type(path, value)))
     expect(hexEncode(bytesOf(document))).toContain('0003616263')
     expect(document.undo()).toBe(true)
+    expect(bytesOf(document)).toEqual(COMMIT)
+    expect(document.undo()).toBe(false)
+  })
+
+  it('makes one step of each typed value, however slowly its keys arrive', async () => {
+    vi.useFakeTimers()
+    const document = commit()
+    const typeSlowly = async (...texts: string[]) => {
+      for (const text of texts) {
+        await document.type(pathOf(document, 'metadata'), text)
+        vi.advanceTimersByTime(60 * KEYSTROKE_PAUSE_MS)
+      }
+      document.settle()
+      await document.flush()
+      return bytesOf(document)
+    }
+    const first = await typeSlowly('a', 'ab')
+    await typeSlowly('abc', 'abcd')
+    vi.useRealTimers()
+    document.undo()
+    expect(bytesOf(document)).toEqual(first)
+    document.undo()
     expect(bytesOf(document)).toEqual(COMMIT)
     expect(document.undo()).toBe(false)
   })

@@ -85,7 +85,7 @@ export interface ByteDocument extends Undoable {
   edit(edit: Edit, formats?: Formats): Promise<void>
   /**
    * Like an edit that sets the value, but the field keeps its row until `settle`: the bytes around it keep their
-   * reading, and a value that would remove the field waits.
+   * reading, and a value that would remove the field waits. All keystrokes until then are one undo step.
    */
   type(path: string, value: Value, follow?: boolean): Promise<void>
   /**
@@ -234,6 +234,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     const before = continued?.before ?? now
     const result = await tryEdit(before.layout, edit)
     if (!result) return
+    const isFromInput = isTyped || edit === continued?.waiting
     if (continued) continued.waiting = undefined
     const next = { ...source(), bytes: result.bytes, ...(formats && { formats }) }
     if (isSame(next, now)) {
@@ -252,7 +253,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
         return
       }
     }
-    const from = history.record(document, source(), typing?.path)
+    const from = history.record(document, source(), typing?.path, isFromInput ? Infinity : undefined)
     if (isSame(next, from)) {
       history.drop()
       after = { ...after, bytes: from.bytes }

@@ -2,7 +2,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { DocumentSource } from './source.ts'
 
-/** Keystrokes with shorter pauses between them are one undo step. */
+/** Where no key ends a run, as in the paste box or a list of choices, a pause of this length ends its undo step. */
 export const KEYSTROKE_PAUSE_MS = 1000
 
 /** A state to go back to. A frame's bytes and a pasted text count toward the history's limit. */

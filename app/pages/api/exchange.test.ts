@@ -17,7 +17,7 @@ const OFFSET_DELETE = 47
 const PRODUCE = 0
 const open = (apiKey: number, version: number, splice?: typeof editAndReport) =>
   createExchange(getApi(apiKey)!, version, splice && { editAndReport: splice })
-const set = (path: string, value: string | number): Edit => ({ op: 'set', path, value })
+const set = (path: string, value: string | number | bigint): Edit => ({ op: 'set', path, value })
 const now = (exchange: EditorExchange, side: Side = 'request') => exchange[side].store.getState()
 const valueAt = (exchange: EditorExchange, path: string) => {
   const { layout } = now(exchange)
@@ -87,7 +87,7 @@ describe('an exchange', () => {
     expect(now(exchange).refusal).toBeNull()
   })
 
-  test('keystrokes on one path are one undo step until a pause, another path or the end of the field', async () => {
+  test('values set on one path are one undo step until a pause, another path or the end of the field', async () => {
     const exchange = open(OFFSET_DELETE, 0)
     const { request, history } = exchange
     const group = () => valueAt(exchange, 'body.GroupId')
@@ -106,6 +106,24 @@ describe('an exchange', () => {
     expect(history.store.getState().canUndo).toBe(false)
     history.redo()
     expect(group()).toBe('ab')
+  })
+
+  test('a typed default, which removes its tagged field on leaving, is one step with the keys before it', async () => {
+    const { response, history } = open(18, 3)
+    const path = 'body.FinalizedFeaturesEpoch'
+    const without = response.source().bytes
+    await response.edit(set(path, 7n))
+    response.settle()
+    const { bytes } = response.source()
+    await response.type(path, -12n)
+    await response.type(path, -1n)
+    vi.advanceTimersByTime(KEYSTROKE_PAUSE_MS)
+    response.settle()
+    await response.flush()
+    expect(response.source().bytes).toEqual(without)
+    history.undo()
+    expect(response.source().bytes).toEqual(bytes)
+    expect(bytes).not.toEqual(without)
   })
 
   test('typing something and deleting it again leaves no step behind, not even of the other side', async () => {
