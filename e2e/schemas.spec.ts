@@ -2,8 +2,10 @@
 import { readFile } from 'node:fs/promises'
 import { expect, type Page } from '@playwright/test'
 import { test } from './support/shared-tab.ts'
+import { dropSchema } from './support/built-frame.ts'
 import { more } from './support/editor.ts'
-import { expectBytes, paste, pastedGrid, pressPaste } from './support/paste.ts'
+import { expectBytes, paste, pastedGrid, pressPaste, verdict } from './support/paste.ts'
+import { expectStored } from './support/stored-documents.ts'
 
 const FOLDER = 'codec/testdata/values'
 const table = (page: Page) => page.getByRole('grid', { name: 'Records' })
@@ -103,4 +105,16 @@ test('a decimal is typed as a number in the tree and in Fields, and as hex on re
   await page.getByRole('textbox', { name: 'total as decimal' }).fill('-1')
   await page.getByRole('combobox', { name: 'Format' }).selectOption({ label: 'hex' })
   await expect(page.getByRole('textbox', { name: 'total as hex' })).toHaveValue('9c')
+})
+
+test('a schema that was dropped for a truncated value still shows the fault after a reload', async ({ page }) => {
+  const fields = ['pier', 'note'].map((name) => ({ name, type: 'string' }))
+  await paste(page, '0000000016 0261 40737072696e672074696465')
+  await dropSchema(page, 'tide.avsc', JSON.stringify({ type: 'record', name: 'Tide', fields }))
+  await expect(verdict(page)).toContainText('does not fit its schema')
+  await expectStored(page, [/^Pasted bytes/])
+  await page.reload()
+  await expect(verdict(page)).toContainText('does not fit its schema')
+  await paste(page, '0000000017 0261 40737072696e672074696465')
+  await expect(page.getByRole('group', { name: 'Missing schema' })).toContainText('None of your schemas fits')
 })

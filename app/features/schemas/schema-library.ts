@@ -8,8 +8,9 @@ import { loadCode } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
 import { currentUrl } from '../../routing/browser-history.ts'
 import { fetchFromCli } from '../conversation/tap-token.ts'
-import { type Pasted, pasteStore } from '../paste/paste-store.ts'
+import { pasteStore } from '../paste/paste-store.ts'
 import { decodeFragment } from '../../document/link-fragment.ts'
+import { areGivenFor, markGivenFor } from './given-for-paste.ts'
 import {
   EMPTY_SET,
   parseSchemaSet,
@@ -25,12 +26,9 @@ const POLL_MS = 2000
 let own = readSchemaSet('localStorage')
 let borrowed = { ...readSchemaSet('sessionStorage') }
 let compiling = Promise.resolve()
-/** The text that was pasted when the user last added a schema. */
-let givenFor = ''
-const areGivenFor = ({ text }: Pasted): boolean => text !== '' && text === givenFor
 
 pasteStore.subscribe((now, before) => {
-  if (areGivenFor(now) !== areGivenFor(before)) void compile()
+  if (now.text !== before.text && areGivenFor(now.text) !== areGivenFor(before.text)) void compile()
 })
 
 addEventListener('storage', ({ key }) => {
@@ -52,7 +50,7 @@ export function compile(): Promise<void> {
     const sources = {
       files,
       bindings: [...own.bindings, ...borrowed.bindings],
-      areRemembered: borrowed.files.length === 0 && !areGivenFor(pasteStore.getState()),
+      areRemembered: borrowed.files.length === 0 && !areGivenFor(pasteStore.getState().text),
     }
     if (files.length + schemaStore.getState().sources.files.length === 0) return
     schemaStore.setState({ sources, schemas: await loadCode(() => loadSchemas(sources), 'The schema reader') })
@@ -104,7 +102,7 @@ export async function addFiles(added: readonly SchemaFile[]): Promise<Displaced>
   let folder = 'earlier'
   for (let n = 2; [...own.files, ...added].some(({ name }) => topOf(name) === folder); n++) folder = `earlier-${n}`
   const move = (name: string): string => (tops.has(topOf(name)) ? `${folder}/${name}` : name)
-  givenFor = pasteStore.getState().text
+  markGivenFor(pasteStore.getState().text)
   await change((set) => {
     const rename = set === own ? move : (name: string) => name
     const others = set.files
