@@ -16,7 +16,9 @@ test('keys browse the APIs until Enter, the answer survives a reload, and undo a
   await question(page).focus()
   await page.keyboard.press('ArrowDown')
   await expect(question(page)).toHaveValue('0')
-  await page.keyboard.type('DeleteGroups')
+  // A browser forgets a typed name after a pause. A repeated initial goes through its options at any speed.
+  const names = (await question(page).getByRole('option').allTextContents()).filter((name) => name.startsWith('D'))
+  await page.keyboard.type('D'.repeat(names.findIndex((name) => name.startsWith('DeleteGroups')) + 1))
   await expect(question(page)).toHaveValue('42')
   await expect(reading(page)).not.toContainText('as you chose')
   await page.keyboard.press('Enter')
