@@ -280,7 +280,7 @@ test('Save writes the exchanges of the records that a bare word has found', asyn
     await page.getByRole('menuitem', { name: 'JSON Lines' }).click()
     return readFileSync(await (await download).path(), 'utf8')
   }
-  const saved = await save('order-2', 'The exchanges of the listed records')
+  const saved = await save('order-2', 'The exchanges of the listed records. Other records in the same exchanges')
   expect(saved).toContain(Buffer.from('order-2').toString('hex'))
   expect(saved).toBe(await save('key:order-2', 'All 2 exchanges in the list'))
   const withNames = await save('order-2 || Metadata', 'of the listed records, and all other matches')

@@ -69,8 +69,9 @@ export function ExportMenu(labels: MenuLabels) {
   // Of the formats, only a capture has the connections that failed.
   const isEmptyAs = (form: ExportForm): boolean =>
     !isSearching && count === 0 && (form !== 'pcapng' || !state?.failures)
+  const filtersRecords = state?.filter !== '' && (records?.count ?? 0) > 0
   // A bare word finds records by their content, but exchanges only by names.
-  const addsRecords = state?.hasBareWord === true && (records?.count ?? 0) > 0
+  const addsRecords = state?.hasBareWord === true && filtersRecords
   const isListing = records?.status === 'listing' && state?.phase !== 'live'
   const units = state?.log ? 'batches' : 'exchanges'
   const others = count > 0 ? ', and all other matches' : ''
@@ -78,6 +79,7 @@ export function ExportMenu(labels: MenuLabels) {
   const none = [`No ${units} to save.`, ...(state?.searchNotes ?? [])].join(' ')
   const listTitle = state?.log || count === 0 ? 'Everything in the list' : all
   const title = isEmptyAs('pcapng') ? none : listTitle
+  const caveat = filtersRecords ? `. Other records in the same ${units} are saved too.` : ''
   const items = (scope: ExportScope) =>
     (state?.log ? LOG_FORMS : FORMS)
       .filter(({ form }) => form !== 'pcapng' || isTraffic)
@@ -95,8 +97,8 @@ export function ExportMenu(labels: MenuLabels) {
       })}
       groups={[
         addsRecords
-          ? { title: recordsTitle, items: items('records') }
-          : { title: isSearching ? 'All matches, once the search has ended' : title, items: items('list') },
+          ? { title: recordsTitle + caveat, items: items('records') }
+          : { title: (isSearching ? 'All matches, once the search has ended' : title) + caveat, items: items('list') },
         ...(selected === null ? [] : [{ title: 'Only the selected one', items: items(selected) }]),
       ]}
     />
