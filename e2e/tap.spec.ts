@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from '@playwright/test'
-import { exchanges, frame, showExchanges, showFrame } from './support/conversation.ts'
+import { exchanges, frame, selected, showExchanges, showFrame } from './support/conversation.ts'
 import { startCli } from './support/start-cli.ts'
 
 let home: string
@@ -32,6 +32,9 @@ test('frames of a live client appear, a pause stops the list, and a frame opens'
   await expect(page).not.toHaveURL(/secret/)
   await page.getByRole('button', { name: 'Pause' }).click()
   await expect(page.getByRole('button', { name: /^\d+ new$/ })).toBeVisible()
+  // The list has followed the newest rows, so the first ones can be out of sight.
+  await page.getByRole('listbox', { name: 'Exchanges' }).press('Home')
+  await expect(selected(page)).toContainText('ApiVersions')
   await exchanges(page).filter({ hasText: 'ApiVersions' }).first().click()
   await showFrame(page, 'Request')
   await expect(frame(page, 'Request')).toContainText('ApiVersions')

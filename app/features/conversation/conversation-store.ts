@@ -216,7 +216,7 @@ export class Conversation {
       const { selected } = this.store.getState()
       const from = selected ?? (await this.#call((reader) => reader.find(0)))?.frame
       if (from === undefined) return
-      const left = selected === null ? by - 1 : by
+      const left = selected === null ? Math.max(0, by - 1) : by
       const found = await this.#call((reader) => (left === 0 ? reader.find(from) : reader.step(from, left)))
       if (found) void this.select(found.frame, found)
     }
