@@ -1,5 +1,5 @@
 /**
- * `npm test`: builds once, then runs the other stages side by side. Prints their progress, their times and the slowest files,
+ * `npm test`: builds once, then runs the other stages. Prints their progress, their times and the slowest files,
  * and ends with `N passed, N failed`. `--slow` adds the slow tests. With `--all` nothing is sampled or skipped, and a missing
  * program is a failure.
  */
@@ -32,8 +32,7 @@ const REPORTS = '.cache/reports'
 const MAX_FAILURES = 20
 const MAX_SLOW_FILES = 10
 const PROGRESS_INTERVAL_MS = 30_000
-/** Stages that run at once. Most of them use more than one core. */
-const CONCURRENCY = Math.max(2, Math.floor(availableParallelism() / 2))
+const CORES_PER_STAGE = 2
 
 /** Programs that some tests use. Those tests skip themselves where the program is missing. */
 const OPTIONAL_PROGRAMS = ['bash', 'python3', 'lz4', 'zstd', 'tshark', 'nginx']
@@ -41,6 +40,11 @@ const OPTIONAL_PROGRAMS = ['bash', 'python3', 'lz4', 'zstd', 'tshark', 'nginx']
 const args = process.argv.slice(2)
 const isAll = args.includes('--all')
 const isQuick = !isAll && !args.includes('--slow')
+
+/** A short stage leaves a core idle as it starts and ends. The long stages of `--all` do not, and would only slow each other. */
+const MIN_CONCURRENCY = isAll ? 1 : 2
+/** Stages that run at once. */
+const CONCURRENCY = Math.max(MIN_CONCURRENCY, Math.floor(availableParallelism() / CORES_PER_STAGE))
 
 /** @param {string} option @returns {string} */
 const ifQuick = (option) => (isQuick ? ` ${option}` : '')
@@ -183,7 +187,7 @@ function formatResult({ name, ms, passed, failed }) {
 function printSummary() {
   const total = { ...reports.sum(results), name: 'total', ms: performance.now() }
   for (const test of results.flatMap(({ failures = [] }) => failures).slice(0, MAX_FAILURES)) console.log(`\n✗ ${test}`)
-  console.log(`\nWall time (stages overlap):\n${[...results, total].map(formatResult).join('\n')}\n`)
+  console.log(`\nWall time (stages can overlap):\n${[...results, total].map(formatResult).join('\n')}\n`)
   const slowest = results
     .flatMap(({ files = [] }) => files)
     .sort((a, b) => b.ms - a.ms)
