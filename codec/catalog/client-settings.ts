@@ -1,4 +1,4 @@
-/** The request fields that the Java client fills from a config. scripts/kafka/settings.test.ts checks each with that client. */
+/** The request fields that the Java client fills from a config. e2e/kafka/settings.test.ts checks each with that client. */
 
 export interface ClientSetting {
   readonly config: string

@@ -1,4 +1,4 @@
-/** Every rule on a request that breaks it and on its sound twin. `scripts/kafka/rules.test.ts` sends the same to a broker. */
+/** Every rule on a request that breaks it and on its sound twin. `e2e/kafka/rules.test.ts` sends the same to a broker. */
 import { describe, expect, it } from 'vitest'
 import {
   applyEdit,

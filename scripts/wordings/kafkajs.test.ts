@@ -1,4 +1,4 @@
-/** The matcher names the error codes as KafkaJS words them. The other clients are in scripts/kafka/wordings.test.ts. */
+/** The matcher names the error codes as KafkaJS words them. The other clients are in e2e/kafka/wordings.test.ts. */
 import { expect, it } from 'vitest'
 import { explainText } from '../../codec/explain/explain-text.ts'
 import { readKafkaJsWordings } from './client-wordings.mjs'

@@ -1,4 +1,4 @@
-/** The commands of the course's last unit, and their output. scripts/kafka/example-broker.test.ts runs them. */
+/** The commands of the course's last unit, and their output. e2e/kafka/example-broker.test.ts runs them. */
 
 export const BROKER_COMMAND = 'node examples/broker.mjs'
 export const BROKER_ADDRESS = '127.0.0.1:9092'

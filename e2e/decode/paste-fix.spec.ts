@@ -1,0 +1,208 @@
+import { expect, type Page } from '@playwright/test'
+import { hex, openApi } from '../support/editor.ts'
+import {
+  box,
+  BROKEN,
+  causes,
+  COMPACT,
+  diagnosis,
+  expectBytes,
+  fixButton,
+  REPAIRED,
+  paste,
+  pastedGrid,
+  reading,
+  TWO_MISTAKES,
+  verdict,
+} from '../support/paste.ts'
+import { freshTest, test } from '../support/shared-tab.ts'
+
+test(
+  'a broken frame says what is wrong, and its fix shows the bytes it changes before it changes them',
+  { tag: '@main' },
+  async ({ page }) => {
+    await paste(page, BROKEN)
+    const grid = pastedGrid(page, 'ApiVersions v5 response')
+    // Without its request, the API of a response is a guess.
+    await expect(causes(page)).toHaveText(/^Likely cause: compact length/)
+    await expect(grid.locator('.byte-marks')).toContainText('likely cause')
+    await expect(diagnosis(page).locator('del').first()).toHaveText('01')
+    await expect(diagnosis(page).locator('ins').first()).toHaveText('02')
+    await diagnosis(page).getByText('Show how a client reads it').click()
+    await expect(diagnosis(page).getByText('Stops at 0x0010')).toBeVisible()
+    await expectBytes(grid, BROKEN)
+
+    await fixButton(page).click()
+    await expectBytes(grid, REPAIRED)
+    await expect(verdict(page)).toContainText('Well-formed')
+    await expect(diagnosis(page)).toBeHidden()
+
+    await page.keyboard.press('ControlOrMeta+z')
+    await expectBytes(grid, BROKEN)
+    await expect(causes(page)).toBeVisible()
+  },
+)
+
+test('two mistakes are told once each, and numbered in text, grid and tree', async ({ page }) => {
+  await paste(page, TWO_MISTAKES)
+  await expect(verdict(page).getByRole('status')).toHaveText(/^Malformed: 2 mistakes\. .*keep waiting/)
+  await expect(causes(page)).toHaveText(['Size counts itself', 'Tag buffer missing in the header'])
+  await expect(page.getByText('it counts its own 4 bytes')).toHaveCount(1)
+  await expect(diagnosis(page).locator('.causes ins')).toHaveText(['00 00 00 47', '00'])
+  await expect(page.locator('.text-editor [data-mistakes]')).toHaveCount(2)
+  await expect(page.locator('.mark-name.cause')).toHaveText(['1size', '21 byte missing'])
+  await expect(page.locator('.tree .mistake-number')).toHaveText(['1', '2'])
+
+  await causes(page).first().getByRole('button').press('Enter')
+  await expect(page.locator('[data-path="size"]')).toHaveAttribute('aria-selected', 'true')
+  await fixButton(page).click()
+  await expect(verdict(page).getByRole('status')).toHaveText('Well-formed')
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect(causes(page)).toHaveCount(2)
+})
+
+test('a frame is shown as it was meant, whose values are read-only and whose bytes are not', async ({ page }) => {
+  await paste(page, TWO_MISTAKES)
+  const name = page.locator('[data-path="body.Topics[1].Name"]')
+  const grid = pastedGrid(page, 'Metadata v12 request')
+  await expect(name).toContainText('"payments"')
+  await name.click()
+  await expect(page.locator('.text-editor mark')).toHaveText('09 7061796d656e7473')
+  await expect(page.getByRole('tree').getByRole('textbox')).toHaveCount(0)
+  await page.keyboard.press('Delete')
+  await expectBytes(grid, TWO_MISTAKES)
+
+  await page.getByRole('button', { name: 'Show how a broker reads it' }).click()
+  await expect(name).toBeHidden()
+  await page.getByRole('button', { name: 'Show it as it was meant' }).click()
+  await grid.locator('.run', { hasText: '03' }).nth(1).click()
+  await page.keyboard.type('0003')
+  await expectBytes(grid, TWO_MISTAKES.replace('03 0000', '00 0300'))
+})
+
+test('the Fields view and the legend follow the frame as it was meant, which typed bytes offer again', async ({
+  page,
+}) => {
+  await paste(page, TWO_MISTAKES)
+  const legend = page.getByRole('list', { name: 'Legend' })
+  await expect(legend).toContainText('tagged_fields')
+  await page.getByRole('button', { name: 'Fields', exact: true }).click()
+  const fields = page.getByRole('grid', { name: /fields$/ })
+  await expect(fields).toContainText(/tagged_fields\s*missing.*"payments"/)
+  await expect(fields).toHaveAttribute('aria-readonly', 'true')
+  await page.getByRole('button', { name: 'Show how a broker reads it' }).click()
+  await expect(fields).not.toContainText('"payments"')
+
+  await page.getByRole('button', { name: 'Grid', exact: true }).click()
+  await pastedGrid(page, 'Metadata v12 request').locator('.run', { hasText: '00 00 00 07' }).first().click()
+  await page.keyboard.type('01')
+  await expect(page.locator('.meant-note')).toContainText('show the frame as a broker reads it')
+  await page.getByRole('button', { name: 'Show it as it was meant' }).click()
+  await expect(page.locator('[data-path="body.Topics[1].Name"]')).toContainText('"payments"')
+})
+
+async function makeGzipProduce(page: Page): Promise<string> {
+  await openApi(page, 'Produce', '?v=9&values=example')
+  await page.getByRole('combobox', { name: /^Compression/ }).selectOption('1')
+  await expect.poll(() => hex(page, 'request')).toContain('1f8b')
+  return hex(page, 'request')
+}
+
+test('a Produce with a wrong length is certain, and its batch is decompressed after the fix', async ({ page }) => {
+  // The length of "orders".
+  await paste(page, (await makeGzipProduce(page)).replace('076f7264657273', '096f7264657273'))
+  await expect(causes(page)).toHaveText(['Wrong length'])
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Produce request v9')
+  const note = 'Apply the fix before you decompress these records.'
+  await expect(page.getByRole('tree')).toContainText(note)
+  await expect(page.getByRole('tree')).toContainText('gzip')
+  await expect(page.getByRole('tree').getByRole('combobox')).toHaveCount(0)
+  await page.getByRole('button', { name: 'Fields', exact: true }).click()
+  await expect(page.getByRole('grid', { name: /fields$/ })).toContainText(note)
+  await page.getByRole('button', { name: 'Grid', exact: true }).click()
+  await fixButton(page).click()
+  await expect(page.getByRole('tree')).toContainText('order-1001')
+  await expect(page.getByText(note)).toHaveCount(0)
+})
+
+test("a laptop shows the whole of a broker's reaction", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await paste(page, TWO_MISTAKES)
+  const sentence = verdict(page).getByRole('status')
+  await expect(sentence).toContainText('send no response.')
+  const overflow = await sentence.evaluate((p) => [p.scrollWidth - p.clientWidth, p.scrollHeight - p.clientHeight])
+  expect(Math.max(...overflow)).toBeLessThanOrEqual(2)
+})
+
+test('the old value of a typed byte is not printed over the label of the cause', async ({ page }) => {
+  await openApi(page, 'Metadata', '?v=12&values=example')
+  await page.locator('.pane.is-current .run-prefix', { hasText: '07' }).first().click()
+  await page.keyboard.type('09')
+  await expect(causes(page)).toHaveText(/^You typed 09 over 07/)
+  await expect(page.locator('.mark-old')).toHaveText('07')
+  await expect(page.locator('.mark-name.cause')).toHaveCSS('visibility', 'hidden')
+})
+
+test('a compressed batch is shown as it was meant, with its records', async ({ page }) => {
+  const right = await makeGzipProduce(page)
+  // The size counts itself.
+  await paste(page, (right.length / 2).toString(16).padStart(8, '0') + right.slice(8))
+  await expect(page.locator('.meant-note')).toContainText('frame as it was meant')
+  await page.locator('[data-path$="records[0].key"] .row-name').click()
+  await expect(page.getByRole('grid', { name: /decompressed$/ })).toContainText('order-1001')
+  await expect(page.getByRole('complementary', { name: 'Selected field' })).toContainText('Record[0] / key')
+})
+
+freshTest('nothing is blamed while the cause is looked for', async ({ page }) => {
+  // The editor needs the worker only for the diagnosis.
+  await paste(page, TWO_MISTAKES)
+  await page.getByRole('button', { name: 'Open in editor' }).click()
+  await expect(page).toHaveURL(/api\/Metadata\/.*#1\./)
+  await page.route('**/paste-worker*.js', () => undefined)
+  await page.reload()
+  await expect(verdict(page).getByRole('status')).toHaveText(/Malformed\. Looking for the cause…$/)
+  await expect(page.locator('.mark.cause, .mark-stop, .row-problem').filter({ visible: true })).toHaveCount(0)
+  await expect(fixButton(page)).toBeHidden()
+})
+
+test('a broken frame opens in the editor with its diagnosis, and is fixed there', async ({ page }) => {
+  await paste(page, BROKEN)
+  await page.getByRole('button', { name: 'Open in editor' }).click()
+  await expect(page.getByRole('heading', { level: 1, name: 'ApiVersions' })).toBeVisible()
+  const response = page.getByRole('region', { name: 'Response', exact: true })
+  await expectBytes(response.getByRole('grid'), BROKEN)
+  await expect(causes(page)).toHaveText(/compact length/i)
+  await fixButton(page).click()
+  await expectBytes(response.getByRole('grid'), REPAIRED)
+  await expect(page).toHaveURL(/api\/ApiVersions\/\?v=5.*#1\./)
+  await page.getByRole('button', { name: 'Undo' }).click()
+  await expectBytes(response.getByRole('grid'), BROKEN)
+})
+
+test('after a fix, text that is no plain hex is marked as the original, and can be updated', async ({ page }) => {
+  const text = Buffer.from(COMPACT, 'hex').toString('base64')
+  await paste(page, text)
+  await expect(reading(page)).toHaveText('51 bytes, from base64')
+  await fixButton(page).click()
+  await expect(reading(page)).toHaveText('52 bytes, from base64')
+  await expect(box(page)).toHaveValue(text)
+  await expect(page.getByText('Original text, without your edits')).toBeVisible()
+  await page.getByRole('button', { name: 'Update text' }).click()
+  await expect(box(page)).toHaveValue(/^00 00 00 30 /)
+  await expect(box(page)).toBeFocused()
+})
+
+test('a fix with weak evidence is a possible cause in heading and marks, and can be applied', async ({ page }) => {
+  const withLength = (length: string) =>
+    `00000021000c000000000001000163${length}6f72646572730000000700086d656d6265722d31`
+  await paste(page, withLength('0020'))
+  const grid = pastedGrid(page, 'Heartbeat v0 request')
+  await expect(causes(page)).toHaveText('Possible cause: wrong length')
+  await expect(grid.locator('.byte-marks')).toContainText('possible cause')
+  const label = (await grid.locator('.mark-name.cause').boundingBox())!
+  expect((await grid.locator('.mark-stop').boundingBox())!.y).toBeGreaterThan(label.y + label.height - 1)
+  await expect(verdict(page)).toContainText('Malformed.')
+  await expect(verdict(page)).not.toContainText('1 mistake')
+  await fixButton(page).click()
+  await expectBytes(grid, withLength('0006'))
+})

@@ -1,0 +1,82 @@
+import { expect } from '@playwright/test'
+import { someOf } from '../../codec/testdata/runs.ts'
+import { freshTest, test } from '../support/shared-tab.ts'
+import { openApi, row } from '../support/editor.ts'
+import { pinVersion } from '#sources'
+
+const PAGES = [
+  '',
+  'api/OffsetDelete/',
+  'api/EndQuorumEpoch/',
+  'api/Fetch/?v=17',
+  'api/Produce/?v=9',
+  'api/StreamsGroupTopologyDescriptionUpdate/',
+  'api/AlterPartitionReassignments/',
+]
+
+for (const [width, fonts] of [
+  [360, 'the fonts of the site'],
+  [360, 'wider fonts of the system'],
+  [390, 'the fonts of the site'],
+  [768, 'the fonts of the site'],
+  [1000, 'wider fonts of the system'],
+] as const)
+  test(`nothing overflows at ${width} px with ${fonts}`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 844 })
+    if (fonts !== 'the fonts of the site') await page.route('**/*.woff2', (route) => route.abort())
+    for (const url of someOf(PAGES)) {
+      await page.goto(url)
+      await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
+      if (url !== '') {
+        await expect(page.getByRole('tree').first()).toBeVisible()
+        await expect(page.locator('.version-changes')).not.toBeEmpty()
+      }
+      const widest = await page.evaluate(() => document.documentElement.scrollWidth)
+      expect(widest, url).toBeLessThanOrEqual(width)
+    }
+  })
+
+test('a narrow page shows one side at a time, eight bytes a row', { tag: '@main' }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await page.goto(pinVersion('api/OffsetDelete/'))
+  await expect(page.getByRole('grid', { name: 'Bytes of the request' })).toBeVisible()
+  await expect(page.getByRole('grid', { name: 'Bytes of the response' })).toBeHidden()
+  await expect(
+    page.getByRole('grid', { name: 'Bytes of the request' }).getByText('0008', { exact: true }),
+  ).toBeVisible()
+  await page.getByRole('tab', { name: /Response/ }).click()
+  await expect(page.getByRole('grid', { name: 'Bytes of the response' })).toBeVisible()
+})
+
+for (const width of [390, 1440])
+  test(`the version of a message and the value of the selected field are whole at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: width < 500 ? 844 : 900 })
+    await openApi(page, 'Metadata', '?values=example')
+    await row(page, 'request', 'body.Topics[0].Name').click()
+    // On a phone the selected row is the inspector.
+    const extent = width < 500 ? '.row-extent' : '.node-extent'
+    for (const part of ['.stepper-now', '.is-selected .editor-input', extent])
+      await expect(page.locator(part).first(), part).toBeInViewport({ ratio: 1 })
+  })
+
+test.describe('with a finger', () => {
+  freshTest.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+
+  freshTest('every control takes taps in a height of 24 px', async ({ page }) => {
+    for (const url of ['', 'api/Metadata/?values=example', 'learn/', 'learn/connection/']) {
+      await page.goto(url)
+      await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
+      const low = await page.locator('button:visible, a:visible').evaluateAll((controls) =>
+        controls
+          .filter((control) => {
+            const { x, y, width, height } = control.getBoundingClientRect()
+            const isHitAt = (by: number): boolean =>
+              control.contains(document.elementFromPoint(x + width / 2, y + height / 2 + by))
+            return isHitAt(0) && !(isHitAt(-11) && isHitAt(11))
+          })
+          .map((control) => control.textContent),
+      )
+      expect(low, url).toEqual([])
+    }
+  })
+})

@@ -1,0 +1,225 @@
+/** What was edited outlives going to another page, and loading the page again. */
+import { expect, type Page } from '@playwright/test'
+import { deflateRaw } from 'pako'
+import { encodeFrame, encodeRecords, pinVersion } from '#sources'
+import { expectStored } from '../support/stored-documents.ts'
+import { freshTest, test } from '../support/shared-tab.ts'
+import { expectHex, openApi, row, type } from '../support/editor.ts'
+
+const request = (length: string, groupId: string): string =>
+  `000000${length} 002f 0000 00000000 0000 ${groupId} 00000001 0000 00000001 00000000`
+const SMALLEST = request('1a', '0000')
+const SHOP = request('1e', '000473686f70')
+const SHOPS = request('1f', '000573686f7073')
+
+/** One edit, not one for each letter: the URL that follows is that of the whole text. */
+async function editGroup(page: Page, text: string): Promise<void> {
+  const group = row(page, 'request', 'body.GroupId')
+  await group.click()
+  await group.getByRole('textbox').fill(text)
+}
+const recent = (page: Page) => page.getByRole('region', { name: 'Recent documents' })
+const goHome = (page: Page): Promise<void> => page.getByRole('link', { name: 'Wirescope, front page' }).click()
+
+async function goToOffsetFetch(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'APIs' }).click()
+  await page
+    .getByRole('dialog')
+    .getByRole('link', { name: /\bOffsetFetch\b/ })
+    .first()
+    .click()
+  await expect(page.getByRole('heading', { level: 1, name: 'OffsetFetch' })).toBeVisible()
+}
+
+test(
+  'an edit is there again after going to another API at once and back, and can still be undone',
+  { tag: '@main' },
+  async ({ page }) => {
+    await openApi(page, 'OffsetDelete')
+    await editGroup(page, 'shop')
+    await goToOffsetFetch(page)
+    await page.goBack()
+    await expectHex(page, 'request', SHOP)
+    await expect(page).toHaveURL(/#1\./)
+    await page.getByRole('button', { name: 'Undo' }).click()
+    await expectHex(page, 'request', SMALLEST)
+  },
+)
+
+test('a link that only names an API shows the edits that this tab has there; a new visit shows the smallest instance', async ({
+  page,
+}) => {
+  await openApi(page, 'OffsetDelete')
+  await editGroup(page, 'shop')
+  await goHome(page)
+  const link = page.getByRole('main').getByRole('link', { name: 'OffsetDelete v0', exact: true })
+  await link.click()
+  await expectHex(page, 'request', SHOP)
+  await goHome(page)
+  await expectStored(page, [/^OffsetDelete v0, request edited/])
+  await page.reload()
+  await link.click()
+  await expectHex(page, 'request', SHOP)
+  // Going to the URL that the page has already would be a reload.
+  await expect(page).toHaveURL(/#1\./)
+  await page.goto(pinVersion('api/OffsetDelete/'))
+  await expectHex(page, 'request', SMALLEST)
+})
+
+freshTest(
+  'a link that is clicked before the scripts are there leads to the edits of this tab too',
+  async ({ page }) => {
+    await openApi(page, 'OffsetDelete')
+    await editGroup(page, 'shop')
+    await goHome(page)
+    await expectStored(page, [/^OffsetDelete v0, request edited/])
+    await page.route('**/assets/*.js', (route) => route.abort())
+    await page.reload()
+    await page.unroute('**/assets/*.js')
+    await page.getByRole('main').getByRole('link', { name: 'OffsetDelete v0', exact: true }).click()
+    await expectHex(page, 'request', SHOP)
+  },
+)
+
+test('a document that is too large for its URL is there again after another API, and after a reload', async ({
+  page,
+}) => {
+  const records = await encodeRecords([{ records: [{ key: null, value: new Uint8Array(700_000).fill(0x2a) }] }])
+  const topicData = [{ name: 'orders', partitionData: [{ index: 0, records }] }]
+  const body = { transactionalId: null, acks: 1, timeoutMs: 0, topicData }
+  const frame = Buffer.from(encodeFrame({ side: 'request', apiKey: 0, version: 9, body }))
+  const head = Buffer.alloc(5)
+  head.writeInt32BE(frame.length, 1)
+  await openApi(
+    page,
+    'Produce',
+    `?v=9#1.${Buffer.from(deflateRaw(Buffer.concat([head, frame]))).toString('base64url')}`,
+  )
+  const size = page.getByRole('group', { name: 'Facts about Produce' })
+  await expect(size).toContainText(/700,1\d\d bytes/)
+  for (const [path, expected] of [
+    ['body.TopicData[0]', /1,400,2\d\d bytes/],
+    ['body.TopicData[1]', /2,100,2\d\d bytes/],
+  ] as const) {
+    await row(page, 'request', path).locator('.row-name').click()
+    await page.keyboard.press('ControlOrMeta+d')
+    await expect(size).toContainText(expected)
+  }
+  await expectStored(page, [/^Produce v9, request edited/])
+  await expect(page).toHaveURL(/v=9[^#]*$/)
+
+  await goToOffsetFetch(page)
+  await page.reload()
+  await expect(page.getByRole('heading', { level: 1, name: 'OffsetFetch' })).toBeVisible()
+  await page.goBack()
+  await expect(size).toContainText(/2,100,2\d\d bytes/)
+  await page.reload()
+  await expect(size).toContainText(/2,100,2\d\d bytes/)
+})
+
+test('a URL with other bytes wins over what is stored', async ({ page }) => {
+  await openApi(page, 'OffsetDelete')
+  await editGroup(page, 'shop')
+  await expect(page).toHaveURL(/#1\./)
+  const link = page.url()
+  await editGroup(page, 'shops')
+  await expect(page).not.toHaveURL(link)
+  await expectStored(page, [/73686f7073/])
+  await page.goto(link)
+  await expectHex(page, 'request', SHOP)
+  await page.reload()
+  await expectHex(page, 'request', SHOP)
+})
+
+test('a duplicated tab does not write over the document of the first one', async ({ page, context }) => {
+  await openApi(page, 'OffsetDelete')
+  await editGroup(page, 'shop')
+  await expect(page).toHaveURL(/#1\./)
+  await expectStored(page, [/73686f7000/])
+
+  // A browser gives the duplicate the URL and the state of the history entry.
+  const other = await context.newPage()
+  await other.goto(page.url())
+  await other.evaluate((state) => history.replaceState(state, ''), await page.evaluate(() => history.state as unknown))
+  await other.reload()
+  await expectHex(other, 'request', SHOP)
+  await editGroup(other, 'shops')
+  await expectStored(page, [/73686f7000/, /73686f7073/])
+
+  await page.reload()
+  await expectHex(page, 'request', SHOP)
+  await other.reload()
+  await expectHex(other, 'request', SHOPS)
+  await editGroup(page, 's')
+  await expectStored(page, [/00017300/, /73686f7073/])
+})
+
+test('recent documents open again in any tab, and are removed one by one or all at once', async ({ page, context }) => {
+  await openApi(page, 'OffsetDelete')
+  await editGroup(page, 'shop')
+  await expectStored(page, [/^OffsetDelete/])
+  await openApi(page, 'Heartbeat')
+  await editGroup(page, 'shop')
+  await goHome(page)
+  await expect(recent(page).getByRole('listitem')).toHaveText([
+    /^Heartbeat v\d+request edited\d+ bytes storedjust now$/,
+    /^OffsetDelete v0request edited34 bytes/,
+  ])
+
+  const other = await context.newPage()
+  await other.goto('')
+  await recent(other)
+    .getByRole('link', { name: /OffsetDelete v0/ })
+    .click()
+  await expectHex(other, 'request', SHOP)
+  await expect(other).not.toHaveURL(/document=/)
+
+  await recent(page).getByRole('button', { name: 'Remove OffsetDelete v0' }).click()
+  await expectStored(page, [/^Heartbeat/])
+  await recent(page).getByRole('button', { name: 'Remove all' }).click()
+  await expect(recent(page)).toHaveCount(0)
+  await expectStored(page, [])
+  await page.reload()
+  await expect(page.getByRole('heading', { name: 'Learn how Kafka works' })).toBeVisible()
+  await expect(recent(page)).toHaveCount(0)
+})
+
+test('a frame with a password is not stored, and the page says so', async ({ page }) => {
+  await openApi(page, 'SaslAuthenticate')
+  await type(page, 'request', 'body.AuthBytes', 'hunter2')
+  await expect(page.getByText('Not added to recent documents: it holds a password')).toBeVisible()
+  await openApi(page, 'OffsetDelete')
+  await editGroup(page, 'shop')
+  await expectStored(page, [/^OffsetDelete/])
+})
+
+for (const [how, deny] of [
+  [
+    'throws',
+    () =>
+      Object.defineProperty(window, 'indexedDB', {
+        get: () => {
+          throw new DOMException('Denied', 'SecurityError')
+        },
+      }),
+  ],
+  ['is missing', () => Object.defineProperty(window, 'indexedDB', { value: undefined })],
+  ['never answers', () => Object.defineProperty(window, 'indexedDB', { value: { open: () => ({}) } })],
+] as const)
+  freshTest(`where the storage ${how}, edits survive another API, and a reload by the URL`, async ({ page }) => {
+    const errors: Error[] = []
+    page.on('pageerror', (error) => errors.push(error))
+    await page.addInitScript(deny)
+    await openApi(page, 'OffsetDelete')
+    await editGroup(page, 'shop')
+    await expect(page).toHaveURL(/#1\./)
+    await goToOffsetFetch(page)
+    await page.goBack()
+    await expectHex(page, 'request', SHOP)
+    await page.reload()
+    await expectHex(page, 'request', SHOP)
+    await goHome(page)
+    await expect(page.getByRole('heading', { name: 'Learn how Kafka works' })).toBeVisible()
+    await expect(recent(page)).toHaveCount(0)
+    expect(errors).toEqual([])
+  })
