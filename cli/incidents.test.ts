@@ -1,4 +1,5 @@
 /** Incidents and healthy workloads on real brokers. The README of the recordings says what happened in each. */
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { FINDING_CODES } from '../codec/analysis/findings/codes.ts'
@@ -171,7 +172,7 @@ it.each([
   ...FILES.filter((file) => file.startsWith('healthy-')).map((file) => file.split('.')[0]!),
   'cluster-start',
   'lost-response',
-])('%s gives no warning', { tags: 'slow' }, async (name) => {
+])('%s gives no warning', async (name) => {
   const summary = await summaryOf(name)
   expect(summary.clients.length).toBeGreaterThan(0)
   expect(alarmsOf(summary)).toEqual([])
@@ -300,17 +301,13 @@ it('says where a client started, how old its records are, and what it waits for'
   expect((await runWith(['summary'], read('min-bytes'))).out).toContain('\n  chat-push: It started at the end of chat')
 })
 
-it(
-  'counts the listeners and controllers of three nodes as three brokers, and names the metadata topic',
-  { tags: 'slow' },
-  async () => {
-    for (const name of ['six-stories', 'cluster-start']) {
-      const { brokers, topics } = await summaryOf(name)
-      expect(brokers.map(({ id }) => id).sort()).toEqual([1, 2, 3])
-      expect(topics.map(({ name }) => name)).toContain('__cluster_metadata')
-    }
-  },
-)
+it('counts the listeners and controllers of three nodes as three brokers, and names the metadata topic', async () => {
+  for (const name of ['six-stories', 'cluster-start']) {
+    const { brokers, topics } = await summaryOf(name)
+    expect(brokers.map(({ id }) => id).sort()).toEqual([1, 2, 3])
+    expect(topics.map(({ name }) => name)).toContain('__cluster_metadata')
+  }
+})
 
 it('takes a resend after a lost response for a retry, and not for a duplicate', async () => {
   const { out } = await runWith(['frames', '--filter=retry'], read('lost-response'))

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import fc from 'fast-check'
@@ -109,21 +110,17 @@ it('names seven failing clients of one broker', async () => {
   ])
 })
 
-it.each(['jsonl', 'pcapng'])(
-  'finds the same in a capture saved as %s, which has only frames',
-  { tags: 'slow' },
-  async (format) => {
-    const input = capture('clients/failing-clients')
-    const [original, saved] = [
-      await summaryOf(input),
-      await summaryOf((await runWith(['frames', '-f', format], input)).bytes),
-    ]
-    expect(saved.findings.map(({ message }) => message)).toEqual(
-      original.findings.flatMap(({ message, filter }) => (filter === null ? [] : message)),
-    )
-    expect(saved.clients).toEqual(original.clients)
-  },
-)
+it.each(['jsonl', 'pcapng'])('finds the same in a capture saved as %s, which has only frames', async (format) => {
+  const input = capture('clients/failing-clients')
+  const [original, saved] = [
+    await summaryOf(input),
+    await summaryOf((await runWith(['frames', '-f', format], input)).bytes),
+  ]
+  expect(saved.findings.map(({ message }) => message)).toEqual(
+    original.findings.flatMap(({ message, filter }) => (filter === null ? [] : message)),
+  )
+  expect(saved.clients).toEqual(original.clients)
+})
 
 it('counts a loss with acks=0 as an error, and a first join as none', async () => {
   const { findings, clients } = await summaryOf(capture('clients/acks0-lost'))

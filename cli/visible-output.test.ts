@@ -1,3 +1,4 @@
+// @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { encodeFrame, encodeRecords, hexEncode, utf8Encode } from '../codec/index.ts'

@@ -14,13 +14,13 @@ jobs:
     runs-on: ubuntu-latest
     # As .ci/run expects it: root, and a Chromium among the packages of the system.
     container: node:20-bookworm
-    timeout-minutes: 90
+    timeout-minutes: 180
     permissions:
       contents: read
       pages: read
     steps:
       - uses: actions/checkout@v6
-      - run: .ci/run
+      - run: .ci/run --all
       - id: pages
         uses: actions/configure-pages@v6
       # .ci/run has installed the build tools only in its copy.

@@ -5,13 +5,26 @@ on:
   push:
     tags: ['v*']
 
-permissions:
-  contents: write
-
 jobs:
-  release:
+  test:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    # As .ci/run expects it: root, and a Chromium among the packages of the system.
+    container: node:20-bookworm
+    timeout-minutes: 180
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: .ci/run --all
+
+  release:
+    needs: test
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    permissions:
+      contents: write
     steps:
       - uses: actions/checkout@v6
         with:
@@ -33,7 +46,6 @@ jobs:
           fi
           echo "VERSION=$version" >> "$GITHUB_ENV"
       - run: npm ci
-      - run: npm test -- --slow
       # Without SITE_URL, because the archive can be hosted anywhere.
       - name: Build the tarball and the archive
         env:

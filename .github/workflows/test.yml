@@ -1,5 +1,5 @@
 # Runs `npm test` for every pull request, on each release line of Node that package.json promises, and on macOS and Windows.
-# One job adds lint, formatting and the slow tests.
+# `.ci/run` decides whether it may land.
 name: Test
 on: pull_request
 
@@ -20,7 +20,6 @@ jobs:
         os: [ubuntu-latest]
         node: [20, 22, 24, 26]
         include:
-          - { os: ubuntu-latest, node: 24, options: --slow }
           - { os: macos-latest, node: 24 }
           - { os: windows-latest, node: 24 }
     steps:
@@ -32,4 +31,14 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci
-      - run: npm test -- ${{ matrix.options }}
+      - run: npm test
+
+  land:
+    runs-on: ubuntu-latest
+    container: node:24-bookworm
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: .ci/run

@@ -1,4 +1,5 @@
 /** The codec has a copy of which story step shows each error, because the CLI cannot import the stories. */
+// @module-tag slow
 import { expect, it } from 'vitest'
 import { MEANINGS } from '../../codec/index.ts'
 import { CONDITIONS } from '../../codec/testdata/conditions.ts'

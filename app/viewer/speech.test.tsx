@@ -29,19 +29,15 @@ test('the side effects of typing are spoken once, when the field is left', async
   expect(announced().count).toBe(count + 1)
 })
 
-test(
-  'those of a choice are spoken at once, and those inside a compressed batch in full',
-  { tags: 'slow' },
-  async () => {
-    const user = await renderApp('api/Produce/?v=9&values=example')
-    await user.selectOptions(within(row('request', BATCH)).getByRole('combobox', { name: /^Compression of/ }), 'gzip')
-    await waitFor(() => expect(announced().text).toContain('crc recomputed'))
-    await waitFor(() => row('request', `${BATCH}.records[0].key`).id)
-    await type(user, 'request', `${BATCH}.records[0].key`, 'k')
-    await user.keyboard('{Enter}')
-    await waitFor(() => expect(announced().text).toMatch(/keyLength from \d+ to 1, .*crc recomputed/))
-  },
-)
+test('those of a choice are spoken at once, and those inside a compressed batch in full', async () => {
+  const user = await renderApp('api/Produce/?v=9&values=example')
+  await user.selectOptions(within(row('request', BATCH)).getByRole('combobox', { name: /^Compression of/ }), 'gzip')
+  await waitFor(() => expect(announced().text).toContain('crc recomputed'))
+  await waitFor(() => row('request', `${BATCH}.records[0].key`).id)
+  await type(user, 'request', `${BATCH}.records[0].key`, 'k')
+  await user.keyboard('{Enter}')
+  await waitFor(() => expect(announced().text).toMatch(/keyLength from \d+ to 1, .*crc recomputed/))
+})
 
 test('a row has its meaning, and the active one its description', async () => {
   const user = await renderApp('api/Produce/?v=9&values=example')
@@ -51,7 +47,7 @@ test('a row has its meaning, and the active one its description', async () => {
   expect(row('request', 'body.TimeoutMs').getAttribute('aria-description')).toBeNull()
 })
 
-test('so has the cell of a table', { tags: 'slow' }, async () => {
+test('so has the cell of a table', async () => {
   const user = await renderApp('api/Metadata/?v=12&values=example&side=response')
   const path = 'body.Topics[0].Partitions[1].ErrorCode'
   await type(user, 'response', path, '29')

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest'
 import { encodeFrame, encodeRecords, hexEncode, utf8Encode } from '../../codec/index.ts'
 import { runWith } from '../testing/fake-io.ts'

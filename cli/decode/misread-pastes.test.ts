@@ -1,4 +1,5 @@
 /** Pastes and files in the shapes of bug reports, each with its right result. codec/testdata/README.md describes them. */
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
@@ -136,7 +137,6 @@ const parseLines = ({ out }: Outcome) =>
 
 it.each([FOLDER, MIXED, `${TESTDATA}paste/bytes-in-prose/`].flatMap(filesOf))(
   '$file',
-  { tags: 'slow' },
   async ({ folder, file, args, ...expected }) => {
     const { records, latencies, values, hides } = expected
     const options = args.map((arg, i) => (args[i - 1] === '--schemas' ? folder + arg : arg))

@@ -1,4 +1,5 @@
 /** No output shows a password or token, also where the bytes do not say that they are one. */
+// @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { diagnose, encodeFrame, maskBytes, secretsIn } from '../../codec/index.ts'
@@ -107,7 +108,7 @@ describe('a login request with a mistake', () => {
     )
   })
 
-  it('is masked where its end is missing, and with one more size or none', { tags: 'slow' }, async () => {
+  it('is masked where its end is missing, and with one more size or none', async () => {
     for (const authBytes of TOKENS)
       for (const version of [0, 1, 2]) {
         const bytes = frameOf({ version, authBytes })

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
@@ -38,7 +39,6 @@ it.each(['trace --keylog keys --keylog other', 'trace keys', 'windows trace', 'f
 
 it.each(['summary', 'records', 'versions', 'decode', 'picture'])(
   '%s gives the same as for the saved plaintext',
-  { tags: 'slow' },
   async (command) => {
     const saved = await run('frames trace keys -f pcapng')
     const { status, out } = await run(`${command} trace --keylog keys`)

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import mermaid from 'mermaid'
 import { expect, it } from 'vitest'
@@ -38,7 +39,6 @@ it('draws a rebalance, with its held requests and folds', async () => {
 
 it.each(someOf(['time<20s', 'time>30s time<36s', 'time>165s time<172s']))(
   'is valid for the brokers, proxy and closes of %s',
-  { tags: 'slow' },
   async (range) => {
     const { out } = await draw(incident('six-stories.pcap.gz'), `--filter=${range} -Fetch -BrokerHeartbeat`)
     expect((await parse(out)).arrows.length).toBeGreaterThan(5)
@@ -67,24 +67,20 @@ it('asks for a filter beyond its limit', async () => {
   expect(notes).toMatch(/limit is 200: narrow it with --filter/)
 })
 
-it(
-  'prints a command for each finding of a long capture, and each command draws its steps',
-  { tags: 'slow' },
-  async () => {
-    const capture = incident('broker-killed.pcap.gz')
-    const { notes } = await draw(capture, '--topic-name', 'AAAAAAAAAAAAAAAAAAAAAg=orders')
-    const commands = notes.split('\n').filter((line) => line.startsWith('  wirescope '))
-    const { findings } = JSON.parse((await runWith(['summary', '-f', 'json'], capture)).out) as { findings: unknown[] }
-    expect(commands).toHaveLength(findings.length)
-    for (const command of someOf(commands)) {
-      const { out, status } = await runWith(command.trim().split(' ').slice(1), capture)
-      expect(status, command).toBe(0)
-      expect(out).toMatch(/Note over p0(,p\d)?: 1\. /)
-      expect((await parse(out)).arrows.length).toBeGreaterThan(1)
-    }
-    expect(commands[0]).toContain('--topic-name=AAAAAAAAAAAAAAAAAAAAAg=orders --format mermaid --finding broker-down-1')
-  },
-)
+it('prints a command for each finding of a long capture, and each command draws its steps', async () => {
+  const capture = incident('broker-killed.pcap.gz')
+  const { notes } = await draw(capture, '--topic-name', 'AAAAAAAAAAAAAAAAAAAAAg=orders')
+  const commands = notes.split('\n').filter((line) => line.startsWith('  wirescope '))
+  const { findings } = JSON.parse((await runWith(['summary', '-f', 'json'], capture)).out) as { findings: unknown[] }
+  expect(commands).toHaveLength(findings.length)
+  for (const command of someOf(commands)) {
+    const { out, status } = await runWith(command.trim().split(' ').slice(1), capture)
+    expect(status, command).toBe(0)
+    expect(out).toMatch(/Note over p0(,p\d)?: 1\. /)
+    expect((await parse(out)).arrows.length).toBeGreaterThan(1)
+  }
+  expect(commands[0]).toContain('--topic-name=AAAAAAAAAAAAAAAAAAAAAg=orders --format mermaid --finding broker-down-1')
+})
 
 it('refuses a finding that does not exist, or that cannot be drawn', async () => {
   const capture = incident('idle-drop.pcap.gz')

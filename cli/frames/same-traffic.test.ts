@@ -1,4 +1,5 @@
 /** The same traffic gives the same conversation, whatever form it is in and however it is split into files. */
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
@@ -87,7 +88,7 @@ describe.each([
     expect(await summarise(await convert(pcap, 'pcapng'))).toEqual(await summarise(pcap))
   })
 
-  it('is the same as JSON Lines, and as a pcapng made from them', { tags: 'slow' }, async () => {
+  it('is the same as JSON Lines, and as a pcapng made from them', async () => {
     const expected = await summarise(pcap)
     const lines = await convert(pcap, 'jsonl')
     for (const file of [lines, await convert(lines, 'pcapng')]) expect(await summarise(file)).toEqual(expected)

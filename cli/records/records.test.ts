@@ -1,4 +1,5 @@
 /** `wirescope records`, and schemas and record filters in the other commands. */
+// @module-tag slow
 import { once } from 'node:events'
 import { createReadStream, existsSync } from 'node:fs'
 import { createServer, type RequestListener } from 'node:http'
@@ -124,7 +125,7 @@ describe('decode of a value alone', () => {
   const values = VALUE_CAPTURES.flatMap(trueRecords).flatMap(({ key, value }) => (value ? [key, value] : []))
   const decode = async (text: string, ...args: string[]) => (await run(['decode', ...args], utf8Encode(text))).out
 
-  it('shows the id without a schema, and the fields with one', { tags: 'slow' }, async () => {
+  it('shows the id without a schema, and the fields with one', async () => {
     for (const { hex, schemaId } of values.filter((value) => value.schemaId)) {
       expect(await decode(hex)).toContain(`schemaId int32 = ${schemaId!} `)
       expect(await decode(hex, ...SCHEMAS)).toMatch(/payload bytes, (?:Avro|Protobuf|JSON)/)

@@ -1,4 +1,5 @@
 /** `--registry` against the rules of Confluent's and Apicurio's registries. */
+// @module-tag slow
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { concat } from '../../codec/bytes/byte-arrays.ts'
 import { encodeFrame, encodeRecords, hexDecode, loadSchemas, resolveValue, type SchemaFile } from '../../codec/index.ts'

@@ -1,4 +1,5 @@
 /** Pasted text can give what no capture does, such as a response of a known API without its request. */
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { Readable } from 'node:stream'
 import fc from 'fast-check'
@@ -46,7 +47,6 @@ const damage = fc.oneof(
 
 it.each(someOf(listFolder(FOLDER), (name) => name.includes('group-')))(
   '%s is analysed to its end with lost and damaged frames',
-  { tags: 'slow' },
   async (name) => {
     const { list: whole, frames } = await readFrames(`${FOLDER}/${name}`)
     expect(frames.length).toBeGreaterThan(0)

@@ -1,4 +1,5 @@
 /** A position is blamed for the mistake only if no other position explains the bytes as well. */
+// @module-tag slow
 import { expect, it } from 'vitest'
 import { spliced } from '../bytes/byte-arrays.ts'
 import { decodePlain } from '../frame/decode.ts'
@@ -36,22 +37,18 @@ const subjects = messageVectors()
 it.each([
   ['corrected', (bytes: Uint8Array) => spliced(bytes, [{ start: 0, end: 4, bytes: int32Bytes(bytes.length - 4) }])],
   ['left as it was', (bytes: Uint8Array) => bytes],
-])(
-  'a missing tag count is never located wrongly and called certain, with the size %s',
-  { tags: 'slow' },
-  (_, sized) => {
-    const wrong: string[] = []
-    let certain = 0
-    for (const { name, bytes, spec, at } of subjects) {
-      const broken = sized(spliced(bytes, [{ start: at, end: at + 1, bytes: NOTHING }]))
-      const { rootCause, explanations } = diagnose(broken, spec)
-      const [best] = explanations
-      if (!rootCause || rootCause.problem || !best || best.doubt) continue
-      certain++
-      if (hexEncode(spliced(broken, best.fix?.changes ?? [])) !== hexEncode(bytes))
-        wrong.push(`${name}, ${at}: ${formatRootCause(rootCause, best)}`)
-    }
-    expect(certain).toBeGreaterThan(5)
-    expect(wrong).toEqual([])
-  },
-)
+])('a missing tag count is never located wrongly and called certain, with the size %s', (_, sized) => {
+  const wrong: string[] = []
+  let certain = 0
+  for (const { name, bytes, spec, at } of subjects) {
+    const broken = sized(spliced(bytes, [{ start: at, end: at + 1, bytes: NOTHING }]))
+    const { rootCause, explanations } = diagnose(broken, spec)
+    const [best] = explanations
+    if (!rootCause || rootCause.problem || !best || best.doubt) continue
+    certain++
+    if (hexEncode(spliced(broken, best.fix?.changes ?? [])) !== hexEncode(bytes))
+      wrong.push(`${name}, ${at}: ${formatRootCause(rootCause, best)}`)
+  }
+  expect(certain).toBeGreaterThan(5)
+  expect(wrong).toEqual([])
+})

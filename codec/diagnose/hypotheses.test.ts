@@ -1,4 +1,5 @@
 /** Each mistake of writers, made once: it is named, and its fix gives back the bytes that should have been written. */
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { spliced } from '../bytes/byte-arrays.ts'
 import { diagnose } from './diagnose.ts'

@@ -1,4 +1,5 @@
 /** Frames in pasted input: split, paired by correlation id, recognised by what fits, or chosen by hand. */
+// @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { identifyFrames } from './identify.ts'

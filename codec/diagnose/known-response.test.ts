@@ -1,4 +1,5 @@
 /** A response whose API was named is read with its size, also where that is wrong or the end is missing. */
+// @module-tag slow
 import { expect, it } from 'vitest'
 import { spliced } from '../bytes/byte-arrays.ts'
 import { encodeFrame, getMessage, hexEncode, listApis, sampleValue } from '../index.ts'
@@ -27,7 +28,7 @@ it.each<[string, (bytes: Uint8Array) => Uint8Array]>([
     'with a size that is too small',
     (bytes) => spliced(bytes, [{ start: 0, end: 4, bytes: int32Bytes(bytes.length - 9) }]),
   ],
-])('%s', { tags: 'slow' }, (_, change) => {
+])('%s', (_, change) => {
   const shifted = responses.filter(({ spec, bytes }) => {
     const { layout, sure } = diagnose(change(bytes), spec)
     return sure && layout.value(layout.row('header.correlationId')) !== 42

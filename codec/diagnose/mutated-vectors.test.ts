@@ -1,4 +1,5 @@
 /** Frames from Kafka with one mistake added: in at least 95 of 100, one of the first three explanations corrects it. */
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { spliced } from '../bytes/byte-arrays.ts'
 import { hexEncode } from '../index.ts'

@@ -1,4 +1,5 @@
 /** The goals of the diagnosis on generated mistakes, and which of several fixes comes first. */
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import {
   decodeRecords,
@@ -144,7 +145,7 @@ describe('a batch', () => {
 it.each([
   ['Assignment', '0000 00000002 0008746f6d6361742d31 0000000c 00000000 00000001 00000002 00000003 00000004'],
   ['Subscription', '0001 00000002 0008746f6d6361742d31 0008746f6d6361742d32 ffffffff 00000001 0008746f6d636174'],
-])('does not take a truncated %s for the other value of the consumer protocol', { tags: 'slow' }, (name, text) => {
+])('does not take a truncated %s for the other value of the consumer protocol', (name, text) => {
   const bytes = hex(text)
   const formats = new Set<string>()
   for (let length = 28; length <= bytes.length; length++) formats.add(diagnose(bytes.subarray(0, length)).spec.format)

@@ -1,4 +1,5 @@
 /** What bytes are, without their context: a request says it itself, and a guess is not called certain. */
+// @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { concat, spliced } from '../bytes/byte-arrays.ts'
@@ -213,7 +214,7 @@ describe('the work for one side of a connection', () => {
     expect(triedFor(Array.from({ length: 2000 }, () => heartbeat))).toBeLessThan(3000)
   })
 
-  it('has a limit for all frames together where none is like another', { tags: 'slow' }, () => {
+  it('has a limit for all frames together where none is like another', () => {
     const frames = Array.from({ length: 600 }, (_, i) => {
       const bytes = new Uint8Array(16)
       new DataView(bytes.buffer).setInt32(0, 12)

@@ -1,4 +1,5 @@
 /** A sound response without its size is read as one whatever its correlation id, and a frame with a size keeps it. */
+// @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { hexDecode, hexEncode } from '../bytes/hex.ts'
@@ -119,7 +120,7 @@ describe('a frame keeps its size', () => {
     expect(found).toMatchObject([{ format: SIZED, apiKey: API.ApiVersions }])
   })
 
-  it('wherever it is truncated', { tags: 'slow' }, () => {
+  it('wherever it is truncated', () => {
     const frame = hexDecode(`0000002a 00000007 ${TOPICS}`.replaceAll(' ', ''))!
     for (let end = 9; end < frame.length; end++)
       expect(read([frame.subarray(0, end)]), `at ${end}`).toMatchObject([{ format: SIZED }])

@@ -1,4 +1,5 @@
 /** A size that counts itself is the most common mistake of beginners, and often not the only one. */
+// @module-tag slow
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { spliced, type Splice } from '../bytes/byte-arrays.ts'

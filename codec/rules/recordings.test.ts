@@ -1,4 +1,5 @@
 /** No request that a broker accepted in our recordings is said to be rejected. */
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
@@ -56,7 +57,7 @@ function listFalseClaims([request, response]: Exchange): string[] {
   return hasError ? [] : claims.map((claim) => `API ${apiKey!} v${version!}: ${claim}`)
 }
 
-it('says of no accepted request that brokers reject it', { tags: 'slow' }, async () => {
+it('says of no accepted request that brokers reject it', async () => {
   const files = FOLDERS.flatMap((folder) =>
     listFolder(folder, { recursive: true })
       .filter((name) => /\.pcap(?:ng)?(?:\.gz)?$/.test(name))

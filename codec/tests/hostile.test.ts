@@ -1,4 +1,5 @@
 /** Random and damaged bytes as messages: nothing throws, no byte is lost, and the work is linear in the input. */
+// @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Layout, MessageSchema, RecordBatch } from '../index.ts'
@@ -147,7 +148,7 @@ describe('damaged bytes', () => {
     )
   })
 
-  it('of every vector, truncated anywhere, give a correct layout', { tags: 'slow' }, () => {
+  it('of every vector, truncated anywhere, give a correct layout', () => {
     for (const { hex } of recordSets().filter(({ hex }) => hex.length < 400)) {
       const bytes = bytesOf(hex)
       for (let length = 0; length <= bytes.length; length++) expectSound(decodeRecords(bytes.slice(0, length)))

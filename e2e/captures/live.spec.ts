@@ -45,7 +45,7 @@ test('frames appear as they come, and the list follows the newest until somebody
   await expect(button(page, /^\d+ new$/)).toBeHidden()
 })
 
-test('a pause stops the list and not the traffic', { tag: '@main' }, async ({ page }) => {
+test('a pause stops the list and not the traffic', async ({ page }) => {
   await openList(page)
   tap.send(20)
   await expectAll(page)

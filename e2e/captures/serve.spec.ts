@@ -39,7 +39,7 @@ test('a compressed capture opens, and its selection survives a reload and Back',
   await expect(frame(page, 'Request')).toContainText('SaslHandshake')
 })
 
-test('a hex dump is decoded at once, also after a reload', { tag: '@main' }, async ({ page }) => {
+test('a hex dump is decoded at once, also after a reload', async ({ page }) => {
   await page.goto(await serve({ 'dump.txt': REPAIRED }))
   await expectBytes(pastedGrid(page, /ApiVersions/), REPAIRED)
   await expect(page).toHaveURL(/\/\?serve$/)

@@ -22,7 +22,7 @@ test('the recognised form can be overruled, and what fits too comes first', asyn
   await expect(page.getByRole('combobox', { name: 'Input format' })).toHaveValue(/list|hex/)
 })
 
-test('a bad token is pointed at by line and column, and selected in the text', { tag: '@main' }, async ({ page }) => {
+test('a bad token is pointed at by line and column, and selected in the text', async ({ page }) => {
   await page.goto('')
   await box(page).fill('0, 0, 0, 26,\n0, 256, 0')
   await expect(page.getByRole('alert').filter({ hasText: 'Line 2, column 4' })).toBeVisible()

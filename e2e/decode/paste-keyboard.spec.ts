@@ -45,7 +45,7 @@ for (const url of ['', 'api/OffsetDelete/'])
     await expectBytes(pastedGrid(page, 'ApiVersions v5 response'), REPAIRED)
   })
 
-test('pasting outside a field decodes at once, and Back returns', { tag: '@main' }, async ({ page }) => {
+test('pasting outside a field decodes at once, and Back returns', async ({ page }) => {
   await page.goto(pinVersion('api/OffsetDelete/'))
   const grid = page.getByRole('grid', { name: 'Bytes of the request' })
   await expect(grid).toBeVisible()

@@ -99,7 +99,7 @@ freshTest('reading a text is shown and can be stopped', async ({ page }) => {
   await expect(page.getByText('Decoding was cancelled')).toBeVisible()
 })
 
-test('a password in pasted bytes is masked until it is asked for', { tag: '@main' }, async ({ page }) => {
+test('a password in pasted bytes is masked until it is asked for', async ({ page }) => {
   await paste(page, '0000001d 0024 0001 00000002 0003 636c69 0000000c 00 75736572 00 736563726574')
   const password = page.locator('[data-path="body.AuthBytes.password"]')
   await expect(password).toContainText('••••••••')

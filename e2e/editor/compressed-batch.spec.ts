@@ -25,26 +25,22 @@ async function openCompressed(page: Page, codec: string): Promise<void> {
   await expect(compressed(page)).toContainText('on the wire, 138 uncompressed')
 }
 
-test(
-  'a zstd batch opens by itself in the same tree, and the grid follows the selection',
-  { tag: '@main' },
-  async ({ page }) => {
-    await openCompressed(page, 'zstd')
-    await expect(row(page, 'request', BATCH)).toContainText('CRC matches')
-    await expect(compressed(page)).toContainText(/zstd\d+ bytes ?on the wire, 138 uncompressed/)
-    await expect(inside(page, `${BATCH}.records[0].value`)).toContainText('kettle')
-    await expect(inside(page, `${BATCH}.records[1]`)).toContainText('teapot')
-    // Offsets count from the first decompressed byte.
-    await expect(inside(page, `${BATCH}.records[0]`).locator('.row-offset')).toHaveText('0000')
-    const [wire, box] = [await hex(page, 'request'), await tree(page, 'request').boundingBox()]
-    await inside(page, `${BATCH}.records[0].offsetDelta`).locator('.row-name').click()
-    await expect(caption(page)).toBeVisible()
-    expect(await hex(page, 'request')).toHaveLength(2 * 138)
-    expect(await tree(page, 'request').boundingBox()).toEqual(box)
-    await showDecompressed(page, false)
-    await expectHex(page, 'request', wire)
-  },
-)
+test('a zstd batch opens by itself in the same tree, and the grid follows the selection', async ({ page }) => {
+  await openCompressed(page, 'zstd')
+  await expect(row(page, 'request', BATCH)).toContainText('CRC matches')
+  await expect(compressed(page)).toContainText(/zstd\d+ bytes ?on the wire, 138 uncompressed/)
+  await expect(inside(page, `${BATCH}.records[0].value`)).toContainText('kettle')
+  await expect(inside(page, `${BATCH}.records[1]`)).toContainText('teapot')
+  // Offsets count from the first decompressed byte.
+  await expect(inside(page, `${BATCH}.records[0]`).locator('.row-offset')).toHaveText('0000')
+  const [wire, box] = [await hex(page, 'request'), await tree(page, 'request').boundingBox()]
+  await inside(page, `${BATCH}.records[0].offsetDelta`).locator('.row-name').click()
+  await expect(caption(page)).toBeVisible()
+  expect(await hex(page, 'request')).toHaveLength(2 * 138)
+  expect(await tree(page, 'request').boundingBox()).toEqual(box)
+  await showDecompressed(page, false)
+  await expectHex(page, 'request', wire)
+})
 
 test('what is selected in a compressed batch is copied like all other bytes', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])

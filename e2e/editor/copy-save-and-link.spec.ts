@@ -58,7 +58,7 @@ test('what is selected is copied alone', async ({ page, context }) => {
   expect(await copyAs(page, REQUEST, 'Kafka JSON', /GroupId/)).toBe('"shop"')
 })
 
-test('bytes are saved as a file', { tag: '@main' }, async ({ page }) => {
+test('bytes are saved as a file', async ({ page }) => {
   await openApi(page, 'Heartbeat', '?v=4&values=example')
   await page.getByRole('button', { name: REQUEST }).click()
   const [download] = await Promise.all([

@@ -2,7 +2,7 @@ import { expect } from '@playwright/test'
 import { test } from '../support/shared-tab.ts'
 import { openApi } from '../support/editor.ts'
 
-test('bytes and text are copied', { tag: '@main' }, async ({ page, context }) => {
+test('bytes and text are copied', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openApi(page, 'OffsetDelete')
   await page.getByRole('button', { name: 'Copy the request as' }).click()

@@ -34,36 +34,32 @@ const findTruncatedDescriptions = (page: Page): Promise<string[]> =>
 const boxesOf = (...elements: Locator[]) => Promise.all(elements.map((element) => element.boundingBox()))
 
 for (const size of [{ width: 1440, height: 900 }, LAPTOP])
-  test(
-    `at ${size.width}x${size.height} Produce shows all its bytes, its first record and few controls`,
-    { tag: '@main' },
-    async ({ page }) => {
-      await page.setViewportSize(size)
-      await openApi(page, 'Produce', '?values=example')
-      const descriptions = tree(page, 'request').locator('.row-description > span')
-      const check = async (): Promise<void> => {
-        await expect(row(page, 'request', 'body.Acks')).toContainText('0 gets no response')
-        const bytes = await hex(page, 'request')
-        expect(bytes).toHaveLength(2 * (4 + parseInt(bytes.slice(0, 8), 16)))
-        const runs = grid(page, 'request').locator('.run')
-        const values = [`${BATCH}.records[0].key`, VALUE].map((path) =>
-          row(page, 'request', path).locator('.row-field'),
-        )
-        for (const part of [runs.first(), runs.last(), ...values]) await expect(part).toBeInViewport({ ratio: 1 })
-        expect([
-          await page.evaluate(() => scrollY),
-          await tree(page, 'request').evaluate((box) => box.scrollTop),
-        ]).toEqual([0, 0])
-        expect(await findTruncated(descriptions)).toEqual([])
-        const controls = await listControls(page)
-        expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(30)
-      }
-      await check()
-      await row(page, 'request', `${BATCH}.records[0].key`).locator('.row-name').click()
-      await expect(page.locator('.inspector')).toContainText('Record[0] / key')
-      await check()
-    },
-  )
+  test(`at ${size.width}x${size.height} Produce shows all its bytes, its first record and few controls`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(size)
+    await openApi(page, 'Produce', '?values=example')
+    const descriptions = tree(page, 'request').locator('.row-description > span')
+    const check = async (): Promise<void> => {
+      await expect(row(page, 'request', 'body.Acks')).toContainText('0 gets no response')
+      const bytes = await hex(page, 'request')
+      expect(bytes).toHaveLength(2 * (4 + parseInt(bytes.slice(0, 8), 16)))
+      const runs = grid(page, 'request').locator('.run')
+      const values = [`${BATCH}.records[0].key`, VALUE].map((path) => row(page, 'request', path).locator('.row-field'))
+      for (const part of [runs.first(), runs.last(), ...values]) await expect(part).toBeInViewport({ ratio: 1 })
+      expect([
+        await page.evaluate(() => scrollY),
+        await tree(page, 'request').evaluate((box) => box.scrollTop),
+      ]).toEqual([0, 0])
+      expect(await findTruncated(descriptions)).toEqual([])
+      const controls = await listControls(page)
+      expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(30)
+    }
+    await check()
+    await row(page, 'request', `${BATCH}.records[0].key`).locator('.row-name').click()
+    await expect(page.locator('.inspector')).toContainText('Record[0] / key')
+    await check()
+  })
 
 test('a laptop shows three rows of bytes and eight of the body, below a folded header', async ({ page }) => {
   await page.setViewportSize(LAPTOP)

@@ -24,7 +24,7 @@ test('hovering a row marks its bytes, and hovering bytes marks their row', async
   await expect(row(page, 'request', 'body.GroupId')).not.toHaveClass(/is-hovered/)
 })
 
-test('a click on bytes selects their row, and a click on a row its bytes', { tag: '@main' }, async ({ page }) => {
+test('a click on bytes selects their row, and a click on a row its bytes', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   await grid(page, 'request').locator('.run').filter({ hasText: '00 2f' }).click()
   await expect(row(page, 'request', 'header.apiKey')).toHaveAttribute('aria-selected', 'true')
@@ -34,7 +34,7 @@ test('a click on bytes selects their row, and a click on a row its bytes', { tag
   await expect(row(page, 'request', 'header.apiKey')).toHaveAttribute('aria-selected', 'false')
 })
 
-test('bytes and tree are walked by keyboard only', { tag: '@main' }, async ({ page }) => {
+test('bytes and tree are walked by keyboard only', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   await grid(page, 'request').focus()
   await page.keyboard.press('Home')

@@ -36,7 +36,7 @@ for (const [width, fonts] of [
     }
   })
 
-test('a narrow page shows one side at a time, eight bytes a row', { tag: '@main' }, async ({ page }) => {
+test('a narrow page shows one side at a time, eight bytes a row', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto(pinVersion('api/OffsetDelete/'))
   await expect(page.getByRole('grid', { name: 'Bytes of the request' })).toBeVisible()

@@ -92,7 +92,7 @@ test('the colours are those of the light theme, also where the browser leaves ou
   expect(new Set(light).size).toBeGreaterThan(8)
 })
 
-test('both frames have their whole descriptions, also behind a tab', { tag: '@main' }, async ({ page }) => {
+test('both frames have their whole descriptions, also behind a tab', async ({ page }) => {
   await openApi(page, 'Produce', '?values=example')
   await layOut(page)
   for (const [side, path, text] of [

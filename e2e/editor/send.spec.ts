@@ -133,7 +133,7 @@ test('a double click sends once, and behind the Response tab a failure is in vie
 test.describe('with --allow-writes', () => {
   test.use({ flags: ['--allow-writes'] })
 
-  test('asks before it deletes, and reports a mixed response', { tag: '@main' }, async ({ page, broker }) => {
+  test('asks before it deletes, and reports a mixed response', async ({ page, broker }) => {
     const dialog = page.getByRole('dialog', { name: 'Delete topics?' })
     await go(page, '/api/DeleteTopics/?values=example')
     await expect(status(page)).toContainText('DeleteTopics')

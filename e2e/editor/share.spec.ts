@@ -204,7 +204,7 @@ test('a small embed has undo, and keeps the explanation and Reset in view', asyn
   await expect(value).toHaveText('0')
 })
 
-test('a picture has the chosen look, theme and caption, as SVG and as PNG', { tag: '@main' }, async ({ page }) => {
+test('a picture has the chosen look, theme and caption, as SVG and as PNG', async ({ page }) => {
   await openApi(page, 'ApiVersions', '?v=3&values=example')
   await share(page, 'Picture', 'Response', '32 bits per row', 'Dark')
   await dialog(page).getByRole('textbox', { name: 'Caption' }).fill('What a broker <can> do')

@@ -2,7 +2,7 @@ import { expect } from '@playwright/test'
 import { test } from '../support/shared-tab.ts'
 import { expectHex, hex, openApi, row } from '../support/editor.ts'
 
-test('a link to an edited document opens it in a fresh browser', { tag: '@main' }, async ({ page, browser }) => {
+test('a link to an edited document opens it in a fresh browser', async ({ page, browser }) => {
   await openApi(page, 'OffsetDelete')
   const group = row(page, 'request', 'body.GroupId')
   await group.click()

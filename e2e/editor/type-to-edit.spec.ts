@@ -71,29 +71,25 @@ const KINDS: [kind: string, api: string, query: string, path: string, typed?: st
 
 for (const [kind, api, query, path, typed, shown = `"${TEXT}"`] of KINDS)
   for (const isFields of kind.includes('cell') ? [false] : [false, true])
-    test(
-      `${kind} in ${isFields ? 'Fields' : 'the tree'} takes the typing, however it is reached`,
-      { tag: path === TOPIC && !isFields ? '@main' : [] },
-      async ({ page }) => {
-        await openApi(page, api, query)
-        if (isFields) await page.getByRole('button', { name: 'Fields', exact: true }).click()
-        const [field, place] = [item(page, path), await readPlace(page)]
-        for (const [way, reach] of Object.entries(WAYS)) {
-          await reach(field, isFields)
-          await page.keyboard.type(TEXT)
-          if (kind !== 'a boolean') await expect(field.getByRole('textbox'), way).toHaveValue(TEXT)
-          if (typed) {
-            await page.keyboard.press('Escape')
-            await page.keyboard.type(`${typed}\n`)
-          }
-          if (isFields) await expect(boxOf(field), way).toContainText(shown)
-          else await expect.poll(() => field.getAttribute('aria-label'), way).toContain(shown)
-          expect(await readPlace(page), way).toEqual(place)
-          await startOver(page)
-          await expect(boxOf(field), way).not.toContainText(shown)
+    test(`${kind} in ${isFields ? 'Fields' : 'the tree'} takes the typing, however it is reached`, async ({ page }) => {
+      await openApi(page, api, query)
+      if (isFields) await page.getByRole('button', { name: 'Fields', exact: true }).click()
+      const [field, place] = [item(page, path), await readPlace(page)]
+      for (const [way, reach] of Object.entries(WAYS)) {
+        await reach(field, isFields)
+        await page.keyboard.type(TEXT)
+        if (kind !== 'a boolean') await expect(field.getByRole('textbox'), way).toHaveValue(TEXT)
+        if (typed) {
+          await page.keyboard.press('Escape')
+          await page.keyboard.type(`${typed}\n`)
         }
-      },
-    )
+        if (isFields) await expect(boxOf(field), way).toContainText(shown)
+        else await expect.poll(() => field.getAttribute('aria-label'), way).toContain(shown)
+        expect(await readPlace(page), way).toEqual(place)
+        await startOver(page)
+        await expect(boxOf(field), way).not.toContainText(shown)
+      }
+    })
 
 test('Backspace mends a slip, the arrows accept a value, and Delete still removes', async ({ page }) => {
   await openApi(page, 'DescribeGroups', '?v=4&values=example')

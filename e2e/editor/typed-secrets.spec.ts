@@ -59,7 +59,7 @@ test('masked bytes do not leave the page in a link, also in that of the other si
   await expect(row(page, 'response', 'body.Hmac')).toContainText('******')
 })
 
-test('Save masks a password unless secrets are included', { tag: '@main' }, async ({ page }) => {
+test('Save masks a password unless secrets are included', async ({ page }) => {
   await page.goto('')
   await page.getByLabel('A file with bytes').setInputFiles('codec/testdata/captures/secrets/sasl-plain.pcap')
   for (const isIncluded of [false, true]) {

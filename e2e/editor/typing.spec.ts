@@ -10,22 +10,18 @@ const ID = 'header.correlationId'
 
 const valueOf = (page: Page, path: string): Locator => row(page, 'request', path).locator('.row-value')
 
-test(
-  'a click on a value puts the keyboard there, a click on its name only selects the row',
-  { tag: '@main' },
-  async ({ page }) => {
-    await openApi(page, 'OffsetDelete')
-    await valueOf(page, 'body.GroupId').click()
-    await expect(row(page, 'request', 'body.GroupId').getByRole('textbox')).toBeFocused()
-    await page.keyboard.type('pay')
-    await expectHex(page, 'request', request('0000001d', '00000000', '0003706179'))
-    await expect(row(page, 'request', 'body.GroupId')).toHaveAttribute('aria-selected', 'true')
+test('a click on a value puts the keyboard there, a click on its name only selects the row', async ({ page }) => {
+  await openApi(page, 'OffsetDelete')
+  await valueOf(page, 'body.GroupId').click()
+  await expect(row(page, 'request', 'body.GroupId').getByRole('textbox')).toBeFocused()
+  await page.keyboard.type('pay')
+  await expectHex(page, 'request', request('0000001d', '00000000', '0003706179'))
+  await expect(row(page, 'request', 'body.GroupId')).toHaveAttribute('aria-selected', 'true')
 
-    await row(page, 'request', ID).locator('.row-name').click()
-    await expect(row(page, 'request', ID).getByRole('textbox')).toBeVisible()
-    await expect(row(page, 'request', ID).getByRole('textbox')).not.toBeFocused()
-  },
-)
+  await row(page, 'request', ID).locator('.row-name').click()
+  await expect(row(page, 'request', ID).getByRole('textbox')).toBeVisible()
+  await expect(row(page, 'request', ID).getByRole('textbox')).not.toBeFocused()
+})
 
 test('letters typed right after a click on a value go into it', async ({ page }) => {
   await openApi(page, 'OffsetDelete')

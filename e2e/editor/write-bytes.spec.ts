@@ -55,7 +55,7 @@ test('bytes are pasted in any form, over a selected range too', async ({ page, c
   await expect(page.locator('.message')).toContainText('nothing here looks like bytes')
 })
 
-test('bytes are found as hexadecimal, as text and as numbers', { tag: '@main' }, async ({ page }) => {
+test('bytes are found as hexadecimal, as text and as numbers', async ({ page }) => {
   await openApi(page, 'Metadata', '?v=9&values=example')
   await showSide(page, 'response')
   await grid(page, 'response').focus()

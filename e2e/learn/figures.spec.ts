@@ -7,7 +7,7 @@ import { freshTest, test } from '../support/shared-tab.ts'
 const LESSONS = unitsOfKind('lesson', 'chapter')
 const figureOf = (page: Page, id: string): Locator => page.locator(`[data-figure=${id}]`)
 
-test('by keyboard, a preset answers, and typing changes both rows', { tag: '@main' }, async ({ page }) => {
+test('by keyboard, a preset answers, and typing changes both rows', async ({ page }) => {
   await page.goto('learn/classic/')
   await expect(page.getByLabel('Value', { exact: true })).toBeEditable()
   const figure = figureOf(page, 'string-length')

@@ -43,7 +43,7 @@ test('a request is decoded with its response', async ({ page }) => {
   await expect(page.locator('[data-path="body.ErrorCode"]')).toContainText('REBALANCE_IN_PROGRESS')
 })
 
-test('a frame is fixed', { tag: '@main' }, async ({ page }) => {
+test('a frame is fixed', async ({ page }) => {
   await begin(page, 'Fix a frame')
   await expect(causes(page)).toHaveText(/size counts itself/i)
   await fixButton(page).click()

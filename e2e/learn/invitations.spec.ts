@@ -39,7 +39,7 @@ async function tryIt(page: Page, side: 'request' | 'response') {
   expect(parseInt(after.slice(0, 8), 16), text).toBe(after.length / 2 - 4)
 }
 
-test('“Change GroupId”, and “type over the bytes”', { tag: '@main' }, async ({ page }) => {
+test('“Change GroupId”, and “type over the bytes”', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await openApi(page, 'OffsetDelete', '?v=0')
   await expect(invitation(page)).toHaveText(/^Change GroupId.* type over the bytes\.$/)

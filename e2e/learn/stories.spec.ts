@@ -63,7 +63,7 @@ for (const variant of VARIANTS) {
     })
 }
 
-test('the course leads to a story, whose steps have URLs', { tag: '@main' }, async ({ page }) => {
+test('the course leads to a story, whose steps have URLs', async ({ page }) => {
   await page.goto('learn/')
   await page.getByRole('link', { name: 'What happens when a second consumer joins?' }).click()
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('What happens when a second consumer joins?')

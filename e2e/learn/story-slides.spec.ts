@@ -50,25 +50,21 @@ const listFaults = (page: Page, at: number): Promise<string[]> =>
 const DENSEST = 'learn/transaction/'
 
 for (const { path, anchors } of someOf(VARIANTS, (one) => one.path === DENSEST))
-  test(
-    `every slide of ${path} is whole and large, and has no later arrow`,
-    { tag: path === DENSEST ? '@main' : [] },
-    async ({ page }) => {
-      await openStory(page, `${path}?present`)
-      const slides = [...['intro', ...anchors, 'end'].entries()]
-      for (const [i, size] of PROJECTORS.entries()) {
-        const isForward = i % 2 === 0
-        await page.setViewportSize(size)
-        await page.emulateMedia({ colorScheme: isForward ? 'light' : 'dark' })
-        for (const [at, anchor] of isForward ? slides : slides.toReversed()) {
-          await expect(page.locator(`#${anchor} h2`)).toBeVisible()
-          if (anchors.includes(anchor)) await expect(shownSteps(page).last()).toHaveText(String(at))
-          await expect.poll(() => listFaults(page, at), `${anchor} at ${size.width} px`).toEqual([])
-          await page.keyboard.press(isForward ? 'PageDown' : 'PageUp')
-        }
+  test(`every slide of ${path} is whole and large, and has no later arrow`, async ({ page }) => {
+    await openStory(page, `${path}?present`)
+    const slides = [...['intro', ...anchors, 'end'].entries()]
+    for (const [i, size] of PROJECTORS.entries()) {
+      const isForward = i % 2 === 0
+      await page.setViewportSize(size)
+      await page.emulateMedia({ colorScheme: isForward ? 'light' : 'dark' })
+      for (const [at, anchor] of isForward ? slides : slides.toReversed()) {
+        await expect(page.locator(`#${anchor} h2`)).toBeVisible()
+        if (anchors.includes(anchor)) await expect(shownSteps(page).last()).toHaveText(String(at))
+        await expect.poll(() => listFaults(page, at), `${anchor} at ${size.width} px`).toEqual([])
+        await page.keyboard.press(isForward ? 'PageDown' : 'PageUp')
       }
-    },
-  )
+    }
+  })
 
 test('a slide has three earlier steps and the state, and passes axe', async ({ page }) => {
   await page.setViewportSize(PROJECTORS[0]!)

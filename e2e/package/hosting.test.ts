@@ -13,7 +13,7 @@ const RECIPE = /```nginx\n([^]*?)```/.exec(readFileSync('docs/hosting.md', 'utf8
 const POLL_INTERVAL_MS = 50
 const HAS_NGINX = process.platform === 'linux' && spawnSync('nginx', ['-v']).status === 0
 
-describe.runIf(HAS_NGINX)('with the recipe for nginx', { tags: 'slow' }, () => {
+describe.runIf(HAS_NGINX)('with the recipe for nginx', () => {
   let folder = ''
   afterAll(() => rmSync(folder, { recursive: true, force: true }))
   let origin = ''

@@ -87,7 +87,7 @@ const SOURCES = [
 ]
 
 for (const { name, prepare } of SOURCES)
-  describe(`installed from ${name}`, { tags: 'slow' }, () => {
+  describe(`installed from ${name}`, () => {
     const project = newFolder()
     const cli = join(project, 'node_modules/.bin/wirescope')
     beforeAll(async () => {
@@ -183,7 +183,7 @@ for (const { name, prepare } of SOURCES)
     })
   })
 
-it('fails to pack without the build tools, and names the remedy', { tags: 'slow' }, async () => {
+it('fails to pack without the build tools, and names the remedy', async () => {
   const clone = newFolder()
   for (const file of ['package.json', 'scripts/build.mjs', 'cli/folders.mjs', 'cli/node-version.mjs'])
     await copyTree(file, join(clone, file))

@@ -22,7 +22,7 @@ it('encodes and decodes in plain Node, with both entries together', () => {
   expect(JSON.parse(runProgram(`${EXAMPLE}\nconsole.log(JSON.stringify(seen))`))).toEqual([16, 30, 0, true])
 })
 
-it('declares types that need neither browser nor Node', { tags: 'slow' }, () => {
+it('declares types that need neither browser nor Node', () => {
   expect(typeErrors(EXAMPLE)).toEqual([])
 })
 
@@ -36,7 +36,7 @@ it('names error codes and verifies CRCs without a load call', () => {
   expect(output).toBe('UNKNOWN_MEMBER_ID crc-mismatch')
 })
 
-it('prints what the examples in the manual say', { tags: 'slow' }, () => {
+it('prints what the examples in the manual say', () => {
   expect(MANUAL_EXAMPLES.length).toBeGreaterThan(2)
   for (const code of MANUAL_EXAMPLES)
     expect(runProgram(code).split('\n')).toEqual(
@@ -44,7 +44,7 @@ it('prints what the examples in the manual say', { tags: 'slow' }, () => {
     )
 })
 
-it.each(MANUAL_EXAMPLES)('compiles example %# of the manual in strict TypeScript', { tags: 'slow' }, (code) => {
+it.each(MANUAL_EXAMPLES)('compiles example %# of the manual in strict TypeScript', (code) => {
   expect(typeErrors(code, { types: ['node'], skipLibCheck: true })).toEqual([])
 })
 

@@ -21,7 +21,7 @@ const findAll = (text: string, pattern: RegExp): string[] => [...text.matchAll(p
 const findInPages = (pattern: RegExp) =>
   PAGES.flatMap((page) => findAll(read(page), pattern).map((text) => ({ page, text })))
 
-describe.runIf(HAS_SH)('console examples', { tags: 'slow' }, () => {
+describe.runIf(HAS_SH)('console examples', () => {
   // A command starts at a prompt, and continues on the next line after a pipe.
   const examples = findInPages(/^```console\n(.*?)^```$/gms).flatMap(({ page, text }) =>
     [...text.matchAll(/^\$ ((?:.*\|\n)*.*)\n((?:(?!\$ ).*\n)*)/gm)].map(

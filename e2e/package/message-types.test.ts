@@ -23,7 +23,7 @@ function toChecks({ message, version, body }: Vector): string[] {
   return [`<${version}>`, ''].map((parameter) => `(${source}) satisfies M.${message}${parameter};`)
 }
 
-it('has types that the decoded vectors satisfy, with and without their version', { tags: 'slow' }, () => {
+it('has types that the decoded vectors satisfy, with and without their version', () => {
   const checks = new Set(someOf([...messageVectors(), ...unknownTagVectors()]).flatMap(toChecks))
   expect(checks.size).toBeGreaterThan(500)
   const head = "import type * as M from 'wirescope/messages'\ndeclare const bytes: Uint8Array;"

@@ -169,7 +169,7 @@ describe('the packaged CLI', () => {
     )
   })
 
-  it('opens records of every codec without other packages', { tags: 'slow' }, async () => {
+  it('opens records of every codec without other packages', async () => {
     const value = new TextEncoder().encode('a value, a value, a value')
     for (const attributes of [1, 2, 3, 4]) {
       const records = await encodeRecords([{ attributes, records: [{ key: null, value }] }])
@@ -184,7 +184,7 @@ describe('the packaged CLI', () => {
     }
   })
 
-  it('ends with 1 for broken bytes, and with 2 for wrong usage', { tags: 'slow' }, () => {
+  it('ends with 1 for broken bytes, and with 2 for wrong usage', () => {
     expect(wirescope(['decode'], `00000013${HELLO.slice(8)}`)).toMatchObject({ status: 1, notes: '' })
     expect(wirescope(['decode'], '00 0g')).toMatchObject({ status: 1, out: '' })
     expect(wirescope(['decode', 'nothing-here.bin'])).toMatchObject({ status: 2, out: '' })
@@ -192,7 +192,7 @@ describe('the packaged CLI', () => {
     expect(wirescope([])).toMatchObject({ status: 2, out: '' })
   })
 
-  it('encodes what it decoded to the same bytes', { tags: 'slow' }, () => {
+  it('encodes what it decoded to the same bytes', () => {
     const { out } = wirescope(['decode', '--format', 'json'], HELLO)
     expect(wirescope(['encode', '--to', 'raw'], out).bytes.toString('hex')).toBe(HELLO)
     expect(wirescope(['encode', '--to', 'c'], out).out).toContain('unsigned char')
@@ -203,7 +203,7 @@ describe('the packaged CLI', () => {
     expect(JSON.parse(wirescope(['schema', 'FetchRequest']).out)).toMatchObject({ name: 'FetchRequest' })
   })
 
-  it.runIf(HAS_SH)('ends without a message when its reader goes away', { tags: 'slow' }, () => {
+  it.runIf(HAS_SH)('ends without a message when its reader goes away', () => {
     const script = `"${process.execPath}" "${command()}" decode --format json | head -c 10`
     const { stdout, stderr } = spawnSync('sh', ['-c', script], { input: HELLO.repeat(3000), cwd: folder })
     expect([stdout.toString(), stderr.toString()]).toEqual(['{\n  "form"', ''])

@@ -64,7 +64,7 @@ describe('the pages', () => {
     for (const page of pagePaths()) expect(policyViolations(readPage(page)), page).toEqual([])
   })
 
-  it('name the script of their route, and all that their scripts import', { tags: 'slow' }, () => {
+  it('name the script of their route, and all that their scripts import', () => {
     for (const path of OTHER_PAGES) {
       const page = `${path}index.html`
       const named = filesNamedBy(page)
@@ -87,7 +87,7 @@ describe('the pages', () => {
     }
   })
 
-  it('link only to entries of the reference and the manual that are in their HTML', { tags: 'slow' }, () => {
+  it('link only to entries of the reference and the manual that are in their HTML', () => {
     const links = new Set(
       pagePaths().flatMap((page) => readPage(page).match(/(?<=href=")(reference|manual)\/[^"#]*#[^"]+/g) ?? []),
     )

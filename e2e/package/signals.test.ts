@@ -50,13 +50,9 @@ describe.runIf(HAS_SIGNALS)('Ctrl+C', () => {
     expect(await once(child, 'exit')).toEqual([0, null])
   })
 
-  it.each([true, false])(
-    'excuses a truncated last packet (the writer exits: %s)',
-    { tags: 'slow' },
-    async (doesWriterExit) => {
-      const { status, notes } = await interrupt('summary -', CAPTURE.subarray(0, -5), doesWriterExit)
-      expect(status).toBe(0)
-      expect(notes).toContain('1 packet or line was incomplete at Ctrl+C')
-    },
-  )
+  it.each([true, false])('excuses a truncated last packet (the writer exits: %s)', async (doesWriterExit) => {
+    const { status, notes } = await interrupt('summary -', CAPTURE.subarray(0, -5), doesWriterExit)
+    expect(status).toBe(0)
+    expect(notes).toContain('1 packet or line was incomplete at Ctrl+C')
+  })
 })

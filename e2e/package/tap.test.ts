@@ -10,7 +10,7 @@ import { HAS_SIGNALS } from '../../codec/testdata/shell.ts'
 /** More lines than a pipe holds. */
 const REQUESTS = 20_000
 
-it.runIf(HAS_SIGNALS)('ends when it is stopped, also if nobody reads its output', { tags: 'slow' }, async () => {
+it.runIf(HAS_SIGNALS)('ends when it is stopped, also if nobody reads its output', async () => {
   const broker = await startServer((socket) => socket.resume())
   const args = ['lib/cli/wirescope.js', 'tap', `127.0.0.1:${String(broker.address.port)}`, '--format', 'jsonl']
   const tap = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] })

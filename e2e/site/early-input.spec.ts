@@ -214,7 +214,7 @@ async function typeInto(page: Page, path: string, text: string): Promise<void> {
 const withClientAndGroup = (size: string, client: string, group: string): string =>
   `${size} 002f 0000 00000000 ${client} ${group} 00000001 0000 00000001 00000000`
 
-test('text typed before the scripts goes into the value that was clicked', { tag: '@main' }, async ({ page }) => {
+test('text typed before the scripts goes into the value that was clicked', async ({ page }) => {
   const release = await openBeforeScripts(page)
   await typeInto(page, 'header.clientId', 'abc')
   await typeInto(page, 'body.GroupId', 'shop')

@@ -17,7 +17,7 @@ test('on every stop of Tab on the front page', async ({ page }) => {
   }
 })
 
-test('after a dialog or a menu is closed', { tag: '@main' }, async ({ page }) => {
+test('after a dialog or a menu is closed', async ({ page }) => {
   await openApi(page, 'Produce', '?v=9')
   for (const [name, role] of [
     ['Share', 'dialog'],

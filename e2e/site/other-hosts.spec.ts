@@ -24,7 +24,7 @@ async function copyLink(site: Page | FrameLocator) {
   return dialog
 }
 
-test('on plain HTTP, a dialog and a menu copy their text', { tag: '@main' }, async ({ page, baseURL }) => {
+test('on plain HTTP, a dialog and a menu copy their text', async ({ page, baseURL }) => {
   await page.goto(onPlainHost(baseURL, EDITOR))
   expect(await page.evaluate(() => isSecureContext)).toBe(false)
   await type(page, 'request', 'body.GroupId', 'mine')

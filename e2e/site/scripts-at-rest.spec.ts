@@ -14,19 +14,19 @@ async function openUntilIdle(page: Page, url: string): Promise<string[]> {
   return scripts
 }
 
-for (const [url, limit, tag] of [
-  ['api/Produce/', 6, ['@main']],
-  ['api/Produce/?embed', 8, []],
-  ['manual/library/', 10, []],
+for (const [url, limit] of [
+  ['api/Produce/', 6],
+  ['api/Produce/?embed', 8],
+  ['manual/library/', 10],
 ] as const)
-  test(`${url} at rest has loaded at most ${limit} scripts, and no worker's`, { tag: [...tag] }, async ({ page }) => {
+  test(`${url} at rest has loaded at most ${limit} scripts, and no worker's`, async ({ page }) => {
     const scripts = await openUntilIdle(page, url)
     expect(scripts).toContainEqual(expect.stringMatching(/^codec-/))
     expect(scripts.filter((name) => name.includes('worker'))).toEqual([])
     expect(scripts.length, scripts.join(' ')).toBeLessThanOrEqual(limit)
   })
 
-test('a message from another window has no effect', { tag: '@main' }, async ({ page, context }) => {
+test('a message from another window has no effect', async ({ page, context }) => {
   await context.addInitScript(() => {
     const types: string[] = []
     const listen = window.addEventListener.bind(window)

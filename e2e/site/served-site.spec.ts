@@ -7,7 +7,7 @@ declare global {
   }
 }
 
-test('a strict policy holds on every kind of page, and nothing breaks it', { tag: '@main' }, async ({ page }) => {
+test('a strict policy holds on every kind of page, and nothing breaks it', async ({ page }) => {
   await page.addInitScript(() => {
     window.violations = []
     document.addEventListener('securitypolicyviolation', (event) => {

@@ -18,7 +18,7 @@ async function editClient(page: Page): Promise<void> {
   await expectBytes(pastedGrid(page, REQUEST), EDITED)
 }
 
-test('frames, the chosen one and its edits are there again after a reload', { tag: '@main' }, async ({ page }) => {
+test('frames, the chosen one and its edits are there again after a reload', async ({ page }) => {
   await paste(page, `${REPAIRED}\n${METADATA}`)
   await expect(items(page)).toHaveCount(2)
   await items(page).last().click()

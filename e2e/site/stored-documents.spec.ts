@@ -31,20 +31,18 @@ async function goToOffsetFetch(page: Page): Promise<void> {
   await expect(page.getByRole('heading', { level: 1, name: 'OffsetFetch' })).toBeVisible()
 }
 
-test(
-  'an edit is there again after going to another API at once and back, and can still be undone',
-  { tag: '@main' },
-  async ({ page }) => {
-    await openApi(page, 'OffsetDelete')
-    await editGroup(page, 'shop')
-    await goToOffsetFetch(page)
-    await page.goBack()
-    await expectHex(page, 'request', SHOP)
-    await expect(page).toHaveURL(/#1\./)
-    await page.getByRole('button', { name: 'Undo' }).click()
-    await expectHex(page, 'request', SMALLEST)
-  },
-)
+test('an edit is there again after going to another API at once and back, and can still be undone', async ({
+  page,
+}) => {
+  await openApi(page, 'OffsetDelete')
+  await editGroup(page, 'shop')
+  await goToOffsetFetch(page)
+  await page.goBack()
+  await expectHex(page, 'request', SHOP)
+  await expect(page).toHaveURL(/#1\./)
+  await page.getByRole('button', { name: 'Undo' }).click()
+  await expectHex(page, 'request', SMALLEST)
+})
 
 test('a link that only names an API shows the edits that this tab has there; a new visit shows the smallest instance', async ({
   page,

@@ -26,34 +26,30 @@ const METADATA =
 /** The first translated text inside an element. */
 const translated = (page: Page, selector: string): Locator => page.locator(`${selector} font`).first()
 
-test(
-  'editing, fixing a paste and a chapter work if translated before hydration',
-  { tag: '@main' },
-  async ({ page }) => {
-    await page.addInitScript(installTranslator)
-    await openApi(page, 'OffsetDelete')
-    expect(await page.evaluate(() => isSecureContext)).toBe(false)
-    await expect(translated(page, '.verdict')).toBeVisible()
-    await expect(verdict(page)).toContainText('A broker would reject the empty GroupId')
-    await type(page, 'request', 'body.GroupId', 'my-devs')
-    await expect(verdict(page)).not.toContainText('GroupId')
-    await expect(translated(page, '.node-extent')).toHaveText('9 bytes at')
+test('editing, fixing a paste and a chapter work if translated before hydration', async ({ page }) => {
+  await page.addInitScript(installTranslator)
+  await openApi(page, 'OffsetDelete')
+  expect(await page.evaluate(() => isSecureContext)).toBe(false)
+  await expect(translated(page, '.verdict')).toBeVisible()
+  await expect(verdict(page)).toContainText('A broker would reject the empty GroupId')
+  await type(page, 'request', 'body.GroupId', 'my-devs')
+  await expect(verdict(page)).not.toContainText('GroupId')
+  await expect(translated(page, '.node-extent')).toHaveText('9 bytes at')
 
-    await page.goto('decode/')
-    await box(page).fill(BROKEN)
-    await expect(translated(page, '.diagnosis h3')).toBeVisible()
-    await fixButton(page).click()
-    await expectBytes(page.getByRole('grid'), REPAIRED)
+  await page.goto('decode/')
+  await box(page).fill(BROKEN)
+  await expect(translated(page, '.diagnosis h3')).toBeVisible()
+  await fixButton(page).click()
+  await expectBytes(page.getByRole('grid'), REPAIRED)
 
-    await page.goto('learn/classic/')
-    const figure = page.locator('[data-figure=string-length]')
-    await expect(page.getByLabel('Value', { exact: true })).toBeEditable()
-    await figure.getByRole('button', { name: '127 bytes' }).click()
-    await expect(figure.getByRole('status')).toContainText('00 7f')
-    await expect(figure.getByRole('status')).not.toContainText('seven')
-    await expect(translated(page, '[data-figure=string-length] [role=status]')).toBeVisible()
-  },
-)
+  await page.goto('learn/classic/')
+  const figure = page.locator('[data-figure=string-length]')
+  await expect(page.getByLabel('Value', { exact: true })).toBeEditable()
+  await figure.getByRole('button', { name: '127 bytes' }).click()
+  await expect(figure.getByRole('status')).toContainText('00 7f')
+  await expect(figure.getByRole('status')).not.toContainText('seven')
+  await expect(translated(page, '[data-figure=string-length] [role=status]')).toBeVisible()
+})
 
 test('the inspector, the grid’s label and the search follow the user', async ({ page }) => {
   await openApi(page, 'Produce', '?v=9&values=example')

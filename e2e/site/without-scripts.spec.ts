@@ -43,7 +43,7 @@ test.describe('without scripts', () => {
       await expect(page.getByRole('tab')).toHaveCount(0)
     })
 
-  test('links lead from the front page to an API and back', { tag: '@main' }, async ({ page }) => {
+  test('links lead from the front page to an API and back', async ({ page }) => {
     await page.goto('')
     await page.getByRole('link', { name: /DescribeQuorum/ }).click()
     await expect(page).toHaveURL(/\/wirescope\/api\/DescribeQuorum\/\?values=example$/)

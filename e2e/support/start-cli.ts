@@ -2,7 +2,7 @@
 import { spawn, type ChildProcessWithoutNullStreams, type SpawnOptionsWithoutStdio } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 
-const BUILT_CLI = fileURLToPath(new URL('../../lib/cli/wirescope.js', import.meta.url))
+export const BUILT_CLI = fileURLToPath(new URL('../../lib/cli/wirescope.js', import.meta.url))
 
 export interface RunningCli {
   readonly child: ChildProcessWithoutNullStreams

@@ -1,13 +1,14 @@
 /** Seeded random walks over the editor, Decode, Compare and a capture. CONTRIBUTING.md says how to run more of them. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { BrowserContext } from '@playwright/test'
+import { TEST_ALL } from '../../codec/testdata/runs.ts'
 import { freshTest as test } from '../support/shared-tab.ts'
 import { installTranslator } from '../support/translator.ts'
 import { planWalk, type Step, Walk } from './walk.ts'
 
 const { WALK_SEEDS, WALK_STEPS, WALK_REPLAY } = process.env
 
-const MAIN_WALK = { seed: 7, length: 15 }
+const SHORT_WALK = { seed: 7, length: 15 }
 const FIXED_SEEDS = [1, 2, 3, 4]
 const LENGTH = Number(WALK_STEPS ?? 50)
 /** It only ends a walk that hangs. */
@@ -35,20 +36,18 @@ async function runWalk(context: BrowserContext, start: Start, takeSteps: (walk: 
   }
 }
 
-function testSeed(seed: number, length: number, tag: string[] = []): void {
+function testSeed(seed: number, length: number): void {
   // Three does not divide the number of starts, so each start is walked both ways.
   const isTranslated = seed % 3 === 1
-  test(
-    `${length} steps from seed ${seed} break no rule${isTranslated ? ' in a translated page' : ''}`,
-    { tag },
-    ({ context }) => {
-      test.setTimeout(length * TIMEOUT_PER_STEP_MS)
-      const { url, chooseStep } = planWalk(seed)
-      return runWalk(context, { url, isTranslated }, async (walk) => {
-        while (walk.steps.length < length) await walk.take(chooseStep(walk.tab.now))
-      })
-    },
-  )
+  test(`${length} steps from seed ${seed} break no rule${isTranslated ? ' in a translated page' : ''}`, ({
+    context,
+  }) => {
+    test.setTimeout(length * TIMEOUT_PER_STEP_MS)
+    const { url, chooseStep } = planWalk(seed)
+    return runWalk(context, { url, isTranslated }, async (walk) => {
+      while (walk.steps.length < length) await walk.take(chooseStep(walk.tab.now))
+    })
+  })
 }
 
 if (WALK_REPLAY)
@@ -63,6 +62,6 @@ else if (WALK_SEEDS) {
   const [first = 0, last = first] = WALK_SEEDS.split('-').map(Number)
   for (let seed = first; seed <= last; seed++) testSeed(seed, LENGTH)
 } else {
-  testSeed(MAIN_WALK.seed, MAIN_WALK.length, ['@main'])
-  for (const seed of FIXED_SEEDS) testSeed(seed, LENGTH)
+  testSeed(SHORT_WALK.seed, SHORT_WALK.length)
+  if (TEST_ALL) for (const seed of FIXED_SEEDS) testSeed(seed, LENGTH)
 }

@@ -157,7 +157,7 @@ describe('the derivation of every row', () => {
     expect((await faults(rarer())).slice(0, 10)).toEqual([])
   })
 
-  it('gives the shown value in record sets of every format, also damaged ones', { tags: 'slow' }, async () => {
+  it('gives the shown value in record sets of every format, also damaged ones', async () => {
     const sets = recordSets()
       .filter(({ hex }) => hex.length < 40_000)
       .map(({ hex }) => decodeRecords(bytesOf(hex)))

@@ -72,14 +72,10 @@ it('the first steps write three records and read them', async () => {
   expect(recordsIn(frames, 'Fetch response')).toBe(3)
 })
 
-it(
-  'a group is balanced when a member comes, when a second one comes, and when that leaves',
-  { tags: 'slow' },
-  async () => {
-    const { frames } = await read('public/captures/samples/rebalance.pcap')
-    expect(generations(frames)).toBe(3)
-  },
-)
+it('a group is balanced when a member comes, when a second one comes, and when that leaves', async () => {
+  const { frames } = await read('public/captures/samples/rebalance.pcap')
+  expect(generations(frames)).toBe(3)
+})
 
 it('a slow consumer leaves its group and joins it again, without a commit', async () => {
   const { frames } = await read('codec/testdata/captures/consumer/rebalance-loop.pcap.gz')

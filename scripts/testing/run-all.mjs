@@ -1,7 +1,6 @@
 /**
  * `npm test`: builds once, then runs the other stages. Prints their progress, their times and the slowest files,
- * and ends with `N passed, N failed`. `--slow` adds the slow tests. With `--all` nothing is sampled or skipped, and a missing
- * program is a failure.
+ * and ends with `N passed, N failed`. CONTRIBUTING.md says what it holds, and what `--slow` and `--all` add.
  */
 // @ts-check
 import { spawn, spawnSync } from 'node:child_process'
@@ -40,6 +39,9 @@ const OPTIONAL_PROGRAMS = ['bash', 'python3', 'lz4', 'zstd', 'tshark', 'nginx']
 const args = process.argv.slice(2)
 const isAll = args.includes('--all')
 const isQuick = !isAll && !args.includes('--slow')
+/** Whether a missing program is a failure. `.ci/run` sets the variable. */
+const isStrict = isAll || process.env.TEST_STRICT === '1'
+const kafkaProblem = isQuick ? undefined : kafkaTestsProblem()
 
 /** A short stage leaves a core idle as it starts and ends. The long stages of `--all` do not, and would only slow each other. */
 const MIN_CONCURRENCY = isAll ? 1 : 2
@@ -85,7 +87,7 @@ const STAGES = [
   { name: 'types', script: 'typecheck' },
   { name: 'lint', script: 'lint', isLeftOut: isQuick },
   { name: 'format', script: 'format:check', isLeftOut: isQuick },
-  { ...vitest('kafka'), isLeftOut: !isAll },
+  { ...vitest('kafka'), isLeftOut: isQuick || kafkaProblem !== undefined },
   { ...vitest('browsers'), isLeftOut: !isAll },
   ...(isQuick ? [E2E, BUILT] : [BUILT, UNIT]),
 ]
@@ -104,6 +106,7 @@ if (browserProblem !== undefined) console.error(`${browserProblem}\nThe other st
 // A change must not fail because a rare random value appeared in this run, and not in the one before it.
 process.env.TEST_SEED ??= '1'
 if (isAll) process.env.TEST_ALL = '1'
+if (isQuick) process.env.TEST_QUICK = '1'
 rmSync(REPORTS, { recursive: true, force: true })
 mkdirSync(REPORTS, { recursive: true })
 console.log(`The output of each stage goes to ${REPORTS}/.`)
@@ -128,8 +131,9 @@ function checkSetup() {
   const unknown = args.find((arg) => arg !== '--all' && arg !== '--slow')
   if (unknown !== undefined)
     return `Unknown argument ${unknown}: the options are --slow and --all. To run some tests, use \`npm run test:unit -- PATH\`.`
-  if (isAll && missing.length > 0) return `--all needs more programs: run \`apt-get install ${missing.join(' ')}\`.`
-  return isAll ? kafkaTestsProblem() : undefined
+  if (!isStrict) return undefined
+  if (missing.length > 0) return `This run needs more programs: run \`apt-get install ${missing.join(' ')}\`.`
+  return kafkaProblem
 }
 
 /** Output goes to a log, so that stages do not interleave. It is printed on failure. @param {Stage} stage @returns {Promise<Result>} */
@@ -195,11 +199,10 @@ function printSummary() {
   if (slowest.length > 0)
     console.log(`Slowest files:\n${slowest.map(({ file, ms }) => `${formatSeconds(ms)}  ${file}`).join('\n')}\n`)
   if (missing.length > 0) console.log(`Skipped: the tests that need ${missing.join(', ')} (not installed).`)
-  if (isQuick) console.log('`npm test -- --slow` adds lint, formatting, the slow tests and all browser tests.')
-  if (!isAll)
-    console.log(
-      "Only `npm test -- --all` has complete sweeps, older releases, React's development checks, real Kafka, Firefox and WebKit.",
-    )
+  if (kafkaProblem !== undefined) console.log(`Skipped: the tests against Kafka. ${kafkaProblem}`)
+  if (isQuick)
+    console.log('`npm test -- --slow` adds lint, formatting, the slow tests, earlier releases and real Kafka.')
+  if (!isAll) console.log('`npm test -- --all` adds whole sweeps, repeats, long walks, Firefox and WebKit.')
   if (browserProblem !== undefined) console.log(`Not run: the browser tests (${E2E.name}). ${browserProblem}`)
   console.log(`${total.passed} passed, ${total.failed} failed`)
 }

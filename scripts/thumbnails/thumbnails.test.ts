@@ -69,7 +69,7 @@ it('has the arrows of every step that an error answer links to', async () => {
   expect(textOf(steps['learn/leader-change/#not-leader']![0]!).at(-1)).toMatch(/: NOT_LEADER_OR_FOLLOWER$/)
 })
 
-it('marks the mistake and the error of the samples', { tags: 'slow' }, async () => {
+it('marks the mistake and the error of the samples', async () => {
   const samples = await drawSamples()
   const text = (title: string): string[] => textOf(samples[title]![0]!)
   expect(samples['A typical mistake']).toMatchObject([

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest'
 import { listFolder } from '../../../cli/folders.mjs'
 import { decodeFrame, exampleFrame, getApi, type Side } from '../../../codec/index.ts'

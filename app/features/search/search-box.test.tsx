@@ -50,7 +50,7 @@ test.each([
   expect(row('response', path).matches('.is-current :not(.is-absent)')).toBe(true)
 })
 
-test('an error is found by its old name, which its entry has too', { tags: 'slow' }, async () => {
+test('an error is found by its old name, which its entry has too', async () => {
   const user = await search('NOT_LEADER_FOR_PARTITION')
   await user.click(await findOption(/NOT_LEADER_OR_FOLLOWER/))
   await waitFor(() =>
@@ -63,7 +63,7 @@ test('an error is found by its old name, which its entry has too', { tags: 'slow
 test.each([
   ['CRC', `${BATCH}.crc`, 'crc'],
   ['Tombstone', `${BATCH}.records[3].value`, 'null'],
-])('the concept %s links to a field that shows it', { tags: 'slow' }, async (name, path, text) => {
+])('the concept %s links to a field that shows it', async (name, path, text) => {
   const user = await search(name)
   await waitFor(() => expect(options()[0]).toContain(name))
   await user.keyboard('{Enter}')

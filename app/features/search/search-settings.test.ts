@@ -1,3 +1,4 @@
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { beforeAll, expect, it } from 'vitest'
 import { listFolder } from '../../../cli/folders.mjs'

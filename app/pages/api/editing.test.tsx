@@ -21,7 +21,7 @@ describe('Add', () => {
     ['Produce/?v=9', 'body.TopicData[0].PartitionData[0].Records', `${RECORD}[3].key`],
     ['Metadata/?v=12', 'body.Topics', 'body.Topics[2].Name'],
     ['DeleteGroups/?v=2', 'body.GroupsNames', 'body.GroupsNames[1]'],
-  ])('in %s at %s lets one type into %s', { tags: 'slow' }, async (url, list, first) => {
+  ])('in %s at %s lets one type into %s', async (url, list, first) => {
     const user = await renderApp(`api/${url}&values=example`)
     await user.click(within(row('request', list)).getByRole('button', { name: /^Add / }))
     await waitFor(() => expect(editedPath()).toBe(first))
@@ -51,7 +51,7 @@ describe('named values', () => {
     expect(completions()).toEqual([])
   })
 
-  it('are chosen by arrow key or click, and Escape restores the value', { tags: 'slow' }, async () => {
+  it('are chosen by arrow key or click, and Escape restores the value', async () => {
     const user = await renderApp(FETCH_RESPONSE)
     await type(user, 'response', ERROR_CODE, 'fenced lea')
     await user.click(screen.getByRole('option', { name: 'FENCED_LEADER_EPOCH 74' }))

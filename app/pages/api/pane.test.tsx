@@ -80,13 +80,13 @@ describe('tab and tree', () => {
     [PRODUCE, 1440, 'Request', false],
     [`${PRODUCE}&tab=both&tree=every`, 1100, 'Both', true],
     [`${PRODUCE}&tab=both`, 800, 'Request', false],
-  ])('%s at %i px opens in %s', { tags: 'slow' }, async (url, width, name, isEveryField) => {
+  ])('%s at %i px opens in %s', async (url, width, name, isEveryField) => {
     await renderApp(url, { width, height: 1100 })
     expect([openTab(), hasEveryField()]).toEqual([name, isEveryField])
     expect(localStorage.getItem('wirescope.tab') ?? localStorage.getItem('wirescope.tree')).toBeNull()
   })
 
-  it('stay during an edit, and the URL keeps them', { tags: 'slow' }, async () => {
+  it('stay during an edit, and the URL keeps them', async () => {
     const user = await renderApp('api/OffsetDelete/', { width: 1440, height: 1100 })
     await type(user, 'request', 'body.GroupId', 'g'.repeat(40))
     await waitFor(() => expect(hex('request')).toHaveLength(2 * 70))
@@ -94,7 +94,7 @@ describe('tab and tree', () => {
     expect(await query()).toMatch(/&tab=both$/)
   })
 
-  it('stay when the values or the version change', { tags: 'slow' }, async () => {
+  it('stay when the values or the version change', async () => {
     const user = await renderApp('api/Heartbeat/', { width: 1440, height: 1099 })
     for (const values of ['Example', 'Nulls', 'Smallest']) {
       await choose(user, button(/^Values/), values)
@@ -124,7 +124,7 @@ describe('tab and tree', () => {
     expect(await query()).toContain('&view=schema')
   })
 
-  it('follow the visitor’s choice on the next page', { tags: 'slow' }, async () => {
+  it('follow the visitor’s choice on the next page', async () => {
     const user = await renderApp(PRODUCE)
     await user.click(tab('Both'))
     await choose(user, button('More actions'), 'Every field')
@@ -139,7 +139,7 @@ describe('tab and tree', () => {
     expect([openTab(), hasEveryField()]).toEqual(['Request', false])
   })
 
-  it('are Both with the compact tree for a pasted pair', { tags: 'slow' }, async () => {
+  it('are Both with the compact tree for a pasted pair', async () => {
     await renderApp(MISTAKE)
     await expectVerdict('Malformed: 1 mistake.')
     expect(tab('Both').getAttribute('aria-selected')).toBe('true')
@@ -156,7 +156,7 @@ describe('tab and tree', () => {
     expect(seen).toEqual(['Request', 'Both', 'Request', 'Both'])
   })
 
-  it('open the Fields view by URL', { tags: 'slow' }, async () => {
+  it('open the Fields view by URL', async () => {
     const user = await renderApp(`${PRODUCE}&view=fields`)
     expect(pane('request').querySelector('.tree')).toBeNull()
     await user.click(button('Grid'))
@@ -166,7 +166,7 @@ describe('tab and tree', () => {
 })
 
 describe('the bar', () => {
-  it('acts on the side that has the selection', { tags: 'slow' }, async () => {
+  it('acts on the side that has the selection', async () => {
     const user = await renderApp('api/OffsetDelete/')
     const [request, response] = [hex('request'), hex('response')]
     select('response', 'body.ErrorCode')
@@ -181,14 +181,14 @@ describe('the bar', () => {
     expect(hex('response')).toBe(response)
   })
 
-  it('has Send in its menu without a broker', { tags: 'slow' }, async () => {
+  it('has Send in its menu without a broker', async () => {
     const user = await renderApp(PRODUCE)
     expect(screen.queryByRole('button', { name: 'Send' })).toBeNull()
     await choose(user, button('More actions'), 'Send…')
     expect((await screen.findByRole('dialog')).textContent).toContain('wirescope serve --broker localhost:9092 --open')
   })
 
-  it('has the values and Fields under “…” on a phone', { tags: 'slow' }, async () => {
+  it('has the values and Fields under “…” on a phone', async () => {
     const user = await renderApp(PRODUCE, { width: 390, height: 844 })
     const before = hex('request')
     await choose(user, button('More actions'), 'Values', 'Smallest')
@@ -266,7 +266,7 @@ describe('the verdict', () => {
     ['api/DeleteTopics/?v=4', 'A broker would reject the empty TopicNames[0].', 'Well-formed'],
     ['api/DescribeCluster/', 'A broker would reject EndpointType 0.', 'Well-formed'],
     ['api/Fetch/?v=0&values=example', 'Fetch v0 was removed. Kafka 4.0 and later close the connection.', 'Removed'],
-  ])('is calm about %s', { tags: 'slow' }, async (url, note, short) => {
+  ])('is calm about %s', async (url, note, short) => {
     await renderApp(url)
     await expectVerdict(note)
     expect(shortTitle()).toBe(short)
@@ -293,7 +293,7 @@ describe('the verdict', () => {
     expect(row('request', 'body.GroupId').className).toContain('is-changed')
   })
 
-  it('names the byte that was typed, whatever else would explain the frame', { tags: 'slow' }, async () => {
+  it('names the byte that was typed, whatever else would explain the frame', async () => {
     const user = await renderApp('api/Metadata/?v=12&values=example')
     const before = hex('request')
     overwrite(0x26, 0x09)

@@ -21,7 +21,7 @@ async function renameTopic(query = '', viewport?: { width: number; height: numbe
   return { user, exchange }
 }
 
-it('blames a response for a sample request only while that is shown', { tags: 'slow' }, async () => {
+it('blames a response for a sample request only while that is shown', async () => {
   const { user, exchange } = await renameTopic()
   await expectNoBlame()
   await user.click(screen.getByRole('tab', { name: 'Both' }))
@@ -33,7 +33,7 @@ it('blames a response for a sample request only while that is shown', { tags: 's
   await expectNoBlame()
 })
 
-it('takes the request for hidden where the window is too narrow for Both', { tags: 'slow' }, async () => {
+it('takes the request for hidden where the window is too narrow for Both', async () => {
   await renameTopic('&tab=both', { width: 800, height: 900 })
   await expectNoBlame()
 })

@@ -25,27 +25,21 @@ test('rows that are new, gone or written in another way are marked until the nex
   await waitFor(() => expect(textOf(mark('body.Topics[0].Topic'))).toBe('encoded differently in v12'))
 })
 
-test(
-  'where the selected field is gone, what came in its place is selected, and the inspector says so',
-  { tags: 'slow' },
-  async () => {
-    const user = await renderApp('api/Fetch/?v=12')
-    await user.click(find('.row-name', row('request', 'body.Topics[0].Topic')))
-    await chooseVersion(user, 13)
-    await expectSelected('body.Topics[0].TopicId')
-    await waitFor(() => expect(textOf(find('.inspector-note', inspector()))).toBe('v13 has TopicId in place of Topic.'))
-    await chooseVersion(user, 12)
-    await expectSelected('body.Topics[0].Topic')
-    await waitFor(() => expect(textOf(find('.inspector-note', inspector()))).toBe('v12 has Topic in place of TopicId.'))
-    // Without a successor: what contained it.
-    await user.click(find('.row-name', row('request', 'body.Topics[0].Partitions[0].LastFetchedEpoch')))
-    await chooseVersion(user, 11)
-    await expectSelected('body.Topics[0].Partitions[0]')
-    await waitFor(() =>
-      expect(textOf(find('.inspector-note', inspector()))).toBe('v11 does not have LastFetchedEpoch.'),
-    )
-  },
-)
+test('where the selected field is gone, what came in its place is selected, and the inspector says so', async () => {
+  const user = await renderApp('api/Fetch/?v=12')
+  await user.click(find('.row-name', row('request', 'body.Topics[0].Topic')))
+  await chooseVersion(user, 13)
+  await expectSelected('body.Topics[0].TopicId')
+  await waitFor(() => expect(textOf(find('.inspector-note', inspector()))).toBe('v13 has TopicId in place of Topic.'))
+  await chooseVersion(user, 12)
+  await expectSelected('body.Topics[0].Topic')
+  await waitFor(() => expect(textOf(find('.inspector-note', inspector()))).toBe('v12 has Topic in place of TopicId.'))
+  // Without a successor: what contained it.
+  await user.click(find('.row-name', row('request', 'body.Topics[0].Partitions[0].LastFetchedEpoch')))
+  await chooseVersion(user, 11)
+  await expectSelected('body.Topics[0].Partitions[0]')
+  await waitFor(() => expect(textOf(find('.inspector-note', inspector()))).toBe('v11 does not have LastFetchedEpoch.'))
+})
 
 test('undo takes back the notice of a step, and its note in the inspector', async () => {
   const user = await renderApp('api/Heartbeat/?values=example')

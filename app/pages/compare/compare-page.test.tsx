@@ -52,7 +52,7 @@ test.each([
   [[ORDERS, OTHERS], ['Compare the two requests'], OTHERS],
   [[ORDERS, OTHERS], ['Compare with', 'Another frame…'], OTHERS],
   [[ORDERS, OTHERS, ORDER1], ['Compare with', 'The frame in line 3'], ORDER1],
-])('a pasted frame is compared with another one of its API (%#)', { tags: 'slow' }, async (frames, items, expected) => {
+])('a pasted frame is compared with another one of its API (%#)', async (frames, items, expected) => {
   await PAGES.compare.preload?.()
   const user = await renderApp(`?paste#hex=${frames.join('%0A')}`)
   await choose(user, await screen.findByRole('button', { name: 'More actions' }), ...items)
@@ -62,7 +62,7 @@ test.each([
 
 const schemaLine = () => find('.compare-schema').textContent
 
-test('two versions list the changes that their frames do not show, in either direction', { tags: 'slow' }, async () => {
+test('two versions list the changes that their frames do not show, in either direction', async () => {
   await PAGES.compare.preload?.()
   const user = await renderApp('api/Fetch/?v=13&values=example')
   const request = hex('request')

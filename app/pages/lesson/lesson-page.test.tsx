@@ -7,7 +7,7 @@ import { unitsOfKind } from '../../text/course.ts'
 const countOpen = (): number => document.querySelectorAll('.connection-exchanges > li[data-open]').length
 const heading = (): string | undefined => document.querySelector('h1')?.textContent
 
-test('all exchanges open and close together', { tags: 'slow' }, async () => {
+test('all exchanges open and close together', async () => {
   const user = await renderApp('learn/connection/')
   await user.click(await screen.findByText('Open all'))
   expect(countOpen()).toBe(7)
@@ -15,7 +15,7 @@ test('all exchanges open and close together', { tags: 'slow' }, async () => {
   expect(countOpen()).toBe(0)
 })
 
-test('an exchange opens in the editor', { tags: 'slow' }, async () => {
+test('an exchange opens in the editor', async () => {
   const user = await renderApp('learn/connection/')
   await screen.findByText('Open all')
   await user.click(within(document.getElementById('produce')!).getByText('Open in editor'))
@@ -34,7 +34,6 @@ test.each(unitsOfKind('chapter'))('the chapter $id has its name and its frame', 
 
 test.each(['50%', 'nowhere', 'produce/request/body.Nowhere'])(
   'the unknown anchor #%s shows the story',
-  { tags: 'slow' },
   async (hash) => {
     const user = await renderApp(`learn/connection/#${hash}`)
     await user.click(await screen.findByText('Open all'))

@@ -1,4 +1,5 @@
 /** What holds for every story. stories/claims.test.ts pins what their texts say. */
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { errorName, getApi, rowText } from '../../../codec/index.ts'
@@ -54,7 +55,7 @@ describe.each(STORIES.flatMap(({ id, variants }) => variants.map((one) => [`${id
       ).toEqual([])
     })
 
-    it.each([640, 660, 700, 791, 890])('hides no held bar behind a label at %i px', { tags: 'slow' }, async (width) => {
+    it.each([640, 660, 700, 791, 890])('hides no held bar behind a label at %i px', async (width) => {
       const { steps, lanes } = await resolveStory(name)
       const rows = shortenRows(steps).flat()
       const geometry = spreadLanes(lanes, rows, width)

@@ -28,7 +28,7 @@ it('opens a pasted pair on its mismatch, and marks both sides', async () => {
   await waitFor(() => expect(selectionStore.getState().selected?.path).toBe('body.Topics'))
 })
 
-it('checks a response in the editor only once it is edited, and then after every edit', { tags: 'slow' }, async () => {
+it('checks a response in the editor only once it is edited, and then after every edit', async () => {
   const user = await renderApp('api/DeleteGroups/?v=2&values=example')
   const exchange = [...openExchanges.values()].at(-1)!
   await type(user, 'request', 'body.GroupsNames[0]', 'audit')

@@ -63,7 +63,7 @@ test('characters that cannot be seen are shown as escapes, and edited as they ar
   await waitFor(() => expect(textOf(document.body)).not.toContain('\u202e'))
 })
 
-test('several elements are added at once: a given number, or those of a JSON array', { tags: 'slow' }, async () => {
+test('several elements are added at once: a given number, or those of a JSON array', async () => {
   const user = await renderApp('api/OffsetDelete/?values=example')
   const topics = row('request', 'body.Topics')
   await rowMenu(user, 'request', 'body.Topics', 'Add several…')

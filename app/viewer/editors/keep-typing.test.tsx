@@ -16,7 +16,7 @@ test.each([
   ['Produce', 'body.TransactionalId'],
   ['JoinGroup', 'body.Reason'],
   ['Produce', 'body.TopicData[0].PartitionData[0].Records.batch[0].records[0].key'],
-])('Enter on a null focuses its input, and Escape restores the null: %s %s', { tags: 'slow' }, async (api, path) => {
+])('Enter on a null focuses its input, and Escape restores the null: %s %s', async (api, path) => {
   const user = await renderApp(`api/${api}/?values=example`)
   await user.click(find('.row-name', row('request', path)))
   await user.keyboard('{Delete}')
@@ -48,7 +48,7 @@ describe('new content opens at its first input', () => {
     await expectInput(`${RECORDS}.batch[1].records[0].key`)
   })
 
-  test('a batch after a compressed one', { tags: 'slow' }, async () => {
+  test('a batch after a compressed one', async () => {
     const user = await renderApp(FETCH)
     await user.selectOptions(within(row('response', `${RECORDS}.batch[0]`)).getByRole('combobox'), 'gzip')
     await waitFor(() => row('response', `${RECORDS}.batch[0].compressedRecords`))
@@ -56,7 +56,7 @@ describe('new content opens at its first input', () => {
     await expectInput(`${RECORDS}.batch[1].records[0].key`)
   })
 
-  test('a record after a marker, in a data batch of its own', { tags: 'slow' }, async () => {
+  test('a record after a marker, in a data batch of its own', async () => {
     const user = await renderApp(FETCH)
     await rowMenu(user, 'response', RECORDS, 'Add abort marker')
     await expectInput(`${RECORDS}.batch[1].records[0].key.Type`)
@@ -75,7 +75,7 @@ describe('new content opens at its first input', () => {
 describe.each(['tree', 'Fields view'])('a masked value in the %s', (view) => {
   const PASSWORD = 'body.AuthBytes.password'
 
-  test.each([7, 5000])('of %i bytes is replaced by typing, and never shown', { tags: 'slow' }, async (length) => {
+  test.each([7, 5000])('of %i bytes is replaced by typing, and never shown', async (length) => {
     const body = { authBytes: utf8Encode(`\0alice\0${'hunter2'.padEnd(length, 'x')}`) }
     const request = encodeFrame({ side: 'request', apiKey: 36, version: 2, body })
     const user = await renderApp(`api/SaslAuthenticate/?v=2#${encodeFragment({ request })}`)
@@ -98,24 +98,20 @@ describe.each(['tree', 'Fields view'])('a masked value in the %s', (view) => {
   })
 })
 
-test(
-  'the message about dropped values describes the last value, and leaves with an undo',
-  { tags: 'slow' },
-  async () => {
-    const user = await renderApp('api/JoinGroup/?values=example')
-    const metadata = 'body.Protocols[0].Metadata'
-    const message = () => screen.queryAllByText(/^This edit dropped/)[0]?.textContent
-    await type(user, 'request', `${metadata}.version`, '3')
-    await waitFor(() => row('request', `${metadata}.RackId`))
-    await type(user, 'request', `${metadata}.RackId`, 'east')
-    await type(user, 'request', `${metadata}.version`, '1')
-    await waitFor(() => expect(message()).toContain('RackId'))
-    await user.keyboard('3')
-    await expectValue('request', `${metadata}.version`, 'int16 13')
-    expect(message()).toBeUndefined()
-    await user.keyboard('{Backspace}{Backspace}0')
-    await waitFor(() => expect(message()).toContain('RackId'))
-    await user.keyboard('{Control>}z{/Control}')
-    await waitFor(() => expect(message()).toBeUndefined())
-  },
-)
+test('the message about dropped values describes the last value, and leaves with an undo', async () => {
+  const user = await renderApp('api/JoinGroup/?values=example')
+  const metadata = 'body.Protocols[0].Metadata'
+  const message = () => screen.queryAllByText(/^This edit dropped/)[0]?.textContent
+  await type(user, 'request', `${metadata}.version`, '3')
+  await waitFor(() => row('request', `${metadata}.RackId`))
+  await type(user, 'request', `${metadata}.RackId`, 'east')
+  await type(user, 'request', `${metadata}.version`, '1')
+  await waitFor(() => expect(message()).toContain('RackId'))
+  await user.keyboard('3')
+  await expectValue('request', `${metadata}.version`, 'int16 13')
+  expect(message()).toBeUndefined()
+  await user.keyboard('{Backspace}{Backspace}0')
+  await waitFor(() => expect(message()).toContain('RackId'))
+  await user.keyboard('{Control>}z{/Control}')
+  await waitFor(() => expect(message()).toBeUndefined())
+})

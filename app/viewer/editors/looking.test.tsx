@@ -36,7 +36,6 @@ function pressCopy(): DataTransfer {
 describe.each(VIEWS)('in the %s view', (view) => {
   test.each([TOPIC, 'body.TimeoutMs', 'body.TransactionalId', `${RECORD}.value`])(
     'the keys for reading leave %s and the version alone',
-    { tags: 'slow' },
     async (path) => {
       const user = await renderApp(PRODUCE)
       const before = await readBytes()
@@ -54,17 +53,13 @@ describe.each(VIEWS)('in the %s view', (view) => {
     },
   )
 
-  test(
-    'a slash starts an edit of a value that begins with one, and an open editor takes every key',
-    { tags: 'slow' },
-    async () => {
-      const user = await renderApp(PRODUCE)
-      await set(TOPIC, '/10.0.0.1')
-      await select(user, TOPIC, view)
-      await user.keyboard('/a ,.?')
-      expect(await readBytes()).toContain(hexEncode(utf8Encode('\u0007/a ,.?')))
-    },
-  )
+  test('a slash starts an edit of a value that begins with one, and an open editor takes every key', async () => {
+    const user = await renderApp(PRODUCE)
+    await set(TOPIC, '/10.0.0.1')
+    await select(user, TOPIC, view)
+    await user.keyboard('/a ,.?')
+    expect(await readBytes()).toContain(hexEncode(utf8Encode('\u0007/a ,.?')))
+  })
 
   test('Space toggles a boolean', async () => {
     const user = await renderApp('api/Metadata/?v=4')
@@ -81,7 +76,7 @@ describe.each(VIEWS)('in the %s view', (view) => {
     ['invalid UTF-8', hexDecode('61ff0a62')!],
     ['no bytes', new Uint8Array(0)],
     ['null', null],
-  ])('Enter opens and accepts a value of %s', { tags: 'slow' }, async (_, value) => {
+  ])('Enter opens and accepts a value of %s', async (_, value) => {
     const user = await renderApp(PRODUCE)
     await set(`${RECORD}.value`, value)
     const before = await readBytes()
@@ -149,7 +144,6 @@ describe('what the page has copied', () => {
 
   test.each(['body.Topics[0].Topic', 'header.clientId', 'body.Topics', PARTITION])(
     'changes nothing when it is pasted back on %s',
-    { tags: 'slow' },
     async (path) => {
       const user = await renderApp(FETCH)
       const before = await readBytes()
@@ -178,7 +172,7 @@ describe('what the page has copied', () => {
     ['binary over text', hexDecode('0000002a')!, utf8Encode('old')],
     ['digits over binary', utf8Encode('1001'), hexDecode('00ff')!],
     ['a last line break', utf8Encode('line\n'), utf8Encode('old')],
-  ])('arrives unchanged in another field: %s', { tags: 'slow' }, async (_, value, old) => {
+  ])('arrives unchanged in another field: %s', async (_, value, old) => {
     const user = await renderApp(PRODUCE)
     await set(`${RECORD}.value`, value)
     await set(`${RECORD}.key`, value)
@@ -220,7 +214,6 @@ describe('what the page has copied', () => {
 
   test.each<Value>([utf8Encode('line\n'), hexDecode('0000000a00120000000000010000')!, null])(
     'keeps the value %s when it is pasted back in the tree',
-    { tags: 'slow' },
     async (value) => {
       const user = await renderApp(PRODUCE)
       await set(`${RECORD}.value`, value)
@@ -234,20 +227,16 @@ describe('what the page has copied', () => {
   )
 })
 
-test.each(VIEWS)(
-  'Ctrl+C copies the selected value in the %s view, so that Ctrl+V changes nothing',
-  { tags: 'slow' },
-  async (view) => {
-    const user = await renderApp(PRODUCE)
-    const before = await readBytes()
-    await select(user, TOPIC, view)
-    const data = pressCopy()
-    expect(data.getData('text/plain')).toBe('orders')
-    await user.paste(data)
-    await screen.findAllByText('The pasted bytes are already there')
-    expect(await readBytes()).toBe(before)
-  },
-)
+test.each(VIEWS)('Ctrl+C copies the selected value in the %s view, so that Ctrl+V changes nothing', async (view) => {
+  const user = await renderApp(PRODUCE)
+  const before = await readBytes()
+  await select(user, TOPIC, view)
+  const data = pressCopy()
+  expect(data.getData('text/plain')).toBe('orders')
+  await user.paste(data)
+  await screen.findAllByText('The pasted bytes are already there')
+  expect(await readBytes()).toBe(before)
+})
 
 test('Ctrl+C on a masked value says that it copies nothing', async () => {
   const user = await renderApp('api/SaslAuthenticate/?v=2')

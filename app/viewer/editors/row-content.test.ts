@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest'
 import {
   applyEdit,
@@ -39,26 +40,22 @@ const bytesAt = (layout: Layout, path: string): string => {
   return layout.bytes.slice(layout.start(row), layout.end(row)).join(' ')
 }
 
-it(
-  'a duplicated element has the same bytes, in every message, unknown tagged fields included',
-  { tags: 'slow' },
-  async () => {
-    let count = 0
-    for (const { name, validVersions } of listMessages()) {
-      const schema = getMessage(name)
-      const version = validVersions.hi
-      const value = structWithUnknownTags(resolveMessage(schema, version), sampleValue(schema, version, 'populated'))
-      const layout = decodeMessage(schema, version, encodeMessage(schema, version, value))
-      for (let row = 0; row < layout.rowCount; row++) {
-        if (layout.shape(row).role !== 'element') continue
-        const path = layout.path(row)
-        const after = decodeMessage(schema, version, await applyEdit(layout, duplicateElement(layout, row, path)!))
-        const index = Number(/(\d+)\]$/.exec(path)![1])
-        expect(after.problems, `${name} ${path}`).toEqual(layout.problems)
-        expect(bytesAt(after, siblingPath(path, index + 1)), `${name} ${path}`).toBe(bytesAt(layout, path))
-        count++
-      }
+it('a duplicated element has the same bytes, in every message, unknown tagged fields included', async () => {
+  let count = 0
+  for (const { name, validVersions } of listMessages()) {
+    const schema = getMessage(name)
+    const version = validVersions.hi
+    const value = structWithUnknownTags(resolveMessage(schema, version), sampleValue(schema, version, 'populated'))
+    const layout = decodeMessage(schema, version, encodeMessage(schema, version, value))
+    for (let row = 0; row < layout.rowCount; row++) {
+      if (layout.shape(row).role !== 'element') continue
+      const path = layout.path(row)
+      const after = decodeMessage(schema, version, await applyEdit(layout, duplicateElement(layout, row, path)!))
+      const index = Number(/(\d+)\]$/.exec(path)![1])
+      expect(after.problems, `${name} ${path}`).toEqual(layout.problems)
+      expect(bytesAt(after, siblingPath(path, index + 1)), `${name} ${path}`).toBe(bytesAt(layout, path))
+      count++
     }
-    expect(count).toBeGreaterThan(500)
-  },
-)
+  }
+  expect(count).toBeGreaterThan(500)
+})

@@ -31,7 +31,7 @@ it('edits a value, marks what followed, and goes on with Tab', async () => {
   expect([document.activeElement, selected()]).toEqual([view(), 'body.TimeoutMs'])
 })
 
-it('starts a line with each record, and adds and removes one', { tags: 'slow' }, async () => {
+it('starts a line with each record, and adds and removes one', async () => {
   const user = await openFields('api/Produce/?v=13&values=example')
   await user.click(screen.getByRole('button', { name: 'Add to recordCount' }))
   await waitFor(() => expect(document.activeElement).toBe(within(field(`${RECORD}[3].key`)).getByRole('textbox')))
@@ -40,7 +40,7 @@ it('starts a line with each record, and adds and removes one', { tags: 'slow' },
   await waitFor(() => expect(field(`${RECORD}[3].length`)).toBeNull())
 })
 
-it('truncates a long value unless it is selected, and makes it null and back', { tags: 'slow' }, async () => {
+it('truncates a long value unless it is selected, and makes it null and back', async () => {
   const user = await openFields('api/Produce/?v=13&values=example')
   const path = `${RECORD}[0].value`
   expect(field(path).querySelector('code')!.textContent).toContain('…')
@@ -85,7 +85,6 @@ it('presents from a URL, and keeps `present` in it until the dialog closes', asy
 
 it.each(['', 'learn/connection/', 'api/Heartbeat/?view=fields'])(
   'undoes and redoes one edit at a time at "%s"',
-  { tags: 'slow' },
   async (url) => {
     const user = await renderApp(url)
     const id = () => document.querySelector('.field[data-path="header.correlationId"] .field-box')!

@@ -61,7 +61,7 @@ test('inserted and deleted bytes change lengths, and Escape takes back what was 
   await expectHex('request', before)
 })
 
-test('text is written with T, and an element that is deleted is no longer counted', { tags: 'slow' }, async () => {
+test('text is written with T, and an element that is deleted is no longer counted', async () => {
   const user = await renderApp('api/OffsetDelete/?values=example')
   await enterAt(user, CLIENT)
   await user.keyboard('t')
@@ -74,36 +74,32 @@ test('text is written with T, and an element that is deleted is no longer counte
   await waitFor(() => expect(textOf(row('request', 'body.Topics'))).toContain('1 element'))
 })
 
-test(
-  'a checksum follows, or stays as it was; one that is written over stays until it is fixed',
-  { tags: 'slow' },
-  async () => {
-    const user = await renderApp('api/Produce/?v=9&values=example')
-    await unfold(user, 'request', BATCH)
-    const crc = row('request', `${BATCH}.crc`)
-    await waitFor(() => expect(textOf(crc)).toContain('matches'))
-    await enterAt(user, `${BATCH}.records[0].value`)
-    await user.keyboard('5b')
-    await waitFor(() => expect(textOf(bar())).toContain('The checksum follows'))
-    await waitFor(() => expect(textOf(crc)).toContain('matches'))
-    await user.click(within(bar()).getByRole('button', { name: 'Leave it as it was' }))
-    await waitFor(() => expect(textOf(crc)).not.toContain('matches'))
-    await user.keyboard('{Escape}')
-    await waitFor(() => expect(textOf(crc)).toContain('matches'))
+test('a checksum follows, or stays as it was; one that is written over stays until it is fixed', async () => {
+  const user = await renderApp('api/Produce/?v=9&values=example')
+  await unfold(user, 'request', BATCH)
+  const crc = row('request', `${BATCH}.crc`)
+  await waitFor(() => expect(textOf(crc)).toContain('matches'))
+  await enterAt(user, `${BATCH}.records[0].value`)
+  await user.keyboard('5b')
+  await waitFor(() => expect(textOf(bar())).toContain('The checksum follows'))
+  await waitFor(() => expect(textOf(crc)).toContain('matches'))
+  await user.click(within(bar()).getByRole('button', { name: 'Leave it as it was' }))
+  await waitFor(() => expect(textOf(crc)).not.toContain('matches'))
+  await user.keyboard('{Escape}')
+  await waitFor(() => expect(textOf(crc)).toContain('matches'))
 
-    await enterAt(user, `${BATCH}.crc`)
-    await user.keyboard('00')
-    await waitFor(() => expect(textOf(crc)).not.toContain('matches'))
-    await enterAt(user, `${BATCH}.records[0].value`)
-    await user.keyboard('5b')
-    await waitFor(() => expect(textOf(crc)).not.toContain('matches'))
-    await user.click(screen.getByRole('button', { name: 'Apply fix' }))
-    await waitFor(() => expect(textOf(crc)).toContain('matches'))
-    await expectValue('request', `${BATCH}.records[0].value`, '["item')
-  },
-)
+  await enterAt(user, `${BATCH}.crc`)
+  await user.keyboard('00')
+  await waitFor(() => expect(textOf(crc)).not.toContain('matches'))
+  await enterAt(user, `${BATCH}.records[0].value`)
+  await user.keyboard('5b')
+  await waitFor(() => expect(textOf(crc)).not.toContain('matches'))
+  await user.click(screen.getByRole('button', { name: 'Apply fix' }))
+  await waitFor(() => expect(textOf(crc)).toContain('matches'))
+  await expectValue('request', `${BATCH}.records[0].value`, '["item')
+})
 
-test('where the bytes no longer decode, the tree keeps what is before the break', { tags: 'slow' }, async () => {
+test('where the bytes no longer decode, the tree keeps what is before the break', async () => {
   const user = await renderApp('api/OffsetDelete/?values=example&tree=every')
   await enterAt(user, 'body.Topics.length')
   await user.keyboard('7f')
@@ -135,7 +131,7 @@ for (const [api, version, path] of [
   ['JoinGroup', 9, 'body.MemberId'],
   ['Produce', 9, 'body.TransactionalId'],
 ] as const)
-  test(`text goes into an empty field: ${path} of ${api} v${version}`, { tags: 'slow' }, async () => {
+  test(`text goes into an empty field: ${path} of ${api} v${version}`, async () => {
     const user = await renderApp(`api/${api}/?v=${version}`)
     await enterAt(user, path)
     await user.keyboard('I')
@@ -145,7 +141,7 @@ for (const [api, version, path] of [
     await waitFor(() => expect(textOf(bar())).toContain('Lengths follow'))
   })
 
-test('Backspace takes back a digit', { tags: 'slow' }, async () => {
+test('Backspace takes back a digit', async () => {
   const user = await renderApp('api/OffsetDelete/?values=example')
   const before = hex('request')
   await enterAt(user, 'body.GroupId')
@@ -166,7 +162,7 @@ test.each([
   ['tAé{Backspace}B', 'ABop'],
   ['{ArrowRight}{Backspace}41', 'Ahop'],
   ['i41i42{Backspace}', 'Ashop'],
-])('while overwriting, Backspace restores and steps back: %s', { tags: 'slow' }, async (keys, value) => {
+])('while overwriting, Backspace restores and steps back: %s', async (keys, value) => {
   const user = await renderApp('api/OffsetDelete/?values=example')
   await enterAt(user, 'body.GroupId')
   await user.keyboard(keys)
@@ -189,27 +185,23 @@ test('a bracket that needs Option and Shift goes to the next field, and selects 
   expect(selectionStore.getState()).toMatchObject({ selected: { path: 'body.GroupId' }, range: null })
 })
 
-test(
-  'where keys are text, what is pasted is text, and Backspace takes away whole characters',
-  { tags: 'slow' },
-  async () => {
-    const user = await renderApp('api/OffsetDelete/?values=example')
-    await enterAt(user, CLIENT)
-    await user.keyboard('t')
-    await navigator.clipboard.writeText('cafe')
-    await user.paste()
-    await expectValue('request', CLIENT, '"cafe-1"')
-    await user.keyboard('{Insert}')
-    await navigator.clipboard.writeText('é😀')
-    await user.paste()
-    for (const value of ['cafeé😀-1', 'cafeé-1', 'cafe-1', 'caf-1']) {
-      await expectValue('request', CLIENT, `"${value}"`)
-      await user.keyboard('{Backspace}')
-    }
-  },
-)
+test('where keys are text, what is pasted is text, and Backspace takes away whole characters', async () => {
+  const user = await renderApp('api/OffsetDelete/?values=example')
+  await enterAt(user, CLIENT)
+  await user.keyboard('t')
+  await navigator.clipboard.writeText('cafe')
+  await user.paste()
+  await expectValue('request', CLIENT, '"cafe-1"')
+  await user.keyboard('{Insert}')
+  await navigator.clipboard.writeText('é😀')
+  await user.paste()
+  for (const value of ['cafeé😀-1', 'cafeé-1', 'cafe-1', 'caf-1']) {
+    await expectValue('request', CLIENT, `"${value}"`)
+    await user.keyboard('{Backspace}')
+  }
+})
 
-test('bytes go in front of the value of a record too', { tags: 'slow' }, async () => {
+test('bytes go in front of the value of a record too', async () => {
   const user = await renderApp('api/Produce/?v=9&values=example')
   const value = `${BATCH}.records[0].value`
   await enterAt(user, value)
@@ -221,7 +213,7 @@ test('bytes go in front of the value of a record too', { tags: 'slow' }, async (
   await waitFor(() => expect(screen.queryAllByRole('button', { name: 'Apply fix' })).toHaveLength(0))
 })
 
-test('an undo within a byte takes the caret back to its first digit', { tags: 'slow' }, async () => {
+test('an undo within a byte takes the caret back to its first digit', async () => {
   const user = await renderApp('api/Heartbeat/?v=4&values=example')
   await enterAt(user, 'body.GroupId')
   await user.keyboard('5')
@@ -234,7 +226,7 @@ test('an undo within a byte takes the caret back to its first digit', { tags: 's
   await expectValue('request', 'body.GroupId', '"Zhop"')
 })
 
-test('a click on the selected field takes the caret back to its start', { tags: 'slow' }, async () => {
+test('a click on the selected field takes the caret back to its start', async () => {
   const user = await renderApp('api/OffsetDelete/?values=example')
   await enterAt(user, CLIENT)
   for (let i = 0; i < 3; i++) await user.keyboard('{ArrowRight}')
@@ -243,7 +235,7 @@ test('a click on the selected field takes the caret back to its start', { tags: 
   await expectValue('request', CLIENT, '"dhop-1"')
 })
 
-test('Ctrl+A selects all bytes; a list without an element has nothing to fix', { tags: 'slow' }, async () => {
+test('Ctrl+A selects all bytes; a list without an element has nothing to fix', async () => {
   const user = await renderApp('api/CreateTopics/?v=5&values=example')
   await selectBytesOf(user, 'body.Topics[1]')
   await user.keyboard('{Delete}')

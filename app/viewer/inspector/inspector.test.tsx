@@ -33,7 +33,7 @@ describe('the inspector', () => {
     ['body.TransactionalId', 'Request / TransactionalId', 'stored plus one, as a varint: hex 00 means null.'],
     ['body.TopicData.length', 'TopicData / length 1 byte at 0x001c', '2 − 1 = 1 element'],
     ['header._tags', 'tagged_fields 1 byte at 0x0014', 'No tagged field follows.'],
-  ])('explains the bytes of %s, with More as its only button', { tags: 'slow' }, async (path, extent, encoding) => {
+  ])('explains the bytes of %s, with More as its only button', async (path, extent, encoding) => {
     await renderApp(PRODUCE)
     select(path)
     expect(text()).toContain(extent)
@@ -66,7 +66,7 @@ describe('the inspector', () => {
     expect(text()).not.toContain('Cause')
   })
 
-  test('has its tools under More, and their keys without it', { tags: 'slow' }, async () => {
+  test('has its tools under More, and their keys without it', async () => {
     const user = await renderApp(PRODUCE)
     select('body.Acks')
     await user.keyboard(']')
@@ -89,7 +89,7 @@ describe('the inspector', () => {
   })
 })
 
-test('the side effects of a removal stay until the user selects another row', { tags: 'slow' }, async () => {
+test('the side effects of a removal stay until the user selects another row', async () => {
   const user = await renderApp('api/Metadata/?v=12&values=example')
   await user.click(row('request', 'body.Topics[0]'))
   await user.keyboard('{Delete}')

@@ -14,7 +14,7 @@ async function openCompressed(codec: string) {
   return user
 }
 
-test('records are added, duplicated and removed inside', { tags: 'slow' }, async () => {
+test('records are added, duplicated and removed inside', async () => {
   const user = await openCompressed('gzip')
   await unfold(user, 'request', BATCH)
   await user.click(inside(`${BATCH}.records[1]`))
@@ -53,29 +53,25 @@ test('compression and magic are chosen by name, and the records go along', async
 
 const isDecompressedShown = (): boolean => screen.queryByRole('grid', { name: /decompressed$/ }) !== null
 
-test(
-  'choosing a codec shows the compressed bytes, and a click on a record the decompressed ones',
-  { tags: 'slow' },
-  async () => {
-    const user = await renderApp('api/Produce/?v=9&values=example')
-    const plain = hex('request')
-    const codecs = within(row('request', BATCH)).getByRole('combobox', { name: /^Compression of/ })
-    for (const codec of ['gzip', 'lz4']) {
-      await user.click(inside(`${BATCH}.records[0]`))
-      expect(isDecompressedShown()).toBe(codec === 'lz4')
-      await user.selectOptions(codecs, codec)
-      await waitFor(() =>
-        expect(textOf(compressed())).toMatch(new RegExp(`${codec} ?\\d+ bytes ?on the wire, 138 uncompressed`)),
-      )
-      expect(isDecompressedShown()).toBe(false)
-    }
-    await user.keyboard('{Control>}zz{/Control}')
-    await waitFor(() => expect(hex('request')).toBe(plain))
-    await user.keyboard('{Control>}y{/Control}')
-    await waitFor(() => expect(textOf(compressed())).toContain('138 uncompressed'))
-    expect(isDecompressedShown()).toBe(false)
+test('choosing a codec shows the compressed bytes, and a click on a record the decompressed ones', async () => {
+  const user = await renderApp('api/Produce/?v=9&values=example')
+  const plain = hex('request')
+  const codecs = within(row('request', BATCH)).getByRole('combobox', { name: /^Compression of/ })
+  for (const codec of ['gzip', 'lz4']) {
     await user.click(inside(`${BATCH}.records[0]`))
-    expect(isDecompressedShown()).toBe(true)
-    expect(find('.grid-box').firstElementChild!.textContent).toBe('Decompressed bytes')
-  },
-)
+    expect(isDecompressedShown()).toBe(codec === 'lz4')
+    await user.selectOptions(codecs, codec)
+    await waitFor(() =>
+      expect(textOf(compressed())).toMatch(new RegExp(`${codec} ?\\d+ bytes ?on the wire, 138 uncompressed`)),
+    )
+    expect(isDecompressedShown()).toBe(false)
+  }
+  await user.keyboard('{Control>}zz{/Control}')
+  await waitFor(() => expect(hex('request')).toBe(plain))
+  await user.keyboard('{Control>}y{/Control}')
+  await waitFor(() => expect(textOf(compressed())).toContain('138 uncompressed'))
+  expect(isDecompressedShown()).toBe(false)
+  await user.click(inside(`${BATCH}.records[0]`))
+  expect(isDecompressedShown()).toBe(true)
+  expect(find('.grid-box').firstElementChild!.textContent).toBe('Decompressed bytes')
+})

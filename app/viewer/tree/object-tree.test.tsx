@@ -50,7 +50,7 @@ describe('the compact tree', () => {
     expect(paths('request')).toContain(`${BATCH}.records[3].key`)
   })
 
-  test('compresses a batch from its row, and appends to it', { tags: 'slow' }, async () => {
+  test('compresses a batch from its row, and appends to it', async () => {
     const user = await renderApp(PRODUCE)
     await user.selectOptions(within(row('request', BATCH)).getByRole('combobox'), 'gzip')
     await waitFor(() => expect(paths('request')).toContain(`${BATCH}.compressedRecords`))
@@ -69,7 +69,7 @@ describe('the compact tree', () => {
     expect(row('request', `${BATCH}.crc`).className).toContain('is-error')
   })
 
-  test('replaces a null by what is typed, and restores it from the menu', { tags: 'slow' }, async () => {
+  test('replaces a null by what is typed, and restores it from the menu', async () => {
     const user = await renderApp(PRODUCE)
     const before = hex('request')
     await type(user, 'request', 'body.TransactionalId', 'tx')
@@ -120,7 +120,7 @@ describe('the compact tree', () => {
 })
 
 describe('a table', () => {
-  test('has the keys of the tree, with arrows between its cells', { tags: 'slow' }, async () => {
+  test('has the keys of the tree, with arrows between its cells', async () => {
     const user = await renderApp(METADATA)
     await user.click(row('response', 'body.Brokers[0]'))
     await user.keyboard('{ArrowRight}{ArrowRight}{ArrowDown}')
@@ -133,7 +133,7 @@ describe('a table', () => {
     expect(selected()).toBe('body.ClusterId')
   })
 
-  test('edits an array of numbers in its cell', { tags: 'slow' }, async () => {
+  test('edits an array of numbers in its cell', async () => {
     const user = await renderApp(METADATA)
     await type(user, 'response', `${PARTITIONS}[1].IsrNodes`, '3, 1')
     await waitFor(() => expect(label('response', `${PARTITIONS}[1].IsrNodes`)).toContain('[3, 1]'))

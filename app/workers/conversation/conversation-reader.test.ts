@@ -1,3 +1,4 @@
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
@@ -47,7 +48,7 @@ const framesIn = (rows: readonly ConversationRow[]): readonly number[] =>
 describe.each(['kcat-group-sll.pcap', 'java-client.pcap', 'kafkajs-admin-txn.pcap', 'consumer/rebalance-loop.pcap'])(
   '%s',
   (name) => {
-    it('has as many exchanges for each common filter as it counts', { tags: 'slow' }, async () => {
+    it('has as many exchanges for each common filter as it counts', async () => {
       const page = await opened(fileOf(name))
       const { counts, exchanges } = page.state
       expect(page.state).toMatchObject({ phase: 'done', searched: 1 })
@@ -196,7 +197,7 @@ it('has each exchange of the list once, whatever the file is', async () => {
   }
 })
 
-it('finds the slowest of the listed exchanges', { tags: 'slow' }, async () => {
+it('finds the slowest of the listed exchanges', async () => {
   const page = await opened(fileOf('java-client.pcap'))
   for (const filter of ['', 'Metadata']) {
     const rows = await page.filtered(filter)
@@ -209,7 +210,6 @@ it('finds the slowest of the listed exchanges', { tags: 'slow' }, async () => {
 
 it.each(['pcapng', 'jsonl'] as const)(
   'marks a filtered %s file as a part, which accuses no consumer',
-  { tags: 'slow' },
   async (format) => {
     const page = await opened(
       new File([gunzipSync(readFileSync('codec/testdata/incidents/broker-killed.pcap.gz'))], 'a.pcap'),

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { afterEach, describe, expect, it, vi } from 'vitest'
@@ -132,7 +133,7 @@ describe.each(someOf(RECORDINGS))('the frames of %s, as they come', (name) => {
   })
 })
 
-it('keeps a filtered list right while responses come', { tags: 'slow' }, async () => {
+it('keeps a filtered list right while responses come', async () => {
   const frames = await framesOf('java-client.pcap')
   for (const filter of someOf(['records', '-error', '<1ms', '"orders" Fetch'])) {
     const tap = new FakeTap()
@@ -149,7 +150,7 @@ it('keeps a filtered list right while responses come', { tags: 'slow' }, async (
   }
 })
 
-it('drops the oldest frames, counts only the others, and says how many there were', { tags: 'slow' }, async () => {
+it('drops the oldest frames, counts only the others, and says how many there were', async () => {
   const frames = await framesOf('java-client.pcap')
   const tap = new FakeTap({ keep: 2 << 20 })
   const page = await connected(tap)

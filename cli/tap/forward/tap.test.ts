@@ -1,3 +1,4 @@
+// @module-tag slow
 import { once } from 'node:events'
 import { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -293,48 +294,44 @@ describe('the port of a broker', () => {
   })
 })
 
-it(
-  'closes the connection to the broker if the client is gone before the broker responds',
-  { tags: 'slow' },
-  async () => {
-    let open = 0
-    const broker = await used(
-      // Its handshake takes longer than the client stays.
-      startServer(
-        (socket) => {
-          open++
-          socket.resume().on('end', () => socket.end())
-          socket.on('close', () => open--)
-        },
-        { cert: TEST_CERTIFICATE, key: TEST_KEY },
-      ),
-    )
-    let shown = 0
-    const connected = () => {
-      shown++
-      return { bytes: () => undefined, closed: () => undefined }
-    }
-    const { tap } = await tapTo(
-      [broker.address],
-      { tls: { ca: TEST_CERTIFICATE, servername: 'broker.test' } },
-      { connected },
-    )
-    const clients = Array.from({ length: 100 }, () => connectTo(tap.address))
-    await Promise.all(
-      clients.map(async (client) => {
-        await once(client, 'connect')
-        client.resetAndDestroy()
-      }),
-    )
-    // One more connection shows that the tap has dealt with those before it.
-    const last = connectTo(tap.address)
-    await once(last, 'connect')
-    await expect.poll(() => open).toBe(1)
-    last.destroy()
-    await expect.poll(() => open).toBe(0)
-    expect(shown).toBe(0)
-  },
-)
+it('closes the connection to the broker if the client is gone before the broker responds', async () => {
+  let open = 0
+  const broker = await used(
+    // Its handshake takes longer than the client stays.
+    startServer(
+      (socket) => {
+        open++
+        socket.resume().on('end', () => socket.end())
+        socket.on('close', () => open--)
+      },
+      { cert: TEST_CERTIFICATE, key: TEST_KEY },
+    ),
+  )
+  let shown = 0
+  const connected = () => {
+    shown++
+    return { bytes: () => undefined, closed: () => undefined }
+  }
+  const { tap } = await tapTo(
+    [broker.address],
+    { tls: { ca: TEST_CERTIFICATE, servername: 'broker.test' } },
+    { connected },
+  )
+  const clients = Array.from({ length: 100 }, () => connectTo(tap.address))
+  await Promise.all(
+    clients.map(async (client) => {
+      await once(client, 'connect')
+      client.resetAndDestroy()
+    }),
+  )
+  // One more connection shows that the tap has dealt with those before it.
+  const last = connectTo(tap.address)
+  await once(last, 'connect')
+  await expect.poll(() => open).toBe(1)
+  last.destroy()
+  await expect.poll(() => open).toBe(0)
+  expect(shown).toBe(0)
+})
 
 it('says why it cannot listen', async () => {
   const other = await used(startServer(() => undefined))

@@ -1,4 +1,5 @@
 /** The evidence of every finding in the recordings, and the rare cases of codec/testdata/captures/rare-incidents/. */
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { listFolder } from '../../../cli/folders.mjs'
@@ -19,7 +20,6 @@ const RECORDINGS = ['incidents', 'captures/findings', 'captures/consumer', 'capt
 
 it.each(someOf(RECORDINGS))(
   'the evidence in %s names frames and fields that exist, in the order of time',
-  { tags: 'slow' },
   async (path) => {
     const summary = await summaryOf(path)
     expect(summary.coverage.skipped).not.toHaveProperty('failed-rule')

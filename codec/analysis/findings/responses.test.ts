@@ -1,4 +1,5 @@
 /** No response of Apache Kafka in our recordings is said to break a rule, even if the capture has lost packets. */
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
@@ -48,7 +49,7 @@ async function listAlarms(file: Buffer, checksEach = false): Promise<string[]> {
   return [...alarms, ...findings.map(({ what }) => what), ...[...inspection.findings.failures.values()].map(String)]
 }
 
-it.each(someOf(FILES))('finds no wrong response in %s', { tags: 'slow' }, async (name) => {
+it.each(someOf(FILES))('finds no wrong response in %s', async (name) => {
   const file = name.endsWith('.gz') ? gunzipSync(readFileSync(name)) : readFileSync(name)
   expect(await listAlarms(file, true)).toEqual([])
   if (file.readUInt32LE() !== PCAP_MAGIC) return

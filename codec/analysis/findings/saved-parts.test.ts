@@ -1,4 +1,5 @@
 /** What a filter left out of a saved file supports no finding, and what it kept still does. */
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -69,7 +70,7 @@ const withoutMarks = (file: Uint8Array) =>
 
 // Those about certificates have no frames.
 describe.each(someOf(NAMES.filter((name) => !name.includes('certificate'))))('%s', (name) => {
-  it('accuses nobody under random filters', { tags: 'slow' }, async () => {
+  it('accuses nobody under random filters', async () => {
     const whole = await open(name)
     const property = fc.asyncProperty(filtersFor(whole), fc.boolean(), async (filter, isCli) => {
       expect(listAccusations(name, whole, await partOf(whole, filter, isCli ? saveAsCli : saveAsPage))).toEqual([])
@@ -77,7 +78,7 @@ describe.each(someOf(NAMES.filter((name) => !name.includes('certificate'))))('%s
     await fc.assert(property, { numRuns: runs(4), plugins: [fc.unbiased()] })
   })
 
-  it('is an ordinary file if nothing is left out, and its parts keep their findings', { tags: 'slow' }, async () => {
+  it('is an ordinary file if nothing is left out, and its parts keep their findings', async () => {
     const whole = await open(name)
     const saved = await partOf(whole, 'size>0B')
     expect(Buffer.from(saved.file).equals(saveAsPage(whole, 'pcapng'))).toBe(true)
@@ -100,7 +101,7 @@ it.each([
   ['healthy-leader-election', 'error'],
   ['poll-interval-librdkafka', '-size>100B'],
   ['recreated', '-broker=127.0.0.1:33432 -Metadata'],
-])('%s with the filter %s accuses nobody, thanks to its marks', { tags: 'slow' }, async (name, filter) => {
+])('%s with the filter %s accuses nobody, thanks to its marks', async (name, filter) => {
   const whole = await open(name)
   const part = await partOf(whole, filter)
   expect(listAccusations(name, whole, part)).toEqual([])
@@ -115,13 +116,13 @@ it.each([
   ['broker-frozen', 'slow', 'warning slow-broker'],
   ['timestamp-unit', 'error', 'error error-response'],
   ['rebalance-held', 'rebalance', 'info slow-rebalance'],
-])('%s with the filter %s keeps its %s', { tags: 'slow' }, async (name, filter, expected) => {
+])('%s with the filter %s keeps its %s', async (name, filter, expected) => {
   const { findings, list } = await partOf(await open(name), filter)
   expect(list.caveats['omitted-exchange']).toBeGreaterThan(0)
   expect(findings.map(({ severity, code }) => `${severity} ${code}`)).toContain(expected)
 })
 
-it('gives the time until a new leader only as an upper bound', { tags: 'slow' }, async () => {
+it('gives the time until a new leader only as an upper bound', async () => {
   const whole = await open('broker-killed')
   const outageIn = ({ findings }: Recording) => findings.find(({ code }) => code === 'broker-down')!.what
   expect(outageIn(whole)).toMatch(/moved to broker \d after/)

@@ -1,4 +1,5 @@
 /** What was not seen is unknown: no part of a healthy recording may give a warning. */
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import fc from 'fast-check'
@@ -42,29 +43,25 @@ async function listParties(file: Buffer): Promise<Set<number>[]> {
 }
 
 describe.each(someOf(listFolder(FOLDER).filter((name) => name.startsWith('healthy-'))))('%s', (name) => {
-  it(
-    'gives no warning without some packets, or cut to one broker, one client or a later start',
-    { tags: 'slow' },
-    async () => {
-      const file = gunzipSync(readFileSync(`${FOLDER}/${name}`))
-      const [packets, parties] = [listPackets(file), await listParties(file)]
-      const index = fc.integer({ min: 0, max: packets.length - 1 })
-      const cuts = fc.record({
-        lost: fc.array(index, { maxLength: Math.ceil(packets.length / 30), size: 'max' }),
-        party: fc.option(fc.nat(parties.length - 1), { freq: 2 }),
-        start: fc.oneof(fc.constant(0), index),
-      })
-      const property = fc.asyncProperty(cuts, async ({ lost, party, start }) => {
-        const isWanted = ({ ports }: Packet) => party === null || ports.some((port) => parties[party]!.has(port))
-        const kept = packets.filter((packet, i) => i >= start && !lost.includes(i) && isWanted(packet))
-        fc.pre(kept.length > 0)
-        const { findings, coverage } = await summarise(
-          Buffer.concat([file.subarray(0, FILE_HEADER), ...kept.map(({ bytes }) => bytes)]),
-        )
-        expect(findings.filter(({ severity }) => severity !== 'info').map(({ message }) => message)).toEqual([])
-        expect(coverage.skipped).not.toHaveProperty('failed-rule')
-      })
-      await fc.assert(property, { numRuns: runs(24), plugins: [fc.unbiased()] })
-    },
-  )
+  it('gives no warning without some packets, or cut to one broker, one client or a later start', async () => {
+    const file = gunzipSync(readFileSync(`${FOLDER}/${name}`))
+    const [packets, parties] = [listPackets(file), await listParties(file)]
+    const index = fc.integer({ min: 0, max: packets.length - 1 })
+    const cuts = fc.record({
+      lost: fc.array(index, { maxLength: Math.ceil(packets.length / 30), size: 'max' }),
+      party: fc.option(fc.nat(parties.length - 1), { freq: 2 }),
+      start: fc.oneof(fc.constant(0), index),
+    })
+    const property = fc.asyncProperty(cuts, async ({ lost, party, start }) => {
+      const isWanted = ({ ports }: Packet) => party === null || ports.some((port) => parties[party]!.has(port))
+      const kept = packets.filter((packet, i) => i >= start && !lost.includes(i) && isWanted(packet))
+      fc.pre(kept.length > 0)
+      const { findings, coverage } = await summarise(
+        Buffer.concat([file.subarray(0, FILE_HEADER), ...kept.map(({ bytes }) => bytes)]),
+      )
+      expect(findings.filter(({ severity }) => severity !== 'info').map(({ message }) => message)).toEqual([])
+      expect(coverage.skipped).not.toHaveProperty('failed-rule')
+    })
+    await fc.assert(property, { numRuns: runs(24), plugins: [fc.unbiased()] })
+  })
 })

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, it } from 'vitest'
 import { formatMermaid, rowText, sequencePicture, stateOfStep } from '../../index.ts'
 import { analyseCapture, incidentBytes } from '../../testdata/sequences.ts'
@@ -48,7 +49,7 @@ it.each(INCIDENTS)('draws every step of the findings of %s, in the order of time
 it.each([
   ['broker-killed', ['producer', 'client not known', 'leads orders-0', 'leads orders-1', 'led orders-2']],
   ['blocked-loop', ['group thumbnailers', 'coordinator']],
-])('gives the lanes of %s their roles', { tags: 'slow' }, async (name, roles) => {
+])('gives the lanes of %s their roles', async (name, roles) => {
   const { read, analysis } = await analyseCapture(incidentBytes(name))
   const { lanes } = await drawFinding(read, analysis, analysis.inspection.findings.report()[0]!.evidence, [])
   expect(lanes.map(({ detail }) => detail)).toEqual(roles)

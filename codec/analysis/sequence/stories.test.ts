@@ -1,4 +1,5 @@
 /** Each mechanism in a recording of three real nodes can be read from the rows alone. */
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { decodeAs, type Followed, specOf, withUsedLanes } from '../../index.ts'
 import { analyseCapture, incidentBytes } from '../../testdata/sequences.ts'
@@ -112,29 +113,24 @@ describe('the stories', () => {
       'steady to Broker 2: Produce moving-0, 1 record, epoch 0, sequence 3, Acks -1, retry',
     ]))
 
-  it('the quorum elects a leader', { tags: 'slow' }, () =>
+  it('the quorum elects a leader', () =>
     expectStory(follow('partition', '__cluster_metadata-0').lines, [
       'Broker 1 to Broker 2: EndQuorumEpoch LeaderEpoch 1',
       'Broker 2 to Broker 1: Vote PreVote, epoch 1',
       'Broker 2 to Broker 3: Vote epoch 2',
       'Broker 3 to Broker 2: Vote response granted',
       'Broker 2 to Broker 3: BeginQuorumEpoch LeaderId 2, LeaderEpoch 2',
-    ]),
-  )
+    ]))
 
-  it(
-    'the search for the leader of the quorum is routine, unlike that for the leader of a topic',
-    { tags: 'slow' },
-    () => {
-      const refusals = (partition: string) => {
-        const { rows, lines } = follow('partition', partition)
-        const own = rows.filter((_, i) => /NOT_LEADER_OR_FOLLOWER|FENCED_LEADER_EPOCH/.test(lines[i]!))
-        return new Set(own.map((row) => row.kind !== 'fold' && `${row.response!.parts[0]!.kind} ${row.isFailed}`))
-      }
-      expect(refusals('__cluster_metadata-0')).toEqual(new Set(['routine false']))
-      expect(refusals('moving-0')).toEqual(new Set(['error true']))
-    },
-  )
+  it('the search for the leader of the quorum is routine, unlike that for the leader of a topic', () => {
+    const refusals = (partition: string) => {
+      const { rows, lines } = follow('partition', partition)
+      const own = rows.filter((_, i) => /NOT_LEADER_OR_FOLLOWER|FENCED_LEADER_EPOCH/.test(lines[i]!))
+      return new Set(own.map((row) => row.kind !== 'fold' && `${row.response!.parts[0]!.kind} ${row.isFailed}`))
+    }
+    expect(refusals('__cluster_metadata-0')).toEqual(new Set(['routine false']))
+    expect(refusals('moving-0')).toEqual(new Set(['error true']))
+  })
 
   it('a share group gets a released record again', () =>
     expectStory(follow('group', 'workers').lines, [
@@ -150,7 +146,7 @@ describe('the stories', () => {
 describe('the whole recording', () => {
   const { lanes, rows, sequence } = draw()
 
-  it('has a lane for each node, and shared lanes for its clients', { tags: 'slow' }, () => {
+  it('has a lane for each node, and shared lanes for its clients', () => {
     const names = lanes.map(({ section, name }) => `${section}: ${name}`)
     expect(names.slice(-3)).toEqual(['brokers: Broker 1', 'brokers: Broker 2', 'brokers: Broker 3'])
     expect(names).toContain('group coop: 2 clients')

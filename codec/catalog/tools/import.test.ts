@@ -1,3 +1,4 @@
+// @module-tag slow
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -154,7 +155,7 @@ describe('importing a newer Kafka', () => {
     expect(run().stdout).toContain('0 files to change')
   })
 
-  it('merges every message that was split in two without loss', { tags: 'slow' }, () => {
+  it('merges every message that was split in two without loss', () => {
     const paths = files(catalog).filter((name) => name.includes('/'))
     const whole = paths.map((path) => ours(path))
     whole.forEach((schema, i) => {

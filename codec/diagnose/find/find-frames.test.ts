@@ -1,3 +1,4 @@
+// @module-tag slow
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import type * as decodeFrameModule from '../../frame/decode-frame.ts'
 import type { FindOptions, FindProgress, FoundFrame } from '../../index.ts'

@@ -1,4 +1,5 @@
 /** What the user, a request or a name says is fixed, and the rest is searched. Bytes that fit nothing get no API and no fix. */
+// @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { hexDecode, hexEncode } from '../../bytes/hex.ts'
@@ -59,7 +60,7 @@ describe('a chosen API', () => {
     await fc.assert(property, { numRuns: runs(400) })
   })
 
-  it('finds a version for a broken message, on the page as in the library', { tags: 'slow' }, async () => {
+  it('finds a version for a broken message, on the page as in the library', async () => {
     const unsized = [withSpareByte, (bytes: Uint8Array) => bytes.subarray(0, -1)].flatMap((damage) =>
       (['header+body', 'body'] as const).map((format) => (frame: RecordedFrame) => damage(partOf(frame, format))),
     )
@@ -127,7 +128,7 @@ describe('a request', () => {
     return { request: withInt32(frame.request!, 8, id), response: { ...frame, bytes: withInt32(frame.bytes, 4, id) } }
   }
 
-  it('fixes the API and version of a sound response in any layout', { tags: 'slow' }, async () => {
+  it('fixes the API and version of a sound response in any layout', async () => {
     const property = fc.asyncProperty(anyOf(RESPONSES), ID, anyOf(LAYOUTS), PASTE, async (frame, id, format, paste) => {
       const { request, response } = pairWith(frame, id)
       const bytes = partOf(response, format)
@@ -238,7 +239,7 @@ describe('a name in the text', () => {
     await fc.assert(property, { numRuns: runs(320) })
   })
 
-  it('changes nothing for a broken frame of another API', { tags: 'slow' }, async () => {
+  it('changes nothing for a broken frame of another API', async () => {
     const broken = anyOf([STATES['without its last byte'], STATES['with a size that counts itself']])
     const property = fc.asyncProperty(anyOf(RECORDED.filter(hasName)), broken, async (frame, damage) => {
       const literal = WRITERS['Python bytes']!(damage(frame))
@@ -268,7 +269,7 @@ describe('bytes that fit nothing', () => {
   const isProduceRequest = ({ apiKey, side }: Partial<FrameSpec>): boolean =>
     apiKey === API.Produce && side === 'request'
 
-  it('are no Produce request because a response begins with zeros', { tags: 'slow' }, async () => {
+  it('are no Produce request because a response begins with zeros', async () => {
     const damage = anyOf([withSpareByte, (bytes: Uint8Array) => bytes.subarray(0, -1)])
     const property = fc.asyncProperty(
       anyOf(RESPONSES),

@@ -1,4 +1,5 @@
 /** Dumps as `od`, `xxd` and `hexyl` print them, with any of their options: the same bytes come back. */
+// @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { hexEncode } from '../../bytes/hex.ts'
@@ -120,7 +121,7 @@ describe('characters beside the cells', () => {
     { unit: 2, size: 16 },
     { unit: 2, size: 32 },
     { unit: 4, size: 16, little: true },
-  ])('are not cells, even if they look like some, with %j, also in marks', { tags: 'slow' }, (grouping) => {
+  ])('are not cells, even if they look like some, with %j, also in marks', (grouping) => {
     const around = fc.constantFrom('%s', 'request: %s', '"%s"', '„%s“', "'%s'")
     fc.assert(
       fc.property(looksLikeCells, around, (bytes, text) => {

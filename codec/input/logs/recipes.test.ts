@@ -1,4 +1,5 @@
 /** Whole logs, made as docs/get-the-bytes.md says, against a capture of the same run. */
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'

@@ -1,4 +1,5 @@
 /** A broker's request log against a capture of the same run. */
+// @module-tag slow
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { decodeFrame, hexDecode } from '../../index.ts'
@@ -41,7 +42,7 @@ describe.each(['3.4.1', '4.4.0'])('the request log of Kafka %s', (release) => {
     ])
   })
 
-  it('has the findings of the capture, and no alarm', { tags: 'slow' }, async () => {
+  it('has the findings of the capture, and no alarm', async () => {
     const listFindings = async (name: string) =>
       (await summarise(read(name))).findings.map(({ severity, code }) => `${severity} ${code}`)
     const logged = await listFindings(`${release}.log`)

@@ -1,4 +1,5 @@
 /** Plain is exact: a text of nothing but hex or base64 gives all its bytes in the order written, sound or broken. */
+// @module-tag slow
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { base64Encode, base64UrlEncode } from '../../bytes/base64.ts'
@@ -64,14 +65,14 @@ function fieldsOf({ bytes: whole, ends }: RecordedFrame, bytes: Uint8Array): str
 const isAlsoHex = (text: string): boolean => /^[\da-f\s]+$/i.test(text)
 
 describe('a recorded frame, sound or broken', () => {
-  it('comes back from hex in any groups and rows', { tags: 'slow' }, () => {
+  it('comes back from hex in any groups and rows', () => {
     const property = fc.property(FRAME, HEX_WRITER, ({ bytes }, write) => {
       expect(read(write(bytes)), write(bytes)).toBe(hexEncode(bytes))
     })
     fc.assert(property, { numRuns: runs(4000) })
   })
 
-  it('comes back from hex with a group for each field', { tags: 'slow' }, () => {
+  it('comes back from hex with a group for each field', () => {
     const property = fc.property(FRAME, anyOf([1, 2, 3, 4, 6, 1000]), ({ frame, bytes }, perRow) => {
       const text = inRows(fieldsOf(frame, bytes), perRow).join('\n')
       expect(read(text), text).toBe(hexEncode(bytes))
@@ -87,7 +88,7 @@ describe('a recorded frame, sound or broken', () => {
     fc.assert(property, { numRuns: runs(4000) })
   })
 
-  it('keeps the marks inside base64 behind a label or a time', { tags: 'slow' }, () => {
+  it('keeps the marks inside base64 behind a label or a time', () => {
     const withMarks = RECORDED.map(STATES['without its last byte']).filter((bytes) =>
       base64Encode(bytes).includes('//'),
     )
@@ -133,7 +134,7 @@ it('takes no groups of letters for a comment, although the rest would be an IPv6
   for (const form of ['hex', undefined] as const) expect(read(text, form)).toBe(text.replace(/\W/g, ''))
 })
 
-it('keeps the marks in base64 of over 512 KiB', { tags: 'slow' }, () => {
+it('keeps the marks in base64 of over 512 KiB', () => {
   const bytes = Uint8Array.from({ length: 420_000 }, (_, i) => (i % 19 < 9 ? 0xff : i % 19 < 15 ? 0 : i % 251))
   expect(read(pieces(base64Encode(bytes), 76).join('\n')) === hexEncode(bytes)).toBe(true)
 })

@@ -1,4 +1,5 @@
 /** Prints random records as each tool does, and expects the same bytes back: from a file in any chunks, and from a paste. */
+// @module-tag slow
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { isInputProblem, type InputForm, parseInput, type PrintedRecord } from '../parse-input.ts'
@@ -215,7 +216,7 @@ it('gets the same bytes back from kcat -J that was copied as Latin-1', () => {
   )
 })
 
-it.each(Object.entries(TOOLS))('never throws on damaged output of %s', { tags: 'slow' }, (_, { print }) => {
+it.each(Object.entries(TOOLS))('never throws on damaged output of %s', (_, { print }) => {
   fc.assert(
     fc.property(
       records,

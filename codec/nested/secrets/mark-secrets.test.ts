@@ -15,7 +15,7 @@ import {
   SIDES,
   utf8Encode,
 } from '../../index.ts'
-import { runs, someApis } from '../../testdata/runs.ts'
+import { runs } from '../../testdata/runs.ts'
 import { RECORD_VALUE } from '../values/value-rows.ts'
 
 const PASSWORD = 'hunter2-s3cr3t'
@@ -86,8 +86,8 @@ describe('sound bytes that have the API key of a login', () => {
   /** 36 in each byte of an int32. */
   const NUMBERS = [0x24, 0x2400, 0x240000, 0x240001, 0x24000000]
 
-  it('are not masked in a frame', () => {
-    for (const api of someApis(listApis()))
+  it('are not masked in a frame', { tags: 'slow' }, () => {
+    for (const api of listApis())
       for (const side of SIDES)
         for (const version of [api.versions.lo, api.versions.hi]) {
           const bytes = exampleFrame(api, side, version).slice()

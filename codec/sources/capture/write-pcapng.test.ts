@@ -1,3 +1,4 @@
+// @module-tag slow
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
@@ -185,7 +186,7 @@ describe('tshark', () => {
       expect(linesOf(write(await captured(name)), `-Y '${FAULTS}'`), name).toEqual([])
   })
 
-  it.runIf(there)('finds nothing wrong in IPv6, and in frames of many packets', { tags: 'slow' }, () => {
+  it.runIf(there)('finds nothing wrong in IPv6, and in frames of many packets', () => {
     const connection = new FrameList().connect(['[fe80::1:7]:43122', '[::1]:9092'])
     const writer = new PcapngWriter()
     const frames = [12, 13, 65_495, 65_496, 300_001].flatMap((size, id) =>

@@ -6,7 +6,6 @@ import { runWith } from '../../../cli/testing/fake-io.ts'
 import type { Io } from '../../../cli/io.ts'
 import {
   CLI_RELEASES,
-  isChecked,
   type Names,
   parseJsonLines,
   readFixture,
@@ -68,7 +67,7 @@ async function listFrames(input: Buffer, ...options: readonly string[]): Promise
   return parseJsonLines(out) as FrameLine[]
 }
 
-describe.each(CLI_RELEASES.filter(isChecked))('the CLI of %s', (release) => {
+describe.each(CLI_RELEASES)('the CLI of %s', (release) => {
   const { flags, forms, formats } = readJson(release, 'names.json') as Names
 
   it.each(Object.entries(flags))('%s accepts every flag', async (command, known) => {
@@ -97,7 +96,7 @@ describe.each(CLI_RELEASES.filter(isChecked))('the CLI of %s', (release) => {
   })
 })
 
-describe.each(RELEASES.filter(isChecked))('the files of %s', (release) => {
+describe.each(RELEASES)('the files of %s', (release) => {
   it('encode restores the bytes from the JSON Lines of decode', async () => {
     const saved = readFixture(release, 'decode.jsonl')
     const { bytes } = await runWith(['encode', '--to', 'raw'], saved)
@@ -106,7 +105,7 @@ describe.each(RELEASES.filter(isChecked))('the files of %s', (release) => {
   })
 })
 
-describe.runIf(isChecked('0.1.0-fea7e06'))('conversations of fea7e06', () => {
+describe('conversations of fea7e06', () => {
   it.each([
     ['frames.pcapng', 'frames.jsonl'],
     // That release read only direction, API, version and bytes from JSON Lines, which is what the page saved.
@@ -127,7 +126,7 @@ describe.runIf(isChecked('0.1.0-fea7e06'))('conversations of fea7e06', () => {
   )
 })
 
-it.runIf(isChecked('1.3.0'))('a saved part has the marks that 1.3.0 wrote', async () => {
+it('a saved part has the marks that 1.3.0 wrote', async () => {
   const frames = await listFrames(readFileSync('public/captures/ping.pcap'), '--filter=Metadata')
   expect(frames).toMatchObject(parseJsonLines(readFixture('1.3.0', 'part.jsonl')))
 })

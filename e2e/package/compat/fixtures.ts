@@ -1,6 +1,5 @@
 /** Reads what earlier releases wrote. README.md beside this file describes the fixtures. */
 import { readFileSync } from 'node:fs'
-import { TEST_ALL } from '../../../codec/testdata/runs.ts'
 
 export const RELEASES = ['0.1.0-a2f8dc3', '0.1.0-fea7e06'] as const
 /** The releases with a `names.json` and a `commands.jsonl`. */
@@ -16,11 +15,6 @@ export const CLI_RELEASES = [
 
 /** Later releases have only the formats that they added. */
 type Folder = (typeof CLI_RELEASES)[number] | '0.3.0-267ac80' | '1.1.0-2d83edda'
-
-const LAST_RELEASE = '1.3.0'
-
-/** `npm test` checks the last release, and `--all` every one. */
-export const isChecked = (release: Folder): boolean => TEST_ALL || release.startsWith(LAST_RELEASE)
 
 /** The content of `names.json`. */
 export interface Names {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { runProgram, typeErrors } from '../programs.ts'
-import { isChecked, readFixture, RELEASES } from './fixtures.ts'
+import { readFixture, RELEASES } from './fixtures.ts'
 import { readSurface } from './library-surface.mjs'
 
 /** The releases with a surface of each entry. */
@@ -15,7 +15,7 @@ const surfaceOf = (release: string) =>
     .map((line) => line.split('\t'))
 const today = readSurface('lib/index.d.ts')
 
-describe.each(RELEASES.filter(isChecked))('release %s', (release) => {
+describe.each(RELEASES)('release %s', (release) => {
   it('has lost no export, parameter, option, property or literal', () => {
     const lost = surfaceOf(release).flatMap(([name = '', ...members]) =>
       members.filter((member) => !today.get(name)?.includes(member)).map((member) => `${name} ${member}`),
@@ -37,15 +37,12 @@ describe.each([
   ['format', 'format'],
 ])('the %s entry', (fixture, entry) => {
   const surface = entry === 'index' ? today : readSurface(`lib/${entry}.d.ts`)
-  it.each(WITH_ENTRIES.filter(isChecked))(
-    'of %s has lost no export, parameter, option, property or literal',
-    (release) => {
-      for (const line of readFixture(release, `${fixture}-surface.txt`).toString().trimEnd().split('\n')) {
-        const [name = '', ...members] = line.split('\t')
-        expect(surface.get(name), name).toEqual(expect.arrayContaining(members))
-      }
-    },
-  )
+  it.each(WITH_ENTRIES)('of %s has lost no export, parameter, option, property or literal', (release) => {
+    for (const line of readFixture(release, `${fixture}-surface.txt`).toString().trimEnd().split('\n')) {
+      const [name = '', ...members] = line.split('\t')
+      expect(surface.get(name), name).toEqual(expect.arrayContaining(members))
+    }
+  })
 })
 
 it('exports the released values from the root entry, and no others', () => {

@@ -7,9 +7,9 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { sendRequest, startBroker } from '../../../cli/testing/fake-broker.ts'
 import { freePort } from '../../support/free-port.ts'
-import { isChecked, readFixture } from './fixtures.ts'
+import { readFixture } from './fixtures.ts'
 
-it.runIf(isChecked('0.1.0-fea7e06'))('reopens the broker ports of fea7e06 and accepts its page token', async () => {
+it('reopens the broker ports of fea7e06 and accepts its page token', async () => {
   const broker = await startBroker('Heartbeat', () => ({ throttleTimeMs: 250 }))
   const [firstPort, nodePort] = await Promise.all([freePort(), freePort()])
   const token = readFixture('0.1.0-fea7e06', 'page-secret').toString()

@@ -51,7 +51,7 @@ it('finds the side, version and layout of a chosen API, whatever was chosen and 
   await expectTitle(/^DeleteGroups response v[01]$/)
 })
 
-it('keeps the API and version of a request when the layout of its response is chosen', { tags: 'slow' }, async () => {
+it('keeps the API and version of a request when the layout of its response is chosen', async () => {
   const user = await paste(`${REQUEST}\n${RESPONSE}`)
   await user.click(screen.getByRole('tab', { name: /^Response/ }))
   await user.click(screen.getByRole('button', { name: 'Change' }))

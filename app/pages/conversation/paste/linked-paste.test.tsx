@@ -34,20 +34,16 @@ async function open(href: string) {
 const stateOf = (bytes: Uint8Array, side: Side, apiKey: number, version: number) =>
   createByteDocument({ id: side, bytes, spec: { format: 'size+header+body', side, apiKey, version } }).store.getState()
 
-it.each(someApis(listApis()))(
-  'opens $name as it was shared: alone, as a pair, and truncated',
-  { tags: 'slow' },
-  async (api) => {
-    for (const truncated of [undefined, ...SIDES]) {
-      const { hi } = api.versions
-      const pair = SIDES.map((side) =>
-        stateOf(exampleFrame(api, side, hi).slice(0, side === truncated ? -3 : undefined), side, api.apiKey, hi),
-      )
-      for (const frames of [pair, pair.slice(1)])
-        expect(await open(pasteHref(frames, {}, true))).toEqual(frames.map(summarise))
-    }
-  },
-)
+it.each(someApis(listApis()))('opens $name as it was shared: alone, as a pair, and truncated', async (api) => {
+  for (const truncated of [undefined, ...SIDES]) {
+    const { hi } = api.versions
+    const pair = SIDES.map((side) =>
+      stateOf(exampleFrame(api, side, hi).slice(0, side === truncated ? -3 : undefined), side, api.apiKey, hi),
+    )
+    for (const frames of [pair, pair.slice(1)])
+      expect(await open(pasteHref(frames, {}, true))).toEqual(frames.map(summarise))
+  }
+})
 
 it.each([1000, 1001, 1002])('keeps a long pair apart, also in an old link: %i bytes', async (length) => {
   const header = { correlationId: 7, clientId: '?'.repeat(length) }

@@ -67,7 +67,7 @@ it('marks a broken rule as a warning', async () => {
   expect(findAll('.paste-items strong').map(textOf)).toEqual(['Warning: Acks must be -1, 0 or 1.'])
 })
 
-it('adds a short paste to a log with a long preamble', { tags: 'slow' }, async () => {
+it('adds a short paste to a log with a long preamble', async () => {
   await paste('INFO starting up\n'.repeat(1500), REQUEST)
   act(() => void appendText(RESPONSE))
   await expectText('h1', 'request and response')
@@ -80,7 +80,7 @@ it.each([
     'Sending PRODUCE request with header RequestHeader(apiKey=PRODUCE, apiVersion=9, clientId=c, correlationId=1, headerVersion=2) and timeout 30000 to node 1: {acks=-1,timeout=30000,partitionSizes=[t-0=108]}',
     'omits 108 bytes',
   ],
-])('judges no records that the log of %s omits, on either page', { tags: 'slow' }, async (_, line, note) => {
+])('judges no records that the log of %s omits, on either page', async (_, line, note) => {
   const user = await paste(line, REQUEST)
   await expectText('.verdict', 'Well-formed')
   await openConversation()

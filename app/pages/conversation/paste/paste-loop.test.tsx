@@ -128,7 +128,7 @@ beforeEach(() => {
   })
 })
 
-it('keeps text and frames in agreement through any sequence of actions', { tags: 'slow' }, async () => {
+it('keeps text and frames in agreement through any sequence of actions', async () => {
   const action = fc.tuple(
     fc.constantFrom(...(Object.keys(ACTIONS) as (keyof typeof ACTIONS)[]), 'paste', 'fix'),
     fc.nat(11),
@@ -147,7 +147,7 @@ it('keeps text and frames in agreement through any sequence of actions', { tags:
 
 const listFrames = () => state().found?.frames.map((frame) => hexEncode(bytesNow(frame)))
 
-it('undoes and redoes all actions in their order, whichever frame is selected', { tags: 'slow' }, async () => {
+it('undoes and redoes all actions in their order, whichever frame is selected', async () => {
   const paste = (n: number) => appendText(TEXTS[n % TEXTS.length]!)
   const literal = (n: number) => appendText(`b'${TEXTS[n % 2 === 0 ? 0 : 2]!.replace(/../g, '\\x$&')}'`)
   const actions = { ...ACTIONS, paste, literal, update: writeFramesAsHex }

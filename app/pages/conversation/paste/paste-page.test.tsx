@@ -127,7 +127,7 @@ it('stays on the page while more than eight frames are typed', async () => {
   await expectTitle('9 frames')
 })
 
-it('keeps the worker and the filter of its records while the text is typed in', { tags: 'slow' }, async () => {
+it('keeps the worker and the filter of its records while the text is typed in', async () => {
   const user = await paste('Offset:1\tpier\thigh\nOffset:2\tlock\tlow')
   await findRecords(2)
   await user.type(screen.getByLabelText('Filter records'), 'key:pier')
@@ -183,7 +183,7 @@ it('keeps the raw bytes of a kcat file, and offers a place for its schema', asyn
 it.each([
   ['MessagePack', '83a26964cd012ca46e616d65a3616e6ea16c9201c3'],
   ['Avro container file', readFileSync(`${FOLDER}/13-container-no-schema.txt`, 'utf8')],
-])('asks for no schema for %s', { tags: 'slow' }, async (name, text) => {
+])('asks for no schema for %s', async (name, text) => {
   await paste(text)
   await waitFor(() => expect(screen.getByRole('tree').textContent).toContain(name))
   expect(screen.queryByRole('group', { name: 'Missing schema' })).toBeNull()
@@ -196,7 +196,7 @@ it('shows a binary key beside its value', async () => {
   expect((await findRecords(1))[0]!.textContent).toContain('0x0102tide')
 })
 
-it('shows no bytes where Java printed none', { tags: 'slow' }, async () => {
+it('shows no bytes where Java printed none', async () => {
   await renderApp('?paste')
   await drop('codec/testdata/paste/tool-output/java-ByteArray.txt')
   await screen.findByText(/Java printed a reference/)
@@ -207,7 +207,7 @@ it('shows no bytes where Java printed none', { tags: 'slow' }, async () => {
 it.each([
   ['I sent 000000160012000000000007000864656d6f2d617070 and it hangs', 'Likely cause: size counts itself', true],
   ['000000160012000000000007000864656d6f2d617070', 'Size counts itself', false],
-])('says whether the cause depends on how the text was read: %s', { tags: 'slow' }, async (text, heading, isGuess) => {
+])('says whether the cause depends on how the text was read: %s', async (text, heading, isGuess) => {
   await paste(text)
   const details = await screen.findByRole('region', { name: 'Diagnosis' })
   expect(texts('.causes h3')).toEqual([heading])

@@ -121,7 +121,7 @@ it('still calls a guess one, and gives it no label', async () => {
   expect([status(), lines()]).toEqual([expect.stringMatching(/is a guess\.$/), []])
 })
 
-it('labels one sound frame, but not in a list, on a phone, or in place of a note', { tags: 'slow' }, async () => {
+it('labels one sound frame, but not in a list, on a phone, or in place of a note', async () => {
   const request = example('Produce', 'request', 9)
   await paste(request)
   await expectLines('orders-0, 3 records, Acks -1')

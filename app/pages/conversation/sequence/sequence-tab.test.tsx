@@ -37,7 +37,7 @@ it('steps with J and K, shows the deciding bytes, and opens the whole frame', as
   await waitFor(() => find('[data-path="body.GenerationId"][aria-selected=true]'))
 })
 
-it('shows the state after a step, and opens the field that proves a value', { tags: 'slow' }, async () => {
+it('shows the state after a step, and opens the field that proves a value', async () => {
   const user = await openRebalance()
   await user.click(stepWith('JoinGroup response'))
   const group = within(await screen.findByRole('region', { name: 'Group shipping' }))
@@ -48,7 +48,7 @@ it('shows the state after a step, and opens the field that proves a value', { ta
   await waitFor(() => find('[data-path="body.GenerationId"][aria-selected=true]'))
 })
 
-it('draws the log of a followed partition, whose cells open their batches', { tags: 'slow' }, async () => {
+it('draws the log of a followed partition, whose cells open their batches', async () => {
   const user = await openRebalance('&follow=partition:orders-1')
   await user.click(stepWith('1 record'))
   const cells = await screen.findByRole('list', { name: 'Offsets of orders-1' })
@@ -56,7 +56,7 @@ it('draws the log of a followed partition, whose cells open their batches', { ta
   await waitFor(() => find('[data-path$=".Records.batch[0]"][aria-selected=true]'))
 })
 
-it('keeps the step in the URL, down to the side of its exchange', { tags: 'slow' }, async () => {
+it('keeps the step in the URL, down to the side of its exchange', async () => {
   const user = await openRebalance()
   await user.click(stepWith('JoinGroup response'))
   await waitFor(() => expect(search().get('exchange')).not.toBeNull())
@@ -65,7 +65,7 @@ it('keeps the step in the URL, down to the side of its exchange', { tags: 'slow'
   await waitFor(() => expect(current()).toBe(step))
 })
 
-it('unfolds the exchange that was selected elsewhere, and folds it again', { tags: 'slow' }, async () => {
+it('unfolds the exchange that was selected elsewhere, and folds it again', async () => {
   const user = await openRebalance('&exchange=0')
   await waitFor(() => expect(current()).toContain('ApiVersions'))
   await user.click(stepWith('Unfolded'))
@@ -75,7 +75,7 @@ it('unfolds the exchange that was selected elsewhere, and folds it again', { tag
   await waitFor(() => expect(steps()[1]).toContain('ApiVersions'))
 })
 
-it('follows a subject, within the filter', { tags: 'slow' }, async () => {
+it('follows a subject, within the filter', async () => {
   const user = await openRebalance()
   await user.click(menu('Follow'))
   await waitFor(() => expect(screen.getByRole('menuitem', { name: 'Partition' }).dataset['disabled']).toBeUndefined())
@@ -89,7 +89,7 @@ it('follows a subject, within the filter', { tags: 'slow' }, async () => {
   await waitFor(() => expect(steps()[0]).toContain('MEMBER_ID_REQUIRED'))
 })
 
-it('hides lanes, and unfolds a kind of exchange', { tags: 'slow' }, async () => {
+it('hides lanes, and unfolds a kind of exchange', async () => {
   const user = await openRebalance()
   await choose(user, menu('Lanes'), 'shipping-1')
   await user.keyboard('{Escape}')
@@ -99,7 +99,7 @@ it('hides lanes, and unfolds a kind of exchange', { tags: 'slow' }, async () => 
   await waitFor(() => expect(steps()[0]).toContain('ApiVersions'))
 })
 
-it('shares the selected range as a picture and as Mermaid text', { tags: 'slow' }, async () => {
+it('shares the selected range as a picture and as Mermaid text', async () => {
   const user = await openRebalance()
   await user.click(stepWith('MEMBER_ID_REQUIRED'))
   await waitFor(() => expect(current()).toContain('MEMBER_ID_REQUIRED'))
@@ -125,7 +125,7 @@ it('shows the error code of a response that has it only in its partitions', asyn
   expect(findAll('.field-name', bytes).map(textOf)).toEqual(['ErrorCode'])
 })
 
-it('leaves the KRaft elections for another subject', { tags: 'slow' }, async () => {
+it('leaves the KRaft elections for another subject', async () => {
   const user = await openRebalance()
   const filter = screen.getByRole<HTMLInputElement>('searchbox', { name: 'Filter exchanges' })
   fireEvent.change(filter, { target: { value: 'Vote BeginQuorumEpoch EndQuorumEpoch' } })
@@ -143,7 +143,7 @@ it('draws a paste of one exchange', async () => {
   await waitFor(() => expect(steps()).toEqual(['demo-app to Broker: ApiVersions; response 1 API']))
 })
 
-it('draws a paste, and leads back to its frames', { tags: 'slow' }, async () => {
+it('draws a paste, and leads back to its frames', async () => {
   await Promise.all([SequenceTab.preload(), SequenceMenus.preload()])
   const user = await renderApp('?paste&tab=sequence')
   const text = [7, 8].map(apiVersions)

@@ -1,4 +1,5 @@
 /** Types into every field of every figure, and compares the answer with the bytes. */
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { hexEncode, type Layout, utf8Encode, type Value } from '../../../../codec/index.ts'
 import { numberWord } from '../../../text/fill-text.ts'

@@ -1,4 +1,5 @@
 /** How queries find arrows, and what the author of a story is told if they do not. */
+// @module-tag slow
 import { expect, it } from 'vitest'
 import { readRecording } from '../../../../scripts/stories/load-stories.ts'
 import type { StoryStep } from '../story.ts'

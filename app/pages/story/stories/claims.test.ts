@@ -1,4 +1,5 @@
 /** What the stories say in words is what their recordings show. codec/testdata/state-text.ts explains the notation of states. */
+// @module-tag slow
 import { createHash, createHmac, pbkdf2Sync } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import { readRecording } from '../../../../scripts/stories/load-stories.ts'

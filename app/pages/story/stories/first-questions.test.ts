@@ -1,4 +1,5 @@
 /** What bootstrap, batching, lag, evicted and crash say in words is what their recordings show. */
+// @module-tag slow
 import { describe, expect, it } from 'vitest'
 import { loadExplainer } from '../../../../codec/index.ts'
 import { readRecording } from '../../../../scripts/stories/load-stories.ts'
