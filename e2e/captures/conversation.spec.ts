@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { expect } from '@playwright/test'
+import { someOf } from '../../codec/testdata/runs.ts'
 import { FrameList, readConversation } from '#sources'
 import {
   captureBytes,
@@ -180,11 +181,11 @@ test('an exchange opens in the editor, and back leads to the same place', async 
 })
 
 test('the front page opens each sample in one click', async ({ page }) => {
-  for (const [title, finding] of [
+  for (const [title, finding] of someOf([
     ['A first record', 'web-shop'],
     ['A rebalance', 'shipping-2'],
     ['Where are the records?', 'open transaction'],
-  ] as const) {
+  ] as const)) {
     await page.goto('')
     await page.getByRole('link', { name: title }).click()
     await expect(page.getByRole('tabpanel', { name: 'Overview' })).toContainText(finding)

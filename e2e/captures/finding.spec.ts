@@ -1,9 +1,10 @@
 /** Stepping through a finding, and the history of a capture. */
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { findings as violations } from '../support/axe.ts'
 import { selected } from '../support/conversation.ts'
 import { more } from '../support/editor.ts'
 import { LiveTap } from '../support/live-tap.ts'
+import { test } from '../support/shared-tab.ts'
 
 const stepper = (page: Page) => page.getByRole('navigation', { name: 'Steps' })
 const step = (page: Page) => page.getByRole('region', { name: 'Step', exact: true })

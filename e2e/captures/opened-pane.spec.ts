@@ -1,5 +1,6 @@
 /** Wherever a list opens a frame or a batch, it can be read in a laptop's window, and it stays where it opened. */
 import { expect, type Locator, type Page } from '@playwright/test'
+import { someOf } from '../../codec/testdata/runs.ts'
 import { encodeBatch } from '#sources'
 import { drop, exchanges, showExchanges, startDrop } from '../support/conversation.ts'
 import { LiveTap } from '../support/live-tap.ts'
@@ -134,10 +135,10 @@ const WAYS_IN: Readonly<Record<string, (page: Page) => Promise<void>>> = {
   },
 }
 
-for (const viewport of [
+for (const viewport of someOf([
   { width: 1366, height: 650 },
   { width: 1280, height: 585 },
-])
+]))
   test.describe(`at ${viewport.width}x${viewport.height}`, () => {
     test.beforeEach(({ page }) => page.setViewportSize(viewport))
 

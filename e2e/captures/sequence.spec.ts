@@ -1,9 +1,11 @@
 /** The Sequence tab where a real layout matters: scrolling, narrow windows and live traffic. */
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { someOf } from '../../codec/testdata/runs.ts'
 import { incidentBytes } from '#sources'
 import { findings as violations } from '../support/axe.ts'
 import { startDrop } from '../support/conversation.ts'
 import { LiveTap } from '../support/live-tap.ts'
+import { test } from '../support/shared-tab.ts'
 
 const steps = (page: Page) => page.getByRole('group', { name: 'Steps' })
 const current = (page: Page) => steps(page).locator('[aria-current]')
@@ -75,7 +77,7 @@ const listFaults = (page: Page): Promise<string[]> =>
     return [...clipped, ...misplaced].map((one) => one.textContent)
   })
 
-for (const width of [390, 1280])
+for (const width of someOf([390, 1280]))
   test(`names and labels are whole at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 })
     await page.goto('')

@@ -1,6 +1,7 @@
 /** Captures of TLS traffic with their key logs. */
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
 import { captureBytes, exchanges, frame, showExchanges, startDrop } from '../support/conversation.ts'
+import { test } from '../support/shared-tab.ts'
 
 test('an operator decrypts captures, and no key is stored', async ({ page }) => {
   const drop = (name: string) => startDrop(page, name, captureBytes(`tls/${name}`))

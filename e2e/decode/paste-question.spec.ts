@@ -1,5 +1,6 @@
 /** The question for the API of bytes that are not recognised, where it needs real keys, storage or a layout. */
 import { expect, type Page } from '@playwright/test'
+import { someOf } from '../../codec/testdata/runs.ts'
 import { openChange, paste, reading } from '../support/paste.ts'
 import { test } from '../support/shared-tab.ts'
 import { expectStored } from '../support/stored-documents.ts'
@@ -34,10 +35,10 @@ test('keys browse the APIs until Enter, the answer survives a reload, and undo a
   await expect(page.locator('.spec [aria-description="chosen"]')).toHaveAccessibleName('API')
 })
 
-for (const viewport of [
+for (const viewport of someOf([
   { width: 1366, height: 650 },
   { width: 390, height: 800 },
-])
+]))
   test(`"edited" does not move the text at ${viewport.width} px`, async ({ page }) => {
     await page.setViewportSize(viewport)
     await paste(page, '0000001d000300090000000100046d696e650002076f72646572730001000000')

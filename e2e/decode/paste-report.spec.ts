@@ -1,7 +1,9 @@
 /** What a pasted response reports is in sight at once, and the field that the page selects for it takes no keys. */
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
+import { someOf } from '../../codec/testdata/runs.ts'
 import { encodeFrame, hexEncode } from '#sources'
 import { box, pressPaste, verdict } from '../support/paste.ts'
+import { test } from '../support/shared-tab.ts'
 
 const REQUEST = '0000001c000300090000000100046d696e650002076f72646572730001000000'
 const DENIED =
@@ -20,12 +22,15 @@ async function open(page: Page, text: string, width: number, height: number): Pr
   await expect(verdict(page)).toHaveAttribute('aria-busy', 'false')
 }
 
-for (const [width, height] of [
-  [1366, 650],
-  [1280, 585],
-  [1100, 700],
-  [390, 800],
-] as const)
+for (const [width, height] of someOf(
+  [
+    [1366, 650],
+    [1280, 585],
+    [1100, 700],
+    [390, 800],
+  ] as const,
+  ([width]) => width === 390,
+))
   test(`the error is named without scrolling at ${width}x${height}, and the focus stays in the text`, async ({
     page,
   }) => {

@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import { expect, type Page } from '@playwright/test'
 import apis from '../../codec/catalog/apis.json' with { type: 'json' }
 import { createStaticServer } from '../../cli/server/static-server.mjs'
-import { isCommonApi, someApis, TEST_ALL } from '../../codec/testdata/runs.ts'
+import { isCommonApi, someApis, someOf, TEST_ALL } from '../../codec/testdata/runs.ts'
 import { test } from '../support/shared-tab.ts'
 import { grid, showSide } from '../support/editor.ts'
 import { onConsole } from '../support/service-worker.ts'
@@ -92,7 +92,7 @@ test('the front page hydrates without a message', ({ page }) =>
     await waitUntilLoaded(page)
   }))
 
-const sampled = someApis(apis)
+const sampled = someOf(someApis(apis))
 
 for (let first = 0; first < sampled.length; first += AT_ONCE) {
   const some = sampled.slice(first, first + AT_ONCE)

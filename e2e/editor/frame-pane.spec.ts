@@ -77,7 +77,7 @@ const selected = (page: Page) =>
     }
   })
 
-for (const { name } of spreadOver(listApis(), 5))
+for (const { name } of someOf(spreadOver(listApis(), 5)))
   test(`${name}: a click moves neither bytes nor row, and shows both`, async ({ page }) => {
     await openApi(page, name)
     await fill(page, 'request')
@@ -153,12 +153,12 @@ test('the bytes that a length or a checksum covers are outlined', async ({ page 
 })
 
 test('the first byte is high on the screen', async ({ page }) => {
-  for (const [width, height, maxCount] of [
+  for (const [width, height, maxCount] of someOf([
     [1440, 900, 240],
     [390, 844, 500],
     // 200 % zoom of a projector.
     [720, 450, 400],
-  ] as const) {
+  ] as const)) {
     await page.setViewportSize({ width, height })
     for (const api of someOf(['AlterPartitionReassignments', 'OffsetDelete', 'Fetch'])) {
       await openApi(page, api)

@@ -1,13 +1,15 @@
 import { expect } from '@playwright/test'
+import { someApis } from '../../codec/testdata/runs.ts'
 import apis from '../../codec/catalog/apis.json' with { type: 'json' }
 import { findings } from '../support/axe.ts'
 import { expectValue, openApi, row, tree } from '../support/editor.ts'
 import { test } from '../support/shared-tab.ts'
 
 const AT_ONCE = 16
+const sampled = someApis(apis)
 
-for (let first = 0; first < apis.length; first += AT_ONCE) {
-  const names = apis.slice(first, first + AT_ONCE).map(({ name }) => name)
+for (let first = 0; first < sampled.length; first += AT_ONCE) {
+  const names = sampled.slice(first, first + AT_ONCE).map(({ name }) => name)
   test(`the examples of ${names[0]!} to ${names.at(-1)!} show the request's body without scrolling`, async ({
     page,
   }) => {

@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import {
   type Layout,
   type Side,
@@ -17,6 +17,7 @@ import {
   pictureToSvg,
 } from '#sources'
 import { someOf } from '../../codec/testdata/runs.ts'
+import { test } from '../support/shared-tab.ts'
 
 const decoded = (name: string, side: Side, version: number, length?: number): Layout => {
   const api = getApi(name)!

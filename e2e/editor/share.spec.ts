@@ -1,11 +1,12 @@
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { runWith, encodeFrame, encodeRecords, hexEncode, utf8Encode, pinVersion } from '#sources'
 import { findings } from '../support/axe.ts'
 import { grid, hex, openApi, row } from '../support/editor.ts'
 import { freePort } from '../support/free-port.ts'
 import { paste } from '../support/paste.ts'
+import { test } from '../support/shared-tab.ts'
 
 const dialog = (page: Page) => page.getByRole('dialog', { name: 'Share' })
 

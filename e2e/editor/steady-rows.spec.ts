@@ -1,5 +1,6 @@
 /** The row that the user works in stays where it is, and Add stays under the pointer. */
 import { expect, type Locator, type Page } from '@playwright/test'
+import { someOf } from '../../codec/testdata/runs.ts'
 import { encodeFrame, hexEncode } from '#sources'
 import { severeFindings } from '../support/axe.ts'
 import { expectValue, openApi, row, showView, type } from '../support/editor.ts'
@@ -25,7 +26,7 @@ async function expectTop(element: Locator, top: number): Promise<void> {
 const centre = (element: Locator) => element.evaluate((node) => node.scrollIntoView({ block: 'center' }))
 const warnings = (page: Page) => verdict(page).getByRole('button', { name: /^\d+ warnings?$/ })
 
-for (const size of WINDOWS) {
+for (const size of someOf(WINDOWS)) {
   test(`at ${size.width}x${size.height} a warning that comes or goes does not move the edited cell`, async ({
     page,
   }) => {
@@ -58,11 +59,11 @@ for (const size of WINDOWS) {
   })
 }
 
-for (const [api, query, path] of [
+for (const [api, query, path] of someOf([
   ['ListOffsets', '?values=example', 'body.Topics[0].Partitions'],
   ['Fetch', '?v=12&values=example', 'body.Topics[0].Partitions'],
   ['CreateTopics', '?v=7&values=example', 'body.Topics[0].Assignments'],
-] as const)
+] as const))
   test(`Add stays under the pointer in ${api}`, async ({ page }) => {
     await page.setViewportSize({ width: 1440, height: 1100 })
     await openApi(page, api, query)
@@ -76,11 +77,11 @@ for (const [api, query, path] of [
     }
   })
 
-for (const [api, path, first, size] of [
+for (const [api, path, first, size] of someOf([
   ['Produce', 'body.TopicData', 1, LAPTOP],
   ['Produce', 'body.TopicData[0].PartitionData', 1, WINDOWS[2]!],
   ['CreateTopics', 'body.Topics', 2, WINDOWS[1]!],
-] as const)
+] as const))
   test(`at ${size.width}x${size.height} Add of ${path} in ${api} stays, and typing shows the new input`, async ({
     page,
   }) => {

@@ -1,5 +1,6 @@
 /** What looks editable takes the typing. Only real mouse and key events are used here. */
 import { expect, type Locator, type Page } from '@playwright/test'
+import { TEST_ALL } from '../../codec/testdata/runs.ts'
 import { expectValue, hex, openApi, row, valuesMenu } from '../support/editor.ts'
 import { locateByte } from '../support/grid-geometry.ts'
 import { pressPaste } from '../support/paste.ts'
@@ -69,13 +70,15 @@ const KINDS: [kind: string, api: string, query: string, path: string, typed?: st
   ['a boolean', 'Metadata', '?v=4', 'body.AllowAutoTopicCreation', 'true', 'true'],
 ]
 
-for (const [kind, api, query, path, typed, shown = `"${TEXT}"`] of KINDS)
+for (const [index, [kind, api, query, path, typed, shown = `"${TEXT}"`]] of KINDS.entries())
   for (const isFields of kind.includes('cell') ? [false] : [false, true])
     test(`${kind} in ${isFields ? 'Fields' : 'the tree'} takes the typing, however it is reached`, async ({ page }) => {
       await openApi(page, api, query)
       if (isFields) await page.getByRole('button', { name: 'Fields', exact: true }).click()
       const [field, place] = [item(page, path), await readPlace(page)]
-      for (const [way, reach] of Object.entries(WAYS)) {
+      // A string is reached in every way, and the other kinds take turns.
+      const ways = Object.entries(WAYS).filter((_, i, all) => TEST_ALL || index === 0 || i === index % all.length)
+      for (const [way, reach] of ways) {
         await reach(field, isFields)
         await page.keyboard.type(TEXT)
         if (kind !== 'a boolean') await expect(field.getByRole('textbox'), way).toHaveValue(TEXT)

@@ -1,5 +1,6 @@
 /** The course as a whole. The tests follow its table, so they cover a new unit too. */
 import { expect, type Page, test } from '@playwright/test'
+import { TEST_ALL } from '../../codec/testdata/runs.ts'
 import { getUnit, unitBefore, UNITS, unitsOfKind } from '../../app/text/course.ts'
 import { waitUntilCached } from '../support/service-worker.ts'
 
@@ -11,13 +12,15 @@ const stepLink = (page: Page, name: string | RegExp) =>
 
 const progress = (page: Page) => page.getByRole('region', { name: 'Your progress' })
 
-/** From the course's page through every unit, and back to that page. */
+const FIRST_UNITS = UNITS.slice(0, UNITS.indexOf(unitsOfKind('story')[0]!) + 1)
+
+/** From the course's page to the end of its first story. With TEST_ALL, through every unit and back to that page. */
 async function takeCourse(page: Page): Promise<void> {
   // One click for each step of the course takes minutes on a busy machine.
   test.slow()
   const next = stepLink(page, /^(Next|Finish)/)
   await page.getByRole('link', { name: 'Start', exact: true }).click()
-  for (const { name, number, href } of UNITS) {
+  for (const { name, number, href } of TEST_ALL ? UNITS : FIRST_UNITS) {
     await expect(page.locator('.unit-place')).toContainText(`unit ${number} of ${UNITS.length}`)
     await expect(page).toHaveURL(new RegExp(`/${href}$`))
     await expect(page.locator('main h1, .exercise-head b').first()).toHaveText(name)
@@ -30,6 +33,7 @@ async function takeCourse(page: Page): Promise<void> {
     expect(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), name).toBe(true)
     await next.click()
   }
+  if (!TEST_ALL) return
   // Next alone solves no exercise.
   const readCount = unitsOfKind('lesson', 'chapter', 'story', 'project').length
   await expect(progress(page)).toContainText(`${readCount} of ${UNITS.length} done`)
@@ -37,7 +41,7 @@ async function takeCourse(page: Page): Promise<void> {
 
 test.describe('on a phone', () => {
   test.use({ serviceWorkers: 'allow', viewport: { width: 390, height: 844 } })
-  test('Next alone leads from the first unit to the last without a network', async ({ page, context }) => {
+  test('Next alone leads from unit to unit without a network', async ({ page, context }) => {
     await page.goto('learn/')
     await waitUntilCached(page)
     await context.setOffline(true)

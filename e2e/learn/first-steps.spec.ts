@@ -1,8 +1,9 @@
 /** Follows each task of docs/first-steps.md, starting from the manual's first screen. */
 import { readFile } from 'node:fs/promises'
-import { expect, test, type Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { choose, hex, row } from '../support/editor.ts'
 import { box, causes, fixButton, pressPaste, verdict } from '../support/paste.ts'
+import { test } from '../support/shared-tab.ts'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 

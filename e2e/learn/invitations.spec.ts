@@ -67,7 +67,7 @@ test('“Change a record’s key”, in each view', async ({ page }) => {
 const WORDINGS = [/watch its length/, /watch its count/, /watch its \d/]
 const ONE_FOR_EACH = WORDINGS.map((wording) => pagesWith('api', wording)[0]!)
 
-for (const api of new Set([...ONE_FOR_EACH, ...pagesWith('api', /Try it/).filter(isCommonApi)]))
+for (const api of new Set([...ONE_FOR_EACH, ...someOf(pagesWith('api', /Try it/).filter(isCommonApi))]))
   test(`“Try it” of ${api}`, async ({ page }) => {
     await openApi(page, api)
     await tryIt(page, 'request')

@@ -1,9 +1,10 @@
 /** Live figures, the reference, the exercises and slides. */
 import { readFileSync } from 'node:fs'
-import { expect, test, type Locator } from '@playwright/test'
+import { expect, type Locator } from '@playwright/test'
 import { BATCH_PARTS, EXERCISES, sentBytes, STAGES, bytesToText } from '#sources'
 import { severeFindings } from '../support/axe.ts'
 import { expectValue, grid, openApi, rowMenu, unfold } from '../support/editor.ts'
+import { test } from '../support/shared-tab.ts'
 
 const MAX_TAB_STOPS = 40
 

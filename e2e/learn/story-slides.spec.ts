@@ -53,7 +53,7 @@ for (const { path, anchors } of someOf(VARIANTS, (one) => one.path === DENSEST))
   test(`every slide of ${path} is whole and large, and has no later arrow`, async ({ page }) => {
     await openStory(page, `${path}?present`)
     const slides = [...['intro', ...anchors, 'end'].entries()]
-    for (const [i, size] of PROJECTORS.entries()) {
+    for (const [i, size] of someOf(PROJECTORS).entries()) {
       const isForward = i % 2 === 0
       await page.setViewportSize(size)
       await page.emulateMedia({ colorScheme: isForward ? 'light' : 'dark' })

@@ -1,5 +1,6 @@
 /** Thumbnails are laid out by CSS alone, so only a browser can tell whether their labels fit. */
-import { expect, test } from '@playwright/test'
+import { expect } from '@playwright/test'
+import { test } from '../support/shared-tab.ts'
 
 /** Runs in the page: the texts that leave their thumbnail, end in an ellipsis, cross a lifeline, or overlap the name of another lane. */
 function findMisfits(): string[] {

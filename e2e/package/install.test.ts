@@ -10,6 +10,7 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { publint } from 'publint'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { someOf } from '../../codec/testdata/runs.ts'
 import { copyTree, listFolder } from '../../cli/folders.mjs'
 import { API, decodeFrame, encodeFrame, encodeRecords, valueOf } from '../../codec/index.ts'
 import { startCli } from '../support/start-cli.ts'
@@ -79,14 +80,14 @@ async function packFreshClone(): Promise<string> {
   return pack(clone)
 }
 
-/** The last two install the build tools from the registry and build again. */
+/** The last two install the build tools from the registry and build again, so only `--all` has them. */
 const SOURCES = [
   { name: 'a tarball of this build', prepare: () => pack('.', '--ignore-scripts') },
   { name: '`npm ci && npm pack` in a fresh clone', prepare: packFreshClone },
   { name: 'a git URL', prepare: async () => `git+${pathToFileURL(await snapshot()).href}` },
 ]
 
-for (const { name, prepare } of SOURCES)
+for (const { name, prepare } of someOf(SOURCES))
   describe(`installed from ${name}`, () => {
     const project = newFolder()
     const cli = join(project, 'node_modules/.bin/wirescope')
