@@ -66,6 +66,12 @@ export function knownMeaningOf(layout: Layout, row: number): KnownMeaning | unde
   return { is: found.is, ...(table ? { table, tableName } : {}) }
 }
 
+/** Whether equal values mean the same in all rows of this shape. In a batch, times, offsets and CRCs depend on other rows. */
+export function hasMeaningByValue(layout: Layout, row: number): boolean {
+  const { region } = layout.shape(row)
+  return region !== 'batch' && region !== 'record' && !ruleOf(layout, row)?.by
+}
+
 /** The table that another field of the same struct selects. */
 function tableBeside(layout: Layout, row: number, { by }: FieldMeaning): string | undefined {
   if (!by) return undefined

@@ -15,6 +15,7 @@ import {
   SIDES,
   type StructValue,
 } from '../../index.ts'
+import { largeFetch } from '../../testdata/large-frames.ts'
 
 const textOf = (parts: readonly LabelPart[]): string => parts.map(({ text }) => text).join('')
 const errorsOf = (layout: Layout): LabelPart[] => describeErrors(layout, outlineFrame(layout).errors)
@@ -104,4 +105,9 @@ it('escapes and shortens names', () => {
   const named = (name: string): Layout => response('CreateTopics', 5, { topics: [{ name, errorCode: 17 }] })
   expect(textOf(errorsOf(named('a\u202e\u001bb')))).toMatch(/^[ -~]+$/)
   expect(textOf(errorsOf(named('a'.repeat(5000)))).length).toBeLessThan(80)
+})
+
+it('says "each" of a count that several partitions share, and not of other values', async () => {
+  const layout = decodeFrame(await largeFetch(3), { side: 'response', apiKey: 1, version: 12 })
+  expect(textOf(labelFrame(layout))).toBe('orders [100, 101, 102], 2 records each, HighWatermark 2')
 })

@@ -1,19 +1,19 @@
 /** What one frame says, without a conversation around it: the errors that it reports, or else the label of its arrow. */
 import { formatNumber } from '../../bytes/quantities.ts'
 import { apiName } from '../../catalog/api-keys.ts'
+import { findElementKey, nameTopicId } from '../../edit/find-element-key.ts'
 import type { Layout } from '../../layout/layout.ts'
+import { PARTITION_FIELDS } from '../../schema/identifying-fields.ts'
 import { classifyField } from '../facts/fact-fields.ts'
 import { errorName } from '../facts/frame-facts.ts'
 import type { ReportedError } from '../facts/frame-outline.ts'
 import { picksOf } from './api-fields.ts'
 import type { LabelPart } from './diagram.ts'
-import { namePartition, partitionAt, topicRowIn } from './partition-picks.ts'
-import { join, name, nameAt, type PickContext, text } from './picks.ts'
-
-const ID_LETTERS = 6
+import { topicRowIn } from './partition-picks.ts'
+import { join, name, nameAt, type PickContext, shorten, text } from './picks.ts'
 
 function contextOf(layout: Layout, lacksRecords = false): PickContext {
-  const topicName = (id: string): string => layout.subject.topicNames?.get(id) ?? `${id.slice(0, ID_LETTERS)}…`
+  const topicName = (id: string): string => nameTopicId(id, layout.subject.topicNames)
   const row = Math.max(layout.row('body'), 0)
   return { layout, row, topicName, rank: () => 0, lacksRecords, skipsCounts: true }
 }
@@ -22,8 +22,9 @@ function contextOf(layout: Layout, lacksRecords = false): PickContext {
 function nameSubject(layout: Layout, code: number): LabelPart | undefined {
   const context = contextOf(layout)
   const struct = layout.lineage(code).findLast((row) => row !== code && layout.shape(row).role !== 'tag')!
-  const partition = partitionAt(context, struct)
-  if (partition) return namePartition(context, partition)
+  const key = findElementKey(layout, struct)
+  const isPartition = key && PARTITION_FIELDS.includes(layout.shape(key.row).name)
+  if (isPartition) return text(shorten(key.text), layout.path(key.row))
   const named = layout.children(struct).find((row) => {
     const { field } = layout.shape(row)
     const value = field && classifyField(field) && layout.value(row)

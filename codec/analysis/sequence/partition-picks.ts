@@ -64,12 +64,6 @@ function toPartition(context: PickContext, row: number, topic: string): NamedPar
 /** The struct that has the array of this element. */
 const ownerOf = ({ layout }: PickContext, element: number): number => layout.lineage(element).at(-3)!
 
-/** A partition names its topic itself in old versions of the controller's APIs. */
-export const partitionAt = (context: PickContext, row: number): NamedPartition | undefined =>
-  indexRowIn(context, row) < 0
-    ? undefined
-    : toPartition(context, row, topicIn(context, row) || topicIn(context, ownerOf(context, row)))
-
 export function partitionsIn(context: PickContext): NamedPartition[] {
   let [topic, topicEnd] = ['', -1]
   return findRows(context, (row) => indexRowIn(context, row) >= 0).map((row) => {
@@ -83,8 +77,14 @@ export function partitionsIn(context: PickContext): NamedPartition[] {
 }
 
 /** `orders-2`, which links to the partition's index. */
-export const namePartition = (context: PickContext, partition: NamedPartition): LabelPart =>
+const namePartition = (context: PickContext, partition: NamedPartition): LabelPart =>
   text(shorten(partition.name), context.layout.path(indexRowIn(context, partition.row)))
+
+/** After several partitions, `100 records` would read as their total. */
+function withEach(part: LabelPart, i: number, parts: readonly LabelPart[]): LabelPart {
+  const isCountedNoun = /^\d+$/.test(parts[i - 1]?.text ?? '') && /^ [a-z].*[a-z]$/.test(part.text)
+  return isCountedNoun ? text(`${part.text} each`) : part
+}
 
 /** `orders-2, 1 record` or `orders [0, 1] at 5`: applies the pickers to the partitions with the highest rank. */
 export const partitions =
@@ -104,7 +104,7 @@ export const partitions =
     if (first && chosen.length > 1 && chosen.length <= MAX_NUMBERS && areAlike) {
       const numbers = chosen.map(({ index }) => index).sort((a, b) => a - b)
       const { path } = namePartition(context, first)
-      return withLabel([text(`${shorten(first.topic)} [${numbers.join(', ')}]`, path)], picked[0]!)
+      return withLabel([text(`${shorten(first.topic)} [${numbers.join(', ')}]`, path)], picked[0]!.map(withEach))
     }
     const items = chosen
       .slice(0, MAX_ITEMS)
