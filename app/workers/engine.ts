@@ -12,6 +12,7 @@ import {
   isBroken,
   findDamagedLines,
   findFrames,
+  nameOpenVersions,
   formatDamagedLine,
   formatInputProblem,
   isInputProblem,
@@ -138,11 +139,13 @@ export async function holdsFrame(text: string): Promise<boolean> {
  */
 function asMessage(found: FrameWithRows): FoundFrame {
   const { layout: _, ...frame } = found
+  const openVersions = frame.sure ? undefined : nameOpenVersions(frame.bytes, frame.spec, frame.candidates)
   return {
     ...frame,
     bytes: frame.bytes.slice(),
     spec: namedSpec(found),
     candidates: frame.candidates.slice(0, MAX_CANDIDATES),
+    ...(openVersions && { openVersions }),
   }
 }
 

@@ -28,6 +28,8 @@ export interface KnownTopics {
 /** A frame as the worker found it, without its layout. */
 export type FoundFrame = Omit<FrameWithRows, 'layout'> & {
   readonly topics?: KnownTopics
+  /** `v11 or v12`, if nothing else about its spec is a guess. */
+  readonly openVersions?: string
 }
 
 /** A printed record's key and value are separate frames. Any other frame counts as a value alone. */

@@ -20,7 +20,7 @@ export interface ChosenSpec extends FrameSpec {
 /** How a frame was read before any choice. */
 export interface FoundReading extends Pick<
   FoundFrame,
-  'bytes' | 'spec' | 'sure' | 'partner' | 'direction' | 'isHinted'
+  'bytes' | 'spec' | 'sure' | 'partner' | 'direction' | 'isHinted' | 'openVersions'
 > {
   /** Whether the spec came with the bytes, as from the editor, so that no search would find it again. */
   readonly isStated?: true

@@ -103,7 +103,8 @@ export function SpecChoice({
     const isInHeader = side === 'request' && format !== 'body' && (key === 'apiKey' || key === 'version')
     if (isInHeader) return 'from the header'
     if (key === 'apiKey' && found.isHinted && spec.apiKey === found.spec.apiKey) return 'from the text'
-    return isGuess ? 'a guess' : 'detected'
+    const isProven = key !== 'version' && spec === found.spec && found.openVersions !== undefined
+    return isGuess && !isProven ? 'a guess' : 'detected'
   }
   const emptyOption = (key: ChoiceKey): ReactNode =>
     chosen[key] === undefined ? (

@@ -55,7 +55,7 @@ export function OtherCandidates({ frame, document }: { readonly frame: FoundFram
   if (others.length === 0) return null
   return (
     <section className="other-candidates" aria-label="Alternatives">
-      <p>{headingOf(frame.sure, others)}</p>
+      <p>{headingOf(frame.sure || frame.openVersions !== undefined, others)}</p>
       <ol>
         {groups.slice(0, all ? undefined : FIRST_LISTED_COUNT).map(({ best: { spec, clean }, versions }) => (
           <li key={`${specLabel(spec)} ${spec.format}`}>

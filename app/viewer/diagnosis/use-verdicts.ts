@@ -83,6 +83,8 @@ export interface PaneFrame {
   readonly expectedCorrelationId?: number | undefined
   /** Whether the spec is only a guess, because the bytes do not identify themselves. */
   readonly isGuess?: boolean | undefined
+  /** Set if the guess is only between these versions. */
+  readonly openVersions?: string | undefined
   /** Whether the bytes must fit their spec, as in an exercise. No other way to decode them is offered. */
   readonly keepsSpec?: boolean | undefined
   /** Whether the bytes are from a text that has changed since. They get no verdict. */
@@ -235,7 +237,8 @@ const useExpectedId = ({ shown, partner, expectedCorrelationId }: PaneFrame): nu
   })
 
 function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
-  const { shown, diagnoses, isGuess, foreign, caveat, isStale, findMeant, startsNoFrame, lacksEnd } = frame
+  const { shown, diagnoses, isGuess, openVersions, foreign, caveat, isStale, findMeant, startsNoFrame, lacksEnd } =
+    frame
   const { document } = shown
   // The state is null for well-formed bytes, so that a keystroke renders nothing here.
   const state = useDocument(
@@ -258,7 +261,7 @@ function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
     if (!state) return withCaveat(ofRules, caveat)
     if (state.spec.format === UNRECOGNISED_FORMAT) return NOT_RECOGNISED
     const typing = { repaired: repairedBytes.get(state.bytes), typed: typedBytes.get(state.bytes) }
-    const found = judge(state, { diagnosis, isGuess, ...typing })
+    const found = judge(state, { diagnosis, isGuess, openVersions, ...typing })
     const isAsPasted = state.bytes === document.original.bytes
     if (lacksEnd && isAsPasted && isOnlyTruncated(state)) return judgeTruncated(state, isGuess === true)
     if (isPending && found.level === 'error' && !found.fix) return SEARCHING
@@ -272,6 +275,7 @@ function useVerdict(frame: PaneFrame, isUsed: boolean): JudgedFrame {
     diagnoses,
     foreign,
     isGuess,
+    openVersions,
     caveat,
     isStale,
     isPending,

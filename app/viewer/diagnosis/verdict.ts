@@ -80,6 +80,8 @@ export interface Evidence {
   readonly typed?: Typed | undefined
   /** Whether the spec is only a guess, because the bytes do not identify themselves. */
   readonly isGuess?: boolean | undefined
+  /** Set if the guess is only between these versions. */
+  readonly openVersions?: string | undefined
 }
 
 export const WELL_FORMED: FrameVerdict = { level: 'ok', title: 'Well-formed' }
@@ -196,7 +198,7 @@ function findSmallestInstance({ subject: { apiKey = -1, version = 0 } }: Layout)
 }
 
 /** Judges only whether the bytes are well-formed, ignoring the broker rules. */
-function judgeBytes(state: JudgedState, { diagnosis, repaired, typed, isGuess }: Evidence): FrameVerdict {
+function judgeBytes(state: JudgedState, { diagnosis, repaired, typed, isGuess, openVersions }: Evidence): FrameVerdict {
   const problems = listProblems(state).filter(({ severity }) => severity !== 'info')
   const [worst] = problems
   const ofTyping = typed && worst && isBroken(worst.severity) && blameTyping(state.layout, typed, repaired, worst)
@@ -218,7 +220,9 @@ function judgeBytes(state: JudgedState, { diagnosis, repaired, typed, isGuess }:
   if (verdict) return verdict
   const ofValue = findValueWarning(state)
   if (ofValue) return { level: 'warning', title: TITLES[ofValue.code] ?? 'The value does not fit its schema.' }
-  return isGuess ? { ...WELL_FORMED, title: 'Well-formed.', note: describeGuess(state.spec) } : WELL_FORMED
+  return isGuess
+    ? { ...WELL_FORMED, title: 'Well-formed.', note: describeGuess(state.spec, openVersions) }
+    : WELL_FORMED
 }
 
 /** A wrong checksum needs no diagnosis: the decoder has computed the right one. */
@@ -357,5 +361,7 @@ export function describeBriefly(layout: Layout, { code, path, severity }: Proble
 export const asPartOfSentence = (name: string): string =>
   name.replace(/^(?:Record|Metadata record|Text|Integer|Floating-point)\b/, (words) => words.toLowerCase())
 
-export const describeGuess = (spec: FrameSpec): string =>
-  `Decoding it as ${asPartOfSentence(specLabel(spec))} is a guess.`
+export const describeGuess = (spec: FrameSpec, openVersions?: string): string =>
+  openVersions
+    ? `Only the version is unknown: ${openVersions}, with the same fields.`
+    : `Decoding it as ${asPartOfSentence(specLabel(spec))} is a guess.`

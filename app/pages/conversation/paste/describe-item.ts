@@ -86,7 +86,7 @@ function describeFrame({ index, partner = index }: PasteItem, { found, linesOf }
   if (spec.format === UNRECOGNISED_FORMAT) return { name, origin }
   const request = partner < index ? items.find((one) => one.kind === 'frame' && one.index === partner) : undefined
   const notes = [
-    isGuessed(spec, frame) && 'best guess',
+    isGuessed(spec, frame) && (isAsFound && frame.openVersions ? `fits ${frame.openVersions}` : 'best guess'),
     request?.ranges[0] && `answers line ${linesOf(request.ranges[0])[0]}`,
   ]
   const layout = layoutNow(frame)

@@ -79,6 +79,8 @@ function nameFrame(selected: FoundFrame): string {
   if (isAsFound && selected.foreign) return 'Not Kafka'
   if (spec.format === UNRECOGNISED_FORMAT || startsNoFrame(selected)) return 'Not recognised'
   const { chosen }: ChosenSpec = spec
+  if (isAsFound && selected.openVersions && chosen?.version === undefined)
+    return `${nameSpec({ ...spec, version: undefined })} ${selected.openVersions}`
   const hasName = bytes.length > 0 && (spec.apiKey !== undefined || !isFramed(spec))
   const isGuess =
     hasName && (chosen ? isGuessed(spec, selected) && chosen.apiKey === undefined : isAsFound && !selected.sure)

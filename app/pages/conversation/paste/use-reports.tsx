@@ -40,12 +40,12 @@ function useReport({ shown, verdict, isStale }: JudgedFrame): Report | undefined
 }
 
 /** A warning keeps its verdict, and a note keeps its place. */
-function withErrors({ verdict, shown }: JudgedFrame, count: number, isBoth: boolean): FrameVerdict {
+function withErrors({ verdict, shown, openVersions }: JudgedFrame, count: number, isBoth: boolean): FrameVerdict {
   if (verdict.level !== 'ok') return verdict
   const calm: FrameVerdict = { ...verdict, isCalm: true, ...(verdict === WELL_FORMED && { title: 'Well-formed.' }) }
   // The page's heading names the guess, and the error needs the room.
-  const isGuessNote = verdict.note === describeGuess(shown.document.store.getState().spec)
-  if (!isBoth) return isGuessNote ? { ...calm, note: 'Only a guess.' } : calm
+  const isGuessNote = verdict.note === describeGuess(shown.document.store.getState().spec, openVersions)
+  if (!isBoth) return isGuessNote ? { ...calm, note: openVersions ? `Fits ${openVersions}.` : 'Only a guess.' } : calm
   const note = [verdict.note, `The response reports ${count === 1 ? 'an error' : 'errors'}.`].filter(Boolean).join(' ')
   return { ...calm, note, namesSide: true }
 }
