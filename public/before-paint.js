@@ -19,6 +19,8 @@
       ['tree', small === 'true' ? 'compact' : 'every'],
       ['arrays', small === 'true' ? '' : 'rows'],
       ['descriptions', 'truncate'],
+      ['text.1', 'shown'],
+      ['text.1', 'hidden'],
     ].some(([key, value]) => localStorage.getItem('wirescope.' + key) === value)
   } catch {
     // Storage can be forbidden; then the system decides.

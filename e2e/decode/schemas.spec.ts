@@ -72,10 +72,10 @@ test('finds a key in a compressed batch of the sample, and explains its partitio
   await table(page).getByText('ship-0').first().click()
   await more(page, 'Decompressed bytes')
   await expect(page.getByRole('grid', { name: /decompressed$/ })).toBeHidden()
-  await more(page, 'Find in the bytes')
-  await expect(page.getByRole('search', { name: 'Find in the bytes' }).locator('input')).toBeFocused()
+  await more(page, 'Find in the frame')
+  await expect(page.getByRole('search', { name: 'Find in the frame' }).locator('input')).toBeFocused()
   await page.keyboard.type('ship-3')
-  await expect(page.getByRole('search', { name: 'Find in the bytes' })).toContainText(
+  await expect(page.getByRole('search', { name: 'Find in the frame' })).toContainText(
     /1 of 1: text at \w+, decompressed/,
   )
   await page.getByRole('button', { name: 'More details' }).click()

@@ -17,10 +17,10 @@ async function openProduce(page: Page, path: string): Promise<void> {
 test('a compact string is taken apart: length, one less, text', async ({ page }) => {
   await openApi(page, 'Produce', '?v=9&values=example')
   await row(page, 'request', 'body.TopicData[0].Name').locator('.row-name').click()
-  await expect(inspector(page).locator('.crumbs')).toHaveText('TopicData[0] / Name')
+  await expect(inspector(page).locator('.crumbs')).toHaveText('orders / Name')
   await expect(inspector(page).locator('.run-big')).toHaveText(['07', '6f 72 64 65 72 73'])
   await expand(page)
-  await expect(inspector(page).locator('.crumbs')).toHaveText('RequestTopicData[0]Name')
+  await expect(inspector(page).locator('.crumbs')).toHaveText('RequestTopicDataordersName')
   await expect(inspector(page).locator('.run-big')).toHaveText(['07', '6f 72 64 65 72 73'])
   await expect(steps(page)).toHaveText([/Varint 00000111 = 7/, /7 − 1.*6 bytes/, /UTF-8/])
 })

@@ -1,5 +1,14 @@
 /** Where walks start, and what they paste and type. */
-import { encodeFrame, encodeRecords, getApi, hexEncode, type StructValue, utf8Encode, pinVersion } from '#sources'
+import {
+  encodeFrame,
+  encodeRecords,
+  getApi,
+  hexEncode,
+  largeMetadata,
+  type StructValue,
+  utf8Encode,
+  pinVersion,
+} from '#sources'
 
 function encode(name: string, version: number, body: StructValue, side: 'request' | 'response' = 'request'): string {
   const header = { correlationId: version, ...(side === 'request' && { clientId: 'walker' }) }
@@ -66,6 +75,7 @@ export const STARTS: readonly ((api: string) => string)[] = [
   () => 'api/Produce/?v=9&values=example',
   () => `?paste#hex=${metadata}%0A${refused}`,
   () => '?capture=rebalance&tab=exchanges',
+  () => `?paste#hex=${hexEncode(largeMetadata())}`,
 ]
 
 export const WORDS = ['x', 'audit.log', 'v2', 'größe', '12', 'two words']

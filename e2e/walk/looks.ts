@@ -86,6 +86,18 @@ export const LOOKS: Readonly<Record<string, Action>> = {
     await tab.readCopied(() => tab.press('ControlOrMeta+c'))
     await tab.press('ControlOrMeta+v')
   }),
+  find: action(ifFrame(5), oneOf('ORDER', 'ErrorCode', 'LEADER_NOT', 'partition', 'ff', '1'), async (tab, query) => {
+    if (hasKeyboard(tab.now) || tab.now.focus === 'value') await tab.press('ControlOrMeta+f')
+    else await tab.choose('^More actions', '^Find')
+    await tab.type(query)
+    for (const key of ['Enter', 'Escape']) await tab.press(key)
+  }),
+  goTo: action(ifFrame(3), oneOf('12', '4711', '0x1f', '+4'), async (tab, offset) => {
+    await tab.choose('^More actions', '^Go to')
+    await tab.type(offset)
+    await tab.press('Shift+Enter')
+    if (tab.now.focus !== 'grid') await tab.press('Escape')
+  }),
   showSide: action(
     ({ panes }) => panes.length > 1 && 5,
     oneOf('^Request', '^Response', '^Both'),

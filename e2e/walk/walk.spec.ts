@@ -9,7 +9,7 @@ import { planWalk, type Step, Walk } from './walk.ts'
 const { WALK_SEEDS, WALK_STEPS, WALK_REPLAY } = process.env
 
 const SHORT_WALK = { seed: 7, length: 15 }
-const FIXED_SEEDS = [1, 2, 3, 4]
+const FIXED_SEEDS = [1, 2, 3, 4, 10]
 const LENGTH = Number(WALK_STEPS ?? 50)
 /** It only ends a walk that hangs. */
 const TIMEOUT_PER_STEP_MS = 20_000

@@ -1,5 +1,6 @@
 /** The pane of every page that shows frames: one bar, and below it one frame at full width or two side by side. */
 import { useLayoutEffect, useMemo, useRef, type ReactNode, type UIEvent } from 'react'
+import { flushSync } from 'react-dom'
 import { useStore } from 'zustand'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import { selectionStore } from '../../document/selection.ts'
@@ -17,9 +18,11 @@ import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { MismatchBar, useMismatchBar } from '../../viewer/diagnosis/mismatch-slots.ts'
 import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { VerdictSlot } from '../../viewer/diagnosis/verdict-slot.tsx'
+import { openBar, type OpenBar } from '../../viewer/find/open-bar.ts'
 import { FrameSide, type SideHandle } from './frame-side.tsx'
 import { PaneTools } from './pane-tools.tsx'
 import { type PaneView, useCanShowBoth, useIsBoth } from './pane-view.ts'
+import { useFindKey } from './use-find-key.ts'
 import './frame-pane.css'
 import './pane-bar.css'
 
@@ -46,6 +49,8 @@ export interface FramePaneProps {
   readonly hasOwnTree?: boolean
   /** Whether the visitor's choice of tab is for this page only. */
   readonly isTabLocal?: boolean
+  /** Whether the page is about these frames, so that Ctrl+F searches them wherever the focus is. */
+  readonly isSubject?: boolean
   readonly send?: { readonly request: ByteDocument; readonly onSend: () => void } | undefined
   /** The page's own buttons, before Copy. A phone hides them. */
   readonly tools?: ReactNode
@@ -85,6 +90,15 @@ export function FramePane(props: FramePaneProps) {
       [view, canShowBoth],
     ),
   )
+
+  const showBar = (kind: OpenBar['kind'], index = current): void => {
+    flushSync(() => view.store.setState({ mode: 'grid' }))
+    openBar(idOf(index), kind)
+  }
+  useFindKey(element, props.isSubject === true, () => {
+    const focused = [first, second].findIndex((side) => side.current?.hasFocus())
+    showBar('find', focused < 0 ? current : focused)
+  })
 
   const findSelected = (): number =>
     frames.findIndex((_, index) => idOf(index) === selectionStore.getState().selected?.document)
@@ -152,7 +166,7 @@ export function FramePane(props: FramePaneProps) {
           </div>
           <VerdictSlot frame={judged} namesFrame={isBoth} mismatched={mismatched} />
           {!isBoth && !isBadgeBelow && frame.badge}
-          <PaneTools {...props} frame={frame} side={current === 0 ? first : second} />
+          <PaneTools {...props} frame={frame} side={current === 0 ? first : second} onBar={showBar} />
           {send && <SendButton {...send} verdict={request.verdict} />}
         </div>
         {send && <BrokerBar {...send}>{isBadgeBelow && frame.badge}</BrokerBar>}

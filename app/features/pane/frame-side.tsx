@@ -2,7 +2,7 @@
  * One frame of a pane: its grid and its tree, or the Fields view. The causes are above the tree, and the schema
  * takes the grid's place. The grid shows the bytes on the wire, or those of a decompressed batch.
  */
-import { memo, type ReactNode, type Ref, useImperativeHandle, useMemo, useRef } from 'react'
+import { memo, type ReactNode, type Ref, useImperativeHandle, useMemo, useRef, useState } from 'react'
 import { type ShownBytes, ShownBytesProvider, useDocument } from '../../document/shown-bytes.ts'
 import { Splitter } from '../../ui/splitter.tsx'
 import { useFocusInSuccessor } from '../../ui/use-focus-after.ts'
@@ -10,7 +10,9 @@ import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { Diagnosis, MeantNote, Remarks } from '../../viewer/diagnosis/diagnosis-slots.tsx'
 import { blamesNothing, hasCauses, type JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
 import { PaneFields } from '../../viewer/fields/pane-fields.tsx'
-import { ByteGrid, type GridHandle } from '../../viewer/grid/byte-grid.tsx'
+import { GridBar } from '../../viewer/find/grid-bar.tsx'
+import { ByteGrid } from '../../viewer/grid/byte-grid.tsx'
+import type { GridEditor } from '../../viewer/grid/grid-editor.ts'
 import { useSpokenEffects } from '../../viewer/inspector/use-spoken-effects.ts'
 import { ReleaseNote } from '../../viewer/release-note.tsx'
 import { ObjectTree, type TreeHandle } from '../../viewer/tree/object-tree.tsx'
@@ -18,10 +20,11 @@ import { ValueNotes } from '../../viewer/values/value-notes.tsx'
 import { findNearestContent, useGridContent } from './use-grid-content.ts'
 
 /** The actions that the pane's menu can perform on one frame. */
-export interface SideHandle extends GridHandle, TreeHandle {
+export interface SideHandle extends TreeHandle {
   isDecompressed(): boolean
   showDecompressed(isShown: boolean): void
   hasText(): boolean
+  hasFocus(): boolean
 }
 
 interface FrameSideProps {
@@ -46,16 +49,15 @@ export function FrameSide({ frame, schema, showsFields, hasTree, ref, ...props }
   const side = useDocument(document, ({ spec }) => spec.side ?? 'request')
   const hasContents = useDocument(document, ({ opened }) => opened.length > 0)
   const element = useRef<HTMLElement>(null)
-  const grid = useRef<GridHandle>(null)
+  const [editor, setEditor] = useState<GridEditor | null>(null)
   const tree = useRef<TreeHandle>(null)
   useImperativeHandle(ref, () => ({
-    find: () => grid.current?.find(),
-    goTo: () => grid.current?.goTo(),
     expandAll: (open) => tree.current?.expandAll(open),
     isDecompressed: () => content !== undefined,
     showDecompressed: (isShown) => showContent(isShown ? findNearestContent(document) : undefined),
     // The style sheet decides this from the available width.
     hasText: () => (element.current?.querySelector('.ascii')?.clientWidth ?? 0) > 0,
+    hasFocus: () => element.current?.contains(window.document.activeElement) === true,
   }))
   const headId = `head-${document.id}`
   const isPhone = useMedia(NARROW)
@@ -87,8 +89,9 @@ export function FrameSide({ frame, schema, showsFields, hasTree, ref, ...props }
               <div className={hasContents || schema ? 'grid-part is-steady' : 'grid-part'}>
                 <div className="grid-box">
                   {schema ?? (
-                    <Grid key={content} ref={grid} shown={shown} content={content} showsText={props.showsText} />
+                    <Grid key={content} ref={setEditor} shown={shown} content={content} showsText={props.showsText} />
                   )}
+                  {!schema && <GridBar editor={editor} showContent={showContent} isEveryField={props.isEveryField} />}
                 </div>
                 {!isGridOnly && <Splitter name="grid-height" label="Grid height" orientation="horizontal" />}
                 <MeantNote frame={frame} />
@@ -120,7 +123,7 @@ interface GridProps {
   /** The path of the compressed row whose content is shown. */
   readonly content: string | undefined
   readonly showsText: boolean | undefined
-  readonly ref: Ref<GridHandle>
+  readonly ref: Ref<GridEditor>
 }
 
 const Grid = memo(function Grid({ shown, content, showsText, ref }: GridProps) {

@@ -19,6 +19,7 @@ import { NARROW, useMedia } from '../../ui/use-media.ts'
 import { useView, viewStore } from '../../ui/view-store.ts'
 import { CopyMenu, useCopyGroups } from '../../viewer/copy/copy-menu.tsx'
 import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
+import type { OpenBar } from '../../viewer/find/open-bar.ts'
 import { PRESENTED_FRAMES, writePresent } from '../../routing/router.ts'
 import type { FramePaneProps } from './frame-pane.tsx'
 import type { SideHandle } from './frame-side.tsx'
@@ -33,6 +34,7 @@ const FrameRecords = lazyPart(
 interface PaneToolsProps extends FramePaneProps {
   readonly frame: JudgedFrame
   readonly side: RefObject<SideHandle | null>
+  readonly onBar: (kind: OpenBar['kind']) => void
 }
 
 const ToolsContext = createContext<(PaneToolsProps & { readonly onRecords: () => void }) | null>(null)
@@ -164,8 +166,8 @@ function MoreMenu(labels: MenuLabels) {
       isPhone && copySelection.subjects.length > 1 && { label: 'Copy the selection', groups: copySelection.groups },
     ),
     groupOf(
-      { label: 'Find in the bytes', keys: 'Ctrl F', movesFocus: true, onSelect: inGrid((one) => one.find()) },
-      { label: 'Go to offset', keys: 'G', movesFocus: true, onSelect: inGrid((one) => one.goTo()) },
+      { label: 'Find in the frame', keys: 'Ctrl F', movesFocus: true, onSelect: () => tools.onBar('find') },
+      { label: 'Go to offset', hint: 'decimal or hex', movesFocus: true, onSelect: () => tools.onBar('go') },
       ...compare,
       hasBatches && { label: 'Record table', movesFocus: true, onSelect: tools.onRecords },
       storyHref !== undefined && { label: 'See it in a story', href: storyHref },
@@ -195,7 +197,7 @@ function MoreMenu(labels: MenuLabels) {
         {
           label: 'Text beside the bytes',
           checked: hasText,
-          onSelect: () => view.store.setState({ showsText: !hasText }),
+          onSelect: () => view.chooseText(!hasText),
         },
         {
           label: 'Decompressed bytes',

@@ -57,6 +57,8 @@ export class PaneView {
     }))
     this.#choice = { ...readStoredView(), ...choice }
     this.store.setState({ isBoth: isSmall && windowMatches(FITS_FULL_TREES), ...this.#choice })
+    const text = readPreference('text.1')
+    if (text !== null) this.store.setState({ showsText: text === 'shown' })
   }
 
   /** A pasted pair opens in Both if that fits, whatever was chosen for other frames. */
@@ -84,6 +86,11 @@ export class PaneView {
   chooseEveryField(isEveryField: boolean): void {
     writePreference('tree', isEveryField ? 'every' : 'compact')
     this.#choose({ isEveryField })
+  }
+
+  chooseText(showsText: boolean): void {
+    writePreference('text.1', showsText ? 'shown' : 'hidden')
+    this.store.setState({ showsText })
   }
 
   /** Switches between one side and Both, for the M key. The choice is not stored. */

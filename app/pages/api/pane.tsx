@@ -133,6 +133,7 @@ export function ExchangePane({ frames }: { readonly frames: readonly JudgedFrame
   const onCurrent = useCallback((index: number) => exchange.store.setState({ shownSide: SIDES[index] }), [exchange])
   return (
     <FramePane
+      isSubject
       frames={frames}
       current={current}
       onCurrent={onCurrent}

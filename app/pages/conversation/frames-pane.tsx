@@ -42,7 +42,10 @@ export interface ReportOptions {
   readonly isBoth: boolean
 }
 
-interface FramesPaneProps extends Pick<FramePaneProps, 'current' | 'onCurrent' | 'split' | 'hasTabs' | 'listPeers'> {
+interface FramesPaneProps extends Pick<
+  FramePaneProps,
+  'current' | 'onCurrent' | 'split' | 'hasTabs' | 'listPeers' | 'isSubject'
+> {
   /** One or two, the request first. */
   readonly frames: readonly FoundFrame[]
   readonly shown: readonly ShownBytes[]
@@ -180,6 +183,7 @@ function usePaneFrame(
       lacksEnd: !isListed && isAsFound && lacksEnd(frame),
       lacksRecords: frame.leftOut.length > 0,
       isGuess: isGuessed(spec, frame),
+      openVersions: isAsFound ? frame.openVersions : undefined,
       question: Question && spec.format === UNRECOGNISED_FORMAT && <Question frame={frame} />,
       foreign: isAsFound && frame.foreign ? formatForeign(frame.foreign) : undefined,
       caveat: frame.isTextGuessed && DEPENDS_ON_READING,

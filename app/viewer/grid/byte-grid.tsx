@@ -20,9 +20,11 @@ import { useView } from '../../ui/view-store.ts'
 import { ByteRows, CHUNK_BYTES } from './byte-rows.tsx'
 import { columnAt, offsetDigits } from './columns.ts'
 import { createGridCursor } from './grid-cursor.ts'
-import { type GridTools, MarksAndKeys } from './marks-and-keys.tsx'
+import type { GridEditor } from './grid-editor.ts'
+import { MarksAndKeys } from './marks-and-keys.tsx'
 import { fieldStart, leafAt } from './leaves.ts'
 import { textX } from './outline.ts'
+import { SpokenCaret } from './spoken-caret.tsx'
 import { StripPicture, useStretches } from './strip-picture.tsx'
 import { StripViewport } from './strip-view.tsx'
 import { usePrinting } from '../../ui/use-printing.ts'
@@ -105,18 +107,12 @@ const UNMEASURED: GridSize = {
   hasText: false,
 }
 
-/** Opens the grid's search, or its field for an offset. */
-export interface GridHandle {
-  readonly find: () => void
-  readonly goTo: () => void
-}
-
 interface ByteGridProps {
   /** Its accessible name. */
   readonly label: string
   /** Whether the text column is shown. By default it is when there is room. */
   readonly showsText?: boolean | undefined
-  readonly ref?: Ref<GridHandle> | undefined
+  readonly ref?: Ref<GridEditor> | undefined
 }
 
 /** The grid of the bytes in the nearest `ShownBytesProvider`. */
@@ -128,8 +124,8 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
   const { bytes } = layout
   const pressedAt = useRef({ x: 0, y: 0, offset: -1 })
   const [cursor] = useState(createGridCursor)
-  const [tools, setTools] = useState<GridTools | null>(null)
-  useImperativeHandle(ref, () => ({ find: () => tools?.editor.open('find'), goTo: () => tools?.editor.open('go') }))
+  const [editor, setEditor] = useState<GridEditor | null>(null)
+  useImperativeHandle<GridEditor | null, GridEditor | null>(ref, () => editor, [editor])
   const measured = useGridSize(scroller)
   const size = measured ?? UNMEASURED
   const { columns, rowHeight } = size
@@ -150,9 +146,9 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
     () =>
       selectionStore.subscribe(({ selected }, before) => {
         const isMadeHere = selected?.document === id && selected.from === 'grid' && !selected.focusTree
-        if (selected !== before.selected && !isMadeHere) tools?.editor.dropRange()
+        if (selected !== before.selected && !isMadeHere) editor?.dropRange()
       }),
-    [id, tools],
+    [id, editor],
   )
 
   const offsetAt = (event: Pick<MouseEvent, 'clientX' | 'clientY'>): number => {
@@ -171,7 +167,7 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
   )
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Tab') return
-    if (tools?.editor.handleKey(event)) {
+    if (editor?.handleKey(event)) {
       event.preventDefault()
       event.stopPropagation()
     }
@@ -187,7 +183,7 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
     const offset = isDrag ? offsetAt(event) : pressedAt.current.offset
     const path = pathAt(offset)
     if (path === null || (isDrag && document.getSelection()?.isCollapsed === false)) return
-    tools?.editor.endWrite()
+    editor?.endWrite()
     cursor.setState({ caret: offset, anchor: null })
     selectionStore.getState().select(id, path, 'grid')
   }
@@ -246,12 +242,12 @@ export function ByteGrid({ label, showsText, ref }: ByteGridProps) {
                 length={length}
                 offsetAt={offsetAt}
                 show={show}
-                onReady={setTools}
+                onReady={setEditor}
               />
             )}
           </div>
         </div>
-        {tools && <tools.GridFoot editor={tools.editor} layout={layout} length={length} />}
+        {editor && <SpokenCaret editor={editor} layout={layout} length={length} />}
         {length < bytes.length && (
           <p className="byte-rest">{`The first ${formatNumber(length)} of ${formatNumber(bytes.length)} bytes are shown.`}</p>
         )}

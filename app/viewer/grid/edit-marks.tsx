@@ -34,7 +34,7 @@ export function EditMarks({ editor, caret, ...area }: EditMarksProps) {
         (match, i) =>
           inSight(match) && (
             <Boxes
-              key={`${String(match.start)} ${String(match.end)}`}
+              key={i}
               {...area}
               range={match}
               className={i === found.shown ? 'mark-found is-shown' : 'mark-found'}

@@ -4,7 +4,7 @@
  * It renders nothing. It updates four stores, from which the grid's marks and bars draw:
  *
  *   cursor          the caret, and the anchor of a selected range
- *   mode            insert or overwrite, hex or text, the half-typed byte, the open bar
+ *   mode            insert or overwrite, hex or text, the half-typed byte, the matches of Find
  *   writer.store    the current write, which is one undo step (byte-writer.ts)
  *   selectionStore  the field at the caret, shared with the tree and the inspector
  *
@@ -18,6 +18,7 @@ import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { commandLetter, isCharacter, type Keystroke } from '../../ui/keys.ts'
 import { say } from '../../ui/messages.ts'
+import { closeBar, openBar } from '../find/open-bar.ts'
 import type { ByteWriter } from './byte-writer.ts'
 import type { GridCursor } from './grid-cursor.ts'
 import { leafAt, nextLeaf, prefixLength, previousLeaf } from './leaves.ts'
@@ -42,8 +43,6 @@ export interface GridMode {
   readonly low: boolean
   /** The selected bytes that are being overwritten. */
   readonly over: Range | null
-  /** The bar that is open below the bytes. */
-  readonly bar: 'find' | 'go' | null
   /** The search matches, and the index of the current one. */
   readonly found: { readonly matches: readonly ByteMatch[]; readonly shown: number } | null
 }
@@ -56,7 +55,6 @@ export class GridEditor {
     isText: false,
     low: false,
     over: null,
-    bar: null,
     found: null,
   }))
   #view: GridView | null = null
@@ -219,37 +217,31 @@ export class GridEditor {
         this.setTextMode(true)
         return this.writer !== undefined
       case 'g':
-        this.open('go')
+        openBar(this.shown.document.id, 'go')
         return true
     }
     return /^[0-9a-f]$/i.test(key) && this.#writeDigit(parseInt(key, 16))
   }
 
   #command(key: string | undefined): boolean {
-    if (key === 'f') this.open('find')
-    else if (key === 'a') this.#selectBytes(0, { start: 0, end: this.getView().length })
-    else return false
-    return true
+    if (key === 'a') this.#selectBytes(0, { start: 0, end: this.getView().length })
+    return key === 'a'
   }
 
-  /** Opens the search, or the field for an offset. */
-  open(bar: GridMode['bar']): void {
-    this.mode.setState({ bar, found: null })
-  }
-
-  /** Closes the bar, and returns the focus to the bytes. */
-  close(): void {
-    this.open(null)
-    this.getView().element?.focus({ preventScroll: true })
-  }
-
-  /** Selects one of the search matches. */
-  showMatch(matches: readonly ByteMatch[], shown: number): void {
-    this.mode.setState({ found: { matches, shown } })
-    const match = matches[shown]
-    if (!match) return
+  /** Selects a row, which can be an array or a struct, with the caret on its first byte. */
+  goToRow(row: number): void {
+    const { layout, length, show } = this.getView()
     this.endWrite()
-    this.go(match.start, match.end - 1)
+    this.cursor.setState({ caret: layout.start(row) + this.#prefix(layout, row), anchor: null })
+    selectionStore.getState().select(this.shown.document.id, layout.path(row), 'grid')
+    show(Math.min(layout.end(row), length) - 1)
+  }
+
+  /** Scrolls to the caret, with as much of the selected range as fits. */
+  showCaret(): void {
+    const { caret, anchor } = this.cursor.getState()
+    if (anchor !== null) this.getView().show(anchor)
+    if (caret !== null) this.getView().show(this.caret())
   }
 
   #goField(from: number, forward: boolean, isExtending: boolean): void {
@@ -268,12 +260,12 @@ export class GridEditor {
 
   /** Each Escape undoes one thing: the current write, the open bar, text mode, the range, then insert mode. */
   #escape(): boolean {
-    const { isText, inserts, bar } = this.mode.getState()
+    const { isText, inserts } = this.mode.getState()
     const start = this.writer?.revert()
     if (start !== undefined) {
       this.mode.setState({ low: false, over: null })
       this.go(start)
-    } else if (bar) this.close()
+    } else if (closeBar(this.shown.document.id)) return true
     else if (isText) this.mode.setState({ isText: false })
     else if (this.cursor.getState().anchor !== null) this.go(this.caret())
     else if (inserts) this.mode.setState({ inserts: false })

@@ -1,4 +1,4 @@
-/** The parts of a grid that the first paint does not need: its marks, its keys, copy and paste, and the bars below it. */
+/** The parts of a grid that the first paint does not need: its marks, its keys, and copy and paste. */
 import { type RefObject, useEffect, useEffectEvent, useLayoutEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import type { StoreApi } from 'zustand/vanilla'
@@ -11,7 +11,6 @@ import { LoadFailure } from '../../ui/load-code.ts'
 import { warn } from '../../ui/messages.ts'
 import { copyFromGrid, pasteIntoGrid } from './grid-clipboard.ts'
 import { GridEditor } from './grid-editor.ts'
-import { GridFoot } from './grid-foot.tsx'
 import { activeGrid } from './grid-status.tsx'
 import { type MarkArea, Marks } from './marks.tsx'
 import { selectByPointer } from './select-by-pointer.ts'
@@ -19,12 +18,6 @@ import './marks-and-keys.css'
 
 function reportFailure(error: unknown): void {
   if (!(error instanceof LoadFailure)) warn(error instanceof Error ? error.message : String(error))
-}
-
-/** What a grid gets once this code has loaded. */
-export interface GridTools {
-  readonly editor: GridEditor
-  readonly GridFoot: typeof GridFoot
 }
 
 interface MarksAndKeysProps extends MarkArea {
@@ -35,7 +28,7 @@ interface MarksAndKeysProps extends MarkArea {
   /** The byte under the pointer, or -1. */
   readonly offsetAt: (event: MouseEvent) => number
   readonly show: (offset: number) => void
-  readonly onReady: (tools: GridTools | null) => void
+  readonly onReady: (editor: GridEditor | null) => void
 }
 
 /** The grid's keyboard help, which screen readers read when it gets the focus. */
@@ -63,7 +56,7 @@ export function MarksAndKeys({ cursor, scroller, length, offsetAt, show, onReady
     return () => listening.abort()
   }, [editor])
   useEffect(() => {
-    onReady({ editor, GridFoot })
+    onReady(editor)
     const { element } = editor.getView()
     const onCopy = (event: ClipboardEvent): void => {
       if (event.clipboardData && copyFromGrid(editor, event.clipboardData)) event.preventDefault()

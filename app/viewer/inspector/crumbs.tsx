@@ -1,6 +1,6 @@
 /** Where a row is: its path in the names of the tree, its size and its offset. */
-import { useEffect, useRef } from 'react'
-import { elementName, hexDigits, plural, type Layout } from '../../../codec/index.ts'
+import { Fragment, useEffect, useRef } from 'react'
+import { findElementKey, hexDigits, namePlace, plural, visibleText, type Layout } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
 import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { Phrase } from '../../ui/phrase.tsx'
@@ -19,21 +19,23 @@ interface Crumb {
 }
 
 /** The breadcrumbs from the frame down to the row. For decompressed content, they continue from its batch. */
-function crumbsOf(layout: Layout, root: string, row: number): Crumb[] {
+function crumbsOf(layout: Layout, bytes: ShownBytes, row: number): Crumb[] {
   const line = layout.lineage(row).filter((at) => at === row || layout.shape(at).name !== 'body')
-  const crumbs = line.map((at) => ({ name: crumbName(layout, at), path: layout.path(at) }))
+  const crumbs = line.map((at) => ({ name: crumbName(layout, at, bytes), path: layout.path(at) }))
   const { origin } = layout
-  if (!origin) return [{ name: root, path: '' }, ...crumbs.slice(1)]
-  return [...crumbsOf(origin.layout, root, origin.layout.parent(origin.row)), ...crumbs.slice(1)]
+  if (!origin) return [{ name: bytes.title, path: '' }, ...crumbs.slice(1)]
+  return [...crumbsOf(origin.layout, bytes, origin.layout.parent(origin.row)), ...crumbs.slice(1)]
 }
 
-/** A row's name in the breadcrumbs. An element has only its index, because the crumb before it names the array. */
-const crumbName = (layout: Layout, row: number): string =>
-  layout.shape(row).role === 'element' ? `[${String(layout.indexOf(row))}]` : layout.name(row)
+/** A row's name in the breadcrumbs. An element has only its key or index, because the crumb before it names the array. */
+function crumbName(layout: Layout, row: number, { topicNames }: ShownBytes): string {
+  if (layout.shape(row).role !== 'element') return layout.name(row)
+  return visibleText(findElementKey(layout, row, topicNames)?.text ?? `[${String(layout.indexOf(row))}]`)
+}
 
 /** The path from the frame down to the node, with a button for each ancestor. */
 export function Crumbs({ bytes, layout, row }: InspectedNode) {
-  const crumbs = crumbsOf(layout, bytes.title, row)
+  const crumbs = crumbsOf(layout, bytes, row)
   const list = useRef<HTMLOListElement>(null)
   const currentPath = layout.path(row)
   useEffect(() => {
@@ -64,18 +66,19 @@ export function Crumbs({ bytes, layout, row }: InspectedNode) {
   )
 }
 
-/** Short breadcrumbs as plain text: only the row and its parent, such as `Record[0] / key`. */
+/** Short breadcrumbs as plain text, such as `orders-2 / Record[0] / key`. */
 export function ShortCrumbs({ bytes, layout, row }: InspectedNode) {
-  const parent = layout.shape(row).role === 'element' ? layout.parent(layout.parent(row)) : layout.parent(row)
-  const { origin } = layout
-  const outer = origin ? origin.layout.name(origin.layout.parent(origin.row)) : bytes.title
+  const place = namePlace(layout, row, bytes.topicNames)
+  const names = place.length > 1 ? place : [bytes.title, ...place]
   return (
-    <span className="crumbs" translate="no">
-      {row > 0 && (
-        <span>{parent <= 0 || layout.shape(parent).name === 'body' ? outer : elementName(layout, parent)}</span>
-      )}
-      {row > 0 && ' / '}
-      <b aria-current="true">{row > 0 ? elementName(layout, row) : outer}</b>
+    <span className="crumbs" translate="no" title={names.join(' / ')}>
+      {names.slice(0, -1).map((name, i) => (
+        <Fragment key={i}>
+          <span>{name}</span>
+          {' / '}
+        </Fragment>
+      ))}
+      <b aria-current="true">{names.at(-1)}</b>
     </span>
   )
 }

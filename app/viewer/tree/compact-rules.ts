@@ -48,7 +48,7 @@ export function knownTagField(layout: Layout, tag: number): number {
 export function ownerRow(layout: Layout, row: number): number {
   const shape = layout.shape(row)
   if (row === 0) return row
-  if (isHeaderGroup(shape) && isFrameGroup(layout.shape(1))) return 1
+  if (isHeaderGroup(shape) && layout.parent(row) === 0 && isFrameGroup(layout.shape(1))) return 1
   const parent = layout.parent(row)
   const isOwned = isOmitted(layout, row, layout.shape(parent))
   const tag = shape.role === 'tag' ? row : isOwned && layout.shape(parent).role === 'tag' ? parent : -1

@@ -1,5 +1,13 @@
 /** The texts of a row: the meaning of its value, if it has one, and its description. */
-import { meaningOf, valueMeaningOf, type Role, type Descriptions } from '../../../codec/index.ts'
+import {
+  getApi,
+  meaningOf,
+  valueMeaningOf,
+  visibleText,
+  type Layout,
+  type Role,
+  type Descriptions,
+} from '../../../codec/index.ts'
 import { holdsApiKey } from '../editors/edit-kind.ts'
 import { whyFixed } from '../editors/why-fixed.ts'
 import { describeNode, headerReasonAt, schemaLocation } from '../../text/schema-location.ts'
@@ -14,17 +22,32 @@ export interface RowTexts {
   readonly fixed: string | null
 }
 
+type TopicNames = ReadonlyMap<string, string> | undefined
+
+/** What stands beside a value: the name of its API or topic, the format inside it, or its meaning. */
+export function describeValue(layout: Layout, row: number, topicNames: TopicNames): string {
+  const shape = layout.shape(row)
+  if (holdsApiKey(shape) || shape.label === 'request_api_key') return getApi(Number(layout.value(row)))?.name ?? ''
+  const topic = shape.code === 'uuid' ? topicNames?.get(layout.value(row) as string) : undefined
+  if (topic !== undefined) return visibleText(topic)
+  const isObvious = valueMeaningOf(layout, row)?.quiet === true && !shape.name.endsWith('ErrorCode')
+  const needsNone = shape.region === 'header' || isObvious || shape.notation !== undefined
+  return shape.carries ?? (needsNone ? undefined : meaningOf(layout, row)) ?? ''
+}
+
 /** The texts of a tree entry. Until the descriptions have loaded, `about` is mostly empty. */
-export function describeEntry(flat: FlatTree, entry: number, descriptions: Descriptions | null): RowTexts {
+export function describeEntry(
+  flat: FlatTree,
+  entry: number,
+  descriptions: Descriptions | null,
+  topicNames?: TopicNames,
+): RowTexts {
   const layout = flat.layoutOf(entry)
   const row = flat.row(entry)
   const shape = flat.shape(entry)
   if (flat.absent(entry)) return { meaning: '', about: describeAbsent(flat, entry, descriptions) ?? '', fixed: null }
-  // The name of the API is beside its number already.
-  const isObvious = valueMeaningOf(layout, row)?.quiet === true && !shape.name.endsWith('ErrorCode')
-  const named = shape.region === 'header' || holdsApiKey(shape) || isObvious || shape.notation !== undefined
   return {
-    meaning: shape.carries ?? (named ? undefined : meaningOf(layout, row)) ?? '',
+    meaning: describeValue(layout, row, topicNames),
     about: headerReasonAt(layout, row)?.brief ?? described(flat, entry, descriptions) ?? '',
     fixed: whyFixed(shape, flat.path(entry)),
   }

@@ -1,5 +1,5 @@
 /** The name and the type that a row shows, and how wide their columns must be. */
-import { labelType, plural, type NodeShape } from '../../../codec/index.ts'
+import { labelType, plural, type Layout, type NodeShape } from '../../../codec/index.ts'
 import { fieldStart } from '../grid/leaves.ts'
 import { isArray, isFrameGroup, isHeaderCount, isHeaderGroup } from './compact-rules.ts'
 import type { FlatTree } from './flat-tree.ts'
@@ -7,17 +7,22 @@ import type { FlatTree } from './flat-tree.ts'
 /** Bytes of a record batch before its records. */
 const BATCH_HEADER_SIZE = 61
 
+/** The name of a row without its index. It is the same for all rows of a shape. */
+export function baseName(layout: Layout, row: number, isCompact: boolean): string {
+  const shape = layout.shape(row)
+  if (isCompact && isFrameGroup(shape) && layout.row('header') >= 0) return 'Size and header'
+  if (shape.role === 'element') return ''
+  return isCompact && isHeaderCount(shape) ? 'headers' : (shape.label ?? shape.name)
+}
+
 /** The name that a row shows. An element has only its index, because its type is beside it. */
 export function rowName(flat: FlatTree, entry: number): string {
   const shape = flat.shape(entry)
-  const { role, name, label = name } = shape
+  const label = baseName(flat.layoutOf(entry), flat.row(entry), flat.isCompact)
   const absent = flat.absent(entry)
   if (absent) return absent.name
-  if (flat.isSizeAndHeader(entry)) return 'Size and header'
-  if (flat.isCompact && isHeaderCount(shape)) return 'headers'
-  switch (role) {
+  switch (shape.role) {
     case 'element':
-      return `[${flat.ordinal(entry)}]`
     case 'batch':
     case 'message':
     case 'record':

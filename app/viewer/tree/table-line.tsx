@@ -10,7 +10,7 @@ import { RowBytes } from './row-bytes.tsx'
 import { rowName, rowType } from './row-labels.ts'
 import { Popup, RowActions } from './row-menu.tsx'
 import { MistakeNumber, RowMismatch, RowProblem, RowRule } from './row-problem.tsx'
-import { AddButton, nameValue, RowValue, useRowContent } from './row-value.tsx'
+import { AddButton, RowValue, useRowContent } from './row-value.tsx'
 import { fieldType } from './table-columns.ts'
 import { useTreeCommands } from './tree-commands.ts'
 import { classNames, isChanged, itemAttributes, stepOfEntry, type LineProps, type TreeMarks } from './tree-item.ts'
@@ -129,7 +129,12 @@ function TableCell({ flat, entry, marks, active, selected, isExact }: LineProps)
   const isSelected = selected === entry
   const isHovered = useSelection(({ hovered }) => hovered?.document === id && hovered.path === path)
   const content = useRowContent(flat, entry, isSelected && isExact, false)
-  const { meaning, about } = describeEntry(flat, entry, active === entry ? marks.descriptions : null)
+  const { meaning, about } = describeEntry(
+    flat,
+    entry,
+    active === entry ? marks.descriptions : null,
+    commands.bytes.topicNames,
+  )
   const className = classNames({
     'table-cell': true,
     'is-absent': absent !== undefined,
@@ -144,12 +149,7 @@ function TableCell({ flat, entry, marks, active, selected, isExact }: LineProps)
   })
   return (
     <span
-      {...itemAttributes(
-        flat,
-        entry,
-        commands,
-        `${name} ${rowType(flat, entry)} ${content.shown.text} ${nameValue(flat, entry, meaning)}`,
-      )}
+      {...itemAttributes(flat, entry, commands, `${name} ${rowType(flat, entry)} ${content.shown.text} ${meaning}`)}
       className={className}
       aria-selected={isSelected}
       aria-description={(active === entry && about) || undefined}

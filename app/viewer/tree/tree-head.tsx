@@ -1,15 +1,18 @@
 /**
- * The area above the tree's rows: the column names, the headings of a table that has scrolled under it, and on a phone
- * the path.
+ * The area above the tree's rows: the column names, the headings of a table that has scrolled under it, and the owner
+ * of the top row.
  */
 import { useEffect, useState, type ReactElement, type RefObject } from 'react'
+import { nameOwners } from '../../../codec/index.ts'
+import { useShownBytes } from '../../document/shown-bytes.ts'
 import type { FlatTree } from './flat-tree.ts'
-import { rowName } from './row-labels.ts'
 import { TableHead } from './table-line.tsx'
 import type { TreeMarks } from './tree-item.ts'
 import { RowGuides, StepBadge } from './tree-row.tsx'
 
 const SETTLE_MS = 80
+/** A row of which less is in view cannot be read. */
+const MIN_VISIBLE_PX = 8
 
 interface TreeHeadProps {
   readonly flat: FlatTree
@@ -19,17 +22,24 @@ interface TreeHeadProps {
   readonly tree: RefObject<HTMLElement | null>
 }
 
-export function TreeHead({ flat, marks, selected, tree }: TreeHeadProps): ReactElement {
-  const top = useTopTableLine(tree)
-  const isInTable = top >= 0 && top < flat.length && !flat.isCell(top) && flat.table(top) !== undefined
+export function TreeHead(props: TreeHeadProps): ReactElement {
+  const { flat, marks, selected } = props
+  const { topicNames } = useShownBytes()
+  const { top, showsSelection } = useScrolled(props)
+  const nameOwner = (entry: number): string =>
+    entry < 0 ? '' : nameOwners(flat.layoutOf(entry), flat.row(entry), topicNames).join(' / ')
+  const topOwner = nameOwner(top)
+  // A phone has no inspector in sight, so its line is about the selection while that is in view.
+  const path = showsSelection ? nameOwner(selected) : topOwner
+  const isInTable = top >= 0 && !flat.isCell(top) && flat.table(top) !== undefined
   // The compact tree has no row for the body.
   const body = flat.isCompact && marks.stepOf ? flat.layout.row('body') : -1
   return (
     <>
       <p className="tree-path">
-        <bdi translate="no">{formatPath(flat, selected)}</bdi>
+        <bdi translate="no">{path || (flat.layout.rowCount > 0 && flat.layout.name(0))}</bdi>
       </p>
-      <div className="tree-head" aria-hidden="true">
+      <div className={topOwner ? 'tree-head has-owner' : 'tree-head'} aria-hidden="true">
         <span className="row-offset">Offset</span>
         {!flat.isCompact && <span className="row-size">Size</span>}
         <span className="row-label">Field</span>
@@ -47,34 +57,45 @@ export function TreeHead({ flat, marks, selected, tree }: TreeHeadProps): ReactE
             </div>
           </div>
         )}
+        {topOwner && (
+          <b className="tree-owner" translate="no">
+            {topOwner}
+          </b>
+        )}
       </div>
       {body >= 0 && <StepBadge step={marks.stepOf?.(flat.layout, body)} />}
     </>
   )
 }
 
-/** Formats the ancestors of an entry: `TopicData[0] / PartitionData[0] / Records`. */
-function formatPath(flat: FlatTree, entry: number): string {
-  const names: string[] = []
-  for (let at = entry < 0 ? -1 : flat.parent(entry); at >= 0; at = flat.parent(at)) names.unshift(rowName(flat, at))
-  if (names.length === 0) return flat.layout.rowCount > 0 ? flat.layout.name(0) : ''
-  return names.join(' / ').replaceAll(' / [', '[')
+interface Scrolled {
+  /** The entry at the top of the tree; -1 if that is not scrolled. */
+  readonly top: number
+  readonly showsSelection: boolean
 }
 
-/** The entry of the table line that is at the top of the scrolled tree; -1 if that row is not in a table. */
-function useTopTableLine(tree: RefObject<HTMLElement | null>): number {
+function measureScrolled(tree: HTMLElement): Scrolled {
+  const view = tree.getBoundingClientRect()
+  const isInView = (row: Element | null): boolean => {
+    const box = row?.getBoundingClientRect()
+    return box !== undefined && box.bottom > view.top + MIN_VISIBLE_PX && box.top < view.bottom
+  }
+  const row = tree.scrollTop > 0 ? [...tree.querySelectorAll<HTMLElement>('.tree-row')].find(isInView) : undefined
+  return { top: Number(row?.dataset['entry'] ?? -1), showsSelection: isInView(tree.querySelector('.is-selected')) }
+}
+
+/** It is measured again when the rows or the selection change, since entries are then others. */
+function useScrolled({ tree, flat, selected }: TreeHeadProps): Scrolled {
   const [top, setTop] = useState(-1)
+  const [showsSelection, setShowsSelection] = useState(true)
   useEffect(() => {
     const element = tree.current!
     const findTop = (): void => {
-      const edge = element.getBoundingClientRect().top
-      const line = [...element.querySelectorAll<HTMLElement>('.is-table')].find((one) => {
-        const box = one.getBoundingClientRect()
-        return box.top < edge && box.bottom >= edge
-      })
-      setTop(Number(line?.dataset['entry'] ?? -1))
+      const now = measureScrolled(element)
+      setTop(now.top)
+      setShowsSelection(now.showsSelection)
     }
-    let timer: ReturnType<typeof setTimeout> | undefined
+    let timer = setTimeout(findTop, SETTLE_MS)
     const onScroll = (): void => {
       findTop()
       // After a jump, a long tree renders its lines only now.
@@ -86,6 +107,6 @@ function useTopTableLine(tree: RefObject<HTMLElement | null>): number {
       clearTimeout(timer)
       element.removeEventListener('scroll', onScroll)
     }
-  }, [tree])
-  return top
+  }, [tree, flat, selected])
+  return { top: top < flat.length ? top : -1, showsSelection }
 }

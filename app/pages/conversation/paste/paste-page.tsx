@@ -12,6 +12,7 @@ import { Button } from '../../../ui/button.tsx'
 import { lazyPart } from '../../../ui/lazy-part.tsx'
 import { hasList } from './describe-paste.ts'
 import { useClientChoiceWhile } from './errors/client-choice.tsx'
+import { holdEarlyFind, MAX_LISTED_FRAMES } from './find-in-paste.ts'
 import { appendText, findBox, replaceByFiles } from './insert-text.ts'
 import { ItemList } from './item-list.tsx'
 import { namesConversation } from './linked-paste.ts'
@@ -31,9 +32,6 @@ const SelectedError = lazyPart(
   async () => (await import('./errors/error-answers.tsx')).loadSelectedError(),
   'The explanation',
 )
-
-/** Pasting more frames at once opens them as a conversation. */
-const MAX_LISTED_FRAMES = 8
 
 const COMMANDS = { undo: undoPaste, paste: appendText, openFiles: replaceByFiles }
 
@@ -61,6 +59,7 @@ export function PastePage({ visit }: { readonly visit: Visit }) {
   }, [visit])
   useLayoutEffect(followText, [visit])
   useLayoutEffect(keepFocusThroughSteps, [visit])
+  useLayoutEffect(holdEarlyFind, [])
   const isLong = usePaste(({ pastedFrames }) => pastedFrames > (lacksText ? 1 : MAX_LISTED_FRAMES))
   useLayoutEffect(() => {
     if (isLong && view === 'text') goToConversation()

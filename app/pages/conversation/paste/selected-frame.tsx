@@ -11,6 +11,7 @@ import { documentOf, withEdits } from '../frame-documents.ts'
 import { FramesPane } from '../frames-pane.tsx'
 import { ApiQuestion } from './api-question.tsx'
 import { isPair } from './describe-paste.ts'
+import { isFrameTheSubject } from './find-in-paste.ts'
 import { showFaults } from './live-paste.ts'
 import { goToConversation } from './pasted-conversation.tsx'
 import { PastedRecords } from './pasted-records.tsx'
@@ -72,6 +73,7 @@ function Sides(props: SelectedFrameProps & Readonly<Record<'left' | 'right', num
       onCurrent={onCurrent}
       split={SPLIT}
       isStale={isStale}
+      isSubject={isFrameTheSubject()}
       prefersBoth={isPair(found)}
       menuItems={isPair(found) ? PAIR_ITEMS : []}
       listPeers={() => listPeers(found, selected)}

@@ -61,6 +61,7 @@ export function TextEditor({ shown, item, children }: TextEditorProps) {
   const secretsShown = useView((view) => view.secretsShown)
   const [isRevealed, setRevealed] = useState(() => pasteStore.getState().isTyping)
   const [isOpen, setOpen] = useState(isRevealed)
+  const [isJustPasted, setJustPasted] = useState(!isRevealed)
   const selection = useTextSelection()
   const scroller = useRef<HTMLDivElement>(null)
   const isCut = useFittedHeight(scroller, shown, isOpen) || text.length > MAX_MARKED_TEXT
@@ -82,12 +83,14 @@ export function TextEditor({ shown, item, children }: TextEditorProps) {
       </div>
     )
   const onClick = ({ currentTarget: { selectionStart, selectionEnd } }: MouseEvent<HTMLTextAreaElement>): void => {
+    setJustPasted(false)
     if (selectionStart === selectionEnd) selectAt(inBox, selectionStart)
   }
   const onInput = ({ inputType, data }: InputEvent): void => {
     const isKeystroke = data?.length === 1 || /^deleteContent|^insertLineBreak/.test(inputType)
     // The box must not vanish while a secret is typed. A pasted one is hidden, unless the text showed one already.
     setRevealed(isKeystroke || hasSecrets || inputType.includes('Composition'))
+    setJustPasted(!isKeystroke)
     if (isKeystroke || isEmpty) setOpen(isKeystroke)
   }
   return (
@@ -104,6 +107,8 @@ export function TextEditor({ shown, item, children }: TextEditorProps) {
             autoFocus={isRevealed || isEmpty}
             onInput={({ nativeEvent }) => onInput(nativeEvent)}
             onClick={onClick}
+            onPaste={() => setJustPasted(true)}
+            data-just-pasted={isJustPasted || undefined}
           />
         </div>
       </div>

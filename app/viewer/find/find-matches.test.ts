@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { decodeFrame, exampleFrame, getApi, type Layout, type Side } from '../../../codec/index.ts'
-import { findMatches } from './search-spaces.ts'
+import { findMatches } from './find-matches.ts'
 
 const example = (name: string, side: Side, version: number): Layout => {
   const api = getApi(name)!
   return decodeFrame(exampleFrame(api, side, version), { side, apiKey: api.apiKey, version })
 }
 const matches = (layout: Layout, text: string): string[] =>
-  findMatches(layout, text, 'any').map(({ start, as }) => `${layout.path(layout.at(start))} ${as}`)
+  findMatches(layout, { text, form: 'any' }).map(({ start, as }) => `${layout.path(layout.at(start))} ${as}`)
 
 describe('a search in the bytes of a message', () => {
   it('finds a number once in each field that has it', () => {
@@ -23,7 +23,7 @@ describe('a search in the bytes of a message', () => {
       'body.AuthBytes.password int16',
     ])
     const truncated = decodeFrame(Uint8Array.of(0, 0, 0, 9, 1, 44, 1, 44, 7, 7, 1, 44), { side: 'request' })
-    expect(findMatches(truncated, '300', 'number')).not.toEqual([])
+    expect(findMatches(truncated, { text: '300', form: 'number' })).not.toEqual([])
   })
 
   it('finds texts and hexadecimal digits wherever they are', () => {

@@ -1,0 +1,41 @@
+/** Ctrl+F on the decode page: it searches the frame, unless most of the text is about something else. */
+import { asksForFind } from '../../../features/pane/use-find-key.ts'
+import { findSelectedItem, pasteStore } from '../../../features/paste/paste-store.ts'
+import { bufferKeys, discardInput } from '../../../ui/input-buffer.ts'
+import { showText } from './shown-text.ts'
+
+/** With more lines around the selected exchange, the text is a log, which the browser's search is for. */
+const MAX_OTHER_LINES = 20
+/** Pasting more frames at once opens them as a conversation. */
+export const MAX_LISTED_FRAMES = 8
+
+export function isFrameTheSubject(paste = pasteStore.getState()): boolean {
+  const items = paste.found?.items ?? []
+  const item = findSelectedItem(items, paste)
+  if (!item || item.kind === 'error' || item.count > 1) return false
+  const text = showText(paste)
+  const exchange = items.filter((one) => one === item || (one.kind === 'frame' && one.index === item.partner))
+  let otherLines = text.text.split('\n').length
+  for (const { ranges } of exchange)
+    if (ranges.length > 0) otherLines -= text.linesOf(ranges.at(-1)!)[1] - text.linesOf(ranges[0]!)[0] + 1
+  return otherLines <= MAX_OTHER_LINES
+}
+
+/** While a paste is read, Ctrl+F and the keys after it wait for its frame. Returns a cleanup function. */
+export function holdEarlyFind(): () => void {
+  const onKey = (event: KeyboardEvent): void => {
+    if (pasteStore.getState().status !== 'reading' || !asksForFind(event)) return
+    const read = new Promise<void>((resolve) => {
+      const stop = pasteStore.subscribe((paste) => {
+        if (paste.status === 'reading') return
+        stop()
+        // Without Find, the query would be typed into the text.
+        if (!isFrameTheSubject(paste) || paste.pastedFrames > MAX_LISTED_FRAMES) discardInput()
+        resolve()
+      })
+    })
+    bufferKeys(read, event)
+  }
+  document.addEventListener('keydown', onKey)
+  return () => document.removeEventListener('keydown', onKey)
+}

@@ -1,0 +1,33 @@
+/** What Find has found, and the buttons that step through it. */
+import { formatNumber, hexDigits, MAX_BYTE_MATCHES } from '../../../codec/index.ts'
+import { IconButton } from '../../ui/button.tsx'
+import type { BarGrid } from './grid-bar.tsx'
+import { type Query, type Search, useSearch } from './use-search.ts'
+
+interface FindResultProps extends BarGrid {
+  readonly query: Query
+  readonly onStep: (by: number) => void
+}
+
+export function FindResult({ query, onStep, ...grid }: FindResultProps) {
+  const search = useSearch(query, grid)
+  const isEmpty = search.matches?.length === 0
+  const sentences = isEmpty && query.text.trim() === '' ? [] : [describeMatches(search), search.skipped]
+  return (
+    <>
+      <span role="status">{query.text && sentences.filter(Boolean).join('. ')}</span>
+      <IconButton icon="up" label="Previous match (Shift+Enter)" disabled={isEmpty} onClick={() => onStep(-1)} />
+      <IconButton icon="down" label="Next match (Enter)" disabled={isEmpty} onClick={() => onStep(1)} />
+    </>
+  )
+}
+
+function describeMatches({ matches, index }: Search): string {
+  if (!matches) return 'Searching…'
+  if (matches.length === 0) return 'Not found'
+  const count = `${formatNumber(matches.length)}${matches.length === MAX_BYTE_MATCHES ? ' or more' : ''}`
+  const match = matches[index]
+  if (!match) return `${count} found`
+  const where = `${hexDigits(match.start)}${match.space?.isCompressed ? ', decompressed' : ''}`
+  return `${formatNumber(index + 1)} of ${count}: ${match.as} at ${where}`
+}

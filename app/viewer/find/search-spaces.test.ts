@@ -1,0 +1,101 @@
+import { expect, it } from 'vitest'
+import {
+  API,
+  decodeFrame,
+  exampleFrame,
+  getApi,
+  labelValue,
+  type Layout,
+  listApis,
+  namePlace,
+} from '../../../codec/index.ts'
+import { largeFetch, largeMetadata } from '../../../codec/testdata/large-frames.ts'
+import { someApis } from '../../../codec/testdata/runs.ts'
+import { describeEntry } from '../tree/describe-row.ts'
+import { ALL_OPEN } from '../tree/expansion.ts'
+import { flattenLayout } from '../tree/flatten.ts'
+import { rowName } from '../tree/row-labels.ts'
+import type { FrameQuery } from './find-matches.ts'
+import { findInSpaces, openSpaces } from './search-spaces.ts'
+
+async function search(wire: Layout, text: string, options: Partial<FrameQuery> = {}) {
+  const spaces = await openSpaces(wire, new AbortController().signal)
+  return findInSpaces(spaces!, { text, form: 'any', ...options }).map(({ space, start, row, as }) => {
+    const layout = space?.layout ?? wire
+    return `${namePlace(layout, row ?? layout.at(start)).join(' / ')}: ${as}`
+  })
+}
+
+const metadata = decodeFrame(largeMetadata(), { side: 'response', apiKey: API.Metadata, version: 12 })
+const fetch = decodeFrame(await largeFetch(3), { side: 'response', apiKey: API.Fetch, version: 12 })
+
+it.each([
+  ['leader_not_av', [9, 19, 29, 39].map((topic) => `payments.t${topic}-7 / ErrorCode: value`)],
+  ['PAYMENTS.T21', ['payments.t21 / Name: text']],
+  ['"payments.t2"', ['payments.t2 / Name: value']],
+  ['A0A3A6A9-acaf-b2b5-b8bb-bec1c4c7cacd', ['payments.t0 / TopicId: uuid']],
+  ['oKOmqayvsrW4u77BxMfKzQ', ['payments.t0 / TopicId: uuid']],
+  ['oKOmqayvsrW4u77BxM', ['payments.t0 / TopicId: value']],
+  ['Topics[21]', ['payments.t21 / Topics[21]: name']],
+  ['the leader', []],
+])('finds %s', async (text, expected) => expect(await search(metadata, text)).toEqual(expected))
+
+it('finds a name once for each field, but not as hex or as a number', async () => {
+  expect(await search(metadata, 'isrnodes')).toHaveLength(480)
+  expect(await search(metadata, 'IsrNodes', { form: 'hex' })).toEqual([])
+  expect(await search(metadata, 'IsrNodes', { form: 'number' })).toEqual([])
+})
+
+it('takes valid hex for no part of a name', async () => {
+  expect(await search(metadata, 'ff')).toEqual(await search(metadata, 'ff', { form: 'hex' }))
+})
+
+it('finds lengths only where the tree lists them', async () => {
+  expect(await search(fetch, 'valueLength')).toEqual([])
+  expect(await search(fetch, 'valueLength', { isEveryField: true })).toHaveLength(6)
+})
+
+it.each([
+  ['GRÖßE', 'value: text'],
+  ['timestampDelta', 'timestampDelta: name'],
+])('finds %s in plain and compressed batches, in the order of the bytes', async (text, end) => {
+  const records = [100, 101, 102].flatMap((partition) => [0, 1].map((i) => `orders-${partition} / Record[${i}]`))
+  expect(await search(fetch, text)).toEqual(records.map((record) => `${record} / ${end}`))
+})
+
+it('finds a secret only while it is shown', async () => {
+  const login = decodeFrame(exampleFrame(getApi('SaslAuthenticate')!, 'request', 2), { side: 'request' })
+  const password = login.value(login.row('body.AuthBytes.password')) as string
+  for (const text of [
+    password,
+    password.toUpperCase(),
+    `"${password}"`,
+    Buffer.from(`\0${password}`).toString('hex'),
+  ]) {
+    expect(await search(login, text), text).toEqual([])
+    expect(await search(login, text, { showsSecrets: true }), text).toHaveLength(1)
+  }
+})
+
+it.each(someApis(listApis()))('$name: each shown name and scalar value finds its row', { tags: 'slow' }, (api) => {
+  for (const side of ['request', 'response'] as const)
+    for (const version of [api.versions.lo, api.versions.hi])
+      for (const isCompact of [true, false]) {
+        const wire = decodeFrame(exampleFrame(api, side, version), { side, apiKey: api.apiKey, version })
+        const flat = flattenLayout(wire, { isCompact, expansion: ALL_OPEN })
+        for (let entry = 0; entry < flat.length; entry++) {
+          const row = flat.row(entry)
+          const hasValue = wire.isLeaf(row) && !wire.shape(row).secret && !flat.absent(entry)
+          const values = hasValue ? [labelValue(wire, row).text, describeEntry(flat, entry, null).meaning] : []
+          // A long value is shown up to an ellipsis.
+          for (const text of [rowName(flat, entry), ...values].map((one) => one.split('…')[0]!).filter(Boolean)) {
+            const found = findInSpaces(
+              { wire, contents: [], skipped: '' },
+              { text, form: 'any', isEveryField: !isCompact },
+            )
+            const rows = found.map((match) => match.row ?? wire.at(match.start))
+            expect(rows, `${text} in ${side} v${version} at ${wire.path(row)}`).toContain(row)
+          }
+        }
+      }
+})

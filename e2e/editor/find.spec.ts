@@ -1,0 +1,116 @@
+/** Finding one's way in a large frame: Find, Go to, and the names of owners. */
+import { expect, type Page } from '@playwright/test'
+import { hexEncode, largeFetch, largeMetadata } from '#sources'
+import { expectValue, more, openApi, showView, type } from '../support/editor.ts'
+import { holdLaterScripts } from '../support/late-parts.ts'
+import { box, pressPaste, verdict } from '../support/paste.ts'
+import { freshTest, test } from '../support/shared-tab.ts'
+
+const bar = (page: Page) => page.getByRole('search', { name: 'Find in the frame' })
+const place = (page: Page) => page.locator('.inspector .crumbs')
+
+async function pasteFrame(page: Page, bytes: Uint8Array, size = { width: 1366, height: 650 }) {
+  await page.setViewportSize(size)
+  await page.goto('decode/')
+  await expect(box(page)).toBeFocused()
+  await pressPaste(page, hexEncode(bytes))
+}
+
+/** Returns who took the key. */
+async function pressFind(page: Page) {
+  const seen = await page.evaluateHandle(() => {
+    const events: Event[] = []
+    addEventListener('keydown', (event) => events.push(event), true)
+    return events
+  })
+  await page.keyboard.press('ControlOrMeta+f')
+  return seen.evaluate((events) => (events.at(-1)!.defaultPrevented ? 'page' : 'browser'))
+}
+
+async function expectMatchInSight(page: Page) {
+  await expect(page.getByRole('treeitem', { selected: true })).toBeInViewport({ ratio: 0.9 })
+  const marks = page.locator('.mark-found.is-shown')
+  for (const mark of [marks.first(), marks.last()]) await expect(mark).toBeInViewport({ ratio: 0.9 })
+}
+
+test('directly after a paste, Ctrl+F finds the partition of a record, compressed or not', async ({ page }) => {
+  await pasteFrame(page, await largeFetch(60))
+  await expect(page.locator('.live-paste')).toBeVisible()
+  expect(await pressFind(page)).toBe('page')
+  await page.keyboard.type('Order-15')
+  await expect(place(page)).toHaveText('orders-150 / Record[0] / value')
+  for (const record of ['150 / Record[1]', '151 / Record[0]', '151 / Record[1]', '152 / Record[0]']) {
+    await page.keyboard.press('Enter')
+    await expect(place(page)).toHaveText(`orders-${record} / value`)
+    await expectMatchInSight(page)
+  }
+  await expect(page.locator('.tree-owner')).toHaveText(/^orders-15[12]$/)
+  await expect(page.locator('.paste-edited')).toBeEmpty()
+  expect(await pressFind(page)).toBe('browser')
+  await box(page).click({ position: { x: 30, y: 10 } })
+  expect(await pressFind(page)).toBe('browser')
+})
+
+test('on a phone, the menu leads through all partitions with one error', async ({ page }) => {
+  await pasteFrame(page, largeMetadata(), { width: 390, height: 750 })
+  await more(page, 'Find in the frame')
+  await bar(page).getByRole('textbox').fill('LEADER_NOT_AVAILABLE')
+  for (const topic of [9, 19, 29, 39, 9]) {
+    await expect(page.locator('.tree-path')).toHaveText(`payments.t${topic}-7`)
+    await expectMatchInSight(page)
+    await page.getByRole('button', { name: /^Next match/ }).click()
+  }
+})
+
+test('Go to shows both readings of plain digits, and takes either', async ({ page }) => {
+  await pasteFrame(page, largeMetadata())
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Metadata response v11 or v12')
+  await expect(verdict(page)).toContainText('Fits v11 or v12.')
+  for (const [text, key, label] of [
+    ['4711', 'Enter', 'Hex 0x4711 (byte 18,193) Enter'],
+    ['4711', 'Shift+Enter', 'Decimal 4,711 (0x1267) Shift Enter'],
+    ['20000', 'Enter', 'Decimal 20,000 (0x4e20) Enter'],
+  ] as const) {
+    await more(page, 'Go to offset')
+    await page.getByRole('textbox', { name: 'Go to offset' }).fill(text)
+    const field = await page.getByRole('button', { name: label }).locator('code').innerText()
+    await page.keyboard.press(key)
+    await expect(place(page)).toHaveText(field)
+    await expect(page.locator('.byte-sheet [aria-live]')).toContainText(`offset ${/0x\w+/.exec(label)![0]},`)
+  }
+})
+
+freshTest('Find keeps an edit, and the keys that are typed while it loads', async ({ page }) => {
+  const release = await holdLaterScripts(page, 'api/OffsetDelete/')
+  await openApi(page, 'OffsetDelete')
+  await type(page, 'request', 'body.GroupId', 'shop-shop')
+  await pressFind(page)
+  await page.keyboard.type('SHOP\n')
+  await expect(bar(page).getByRole('status')).toHaveText('Searching…')
+  await release()
+  await expect(bar(page).getByRole('status')).toContainText('2 of 2: text')
+  await expectValue(page, 'request', 'body.GroupId', '"shop-shop"')
+  // An open search does not take the selection from a value that is typed.
+  await type(page, 'request', 'header.clientId', 'shopper')
+  await expectValue(page, 'request', 'header.clientId', '"shopper"')
+  await showView(page, 'Fields')
+  await pressFind(page)
+  await expect(bar(page).getByRole('textbox')).toBeFocused()
+})
+
+test('in a long log, Ctrl+F is the browser’s until the frame has the focus', async ({ page }) => {
+  await page.goto('decode/')
+  await box(page).fill(`${'INFO still running\n'.repeat(40)}sent 0000000f0012000000000001000568656c6c6f\n`)
+  await expect(page.getByRole('tree')).toBeVisible()
+  expect(await pressFind(page)).toBe('browser')
+  await page.getByRole('tree').focus()
+  expect(await pressFind(page)).toBe('page')
+})
+
+test('the choice of the text column is remembered', async ({ page }) => {
+  await openApi(page, 'Produce')
+  await expect(page.locator('.ascii').first()).toBeHidden()
+  await more(page, 'Text beside the bytes')
+  await openApi(page, 'Fetch')
+  await expect(page.locator('.ascii').first()).toBeVisible()
+})
