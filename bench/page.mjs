@@ -10,12 +10,12 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { deflateRawSync } from 'node:zlib'
 import { chromium } from '@playwright/test'
 import { findBrowser } from '../e2e/support/find-browser.mjs'
 import { encodeFrame, encodeRecords } from '../lib/index.js'
 import { createStaticServer } from '../cli/server/static-server.mjs'
 import { measureCapture, measureLog } from './conversation.mjs'
+import { measureLargeFrame } from './large-frame.mjs'
 import {
   loadTable,
   measureFirstDecode,
@@ -25,32 +25,34 @@ import {
   measureLoads,
 } from './loads.mjs'
 import { mean, withBuildRatios } from './measure.mjs'
+import { linkTo, taskTime } from './page-tools.mjs'
 import { table } from './table.mjs'
 
 /** @typedef {import('./measure.mjs').Row} Row */
 
-const PARTS = ['keys', 'capture', 'log', 'loads', 'front-paint', 'first-edit', 'first-paste', 'first-decode']
+const PARTS = [
+  'keys',
+  'large-frame',
+  'capture',
+  'log',
+  'loads',
+  'front-paint',
+  'first-edit',
+  'first-paste',
+  'first-decode',
+]
 const KEYS = 30
 const TURNS = 3
 const CLIENT_ID = '[data-side=request] [role=tree] [data-path="header.clientId"]'
 
-/** A Produce request with 1,000 records, as the end of a URL, which holds up to 1 MiB. @param {number} size */
+/** A Produce request with 1,000 records, as the end of a URL. @param {number} size */
 async function largeRequest(size) {
   const value = Uint8Array.from({ length: size / 1000 - 12 }, (_, i) => i % 251)
   const batch = { records: Array.from({ length: 1000 }, () => ({ key: null, value })) }
   const records = await encodeRecords([batch])
   const topicData = [{ name: 'orders', partitionData: [{ index: 0, records }] }]
   const body = { transactionalId: null, acks: 1, timeoutMs: 0, topicData }
-  const frame = encodeFrame({ side: 'request', apiKey: 0, version: 9, body })
-  const head = Buffer.alloc(5)
-  head.writeInt32BE(frame.length, 1)
-  return `#1.${deflateRawSync(Buffer.concat([head, frame])).toString('base64url')}`
-}
-
-/** Milliseconds that the main thread has worked so far. @param {import('@playwright/test').CDPSession} session */
-async function taskTime(session) {
-  const { metrics } = await session.send('Performance.getMetrics')
-  return (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? NaN) * 1000
+  return linkTo('request', encodeFrame({ side: 'request', apiKey: 0, version: 9, body }))
 }
 
 /**
@@ -169,6 +171,7 @@ const browser = await chromium.launch(found)
 /** @param {string} part */
 const isWanted = (part) => only === undefined || only === part
 const keys = isWanted('keys') ? await measureKeys(browser, sites) : undefined
+const largeFrame = isWanted('large-frame') ? await measureLargeFrame(browser, sites, Number(count)) : undefined
 const capture = isWanted('capture') ? await measureInTurns((url) => measureCapture(browser, url), sites) : undefined
 const log = isWanted('log') ? await measureInTurns((url) => measureLog(browser, url), sites) : undefined
 const loads = isWanted('loads') ? await measureLoads(browser, site, Number(count)) : undefined
@@ -180,13 +183,16 @@ await browser.close()
 for (const server of servers) server.close()
 
 if (json)
-  console.log(JSON.stringify({ keys, capture, log, loads, frontPaint, firstEdit, firstPaste, firstDecode }, null, 2))
+  console.log(
+    JSON.stringify({ keys, largeFrame, capture, log, loads, frontPaint, firstEdit, firstPaste, firstDecode }, null, 2),
+  )
 else {
   if (keys) console.log('Work of the main thread from a key to painted bytes, in ms\n')
   for (const { name, build, median = NaN, slowest = NaN } of keys ?? [])
     console.log(
       `${name?.padEnd(20)} ${build.padEnd(6)} median ${median.toFixed(1).padStart(6)}   slowest ${slowest.toFixed(1).padStart(6)}`,
     )
+  if (largeFrame) console.table(largeFrame)
   if (capture) console.log(`${keys ? '\n' : ''}A capture of 500 MB, in wall time\n\n${table(capture).join('\n')}`)
   if (log) console.log(`${keys ? '\n' : ''}A log, in wall time\n\n${table(log).join('\n')}`)
   if (loads) console.log(`${(keys ?? capture) ? '\n' : ''}${loadTable(loads)}`)

@@ -25,12 +25,14 @@ export function findBytes(
 ): ByteMatch[] {
   const found: ByteMatch[] = []
   for (const { as, pattern } of patternsOf(text, form)) {
-    let count = 0
-    for (
-      let at = bytes.indexOf(pattern[0]!);
-      at >= 0 && count < MAX_BYTE_MATCHES;
-      at = bytes.indexOf(pattern[0]!, at + 1)
+    // Most bytes of a frame are zero, as are the first ones of a number.
+    const anchor = Math.max(
+      0,
+      pattern.findIndex((byte) => byte !== 0),
     )
+    const findFrom = (start: number): number => bytes.indexOf(pattern[anchor]!, start + anchor) - anchor
+    let count = 0
+    for (let at = findFrom(0); at >= 0 && count < MAX_BYTE_MATCHES; at = findFrom(at + 1))
       if (pattern.every((byte, i) => bytes[at + i] === byte)) {
         const match = { start: at, end: at + pattern.length, as }
         if (!accepts(match)) continue

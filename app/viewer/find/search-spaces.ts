@@ -10,6 +10,7 @@ import {
 import { loadCode } from '../../ui/load-code.ts'
 import { leafAt } from '../grid/leaves.ts'
 import { findMatches, type FrameQuery, type Match } from './find-matches.ts'
+import { groupRows } from './row-groups.ts'
 
 const MAX_CONTENT_BYTES = 64 << 20
 const SLICE_MS = 20
@@ -62,6 +63,8 @@ export async function openSpaces(wire: Layout, signal: AbortSignal): Promise<Sea
   const broken = new Set(
     wire.problems.flatMap(({ code, path }) => (code === 'partial-batch' || code === 'not-opened' ? [path] : [])),
   )
+  // While the user is still about to type.
+  groupRows(wire)
   let overLimit = 0
   let limit = MAX_CONTENT_BYTES
   let sliceEnd = performance.now() + SLICE_MS
