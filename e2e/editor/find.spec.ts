@@ -45,6 +45,9 @@ test('directly after a paste, Ctrl+F finds the partition of a record, compressed
     await expectMatchInSight(page)
   }
   await expect(page.locator('.tree-owner')).toHaveText(/^orders-15[12]$/)
+  await page.keyboard.type('x')
+  await expect(bar(page).getByRole('status')).toHaveText('Not found')
+  await expect(page.getByRole('treeitem', { selected: true })).toHaveCount(0)
   await expect(page.locator('.paste-edited')).toBeEmpty()
   expect(await pressFind(page)).toBe('browser')
   await box(page).click({ position: { x: 30, y: 10 } })
@@ -96,6 +99,8 @@ freshTest('Find keeps an edit, and the keys that are typed while it loads', asyn
   await showView(page, 'Fields')
   await pressFind(page)
   await expect(bar(page).getByRole('textbox')).toBeFocused()
+  await page.keyboard.press('Escape')
+  await expect(page.locator('.is-current .fields')).toBeFocused()
 })
 
 test('in a long log, Ctrl+F is the browser’s until the frame has the focus', async ({ page }) => {

@@ -91,9 +91,13 @@ export function FramePane(props: FramePaneProps) {
     ),
   )
 
+  const returnToFields = (): void => {
+    flushSync(() => view.store.setState({ mode: 'fields' }))
+    element.current?.querySelector<HTMLElement>('.is-current .fields')?.focus({ preventScroll: true })
+  }
   const showBar = (kind: OpenBar['kind'], index = current): void => {
     flushSync(() => view.store.setState({ mode: 'grid' }))
-    openBar(idOf(index), kind)
+    openBar(idOf(index), kind, kind === 'find' && state.mode === 'fields' ? returnToFields : undefined)
   }
   useFindKey(element, props.isSubject === true, () => {
     const focused = [first, second].findIndex((side) => side.current?.hasFocus())
@@ -185,7 +189,7 @@ export function FramePane(props: FramePaneProps) {
             ref={index === 0 ? first : second}
             frame={one}
             isCurrent={index === current}
-            showsBadge={isBoth}
+            isBoth={isBoth}
             isEveryField={state.isEveryField}
             showsFields={hasTree && state.mode === 'fields'}
             showsText={showsText}

@@ -30,7 +30,7 @@ export interface SideHandle extends TreeHandle {
 interface FrameSideProps {
   readonly frame: JudgedFrame
   readonly isCurrent: boolean
-  readonly showsBadge: boolean
+  readonly isBoth: boolean
   readonly isEveryField: boolean
   readonly showsFields: boolean
   readonly showsText: boolean | undefined
@@ -77,7 +77,7 @@ export function FrameSide({ frame, schema, showsFields, hasTree, ref, ...props }
         <header className="pane-head">
           <h2 id={headId}>{name}</h2>
           {frame.heading}
-          {props.showsBadge && frame.badge}
+          {props.isBoth && frame.badge}
         </header>
         {isDiagnosisOnTop && diagnosis}
         {isDiagnosisOnTop && frame.question}
@@ -91,7 +91,14 @@ export function FrameSide({ frame, schema, showsFields, hasTree, ref, ...props }
                   {schema ?? (
                     <Grid key={content} ref={setEditor} shown={shown} content={content} showsText={props.showsText} />
                   )}
-                  {!schema && <GridBar editor={editor} showContent={showContent} isEveryField={props.isEveryField} />}
+                  {!schema && (
+                    <GridBar
+                      editor={editor}
+                      showContent={showContent}
+                      sideName={props.isBoth ? name : undefined}
+                      isEveryField={props.isEveryField}
+                    />
+                  )}
                 </div>
                 {!isGridOnly && <Splitter name="grid-height" label="Grid height" orientation="horizontal" />}
                 <MeantNote frame={frame} />

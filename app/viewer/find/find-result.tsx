@@ -12,7 +12,10 @@ interface FindResultProps extends BarGrid {
 export function FindResult({ query, onStep, ...grid }: FindResultProps) {
   const search = useSearch(query, grid)
   const isEmpty = search.matches?.length === 0
-  const sentences = isEmpty && query.text.trim() === '' ? [] : [describeMatches(search), search.skipped]
+  const sentences =
+    isEmpty && query.text.trim() === ''
+      ? []
+      : [isEmpty ? describeMiss(query, grid) : describeMatches(search), search.skipped]
   return (
     <>
       <span role="status">{query.text && sentences.filter(Boolean).join('. ')}</span>
@@ -22,9 +25,14 @@ export function FindResult({ query, onStep, ...grid }: FindResultProps) {
   )
 }
 
+function describeMiss({ text, form }: Query, { sideName }: BarGrid): string {
+  const miss = sideName === undefined ? 'Not found' : `Not found in ${sideName}`
+  const mayBeOffset = form === 'any' && /^\d{1,7}$/.test(text)
+  return mayBeOffset ? `${miss}. For a position, use Go to offset` : miss
+}
+
 function describeMatches({ matches, index }: Search): string {
   if (!matches) return 'Searching…'
-  if (matches.length === 0) return 'Not found'
   const count = `${formatNumber(matches.length)}${matches.length === MAX_BYTE_MATCHES ? ' or more' : ''}`
   const match = matches[index]
   if (!match) return `${count} found`

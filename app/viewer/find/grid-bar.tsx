@@ -17,6 +17,8 @@ export interface BarGrid {
   readonly showContent: (path: string | undefined) => void
   /** Whether the tree beside it lists lengths and counts too. */
   readonly isEveryField: boolean
+  /** The frame's name, if another one is in view beside it. */
+  readonly sideName: string | undefined
 }
 
 export function GridBar(grid: BarGrid) {
@@ -43,6 +45,7 @@ export function GridBar(grid: BarGrid) {
   const close = (): void => {
     editor?.getView().element?.focus({ preventScroll: true })
     closeBar(id)
+    open.onClosed?.()
   }
   const closeOnEscape = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape' || isComposing(event.nativeEvent)) return

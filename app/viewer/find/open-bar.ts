@@ -5,13 +5,15 @@ export interface OpenBar {
   /** The id of the document. */
   readonly document: string
   readonly kind: 'find' | 'go'
+  /** Called if the user closes it from within. */
+  readonly onClosed?: (() => void) | undefined
 }
 
 /** A new object for every `openBar`, so that a bar that is already open takes the focus again. */
 export const barStore = createStore<{ readonly open: OpenBar | null }>(() => ({ open: null }))
 
-export const openBar = (document: string, kind: OpenBar['kind']): void =>
-  barStore.setState({ open: { document, kind } })
+export const openBar = (document: string, kind: OpenBar['kind'], onClosed?: () => void): void =>
+  barStore.setState({ open: { document, kind, onClosed } })
 
 /** Returns whether the document had one. */
 export function closeBar(document: string): boolean {

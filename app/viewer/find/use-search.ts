@@ -2,7 +2,7 @@
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import type { SearchForm } from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
-import { selectionStore } from '../../document/selection.ts'
+import { type Selection, selectionStore } from '../../document/selection.ts'
 import { layoutWith, useDocument, useShownBytes, useShownLayout } from '../../document/shown-bytes.ts'
 import { useView } from '../../ui/view-store.ts'
 import type { BarGrid } from './grid-bar.tsx'
@@ -123,8 +123,12 @@ function useSelectMatch(visit: Visit | undefined, { editor, showContent }: BarGr
     showContent(path)
   })
   const done = useRef<Visit>(undefined)
+  const ownSelection = useRef<Selection>(null)
   useEffect(() => {
     const match = visit?.match
+    const { selected, clear } = selectionStore.getState()
+    // The match of a shorter query would look like the answer.
+    if (!match && selected && selected === ownSelection.current) clear()
     if (!match || done.current === visit) return
     switchGrid(match.space?.path)
     if (!editor || editor.shown.row !== match.space?.path) return
@@ -132,5 +136,6 @@ function useSelectMatch(visit: Visit | undefined, { editor, showContent }: BarGr
     if (match.row === undefined) editor.select(match.end - 1, match.start)
     else editor.goToRow(match.row)
     editor.showCaret()
+    ownSelection.current = selectionStore.getState().selected
   }, [visit, editor])
 }

@@ -12,7 +12,7 @@ import { RowGuides, StepBadge } from './tree-row.tsx'
 
 const SETTLE_MS = 80
 /** A row of which less is in view cannot be read. */
-const MIN_VISIBLE_PX = 8
+const MIN_VISIBLE_PX = 16
 
 interface TreeHeadProps {
   readonly flat: FlatTree

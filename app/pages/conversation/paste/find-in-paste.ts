@@ -15,7 +15,7 @@ export function isFrameTheSubject(paste = pasteStore.getState()): boolean {
   if (!item || item.kind === 'error' || item.count > 1) return false
   const text = showText(paste)
   const exchange = items.filter((one) => one === item || (one.kind === 'frame' && one.index === item.partner))
-  let otherLines = text.text.split('\n').length
+  let otherLines = text.linesOf({ start: 0, end: paste.text.length })[1]
   for (const { ranges } of exchange)
     if (ranges.length > 0) otherLines -= text.linesOf(ranges.at(-1)!)[1] - text.linesOf(ranges[0]!)[0] + 1
   return otherLines <= MAX_OTHER_LINES
