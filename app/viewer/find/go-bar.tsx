@@ -1,7 +1,7 @@
 /** Go to: shows the field at each reading of an offset, before the user goes there. */
 import { useState } from 'react'
 import { formatNumber, namePlace } from '../../../codec/index.ts'
-import { useDocument, useShownBytes } from '../../document/shown-bytes.ts'
+import { useShownBytes } from '../../document/shown-bytes.ts'
 import { IconButton } from '../../ui/button.tsx'
 import type { GridEditor } from '../grid/grid-editor.ts'
 import { leafAt } from '../grid/leaves.ts'
@@ -14,8 +14,7 @@ interface GoBarProps {
 
 export function GoBar({ editor, onClose }: GoBarProps) {
   const [text, setText] = useState('')
-  const { document, topicNames } = useShownBytes()
-  useDocument(document, (state) => state.layout)
+  const { topicNames } = useShownBytes()
   const { layout, length = 0 } = editor?.getView() ?? {}
   const readings = readOffset(text, editor?.caret() ?? 0).filter(({ offset }) => offset >= 0 && offset < length)
   const isInvalid = text.trim() !== '' && readings.length === 0

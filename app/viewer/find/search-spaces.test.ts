@@ -99,3 +99,17 @@ it.each(someApis(listApis()))('$name: each shown name and scalar value finds its
         }
       }
 })
+
+it.each(someApis(listApis()))(
+  '$name: a truncated response is searched, and each match has a place',
+  { tags: 'slow' },
+  async (api) => {
+    const spec = { side: 'response', apiKey: api.apiKey, version: api.versions.hi } as const
+    const bytes = exampleFrame(api, spec.side, spec.version)
+    for (let length = 0; length < bytes.length; length += 5) {
+      const found = await search(decodeFrame(bytes.subarray(0, length), spec), 'e', { isEveryField: true })
+      expect(found.join()).not.toMatch(/undefined|NaN/)
+      if (length > 0) expect(found).not.toEqual([])
+    }
+  },
+)

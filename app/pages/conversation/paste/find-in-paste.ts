@@ -2,6 +2,7 @@
 import { asksForFind } from '../../../features/pane/use-find-key.ts'
 import { findSelectedItem, pasteStore } from '../../../features/paste/paste-store.ts'
 import { bufferKeys, discardInput } from '../../../ui/input-buffer.ts'
+import { findBox } from './insert-text.ts'
 import { showText } from './shown-text.ts'
 
 /** With more lines around the selected exchange, the text is a log, which the browser's search is for. */
@@ -24,13 +25,20 @@ export function isFrameTheSubject(paste = pasteStore.getState()): boolean {
 /** While a paste is read, Ctrl+F and the keys after it wait for its frame. Returns a cleanup function. */
 export function holdEarlyFind(): () => void {
   const onKey = (event: KeyboardEvent): void => {
-    if (pasteStore.getState().status !== 'reading' || !asksForFind(event)) return
+    const { status, text } = pasteStore.getState()
+    if (status !== 'reading' || !asksForFind(event)) return
+    // The key cannot be given back to the browser later.
+    const mayBeLog = text.split('\n', MAX_OTHER_LINES + 1).length > MAX_OTHER_LINES
+    if (mayBeLog) return
     const read = new Promise<void>((resolve) => {
       const stop = pasteStore.subscribe((paste) => {
         if (paste.status === 'reading') return
         stop()
         // Without Find, the query would be typed into the text.
-        if (!isFrameTheSubject(paste) || paste.pastedFrames > MAX_LISTED_FRAMES) discardInput()
+        if (!isFrameTheSubject(paste) || paste.pastedFrames > MAX_LISTED_FRAMES) {
+          discardInput()
+          findBox()?.blur()
+        }
         resolve()
       })
     })
