@@ -35,7 +35,7 @@ jobs:
 
   land:
     runs-on: ubuntu-latest
-    container: node:24-bookworm
+    container: node:20-bookworm
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6

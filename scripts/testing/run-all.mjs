@@ -43,8 +43,8 @@ const isQuick = !isAll && !args.includes('--slow')
 const isStrict = isAll || process.env.TEST_STRICT === '1'
 const kafkaProblem = isQuick ? undefined : kafkaTestsProblem()
 
-/** A short stage leaves a core idle as it starts and ends. The long stages of `--all` do not, and would only slow each other. */
-const MIN_CONCURRENCY = isAll ? 1 : 2
+/** A short stage leaves a core idle as it starts and ends. Long stages do not, and would only slow each other. */
+const MIN_CONCURRENCY = isQuick ? 2 : 1
 /** Stages that run at once. */
 const CONCURRENCY = Math.max(MIN_CONCURRENCY, Math.floor(availableParallelism() / CORES_PER_STAGE))
 
