@@ -5,7 +5,9 @@ import {
   createLookAhead,
   decompressFile,
   InputSequence,
+  isInPartitionFolder,
   orderInputs,
+  selectLiveFiles,
   storedKind,
   topicIndexOf,
   visibleText,
@@ -40,24 +42,32 @@ export interface Inputs {
 
 interface OpenInputsOptions {
   readonly note: Io['note']
-  /** Called if the compression is truncated or corrupt. */
-  readonly onDamage?: () => void
+  /** Counts the files that are damaged or left out. */
+  readonly list?: FrameList
 }
 
 /** One input for each file; folders give their files. Without names it is standard input. */
-async function* openInputs(inputs: Inputs, io: Io, { note, onDamage }: OpenInputsOptions): AsyncGenerator<SourceInput> {
+async function* openInputs(inputs: Inputs, io: Io, { note, list }: OpenInputsOptions): AsyncGenerator<SourceInput> {
   const { names, keyLogs, opened } = inputs
   const follow = (name: string, chunks: SourceInput['chunks']) =>
     io.isFile?.(name) === true ? chunks : followKeyLogs(chunks, inputs, io)
   for (const { name, chunks } of opened ?? []) yield { name, chunks: follow(name, chunks), isNamed: opened!.length > 1 }
   if (opened) return
-  for await (const name of listInputs(names.length === 0 ? ['-'] : names, io, keyLogs, note)) {
+  const files = await listInputs(names.length === 0 ? ['-'] : names, io, keyLogs, note)
+  const open = ({ name }: ListedFile) => (isPipe(name, io) ? undefined : decompressFile(io.chunks(name)))
+  for (const { name, path, isInPartition } of await selectLiveFiles(files, { list, onRemark: note, open })) {
     const isNamed = names.length > 1 || name !== (names[0] ?? '-')
     const chunks = decompressFile(io.chunks(name, true), (text) => {
-      onDamage?.()
+      list?.skip('damaged-file')
       note(isNamed ? `${name}: ${text}` : text)
     })
-    yield { name, path: locateInPartition(name, io), chunks: follow(name, chunks), isNamed }
+    yield {
+      name,
+      path: isInPartition ? path : undefined,
+      size: io.sizeOf?.(name),
+      chunks: follow(name, chunks),
+      isNamed,
+    }
   }
 }
 
@@ -78,7 +88,7 @@ async function* followKeyLogs(chunks: SourceInput['chunks'], { keyLogs, tls }: I
   }
 }
 
-interface ReadInputsOptions extends Pick<ReadOptions, 'sink' | 'onClose'> {
+interface ReadInputsOptions extends Pick<ReadOptions, 'sink' | 'skipsIndexes' | 'onClose'> {
   readonly progress: ProgressLine
   /** Prints no notes, because a later pass will. */
   readonly isQuiet?: boolean
@@ -107,7 +117,7 @@ export async function readInputs(
     onRemark: note,
     onProgress: (bytes) => progress.step(`Reading: ${(bytes / 2 ** 20).toFixed(0)} MiB, ${String(list.length)} frames`),
   })
-  for await (const input of openInputs(inputs, io, { note, onDamage: () => list.skip('damaged-file') })) {
+  for await (const input of openInputs(inputs, io, { note, list })) {
     let atLastChunk = { ...list.skipped }
     const chunks = afterEach(() => void (atLastChunk = { ...list.skipped }))(input.chunks)
     await sequence.read({ ...input, chunks: follow?.(chunks) ?? chunks })
@@ -131,38 +141,49 @@ async function excuseTruncation(list: FrameList, before: FrameList['skipped'], i
   list.addCaveat('interrupted')
 }
 
+export interface ListedFile {
+  /** As it was typed, or found in a folder that was typed. */
+  readonly name: string
+  readonly folder: string | undefined
+  /** Absolute. */
+  readonly path: string
+  readonly isInPartition: boolean
+}
+
+function toListedFile(name: string, io: Io, folder?: string): ListedFile {
+  const located = locateInPartition(name, io)
+  return { name, folder, path: located ?? resolve(name), isInPartition: isInPartitionFolder(located ?? name) }
+}
+
+const isPipe = (name: string, io: Io): boolean => name === '-' || io.isFile?.(name) === false
+
 /** The files in the order in which they are read, with each folder replaced by its captures or its files of a broker. */
-export async function* listInputs(
+export async function listInputs(
   names: readonly string[],
   io: Io,
   keyLogs: Inputs['keyLogs'],
   note: Io['note'] = (text) => io.note(text),
-): AsyncGenerator<string> {
-  const files: { readonly name: string; readonly folder?: string }[] = []
+): Promise<ListedFile[]> {
+  const files: ListedFile[] = []
   const folders: string[] = []
   for (const name of names) {
     const inside = name === '-' ? undefined : await listFolder(name, io)
     if (inside) folders.push(name)
-    else files.push({ name })
-    for (const path of inside ?? []) if (!keyLogs.has(path)) files.push({ name: path, folder: name })
+    else files.push(toListedFile(name, io))
+    for (const path of inside ?? []) if (!keyLogs.has(path)) files.push(toListedFile(path, io, name))
   }
-  if (files.length === 1 && folders.length === 0) {
-    yield files[0]!.name
-    return
-  }
-  const located = files.map((file) => ({ ...file, path: locateInPartition(file.name, io) ?? resolve(file.name) }))
-  const { captures, stored, others } = await orderInputs(located, ({ name }) =>
-    name === '-' || io.isFile?.(name) === false ? undefined : decompressFile(headOf(name, io)),
+  if (files.length === 1 && folders.length === 0) return files
+  const { captures, stored, others } = await orderInputs(files, ({ name }) =>
+    isPipe(name, io) ? undefined : decompressFile(headOf(name, io)),
   )
-  const isWanted = ({ name, folder }: (typeof files)[number]): boolean =>
-    folder === undefined || CAPTURE_NAME.test(name)
+  const isWanted = ({ name, folder }: ListedFile): boolean => folder === undefined || CAPTURE_NAME.test(name)
   const wanted = [...captures, ...stored, ...others.filter(isWanted)]
   const empty = folders.find((name) => !wanted.some(({ folder }) => folder === name))
   if (empty !== undefined) throw new UsageError(`${empty} has neither log segments nor captures`)
   const skipped = others.filter((file) => !isWanted(file)).map(({ name }) => visibleText(name))
   if (skipped.length > MAX_NAMED) skipped.push(`and ${String(skipped.splice(MAX_NAMED).length)} more`)
   if (skipped.length > 0) note(`Skipped, neither a capture nor a log segment or index: ${skipped.join(', ')}.`)
-  for (const { name } of wanted) yield name
+  return wanted
 }
 
 /** The paths in a folder. Subfolders with files of a broker are replaced by their paths. Undefined for a file. */

@@ -63,19 +63,37 @@ export function baseOffsetOfFile(name: string): number | undefined {
   return digits === undefined ? undefined : Number(digits)
 }
 
-/** The topic of the partition whose folder a file is in. Only the metadata log has `.checkpoint` files. */
-export function topicOfFile(name: string): string | undefined {
-  if (/\.checkpoint(?:\.deleted)?$/.test(name)) return '__cluster_metadata'
-  // The folder of a deleted or moved partition has an id and a word behind its number. Unlike a date, that has no leading zero.
-  return /(?:^|\/)([^/]+)-(?:0|[1-9]\d*)(?:\.[0-9a-f]{32}-[a-z]+)?\/[^/]+$/.exec(name)?.[1]
+interface PartitionFolder {
+  readonly topic: string
+  readonly partition: number
+  /** The folder of a deleted, moving or stray replica has an id and a word behind its number. */
+  readonly isSetAside: boolean
 }
+
+/** Undefined for the name of any other folder. Unlike a part of a date, a partition's number has no leading zero. */
+export function parsePartitionFolder(name: string): PartitionFolder | undefined {
+  const [, topic, partition, suffix] = /^(.+)-(0|[1-9]\d*)(\.[\da-f]{32}-[a-z]+)?$/.exec(name) ?? []
+  return topic === undefined ? undefined : { topic, partition: Number(partition), isSetAside: suffix !== undefined }
+}
+
+const partitionFolderOf = (file: string): PartitionFolder | undefined =>
+  parsePartitionFolder(file.split('/').at(-2) ?? '')
+
+/** A snapshot of the metadata log (KIP-630). It numbers its records from 0, so these are not offsets of the log. */
+export const isSnapshotFile = (name: string): boolean => /\.checkpoint(?:\.[a-z]+)*$/.test(name)
+
+export const isInSnapshot = (list: FrameList, index: number): boolean =>
+  list.kind(index) === 'record-batch' && isSnapshotFile(list.connections[list.connection(index)]!.names[0])
+
+/** The topic of the partition whose folder a file is in. */
+export const topicOfFile = (name: string): string | undefined =>
+  isSnapshotFile(name) ? '__cluster_metadata' : partitionFolderOf(name)?.topic
 
 /** The partition of a log file's frame, from the name of its folder. The metadata log has only partition 0. */
 export function partitionOfFile(list: FrameList, index: number): number | undefined {
   const { names, looseLog } = list.connections[list.connection(index)]!
-  const [path] = names
-  if (looseLog || topicOfFile(path) === undefined) return undefined
-  return Number(/-(\d+)(?:\.[\da-f]{32}-[a-z]+)?\/[^/]+$/.exec(path)?.[1] ?? 0)
+  if (looseLog) return undefined
+  return isSnapshotFile(names[0]) ? 0 : partitionFolderOf(names[0])?.partition
 }
 
 /** A pasted frame can start with its header, which the list does not record. */

@@ -8,6 +8,8 @@ export type Peer = 0 | 1
 export interface Connection {
   /** @internal For a log segment without its partition's folder. Set before its first batch is listed. */
   looseLog?: LooseLog
+  /** @internal For a broker's file, if the list has another folder of its partition before. */
+  otherFolder?: OtherFolder | undefined
   /** Connections are numbered by their first packet, like Wireshark's TCP streams. */
   readonly index: number
   /** `10.0.0.7:43122` for each side; empty if unknown. */
@@ -167,6 +169,12 @@ export const endpointsOf = ({
 export const hostOf = (address: string): string => address.slice(0, Math.max(0, address.lastIndexOf(':')))
 
 export const portOf = (address: string): number => Number(address.slice(address.lastIndexOf(':') + 1))
+
+/** @internal A further folder of a partition, such as that of another replica. */
+export interface OtherFolder {
+  /** Unique within the list. */
+  readonly name: string
+}
 
 /** @internal Log segments without their partition's folder, whose offsets continue each other. */
 export interface LooseLog {

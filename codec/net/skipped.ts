@@ -23,12 +23,14 @@ const WORDING = {
   'unframed-bytes': ['byte is outside any frame', 'bytes are outside any frame'],
   'missing-bytes': ['byte between frames was not captured', 'bytes between frames were not captured'],
   'stray-bytes': ['byte is outside its TCP stream', 'bytes are outside their TCP stream'],
+  'zero-bytes': ['zero byte around the text', 'zero bytes around the text'],
   'text-line': ['line has no frame', 'lines have no frame'],
   'unparsed-line': ['line could not be parsed', 'lines could not be parsed'],
   'refused-entry': ['log entry does not fit its schema', 'log entries do not fit their schema'],
   'damaged-line': ['line is truncated or malformed', 'lines are truncated or malformed'],
   'damaged-file': ['truncated or damaged part of a file', 'truncated or damaged parts of files'],
   'empty-file': ['empty file', 'empty files'],
+  'retired-file': ['file that Kafka would not load', 'files that Kafka would not load'],
   'refused-file': ['file is unsupported or over a limit', 'files are unsupported or over a limit'],
 } as const satisfies Record<string, readonly [string, string]>
 

@@ -87,6 +87,8 @@ export interface RecordLine {
   /** `commit`, `abort` or another type of control record. */
   readonly control: string | null
   readonly aborted: boolean
+  /** In a snapshot of the metadata log, `offset` only counts the snapshot's records. */
+  readonly snapshot?: true
   readonly truncated?: true
   readonly wrongCrc?: true
   /** The error of a failed Produce request. */

@@ -30,6 +30,7 @@ export function listMarks(record: ListedRecord): string[] {
   const marks: string[] = []
   if (batch.isControl) marks.push(`control: ${controlTypeOf(raw.key)}`)
   else if (raw.value === null && !record.isUnknown('value')) marks.push('tombstone')
+  if (batch.isSnapshot === true) marks.push('snapshot')
   if (batch.isTruncated) marks.push('truncated batch')
   if (batch.hasWrongCrc) marks.push('wrong CRC')
   if (batch.isAborted) marks.push('aborted')
@@ -132,6 +133,7 @@ function toJson(record: ListedRecord, { apiName, stream, n }: RecordOrigin): str
     schemaToJson('key', key) +
     schemaToJson('value', value) +
     `,"tombstone":${!value && !batch.isControl},"control":${control},"aborted":${batch.isAborted}` +
+    (batch.isSnapshot === true ? ',"snapshot":true' : '') +
     (batch.isTruncated ? ',"truncated":true' : '') +
     (batch.hasWrongCrc ? ',"wrongCrc":true' : '') +
     (batch.topicId === undefined ? '' : `,"topicId":"${batch.topicId}"`) +

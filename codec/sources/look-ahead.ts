@@ -36,6 +36,7 @@ export function createLookAhead(
     const reader = new FactReader(list, topics)
     const sequence = new InputSequence(list, {
       ...readOptions,
+      skipsIndexes: true,
       onProgress: () => onProgress?.(list.length),
       sink: (index, bytes, gaps) => {
         if (reader.canNameTopics(index)) reader.learn(toRecordFrame(list, index, bytes, gaps))

@@ -7,6 +7,7 @@
  */
 import type { FrameList } from '../conversation/frame-list.ts'
 import { markIdle } from './live-chunks.ts'
+import { selectLiveFiles } from './log/live-files.ts'
 import { decompressFile } from './read-file.ts'
 import type { ReadOptions, SourceInput } from './source.ts'
 import { InputSequence } from './sources.ts'
@@ -48,6 +49,7 @@ export async function* readInSteps(
     }
   }
 
+  await selectLiveFiles([input], { list, onRemark: options.onRemark })
   const sequence = new InputSequence(list, options)
   const chunks = decompressFile(markIdle({ next }), sequence.reportersOf(input).onDamage)
   let reported = nextReport()

@@ -12,6 +12,8 @@ export interface SourceInput {
   readonly name: string
   /** @internal A path through the folder of the file's partition, which `name` may lack. */
   readonly path?: string | undefined
+  /** @internal The size of the file, if that is known without reading it. */
+  readonly size?: number | undefined
   /** Whether remarks start with the name, because there are several inputs. */
   readonly isNamed?: boolean
   /** All bytes from the start. A chunk may be overwritten when the next is requested. An empty one means that live input is idle. */
@@ -36,6 +38,11 @@ export interface FileHead {
 export interface ReadOptions {
   /** Gets the bytes of each frame when it is added. Without it they are not copied, which is much faster. */
   readonly sink?: FrameSink
+  /**
+   * Whether the sink can do without the bytes of a segment's indexes. It then gets none, and they are not read.
+   * @internal
+   */
+  readonly skipsIndexes?: boolean | undefined
   /** Called after the last frame of a connection, when its `closed` is final. A text calls it only for closes that it records. */
   readonly onClose?: (connection: Connection) => void
   /** Gets a sentence about something that could not be read, or that is not Kafka. */

@@ -4,7 +4,9 @@ import { loadCodecs } from '../records/decompress.ts'
 import { CaptureReader } from './capture/capture.ts'
 import { PCAP } from './capture/pcap.ts'
 import { PCAPNG } from './capture/pcapng.ts'
-import { LOG, STORED_FILE } from './log/log.ts'
+import { selectLiveFiles } from './log/live-files.ts'
+import { listStoredFile, LOG, STORED_FILE } from './log/log.ts'
+import { isPreallocatedIndex } from './log/stored-files.ts'
 import { TEXT_SOURCE } from './text/text.ts'
 import { peek, type Peeked } from './peek.ts'
 import { decompressFile } from './read-file.ts'
@@ -43,6 +45,14 @@ export class InputSequence {
    * returns options for this input.
    */
   async read(input: SourceInput, onStart?: (source: FileSource, offset: number) => ReadOptions): Promise<FileSource> {
+    const { sink, skipsIndexes = !sink } = this.#options
+    if (skipsIndexes && input.size !== undefined && isPreallocatedIndex(input.name)) {
+      this.end()
+      onStart?.(STORED_FILE, 0)
+      const index = listStoredFile(this.#list, input, input.size)
+      sink?.(index, new Uint8Array(0), [])
+      return STORED_FILE
+    }
     const { source, head, chunks } = await detectSource(input)
     const reporters = this.reportersOf(input)
     if (source === TEXT_SOURCE && head.length === 0) {
@@ -98,6 +108,7 @@ export async function readConversation(
 ): Promise<FrameSource> {
   // Filters search compressed batches, and cannot wait for their codecs.
   await loadCodecs()
+  await selectLiveFiles([input], { list, onRemark: options.onRemark })
   const sequence = new InputSequence(list, options)
   const source = await sequence.readCompressed(input)
   sequence.end()

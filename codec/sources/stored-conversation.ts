@@ -3,6 +3,7 @@ import { FrameList } from '../conversation/frame-list.ts'
 import type { FrameSink } from '../conversation/kafka-stream.ts'
 import type { FoundFrame, StopSignal } from '../diagnose/find/found-frame.ts'
 import type { Decryption } from '../net/tls/tls-stage.ts'
+import { selectLiveFiles } from './log/live-files.ts'
 import type { FileHead, FileSource, ReadOptions, StoredInput, StoredPart } from './source.ts'
 import { InputSequence } from './sources.ts'
 import { FrameLister } from './text/frame-lister.ts'
@@ -29,19 +30,31 @@ export class StoredConversation {
     return this.addAll([input], options)
   }
 
-  /** The same for several inputs. Consecutive captures are one capture, and progress counts through all inputs. */
+  /**
+   * The same for several inputs. Consecutive captures are one capture, and progress counts through all inputs. Of a
+   * partition's files, those that Kafka would not load are left out, with a remark.
+   */
   async addAll(inputs: readonly StoredInput[], options: Omit<ReadOptions, 'segments'> = {}): Promise<void> {
     const tls: Decryption | undefined = options.tls && { ...options.tls, indexes: new Map() }
     const sequence = new InputSequence(this.list, { ...options, tls })
+    const live = new Set(
+      await selectLiveFiles(inputs, { list: this.list, onRemark: options.onRemark, open: (one) => one.chunks() }),
+    )
     let before = 0
     for (const input of inputs) {
-      await sequence.read(
-        { name: input.name, chunks: input.chunks(), isNamed: inputs.length > 1 },
-        (source, offset) => ({
-          ...this.#addFile(input, source, offset, tls),
-          onProgress: (bytes) => options.onProgress?.(before + bytes),
-        }),
-      )
+      if (live.has(input))
+        await sequence.read(
+          {
+            name: input.name,
+            size: input.size,
+            chunks: { [Symbol.asyncIterator]: () => input.chunks()[Symbol.asyncIterator]() },
+            isNamed: inputs.length > 1,
+          },
+          (source, offset) => ({
+            ...this.#addFile(input, source, offset, tls),
+            onProgress: (bytes) => options.onProgress?.(before + bytes),
+          }),
+        )
       before += input.size
     }
     sequence.end()
@@ -79,7 +92,15 @@ export class StoredConversation {
   }
 
   /** Reads the bytes of all frames again, in the order of the list. */
-  async readAll(sink: FrameSink, signal?: StopSignal): Promise<void> {
+  readAll(sink: FrameSink, signal?: StopSignal): Promise<void> {
+    return this.readAgain(sink, { signal })
+  }
+
+  /** @internal The same, with more options. */
+  async readAgain(
+    sink: FrameSink,
+    { signal, skipsIndexes }: Pick<ReadOptions, 'signal' | 'skipsIndexes'>,
+  ): Promise<void> {
     for (const [i, { files, buffered, firstFrame, tls }] of this.#parts.entries()) {
       for (const [frame, { bytes, gaps }] of buffered) sink(frame, bytes, gaps)
       if (buffered.size > 0) continue
@@ -95,12 +116,13 @@ export class StoredConversation {
       }
       const sequence = new InputSequence(again, {
         tls: tls && { ...tls, indexes: undefined },
+        skipsIndexes,
         sink: (index, bytes, gaps) => {
           if (index < count) sink(firstFrame + index, bytes, gaps)
         },
       })
       for (const { input } of files)
-        if (again.length < count) await sequence.read({ name: input.name, chunks: chunksOf(input) })
+        if (again.length < count) await sequence.read({ name: input.name, size: input.size, chunks: chunksOf(input) })
       sequence.end()
     }
   }

@@ -1,5 +1,14 @@
 /** Loads files into a conversation: first lists all frames, then searches their contents. */
-import { captureForm, type Decryption, KeyLog, loadCodecs, orderInputs, readKeys } from '../../../codec/index.ts'
+import {
+  captureForm,
+  type Decryption,
+  type FrameSink,
+  KeyLog,
+  loadCodecs,
+  orderInputs,
+  readKeys,
+  storedKind,
+} from '../../../codec/index.ts'
 import { NO_CODECS, type Loader, type LoaderContext, type LoaderState } from './loader.ts'
 import { storedFile } from './time-slices.ts'
 import type { ConversationState } from './types.ts'
@@ -56,12 +65,11 @@ export class FileLoader implements Loader {
     this.#phase = 'searching'
     shown.rebuild()
     progress(true)
-    await stored
-      .readAll((index, bytes, gaps) => {
-        analysis.search(index, bytes, gaps)
-        if ((index & 255) === 0) progress()
-      })
-      .catch(onFailure)
+    const search: FrameSink = (index, bytes, gaps) => {
+      analysis.search(index, bytes, gaps)
+      if ((index & 255) === 0) progress()
+    }
+    await stored.readAgain(search, { skipsIndexes: true }).catch(onFailure)
     analysis.drainCompleted()
     this.#phase = this.#stop.signal.aborted ? 'stopped' : 'done'
     shown.rebuild()
@@ -112,7 +120,7 @@ export class FileLoader implements Loader {
     let mayHaveKeys = false
     for (const file of [...keyLogs.toReversed(), ...this.#files]) {
       const { name, read, chunks } = storedFile(file)
-      if (captureForm(await read(0, MAGIC_BYTES)) === 'pcap') continue
+      if (storedKind(name) || captureForm(await read(0, MAGIC_BYTES)) === 'pcap') continue
       const kind = await readKeys({ name, chunks }, keys, remark, this.#stop.signal)
       // A large pcapng can bring secrets at any point, and reading cannot wait for the ciphers then.
       mayHaveKeys ||= kind !== 'other'

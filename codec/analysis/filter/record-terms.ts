@@ -2,6 +2,7 @@
 import { hexDecode } from '../../bytes/hex.ts'
 import { createByteSearch } from '../../bytes/search-bytes.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
+import { isInSnapshot } from '../../conversation/listed-spec.ts'
 import type { Long } from '../../records/walk-records.ts'
 import type { RecordPart } from '../../nested/values/types.ts'
 import { topicIndexOf } from '../facts/topic-index.ts'
@@ -124,6 +125,15 @@ function numberTerm(name: keyof typeof NUMBERS, text: string): FilterTerm | stri
   })
 }
 
+/** Beside log segments, an offset is one of the log. A snapshot only numbers its own records. */
+function offsetTerm(text: string): FilterTerm | string {
+  const term = numberTerm('offset', text)
+  if (typeof term === 'string') return term
+  const isOutsideLog = (exchange: Exchange): boolean =>
+    exchange.list.hasSegments && isInSnapshot(exchange.list, firstFrameOf(exchange))
+  return { ...term, matches: (exchange) => !isOutsideLog(exchange) && term.matches(exchange) }
+}
+
 /** With `=` the whole decoded text is compared, and `null` means a missing key or value. */
 function partTerm(part: RecordPart, text: string, isQuoted: boolean): FilterTerm {
   if (!isQuoted && text === 'null') return recordsTerm((record) => record.raw[part] === null && !record.isUnknown(part))
@@ -136,5 +146,5 @@ export const RECORD_KEYS = {
   value: (text: string, isQuoted = false) => partTerm('value', text, isQuoted),
   header: (text: string) => recordsTerm(hasHeader(text)),
   partition: (text: string) => numberTerm('partition', text),
-  offset: (text: string) => numberTerm('offset', text),
+  offset: offsetTerm,
 }

@@ -1,7 +1,7 @@
 /** Fills each partition's index of batches from Produce exchanges, fetches and log segments. Only where history is kept. */
-import { utf8Decode } from '../../bytes/utf8.ts'
 import { API } from '../../catalog/api-keys.ts'
-import { baseOffsetOfFile, specOf } from '../../conversation/listed-spec.ts'
+import { baseOffsetOfFile, isSnapshotFile, specOf } from '../../conversation/listed-spec.ts'
+import { parseOffsetCheckpoint } from '../../conversation/offset-checkpoint.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { listBatches, listRecords, type PlainRecord } from '../../records/walk-records.ts'
@@ -92,11 +92,11 @@ export class Logs {
   takeSegment(frame: SeenFrame): void {
     const { session, index, bytes, details } = frame
     const [name] = session.connection.names
-    // The offsets in a snapshot are not those of the log.
-    if (/\.checkpoint[^/]*$/.test(name)) return
+    if (isSnapshotFile(name)) return
     let [row] = details.rows
     const file = this.#files.get(session) ?? {
-      partition: row ? this.partitions.of(row) : this.#unnamed.of(session.connection),
+      partition:
+        row && !session.connection.otherFolder ? this.partitions.of(row) : this.#unnamed.of(session.connection),
       end: baseOffsetOfFile(name) ?? Infinity,
       frame: session.first - 1,
     }
@@ -110,13 +110,12 @@ export class Logs {
     if (file.partition.batches && name.includes('.log')) this.inFiles.add(file.partition)
   }
 
-  /** A broker writes its high watermarks every few seconds: a version, a count, then topic, partition and offset on each line. */
+  /** A broker writes its high watermarks every few seconds. */
   takeTextFile(frame: SeenFrame): void {
     if (!frame.session.connection.names[0].endsWith('replication-offset-checkpoint')) return
-    for (const [, topic, index, offset] of utf8Decode(frame.bytes).matchAll(/^(\S+) (\d+) (\d{1,15})\r?\n/gm)) {
+    for (const [name, offset] of parseOffsetCheckpoint(frame.bytes)) {
       const watermark = new Observed<number>()
-      watermark.set(Number(offset), frame, '')
-      const name = `${topic!}-${index!}`
+      watermark.set(offset, frame, '')
       const other = this.#checkpoints.get(name)
       this.#checkpoints.set(name, other === undefined || other?.value === watermark.value ? watermark : null)
     }

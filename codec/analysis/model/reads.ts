@@ -1,6 +1,7 @@
 /** Follows fetches and commits: where each consumer and follower is, and what it read again, skipped or waited for. */
 import { API } from '../../catalog/api-keys.ts'
 import { setBounded } from '../../conversation/bounded-collections.ts'
+import { isInSnapshot } from '../../conversation/listed-spec.ts'
 import type { FrameIndex } from '../../conversation/units.ts'
 import { BatchCursor } from '../../records/batch-header.ts'
 import { groupIndexOf, PartitionRow } from '../facts/partition-rows.ts'
@@ -98,6 +99,7 @@ export class Reads {
   /** Batches of a ShareFetch response or a log file. */
   takeBatches(frame: SeenFrame): void {
     const { rows } = frame.details
+    if (isInSnapshot(frame.list, frame.index)) return
     for (const row of rows) this.#takeBatchesOf(frame, this.partitions.of(row), row)
     if (frame.apiKey >= 0 || rows.length > 0) return
     const partition = this.unnamed.of(frame.session.connection)
@@ -105,10 +107,12 @@ export class Reads {
   }
 
   #takeBatchesOf(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
-    const end = this.#scanBatches(frame, partition, row)
+    const { connection } = frame.session
+    const log = connection.otherFolder ? this.unnamed.of(connection) : partition
+    const end = this.#scanBatches(frame, partition, row, log)
     if (frame.apiKey >= 0 || end < 0) return
     const first = this.#batches.open(frame.bytes, row.start, row.end)
-    if (first.next()) partition.fileTimestamp = Math.max(partition.fileTimestamp, first.maxTimestamp, 0)
+    if (first.next()) log.fileTimestamp = Math.max(log.fileTimestamp, first.maxTimestamp, 0)
   }
 
   /** The response to OffsetCommit or TxnOffsetCommit. The value is in the request, but holds only from here. */
@@ -284,23 +288,23 @@ export class Reads {
     keepLongest(cursor)
   }
 
-  /** Returns the offset after the last whole batch, or -1. */
-  #scanBatches(frame: SeenFrame, partition: Partition, row: PartitionRow): number {
+  /** Returns the offset after the last whole batch, or -1. Each folder of a partition has a `log` for its transactions and its end. */
+  #scanBatches(frame: SeenFrame, partition: Partition, row: PartitionRow, log = partition): number {
     let end = -1
     partition.fetched += row.records
     for (const batch = this.#batches.open(frame.bytes, row.start, row.end); batch.next() && !batch.isTruncated;) {
       end = batch.lastOffset + 1
       this.writes.takeFetchedBatch(partition, batch, frame.apiKey < 0 ? -1 : frame.index, row.place)
-      if (end <= partition.scannedOffset) continue
+      if (end <= log.scannedOffset) continue
       // The marker of an open transaction can be among the offsets that were not seen.
-      if (batch.baseOffset > partition.scannedOffset && frame.apiKey >= 0) partition.openTransactions?.clear()
-      partition.scannedOffset = end
-      if (batch.isTransactional) followTransaction(partition, batch, frame.index)
+      if (batch.baseOffset > log.scannedOffset && frame.apiKey >= 0) log.openTransactions?.clear()
+      log.scannedOffset = end
+      if (batch.isTransactional) followTransaction(log, batch, frame.index)
     }
-    if (end > (partition.logEndOffset.value ?? -1) && end >= row.highWatermark)
-      partition.logEndOffset.infer(end, frame, 'Records', row)
-    else if (row.highWatermark > (partition.logEndOffset.value ?? -1))
-      partition.logEndOffset.infer(row.highWatermark, frame, 'HighWatermark', row)
+    if (end > (log.logEndOffset.value ?? -1) && end >= row.highWatermark)
+      log.logEndOffset.infer(end, frame, 'Records', row)
+    else if (row.highWatermark > (log.logEndOffset.value ?? -1))
+      log.logEndOffset.infer(row.highWatermark, frame, 'HighWatermark', row)
     return end
   }
 }

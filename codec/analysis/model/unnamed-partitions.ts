@@ -1,14 +1,19 @@
-/** Stands in for the partitions of segments without their folder, and of the batches in a text. Their index is -1. */
-import type { Connection, LooseLog } from '../../net/byte-stream.ts'
+/**
+ * Stands in for the partitions of segments without their folder, of a partition's further folders, and of the batches in a
+ * text. Their index is -1.
+ */
+import type { Connection, LooseLog, OtherFolder } from '../../net/byte-stream.ts'
 import { Partition } from './partitions.ts'
 
 export class UnnamedPartitions {
   readonly #partitions = new Map<LooseLog | Connection, Partition>()
+  readonly #folders = new Map<OtherFolder, Partition>()
 
   constructor(private readonly toName: (firstFile: string, segments: number) => string) {}
 
   of(connection: Connection): Partition {
-    const { names, looseLog } = connection
+    const { names, looseLog, otherFolder } = connection
+    if (otherFolder && !looseLog) return this.#ofFolder(otherFolder)
     const known = this.#partitions.get(looseLog ?? connection)
     if (known) return known
     const { toName } = this
@@ -31,6 +36,13 @@ export class UnnamedPartitions {
     const startOf = (log: LooseLog | Connection): number => ('startOffset' in log ? log.startOffset : Infinity)
     const mayContinue = (partition: Partition): boolean =>
       logs.some(([log, other]) => other !== partition && startOf(log) >= partition.scannedOffset)
-    return [...this.#partitions.values()].filter((partition) => !mayContinue(partition))
+    return [...this.#folders.values(), ...[...this.#partitions.values()].filter((one) => !mayContinue(one))]
+  }
+
+  #ofFolder(folder: OtherFolder): Partition {
+    const partition =
+      this.#folders.get(folder) ?? new Partition({ id: -1, partitions: new Map(), name: folder.name }, -1)
+    this.#folders.set(folder, partition)
+    return partition
   }
 }

@@ -36,6 +36,8 @@ export interface BatchContext {
   readonly hasWrongCrc: boolean
   /** Whether the end of the batch is missing. */
   readonly isTruncated: boolean
+  /** @internal Whether it is in a snapshot of the metadata log, whose offsets only count its own records. */
+  readonly isSnapshot?: boolean | undefined
   /** The error with which the broker responded to produced records. After some errors they can be stored all the same. */
   readonly error: string | undefined
   readonly outcome: 'rejected' | 'unknown' | undefined

@@ -18,7 +18,7 @@ import {
 import { NO_SCHEMAS, type RecordPart, type Schemas } from '../../nested/values/types.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { Caveat } from '../../conversation/coverage.ts'
-import { lacksSize, partitionOfFile, specOf } from '../../conversation/listed-spec.ts'
+import { isInSnapshot, lacksSize, partitionOfFile, specOf } from '../../conversation/listed-spec.ts'
 import type { Gap } from '../../conversation/kafka-stream.ts'
 import type { Precedent } from '../../nested/values/precedents.ts'
 import { errorName } from '../facts/frame-facts.ts'
@@ -37,8 +37,10 @@ export interface RecordFrame {
   /** Up to the first byte that is missing. */
   readonly bytes: Uint8Array
   readonly spec: FrameSpec & { readonly topic?: string | undefined; readonly partition?: number | undefined }
-  /** @internal The name of its log, for a batch of a segment without its folder. */
+  /** @internal The name of its log, for a batch of a segment without its folder, or in a further folder of its partition. */
   readonly log?: string | undefined
+  /** @internal */
+  readonly isSnapshot?: boolean
   /** Whether the list counts it as truncated. */
   readonly isTruncated?: boolean
   /** The record, if a tool printed it. */
@@ -57,10 +59,16 @@ export function toRecordFrame(
   const isTruncated = !list.isComplete(index)
   if (lacksSize(list, index, bytes))
     return { index, bytes: captured, isTruncated, spec: { ...spec, format: 'header+body' } }
-  const log = list.connections[list.connection(index)]?.looseLog?.name
-  if (log !== undefined) return { index, bytes: captured, spec, log }
+  const { looseLog, otherFolder } = list.connections[list.connection(index)] ?? {}
+  if (looseLog) return { index, bytes: captured, spec, log: looseLog.name }
   if (spec.topic === undefined) return { index, bytes: captured, isTruncated, spec }
-  return { index, bytes: captured, spec: { ...spec, partition: partitionOfFile(list, index) } }
+  return {
+    index,
+    bytes: captured,
+    spec: { ...spec, partition: partitionOfFile(list, index) },
+    log: otherFolder?.name,
+    isSnapshot: isInSnapshot(list, index),
+  }
 }
 
 export const canHoldRecords = (spec: FrameSpec): boolean =>
@@ -89,7 +97,7 @@ export interface RecordReaderOptions {
 
 interface BatchLocation extends Pick<
   BatchContext,
-  'frame' | 'start' | 'partition' | 'caveats' | 'hasWrongCrc' | 'isTruncated' | 'framedParts'
+  'frame' | 'start' | 'partition' | 'caveats' | 'hasWrongCrc' | 'isTruncated' | 'isSnapshot' | 'framedParts'
 > {
   readonly name: string | undefined
   readonly id: string | undefined
@@ -284,7 +292,12 @@ export class RecordReader {
     const isAborted = this.#isAborted(frame, data, batch, offset) === true
     const location = { frame: frame.index, start, name, id, partition: data.partition, caveats: undefined, framedParts }
     return this.#createContext(
-      { ...location, hasWrongCrc: hasWrongCrc(batch, name ?? id), isTruncated: batch.isTruncated },
+      {
+        ...location,
+        hasWrongCrc: hasWrongCrc(batch, name ?? id),
+        isTruncated: batch.isTruncated,
+        isSnapshot: frame.isSnapshot,
+      },
       batch.isControl,
       isAborted,
       errorCode,
@@ -303,6 +316,7 @@ export class RecordReader {
       isAborted,
       hasWrongCrc: location.hasWrongCrc,
       isTruncated: location.isTruncated,
+      isSnapshot: location.isSnapshot,
       error: errorCode === 0 ? undefined : errorName(errorCode),
       outcome: errorCode === 0 ? undefined : isOutcomeUnknown(errorCode) ? 'unknown' : 'rejected',
       formats: isControl ? recordFormats('control') : topicFormats(name),

@@ -1,12 +1,14 @@
 /** Reads the files that a broker stores: segments and snapshots batch by batch, each other file as one frame. */
 import { concat } from '../../bytes/byte-arrays.ts'
 import { int32At } from '../../bytes/numbers.ts'
+import type { Connection, FrameList } from '../../conversation/frame-list.ts'
 import { hasRightChecksum } from '../../records/walk-records.ts'
 import { readFileRecords } from '../file-records.ts'
-import type { FileSource } from '../source.ts'
+import type { FileSource, SourceInput } from '../source.ts'
 import { beginsWithBatch, entrySize, mayBegin } from './entry.ts'
 import { LogReader } from './log-reader.ts'
-import { folderAndFileName, storedKind } from './stored-files.ts'
+import { findOtherFolder } from './other-folders.ts'
+import { folderAndFileName, folderOfFile, storedKind } from './stored-files.ts'
 
 /** How far to search for a batch when detecting a log. */
 const MAX_SEARCHED_BYTES = 1 << 20
@@ -30,6 +32,12 @@ const reread: FileSource['reread'] = async ({ files: [file] }, list, frames, sin
   }
 }
 
+function connectFile(list: FrameList, { name, path = name }: SourceInput): Connection {
+  const connection = list.connect([folderAndFileName(path), ''])
+  const otherFolder = findOtherFolder(list, folderOfFile(path))
+  return Object.assign(connection, otherFolder && { otherFolder })
+}
+
 /** Segments and snapshots. Without the name of one, the file has to have a batch near its start. */
 export const LOG: FileSource = {
   name: 'log',
@@ -39,7 +47,7 @@ export const LOG: FileSource = {
     return kind === undefined ? beginsWithBatch(head) || hasBatch(head) : kind === 'record-batch'
   },
   async read(input, list, options) {
-    const reader = new LogReader(list, list.connect([folderAndFileName(input.path ?? input.name), '']), options)
+    const reader = new LogReader(list, connectFile(list, input), options)
     let size = 0
     async function* counted(): AsyncGenerator<Uint8Array> {
       for await (const chunk of input.chunks) {
@@ -58,7 +66,6 @@ export const STORED_FILE: FileSource = {
   reread,
   accepts: (_, name) => storedKind(name) !== undefined,
   async read(input, list, options) {
-    const connection = list.connect([folderAndFileName(input.path ?? input.name), '']).index
     const chunks: Uint8Array[] = []
     let size = 0
     for await (const chunk of input.chunks) {
@@ -67,23 +74,27 @@ export const STORED_FILE: FileSource = {
       if (options.sink) chunks.push(chunk.slice())
       options.onProgress?.(size)
     }
-    const index = list.add({
-      connection,
-      kind: storedKind(input.name)!,
-      size,
-      isResponse: false,
-      isComplete: true,
-      // These files have no time of their own: they belong to the segment before them.
-      time: list.length === 0 ? 0 : list.time(list.length - 1),
-      apiKey: -1,
-      version: -1,
-      correlationId: 0,
-      place: 0,
-      mark: 0,
-    })
+    const index = listStoredFile(list, input, size)
     options.sink?.(index, concat(chunks), [])
   },
 }
+
+/** Adds a whole file as one frame, and returns its index. */
+export const listStoredFile = (list: FrameList, input: SourceInput, size: number): number =>
+  list.add({
+    connection: connectFile(list, input).index,
+    kind: storedKind(input.name)!,
+    size,
+    isResponse: false,
+    isComplete: true,
+    // These files have no time of their own: they belong to the segment before them.
+    time: list.length === 0 ? 0 : list.time(list.length - 1),
+    apiKey: -1,
+    version: -1,
+    correlationId: 0,
+    place: 0,
+    mark: 0,
+  })
 
 /** Whether a whole batch is in these bytes and they are not frames, which can have batches too. */
 function hasBatch(head: Uint8Array): boolean {

@@ -146,8 +146,8 @@ export class StoredLog {
   /** The name of a frame's partition. For an index, or before the search has come here, that of its folder. */
   nameOf(frame: number): string {
     const connection = this.#list.connection(frame)
-    const [path] = this.#list.connections[connection]!.names
-    return this.#partitionOf(connection)?.name ?? path.split('/')[0]!
+    const { names, otherFolder } = this.#list.connections[connection]!
+    return this.#partitionOf(connection)?.name ?? otherFolder?.name ?? names[0].split('/')[0]!
   }
 
   /** Undefined outside a transaction, and until `finish`. */

@@ -1,0 +1,33 @@
+/** Keeps the folders of one partition apart, such as its replicas. The first stands for the partition; each other is a log of its own. */
+import type { FrameList } from '../../conversation/frame-list.ts'
+import type { OtherFolder } from '../../net/byte-stream.ts'
+import type { LogFolder } from './stored-files.ts'
+
+interface PartitionFolders {
+  readonly first: LogFolder
+  /** By path. */
+  readonly others: Map<string, OtherFolder>
+}
+
+const foldersOfLists = new WeakMap<FrameList, Map<string, PartitionFolders>>()
+
+/** Undefined for the first folder of a partition, and for a folder that names none. */
+export function findOtherFolder(list: FrameList, folder: LogFolder): OtherFolder | undefined {
+  const { partition, path } = folder
+  if (partition === undefined) return undefined
+  const partitions = foldersOfLists.get(list) ?? new Map<string, PartitionFolders>()
+  const known = partitions.get(partition) ?? { first: folder, others: new Map<string, OtherFolder>() }
+  foldersOfLists.set(list, partitions.set(partition, known))
+  if (path === known.first.path) return undefined
+  if (!known.others.has(path)) known.others.set(path, { name: nameFolder(folder, known) })
+  return known.others.get(path)
+}
+
+/** `orders-0 in broker-2`: with the part of its path that differs from the first folder's. */
+function nameFolder({ name, parent, isSetAside }: LogFolder, { first, others }: PartitionFolders): string {
+  const firstParts = first.parent.split('/')
+  const differing = parent.split('/').filter((part, i) => part !== firstParts[i])
+  const wanted = isSetAside ? name : `${name} in ${differing.join('/') || '.'}`
+  const isTaken = [...others.values()].some((other) => other.name === wanted)
+  return isTaken ? `${wanted} (${others.size + 2})` : wanted
+}
