@@ -37,7 +37,7 @@ interface SkimStep<Label> {
 interface StructSteps<Label> {
   readonly steps: readonly SkimStep<Label>[]
   readonly flexible: boolean
-  /** The tagged fields that are selected, or contain a selected field. */
+  /** The tagged fields, except numbers that are not selected. */
   readonly tagged: ReadonlyMap<number, SkimStep<Label>>
 }
 
@@ -49,6 +49,8 @@ const NO_BYTES = new Uint8Array(0)
 
 /** Each method that reads returns the offset after its part, BROKEN or TRUNCATED. */
 export class Skimmer<Label> {
+  /** Whether the latest scan has passed a null that the schema forbids, or a length below -1. */
+  hasForbiddenNull = false
   readonly #wanted: FieldSelector<Label>
   readonly #visit: FieldVisitor<Label>
   readonly #messages = new WeakMap<ResolvedMessage, StructSteps<Label>>()
@@ -68,6 +70,7 @@ export class Skimmer<Label> {
     this.#bytes = bytes
     this.#end = end
     this.#frameSize = frameSize
+    this.hasForbiddenNull = false
     const result = this.#struct(this.#messages.get(message) ?? this.#plan(message), start)
     this.#bytes = NO_BYTES
     return result
@@ -85,7 +88,7 @@ export class Skimmer<Label> {
       }
       const taggedSteps = tagged
         .map((field) => [field.tag, stepOf(field, field.type, parent)] as const)
-        .filter(([, step]) => hasWanted(step))
+        .filter(([, step]) => !isSkipped(step))
       return { steps, flexible, tagged: new Map(taggedSteps) }
     }
     const stepOf = (field: ResolvedField, type: ResolvedType, parent?: ResolvedField): SkimStep<Label> => {
@@ -130,7 +133,10 @@ export class Skimmer<Label> {
     if (at < 0) return at
     const length = step.compact ? this.#value - 1 : this.#value
     if (this.#isInvalid(length, step.nullable)) return BROKEN
-    if (length < 0) return at
+    if (length < 0) {
+      this.hasForbiddenNull ||= length < -1 || !step.nullable
+      return at
+    }
     if (step.kind === 'records' && step.label !== undefined && at + length > this.#end)
       this.#visit(step.label, at, this.#end)
     return step.kind === 'array' ? this.#elements(step.element!, at, length) : this.#advance(step.label, at, length)
@@ -206,8 +212,3 @@ export class Skimmer<Label> {
 }
 
 const isSkipped = <Label>({ kind, label }: SkimStep<Label>): boolean => kind === 'fixed' && label === undefined
-
-const hasWanted = <Label>({ label, element, struct }: SkimStep<Label>): boolean =>
-  label !== undefined ||
-  (element !== undefined && hasWanted(element)) ||
-  (struct !== undefined && (struct.steps.some(hasWanted) || struct.tagged.size > 0))

@@ -163,9 +163,15 @@ export class FactReader {
       ]
       this.#schemas.set(id, schemas)
     }
-    const start = header < 0 ? 0 : this.#skimmer.scan(schemas[0], bytes, header, end)
-    this.details.isMalformed ||= start < 0 || this.#skimmer.scan(schemas[1], bytes, start, end) !== end
+    const start = header < 0 ? 0 : this.#skimPart(schemas[0], bytes, header, end)
+    if (start < 0 || this.#skimPart(schemas[1], bytes, start, end) !== end) this.details.isMalformed = true
     return Math.max(0, start)
+  }
+
+  #skimPart(schema: ResolvedMessage, bytes: Uint8Array, start: number, end: number): number {
+    const next = this.#skimmer.scan(schema, bytes, start, end)
+    if (this.#skimmer.hasForbiddenNull) this.details.isMalformed = true
+    return next
   }
 
   /** Batches of a log segment. Their records are decoded only for Kafka's internal topics. */
