@@ -1,9 +1,11 @@
 /** What a filter left out of a saved file supports no finding, and what it kept still does. */
 // @module-tag slow
+import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { listFolder } from '../../../cli/folders.mjs'
+import { folderWith } from '../../../cli/testing/temporary-folder.ts'
 import { apiName } from '../../catalog/api-keys.ts'
 import { MARK_PREFIX } from '../../sources/capture/capture-marks.ts'
 import { runs, someOf } from '../../testdata/runs.ts'
@@ -127,4 +129,26 @@ it('gives the time until a new leader only as an upper bound', async () => {
   const outageIn = ({ findings }: Recording) => findings.find(({ code }) => code === 'broker-down')!.what
   expect(outageIn(whole)).toMatch(/moved to broker \d after/)
   expect(outageIn(await partOf(whole, '-ApiVersions'))).toMatch(/moved to broker \d within/)
+})
+
+it.skipIf(spawnSync('editcap', ['-v']).status !== 0).each([
+  ['healthy-leader-election', 'error'],
+  ['broker-killed', 'time<2s'],
+  ['dead-consumer', 'records'],
+])('%s with the filter %s is the same part after editcap and mergecap', async (name, filter) => {
+  const outcomeOf = ({ list, findings }: Recording) => [
+    list.caveats,
+    list.omitted,
+    list.endTime,
+    list.connections.map(({ closed }) => closed),
+    findings.map(({ severity, what }) => [severity, what]),
+  ]
+  for (const save of [saveAsCli, saveAsPage]) {
+    const part = await partOf(await open(name), filter, save)
+    const cwd = folderWith({ part: part.file })
+    spawnSync('editcap', ['part', 'edited'], { cwd })
+    spawnSync('mergecap', ['-w', 'merged', 'part'], { cwd })
+    for (const copy of ['edited', 'merged'])
+      expect(outcomeOf(await openRecording(readFileSync(`${cwd}/${copy}`)))).toEqual(outcomeOf(part))
+  }
 })

@@ -47,6 +47,8 @@ export class PcapngWriter {
   readonly #hosts = new Map<string, number>()
   #newNames: Uint8Array[] = []
   #count = 0
+  /** Makes a packet to carry a mark. It has the time and connection of the latest packet, and says nothing new. */
+  #createCarrier: (() => Uint8Array) | undefined
   /** By connection: the client's port, by which marks know it. */
   readonly #ports: number[] = []
   readonly #list: Pick<FrameList, 'start' | 'hasTimes'> | undefined
@@ -103,23 +105,28 @@ export class PcapngWriter {
         at = end
         left -= length
       }
+    const createCarrier = (this.#createCarrier = createLateAcks(from, to, stamp))
     if (mark) {
       const [first, ...others] = this.#commentsOf(mark)
-      const last = packets.pop()
-      packets.push(last ? withOptions(last, first!) : statistics(stamp, first!))
-      packets.push(...others.map((comment) => statistics(stamp, comment)))
+      packets.push(withOptions(packets.pop() ?? createCarrier(), first!))
+      packets.push(...others.map((comment) => withOptions(createCarrier(), comment)))
     }
     return concat(packets)
   }
 
   /**
-   * A mark that no frame carries. It is the comment of a block of statistics, because tshark calls an empty packet malformed.
+   * A mark that no frame carries. It needs a packet, because editcap and mergecap drop the comments of other blocks.
    * @internal
    */
   mark(mark: UnseenMark, time: number): Uint8Array {
+    const createCarrier = this.#createCarrier
     // Its times count from the first packet.
-    if (this.#count === 0) return NO_BYTES
-    return concat(this.#commentsOf(mark).map((comment) => statistics(this.#stamp(time), comment)))
+    if (!createCarrier) return NO_BYTES
+    // An idle tap writes these all the time. As packets, they would fill Wireshark's list.
+    const isSignOfLife = mark.tapTime !== undefined && !mark.exchanges && !mark.gaps?.length
+    const carry = (comment: Uint8Array): Uint8Array =>
+      isSignOfLife ? statistics(this.#stamp(time), comment) : withOptions(createCarrier(), comment)
+    return concat(this.#commentsOf(mark).map(carry))
   }
 
   #commentsOf({ gaps = [], ...rest }: UnseenMark): Uint8Array[] {
@@ -136,7 +143,9 @@ export class PcapngWriter {
     const { client, broker } = this.#connect(connection)
     this.#open.delete(connection.index)
     const syn = packet(client, broker, SYN, stamp)
-    return connection.failure === 'refused' ? concat([syn, packet(broker, client, RST | ACK, stamp)]) : syn
+    return this.#joinRepeatable(
+      connection.failure === 'refused' ? [syn, packet(broker, client, RST | ACK, stamp)] : [syn],
+    )
   }
 
   /**
@@ -150,7 +159,9 @@ export class PcapngWriter {
     const stamp = this.#stamp(time)
     const [from, to] = closed?.by === 'broker' ? [open.broker, open.client] : [open.client, open.broker]
     // The second RST tells a live reader that no data is still in flight.
-    if (closed?.reset === true) return concat([packet(from, to, RST | ACK, stamp), packet(to, from, RST | ACK, stamp)])
+    if (closed?.reset === true)
+      return this.#joinRepeatable([packet(from, to, RST | ACK, stamp), packet(to, from, RST | ACK, stamp)])
+    this.#createCarrier = createLateAcks(from, to, stamp)
     return concat([
       packet(from, to, FIN | ACK, stamp),
       packet(to, from, FIN | ACK, stamp),
@@ -161,6 +172,12 @@ export class PcapngWriter {
   /** Something that a reader should know, in place of frames: a packet without bytes that has a comment. */
   remark(text: string, time: number): Uint8Array {
     return block(6, [0, ...halvesOf(this.#stamp(time)), 0, 0], commentOf(text))
+  }
+
+  /** Joins packets of which the last, a SYN or RST, can be repeated. */
+  #joinRepeatable(packets: readonly Uint8Array[]): Uint8Array {
+    this.#createCarrier = () => packets.at(-1)!
+    return concat(packets)
   }
 
   /** A capture that starts at 0 is read as one without a clock, so times that are only relative start a second later. */
@@ -208,6 +225,12 @@ export class PcapngWriter {
     }
     return { address, port: Number(port) }
   }
+}
+
+/** Every second one acknowledges a byte less, because Wireshark flags a duplicate ACK as a problem. */
+function createLateAcks(from: Side, to: Side, time: number): () => Uint8Array {
+  let count = 0
+  return () => packet(from, { ...to, next: to.next - (++count % 2) }, ACK, time)
 }
 
 /** A timestamp as its upper and lower 32 bits. */
