@@ -2,6 +2,7 @@
  * The messages about pasted text: what could not be read and what to do, what was skipped, what a text without bytes
  * says.
  */
+import { groupByKey, unique } from '../bytes/lists.ts'
 import { capitalise, plural } from '../bytes/quantities.ts'
 import { quotedText, visibleText } from '../bytes/visible-text.ts'
 import { getApi } from '../catalog/apis.ts'
@@ -14,6 +15,7 @@ import type {
   InputProblemCode,
   PrintedNote,
   PrintedRecord,
+  OddNumber,
   ParsedInput,
   SkipReason,
 } from './parsed-input.ts'
@@ -140,7 +142,10 @@ const MAX_TOOL_ERRORS = 3
 export const isGuessedRecord = ({ note }: PrintedRecord): boolean => note !== undefined && note !== 'header-names'
 
 /** Sentences on the keys and values of a tool's output that are not, or may not be, the records' bytes. */
-export function describeCaveats(form: InputForm, chunks: readonly Pick<InputChunk, 'printed' | 'form'>[]): string[] {
+export function describeCaveats(
+  form: InputForm,
+  chunks: readonly Pick<InputChunk, 'printed' | 'form' | 'oddNumbers'>[],
+): string[] {
   const forms = listFormsIn({ form, chunks })
   const codePage = forms.find((one) => one.startsWith('kcat-json-cp'))?.slice(-3)
   const collect = <T>(read: (record: PrintedRecord) => T | undefined): T[] =>
@@ -149,6 +154,7 @@ export function describeCaveats(form: InputForm, chunks: readonly Pick<InputChun
   const errors = collect(({ error }) => error).slice(0, MAX_TOOL_ERRORS)
   return [
     ...collect(({ note }) => note).map((note) => NOTES[note]),
+    ...describeOddNumbers(chunks.flatMap(({ oddNumbers }) => oddNumbers ?? [])),
     ...errors.map(
       (error) =>
         `kcat could not deserialize a key or value, so it is unknown: ${textHasSecrets(error) ? MASK : quotedText(error, 200)}. Run kcat without -s to get the bytes.`,
@@ -166,6 +172,15 @@ export function describeCaveats(form: InputForm, chunks: readonly Pick<InputChun
     forms.includes('kcat-json-latin1') &&
       'The text seems to have been copied as Latin-1, so each character was read as one byte. To be sure of the bytes, open the file that kcat wrote.',
   ].filter((sentence) => sentence !== false)
+}
+
+function describeOddNumbers(numbers: readonly OddNumber[]): string[] {
+  return [...groupByKey(numbers, ({ isQuoted }) => isQuoted)].map(([isQuoted, group]) => {
+    const names = unique(group.map(({ name }) => `"${name}"`)).join(', ')
+    return isQuoted
+      ? `The JSON has numbers in quotes, which were read as numbers: ${names}.`
+      : `The JSON has values that are not usable numbers, which were ignored: ${names}.`
+  })
 }
 
 /** Sentences on how the text was read, where that can change the result. */

@@ -235,6 +235,8 @@ export interface InputChunk extends InputContext {
   readonly hasSizeFromText?: true
   /** @internal Whether its JSON has fields that contradict its `hex`. */
   readonly hasUnreadEdit?: true
+  /** @internal */
+  readonly oddNumbers?: readonly OddNumber[]
   /**
    * The width of a length at the start of the bytes, which the record batches after it have in a request or response.
    * @internal
@@ -413,3 +415,9 @@ export const itemAt = <Chunk>(
 ): Chunk | RequestLogEntry | undefined => chunks[index] ?? documents?.[index - chunks.length]
 
 export const isInputProblem = (result: object): result is InputProblem => 'problem' in result
+
+/** @internal A property in JSON Lines that should be a number. It was read if it is one in quotes, and otherwise ignored. */
+export interface OddNumber {
+  readonly name: string
+  readonly isQuoted: boolean
+}

@@ -21,6 +21,7 @@ import { fromKafkaJson, toKafkaJson } from '../../message/kafka-json.ts'
 import type { InputChunk, InputContext, InputHole } from '../parsed-input.ts'
 import { type FormReader, problemAt, Skips } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
+import { checkNumbers, isCount, isInt16, isSeconds } from './line-numbers.ts'
 
 /** The `apiName` of what is not a request or response. */
 const FORMATS: ReadonlyMap<unknown, Format> = new Map<unknown, Format>([
@@ -114,8 +115,11 @@ function parseElements(text: string): Line[] {
   }
 }
 
-const frameIn = (line: Line): InputChunk | undefined =>
-  'dir' in line || !('side' in line) ? readListed(line) : readDecoded(line)
+function frameIn(given: Line): InputChunk | undefined {
+  const { line, oddNumbers } = checkNumbers(given)
+  const chunk = 'dir' in line || !('side' in line) ? readListed(line) : readDecoded(line)
+  return chunk && oddNumbers.length > 0 ? { ...chunk, oddNumbers } : chunk
+}
 
 /** A frame as `wirescope decode` prints it. Its `hex` has priority, because the body of a broken frame is incomplete. */
 function readDecoded(line: Line): InputChunk | undefined {
@@ -197,13 +201,10 @@ function readListed(line: Line): InputChunk | undefined {
   }
 }
 
-const isInt16OrNull = (value: unknown): value is number | null =>
-  value === null || (typeof value === 'number' && value === (value << 16) >> 16)
-
-const isCount = (value: unknown): value is number => typeof value === 'number' && value >= 0 && value === (value | 0)
+const isInt16OrNull = (value: unknown): value is number | null => value === null || isInt16(value)
 
 const toMicroseconds = (seconds: unknown): number | undefined =>
-  typeof seconds === 'number' && Number.isFinite(seconds * 1e6) ? Math.round(seconds * 1e6) : undefined
+  isSeconds(seconds) ? Math.round(seconds * 1e6) : undefined
 
 function readHoles({ complete, size, problems }: Line, available: number): InputHole[] {
   if (complete !== false) return []

@@ -66,7 +66,7 @@ function parseSchema(text: string, offset: number): Schema {
   try {
     const file = { name: 'avro.schema', text }
     const document = { ...file, kind: 'avro', tree: parseJson(file), targets: [] } as const
-    const { type } = new AvroParser([document]).parse(document)
+    const { type } = new AvroParser([document], []).parse(document)
     schema = { type, read: compileReader(type) }
   } catch (error) {
     throw error instanceof InvalidSchema ? new ValueError(offset, `its schema is invalid: ${error.message}`) : error

@@ -1,8 +1,9 @@
 /** Parses Avro schemas. A name that a document does not define is looked up in its references, then in the nearest file. */
 import type { Node } from 'jsonc-parser'
 import { quotedText, visibleText } from '../../bytes/visible-text.ts'
-import { baseName, failAt, integerOf, member, type SchemaDocument, stringOf } from '../registry/document.ts'
+import { baseName, failAt, integerOf, lineAt, member, type SchemaDocument, stringOf } from '../registry/document.ts'
 import { addTo, findNearestFiles, linkNearest, Links } from '../registry/nearest-file.ts'
+import type { SchemaProblem } from '../values/types.ts'
 import { findLogicalType } from './logical-types.ts'
 import { toSignature } from './schema.ts'
 import { type AvroField, type AvroType, PRIMITIVES } from './types.ts'
@@ -51,7 +52,11 @@ export class AvroParser {
   #files = new Set<string>()
   #depth = 0
 
-  constructor(documents: readonly SchemaDocument[]) {
+  /** Warnings are added to `problems`. */
+  constructor(
+    documents: readonly SchemaDocument[],
+    private readonly problems: SchemaProblem[],
+  ) {
     this.#bad = documents.filter(({ error }) => error)
     for (const document of documents) {
       const definitions = collectDefinitions(document.tree, { document, namespace: '' }, new Map())
@@ -162,8 +167,22 @@ export class AvroParser {
       }
     if (NAMED.includes(kind)) return this.#define(node, kind, scope)
     const type = this.#type(required(document, node, 'type'), scope)
-    const logical = readLogicalType(node, kind)
+    const logical = this.#logicalType(document, node, kind)
     return logical ? { ...type, logical } : type
+  }
+
+  #logicalType(document: SchemaDocument, node: Node, kind: string, size?: number): AvroType['logical'] {
+    const name = stringOf(node, 'logicalType') ?? ''
+    const numberOf = (key: string): number | undefined => member(node, key) && (integerOf(node, key) ?? NaN)
+    const logical = findLogicalType({ name, kind, size, precision: numberOf('precision'), scale: numberOf('scale') })
+    if (!logical && name === 'decimal' && (kind === 'bytes' || kind === 'fixed'))
+      this.problems.push({
+        file: document.name,
+        line: lineAt(document.text, node.offset),
+        severity: 'warning',
+        message: describeInvalidDecimal(node),
+      })
+    return logical
   }
 
   #define(node: Node, kind: string, { document, namespace }: Scope): AvroType {
@@ -185,7 +204,7 @@ export class AvroParser {
     if (kind === 'fixed') {
       const size = integerOf(node, 'size') ?? -1
       if (size < 0) failAt(document, required(document, node, 'size'), '"size" must be a number of bytes.')
-      return define({ kind, name, size, logical: readLogicalType(node, kind, size) })
+      return define({ kind, name, size, logical: this.#logicalType(document, node, kind, size) })
     }
     const fields: AvroField[] = []
     const record = define({ kind: 'record', name, fields })
@@ -200,6 +219,13 @@ export class AvroParser {
     }
     return record
   }
+}
+
+function describeInvalidDecimal(node: Node): string {
+  const hasPrecision = (integerOf(node, 'precision') ?? 0) > 0
+  const [key, range] = hasPrecision ? ['scale', 'from 0 to its precision'] : ['precision', 'above 0']
+  const quotes = stringOf(node, key) === undefined ? '' : ', without quotes'
+  return `A decimal's "${key}" must be an integer ${range}${quotes}. Its values are shown as bytes.`
 }
 
 function required(document: SchemaDocument, node: Node, key: string, type?: 'string' | 'array'): Node {
@@ -218,12 +244,3 @@ function readNames(document: SchemaDocument, nodes: readonly Node[]): string[] {
   }
   return [...names]
 }
-
-const readLogicalType = (node: Node, kind: string, size?: number) =>
-  findLogicalType({
-    name: stringOf(node, 'logicalType') ?? '',
-    kind,
-    size,
-    precision: integerOf(node, 'precision'),
-    scale: integerOf(node, 'scale'),
-  })

@@ -231,7 +231,7 @@ const MAX_FLOAT = 3.4028234663852886e38
 function shortenFloat(value: number): number {
   for (let digits = 6; digits <= 9; digits++) {
     const short = Number(value.toPrecision(digits))
-    if (Math.fround(short) === value && Math.abs(short) <= MAX_FLOAT) return short
+    if (Object.is(Math.fround(short), value) && Math.abs(short) <= MAX_FLOAT) return short
   }
   return value
 }

@@ -14,7 +14,10 @@ export async function compileSchemas({ files, bindings = [], areRemembered }: Sc
   const problems: SchemaProblem[] = []
   const { documents, idsFiles } = readFiles(files, problems)
   const protos = documents.filter(({ kind }) => kind === 'protobuf')
-  const avro = new AvroParser(documents.filter(({ kind }) => kind === 'avro'))
+  const avro = new AvroParser(
+    documents.filter(({ kind }) => kind === 'avro'),
+    problems,
+  )
   const protobuf =
     protos.length > 0 ? new (await import('../protobuf/parse.ts')).ProtoParser(protos, problems) : undefined
   const fingerprints = new Map<string, ValueSchema>()

@@ -55,7 +55,11 @@ export function stringToJson(bytes: Uint8Array, start: number, end: number): str
   return JSON.stringify(text)
 }
 
-export const floatToJson = (value: number): string => (Number.isFinite(value) ? String(value) : `"${value}"`)
+export function floatToJson(value: number): string {
+  // Without the fraction, many parsers read an integer, which has no sign.
+  if (Object.is(value, -0)) return '-0.0'
+  return Number.isFinite(value) ? String(value) : `"${value}"`
+}
 
 const QUOTE = 0x22
 const BACKSLASH = 0x5c
