@@ -133,11 +133,11 @@ const MIN_SPLIT_LENGTH = 1 << 19
 const MAX_OPEN_LENGTH = 1 << 16
 
 /** The start of the last line with a record that may continue after this part of a text; undefined if there is none. */
-export function findOpenRecord(text: string): number | undefined {
+export function findOpenRecord(text: string, sectionLength = text.length): number | undefined {
   const from = Math.max(0, text.length - MAX_OPEN_LENGTH)
   const tail = text.slice(from)
   const isUnclosed = tail.includes(JAVA_START) && !/\)\s*$/.test(tail.slice(-80))
-  if (!isUnclosed && text.length < MIN_SPLIT_LENGTH) return undefined
+  if (!isUnclosed && sectionLength < MIN_SPLIT_LENGTH) return undefined
   const start = Math.max(...RECORD_LINES.map((line) => tail.lastIndexOf(line)))
   return start < 0 ? undefined : text.lastIndexOf('\n', from + start) + 1
 }
