@@ -3,7 +3,10 @@ import { resolve } from 'node:path'
 import type { Decryption, FrameList, InputForm, LookAhead, ReadOptions, SourceInput } from '../../codec/index.ts'
 import {
   createLookAhead,
+  captureForm,
   decompressFile,
+  describeUnsupported,
+  peek,
   InputSequence,
   isInPartitionFolder,
   orderInputs,
@@ -174,13 +177,18 @@ export async function listInputs(
   }
   if (files.length === 1 && folders.length === 0) return files
   const { captures, stored, others } = await orderInputs(files, ({ name }) =>
-    isPipe(name, io) ? undefined : decompressFile(headOf(name, io)),
+    isPipe(name, io) ? undefined : decompressFile(headOf(io.chunks(name))),
   )
   const isWanted = ({ name, folder }: ListedFile): boolean => folder === undefined || CAPTURE_NAME.test(name)
   const wanted = [...captures, ...stored, ...others.filter(isWanted)]
+  const skipped: string[] = []
+  for (const { name } of others.filter((file) => !isWanted(file))) {
+    const refusal = isPipe(name, io) ? undefined : await findRefusal(io.chunks(name))
+    if (refusal === undefined) skipped.push(visibleText(name))
+    else note(`Skipped ${visibleText(name)}: ${refusal}`)
+  }
   const empty = folders.find((name) => !wanted.some(({ folder }) => folder === name))
   if (empty !== undefined) throw new UsageError(`${empty} has neither log segments nor captures`)
-  const skipped = others.filter((file) => !isWanted(file)).map(({ name }) => visibleText(name))
   if (skipped.length > MAX_NAMED) skipped.push(`and ${String(skipped.splice(MAX_NAMED).length)} more`)
   if (skipped.length > 0) note(`Skipped, neither a capture nor a log segment or index: ${skipped.join(', ')}.`)
   return wanted
@@ -199,11 +207,17 @@ async function listFolder(folder: string, io: Io, depth = 0): Promise<string[] |
   return paths.flat().sort()
 }
 
+/** Says what to do with an archive, or another file that cannot be read as it is. */
+export async function findRefusal(chunks: SourceInput['chunks']): Promise<string | undefined> {
+  const { head } = await peek(decompressFile(headOf(chunks)), HEAD_BYTES)
+  return captureForm(head) ? undefined : describeUnsupported(head)
+}
+
 /** The start of a file, which is closed before anything is decompressed. */
-async function* headOf(name: string, io: Io): AsyncGenerator<Uint8Array> {
+async function* headOf(chunks: SourceInput['chunks']): AsyncGenerator<Uint8Array> {
   const head: Uint8Array[] = []
   let length = 0
-  for await (const chunk of io.chunks(name)) {
+  for await (const chunk of chunks) {
     head.push(chunk.slice())
     if ((length += chunk.length) >= HEAD_BYTES) break
   }

@@ -10,6 +10,7 @@ import {
   isConsoleOutput,
   startsWithConsoleLabel,
 } from './tools/raw-output.ts'
+import { withoutPadding } from './zero-padding.ts'
 
 /** `utf-8` includes Windows-1252, which is detected line by line: a log can have lines of several programs. `console` is the console consumer's output with raw bytes in it. */
 export type TextEncoding = 'utf-8' | 'console' | 'utf-16le' | 'utf-16be'
@@ -44,6 +45,16 @@ export function detectEncoding(head: Uint8Array): TextEncoding | undefined {
   if (decodeUtf8(sample, sample.length === SAMPLE_BYTES) !== undefined) return 'utf-8'
   const isMostlyAscii = sample.filter((byte) => byte >= 0x80).length * 5 <= sample.length * 2
   return sample.length >= MIN_GUESS_BYTES && isMostlyAscii ? 'utf-8' : undefined
+}
+
+/** For bytes that `detectEncoding` calls binary: their encoding if they are lines of text between zeros. */
+export function detectPaddedLog(head: Uint8Array): TextEncoding | undefined {
+  const content = withoutPadding(head)
+  const hasLines = content.length >= MIN_GUESS_BYTES && content.includes(LF)
+  // That is a record's value from a buffer that was too large, and has its own diagnosis.
+  const isPaddedJson = head.at(-1) === 0 && /[}\]]/.test(String.fromCharCode(content.at(-1) ?? 0))
+  const encoding = hasLines && !isPaddedJson ? detectEncoding(content) : undefined
+  return encoding?.startsWith('utf-16') === true ? undefined : encoding
 }
 
 function detectUnmarkedUtf16(sample: Uint8Array): TextEncoding | undefined {
@@ -137,5 +148,7 @@ function mapLines(bytes: Uint8Array, decode: (line: Uint8Array) => string): stri
 export function textInBytes(bytes: Uint8Array, isText = false): string | undefined {
   const encoding = detectEncoding(bytes)
   if (encoding) return new ChunkDecoder(encoding).decode(bytes, true)
+  const padded = detectPaddedLog(bytes)
+  if (padded) return new ChunkDecoder(padded).decode(withoutPadding(bytes), true)
   return isText ? new TextDecoder().decode(bytes) : undefined
 }

@@ -1,10 +1,19 @@
 /** The one way from a file to its content: decompresses it, detects text and its encoding, and streams it. */
 import { concat } from '../bytes/byte-arrays.ts'
 import { hexEncode } from '../bytes/hex.ts'
-import { ChunkDecoder, detectEncoding, SAMPLE_BYTES } from '../input/text-in-bytes.ts'
+import {
+  ChunkDecoder,
+  detectEncoding,
+  detectPaddedLog,
+  SAMPLE_BYTES,
+  type TextEncoding,
+} from '../input/text-in-bytes.ts'
+import { countLeadingZeros, MIN_PADDING_BYTES } from '../input/zero-padding.ts'
+import { formatSkipped } from '../net/skipped.ts'
 import { codecNamed, type StreamCodec } from '../records/compression/codecs.ts'
 import { Output, StreamError } from '../records/compression/output.ts'
-import { peek } from './peek.ts'
+import { dropLeadingZeros, dropTrailingZeros, prependZeros } from './padded-chunks.ts'
+import { peek, type Peeked } from './peek.ts'
 
 /** A file is over a limit, or in a format that cannot be read. The message names the cause and the remedy. */
 export class InputError extends Error {}
@@ -74,14 +83,24 @@ export async function readAllBytes(chunks: Chunks): Promise<Uint8Array> {
 /** By the first bytes, in hex. */
 const UNSUPPORTED: readonly (readonly [RegExp, string])[] = [
   [/^504b0304/, 'a zip archive. Extract it first'],
+  [/^526172211a07/, 'a rar archive. Extract it first'],
   [/^377abcaf271c/, 'a 7z archive. Extract it first'],
   [/^(?!00).{514}7573746172(?:0030|202000)/, 'a tar archive. Extract it first'],
+  // The oldest format has no magic: a padded name, then octal numbers up to the checksum.
+  [/^(?!00).{198}00(?:3[0-7]|20|00){48}(?:3[0-7]){6}0020/, 'a tar archive. Extract it first'],
   [/^fd377a585a00/, 'compressed with xz. Decompress it first'],
   [/^425a683.314159265359/, 'compressed with bzip2. Decompress it first'],
   [/^04224d18/, 'compressed with lz4. Decompress it first'],
   [/^(?:1f8b08|28b52ffd)/, 'still compressed with gzip or zstd. Decompress it first'],
   [/^(?:fffe0000..000000|0000feff(?:000000(?!00)..){3})/, 'UTF-32 text. Save it as UTF-8'],
 ]
+
+/** Why a file with these first bytes cannot be read, and the remedy; undefined for any other file. */
+export function describeUnsupported(head: Uint8Array): string | undefined {
+  const magic = hexEncode(head.subarray(0, 272))
+  const [, what] = UNSUPPORTED.find(([pattern]) => pattern.test(magic)) ?? []
+  return what && `The file is ${what}.`
+}
 
 /** Only one of `chunks` and `text` can be read, once. */
 export interface FileContent {
@@ -91,14 +110,46 @@ export interface FileContent {
   readonly text: AsyncIterable<string> | undefined
 }
 
-/** Opens decompressed bytes. `onNote` reports a guessed encoding. Throws InputError. */
-export async function openContent(input: Chunks, onNote?: (note: string) => void): Promise<FileContent> {
-  const { head, chunks } = await peek(input, SAMPLE_BYTES, (start) => start.includes(LF))
-  const magic = hexEncode(head.subarray(0, 272))
-  const unsupported = UNSUPPORTED.find(([pattern]) => pattern.test(magic))
-  if (unsupported) throw new InputError(`The file is ${unsupported[1]}.`)
-  const encoding = detectEncoding(head)
-  return { head, chunks, text: encoding && decodeChunks(chunks, new ChunkDecoder(encoding, onNote)) }
+/**
+ * Opens decompressed bytes. `onNote` reports a guessed encoding, and by default also the zeros around a text. Throws
+ * InputError.
+ */
+export async function openContent(
+  input: Chunks,
+  onNote?: (note: string) => void,
+  onZeros = (count: number): void => onNote?.(formatSkipped({ 'zero-bytes': count })!),
+): Promise<FileContent> {
+  const start = await peekText(input)
+  const refusal = describeUnsupported(start.head)
+  if (refusal !== undefined) throw new InputError(refusal)
+  // Reading on can overwrite the first chunk.
+  const firstBytes = start.head.slice(0, SAMPLE_BYTES)
+  const { zeros, head, chunks } = await skipPadding(start)
+  const encoding = (zeros === 0 ? detectEncoding(head) : undefined) ?? detectPaddedLog(head)
+  async function* readText(as: TextEncoding): AsyncGenerator<string> {
+    let skipped = zeros
+    // In UTF-16 and in the console consumer's raw values, zeros are content.
+    const content = as === 'utf-8' ? dropTrailingZeros(chunks, (count) => (skipped += count)) : chunks
+    yield* decodeChunks(content, new ChunkDecoder(as, onNote))
+    if (skipped > 0) onZeros(skipped)
+  }
+  return { head: firstBytes, chunks: prependZeros(zeros, chunks), text: encoding && readText(encoding) }
+}
+
+const peekText = (chunks: Chunks): Promise<Peeked> => peek(chunks, SAMPLE_BYTES, (start) => start.includes(LF))
+
+/** What follows a run of zeros at the start. Throws InputError. */
+async function skipPadding(start: Peeked): Promise<Peeked & { readonly zeros: number }> {
+  let zeros = 0
+  const add = (count: number): void => {
+    if ((zeros += count) > MAX_BYTES)
+      throw new InputError(
+        `The file starts with over 2 GiB of zeros. If it is a text, remove them with "tr -d '\\000'".`,
+      )
+  }
+  const isPadded = countLeadingZeros(start.head) >= MIN_PADDING_BYTES
+  const rest = isPadded ? await peekText(dropLeadingZeros(start.chunks, add)) : start
+  return { ...rest, zeros }
 }
 
 async function* decodeChunks(chunks: Chunks, decoder: ChunkDecoder): AsyncGenerator<string> {

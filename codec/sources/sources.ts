@@ -9,7 +9,7 @@ import { listStoredFile, LOG, STORED_FILE } from './log/log.ts'
 import { isPreallocatedIndex } from './log/stored-files.ts'
 import { TEXT_SOURCE } from './text/text.ts'
 import { peek, type Peeked } from './peek.ts'
-import { decompressFile } from './read-file.ts'
+import { decompressFile, describeUnsupported } from './read-file.ts'
 import type { FileSource, ReadOptions, FrameSource, SourceInput } from './source.ts'
 
 /** How many bytes are needed to recognise a source. */
@@ -18,8 +18,11 @@ const HEAD_BYTES = 24
 const SOURCES: readonly FileSource[] = [PCAP, PCAPNG, LOG, STORED_FILE, TEXT_SOURCE]
 
 /** What an input is, by its first bytes and its name. */
-export const sourceOf = (head: Uint8Array, name: string): FileSource =>
-  SOURCES.find((source) => source.accepts(head, name)) ?? TEXT_SOURCE
+export function sourceOf(head: Uint8Array, name: string): FileSource {
+  const source = SOURCES.find((one) => one.accepts(head, name)) ?? TEXT_SOURCE
+  // An archive can have batches in it. The text source refuses it.
+  return source === LOG && describeUnsupported(head) !== undefined ? TEXT_SOURCE : source
+}
 
 /** The source of an input, and all of its bytes. */
 export async function detectSource(input: SourceInput): Promise<Peeked & { source: FileSource }> {

@@ -118,7 +118,10 @@ async function isConversation(file: File): Promise<boolean> {
   // A second download or a copy has a name such as `00000000000000000000 (1).log`.
   const isRenamedSegment = /\.log$/i.test(file.name) && beginsWithBatch(head)
   if (captureForm(head) !== undefined || storedKind(file.name) !== undefined || isRenamedSegment) return true
-  const text = file.size > MAX_BOX_LOG_BYTES ? textInBytes(head) : undefined
+  if (file.size <= MAX_BOX_LOG_BYTES) return false
+  const mayBeRotatedLog = head.every((byte) => byte === 0)
+  if (mayBeRotatedLog) return true
+  const text = textInBytes(head)
   return text !== undefined && (file.size > MAX_FILE_BYTES || LINE_BASED.test(text) || TOOL_OUTPUT.test(text))
 }
 

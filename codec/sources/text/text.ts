@@ -58,7 +58,7 @@ export async function readTextFrames(
       onProgress?.((bytesRead += chunk.length))
     }
   }
-  const content = await openContent(counted(), onRemark)
+  const content = await openContent(counted(), onRemark, (zeros) => list.skip('zero-bytes', zeros))
   const lister = new FrameLister(list, options)
   const dumped = new DumpedCapture(list, options)
   const caveats = new Set<string>()
