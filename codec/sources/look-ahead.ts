@@ -45,10 +45,10 @@ export function createLookAhead(
     })
     let isWhole = true
     for await (const input of openInputs()) {
-      const { head, chunks } = await peek(input.chunks, HEAD_BYTES)
-      isWhole = !onlyCaptures || Boolean(captureForm(head))
+      const start = onlyCaptures ? await peek(input.chunks, HEAD_BYTES) : undefined
+      isWhole = !start || Boolean(captureForm(start.head))
       if (!isWhole) break
-      await sequence.read({ ...input, chunks })
+      await sequence.read({ ...input, chunks: start?.chunks ?? input.chunks })
     }
     sequence.end()
     return { list, isWhole }

@@ -288,7 +288,7 @@ export class Reads {
     keepLongest(cursor)
   }
 
-  /** Returns the offset after the last whole batch, or -1. Each folder of a partition has a `log` for its transactions and its end. */
+  /** Returns the offset after the last whole batch, or -1. Each folder of a partition has a `log` for its transactions. */
   #scanBatches(frame: SeenFrame, partition: Partition, row: PartitionRow, log = partition): number {
     let end = -1
     partition.fetched += row.records
@@ -301,10 +301,10 @@ export class Reads {
       log.scannedOffset = end
       if (batch.isTransactional) followTransaction(log, batch, frame.index)
     }
-    if (end > (log.logEndOffset.value ?? -1) && end >= row.highWatermark)
-      log.logEndOffset.infer(end, frame, 'Records', row)
-    else if (row.highWatermark > (log.logEndOffset.value ?? -1))
-      log.logEndOffset.infer(row.highWatermark, frame, 'HighWatermark', row)
+    if (end > (partition.logEndOffset.value ?? -1) && end >= row.highWatermark)
+      partition.logEndOffset.infer(end, frame, 'Records', row)
+    else if (row.highWatermark > (partition.logEndOffset.value ?? -1))
+      partition.logEndOffset.infer(row.highWatermark, frame, 'HighWatermark', row)
     return end
   }
 }

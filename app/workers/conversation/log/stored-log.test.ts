@@ -109,3 +109,19 @@ it('is no log if a capture is among the files', async () => {
   const capture = { name: 'a.pcap', bytes: readFileSync('public/captures/samples/rebalance.pcap') }
   expect((await open([{ name: segment(0), bytes: PAID }, capture])).state.log).toBeUndefined()
 })
+
+it('shows each replica as a log of its own, without retired segments', async () => {
+  const { state, stored } = await open(
+    [
+      { name: segment(0, 'all/one/data/paid-0'), bytes: PAID },
+      { name: segment(0, 'all/two/data/paid-0'), bytes: PAID.subarray(0, STARTS[3]) },
+      { name: `${segment(0, 'all/two/data/paid-0')}.deleted`, bytes: PAID },
+    ],
+    'log:"paid-0 in two"',
+  )
+  expect(state.log!.partitions).toMatchObject([
+    { name: 'paid-0', batches: 5, aborted: 1 },
+    { name: 'paid-0 in two', batches: 3, aborted: 0 },
+  ])
+  expect(stored.map(({ transaction }) => transaction!.kind)).toEqual(['committed', 'commit', 'open'])
+})
