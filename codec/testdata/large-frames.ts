@@ -10,12 +10,12 @@ const respond = (apiKey: number, version: number, body: StructValue): Uint8Array
 
 const LEADER_NOT_AVAILABLE = 5
 
-/** Metadata v12 with 12 partitions for each of `payments.t0` to `payments.t39`. Partition 7 of every tenth has no leader. */
-export const largeMetadata = (): Uint8Array =>
+/** Metadata v12 with 12 partitions for each topic from `payments.t0` on. Partition 7 of every tenth has no leader. */
+export const largeMetadata = (topicCount = 40): Uint8Array =>
   respond(API.Metadata, 12, {
     brokers: count(3, (i) => ({ nodeId: i + 1, host: `kafka-${i + 1}.example`, port: 9092 })),
     controllerId: 1,
-    topics: count(40, (topic) => ({
+    topics: count(topicCount, (topic) => ({
       name: `payments.t${topic}`,
       topicId: uuidText(Uint8Array.from(count(16, (i) => 0xa0 + topic + 3 * i))),
       partitions: count(12, (partitionIndex) => ({

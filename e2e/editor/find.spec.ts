@@ -112,6 +112,38 @@ test('in a long log, Ctrl+F is the browser’s until the frame has the focus', a
   expect(await pressFind(page)).toBe('page')
 })
 
+test('lessons, the reference and embeds keep the browser’s search', async ({ page }) => {
+  for (const url of ['learn/crash/#elected', 'reference/record-batch/', 'api/Metadata/?v=1&values=example&embed']) {
+    await page.goto(url, { waitUntil: 'networkidle' })
+    await page.waitForFunction(() => 'hasStarted' in document)
+    expect(await pressFind(page), url).toBe('browser')
+  }
+})
+
+test('in a capture, Ctrl+F searches the opened frame once it has the focus', async ({ page }) => {
+  await page.goto('?capture=first-steps&exchange=0')
+  const tree = page.getByRole('tree').first()
+  await expect(tree).toBeVisible()
+  expect(await pressFind(page)).toBe('browser')
+  await tree.focus()
+  expect(await pressFind(page)).toBe('page')
+})
+
+test('in Both, a miss names its side, and the menu offers no key that would edit a value', async ({ page }) => {
+  await openApi(page, 'Heartbeat')
+  await page.getByRole('tab', { name: 'Both' }).click()
+  await page.getByRole('button', { name: 'More actions' }).click()
+  await expect(page.getByRole('menuitem', { name: 'Go to offset' })).toHaveText('Go to offset decimal or hex')
+  await page.getByRole('menuitem', { name: 'Find in the frame' }).click()
+  await bar(page).getByRole('textbox').fill('ThrottleTimeMs')
+  await expect(bar(page).getByRole('status')).toHaveText('Not found in Request')
+})
+
+test('a response without errors says that only its version is unknown', async ({ page }) => {
+  await pasteFrame(page, largeMetadata(9))
+  await expect(verdict(page)).toContainText('Only the version is unknown: v11 or v12, with the same fields.')
+})
+
 test('the choice of the text column is remembered', async ({ page }) => {
   await openApi(page, 'Produce')
   await expect(page.locator('.ascii').first()).toBeHidden()

@@ -2,6 +2,8 @@ import { expect, it } from 'vitest'
 import {
   API,
   decodeFrame,
+  encodeFrame,
+  encodeRecords,
   exampleFrame,
   getApi,
   labelValue,
@@ -113,3 +115,22 @@ it.each(someApis(listApis()))(
     }
   },
 )
+
+it('names the member that a topic is assigned to', async () => {
+  const assignmentOf = (topic: string) => new Uint8Array(Buffer.from(`\0\0\0\0\0\x01\0\x05${topic}\0\0\0\0\0\0\0\0`))
+  const assignments = ['rents', 'sales'].map((topic, i) => ({ memberId: `m-${i}`, assignment: assignmentOf(topic) }))
+  const body = { protocolType: 'consumer', assignments }
+  const sync = decodeFrame(encodeFrame({ side: 'request', apiKey: API.SyncGroup, version: 5, body }))
+  expect(await search(sync, 'SALES')).toEqual(['m-1 / sales / Topic: text'])
+})
+
+it('finds names in a large plain batch that is not laid out yet, and its text once', { tags: 'slow' }, async () => {
+  const records = Array.from({ length: 5000 }, (_, i) => ({ key: null, value: new TextEncoder().encode(`sale-${i}.`) }))
+  const body = { responses: [{ topic: 'sales', partitions: [{ records: await encodeRecords([{ records }]) }] }] }
+  const spec = { side: 'response', apiKey: API.Fetch, version: 12 } as const
+  const bytes = encodeFrame({ ...spec, body })
+  const wire = decodeFrame(bytes, spec).subject.read(bytes, 1000)
+  expect(wire.rowCount).toBeLessThan(1000)
+  expect(await search(wire, 'Record[4711]')).toEqual([expect.stringMatching(/^sales-0 .*Record\[4711\]: name$/)])
+  expect(await search(wire, 'sale-4711.')).toHaveLength(1)
+})
