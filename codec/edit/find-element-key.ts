@@ -37,7 +37,8 @@ function formatKey(layout: Layout, row: number, names: TopicNames): string {
   return `${field?.schema.entityType === 'brokerId' ? 'broker' : name} ${value}`
 }
 
-function findTopic(layout: Layout, struct: number): number | undefined {
+/** The row of a struct's topic name, or else of its topic id; undefined if neither is set. */
+export function findTopicRow(layout: Layout, struct: number): number | undefined {
   const rows = listSetFields(layout, struct)
   const findNamed = (names: readonly string[]) => rows.find((row) => names.includes(layout.shape(row).name))
   return findNamed(TOPIC_NAME_FIELDS) ?? findNamed(['TopicId'])
@@ -57,7 +58,7 @@ export function findElementKey(
   if (PARTITION_FIELDS.includes(layout.shape(row).name))
     // A partition names its topic itself in old versions of the controller's APIs.
     for (const topicOwner of [element, layout.lineage(element).at(-3) ?? element]) {
-      const topic = findTopic(layout, topicOwner)
+      const topic = findTopicRow(layout, topicOwner)
       if (topic !== undefined)
         return { row, topicOwner, text: `${formatKey(layout, topic, names)}-${Number(layout.value(row))}` }
     }

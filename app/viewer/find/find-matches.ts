@@ -1,6 +1,7 @@
 /** The matches of a query in one layout: in its bytes, and in what the tree shows of them. */
 import {
   type ByteMatch,
+  DASHED_UUID,
   findBytes,
   type Layout,
   MAX_BYTE_MATCHES,
@@ -22,8 +23,6 @@ export interface Match extends ByteMatch {
 }
 
 type Accepts = (match: ByteMatch) => boolean
-
-const DASHED_UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i
 
 /** Each match once, in no order. None is in the `masked` bytes. */
 export function findMatches(layout: Layout, query: FrameQuery, masked: readonly Range[] = []): Match[] {

@@ -7,6 +7,7 @@ import {
   type Layout,
   type Role,
   type Descriptions,
+  type TopicNames,
 } from '../../../codec/index.ts'
 import { holdsApiKey } from '../editors/edit-kind.ts'
 import { whyFixed } from '../editors/why-fixed.ts'
@@ -21,8 +22,6 @@ export interface RowTexts {
   /** Why it cannot be edited; null if it can. */
   readonly fixed: string | null
 }
-
-type TopicNames = ReadonlyMap<string, string> | undefined
 
 /** What stands beside a value: the name of its API or topic, the format inside it, or its meaning. */
 export function describeValue(layout: Layout, row: number, topicNames: TopicNames): string {

@@ -1,7 +1,7 @@
 /** What one frame says, without a conversation around it: the errors that it reports, or else the label of its arrow. */
 import { formatNumber } from '../../bytes/quantities.ts'
 import { apiName } from '../../catalog/api-keys.ts'
-import { findElementKey, nameTopicId } from '../../edit/find-element-key.ts'
+import { findElementKey, findTopicRow, nameTopicId } from '../../edit/find-element-key.ts'
 import type { Layout } from '../../layout/layout.ts'
 import { PARTITION_FIELDS } from '../../schema/identifying-fields.ts'
 import { classifyField } from '../facts/fact-fields.ts'
@@ -9,7 +9,6 @@ import { errorName } from '../facts/frame-facts.ts'
 import type { ReportedError } from '../facts/frame-outline.ts'
 import { picksOf } from './api-fields.ts'
 import type { LabelPart } from './diagram.ts'
-import { topicRowIn } from './partition-picks.ts'
 import { join, name, nameAt, type PickContext, shorten, text } from './picks.ts'
 
 function contextOf(layout: Layout, lacksRecords = false): PickContext {
@@ -31,7 +30,7 @@ function nameSubject(layout: Layout, code: number): LabelPart | undefined {
     return typeof value === 'string' && value !== ''
   })
   if (named !== undefined) return nameAt(context, named)
-  const id = topicRowIn(context, struct)
+  const id = findTopicRow(layout, struct) ?? -1
   const hasId = id >= 0 && layout.shape(id).code === 'uuid'
   return hasId ? nameAt(context, id) : undefined
 }

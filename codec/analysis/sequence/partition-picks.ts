@@ -1,6 +1,6 @@
 /** The pickers that find and name a frame's topics and partitions. */
-import { ZERO_UUID } from '../../bytes/uuid.ts'
-import { PARTITION_FIELDS, TOPIC_NAME_FIELDS } from '../../schema/identifying-fields.ts'
+import { findTopicRow } from '../../edit/find-element-key.ts'
+import { PARTITION_FIELDS } from '../../schema/identifying-fields.ts'
 import { formatAssignment } from '../model/members.ts'
 import { type LabelPart, labelText } from './diagram.ts'
 import {
@@ -22,21 +22,9 @@ import {
   valueAt,
 } from './picks.ts'
 
-const TOPIC_NAME = new RegExp(`^(${TOPIC_NAME_FIELDS.join('|')})$`)
-
-/** The row of a struct's topic name, or else of its topic id; -1 if it has neither. */
-export function topicRowIn(context: PickContext, struct: number): number {
-  const row = childNamed(context, struct, TOPIC_NAME)
-  const value = row < 0 ? null : context.layout.value(row)
-  if (typeof value === 'string' && value !== '') return row
-  const id = childNamed(context, struct, /^TopicId$/)
-  return id >= 0 && context.layout.value(id) !== ZERO_UUID ? id : row
-}
-
 function topicIn(context: PickContext, struct: number): string {
-  const row = topicRowIn(context, struct)
-  const hasText = row >= 0 && typeof context.layout.value(row) === 'string' && context.layout.value(row) !== ''
-  return hasText ? formatRow(context, row)! : ''
+  const row = findTopicRow(context.layout, struct)
+  return row === undefined ? '' : formatRow(context, row)!
 }
 
 export interface NamedPartition {
@@ -150,7 +138,7 @@ export const assignment =
         sorted.length > MAX_NUMBERS ? formatAssignment([{ topic: '', partitions: sorted }]).slice(2) : sorted.join(', ')
       const subtopology = childNamed(context, struct, /^SubtopologyId$/)
       const topic = subtopology < 0 ? topicIn(context, struct) : formatRow(context, subtopology)!
-      const path = layout.path(subtopology < 0 ? Math.max(topicRowIn(context, struct), 0) : subtopology)
+      const path = layout.path(subtopology < 0 ? (findTopicRow(layout, struct) ?? struct) : subtopology)
       return [text(`${shorten(topic)} `, path), valueAt(context, array < 0 ? struct : array, `[${ranges}]`)]
     })
     return [
