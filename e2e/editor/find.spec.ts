@@ -16,7 +16,7 @@ async function pasteFrame(page: Page, bytes: Uint8Array, size = { width: 1366, h
   await pressPaste(page, hexEncode(bytes))
 }
 
-/** Returns who took the key. */
+/** Returns who took the key; undefined while the page starts. */
 async function pressFind(page: Page) {
   const seen = await page.evaluateHandle(() => {
     const events: Event[] = []
@@ -24,7 +24,7 @@ async function pressFind(page: Page) {
     return events
   })
   await page.keyboard.press('ControlOrMeta+f')
-  return seen.evaluate((events) => (events.at(-1)!.defaultPrevented ? 'page' : 'browser'))
+  return seen.evaluate((events) => events.map(({ defaultPrevented }) => (defaultPrevented ? 'page' : 'browser')).at(-1))
 }
 
 async function expectMatchInSight(page: Page) {
@@ -115,8 +115,7 @@ test('in a long log, Ctrl+F is the browser’s until the frame has the focus', a
 test('lessons, the reference and embeds keep the browser’s search', async ({ page }) => {
   for (const url of ['learn/crash/#elected', 'reference/record-batch/', 'api/Metadata/?v=1&values=example&embed']) {
     await page.goto(url, { waitUntil: 'networkidle' })
-    await page.waitForFunction(() => 'hasStarted' in document)
-    expect(await pressFind(page), url).toBe('browser')
+    await expect.poll(() => pressFind(page), url).toBe('browser')
   }
 })
 
