@@ -7,8 +7,11 @@ const { id, files, page } = self.RELEASE
 const site = self.registration.scope
 // Several sites can share an origin.
 const cachePrefix = `wirescope ${new URL(site).pathname} `
-/** How long a page may wait for the first response of the network, in milliseconds. */
+/** How long a request that the cache can answer waits for the network's response to begin. */
 const TIMEOUT_MS = 5000
+
+/** Whether a request has timed out since the network last delivered a page. Cached files then do not wait again. */
+let isNetworkSilent = false
 
 self.addEventListener('install', (event) => {
   // The browser may still have a file that never changes.
@@ -29,15 +32,39 @@ self.addEventListener('activate', (event) => {
 self.addEventListener('fetch', (event) => {
   const { request } = event
   if (request.method !== 'GET' || !request.url.startsWith(site)) return
-  if (request.mode === 'navigate') event.respondWith(withTimeout(fetch(request)).catch(offlinePage))
-  else if (isImmutable(request.url)) event.respondWith(caches.match(request).then((found) => found ?? fetch(request)))
-  else event.respondWith(fetch(request).catch(async () => (await caches.match(request)) ?? Response.error()))
+  event.respondWith(request.mode === 'navigate' ? loadPage(request) : loadFile(request))
 })
 
 /** Whether the name of a file has a hash of its content. */
 const isImmutable = (url) => url.includes('assets/')
 
-const withTimeout = (response) => Promise.race([response, new Promise((_, reject) => setTimeout(reject, TIMEOUT_MS))])
+/** Every page tries the network, which may have a newer release. */
+async function loadPage(request) {
+  try {
+    const response = await fetchInTime(request)
+    isNetworkSilent = false
+    return response
+  } catch {
+    return (await caches.match(request)) ?? offlinePage()
+  }
+}
+
+async function loadFile(request) {
+  const cached = await caches.match(request)
+  if (!cached) return fetch(request)
+  if (isImmutable(request.url) || isNetworkSilent) return cached
+  return fetchInTime(request).catch(() => cached)
+}
+
+/** Aborts a request that times out. It would otherwise hold one of the browser's few connections to the host. */
+function fetchInTime(request) {
+  const controller = new AbortController()
+  const timer = setTimeout(() => {
+    isNetworkSilent = true
+    controller.abort()
+  }, TIMEOUT_MS)
+  return fetch(request, { signal: controller.signal }).finally(() => clearTimeout(timer))
+}
 
 /** The cached empty page, whose scripts render any URL. */
 async function offlinePage() {

@@ -1,11 +1,13 @@
 /** The site without a network, and a page that is open while a new release is published. */
 import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test, type Page } from '@playwright/test'
 import { copyTree, listFolder } from '../../cli/folders.mjs'
-import { createStaticServer } from '../../cli/server/static-server.mjs'
+import { createFileHandler, createStaticServer } from '../../cli/server/static-server.mjs'
+import { exchanges } from '../support/conversation.ts'
 import { expectHex, grid, openApi, showSide, type, showView } from '../support/editor.ts'
 import { waitUntilCached } from '../support/service-worker.ts'
 
@@ -41,6 +43,48 @@ test('after the first visit every page works without a network', async ({ page, 
   await expect(page.getByRole('button', { name: 'Version: v4' })).toBeVisible()
   await showSide(page, 'response')
   await expect(grid(page, 'response')).toBeVisible()
+})
+
+test('a network that answers nothing is waited for once, and used again when it works', async ({ page }) => {
+  const serveFile = createFileHandler('dist', {})
+  let hangs = false
+  const requests: { readonly url: string; readonly answer: () => void }[] = []
+  const relay = createServer((request, response) => {
+    const answer = (): void => serveFile(request, response)
+    // The browser checks for a new worker by itself, and no page waits for that.
+    if (request.url !== '/offline.js') requests.push({ url: request.url!, answer })
+    if (!hangs) answer()
+  })
+  const takeRequested = (): string[] => requests.splice(0).map(({ url }) => url)
+  await new Promise<void>((resolve) => relay.listen(0, '127.0.0.1', resolve))
+  const site = `http://127.0.0.1:${String((relay.address() as AddressInfo).port)}`
+  const fetchStatus = (path: string) => page.evaluate(async (url) => (await fetch(url)).status, site + path)
+  try {
+    await page.goto(site)
+    await waitUntilCached(page)
+    hangs = true
+    const uncached = fetchStatus('/NOTICE.txt')
+    await expect.poll(() => requests.at(-1)?.url).toBe('/NOTICE.txt')
+    const slow = requests.splice(0).at(-1)!
+    for (const file of ['/before-paint.js', '/manifest.webmanifest']) expect(await fetchStatus(file)).toBe(200)
+    expect(takeRequested()).toEqual(['/before-paint.js'])
+    slow.answer()
+    expect(await uncached).toBe(200)
+
+    hangs = false
+    await page.goto(`${site}/api/Heartbeat/`)
+    await expect(grid(page, 'request')).toBeVisible()
+    expect(takeRequested()).toEqual(expect.arrayContaining(['/api/Heartbeat/', '/before-paint.js']))
+
+    hangs = true
+    const sample = '/?capture=rebalance&tab=exchanges&filter=JoinGroup'
+    await page.goto(site + sample)
+    await expect(exchanges(page).first()).toContainText('JoinGroup')
+    expect(takeRequested()).toEqual([sample])
+  } finally {
+    relay.close()
+    relay.closeAllConnections()
+  }
 })
 
 test('a site that the CLI serves is not cached', async ({ page }) => {
