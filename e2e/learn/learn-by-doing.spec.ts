@@ -204,7 +204,47 @@ test('an exercise keeps the causes for its last hint, and shares itself or the a
   await expect(page.getByRole('status', { name: 'Result' })).toContainText('Correct.')
   await press('Share')
   await expect(link).toHaveValue(/#hex=000000180012/)
+  await press('Unsolved exercise')
+  await expect(link).toHaveValue(/exercises\/repair\/$/)
 })
+
+test('each check scrolls its verdict into view, and nothing else scrolls', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 585 })
+  await page.goto(`exercises/${STAGES[2]!.id}/`)
+  const box = page.getByLabel(/^Paste your program/)
+  const result = page.getByRole('status', { name: 'Result' })
+  const readScroll = () =>
+    page.evaluate(
+      () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => resolve(scrollY)))),
+    )
+  await expect(box).toBeVisible()
+  expect(await readScroll()).toBe(0)
+  await box.fill('00000004 00000001')
+  for (let round = 0; round < 2; round++) {
+    await box.evaluate((element) => element.scrollIntoView({ block: 'end' }))
+    await page.keyboard.press('ControlOrMeta+Enter')
+    await expect(result).toContainText('Not yet.')
+    await expect(result).toBeInViewport({ ratio: 0.98 })
+    await expect(box).toBeFocused()
+  }
+  await box.evaluate((element) => element.scrollIntoView({ block: 'end' }))
+  const scrolled = await readScroll()
+  for (const key of ['0', 'Backspace']) await page.keyboard.press(key)
+  await expect(result).toContainText('Not yet.')
+  expect(await readScroll()).toBe(scrolled)
+})
+
+for (const [width, height] of [
+  [390, 750],
+  [1280, 585],
+] as const)
+  test(`at ${width}x${height}, the tree of a solved exercise leaves the verdict in view`, async ({ page }) => {
+    await page.setViewportSize({ width, height })
+    await page.goto('exercises/correlation-id/')
+    await grid(page, 'request').locator('.run').getByText('00 00 00 07').click()
+    await expect(page.getByRole('tree')).toBeVisible()
+    await expect(page.getByText('Correct.')).toBeInViewport({ ratio: 1 })
+  })
 
 test('an exercise of one click has no tools, and its result stays in view below the bytes', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })

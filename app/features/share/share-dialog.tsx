@@ -14,7 +14,7 @@ import { Presentation } from './presentation.tsx'
 import { listSharedFrames } from './shared-frame.ts'
 import './share-dialog.css'
 
-interface ShareDialogProps {
+export interface ShareDialogProps {
   readonly shown: readonly ShownBytes[]
   readonly link: (showSecrets: boolean) => SharedLink
   readonly onClose: () => void
@@ -22,6 +22,8 @@ interface ShareDialogProps {
   readonly canPresent?: boolean
   /** What Embed and Picture offer before the frames. With it, `shown` may be empty. */
   readonly story?: EmbeddedStory & { readonly picture: ReactNode }
+  /** Lets Link offer the page's own URL beside the frames. The labels name the two choices. */
+  readonly page?: { readonly label: string; readonly framesLabel: string; readonly what: string }
 }
 
 const MODES = [
@@ -35,9 +37,17 @@ const MODES = [
 export function ShareUrl({ what, onClose }: { readonly what: string; readonly onClose: () => void }) {
   return (
     <Dialog title="Share" onClose={onClose}>
+      <PageLink what={what} />
+    </Dialog>
+  )
+}
+
+function PageLink({ what }: { readonly what: string }) {
+  return (
+    <>
       <p className="share-what">{what}</p>
       <CopyField label="Link" text={currentUrl().href} frames={[]} showSecrets={false} />
-    </Dialog>
+    </>
   )
 }
 
@@ -65,11 +75,14 @@ function ShareChoices({
   onClose,
   canPresent,
   story,
+  page,
   onPresent,
 }: ShareDialogProps & { readonly onPresent: (frame: number) => void }) {
   const [subjects] = useState(() => listSharedFrames(shown))
   const [mode, setMode] = useState<(typeof MODES)[number]['value']>('link')
   const [wanted, setWanted] = useState<string>()
+  const [linked, setLinked] = useState<'frames' | 'page'>('frames')
+  const linksToPage = page !== undefined && linked === 'page'
   const choices = [
     ...(story && mode !== 'link' ? [{ value: 'story', label: 'Story' }] : []),
     ...subjects.map(({ label }, i) => ({ value: String(i), label })),
@@ -97,6 +110,17 @@ function ShareChoices({
               : setMode(next)
           }
         />
+        {mode === 'link' && page && (
+          <Segmented
+            label="What to share"
+            options={[
+              { value: 'frames', label: page.framesLabel },
+              { value: 'page', label: page.label },
+            ]}
+            value={linked}
+            onChange={setLinked}
+          />
+        )}
         {mode !== 'link' && choices.length > 1 && (
           <Segmented label="What to share" options={choices} value={chosen} onChange={setWanted} />
         )}
@@ -106,7 +130,8 @@ function ShareChoices({
             <Segmented label="Secrets" options={SECRET_CHOICES} value={secrets} onChange={setSecrets} />
           )}
       </div>
-      {mode === 'link' && (
+      {mode === 'link' && linksToPage && <PageLink what={page.what} />}
+      {mode === 'link' && !linksToPage && (
         <LinkPanel link={link(showSecrets)} showSecrets={showSecrets} frames={subjects.filter(({ part }) => !part)} />
       )}
       {story && chosen === 'story' && (mode === 'embed' ? <StoryEmbedPanel {...story} /> : story.picture)}

@@ -1,15 +1,10 @@
 /** The Share dialog for frames that have no page of their own: its link opens them as pasted bytes. */
 import { MAX_LINK_BYTES } from '../../document/link-fragment.ts'
 import { selectionStore } from '../../document/selection.ts'
-import type { ShownBytes } from '../../document/shown-bytes.ts'
 import { type LinkedView, pasteHref } from './paste-link.ts'
-import { ShareDialog } from './share-dialog.tsx'
+import { ShareDialog, type ShareDialogProps } from './share-dialog.tsx'
 
-interface ShareFramesProps extends Omit<LinkedView, 'at'> {
-  readonly shown: readonly ShownBytes[]
-  readonly onClose: () => void
-  readonly canPresent?: boolean
-}
+type ShareFramesProps = Omit<LinkedView, 'at'> & Omit<ShareDialogProps, 'link' | 'story'>
 
 export function ShareFrames({ shown, current, showsFields, ...dialog }: ShareFramesProps) {
   const frames = shown.map(({ document }) => document.store.getState())

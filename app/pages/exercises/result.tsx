@@ -1,7 +1,7 @@
 /**
  * The Check and Reset buttons, and the verdict. A wrong solution shows its cause; location and bytes come on request.
  */
-import { useEffect, useState, type ReactNode } from 'react'
+import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { Button } from '../../ui/button.tsx'
 import { CopiedLine } from '../../ui/copied-line.tsx'
 import { Phrase } from '../../ui/phrase.tsx'
@@ -37,6 +37,7 @@ export function ExerciseResult({
   ...diagnosis
 }: ExerciseResultProps) {
   const next = findNextAfter(id)
+  const result = useScrollToNew(verdict)
   return (
     <div className="exercise-actions">
       <Button variant="solid" onClick={onCheck}>
@@ -46,7 +47,7 @@ export function ExerciseResult({
       <Button variant="line" onClick={onReset}>
         Reset
       </Button>
-      <div role="status" aria-label="Result">
+      <div ref={result} role="status" aria-label="Result">
         {verdict?.mistake && (
           <Hints key={verdict.mistake.cause} mistake={verdict.mistake} solution={solution} {...diagnosis} />
         )}
@@ -58,6 +59,20 @@ export function ExerciseResult({
       </div>
     </div>
   )
+}
+
+/** Each check scrolls its verdict into view. One that only returns, as after an undo, does not. */
+function useScrollToNew(verdict: ExerciseResultProps['verdict']) {
+  const element = useRef<HTMLDivElement>(null)
+  const last = useRef(verdict)
+  useEffect(() => {
+    if (!verdict || verdict === last.current) return undefined
+    // A pane that appears with the verdict has to take its height first.
+    const request = requestAnimationFrame(() => element.current?.scrollIntoView({ block: 'nearest' }))
+    last.current = verdict
+    return () => cancelAnimationFrame(request)
+  }, [verdict])
+  return element
 }
 
 interface HintsProps extends DiagnosisProps, Pick<ExerciseResultProps, 'solution'> {

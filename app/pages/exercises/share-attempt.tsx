@@ -1,8 +1,14 @@
-/** Share on an exercise's page: the learner's frames, or the exercise itself until there is an answer. */
+/** Share on an exercise's page: the unsolved exercise, and the learner's frames once there is an answer. */
 import { ShareUrl } from '../../features/share/share-dialog.tsx'
 import { ShareFrames } from '../../features/share/share-frames.tsx'
 import { closeShare, useShare } from '../../features/share/use-share.ts'
 import type { JudgedFrame } from '../../viewer/diagnosis/use-verdicts.ts'
+
+const EXERCISE = {
+  label: 'Unsolved exercise',
+  framesLabel: 'My answer',
+  what: 'It opens this exercise, without your answer.',
+}
 
 interface ShareAttemptProps {
   readonly frames: readonly JudgedFrame[]
@@ -13,5 +19,7 @@ export function ShareAttempt({ frames, hasAnswer }: ShareAttemptProps) {
   const isSharing = useShare()
   if (!isSharing) return null
   if (!hasAnswer) return <ShareUrl what="It opens this exercise." onClose={closeShare} />
-  return <ShareFrames shown={frames.map(({ shown }) => shown)} canPresent={false} onClose={closeShare} />
+  return (
+    <ShareFrames shown={frames.map(({ shown }) => shown)} page={EXERCISE} canPresent={false} onClose={closeShare} />
+  )
 }
