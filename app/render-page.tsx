@@ -29,8 +29,8 @@ export interface RenderedApi extends RenderedPage {
   readonly isSmall: boolean
 }
 
-// Pages read `location` for what the prerendered HTML lacks, such as a version or edited bytes.
-Object.assign(globalThis, { location: new URL('http://localhost/') })
+// Pages read `location` and `history` for what the prerendered HTML lacks, such as a version or edited bytes.
+Object.assign(globalThis, { location: new URL('http://localhost/'), history: { state: null } })
 
 /** A page whose route has no parameters. */
 export async function renderPage(page: 'front' | 'paste' | 'course' | 'compare' | 'releases'): Promise<RenderedPage> {

@@ -12,6 +12,8 @@ export interface HistoryEntry {
   readonly scrollY?: number
   /** The id of the document that is open in this entry. */
   readonly document?: string
+  /** The revision of the editor's document that the URL holds in full; 0 or absent if there is none. */
+  readonly revision?: number
   /** The filter of the table of pasted records. */
   readonly recordFilter?: string
   /** The open record of the exchange or batch that the URL names. */

@@ -129,6 +129,67 @@ test('a URL with other bytes wins over what is stored', async ({ page }) => {
   await expectHex(page, 'request', SHOP)
 })
 
+/** Leaves three history entries: the editor with `shop`, the front page, and the same document with `last`. */
+async function editInTwoEntries(page: Page, last: string): Promise<void> {
+  await openApi(page, 'OffsetDelete')
+  await editGroup(page, 'shop')
+  await expectHex(page, 'request', SHOP)
+  await goHome(page)
+  await page.getByRole('main').getByRole('link', { name: 'OffsetDelete v0', exact: true }).click()
+  await expect(page).toHaveURL(/#1\./)
+  const { hash } = new URL(page.url())
+  await editGroup(page, last)
+  await expect(page).toHaveURL((url) => url.hash !== hash)
+}
+
+async function returnToFirstEntry(page: Page): Promise<void> {
+  await page.goBack()
+  await page.reload()
+  await page.goBack()
+  await expect(row(page, 'request', 'body.GroupId')).toBeVisible()
+}
+
+async function expectInLastEntry(page: Page, hex: string): Promise<void> {
+  await page.goForward()
+  await page.goForward()
+  await expectHex(page, 'request', hex)
+  await page.reload()
+  await expectHex(page, 'request', hex)
+}
+
+test('after a reload, an older history entry shows the newest edit, and continues its document', async ({ page }) => {
+  await editInTwoEntries(page, 'shops')
+  await expectStored(page, [/73686f7073/])
+  await returnToFirstEntry(page)
+  await expectHex(page, 'request', SHOPS)
+  await expectInLastEntry(page, SHOPS)
+  await editGroup(page, 's')
+  await expectStored(page, [/00017300/])
+})
+
+test('an older history entry does not overwrite one in which all edits were taken back', async ({ page }) => {
+  await editInTwoEntries(page, '')
+  await expectStored(page, [])
+  await returnToFirstEntry(page)
+  await expectInLastEntry(page, SMALLEST)
+})
+
+test('Back brings the URL of an older entry up to date, also if no edit is left', async ({ page }) => {
+  await editInTwoEntries(page, '')
+  await page.goBack()
+  await page.goBack()
+  await expect(page).toHaveURL(/OffsetDelete[^#]*$/)
+  await page.reload()
+  await expectHex(page, 'request', SMALLEST)
+})
+
+freshTest('without a storage, Forward still finds the newest edit', async ({ page }) => {
+  await page.addInitScript(() => Object.defineProperty(window, 'indexedDB', { value: undefined }))
+  await editInTwoEntries(page, 'shops')
+  await returnToFirstEntry(page)
+  await expectInLastEntry(page, SHOPS)
+})
+
 test('a duplicated tab does not write over the document of the first one', async ({ page, context }) => {
   await openApi(page, 'OffsetDelete')
   await editGroup(page, 'shop')

@@ -44,7 +44,7 @@ function breakRequest(exchange: EditorExchange): Uint8Array {
 }
 
 function store(exchange: EditorExchange): StoredDocument {
-  const snapshot = createSnapshot(exchange, 0)
+  const snapshot = createSnapshot(exchange)
   if (snapshot === null || snapshot === 'secret') throw new Error(`Nothing is stored: ${snapshot}`)
   const { content, ...info } = snapshot
   return { info: { ...info, id: 'one', changedAt: 1 }, content: structuredClone(content) }
@@ -197,6 +197,6 @@ describe('a secret that is no longer shown', () => {
     const exchange = open(CONFIGS, 1)
     exchange.request.replace({ bytes: configure('ssl.key.password').bytes.slice(0, -3) })
     exchange.setVersion(0)
-    expect(createSnapshot(exchange, 0)).toBe('secret')
+    expect(createSnapshot(exchange)).toBe('secret')
   })
 })

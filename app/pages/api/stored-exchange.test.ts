@@ -36,7 +36,23 @@ test.each([
 const SIDE = { bytes: Uint8Array.of(1), formats: new Map([['body.Data', 'json']]) }
 const stored = (hash: string): StoredExchange => ({ version: 3, addressed: fragmentChecksum(hash), request: SIDE })
 
-describe('whether the storage or the URL shows the page as it was left', () => {
+test.each([
+  ['wins over an older entry', 4, 'alice', false],
+  ['wins over an entry of an earlier release', 0, 'alice', false],
+  ['is brought up to a newer entry', 6, 'carol', true],
+])('a stored revision %s', async (_, revision, user, isBehind) => {
+  const content = { version: 2, revision: 5, request: { bytes: login('alice'), formats: new Map() } }
+  vi.spyOn(storedDocuments, 'read').mockResolvedValue({ info: { changedAt: 1 }, content } as never)
+  const exchange = createExchange(api, 2)
+  exchange.request.replace({ bytes: login('carol') })
+  exchange.store.setState({ revision })
+  const visit = { id: 0, document: 'one', isReturn: true, route: { page: 'api', api }, handover: {} } as const
+  expect(await restoreExchange(exchange, visit, '#1.carol')).toEqual({ changedAt: 1, isBehind })
+  expect(exchange.request.store.getState().bytes).toEqual(login(user))
+  expect(exchange.store.getState().revision).toBe(Math.max(5, revision))
+})
+
+describe('whether the storage of release 1.3.0 or the URL shows the page as it was left', () => {
   it('the storage does where the URL has no bytes, since they were too many for it', () => {
     expect(isUpToDate(stored('#1.older'), '')).toBe(true)
     expect(isUpToDate(stored(''), '#')).toBe(true)

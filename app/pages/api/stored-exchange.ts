@@ -1,13 +1,13 @@
 /**
  * Preserves the editor's edits: in memory while the user visits other pages, and in the browser's storage. On a reload
- * it decides whether the stored exchange or the URL is newer.
+ * it decides whether the stored exchange or the URL is newer. Several history entries can share one document, each with
+ * the bytes that it was left with, so every copy has a revision and the highest wins.
  */
 import { type ApiInfo, ASTERISK, crc32c, sameBytes, type Side, SIDES, utf8Encode } from '../../../codec/index.ts'
 import { createAutosave, type DocumentSnapshot } from '../../document/autosave.ts'
 import { documentHasSecrets } from '../../document/secret-content.ts'
-import { currentUrl } from '../../routing/browser-history.ts'
 import { claimDocument, storedDocuments } from '../../features/recent/site-storage.ts'
-import { isShown, noteEdited, renameDocument } from '../../features/recent/open-documents.ts'
+import { noteEdited, renameDocument } from '../../features/recent/open-documents.ts'
 import { apiHref, type Visit } from '../../routing/router.ts'
 import { type EditorExchange, mapSides } from './exchange.ts'
 import type { Filling } from '../../document/examples.ts'
@@ -22,8 +22,9 @@ export interface StoredExchange extends Partial<Readonly<Record<Side, StoredSide
   readonly version: number
   /** Left out for the smallest instance. */
   readonly filling?: Filling
-  /** The checksum of the URL's fragment when this was stored. The name is part of the stored format. */
-  readonly addressed: number
+  readonly revision?: number
+  /** In place of a revision, releases up to 1.3.0 stored the checksum that the URL's fragment had then. */
+  readonly addressed?: number
   /** Releases up to 1.2.0 neither write nor read it. */
   readonly basis?: StoredBasis
 }
@@ -31,12 +32,11 @@ export interface StoredExchange extends Partial<Readonly<Record<Side, StoredSide
 /** The checksum of the bytes in a URL; 0 where it has none. */
 export const fragmentChecksum = (hash: string): number => (hash.length <= 1 ? 0 : crc32c(utf8Encode(hash)))
 
-/**
- * Whether the stored exchange shows the page as it was left. If not, the URL's bytes have changed since it was stored:
- * they are newer, or another tab has stored the exchange since.
- */
-export const isUpToDate = ({ addressed }: StoredExchange, hash: string): boolean =>
-  hash.length <= 1 || fragmentChecksum(hash) === addressed
+/** Whether the stored exchange is at least as new as a history entry with this fragment and revision. */
+export function isUpToDate({ revision, addressed }: StoredExchange, hash: string, urlRevision = 0): boolean {
+  if (revision !== undefined) return revision >= urlRevision
+  return hash.length <= 1 || fragmentChecksum(hash) === addressed
+}
 
 /** Validates stored content; undefined if it is not an exchange of this API. */
 export function parseStoredExchange(
@@ -55,15 +55,22 @@ export const openExchanges = new Map<string, EditorExchange>()
 
 const MAX_UNEDITED_EXCHANGES = 20
 
+/** The stored document that an exchange continues. */
+interface Restored {
+  readonly changedAt: number
+  /** Whether the URL has a later revision, which is yet to be stored. */
+  readonly isBehind: boolean
+}
+
 /**
- * Restores the stored exchange on a return visit, unless the URL is newer. Resolves to the time of its last change, or
- * to undefined if the URL wins.
+ * Restores the stored exchange on a return visit, unless the URL is newer. Resolves to undefined if there is none, or
+ * if their order is unknown and both must be kept.
  */
 export async function restoreExchange(
   exchange: EditorExchange,
   visit: Visit,
   hash: string,
-): Promise<number | undefined> {
+): Promise<Restored | undefined> {
   if (!visit.isReturn) return undefined
   const linked = mapSides((side) => (exchange.hasOwnBytes(side) ? exchange[side].source() : undefined))
   const inUrl = { version: exchange.version(), filling: exchange.store.getState().filling, ...linked }
@@ -71,11 +78,14 @@ export async function restoreExchange(
   const stored = found && parseStoredExchange(found.content, exchange.api)
   if (!stored) return undefined
   const isInUrl = isSame(inUrl, stored)
+  const { revision } = exchange.store.getState()
   // An earlier release can have stored what is now masked in the URL.
-  const isNewest = isInUrl || isUpToDate(stored, hash) || isSame(inUrl, stored, isMaskedCopy)
+  const isNewest = isInUrl || isUpToDate(stored, hash, revision) || isSame(inUrl, stored, isMaskedCopy)
   if (isNewest && !isInUrl) showStored(exchange, stored)
   else if (stored.basis) addBasis(exchange, stored.basis)
-  return isNewest ? found.info.changedAt : undefined
+  exchange.store.setState({ revision: Math.max(revision, stored.revision ?? 0) })
+  const isOrderKnown = isNewest || stored.revision !== undefined
+  return isOrderKnown ? { changedAt: found.info.changedAt, isBehind: !isNewest } : undefined
 }
 
 function showStored(exchange: EditorExchange, stored: StoredExchange): void {
@@ -98,9 +108,7 @@ function addBasis(exchange: EditorExchange, basis: StoredBasis): void {
 const isMaskedCopy = (original: Uint8Array, copy: Uint8Array): boolean =>
   original.length === copy.length && copy.every((byte, i) => byte === original[i] || byte === ASTERISK)
 
-type StoredFrames = Omit<StoredExchange, 'addressed'>
-
-const isSame = (inUrl: StoredFrames, stored: StoredFrames, matches = sameBytes): boolean =>
+const isSame = (inUrl: StoredExchange, stored: StoredExchange, matches = sameBytes): boolean =>
   inUrl.version === stored.version &&
   inUrl.filling === (stored.filling ?? 'smallest') &&
   SIDES.every((side) => {
@@ -112,29 +120,22 @@ const isSame = (inUrl: StoredFrames, stored: StoredFrames, matches = sameBytes):
 const hasOwnContent = (exchange: EditorExchange): boolean => SIDES.some(exchange.hasOwnBytes) || exchange.hasEdits()
 
 /**
- * Stores the exchange after each change, also one that finishes after its page was left. `readAt` is the result of
- * `restoreExchange`. `isNew` means that it may already have edits that neither the URL nor the storage has.
+ * Stores the exchange after each change, also one that finishes after its page was left. `isNew` means that it may
+ * already have edits that neither the URL nor the storage has.
  */
 export function autosaveExchange(
   exchange: EditorExchange,
   first: string,
-  readAt: number | undefined,
+  restored: Restored | undefined,
   isNew: boolean,
 ): void {
   let document = first
-  let addressed = 0
-  const noteFragment = (): void => {
-    if (isShown(document)) addressed = fragmentChecksum(currentUrl().hash)
-  }
   const note = (): void => noteEdited(apiHref(exchange.api.name), document, hasOwnContent(exchange))
   const changed = createAutosave(document, {
     documents: storedDocuments,
-    ...(readAt !== undefined && { readAt }),
+    ...(restored && { readAt: restored.changedAt }),
     claim: claimDocument,
-    draft() {
-      noteFragment()
-      return createSnapshot(exchange, addressed)
-    },
+    draft: () => createSnapshot(exchange),
     rename() {
       document = renameDocument(document)
       openExchanges.set(document, exchange)
@@ -143,11 +144,11 @@ export function autosaveExchange(
     },
     onWritten: (isStored) => exchange.store.setState({ isStored }),
   })
-  if (readAt !== undefined) exchange.store.setState({ isStored: true })
+  if (restored) exchange.store.setState({ isStored: true })
   const onChange = (): void => {
-    noteFragment()
     note()
-    exchange.store.setState({ isStored: undefined })
+    // A plain count could repeat a revision that only another history entry has.
+    exchange.store.setState(({ revision }) => ({ isStored: undefined, revision: Math.max(revision + 1, Date.now()) }))
     changed()
   }
   for (const side of SIDES)
@@ -162,15 +163,16 @@ export function autosaveExchange(
   for (const [id] of unchanged.slice(0, -MAX_UNEDITED_EXCHANGES)) openExchanges.delete(id)
   // Opens the storage, so that the first edit can be written even when the page is closed right after it.
   void storedDocuments.list()
-  if (isNew && hasOwnContent(exchange)) changed()
+  const isUnsaved = restored ? restored.isBehind : isNew && hasOwnContent(exchange)
+  if (isUnsaved) changed()
 }
 
 /** The snapshot to store: null if there is nothing, `secret` if it must not be stored. */
-export function createSnapshot(exchange: EditorExchange, addressed: number): DocumentSnapshot | null | 'secret' {
+export function createSnapshot(exchange: EditorExchange): DocumentSnapshot | null | 'secret' {
   const own = SIDES.filter(exchange.hasOwnBytes)
   const states = own.map((side) => exchange[side].store.getState())
   const size = states.reduce((sum, { bytes }) => sum + bytes.length, 0)
-  const { filling, opened } = exchange.store.getState()
+  const { filling, opened, revision } = exchange.store.getState()
   const basis = writeBasis(exchange.store.getState(), MAX_DOCUMENT_BYTES - size)
   const edited = SIDES.filter((side) => own.includes(side) || basis.sides.includes(side))
   const hasSecrets = states.some(documentHasSecrets) || (edited.length === 0 && basis.hasSecrets)
@@ -184,7 +186,7 @@ export function createSnapshot(exchange: EditorExchange, addressed: number): Doc
   const content: StoredExchange = {
     version,
     filling,
-    addressed,
+    revision,
     ...Object.fromEntries(sides),
     ...(basis.sides.length > 0 && { basis: basis.content }),
   }

@@ -6,7 +6,7 @@ import { onFlushWrites } from '../../ui/flush-writes.ts'
 import { FILLING_LABELS, frameOf, type Filling } from '../../document/examples.ts'
 import { selectionStore } from '../../document/selection.ts'
 import { type DocumentSource } from '../../document/source.ts'
-import { currentUrl } from '../../routing/browser-history.ts'
+import { currentEntry, currentUrl } from '../../routing/browser-history.ts'
 import { requestsExample, defaultVersion } from '../../routing/route-of.ts'
 import { replacePageUrl, type Visit } from '../../routing/router.ts'
 import { loadSetAsideCodecs } from './conversion.ts'
@@ -27,7 +27,9 @@ import { MAX_URL_BYTES } from '../../document/link-fragment.ts'
 
 const URL_DELAY_MS = 300
 /** The parts of the page's state that its URL depends on. */
-const URL_STATE = ['isStored', 'filling', 'opened', 'shownSide'] as const
+const URL_STATE = ['isStored', 'filling', 'opened', 'shownSide', 'revision'] as const
+
+const urlRevision = (): number => currentEntry()?.revision ?? 0
 
 /**
  * The exchange for a visit: the one that this tab already has for its document, or a new one from the handover and URL.
@@ -35,7 +37,8 @@ const URL_STATE = ['isStored', 'filling', 'opened', 'shownSide'] as const
 export function beginExchange({ route, document, handover }: Visit): EditorExchange {
   if (route.page !== 'api') throw new RangeError('This URL does not name an API')
   const known = openExchanges.get(document)
-  if (known) return known
+  // After a reload, this entry can be the only one with the last edit, if the storage does not have that.
+  if (known && known.store.getState().revision >= urlRevision()) return known
   const { api } = route
   const query = new URLSearchParams(currentUrl().search)
   const shownSide = SIDES.find((side) => side === query.get('side')) ?? (query.has('at') ? 'request' : undefined)
@@ -46,7 +49,7 @@ export function beginExchange({ route, document, handover }: Visit): EditorExcha
     // A side opens in its own tab, unless the URL or the visitor wants Both.
     view: { ...(shownSide && { isBoth: readStoredView().isBoth ?? false }), ...decodeView(query) },
   })
-  if (shownSide) exchange.store.setState({ shownSide })
+  exchange.store.setState({ revision: urlRevision(), ...(shownSide && { shownSide }) })
   watchSecrets(exchange)
   openExchanges.set(document, exchange)
   return exchange
@@ -104,7 +107,7 @@ type Link = LinkState | BrokenLink
 
 async function begin(exchange: EditorExchange, visit: Visit, hash: string, link?: Link): Promise<void> {
   if (link) showBytes(exchange, link)
-  const readAt = await restoreExchange(exchange, visit, hash)
+  const restored = await restoreExchange(exchange, visit, hash)
   const hasMasks = (): boolean => SIDES.some((side) => isMasked(exchange[side].store.getState().layout))
   if (link && hasMasks()) {
     const text = 'The secrets in this link are masked: asterisks have replaced their bytes.'
@@ -115,13 +118,9 @@ async function begin(exchange: EditorExchange, visit: Visit, hash: string, link?
   const { conversions } = exchange.store.getState()
   for (const side of SIDES) void loadSetAsideCodecs(conversions[side], { api: exchange.api, side })
   await Promise.all(SIDES.map((side) => exchange[side].openSmall()))
-  autosaveExchange(
-    exchange,
-    visit.document,
-    readAt,
-    readAt === undefined &&
-      (hash.length <= 1 || encodeLink(currentState(exchange), MAX_URL_BYTES).omitted !== undefined),
-  )
+  const isNew =
+    !restored && (hash.length <= 1 || encodeLink(currentState(exchange), MAX_URL_BYTES).omitted !== undefined)
+  autosaveExchange(exchange, visit.document, restored, isNew)
 }
 
 function showBytes(exchange: EditorExchange, link: Link): void {
@@ -174,7 +173,7 @@ function buildUrlParts(exchange: EditorExchange): LinkParts {
   const parts = encodeLink(currentState(exchange), isStored === false ? undefined : MAX_URL_BYTES)
   // Until it is known that large edits are stored, the URL stays as it is: a reload needs one of the two.
   const { search, hash } = currentUrl()
-  return parts.omitted !== undefined && isStored === undefined && hash.length > 1 ? { search, hash } : parts
+  return parts.omitted !== undefined && isStored === undefined && hash.length > 1 ? { ...parts, search, hash } : parts
 }
 
 function writeUrlOnChange(exchange: EditorExchange, visit: Visit): () => void {
@@ -182,8 +181,9 @@ function writeUrlOnChange(exchange: EditorExchange, visit: Visit): () => void {
   const write = (): void => {
     clearTimeout(timer)
     timer = undefined
-    const { search, hash } = buildUrlParts(exchange)
-    replacePageUrl(visit, search, hash)
+    const { search, hash, omitted } = buildUrlParts(exchange)
+    const lacksEdits = omitted !== undefined || (hash.length <= 1 && exchange.hasEdits())
+    replacePageUrl(visit, search, hash, { revision: lacksEdits ? 0 : exchange.store.getState().revision })
   }
   const scheduleWrite = (): void => {
     clearTimeout(timer)
@@ -214,10 +214,11 @@ function writeUrlOnChange(exchange: EditorExchange, visit: Visit): () => void {
       if (now.selected !== before.selected) scheduleWrite()
     }),
   ]
-  // The user may have changed something while the stored document was read.
+  // The user may have changed something while the stored document was read, or in another history entry.
   const moved = exchange.version() !== (statedVersion(exchange.api) ?? defaultVersion(exchange.api))
   if (
     moved ||
+    exchange.store.getState().revision > urlRevision() ||
     exchange.store.getState().filling !== statedFilling() ||
     selectionStore.getState().selected !== null ||
     SIDES.some(exchange.hasOwnBytes)
