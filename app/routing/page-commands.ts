@@ -6,6 +6,8 @@ export interface PageCommands {
   readonly undo?: (redo: boolean) => boolean
   /** Takes a text that was pasted outside any field. Returns false to leave it to a new paste. */
   readonly paste?: (text: string) => boolean
+  /** The same for pasted files. */
+  readonly pasteFiles?: (files: readonly File[]) => boolean
   /** Takes files that were dropped or pasted, which otherwise open as a new document. */
   readonly openFiles?: (files: readonly File[]) => void
   /** Steps `by` versions up or down. */

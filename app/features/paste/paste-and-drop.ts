@@ -64,8 +64,8 @@ export function listenForPasteAndDrop(isTyping: (target: EventTarget | null) => 
     const files = [...(event.clipboardData?.files ?? [])]
     if (text.trim() === '' && files.length === 0) return
     event.preventDefault()
-    if (text.trim() === '') void acceptAndShow(files)
-    else pasteText(text)
+    if (text.trim() !== '') pasteText(text)
+    else if (!pageCommands().pasteFiles?.(files)) void acceptAndShow(files)
   }
   let isPrepared = false
   const onDragOver = (event: DragEvent): void => {

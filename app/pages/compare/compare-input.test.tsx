@@ -1,4 +1,4 @@
-import { screen, waitFor } from '@testing-library/react'
+import { fireEvent, screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { fillIn, findAll, renderApp } from '../../testing/render-app.tsx'
 
@@ -77,4 +77,26 @@ test('Ctrl+Z takes back the first paste of each side, and redo returns its text'
   await user.keyboard('{Control>}{Shift>}zz{/Shift}{/Control}')
   await expectBoxes(LITERAL, METADATA)
   await expectGrids(HELLO, METADATA)
+})
+
+const pasteOutside = (text: string, files: File[] = []) =>
+  fireEvent.paste(document.body, { clipboardData: { getData: () => text, files } })
+
+test('a paste outside the boxes fills the first empty one, and opens Decode if there is none', async () => {
+  const user = await renderApp('compare/')
+  pasteOutside(LITERAL)
+  pasteOutside(METADATA)
+  await expectGrids(HELLO, METADATA)
+  await user.clear(box('A'))
+  pasteOutside(METADATA)
+  await expectGrids(METADATA, METADATA)
+  pasteOutside(HELLO)
+  await waitFor(() => expect(location.pathname).toMatch(/decode\/$/))
+})
+
+test('a pasted file goes to the empty box, and half-typed text stays', async () => {
+  const user = await renderApp('compare/')
+  await fillIn(user, box('A'), '000')
+  pasteOutside('', [new File([METADATA], 'frame.txt')])
+  await expectBoxes('000', METADATA)
 })

@@ -1,5 +1,13 @@
 /** One side's input: pasted text or files, in any format that the paste box takes. */
-import { useEffect, useLayoutEffect, useRef, type DragEvent, type KeyboardEvent } from 'react'
+import {
+  useEffect,
+  useImperativeHandle,
+  useLayoutEffect,
+  useRef,
+  type DragEvent,
+  type KeyboardEvent,
+  type Ref,
+} from 'react'
 import { useStore } from 'zustand'
 import { describeCoverage, hexEncode, plural, specLabel } from '../../../codec/index.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
@@ -15,14 +23,20 @@ import { useSideInput } from './use-side-input.ts'
 
 const MAX_SHOWN_BYTES = 16_384
 
+export interface InputHandle {
+  readonly isEmpty: boolean
+  readonly accept: (input: string | readonly File[]) => void
+}
+
 interface CompareInputProps {
+  readonly ref: Ref<InputHandle>
   readonly comparison: ComparisonModel
   readonly slot: Slot
   /** Gets the files if they are a capture. */
   readonly conversation: Conversation
 }
 
-export function CompareInput({ comparison, slot, conversation }: CompareInputProps) {
+export function CompareInput({ ref, comparison, slot, conversation }: CompareInputProps) {
   const name = slot.toUpperCase()
   const document = useStore(comparison.store, (documents) => documents[slot])
   const { files, failure, overview, state } = useStore(conversation.store)
@@ -76,12 +90,15 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
     conversation.open(chosen, { filter: '', selected: null })
     conversation.watchOverview(true)
   }
-  const openFiles = (chosen: readonly File[]): void =>
-    void acceptInput(chosen, openCapture, { setText: change, setFile: change })
+  const accept: InputHandle['accept'] = (input) =>
+    void acceptInput(input, openCapture, { setText: change, setFile: change })
+  // A file, a capture or a large frame fills a side without any text.
+  const isEmpty = draft ? typeof draft.input === 'string' && draft.input.trim() === '' : !frame && !capture
+  useImperativeHandle(ref, () => ({ isEmpty, accept }))
   const onDrop = (event: DragEvent): void => {
     if (event.dataTransfer.files.length === 0) return
     event.preventDefault()
-    openFiles([...event.dataTransfer.files])
+    accept([...event.dataTransfer.files])
   }
   const isReading = capture ? failure === '' && !overview?.isFinal : draft !== undefined && !reading
   const withoutKey = state?.withoutKey ?? 0
@@ -105,7 +122,7 @@ export function CompareInput({ comparison, slot, conversation }: CompareInputPro
         onChange={({ target }) => change(target.value)}
       />
       <div className="compare-input-tools">
-        <FileButton variant="line" label={`File for ${name}`} onFiles={openFiles}>
+        <FileButton variant="line" label={`File for ${name}`} onFiles={accept}>
           Open a file
         </FileButton>
         {frames.length > 1 && (

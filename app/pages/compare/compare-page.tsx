@@ -1,5 +1,5 @@
 /** The compare page: two inputs, and below them two frames or the clients of captures. */
-import { useEffect, useMemo, useState } from 'react'
+import { createRef, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
 import { exampleFrame, getApi } from '../../../codec/index.ts'
 import { selectionStore } from '../../document/selection.ts'
@@ -15,7 +15,7 @@ import { closeShare, useShare } from '../../features/share/use-share.ts'
 import { Button } from '../../ui/button.tsx'
 import { onFlushWrites } from '../../ui/flush-writes.ts'
 import { Phrase } from '../../ui/phrase.tsx'
-import { CompareInput } from './compare-input.tsx'
+import { CompareInput, type InputHandle } from './compare-input.tsx'
 import { ComparisonModel, SLOTS } from './comparison.ts'
 import { FrameComparison } from './frame-comparison.tsx'
 import { pageTitle } from '../../text/page-title.ts'
@@ -51,7 +51,19 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
   const hasFrames = a && b && !clients
   const isSharing = useShare(hasFrames === true)
 
-  usePageCommands(useMemo(() => ({ undo: (redo) => (redo ? history.redo() : history.undo()) }), [history]))
+  const [inputs] = useState(() => ({ a: createRef<InputHandle>(), b: createRef<InputHandle>() }))
+  usePageCommands(
+    useMemo(() => {
+      const fillEmptyBox = (pasted: string | readonly File[]): boolean => {
+        const box = SLOTS.map((slot) => inputs[slot].current).find((input) => input?.isEmpty)
+        if (!box) return false
+        showInputs(true)
+        box.accept(pasted)
+        return true
+      }
+      return { undo: (redo) => (redo ? history.redo() : history.undo()), paste: fillEmptyBox, pasteFiles: fillEmptyBox }
+    }, [history, inputs]),
+  )
   useEffect(() => {
     document.title = pageTitle({ page: 'compare' })
     selectionStore.getState().clear()
@@ -105,7 +117,13 @@ export function ComparePage({ visit }: { readonly visit: Visit }) {
         )}
         <div className="compare-inputs" hidden={hasFrames && !showsInputs}>
           {SLOTS.map((slot) => (
-            <CompareInput key={slot} comparison={comparison} slot={slot} conversation={conversations[slot]} />
+            <CompareInput
+              key={slot}
+              ref={inputs[slot]}
+              comparison={comparison}
+              slot={slot}
+              conversation={conversations[slot]}
+            />
           ))}
         </div>
         {hasFrames && (
