@@ -242,6 +242,9 @@ export function listenForNavigation(): () => void {
   window.addEventListener('popstate', resetHistoryWrites, { signal })
   window.addEventListener('popstate', onPop, { signal })
   window.addEventListener('scroll', onScroll, { signal, passive: true })
+  // Back or Forward can come between the first visit and the end of hydration.
+  const hasMoved = (currentEntry()?.document ?? current.document) !== current.document
+  if (hasMoved) onPop()
   return () => stop.abort()
 }
 
