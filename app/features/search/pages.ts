@@ -64,5 +64,6 @@ export const SEARCHED_PAGES: readonly (readonly [name: string, href: string, abo
   ['Compatibility', 'manual/compatibility/', 'What is supported, and what stays stable.'],
   ['Performance', 'manual/performance/', 'Measured speed and size.'],
   ['Present', 'api/Produce/?values=example&present', 'The presentation mode: a frame in full screen, editable.'],
+  ['Offline use', 'manual/site/#offline', 'The site works without a network after one visit.'],
   ['Slides', 'manual/site/#slides', 'Pictures, embeds and the presentation mode.'],
 ]
