@@ -17,8 +17,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import {
   type Edit,
   editAndReport,
-  formatNotation,
-  formatValue,
+  type FrameSpec,
   type Layout,
   type PrintedPart,
   type Range,
@@ -28,15 +27,15 @@ import {
   type Value,
 } from '../../codec/index.ts'
 import { loadCode } from '../ui/load-code.ts'
-import { sayRetractably } from '../ui/messages.ts'
+import { say, sayRetractably } from '../ui/messages.ts'
 import type { KnownTopics } from '../workers/paste-types.ts'
-import { fixedRanges, KnownSteps } from './change-marks.ts'
+import { fixedRanges, KnownSteps, previousValue, restoredRanges } from './change-marks.ts'
 import { changedRanges } from './changed-ranges.ts'
 import { createEditQueue } from './edit-queue.ts'
 import { hold, releaseAll } from './held-reading.ts'
 import { createHistory, type Undoable, type UndoHistory } from './history.ts'
 import { createRowOpener, type OpenedRow } from './opened-rows.ts'
-import { listLayouts, schemaStore, type WithLayouts } from './schema-store.ts'
+import { schemaStore } from './schema-store.ts'
 import { layoutOf, NO_FORMATS, type DocumentSource, type Formats } from './source.ts'
 
 /** An edit, and the rows before it. Keystrokes in one field are one edit. */
@@ -59,10 +58,9 @@ export interface DocumentState extends DocumentSource {
   readonly lastEdit: LastEdit | null
   /** Whether more keystrokes may still belong to `lastEdit`, because its field has not been left. */
   readonly isTyping: boolean
-  /**
-   * Why the last edit was refused, which left the bytes unchanged. It is cleared when an edit fits or the field is
-   * left.
-   */
+  /** While it is set, edits are refused with this sentence. The grid checks it before it calls `write`. */
+  readonly lockReason?: string | undefined
+  /** Why the last edit was refused, which left the bytes unchanged. An edit that fits, or leaving the field, clears it. */
   readonly refusal: { readonly path: string; readonly message: string } | null
   /** The compressed rows whose content is open, in the order in which they were opened. */
   readonly opened: readonly OpenedRow[]
@@ -134,6 +132,8 @@ interface DocumentParts {
   readonly history?: UndoHistory
   /** Compressed rows that are open from the start, so that prerendered HTML has their content. */
   readonly opened?: readonly OpenedRow[]
+  /** Gives the spec of edited bytes. By default it stays. */
+  readonly specAfter?: (before: DocumentSource, bytes: Uint8Array) => FrameSpec
   /** Replaces the codec's function in tests. */
   readonly editAndReport?: typeof editAndReport
   /** Called when a field was set or reverted, with the layout from before its first keystroke. */
@@ -172,6 +172,7 @@ const marksBefore = ({ changed, was }: DocumentState): Marks => ({ ...NO_MARKS, 
 
 export function createByteDocument(first: NewDocument, parts: DocumentParts = {}): ByteDocument {
   const { history = createHistory(), editAndReport: splice = editBytes, onSet } = parts
+  const specAfter = parts.specAfter ?? (({ spec }: DocumentSource) => spec)
   const original: DocumentSource = { bytes: first.bytes, spec: first.spec, formats: first.formats ?? NO_FORMATS }
   const store = createStore<DocumentState>()(() => ({
     ...original,
@@ -217,7 +218,9 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
   /** The bytes after an edit; undefined if it was refused, or if the bytes were replaced meanwhile. */
   const tryEdit = async (layout: Layout, edit: Edit) => {
     const started = epoch
+    const { lockReason } = store.getState()
     try {
+      if (lockReason) throw new Error(lockReason)
       const result = await splice(layout, edit)
       return started === epoch ? result : undefined
     } catch (error) {
@@ -236,7 +239,8 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     if (!result) return
     const isFromInput = isTyped || edit === continued?.waiting
     if (continued) continued.waiting = undefined
-    const next = { ...source(), bytes: result.bytes, ...(formats && { formats }) }
+    const spec = specAfter(before, result.bytes)
+    const next = { ...source(), bytes: result.bytes, spec, ...(formats && { formats }) }
     if (isSame(next, now)) {
       if (now.refusal !== null) store.setState({ refusal: null })
       return
@@ -310,6 +314,8 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     source,
     restore,
     async edit(edit, formats) {
+      const { lockReason } = store.getState()
+      if (lockReason) say(lockReason)
       const following = edit.op === 'set' ? edit : { follow: true, ...edit }
       await queue.add(() => performEdit(following, { formats }), edit.op === 'set' ? edit.path : undefined)
       await rows.settled()
@@ -327,8 +333,14 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       await rows.settled()
     },
     replace(next) {
+      const { lockReason } = store.getState()
+      if (lockReason && next.bytes) {
+        say(lockReason)
+        return
+      }
       const before = source()
       const after = { ...before, ...next }
+      if (sameSpec(after.spec, before.spec)) after.spec = specAfter({ ...before, spec: after.spec }, after.bytes)
       if (isSame(before, after)) {
         if (next.bytes) store.setState(NO_MARKS)
         return
@@ -359,7 +371,8 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
         isBack || path === undefined
           ? null
           : { was: previousValue(base, { op: 'null', path }), lastEdit: { ...base, op: 'write' as const, path } }
-      show(decoded({ ...source(), bytes: isBack ? from.bytes : bytes }), { ...NO_MARKS, ...edit })
+      const next = { ...source(), bytes: isBack ? from.bytes : bytes, spec: specAfter(from, bytes) }
+      show(decoded(next), { ...NO_MARKS, ...edit })
     },
     follow(bytes) {
       history.join(document, source())
@@ -382,19 +395,3 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
 
 const isSame = (a: DocumentSource, b: DocumentSource): boolean =>
   sameBytes(a.bytes, b.bytes) && a.formats === b.formats && sameSpec(a.spec, b.spec)
-
-/** What an undo or redo changed. If that is more than half of the bytes, it shows another frame rather than an edit. */
-function restoredRanges(before: DocumentState, after: DocumentSource & { readonly layout: Layout }): Range[] {
-  if (after.bytes === before.bytes || !sameSpec(after.spec, before.spec)) return []
-  const changed = changedRanges(before.layout, after.layout)
-  return changed.reduce((sum, { start, end }) => sum + end - start, 0) > after.bytes.length / 2 ? [] : changed
-}
-
-/** The value that an edit replaces, where it replaces one. */
-function previousValue(before: WithLayouts, edit: Edit): DocumentState['was'] {
-  if (edit.op !== 'set' && edit.op !== 'null') return null
-  const layout = listLayouts(before).find((one) => one.row(edit.path) >= 0)
-  const row = layout?.row(edit.path) ?? -1
-  const text = layout ? (formatNotation(layout, row) ?? formatValue(layout, row).text) : ''
-  return text === '' ? null : { path: edit.path, text }
-}

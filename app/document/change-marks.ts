@@ -1,7 +1,17 @@
-/** Which bytes are marked where comparing two frames does not tell: after a fix or a replacement, and in decompressed bytes. */
-import type { Layout, Range, Splice } from '../../codec/index.ts'
+/** What a change marks where comparing two frames does not tell: a fix, a replacement, an undo, decompressed bytes, the old value. */
+import {
+  type Edit,
+  formatNotation,
+  formatValue,
+  type Layout,
+  type Range,
+  sameSpec,
+  type Splice,
+} from '../../codec/index.ts'
 import type { DocumentState } from './byte-document.ts'
 import { changedRanges } from './changed-ranges.ts'
+import { listLayouts, type WithLayouts } from './schema-store.ts'
+import type { DocumentSource } from './source.ts'
 
 /** The marks of the steps between two byte arrays that a comparison of rows would get wrong. */
 export class KnownSteps {
@@ -63,4 +73,20 @@ export function findChanged({ changed, lastEdit }: LastChange, layout: Layout): 
   if (changedInside.get(layout)?.before !== before)
     changedInside.set(layout, { before, ranges: changedRanges(before, layout) })
   return changedInside.get(layout)!.ranges
+}
+
+/** What an undo or redo changed. If that is more than half of the bytes, it shows another frame rather than an edit. */
+export function restoredRanges(before: DocumentState, after: DocumentSource & { readonly layout: Layout }): Range[] {
+  if (after.bytes === before.bytes || !sameSpec(after.spec, before.spec)) return []
+  const changed = changedRanges(before.layout, after.layout)
+  return changed.reduce((sum, { start, end }) => sum + end - start, 0) > after.bytes.length / 2 ? [] : changed
+}
+
+/** The value that an edit replaces, where it replaces one. */
+export function previousValue(before: WithLayouts, edit: Edit): DocumentState['was'] {
+  if (edit.op !== 'set' && edit.op !== 'null') return null
+  const layout = listLayouts(before).find((one) => one.row(edit.path) >= 0)
+  const row = layout?.row(edit.path) ?? -1
+  const text = layout ? (formatNotation(layout, row) ?? formatValue(layout, row).text) : ''
+  return text === '' ? null : { path: edit.path, text }
 }

@@ -35,6 +35,12 @@ export function announce(text: string): void {
   messageStore.setState({ announced: { text: visibleText(text), count: count + 1 } })
 }
 
+/** Empties the live region, whose text is no longer true. */
+export function clearAnnouncement(): void {
+  const { text, count } = messageStore.getState().announced
+  if (text !== '') messageStore.setState({ announced: { text: '', count } })
+}
+
 /** Shows a confirmation, which disappears after its reading time. */
 export const say = (text: string): void => show({ text, isWarning: false, actions: [] })
 

@@ -2,7 +2,16 @@
  * What the user has chosen about a frame is fixed, and the rest of its spec is inferred again after each choice. The choice
  * is a property of the spec that it led to, so undo and storage keep both together.
  */
-import { bareSpec, type FrameSpec, isBroken, isFramed, sameSpec, UNRECOGNISED_FORMAT } from '../../../codec/index.ts'
+import {
+  bareSpec,
+  type FrameSpec,
+  hasHeader,
+  headerStart,
+  isBroken,
+  isFramed,
+  sameSpec,
+  UNRECOGNISED_FORMAT,
+} from '../../../codec/index.ts'
 import type { ByteDocument } from '../../document/byte-document.ts'
 import type { FoundFrame, WorkerDiagnosis } from '../../workers/paste-types.ts'
 import { diagnoseInWorker } from '../../workers/run-job.ts'
@@ -29,12 +38,33 @@ export interface FoundReading extends Pick<
 const withoutUndefined = (choices: SpecChoices): SpecChoices =>
   Object.fromEntries(CHOICE_KEYS.flatMap((key) => (choices[key] === undefined ? [] : [[key, choices[key]]])))
 
+/** Whether this part of a spec is written in the bytes. */
+export const isInHeader = (spec: FrameSpec, key: ChoiceKey): boolean =>
+  spec.side === 'request' && hasHeader(spec) && (key === 'apiKey' || key === 'version')
+
+function readHeaderApi(bytes: Uint8Array, spec: FrameSpec): SpecChoices | undefined {
+  const start = headerStart(spec)
+  if (!isInHeader(spec, 'apiKey') || bytes.length < start + 4) return undefined
+  const view = new DataView(bytes.buffer, bytes.byteOffset + start)
+  return { apiKey: view.getInt16(0), version: view.getInt16(2) }
+}
+
+/** The spec of edited bytes. A request is decoded by the API key and version in its header, so an edit of those replaces any choice of them. */
+export function followHeader(before: Pick<FoundReading, 'bytes' | 'spec'>, bytes: Uint8Array): ChosenSpec {
+  const spec: ChosenSpec = before.spec
+  const [old, edited] = [readHeaderApi(before.bytes, spec), readHeaderApi(bytes, spec)]
+  if (!edited || sameSpec(old ?? {}, edited)) return spec
+  const chosen = spec.chosen && withoutUndefined({ ...spec.chosen, apiKey: undefined, version: undefined })
+  return { ...spec, ...edited, ...(chosen && { chosen }) }
+}
+
 /** A link, a fix or an earlier release gives a whole spec. Of that, the parts that differ from the found one count as chosen. */
 export function listChoices(spec: ChosenSpec, found: FoundReading): SpecChoices {
   if (spec.chosen) return spec.chosen
   if (spec.format === UNRECOGNISED_FORMAT) return {}
   const differs = (key: ChoiceKey): boolean => spec[key] !== found.spec[key] || (key === 'apiKey' && differs('version'))
-  return withoutUndefined(Object.fromEntries(CHOICE_KEYS.filter(differs).map((key) => [key, spec[key]])))
+  const isChosen = (key: ChoiceKey): boolean => differs(key) && !isInHeader(spec, key)
+  return withoutUndefined(Object.fromEntries(CHOICE_KEYS.filter(isChosen).map((key) => [key, spec[key]])))
 }
 
 /** Whether a spec is a guess, in a part that the user has not chosen. */

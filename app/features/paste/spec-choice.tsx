@@ -24,6 +24,7 @@ import {
   type ChosenSpec,
   type FoundReading,
   isGuessed,
+  isInHeader,
   listChoices,
   type SpecChoices,
 } from './chosen-spec.ts'
@@ -100,8 +101,7 @@ export function SpecChoice({
     if (chosen[key] !== undefined) return 'chosen'
     if (key === 'headerVersion') return 'from the version'
     if (spec[key] === undefined || isUnrecognised) return ''
-    const isInHeader = side === 'request' && format !== 'body' && (key === 'apiKey' || key === 'version')
-    if (isInHeader) return 'from the header'
+    if (isInHeader({ format, side }, key)) return 'from the header'
     if (key === 'apiKey' && found.isHinted && spec.apiKey === found.spec.apiKey) return 'from the text'
     const isProven = key !== 'version' && spec === found.spec && found.openVersions !== undefined
     return isGuess && !isProven ? 'a guess' : 'detected'

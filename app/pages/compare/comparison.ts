@@ -6,6 +6,7 @@ import { createHistory, type Undoable } from '../../document/history.ts'
 import { decodeFragment, encodeFragment } from '../../document/link-fragment.ts'
 import { sharedBytes } from '../../document/secret-content.ts'
 import { NO_FORMATS, type DocumentSource } from '../../document/source.ts'
+import { followHeader } from '../../features/paste/chosen-spec.ts'
 import { isWholeFrame } from '../../features/share/open-exchange.ts'
 import type { Visit } from '../../routing/router.ts'
 
@@ -49,8 +50,10 @@ export class ComparisonModel {
   show(slot: Slot, { bytes, spec, formats }: DocumentSource): void {
     const known = this.store.getState()[slot]
     if (known) known.replace({ bytes, spec, formats })
-    else
-      this.store.setState({ [slot]: createByteDocument({ id: slot, bytes, spec, formats }, { history: this.history }) })
+    else {
+      const parts = { history: this.history, specAfter: followHeader }
+      this.store.setState({ [slot]: createByteDocument({ id: slot, bytes, spec, formats }, parts) })
+    }
   }
 
   /** Shows a frame that was typed or dropped. Here, filling an empty side is a step too. */

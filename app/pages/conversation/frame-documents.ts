@@ -3,6 +3,7 @@ import { hasSecrets, type Problem, type ProblemCode, sameBytes, sameSpec, worstO
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
 import type { UndoHistory } from '../../document/history.ts'
 import { formatsOf } from '../../document/source.ts'
+import { followHeader } from '../../features/paste/chosen-spec.ts'
 import type { FoundFrame } from '../../workers/paste-types.ts'
 
 const documents = new WeakMap<FoundFrame, ByteDocument>()
@@ -64,7 +65,7 @@ export function documentOf(frame: FoundFrame): ByteDocument {
       topics: frame.topics,
       printed: frame.printed,
     },
-    { history: histories.get(frame) },
+    { history: histories.get(frame), specAfter: followHeader },
   )
   documents.set(frame, made)
   made.store.subscribe((now, before) => {

@@ -22,6 +22,7 @@ export function applyFix(
   fix: NonNullable<FrameVerdict['fix']>,
 ): void {
   const before = document.store.getState()
+  if (before.lockReason) return say(before.lockReason)
   const isSame = 'bytes' in fix && fix.bytes === before.bytes
   if ('bytes' in fix) {
     const { bytes, spec, splices } = fix

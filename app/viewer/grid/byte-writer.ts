@@ -57,7 +57,8 @@ export class ByteWriter {
    * Returns a cleanup function, without which the document would keep the grid in memory.
    */
   watch(): () => void {
-    return this.document.store.subscribe(({ bytes }, before) => {
+    return this.document.store.subscribe(({ bytes, lockReason }, before) => {
+      if (lockReason) this.end()
       const { writing, repaired } = this.store.getState()
       if (bytes === before.bytes || bytes === writing?.bytes) return
       if (writing || repaired) this.#forget()

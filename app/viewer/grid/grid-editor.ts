@@ -298,8 +298,9 @@ export class GridEditor {
 
   /** Whether the bytes can be written. If they are read-only, it shows a message. */
   canWrite(): boolean {
-    if (this.writer) return true
-    say('These bytes are compressed in the frame. Edit their fields in the tree')
+    const { lockReason } = this.shown.document.store.getState()
+    if (this.writer && !lockReason) return true
+    say(lockReason ?? 'These bytes are compressed in the frame. Edit their fields in the tree')
     return false
   }
 

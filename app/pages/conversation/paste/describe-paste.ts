@@ -54,7 +54,7 @@ export function describeErrorSource(client: KafkaClient | null, isChosen: boolea
 export function nameFound(found: InputResult): string {
   const { frames, items, explanation } = found
   const [first] = frames
-  if (isPair(found)) return `${specTitle(documentOf(first!).store.getState().spec)} request and response`
+  if (isPair(found)) return namePair(frames)
   if (first && !first.printed && frames.length === 1 && !explanation) return nameFrame(first)
   const runs = items.filter(({ kind }) => kind === 'records')
   const frameCount = items.filter(({ kind }) => kind === 'frame').length
@@ -65,6 +65,14 @@ export function nameFound(found: InputResult): string {
     errorCount > 0 && formatCount(errorCount, 'error message'),
   ]
   return joinWithAnd(parts.filter((part) => part !== false))
+}
+
+/** An edit or a choice can give one side another API or version. */
+function namePair(frames: readonly FoundFrame[]): string {
+  const titles = frames.map((frame) => specTitle(documentOf(frame).source().spec))
+  const isAsFound = frames.every(({ spec }, i) => specTitle(spec) === titles[i])
+  const [request, response] = titles as [string, string]
+  return `${request} request and ${isAsFound || request === response ? '' : `${response} `}response`
 }
 
 /** Only a tool's output shows which keys and values belong to one record. */

@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla'
 import { sameBytes, sameSpec } from '../../../../codec/index.ts'
 import type { ByteDocument } from '../../../document/byte-document.ts'
 import type { ShownBytes } from '../../../document/shown-bytes.ts'
-import { inferAgain } from '../../../features/paste/chosen-spec.ts'
+import { followHeader, inferAgain } from '../../../features/paste/chosen-spec.ts'
 import { type Pasted, pasteStore } from '../../../features/paste/paste-store.ts'
 import { isRetyped } from '../../../features/paste/text-change.ts'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
@@ -81,10 +81,14 @@ function carryOver(before: Pasted | null, after: readonly FoundFrame[], isNew: b
         (sameSpec(other.spec, frame.spec) || sameSpec(other.spec, spec)) &&
         other.printed?.record.topic === frame.printed?.record.topic,
     )
-    const isChosen = 'chosen' in spec || !sameSpec(spec, frame.spec)
+    const isAsDetected = sameSpec(spec, frame.spec) || sameSpec(spec, followHeader(frame, bytes))
+    const isChosen = 'chosen' in spec || !isAsDetected
     if (same) shareDocument(frame, same)
     else if (retyped && !knownDocument(retyped) && isChosen && isRetyped(bytes, retyped.bytes)) {
-      documentOf(retyped).restore({ ...documentOf(retyped).source(), spec })
+      documentOf(retyped).restore({
+        ...documentOf(retyped).source(),
+        spec: followHeader({ bytes, spec }, retyped.bytes),
+      })
       void inferAgain(documentOf(retyped), retyped)
     }
     return !same && !isInText && !(retyped && sameBytes(bytes, bytesNow(retyped)))

@@ -26,6 +26,7 @@ import { showText } from './shown-text.ts'
 import { startsEmpty, syncPaste } from './stored-paste.ts'
 import { TextEditor } from './text-editor.tsx'
 import { TextWithoutBytes } from './text-without-bytes.tsx'
+import { forgetOldAnnouncements } from './use-announcement.ts'
 import './paste-page.css'
 
 const SelectedError = lazyPart(
@@ -59,6 +60,7 @@ export function PastePage({ visit }: { readonly visit: Visit }) {
   }, [visit])
   useLayoutEffect(followText, [visit])
   useLayoutEffect(keepFocusThroughSteps, [visit])
+  useLayoutEffect(forgetOldAnnouncements, [visit])
   useLayoutEffect(holdEarlyFind, [])
   const isLong = usePaste(({ pastedFrames }) => pastedFrames > (lacksText ? 1 : MAX_LISTED_FRAMES))
   useLayoutEffect(() => {
@@ -150,6 +152,7 @@ function LivePaste({ lacksText }: { readonly lacksText: boolean }) {
             item={item}
             selected={selected}
             isStale={age === 'stale'}
+            isLocked={age !== 'current'}
             inspectorContainer={foot}
           />
         )}

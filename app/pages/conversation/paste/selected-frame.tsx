@@ -1,5 +1,5 @@
 /** The selected frame of a paste beside its partner, or the selected record below its table. */
-import { useCallback, useEffect, useMemo } from 'react'
+import { useCallback, useEffect, useLayoutEffect, useMemo } from 'react'
 import { createPortal } from 'react-dom'
 import { describePrinted, specLabel } from '../../../../codec/index.ts'
 import { selectionStore } from '../../../document/selection.ts'
@@ -19,6 +19,7 @@ import { showText } from './shown-text.ts'
 import { useReports } from './use-reports.tsx'
 
 const MAX_PEERS = 8
+const LOCK_REASON = 'This frame is out of date. Finish or undo your change to the text first.'
 const SPLIT = { name: 'paste-panes', label: 'Width of the request' }
 const PAIR_ITEMS = [{ label: 'Open as a conversation', onSelect: goToConversation }]
 
@@ -27,6 +28,8 @@ interface SelectedFrameProps {
   readonly item: PasteItem
   readonly selected: number
   readonly isStale: boolean
+  /** Whether the next reading of the text will replace the frames, so that an edit of them would be lost. */
+  readonly isLocked: boolean
   /** Where the inspector goes, at the foot of the page. */
   readonly inspectorContainer: HTMLElement | null
 }
@@ -52,9 +55,9 @@ export function SelectedFrame(props: SelectedFrameProps) {
 }
 
 function Sides(props: SelectedFrameProps & Readonly<Record<'left' | 'right', number>>) {
-  const { found, selected, left, right, isStale, inspectorContainer } = props
+  const { found, selected, left, right, isStale, isLocked, inspectorContainer } = props
   const { frames } = found
-  const [first, second] = [useShown(frames[left]!), useShown(frames[right]!)]
+  const [first, second] = [useShown(frames[left]!, isLocked), useShown(frames[right]!, isLocked)]
   const shown = useMemo(() => (left === right ? [first] : [first, second]), [left, right, first, second])
   useEffect(() => {
     const { selected: field, clear } = selectionStore.getState()
@@ -101,8 +104,13 @@ function listPeers({ frames, items }: InputResult, selected: number): PeerFrame[
   }))
 }
 
-function useShown(frame: FoundFrame): ShownBytes {
+function useShown(frame: FoundFrame, isLocked: boolean): ShownBytes {
   const document = documentOf(frame)
+  useLayoutEffect(() => {
+    if (!isLocked) return undefined
+    document.store.setState({ lockReason: LOCK_REASON })
+    return () => document.store.setState({ lockReason: undefined })
+  }, [document, isLocked])
   const title = useDocument(document, ({ spec }) => specLabel(spec))
   return useMemo(() => ({ document, title, unfoldsHeader: true }), [document, title])
 }
