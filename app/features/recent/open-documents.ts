@@ -7,7 +7,7 @@ export const storedDocumentHref = (href: string, document: string): string =>
   `${href}${href.includes('?') ? '&' : '?'}document=${document}`
 
 /** Whether the current history entry, and so the URL, belongs to this document. */
-export const isShown = (document: string): boolean => currentEntry()?.document === document
+const isShown = (document: string): boolean => currentEntry()?.document === document
 
 /** Gives a document another id, because the old one belongs to another tab. Returns the id. */
 export function renameDocument(document: string): string {
