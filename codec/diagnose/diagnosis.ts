@@ -15,6 +15,7 @@ export type ExplanationCode =
   | 'correlation-id' // a response with another correlation id than its request
   | 'field-missing' // a fixed-width field that was not written
   | 'integer-width' // an integer of another width than its field has
+  | 'uuid-form' // a UUID that is written as text, or with a length
   | 'surplus-bytes' // a few bytes after the last field
   | 'client-id-missing' // a request header without a client id
   | 'other-version' // the bytes are of another version of the same API

@@ -12,6 +12,7 @@ export const TITLES: Record<ExplanationCode, string> = {
   'correlation-id': 'Wrong correlation id',
   'field-missing': 'Field missing',
   'integer-width': 'Integer of the wrong width',
+  'uuid-form': 'UUID not written as 16 bytes',
   'surplus-bytes': 'Trailing bytes',
   'header-tags-missing': 'Tag buffer missing in the header',
   'client-id-missing': 'Client id missing in the header',
@@ -107,6 +108,10 @@ export const SENTENCES: Record<ExplanationCode, (context: SentenceContext) => Wo
     `Insert a client id, or ff ff for null, at ${at}`,
   ],
   'field-missing': ({ facts, where }) => [`${where} is missing`, `Insert it; its default is ${facts.hex}`],
+  'uuid-form': ({ facts, where }) => [
+    `${where} was written ${facts.written}, but a UUID is 16 bytes without a length`,
+    `Write ${facts.hex}${elsewhere(facts)}`,
+  ],
   'integer-width': ({ facts, where }) => [
     `${where} was written as ${facts.written}, but it is ${facts.own}`,
     `Write ${facts.hex}`,

@@ -58,7 +58,10 @@ export function tryHypotheses(probe: Probe, hypotheses: readonly Hypothesis[], i
 }
 
 /** Best first, and of equal scores the one with fewer mistakes. There is a limit for each code. */
-export function ranked(explanations: readonly Explanation[]): Explanation[] {
+export function ranked(all: readonly Explanation[]): Explanation[] {
+  // An older version reads a UUID in text as the topic's name, and text scores higher than an id.
+  const hasUuid = all.some(({ code }) => code === 'uuid-form')
+  const explanations = hasUuid ? all.filter(({ code }) => code !== 'other-version' && code !== 'other-api') : all
   const counts = new Map<ExplanationCode, number>()
   const best = Math.max(...explanations.map(({ score }) => score))
   return explanations

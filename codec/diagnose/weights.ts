@@ -249,6 +249,7 @@ export const SYSTEMATIC_COSTS = {
   noTags: 8,
   noTagsInBody: 9,
   noTagsInElements: 10,
+  noTagsInTaggedFields: 14,
   noPlusOne: 9,
   noPlusOneInOneKind: 11,
   otherEncoding: 9,
@@ -264,6 +265,7 @@ export const SYSTEMATIC_COSTS = {
   characters: 8,
   terminator: 12,
   terminatorInBody: 13,
+  uuidForm: 14,
 } as const
 /** For a mistake in one slot. */
 export const LOCAL_COSTS = {
@@ -292,6 +294,7 @@ export const LOCAL_COSTS = {
   noCount: 17,
   noStringLength: 17,
   integerWidth: 19,
+  uuidForm: 6,
   omittedValue: 18,
   omittedLength: 20,
 } as const

@@ -94,10 +94,6 @@ export const UNKNOWN_MISTAKES: readonly UnknownMistake[] = [
   },
   { name: 'an integer as a string', slip: rewrite((layout, row) => isInteger(layout, row) && asString(layout, row)) },
   {
-    name: 'a UUID as a string',
-    slip: rewrite((layout, row) => layout.shape(row).code === 'uuid' && asString(layout, row)),
-  },
-  {
     name: 'a boolean as an int32',
     slip: rewrite((layout, row) => layout.shape(row).code === 'bool' && [int32Bytes(Number(layout.value(row)))]),
   },

@@ -14,6 +14,7 @@ import type { FixAttempt, Probe } from '../probe.ts'
 import type { NumberEncoding } from '../repair/grammar.ts'
 import { correctionsOf, searchRepairs } from '../repair/search.ts'
 import type { Correction } from '../repair/walk.ts'
+import { parseWrittenUuid } from '../repair/written-uuid.ts'
 import { resolvedSpec } from './header.ts'
 import { severeProblems } from '../severe-problems.ts'
 import { withoutLead } from '../sites.ts'
@@ -98,7 +99,8 @@ function specOf(probe: Probe): FrameSpec {
 function toSplice(bytes: Uint8Array, { slot, start, end, value, written, mistake }: Correction): Splice {
   const { width, plus } = slot.encoding
   if (!mistake || typeof width !== 'number') return { start, end, bytes: uvarintBytes(value + plus) }
-  if (slot.kind === 'uuid') return { start, end, bytes: new Uint8Array(width) }
+  if (slot.kind === 'uuid')
+    return { start, end, bytes: parseWrittenUuid(bytes.subarray(start, end))?.uuid ?? new Uint8Array(width) }
   // `value` is not exact beyond 53 bits.
   if (width === 8 && written.width === 8) return { start, end, bytes: bytes.slice(start, end).reverse() }
   const int64 = new Uint8Array(8)
@@ -113,6 +115,14 @@ function describe(bytes: Uint8Array, spec: FrameSpec, group: readonly Correction
   const first = group[0]!
   const { slot, start, end, value, written } = first
   const { code } = first.mistake!
+  const at = { offset: start, end, path: pathOf(first) }
+  const hex = hexEncode(toSplice(bytes, first).bytes, ' ')
+  if (code === 'uuid-form')
+    return {
+      code,
+      at,
+      facts: { written: parseWrittenUuid(bytes.subarray(start, end))!.form, hex, places: group.length },
+    }
   const { width, plus } = slot.encoding
   const was = hexEncode(bytes.subarray(start, end), ' ')
   const literal = writtenAt(bytes, start, width === 2 ? 'int16' : width === 4 ? 'int32' : 'uvarint')?.value ?? 0
@@ -120,7 +130,7 @@ function describe(bytes: Uint8Array, spec: FrameSpec, group: readonly Correction
   const facts = {
     of: slot.kind,
     was,
-    hex: hexEncode(toSplice(bytes, first).bytes, ' '),
+    hex,
     length: value,
     written: nameOf(written),
     plus: written.plus,
@@ -138,7 +148,7 @@ function describe(bytes: Uint8Array, spec: FrameSpec, group: readonly Correction
           right: code === 'records-length' ? value : value + plus,
         }),
   }
-  return { code, at: { offset: start, end, path: pathOf(first) }, facts }
+  return { code, at, facts }
 }
 
 function pathOf({ slot, loop }: Correction): string {

@@ -22,17 +22,18 @@ export function* otherHeaderVersion(probe: Probe): Iterable<FixAttempt> {
     const surplus = flexible(other) && !flexible(usual)
     const missing = !flexible(other) && flexible(usual)
     const lacksClientId = side === 'request' && other === 0
+    if (!lacksClientId && !surplus && !missing) continue
     const code = lacksClientId ? 'client-id-missing' : surplus ? 'header-tags-surplus' : 'header-tags-missing'
     const inserted = lacksClientId ? Uint8Array.of(0xff, 0xff, ...(flexible(usual) ? [0] : [])) : Uint8Array.of(0)
     const at = lacksClientId ? from + 8 : end
-    const isFixable = surplus ? bytes[at] === 0 : missing
+    const isFixable = !surplus || bytes[at] === 0
     if (end < 0 && !lacksClientId) continue
     yield {
       code,
       evidence: 'fit',
       spec: { ...resolvedSpec(probe), headerVersion: other },
       asIs: true,
-      ...(isFixable || lacksClientId
+      ...(isFixable
         ? {
             changes: [
               surplus ? { start: at, end: at + 1, bytes: new Uint8Array(0) } : { start: at, end: at, bytes: inserted },

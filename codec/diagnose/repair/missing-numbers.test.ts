@@ -1,4 +1,4 @@
-/** An array without its count, and a string without its length. */
+/** An array without its count, a string without its length, and a struct without its tag buffer. */
 import { expect, it } from 'vitest'
 import { diagnose, formatExplanation, hexEncode, spliced } from '../../index.ts'
 import { framed } from '../../testdata/fixtures.ts'
@@ -42,4 +42,20 @@ it.each([
   ['no-plus-one', `${header('000c0004')} 00 07 ${LOAVES} 00000007 22 ${MEMBER} 00 00`],
 ])('leaves %s alone', (code, frame) => {
   expect(diagnose(framed(frame)).rootCause?.code).toBe(code)
+})
+
+it('inserts the tag buffers of all structs inside tagged fields', () => {
+  const response = (leader: string) => {
+    const partition = `00000000 0006 ${'0000000000000007'.repeat(3)} 01 ffffffff 01 01 01 ${leader} `
+    return framed(`00000018 00 00000000 0000 00000000 02 ${'5d0c9e72'.repeat(4)} 04 ${partition.repeat(3)} 00 00`)
+  }
+  const broken = response('08 00000002 00000005')
+  const [best] = diagnose(broken, { side: 'response', apiKey: 1, version: 16 }).explanations
+  expect(spliced(broken, best!.fix!.changes)).toEqual(response('09 00000002 00000005 00'))
+})
+
+it('misses no tag buffer in a header that has none', () => {
+  const { explanations } = diagnose(framed(`${header('00070000')} 00000002`))
+  expect(explanations[0]).toMatchObject({ code: 'other-version', version: 1 })
+  expect(explanations.map(({ code }) => code)).not.toContain('header-tags-missing')
 })

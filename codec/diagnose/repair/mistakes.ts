@@ -15,6 +15,7 @@ import {
   wholeText,
   withoutTerminator,
 } from './meant-lengths.ts'
+import { parseWrittenUuid, WRONG_UUID_WIDTHS } from './written-uuid.ts'
 
 export interface EncoderMistake {
   readonly code: ExplanationCode
@@ -48,6 +49,7 @@ const both =
 const inHeader: Scope = (slot) => slot.inHeader
 const inBody: Scope = (slot) => !slot.inHeader
 const inElements: Scope = ({ path }) => path.includes('[')
+const inTaggedFields: Scope = ({ path }) => path.includes('_tags[')
 const isString: Scope = ({ kind }) => kind === 'string'
 const isArray: Scope = ({ kind }) => kind === 'array'
 const isBytes: Scope = ({ kind }) => kind === 'bytes'
@@ -79,11 +81,22 @@ const zigzag =
 const wrongValue = (code: ExplanationCode, cost: number, scope: Scope, intended: Intended): EncoderMistake =>
   mistake(code, cost, (slot) => scope(slot) && {}, intended)
 
+const wrongUuids = (cost: number): EncoderMistake[] =>
+  WRONG_UUID_WIDTHS.map((width) =>
+    mistake(
+      'uuid-form',
+      cost,
+      ({ kind }) => kind === 'uuid' && { width },
+      (_, __, bytes, end) => (parseWrittenUuid(bytes.subarray(end - width, end)) ? 0 : NaN),
+    ),
+  )
+
 /** Mistakes that an encoder makes in every slot of a kind. */
 export const SYSTEMATIC: readonly EncoderMistake[] = [
   mistake('tags-missing-everywhere', SYSTEMATIC_COSTS.noTags, noTags),
   mistake('tags-missing-everywhere', SYSTEMATIC_COSTS.noTagsInBody, only(inBody, noTags)),
   mistake('tags-missing-everywhere', SYSTEMATIC_COSTS.noTagsInElements, only(inElements, noTags)),
+  mistake('tags-missing-everywhere', SYSTEMATIC_COSTS.noTagsInTaggedFields, only(inTaggedFields, noTags)),
   mistake('no-plus-one-everywhere', SYSTEMATIC_COSTS.noPlusOne, noPlusOne),
   mistake('no-plus-one-everywhere', SYSTEMATIC_COSTS.noPlusOneInOneKind, only(isString, noPlusOne)),
   mistake('no-plus-one-everywhere', SYSTEMATIC_COSTS.noPlusOneInOneKind, only(isArray, noPlusOne)),
@@ -121,6 +134,7 @@ export const SYSTEMATIC: readonly EncoderMistake[] = [
     (slot) => inBody(slot) && isString(slot),
     withoutTerminator,
   ),
+  ...wrongUuids(SYSTEMATIC_COSTS.uuidForm),
 ]
 
 const OTHER_LENGTHS: readonly (readonly [cost: number, Partial<NumberEncoding>])[] = [
@@ -210,6 +224,7 @@ const LOCAL: readonly EncoderMistake[] = [
       only(isValue, () => ({ width })),
     ),
   ),
+  ...wrongUuids(LOCAL_COSTS.uuidForm),
   mistake('field-missing', LOCAL_COSTS.omittedValue, omitted(isFixedWidth), (_, { kind, field }) =>
     kind === 'uuid' ? 0 : Number(field?.default),
   ),
