@@ -1,6 +1,7 @@
 /** Decides how to read one piece of bytes: as the user chose, as the bytes say, as the best candidate, or as the closest one. */
 import { int32At } from '../bytes/numbers.ts'
 import { API } from '../catalog/api-keys.ts'
+import { MAX_SMALL_NUMBER, MIN_UNSIZED_BYTES } from '../input/proof.ts'
 import { startsValidRecords } from '../records/valid-records.ts'
 import { findValidBatch } from '../records/unaligned.ts'
 import { BATCHES_WITHIN } from '../nested/batches-within.ts'
@@ -21,9 +22,11 @@ import { withRivalSecond } from './size-or-id.ts'
 import { isValueSpec } from './value-reading.ts'
 import {
   MIN_CHOSEN_SCORE,
+  MIN_RESIZED_SCORE,
   MIN_SCORES,
   MIN_SCORE_AGAINST_VALUE,
   PROVEN_VALUE,
+  SIZE_PRIORS,
   STRONG_EVIDENCE,
   VALID_SIZE_PENALTY,
 } from './weights.ts'
@@ -60,7 +63,9 @@ export function recognise(bytes: Uint8Array, chosen: Chosen, meter: Meter, conte
   const candidates = value ? withValue(bytes, others, value) : others
   const odd = chosen.apiKey === undefined ? oddSizeOf(bytes) : undefined
   const ranking = { bytes, chosen, value, candidates, odd, isSent }
-  return behindOddSize(ranking, meter, seen) ?? asBestCandidate(ranking)
+  const found = behindOddSize(ranking, meter, seen) ?? asBestCandidate(ranking)
+  const isWeak = found.spec.format === UNRECOGNISED_FORMAT || (isValueSpec(found.spec) && !found.sure)
+  return isWeak ? (behindWrongSize(ranking, meter) ?? found) : found
 }
 
 /** The bytes with their candidates, best first. */
@@ -141,6 +146,19 @@ function behindOddSize(
   if (!inside || !(inside.clean || inside.named)) return undefined
   const sure = (inside.clean && inside.named === true) || isSure(candidates)
   return { spec: { ...inside.spec, sizeWidth: odd.width }, sure, candidates }
+}
+
+/** The last resort: a sound response after a size that is far off, such as a 0 that was never filled in. */
+function behindWrongSize({ bytes, chosen, value }: Ranking, meter: Meter): Recognised | undefined {
+  const mayBeSize = bytes.length >= MIN_UNSIZED_BYTES && int32At(bytes, 0) >>> 0 <= MAX_SMALL_NUMBER
+  if (!mayBeSize || chosen.side === 'request') return undefined
+  const asResponse = { ...chosen, format: 'size+header+body', side: 'response' } as const
+  const candidates = candidatesFor(withRightSize(bytes, { width: 4 }), asResponse, meter, [], false)
+    .filter(({ clean, isAbsurd, score }) => clean && !isAbsurd && score >= MIN_RESIZED_SCORE)
+    .map(({ spec, score }) => ({ spec, clean: false, score: score - SIZE_PRIORS.whole }))
+  const [best] = candidates
+  if (!best || (value && value.score >= best.score)) return undefined
+  return { spec: best.spec, sure: false, candidates: value ? [...candidates, value] : candidates }
 }
 
 /** The best candidate that is likely enough, or else the closest spec. */

@@ -159,6 +159,8 @@ export const MIN_SCORE_WITH_VALID_SIZE = -10
 export const MIN_UNSIZED_SCORE = 0
 /** What a message without a size needs if it does not end with the bytes, so that no end confirms it. */
 export const MIN_START_SCORE = 24
+/** What a response needs after a size that is far off was replaced with the right one. */
+export const MIN_RESIZED_SCORE = 36
 /** What a broken message needs to count as the API that the user chose. Most bytes begin some version of any API. */
 export const MIN_CHOSEN_SCORE = { nearEnd: -10, min: 8, perByte: 0.4, max: 20 } as const
 /** The lead over the next candidate that makes the best one sure. */
