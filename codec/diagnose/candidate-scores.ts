@@ -38,8 +38,12 @@ function unsizedPrior(format: FrameSpec['format']): number {
   if (format === 'body') return FORMAT_PRIORS.body
   if (format.endsWith('-index')) return FORMAT_PRIORS.index
   if (COMMONLY_PASTED_FORMATS.test(format)) return FORMAT_PRIORS.commonlyPasted
+  return isKafkaFormat(format) ? FORMAT_PRIORS.ofKafka : FORMAT_PRIORS.other
+}
+
+export function isKafkaFormat(format: FrameSpec['format']): boolean {
   const group = formatNamed(format.slice(format.indexOf(':') + 1))?.group
-  return group === undefined || KAFKA_FORMAT_GROUPS.has(group) ? FORMAT_PRIORS.ofKafka : FORMAT_PRIORS.other
+  return group === undefined || KAFKA_FORMAT_GROUPS.has(group)
 }
 
 /** Clients log these when a rebalance fails. */

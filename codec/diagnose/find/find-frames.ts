@@ -27,6 +27,7 @@ import { LOGGED_PROBLEM } from '../../input/prose/no-bytes.ts'
 import { findKafkaJsonFits } from '../../nested/values/detect-kafka-json.ts'
 import type { FindOptions, FoundFrame, FoundInput, StopSignal } from './found-frame.ts'
 import { contextOf, inspectNested, RequestsOfOtherForms } from './frame-context.ts'
+import { preferJoinedFields } from './joined-fields.ts'
 import { LoggedFrames } from './logged-frames.ts'
 import { textAsValue, withoutRecordsLength, withRecordsLength, withReplacements } from './unframed.ts'
 import { toPrintedFrame } from './printed-frames.ts'
@@ -196,8 +197,9 @@ export function recogniseInput(
   if (text === undefined) return asBinaryInput(bytes())
   // Its arrays of numbers and its base64 are fields, not the bytes of a frame.
   if (form === undefined && findKafkaJsonFits(text).length > 0) return asBinaryInput(bytes())
-  const found = parseInput(text, { form, spans })
-  if (form !== undefined || !isInputProblem(found) || found.problem !== 'no-bytes') return found
+  if (form !== undefined) return parseInput(text, { form, spans })
+  const found = preferJoinedFields(text, parseInput(text, { spans }), spans)
+  if (!isInputProblem(found) || found.problem !== 'no-bytes') return found
   // The response of a web server is text without a dump, but it can still be recognised.
   const foreign = foreignProtocol(bytes())
   return (foreign && foreign.protocol !== 'text') || (isJsonValue(text) && !isErrorInJsonLog(text, found))

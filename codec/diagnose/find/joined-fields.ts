@@ -1,0 +1,191 @@
+/**
+ * Decides whether lines are one message that is written field by field. The readers of text rely on a size to join them,
+ * and in such a message the size is often the mistake. Here a Kafka schema must read every byte, as written or after the
+ * first fix.
+ */
+import { concat, sameBytes, spliced } from '../../bytes/byte-arrays.ts'
+import { bareSpec, type FrameSpec, hasHeader, isFrame } from '../../frame/frame-spec.ts'
+import { decodePlain } from '../../frame/decode.ts'
+import { withApiHints } from '../../input/api-hints.ts'
+import { type FieldBlock, findFieldBlocks, joinFields, replaceBlock } from '../../input/by-field/field-blocks.ts'
+import type { FieldLine } from '../../input/by-field/field-line.ts'
+import { extentOf, itemsOf, overlap, subtract } from '../../input/claims.ts'
+import { hasDumpShape } from '../../input/dumps/dump-shape.ts'
+import { DUMP_FORMS } from '../../input/dumps/hex-dump.ts'
+import { Skips } from '../../input/form-reader.ts'
+import { type InputChunk, type InputProblem, isInputProblem, type ParsedInput } from '../../input/parsed-input.ts'
+import { readPlain } from '../../input/plain/plain-first.ts'
+import { isProven, MIN_FRAME_BYTES, resemblesFrame } from '../../input/proof.ts'
+import { isStructured, MAX_MIXED_LENGTH } from '../../input/rank-readings.ts'
+import { SourceText } from '../../input/source-text.ts'
+import { areFrames, beginWithRequest } from '../../input/whole-frames.ts'
+import type { Layout } from '../../layout/layout.ts'
+import { isKafkaFormat } from '../candidate-scores.ts'
+import { diagnose } from '../diagnose.ts'
+import { identifyFrames } from '../identify.ts'
+import { hasAbsurdValues, plausibility } from '../plausibility.ts'
+import { decodesCleanly } from '../severe-problems.ts'
+
+type Parsed = ParsedInput | InputProblem
+
+/** For one text. Each trial compares bytes with all APIs. */
+const MAX_TRIALS = 24
+/** Two numbers fit some schema by chance. */
+const MIN_FIELDS = 3
+const HEX_OR_ZERO = /\b0|\\[xu]|\b[\da-f]{2}\b|[\da-f]{6}|AA/i
+const REFUSALS: readonly InputProblem['problem'][] = ['tls-key-log', 'private-key', 'json-frame', 'log-line']
+
+/** What the readers found, with each message that is written field by field in one chunk. */
+export function preferJoinedFields(text: string, found: Parsed, spans: boolean): Parsed {
+  const isFinal = isInputProblem(found) ? REFUSALS.includes(found.problem) : found.capture !== undefined
+  const source = new SourceText(text, spans)
+  if (isFinal || text.length > MAX_MIXED_LENGTH || readPlain(source)) return found
+  const start = isInputProblem(found) || found.form === 'text' ? readNothing(source) : found
+  const joiner = new Joiner(source)
+  const joined = findFieldBlocks(source).reduce((input, block) => joiner.join(input, block), start)
+  return joined === start ? found : joined
+}
+
+function readNothing(source: SourceText): ParsedInput {
+  const skips = new Skips(source)
+  skips.addTrimmed(0, source.text.length, 'prose')
+  return { form: 'text', chunks: [], skipped: skips.list(), alternatives: [] }
+}
+
+/** How a schema reads all bytes of a chunk. */
+interface Fit {
+  readonly spec: FrameSpec
+  readonly isPlausible: boolean
+  readonly sure: boolean
+  readonly mistake: 'none' | 'size' | 'other'
+}
+
+class Joiner {
+  #trials = 0
+
+  constructor(readonly source: SourceText) {}
+
+  join(input: ParsedInput, block: FieldBlock): ParsedInput {
+    const rivals = input.chunks.filter((chunk) => overlap(extentOf(chunk), block))
+    if (this.#isSettled(input, block, rivals)) return input
+    const previous = input.chunks.findLast((chunk) => extentOf(chunk).end <= block.start)
+    const whole = this.#asMessage(block.paragraphs.flat(), rivals, previous)
+    const chunks = whole ? [whole] : this.#divide(block.paragraphs, rivals, previous)
+    const isNew = chunks?.some(({ bytes }) => !rivals.some((rival) => sameBytes(rival.bytes, bytes)))
+    return chunks && isNew === true ? replaceBlock(this.source, input, block, chunks) : input
+  }
+
+  /** Whether the readers know more about these lines, or have left nothing to join. */
+  #isSettled(input: ParsedInput, block: FieldBlock, rivals: readonly InputChunk[]): boolean {
+    const lines = block.paragraphs.flat()
+    if (rivals.length === 0 && lines.length < MIN_FIELDS) return true
+    const isKnown = itemsOf(input).some((item) => {
+      const extent = extentOf(item)
+      if (!overlap(extent, block)) return false
+      if (!('bytes' in item) || isStructured(item) || item.holes.length > 0) return true
+      const isDump = DUMP_FORMS.includes(item.form ?? input.form) && hasDumpShape(this.source, extent)
+      // A reader can have added a string of the code around, but nothing else may get lost.
+      const hasMoreFields = subtract([extent], [block]).some(({ start, end }) =>
+        HEX_OR_ZERO.test(this.source.text.slice(start, end)),
+      )
+      const isFrameInNote = resemblesFrame(item.bytes) && !lines.some(({ sink }) => overlap(sink.extent, extent))
+      return isDump || hasMoreFields || isFrameInNote
+    })
+    const read = rivals.map(({ bytes }) => bytes)
+    const hasAllBytes = sameBytes(concat(read), concat(lines.map(({ sink }) => sink.view())))
+    return isKnown || (hasAllBytes && (read.length === 1 || read.every(resemblesFrame)))
+  }
+
+  /** Several frames, such as a request and its response. They must use all paragraphs. */
+  #divide(
+    paragraphs: FieldBlock['paragraphs'],
+    rivals: readonly InputChunk[],
+    previous: InputChunk | undefined,
+  ): InputChunk[] | undefined {
+    for (let count = 1; count < paragraphs.length && this.#trials < MAX_TRIALS; count++) {
+      const [lines, rest] = [paragraphs.slice(0, count).flat(), paragraphs.slice(count)]
+      if (!resemblesFrame(concat(lines.map(({ sink }) => sink.view())))) continue
+      const first = this.#asMessage(lines, rivals, previous)
+      if (!first) continue
+      const last = this.#asMessage(rest.flat(), rivals, first)
+      const others = last ? [last] : this.#divide(rest, rivals, first)
+      if (others) return [first, ...others]
+    }
+    return undefined
+  }
+
+  #asMessage(
+    lines: readonly FieldLine[],
+    others: readonly InputChunk[],
+    previous: InputChunk | undefined,
+  ): InputChunk | undefined {
+    if (++this.#trials > MAX_TRIALS) return undefined
+    const chunk = this.#withHints(joinFields(this.source, lines), previous)
+    const { bytes } = chunk
+    const rivals = others.filter((other) => overlap(extentOf(other), extentOf(chunk)))
+    const proven = rivals.find((rival) => isProvenRival(rival.bytes, bytes))
+    if (proven && sameBytes(proven.bytes, bytes)) return proven
+    const hasRightSize = areFrames(bytes) && (lines.length >= MIN_FIELDS || beginWithRequest(bytes))
+    if (hasRightSize && !proven) return chunk
+    if (bytes.length < MIN_FRAME_BYTES || !(resemblesFrame(bytes) || mayBeFields(lines))) return undefined
+    const fit = findFit(chunk, previous)
+    if (!fit) return undefined
+    if (proven) return lines.length >= MIN_FIELDS && beatsSize(fit, findFit(proven, previous)) ? chunk : undefined
+    if (resemblesFrame(bytes) && hasHeader(fit.spec)) return chunk
+    if (!fit.isPlausible || (lines.length < MIN_FIELDS && fit.mistake !== 'none')) return undefined
+    const isSound = (rival: InputChunk): boolean => findFit(rival, previous)?.mistake === 'none'
+    const areMessages = rivals.length === lines.length && rivals.slice(0, MIN_FIELDS).every(isSound)
+    return areMessages ? undefined : chunk
+  }
+
+  #withHints(chunk: InputChunk, previous: InputChunk | undefined): InputChunk {
+    const chunks = previous ? [previous, chunk] : [chunk]
+    return withApiHints(this.source, { form: 'hex-in-text', chunks, skipped: [], alternatives: [] }).chunks.at(-1)!
+  }
+}
+
+/** A count and its elements look like a small frame. A batch, or a request without its size, can follow other fields. */
+function isProvenRival(rival: Uint8Array, joined: Uint8Array): boolean {
+  if (areFrames(rival)) return 2 * rival.length > joined.length
+  return isProven(rival) && (rival.length >= joined.length || sameBytes(rival, joined.subarray(0, rival.length)))
+}
+
+/** A wrong size can end where a line does. What it then seems to prove is broken, or fits another API by chance. */
+function beatsSize(joined: Fit, sized: Fit | undefined): boolean {
+  if (!hasHeader(joined.spec)) return false
+  const hasSoundFields = joined.mistake !== 'other'
+  if (sized?.mistake !== 'none') return hasSoundFields
+  const isConfirmed = sized.sure || sized.spec.apiKey === joined.spec.apiKey
+  return !isConfirmed && (hasSoundFields || !sized.isPlausible)
+}
+
+/** Lines of one width are rather a list of values. A single line of code can hold all fields. */
+function mayBeFields(lines: readonly FieldLine[]): boolean {
+  if (lines.length === 1) return lines[0]!.notation === 'literals'
+  return lines.length >= MIN_FIELDS && lines.some(({ sink }) => sink.length !== lines[0]!.sink.length)
+}
+
+/** Undefined for several frames, a generic value, a truncated frame, and a mistake without a fix. */
+function findFit(chunk: InputChunk, previous: InputChunk | undefined): Fit | undefined {
+  const { bytes } = chunk
+  const frame = identifyFrames(previous && beginWithRequest(previous.bytes) ? [previous, chunk] : [chunk]).at(-1)
+  if (!frame || frame.end - frame.start < bytes.length || frame.foreign) return undefined
+  const spec = bareSpec(frame)
+  if (!isFrame(spec) && !isKafkaFormat(spec.format)) return undefined
+  const layout = decodePlain(bytes, spec)
+  if (isFrame(spec) && (layout.subject.apiKey ?? -1) < 0) return undefined
+  const fit = (mistake: Fit['mistake'], sound: Layout): Fit => ({
+    spec,
+    sure: frame.sure,
+    mistake,
+    isPlausible: isPlausible(sound),
+  })
+  if (decodesCleanly(layout)) return fit('none', layout)
+  const [first] = diagnose(bytes, spec, { ...frame, spec, layout }).explanations
+  if (!first || first.doubt === 'cut') return undefined
+  const fixed = decodePlain(spliced(bytes, first.fix?.changes ?? []), first.fixedSpec ?? bareSpec(first))
+  return fit(first.code.startsWith('size-') ? 'size' : 'other', fixed)
+}
+
+/** Some schemas read any bytes of the right length. */
+const isPlausible = (layout: Layout): boolean => plausibility(layout) > 0 && !hasAbsurdValues(layout)
