@@ -78,7 +78,8 @@ class Joiner {
   /** Whether the readers know more about these lines, or have left nothing to join. */
   #isSettled(input: ParsedInput, block: FieldBlock, rivals: readonly InputChunk[]): boolean {
     const lines = block.paragraphs.flat()
-    if (rivals.length === 0 && lines.length < MIN_FIELDS) return true
+    const isUsualPaste = rivals.length === 0 || rivals.some(({ bytes }) => resemblesFrame(bytes))
+    if (lines.length < MIN_FIELDS && isUsualPaste) return true
     const isKnown = itemsOf(input).some((item) => {
       const extent = extentOf(item)
       if (!overlap(extent, block)) return false
@@ -123,6 +124,9 @@ class Joiner {
     const chunk = this.#withHints(joinFields(this.source, lines), previous)
     const { bytes } = chunk
     const rivals = others.filter((other) => overlap(extentOf(other), extentOf(chunk)))
+    // The readers know more ways to write a whole message on one line.
+    const isRead = lines.length === 1 && rivals.length === 1 && rivals[0]!.bytes.length >= bytes.length
+    if (isRead && extentOf(rivals[0]!).end <= this.source.lineEnd(lines[0]!.line)) return rivals[0]
     const proven = rivals.find((rival) => isProvenRival(rival.bytes, bytes))
     if (proven && sameBytes(proven.bytes, bytes)) return proven
     const hasRightSize = areFrames(bytes) && (lines.length >= MIN_FIELDS || beginWithRequest(bytes))

@@ -85,12 +85,15 @@ function readHex(masked: MaskedLine): LineReading | undefined {
 
 const blank = (text: string): string => ' '.repeat(text.length)
 
+/** After a run: a typing error, a byte before punctuation, or an ellipsis. */
+const MORE_BYTES = /^ (?:0\w|\w{1,3} [\da-f]{2} [\da-f]{2}\b|\d 0|[\da-f]{2}[^\w\s]|\.{3}|…)/i
+
 function readRun({ source, line, offset, code }: MaskedLine, run: Range, notation: FieldLine['notation']): LineReading {
   const end = run.start + withoutNote(code.slice(run.start, run.end), code.slice(run.end)).length
   const sink = new ByteSink(source)
   pushGroups(source, { start: offset + run.start, end: offset + end }, sink)
   const rest = code.slice(end)
-  if (/^ (?:0\w|\w{1,3} [\da-f]{2} [\da-f]{2}\b|\d 0|\.{3}|…)/i.test(rest)) return 'opaque'
+  if (MORE_BYTES.test(rest)) return 'opaque'
   // In `00 05 "tiles"` the string is the next field. Behind its own bytes, it is a note.
   const [quoted = '', inner = ''] = /^\s+["'](~+)/.exec(rest) ?? []
   const innerEnd = offset + end + quoted.length
