@@ -23,8 +23,8 @@ import { describeWrongNames } from './topic-names.ts'
 
 /** The first packet of a capture is within these bytes. */
 const HEAD_BYTES = 1 << 20
-/** A data folder holds log directories, which hold partitions. */
-const MAX_DEPTH = 2
+/** Enough for copies of several brokers, such as `broker-1/var/lib/kafka/data/orders-0`. */
+const MAX_DEPTH = 6
 const MAX_NAMED = 5
 /** Such a file is opened even if it does not start like a capture, so that the user learns what is wrong with it. */
 const CAPTURE_NAME = /\.(pcap|pcapng|cap)\d*(\.gz|\.zst)?$/

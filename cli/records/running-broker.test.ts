@@ -29,7 +29,7 @@ it('counts only live records, and says so once', async () => {
 })
 
 it.each([
-  ['a/paid-0', 'b/paid-0', 'paid-0 in b'],
+  ['a/var/lib/kafka/data/paid-0', 'b/var/lib/kafka/data/paid-0', 'paid-0 in b'],
   [`paid-0.${'a'.repeat(32)}-delete`, `paid-0.${'b'.repeat(32)}-stray`, `paid-0.${'b'.repeat(32)}-stray`],
 ])('keeps the markers of %s and %s apart', async (first, second, name) => {
   const folder = folderWith({ [`${first}/${ZERO}.log`]: PAID, [`${second}/${ZERO}.log`]: BEHIND })

@@ -10,6 +10,8 @@ export interface Connection {
   looseLog?: LooseLog
   /** @internal For a broker's file, if the list has another folder of its partition before. */
   otherFolder?: OtherFolder | undefined
+  /** @internal For a broker's file: its entry in `FrameList.logStarts`. */
+  logStart?: number | undefined
   /** Connections are numbered by their first packet, like Wireshark's TCP streams. */
   readonly index: number
   /** `10.0.0.7:43122` for each side; empty if unknown. */

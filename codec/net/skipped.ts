@@ -30,7 +30,7 @@ const WORDING = {
   'damaged-line': ['line is truncated or malformed', 'lines are truncated or malformed'],
   'damaged-file': ['truncated or damaged part of a file', 'truncated or damaged parts of files'],
   'empty-file': ['empty file', 'empty files'],
-  'retired-file': ['file that Kafka would not load', 'files that Kafka would not load'],
+  'retired-file': ['retired or unfinished file', 'retired or unfinished files'],
   'refused-file': ['file is unsupported or over a limit', 'files are unsupported or over a limit'],
 } as const satisfies Record<string, readonly [string, string]>
 

@@ -215,3 +215,20 @@ test('a renamed segment is a log, but a text log and other files of batches are 
     await expect(page.getByRole('heading', { name: 'Record set' })).toBeVisible()
   }
 })
+
+test('a running broker’s folder shows its notes, and what a consumer gets of the first replica', async ({ page }) => {
+  await dropFiles(page, [
+    { name: 'one/log-start-offset-checkpoint', bytes: Buffer.from('0\n1\npaid 0 1\n') },
+    { name: `one/${PAID.name}`, bytes: PAID.bytes.subarray(0, 301) },
+    { ...PAID, name: `one/${PAID.name}.deleted` },
+    { ...PAID, name: `two/${PAID.name}` },
+  ])
+  for (const text of [
+    /^Left out .*\.log\.deleted/,
+    'paid-0 in one starts at offset 1',
+    'deleted before 1',
+    'end of these files 4',
+    /gets (0|none) of these 2 records/,
+  ])
+    await expect(page.getByText(text).first()).toBeVisible()
+})

@@ -76,7 +76,9 @@ async function readCopy(topic: string) {
     files.map(([name, bytes]) => new File([bytes], `logs/${name}`)),
     '',
   )
-  await expect.poll(() => site.state.log?.partitions).toMatchObject([{ name: `${topic}-0`, readable: records.length }])
+  await expect
+    .poll(() => site.state.log?.partitions)
+    .toMatchObject([{ name: `${topic}-0`, records: records.length, readable: (await consume(topic)).length }])
   expect(site.state.remarks).toEqual(notes.split('\n').filter((note) => !note.startsWith('Skipped')))
   return { records, notes }
 }

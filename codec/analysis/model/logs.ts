@@ -100,6 +100,8 @@ export class Logs {
       end: baseOffsetOfFile(name) ?? Infinity,
       frame: session.first - 1,
     }
+    const { logStart } = session.connection
+    if (logStart !== undefined && !this.#files.has(session)) file.partition.logStartOffset.infer(logStart, frame, '')
     this.#files.set(session, file)
     row ??= Object.assign(new PartitionRow(-1, -1, 0), { end: bytes.length })
     // After bytes that could not be read, a gap proves nothing.

@@ -67,6 +67,8 @@ export class Partition {
   scannedOffset = 0
   /** The latest timestamp of a batch in a log file, in Unix ms; -1 without files. */
   fileTimestamp = -1
+  /** @internal Where the longest of its further folders ends, such as those of other replicas; -1 without any. */
+  endInOtherFolders = -1
   /** Records that captured Produce requests have stored. */
   stored = 0
   /** @internal */

@@ -109,7 +109,11 @@ export class Reads {
   #takeBatchesOf(frame: SeenFrame, partition: Partition, row: PartitionRow): void {
     const { connection } = frame.session
     const log = connection.otherFolder ? this.unnamed.of(connection) : partition
-    const end = this.#scanBatches(frame, partition, row, log)
+    const end = this.#scanBatches(frame, log, row)
+    if (log !== partition) {
+      partition.fetched += row.records
+      partition.endInOtherFolders = Math.max(partition.endInOtherFolders, end)
+    }
     if (frame.apiKey >= 0 || end < 0) return
     const first = this.#batches.open(frame.bytes, row.start, row.end)
     if (first.next()) log.fileTimestamp = Math.max(log.fileTimestamp, first.maxTimestamp, 0)
@@ -288,18 +292,18 @@ export class Reads {
     keepLongest(cursor)
   }
 
-  /** Returns the offset after the last whole batch, or -1. Each folder of a partition has a `log` for its transactions. */
-  #scanBatches(frame: SeenFrame, partition: Partition, row: PartitionRow, log = partition): number {
+  /** Returns the offset after the last whole batch, or -1. */
+  #scanBatches(frame: SeenFrame, partition: Partition, row: PartitionRow): number {
     let end = -1
     partition.fetched += row.records
     for (const batch = this.#batches.open(frame.bytes, row.start, row.end); batch.next() && !batch.isTruncated;) {
       end = batch.lastOffset + 1
       this.writes.takeFetchedBatch(partition, batch, frame.apiKey < 0 ? -1 : frame.index, row.place)
-      if (end <= log.scannedOffset) continue
+      if (end <= partition.scannedOffset) continue
       // The marker of an open transaction can be among the offsets that were not seen.
-      if (batch.baseOffset > log.scannedOffset && frame.apiKey >= 0) log.openTransactions?.clear()
-      log.scannedOffset = end
-      if (batch.isTransactional) followTransaction(log, batch, frame.index)
+      if (batch.baseOffset > partition.scannedOffset && frame.apiKey >= 0) partition.openTransactions?.clear()
+      partition.scannedOffset = end
+      if (batch.isTransactional) followTransaction(partition, batch, frame.index)
     }
     if (end > (partition.logEndOffset.value ?? -1) && end >= row.highWatermark)
       partition.logEndOffset.infer(end, frame, 'Records', row)

@@ -30,6 +30,11 @@ export interface PartitionFigures {
 
 const recordsOf = ({ produced, fetched }: Partition): number => produced + fetched
 
+function findHighestEnd(partition: Partition): number | null {
+  const end = Math.max(logEndOf(partition)?.value ?? -1, partition.endInOtherFolders)
+  return end < 0 ? null : end
+}
+
 /** By topic name, then by index. By default of all topics. */
 export function listPartitions(model: ClusterModel, topics?: ReadonlySet<string>): PartitionFigures[] {
   const owners = findOwners(model)
@@ -48,7 +53,7 @@ export function listPartitions(model: ClusterModel, topics?: ReadonlySet<string>
         fetched: one.fetched,
         share: total === 0 ? null : Math.round((1e4 * recordsOf(one)) / total) / 1e4,
         highWatermark: one.highWatermark.value ?? null,
-        logEndOffset: logEndOf(one)?.value ?? null,
+        logEndOffset: findHighestEnd(one),
         lastStableOffset: one.lastStableOffset.value ?? null,
         consumers: listConsumers(one, owners.get(one)),
       }))

@@ -16,7 +16,7 @@ import { findTrimmedLogs } from './log-starts.ts'
 import { type BrokerFile, toBrokerFile } from './stored-files.ts'
 
 interface LiveFileOptions<Input> {
-  /** Counts what is left out. */
+  /** Gets the count of what is left out, and where logs start. */
   readonly list?: FrameList | undefined
   readonly onRemark?: ((text: string) => void) | undefined
   /** The decompressed bytes of an input; undefined if it can be read only once. */
@@ -46,13 +46,14 @@ export async function selectLiveFiles<Input extends Pick<SourceInput, 'name' | '
   }
 
   const leftOut = new Set(files.filter(isLeftOut))
-  list?.skip('retired-file', leftOut.size)
-  if (list && liveSegments.length > 0) list.hasSegments = true
-  if (onRemark) {
-    const kept = files.filter((file) => !leftOut.has(file))
-    const lastCopies = kept.filter((file) => file.isSegment && !isLive(file))
-    const trimmed = await findTrimmedLogs(liveSegments, kept)
-    for (const note of describeLogFiles({ leftOut: [...leftOut], kept, lastCopies, trimmed })) onRemark(note)
+  const kept = files.filter((file) => !leftOut.has(file))
+  const lastCopies = kept.filter((file) => file.isSegment && !isLive(file))
+  const trimmed = await findTrimmedLogs(liveSegments, kept)
+  for (const note of describeLogFiles({ leftOut: [...leftOut], kept, lastCopies, trimmed })) onRemark?.(note)
+  if (list) {
+    list.skip('retired-file', leftOut.size)
+    list.hasSegments ||= liveSegments.length > 0
+    for (const { folder, startOffset } of trimmed) list.logStarts.set(folder.path, startOffset)
   }
   return inputs.filter((_, i) => !leftOut.has(byInput[i]!))
 }

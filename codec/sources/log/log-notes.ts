@@ -3,7 +3,8 @@ import { groupBy, unique } from '../../bytes/lists.ts'
 import { formatCount } from '../../bytes/quantities.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
 import { START_CHECKPOINT, type TrimmedLog } from './log-starts.ts'
-import { type BrokerFile, folderAndFileName } from './stored-files.ts'
+import { nameFolderBeside } from './other-folders.ts'
+import { type BrokerFile, folderAndFileName, type LogFolder } from './stored-files.ts'
 
 interface LogFileReport {
   readonly leftOut: readonly BrokerFile[]
@@ -29,22 +30,30 @@ function listFiles(files: readonly BrokerFile[]): string {
   return listSome((main.length > 0 ? main : files).map(nameOf))
 }
 
-function countRepeatedPartitions(files: readonly BrokerFile[]): number {
-  const folders = files.flatMap(({ isSegment, folder }) => (isSegment && folder.partition !== undefined ? folder : []))
-  const byPartition = groupBy(folders, ({ partition }) => partition)
-  return byPartition.filter((all) => all.some(({ path }) => path !== all[0]!.path)).length
+/** The folders of each partition that has several, in the order in which they are read. */
+function findRepeated(files: readonly BrokerFile[]): LogFolder[][] {
+  const named = files.flatMap(({ isSegment, folder }) => (isSegment && folder.partition !== undefined ? folder : []))
+  const folders = groupBy(named, ({ path }) => path).map(([folder]) => folder!)
+  return groupBy(folders, ({ partition }) => partition).filter(({ length }) => length > 1)
 }
 
 export function describeLogFiles({ leftOut, kept, lastCopies, trimmed }: LogFileReport): string[] {
-  const repeated = countRepeatedPartitions(kept)
-  const starts = trimmed.map(({ folder, startOffset }) => `${folder.name} starts at offset ${startOffset}`)
+  const repeated = findRepeated(kept)
+  function nameOf(folder: LogFolder): string {
+    const other = repeated
+      .find(([first]) => first!.partition === folder.partition)
+      ?.find(({ path }) => path !== folder.path)
+    return other ? nameFolderBeside(folder, other) : folder.name
+  }
+  const starts = trimmed.map(({ folder, startOffset }) => `${nameOf(folder)} starts at offset ${startOffset}`)
+  const isReplacedBySwap = leftOut.some(({ suffix, folder }) => suffix === undefined && !folder.isSetAside)
   return [
     leftOut.length > 0 &&
-      `Left out what Kafka has retired or not finished: ${listFiles(leftOut)}. To read such a file or folder, open it alone.`,
+      `Left out as ${isReplacedBySwap ? 'retired, unfinished or replaced by a .swap' : 'retired or unfinished'}, with any indexes: ${listFiles(leftOut)}. To read such a file or folder, open it alone.`,
     lastCopies.length > 0 &&
-      `Kafka has retired or not finished ${listFiles(lastCopies)}. These records may be the last copy, so they are read, but they are not the partition's live log.`,
-    repeated > 0 &&
-      `${formatCount(repeated, 'partition has', 'partitions have')} several folders. Each folder is read as a separate log, so a record is listed and counted once for each.`,
+      `Not part of a live log, but read because it may be the last copy: ${listFiles(lastCopies)}.`,
+    repeated.length > 0 &&
+      `${formatCount(repeated.length, 'partition has', 'partitions have')} several folders: ${listSome(repeated.flat().map(nameOf))}. They are read in this order as separate logs, and totals count all of them.`,
     starts.length > 0 &&
       `By ${START_CHECKPOINT}, ${listSome(starts)}. Records below a log's start are listed, but consumers no longer get them.`,
   ].filter((note) => note !== false)

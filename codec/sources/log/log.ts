@@ -34,8 +34,10 @@ const reread: FileSource['reread'] = async ({ files: [file] }, list, frames, sin
 
 function connectFile(list: FrameList, { name, path = name }: SourceInput): Connection {
   const connection = list.connect([folderAndFileName(path), ''])
-  const otherFolder = findOtherFolder(list, folderOfFile(path))
-  return Object.assign(connection, otherFolder && { otherFolder })
+  const folder = folderOfFile(path)
+  connection.otherFolder = findOtherFolder(list, folder)
+  connection.logStart = list.logStarts.get(folder.path)
+  return connection
 }
 
 /** Segments and snapshots. Without the name of one, the file has to have a batch near its start. */

@@ -19,15 +19,19 @@ export function findOtherFolder(list: FrameList, folder: LogFolder): OtherFolder
   const known = partitions.get(partition) ?? { first: folder, others: new Map<string, OtherFolder>() }
   foldersOfLists.set(list, partitions.set(partition, known))
   if (path === known.first.path) return undefined
-  if (!known.others.has(path)) known.others.set(path, { name: nameFolder(folder, known) })
+  if (!known.others.has(path)) known.others.set(path, { name: nameUniquely(folder, known) })
   return known.others.get(path)
 }
 
-/** `orders-0 in broker-2`: with the part of its path that differs from the first folder's. */
-function nameFolder({ name, parent, isSetAside }: LogFolder, { first, others }: PartitionFolders): string {
-  const firstParts = first.parent.split('/')
-  const differing = parent.split('/').filter((part, i) => part !== firstParts[i])
-  const wanted = isSetAside ? name : `${name} in ${differing.join('/') || '.'}`
+/** `orders-0 in broker-2`: with the part of its path that differs from the other folder's. */
+export function nameFolderBeside({ name, parent, isSetAside }: LogFolder, other: LogFolder): string {
+  const otherParts = other.parent.split('/')
+  const differing = parent.split('/').filter((part, i) => part !== otherParts[i])
+  return isSetAside ? name : `${name} in ${differing.join('/') || '.'}`
+}
+
+function nameUniquely(folder: LogFolder, { first, others }: PartitionFolders): string {
+  const wanted = nameFolderBeside(folder, first)
   const isTaken = [...others.values()].some((other) => other.name === wanted)
   return isTaken ? `${wanted} (${others.size + 2})` : wanted
 }

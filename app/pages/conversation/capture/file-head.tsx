@@ -14,6 +14,8 @@ import { FilterField } from './filter-field.tsx'
 import { CoverageNotes, SaveMenu } from './head-parts.tsx'
 import { TopicNamesNote } from './topic-names-note.tsx'
 
+const MAX_OPEN_NOTES = 4
+
 const refuse = (): void =>
   warn('This is not a TLS key log: it has no line such as CLIENT_RANDOM or CLIENT_TRAFFIC_SECRET_0.')
 
@@ -49,6 +51,8 @@ export function FileHead({ state, parts, source }: FileHeadProps) {
   const { phase, name, exchanges, connections, clients, brokers, duration, size, bytesRead, hasSecrets } = state
   const { hasKeys = false, withoutKey = 0 } = state
   const isReading = phase === 'reading'
+  // They say which of the listed records a consumer would not get.
+  const hasFewLogNotes = state.log !== undefined && state.remarks.length <= MAX_OPEN_NOTES
   const title = useRef<HTMLHeadingElement>(null)
   // The heading mounts after the page has tried to focus it, so it takes the focus itself.
   useEffect(() => {
@@ -109,7 +113,7 @@ export function FileHead({ state, parts, source }: FileHeadProps) {
       )}
       {withoutKey > 0 && <EncryptedNote count={withoutKey} />}
       {(phase === 'done' || phase === 'stopped') && <TopicNamesNote unnamed={state.unnamedTopics} />}
-      {source ?? (!isReading && <CoverageNotes state={state} isOpen={exchanges === 0} />)}
+      {source ?? (!isReading && <CoverageNotes state={state} isOpen={exchanges === 0 || hasFewLogNotes} />)}
       {(hasSecrets || hasKeys) && phase === 'done' && !source && (
         <p className="list-note">{`Not added to recent documents: it holds ${hasKeys ? 'session keys' : 'a password or a token'}`}</p>
       )}

@@ -179,7 +179,11 @@ function Content({ row }: { readonly row: ExchangeRow }) {
   return (
     <>
       <i className={`strip-cell is-${transaction?.kind ?? 'data'}`} data-region={isControl ? 'batch' : 'record'} />
-      {isControl ? <b>{nameRow(row)}</b> : formatCount(batch.records, 'record')}{' '}
+      {isControl ? (
+        <b>{nameRow(row)}</b>
+      ) : (
+        formatCount(batch.records, batch.isSnapshot ? 'snapshot record' : 'record')
+      )}{' '}
       {batch.fault && <em>{`${batch.fault} `}</em>}
       <code>{batch.value}</code>
     </>

@@ -21,6 +21,7 @@ export interface BatchSummary {
   readonly records: number
   /** The type of a control batch, such as `commit` or `leader-change`. */
   readonly control: string | undefined
+  readonly isSnapshot: boolean
   /** Of the first record: in quotation marks if it is text, and empty if there is none. */
   readonly value: string
   /** These three are -1 if the batch has none. */
@@ -115,6 +116,7 @@ export class BatchRows {
       last: lastOffset,
       records,
       control: batch.isControl ? controlTypeOf(record?.raw.key ?? null) : undefined,
+      isSnapshot: record?.batch.isSnapshot === true,
       value: record && !batch.isControl ? formatValue(record) : '',
       producerId,
       producerEpoch,

@@ -32,7 +32,7 @@ export class LogTransactions {
   readonly #kinds: RunKind[] = []
   readonly #links: (readonly number[])[] = []
 
-  constructor(list: FrameList, batches: BatchIndex | undefined) {
+  constructor(list: FrameList, batches: BatchIndex | undefined, logStart = 0) {
     const runs = new LogRuns(list, batches, list.length, {
       first: undefined,
       end: undefined,
@@ -53,7 +53,9 @@ export class LogTransactions {
         this.#add(first, kind, ended ? [ended.first, ended.last] : [])
         continue
       }
-      this.#count(kind, first, runs.records[run]!)
+      // Exact unless compaction has thinned the batch in which the log starts.
+      const offsetsFromStart = Math.max(0, runs.firsts[run + 1]! - logStart)
+      this.#count(kind, first, runs.records[run]!, offsetsFromStart)
       if (kind === 'data') continue
       if (kind === 'open' || kind === 'undecided') {
         this.#add(first, kind, [])
@@ -87,11 +89,11 @@ export class LogTransactions {
     this.#links.push(links)
   }
 
-  #count(kind: RunKind, first: number, records: number): void {
+  #count(kind: RunKind, first: number, records: number, maxReadable: number): void {
     this.records += records
     if (kind === 'open') this.firstOpen ??= first
     if (this.firstOpen !== undefined) return
     if (kind === 'undecided') this.hasUndecided = true
-    else if (kind !== 'aborted') this.readable += records
+    else if (kind !== 'aborted') this.readable += Math.min(records, maxReadable)
   }
 }

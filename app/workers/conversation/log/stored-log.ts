@@ -116,7 +116,11 @@ export class StoredLog {
       if (!partition?.batches) continue
       const log = this.#logs.get(partition)
       if (log) addFigures(log.figures, figures)
-      else this.#logs.set(partition, { figures, transactions: new LogTransactions(this.#list, partition.batches) })
+      else
+        this.#logs.set(partition, {
+          figures,
+          transactions: new LogTransactions(this.#list, partition.batches, partition.logStartOffset.value),
+        })
     }
     for (let frame = 0; frame < this.#offsets.length; frame++) {
       const state = this.#stateOf(frame)
