@@ -228,7 +228,7 @@ test('a running broker’s folder shows its notes, and what a consumer gets of t
     'paid-0 in one starts at offset 1',
     'deleted before 1',
     'end of these files 4',
-    /gets (0|none) of these 2 records/,
+    'gets 0 of these 2 records',
   ])
     await expect(page.getByText(text).first()).toBeVisible()
 })

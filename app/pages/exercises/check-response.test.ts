@@ -293,3 +293,20 @@ describe('recorded responses of Kafka', () => {
     ).toBeUndefined()
   })
 })
+
+it('reads every field of a response that has a note on each line and a wrong size', () => {
+  const lines = [
+    '00 00 00 12 size',
+    '00 00 00 07 correlation id',
+    '00 00 no error',
+    '02 one key',
+    '00 12 key',
+    '00 00 min',
+    '00 04 max',
+    '00 tags',
+    '00 00 00 00 throttle',
+    '00 tags',
+  ]
+  const { bytes } = readResponse(STAGES[0]!, lines.join('\n'))
+  expect(Buffer.from(bytes).toString('hex')).toBe('0000001200000007000002001200000004000000000000')
+})

@@ -10,6 +10,7 @@ import {
   openAllCompressed,
   parseInput,
   plural,
+  preferJoinedFields,
   sameBytes,
   type Layout,
 } from '../../../codec/index.ts'
@@ -68,7 +69,7 @@ function pickResponse({ correlationId, unanswered }: Stage, frames: readonly Uin
 export function readResponse(stage: Stage, text: string): PastedResponse {
   const bytes = new Uint8Array()
   if (text.trim() === '') return { bytes }
-  const input = parseInput(text)
+  const input = preferJoinedFields(text, parseInput(text), false)
   if (isInputProblem(input)) return { bytes, problem: formatInputProblem(input) }
   if (input.chunks.some(({ holes }) => holes.length > 0))
     return { bytes, problem: 'The text leaves out some bytes. Paste a complete dump, such as that of xxd.' }
