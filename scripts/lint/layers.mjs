@@ -146,6 +146,7 @@ function cliObjection(file, target) {
 
 /** @param {string} file @param {string} specifier */
 function cliPackageObjection(file, specifier) {
+  if (file.startsWith('cli/testing/') && specifier === 'vitest') return undefined
   if (specifier.startsWith('node:') || CLI_PACKAGES.includes(specifier) || file.endsWith('.test.ts')) return undefined
   return `cli/ imports no package but ${CLI_PACKAGES.join(', ')}, and Node's own modules by their node: names, not ${specifier}`
 }

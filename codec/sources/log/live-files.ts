@@ -13,7 +13,7 @@ import type { SourceInput } from '../source.ts'
 import { LOG } from './log.ts'
 import { describeLogFiles } from './log-notes.ts'
 import { findTrimmedLogs } from './log-starts.ts'
-import { type BrokerFile, toBrokerFile } from './stored-files.ts'
+import { type BrokerFile, toBrokerFile } from './broker-file.ts'
 
 interface LiveFileOptions<Input> {
   /** Gets the count of what is left out, and where logs start. */

@@ -2,9 +2,10 @@
 import { groupBy, unique } from '../../bytes/lists.ts'
 import { formatCount } from '../../bytes/quantities.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
+import type { BrokerFile, LogFolder } from './broker-file.ts'
 import { START_CHECKPOINT, type TrimmedLog } from './log-starts.ts'
 import { nameFolderBeside } from './other-folders.ts'
-import { type BrokerFile, folderAndFileName, type LogFolder } from './stored-files.ts'
+import { folderAndFileName } from './stored-files.ts'
 
 interface LogFileReport {
   readonly leftOut: readonly BrokerFile[]

@@ -2,7 +2,7 @@
 import { groupBy } from '../../bytes/lists.ts'
 import { parseOffsetCheckpoint } from '../../conversation/offset-checkpoint.ts'
 import { readAllBytes } from '../read-file.ts'
-import type { BrokerFile, LogFolder } from './stored-files.ts'
+import type { BrokerFile, LogFolder } from './broker-file.ts'
 
 export const START_CHECKPOINT = 'log-start-offset-checkpoint'
 

@@ -5,10 +5,11 @@ import type { Connection, FrameList } from '../../conversation/frame-list.ts'
 import { hasRightChecksum } from '../../records/walk-records.ts'
 import { readFileRecords } from '../file-records.ts'
 import type { FileSource, SourceInput } from '../source.ts'
+import { folderOfFile } from './broker-file.ts'
 import { beginsWithBatch, entrySize, mayBegin } from './entry.ts'
 import { LogReader } from './log-reader.ts'
 import { findOtherFolder } from './other-folders.ts'
-import { folderAndFileName, folderOfFile, storedKind } from './stored-files.ts'
+import { folderAndFileName, storedKind } from './stored-files.ts'
 
 /** How far to search for a batch when detecting a log. */
 const MAX_SEARCHED_BYTES = 1 << 20

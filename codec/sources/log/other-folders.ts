@@ -1,7 +1,7 @@
 /** Keeps the folders of one partition apart, such as its replicas. The first stands for the partition; each other is a log of its own. */
 import type { FrameList } from '../../conversation/frame-list.ts'
 import type { OtherFolder } from '../../net/byte-stream.ts'
-import type { LogFolder } from './stored-files.ts'
+import type { LogFolder } from './broker-file.ts'
 
 interface PartitionFolders {
   readonly first: LogFolder
