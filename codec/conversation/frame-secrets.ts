@@ -11,16 +11,15 @@ import { findSecrets, maskBytes } from '../layout/secrets.ts'
 import { KnownSecrets } from '../nested/secrets/echoed-secrets.ts'
 import { findLoginHeader } from '../nested/secrets/login-rows.ts'
 import { SASL_FRAME } from '../nested/sasl/frame.ts'
-import { CONFIG_MESSAGES, SECRET_FIELDS } from '../nested/secrets/secret-fields.ts'
-import { isSecretTopic, mayHaveSecretRecords, RECORD_MESSAGES } from '../nested/secrets/secret-records.ts'
+import { isRecordMessage, SECRET_PLACES } from '../nested/secrets/secret-fields.ts'
+import { isSecretTopic, mayHaveSecretRecords } from '../nested/secrets/secret-records.ts'
 import type { FrameList } from './frame-list.ts'
 import { specOf } from './listed-spec.ts'
 import type { Gap } from './kafka-stream.ts'
 
 /** Messages that can have secrets in any frame. An Envelope has another request in it. */
 const SECRET_MESSAGES: ReadonlySet<string> = new Set([
-  ...Object.keys(SECRET_FIELDS),
-  ...CONFIG_MESSAGES,
+  ...[...SECRET_PLACES].flatMap(([name, { fields, hasConfigs }]) => (fields || hasConfigs ? name : [])),
   'EnvelopeRequest',
   'EnvelopeResponse',
 ])
@@ -59,7 +58,7 @@ export function findFrameSecrets(
     .filter(({ start }) => !texts.has(start))
     .concat(echoes.flatMap((echo) => echo.secrets))
     .sort((a, b) => a.start - b.start)
-  if (!RECORD_MESSAGES.includes(layout.subject.schema?.name ?? '')) known.learn(layout)
+  if (!isRecordMessage(layout.subject.schema?.name ?? '')) known.learn(layout)
   const gap = gaps[0]?.at ?? bytes.length
   if (gap >= bytes.length || (secrets.length === 0 && !SECRET_MESSAGES.has(layout.subject.schema?.name ?? '')))
     return secrets
@@ -123,4 +122,4 @@ const fitsWithSecrets = (bytes: Uint8Array): boolean =>
 const canHaveSecrets = (message: string, bytes: Uint8Array): boolean =>
   SECRET_MESSAGES.has(message) ||
   message.endsWith('AlterConfigsResponse') ||
-  (RECORD_MESSAGES.includes(message) && mayHaveSecretRecords(bytes))
+  (isRecordMessage(message) && mayHaveSecretRecords(bytes))

@@ -4,7 +4,8 @@ import type { FrameIndex } from '../../conversation/units.ts'
 import type { PrintedRecord } from '../../input/parsed-input.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { recordFormats, topicFormats } from '../../nested/field-formats.ts'
-import { isSecretTopic, RECORD_MESSAGES } from '../../nested/secrets/secret-records.ts'
+import { isRecordMessage } from '../../nested/secrets/secret-fields.ts'
+import { isSecretTopic } from '../../nested/secrets/secret-records.ts'
 import type { Decompressors } from '../../records/decompress.ts'
 import {
   addToLong,
@@ -72,7 +73,7 @@ export function toRecordFrame(
 }
 
 export const canHoldRecords = (spec: FrameSpec): boolean =>
-  spec.format === 'recordset' || RECORD_MESSAGES.includes(messageNameOf(spec))
+  spec.format === 'recordset' || isRecordMessage(messageNameOf(spec))
 
 const BATCH_CAVEATS: Readonly<Record<BatchFault, Caveat>> = {
   truncated: 'truncated-batch',

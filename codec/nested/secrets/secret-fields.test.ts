@@ -12,7 +12,7 @@ import {
   secretsIn,
 } from '../../index.ts'
 import { utf8Encode } from '../../bytes/utf8.ts'
-import { CONFIG_MESSAGES, SECRET_CONFIG, SECRET_FIELDS } from './secret-fields.ts'
+import { SECRET_CONFIG, SECRET_PLACES } from './secret-fields.ts'
 
 const SECRET = 'hunter2-s3cr3t'
 const BYTES = utf8Encode(SECRET)
@@ -37,12 +37,9 @@ const maskedText = (bytes: Uint8Array, spec: Parameters<typeof decodeAs>[1]): st
 
 describe('the list of fields', () => {
   it('names fields that exist', () => {
-    const needed = [
-      ...Object.entries(SECRET_FIELDS),
-      ...CONFIG_MESSAGES.map((message) => [message, ['Name', 'Value']] as const),
-    ]
-    for (const [message, fields] of needed)
-      for (const field of fields) expect(schemaToJson(getMessage(message))).toContain(`"name": "${field}"`)
+    for (const [message, { fields = [], hasConfigs }] of SECRET_PLACES)
+      for (const field of [...fields, ...(hasConfigs ? ['Name', 'Value'] : [])])
+        expect(schemaToJson(getMessage(message))).toContain(`"name": "${field}"`)
   })
 
   it.each([

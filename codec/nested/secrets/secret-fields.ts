@@ -1,26 +1,39 @@
 /** Where messages and records hold passwords, tokens and keys. */
 
-/** The fields with secrets, by message. What cannot be read of these messages may be a secret too. */
-export const SECRET_FIELDS: Readonly<Record<string, readonly string[]>> = {
-  SaslAuthenticateRequest: ['AuthBytes'],
-  SaslAuthenticateResponse: ['AuthBytes'],
-  AlterUserScramCredentialsRequest: ['Salt', 'SaltedPassword'],
-  CreateDelegationTokenResponse: ['Hmac'],
-  DescribeDelegationTokenResponse: ['Hmac'],
-  RenewDelegationTokenRequest: ['Hmac'],
-  ExpireDelegationTokenRequest: ['Hmac'],
-  UserScramCredentialRecord: ['Salt', 'StoredKey', 'ServerKey'],
+/** Where one message can have secrets. */
+export interface SecretPlaces {
+  /** Fields that are secrets. What cannot be read of such a message may be one too. */
+  readonly fields?: readonly string[]
+  /** Whether it carries the token of a login. */
+  readonly isLogin?: true
+  /** `Name` and `Value`, and in some responses `IsSensitive` after them. */
+  readonly hasConfigs?: true
+  readonly hasRecords?: true
 }
 
-/** The messages with configurations: `Name` and `Value`, and in some responses `IsSensitive` after them. */
-export const CONFIG_MESSAGES: readonly string[] = [
-  'AlterConfigsRequest',
-  'IncrementalAlterConfigsRequest',
-  'DescribeConfigsResponse',
-  'CreateTopicsRequest',
-  'CreateTopicsResponse',
-  'ConfigRecord',
-]
+/** By the name of the message. */
+export const SECRET_PLACES: ReadonlyMap<string, SecretPlaces> = new Map<string, SecretPlaces>([
+  ['SaslAuthenticateRequest', { fields: ['AuthBytes'], isLogin: true }],
+  ['SaslAuthenticateResponse', { fields: ['AuthBytes'], isLogin: true }],
+  ['AlterUserScramCredentialsRequest', { fields: ['Salt', 'SaltedPassword'] }],
+  ['CreateDelegationTokenResponse', { fields: ['Hmac'] }],
+  ['DescribeDelegationTokenResponse', { fields: ['Hmac'] }],
+  ['RenewDelegationTokenRequest', { fields: ['Hmac'] }],
+  ['ExpireDelegationTokenRequest', { fields: ['Hmac'] }],
+  ['UserScramCredentialRecord', { fields: ['Salt', 'StoredKey', 'ServerKey'] }],
+  ['AlterConfigsRequest', { hasConfigs: true }],
+  ['IncrementalAlterConfigsRequest', { hasConfigs: true }],
+  ['DescribeConfigsResponse', { hasConfigs: true }],
+  ['CreateTopicsRequest', { hasConfigs: true }],
+  ['CreateTopicsResponse', { hasConfigs: true }],
+  ['ConfigRecord', { hasConfigs: true }],
+  ['ProduceRequest', { hasRecords: true }],
+  ['FetchResponse', { hasRecords: true }],
+  ['FetchSnapshotResponse', { hasRecords: true }],
+  ['ShareFetchResponse', { hasRecords: true }],
+])
+
+export const isRecordMessage = (name: string): boolean => SECRET_PLACES.get(name)?.hasRecords === true
 
 /** How the names of secret configurations end: those of type PASSWORD in Kafka, and similar ones of plugins. */
 export const SECRET_ENDINGS: readonly string[] = [
