@@ -51,7 +51,11 @@ export const TASKS = {
     minSpeedup: 1,
     prepare: decodingMetadata(sampleMetadata),
   },
-  decodeSmall: { what: 'Metadata with one partition to objects', prepare: decodingMetadata(smallMetadata) },
+  decodeSmall: {
+    what: 'Metadata with one partition to objects',
+    minSpeedup: 0.2,
+    prepare: decodingMetadata(smallMetadata),
+  },
   encodeRecords: {
     what: '10,000 records to bytes',
     minSpeedup: 10,

@@ -69,7 +69,7 @@ export function compareWithTshark(
 }
 
 /** CPU time and wall time of a command, in seconds. Node does not report the CPU time of a child process, so bash does. */
-function timeCommand(command) {
+export function timeCommand(command) {
   meetOtherBuild()
   const script = `LC_NUMERIC=C; TIMEFORMAT='%U %S %R'; time "$@" > /dev/null`
   // With this variable, Node parses a file of certificates at every start.

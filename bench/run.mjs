@@ -25,6 +25,7 @@ const GROUPS = [
   'large',
   'keys',
   'compression',
+  'start',
   'command',
   'hostile',
   'text',

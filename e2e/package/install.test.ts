@@ -14,6 +14,7 @@ import { someOf } from '../../codec/testdata/runs.ts'
 import { copyTree, listFolder } from '../../cli/folders.mjs'
 import { API, decodeFrame, encodeFrame, encodeRecords, valueOf } from '../../codec/index.ts'
 import { startCli } from '../support/start-cli.ts'
+import { testEveryCommand } from './every-command.ts'
 import packageJson from '../../package.json' with { type: 'json' }
 import { listEscapes } from './programs.ts'
 
@@ -105,6 +106,8 @@ for (const { name, prepare } of someOf(SOURCES))
     it('decodes a real capture', async () => {
       expect(await run(project, cli, 'frames', CAPTURE)).toMatch(/ApiVersions.*Produce.*Fetch/s)
     })
+
+    testEveryCommand(join(project, 'node_modules/wirescope/lib/cli/wirescope.js'))
 
     it('has a library with types at every entry', async () => {
       for (const file of ['main.js', 'main.ts']) writeFileSync(join(project, file), PROGRAM)
