@@ -1,6 +1,6 @@
 import { TLSSocket } from 'node:tls'
 import { expect, it, onTestFinished } from 'vitest'
-import { parseBrokerAddress } from '../tap/tap-options.ts'
+import { parseBrokerAddress } from './broker-address.ts'
 import { connectTo } from './broker-link.ts'
 import { startServer } from '../testing/fake-broker.ts'
 import { TEST_CERTIFICATE, TEST_KEY } from '../testing/test-certificate.ts'

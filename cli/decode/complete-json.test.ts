@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { InputError } from '../../codec/index.ts'
 import type { Io } from '../io.ts'
 import { runWith } from '../testing/fake-io.ts'
-import { printFrames } from './decode.ts'
+import { printFrames } from './print-frames.ts'
 import type { DiagnosedFrame } from './decode-frames.ts'
 import { frameOptions, readFrames } from './read-frames.ts'
 

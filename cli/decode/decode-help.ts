@@ -1,7 +1,6 @@
-/** The help of `wirescope decode`, and the parts that other commands share. */
+/** The help for the options that say how frames are read and printed. */
 import { KEYLOG_HELP } from '../frames/input-options.ts'
 import { TOPIC_NAME_HELP } from '../frames/topic-names.ts'
-import { columns } from '../help.ts'
 import { KNOWN_TOPICS, listInputForms } from '../../codec/index.ts'
 import { SCHEMA_HELP } from '../schemas/schema-options.ts'
 
@@ -38,22 +37,3 @@ export const PRINT_HELP: typeof READ_HELP = [
   ['--show-secrets', 'show passwords and tokens; by default they are masked'],
   ['--color WHEN', 'auto (on a terminal, unless NO_COLOR is set), always, never'],
 ]
-
-export const DECODE_HELP = `Usage: wirescope decode [OPTIONS] [FILE]
-
-Decodes Kafka frames, record batches and values from FILE or from standard input. The input can be raw bytes, a capture,
-or text in nearly any format: hex, dumps, source code literals, base64, log lines. It detects the format, and the
-API, version and side of each frame. Options override this.
-
-Options:
-${columns([...READ_HELP, ...PRINT_HELP])}
-
-Exit status: 0 decoded, remarks and warnings included; 1 truncated or malformed input; 2 usage error.
-
-Examples:
-  echo '0000000f 0012 0000 00000001 0005 68656c6c6f' | wirescope decode
-  wirescope decode dump.txt --format json
-  wirescope decode response.bin --api Fetch --version 12 --side response --format hex
-  wirescope decode 00000000000000000000.log --layout recordset
-  tcpdump -r capture.pcap -X port 9092 | wirescope decode --format jsonl
-`

@@ -10,7 +10,7 @@ import {
 import { choiceOption, flagOption, textOption } from '../arguments.ts'
 import { COLOUR_CHOICES, painter } from '../colours.ts'
 import { type Arguments, UsageError } from '../command.ts'
-import { columns } from '../help.ts'
+import { columns } from '../columns.ts'
 import type { Io } from '../io.ts'
 import { NODE_DECOMPRESSORS } from '../node-engines.ts'
 import { SCHEMA_HELP, SCHEMA_OPTIONS } from '../schemas/schema-options.ts'

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { API } from '../../codec/index.ts'
 import { requestOf, startScriptedBroker } from '../testing/scripted-broker.ts'
 import { servePage } from '../server/page-server.ts'
-import { parseBrokerAddress } from '../tap/tap-options.ts'
+import { parseBrokerAddress } from '../broker/broker-address.ts'
 import { startBrokerSession } from './broker-session.ts'
 
 const REQUEST = requestOf('DescribeGroups', 0, { groups: ['billing'] })

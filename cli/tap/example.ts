@@ -7,7 +7,7 @@ import { FrameList, readConversation } from '../../codec/index.ts'
 import type { Io } from '../io.ts'
 import { UsageError } from '../command.ts'
 import type { TapOptions } from './forward/tap.ts'
-import { parseBrokerAddress } from './tap-options.ts'
+import { parseBrokerAddress } from '../broker/broker-address.ts'
 import { node } from '../node-modules.ts'
 
 interface RecordedFrame {

@@ -4,6 +4,7 @@ import { type Arguments, UsageError } from '../command.ts'
 import type { Io } from '../io.ts'
 import { nodeMemory } from './forward/node-memory.ts'
 import type { TapOptions } from './forward/tap.ts'
+import { parseBrokerAddress } from '../broker/broker-address.ts'
 import { checkTlsFiles, readTlsOptions, TLS_OPTIONS } from '../broker/tls-options.ts'
 
 export const FORWARD_OPTIONS = {
@@ -45,16 +46,6 @@ export async function forwardOptions(
     ...(port !== undefined && { port }),
     ...(tls && { tls }),
   }
-}
-
-/** Reads `kafka-1:9092` and `[::1]:9092`. Like Kafka's clients, it skips a listener name such as `SASL_SSL://`. */
-export function parseBrokerAddress(text: string): TapOptions['brokers'][number] {
-  const address = text.trim().replace(/^[\w%.-]*:\/\//, '')
-  const [, ipv6, name, digits] = /^(?:\[([\da-f:.]+)\]|([^\s:[\]]+)):(\d{1,5})$/i.exec(address) ?? []
-  const port = Number(digits)
-  if (digits === undefined || port < 1 || port > 65535)
-    throw new UsageError(`a broker needs a host and a port, such as kafka-1:9092, not "${text}"`)
-  return { host: ipv6 ?? name!, port }
 }
 
 const isLoopback = (host: string): boolean => /^(?:localhost|127(?:\.\d+){3}|::1)$/i.test(host)

@@ -1,0 +1,13 @@
+/** The address of a broker, as users type it. */
+import type { BrokerAddress } from '../../codec/index.ts'
+import { UsageError } from '../command.ts'
+
+/** Reads `kafka-1:9092` and `[::1]:9092`. Like Kafka's clients, it skips a listener name such as `SASL_SSL://`. */
+export function parseBrokerAddress(text: string): BrokerAddress {
+  const address = text.trim().replace(/^[\w%.-]*:\/\//, '')
+  const [, ipv6, name, digits] = /^(?:\[([\da-f:.]+)\]|([^\s:[\]]+)):(\d{1,5})$/i.exec(address) ?? []
+  const port = Number(digits)
+  if (digits === undefined || port < 1 || port > 65535)
+    throw new UsageError(`a broker needs a host and a port, such as kafka-1:9092, not "${text}"`)
+  return { host: ipv6 ?? name!, port }
+}
