@@ -8,8 +8,8 @@ import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, lstatSync, mkdirSync, openSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { listFolder } from '../cli/folders.mjs'
-import { canRunCodec, isSupportedNode, NODE_NEEDED } from '../cli/node-version.mjs'
+import { listFolder } from '../cli/process/folders.mjs'
+import { canRunCodec, isSupportedNode, NODE_NEEDED } from '../cli/process/node-version.mjs'
 
 const SCRIPTS = ['build:site', 'build:lib', 'build:copy-site']
 const OUTPUTS = ['dist', 'lib', 'codec/catalog/generated']

@@ -1,6 +1,6 @@
 /** The address of a broker, as users type it. */
 import type { BrokerAddress } from '../../codec/index.ts'
-import { UsageError } from '../command.ts'
+import { UsageError } from '../process/command.ts'
 
 /** Reads `kafka-1:9092` and `[::1]:9092`. Like Kafka's clients, it skips a listener name such as `SASL_SSL://`. */
 export function parseBrokerAddress(text: string): BrokerAddress {

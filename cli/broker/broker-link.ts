@@ -3,7 +3,7 @@ import type { Socket } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import type { ConnectionOptions } from 'node:tls'
 import type { BrokerAddress } from '../../codec/index.ts'
-import { node } from '../node-modules.ts'
+import { node } from '../process/node-modules.ts'
 
 /** `ca`, `cert` and `key` are PEM text. `servername` is the name that the brokers' certificates must have. */
 export interface TlsOptions {

@@ -1,10 +1,10 @@
 /** The TLS options of `tap`, `send` and `serve`. All functions throw UsageError. */
-import { flagOption, textOption } from '../arguments.ts'
-import { type Arguments, UsageError } from '../command.ts'
-import { readSettingsFile } from '../input.ts'
-import type { Io } from '../io.ts'
+import { flagOption, textOption } from '../process/arguments.ts'
+import { type Arguments, UsageError } from '../process/command.ts'
+import { readSettingsFile } from '../input/open-file.ts'
+import type { Io } from '../process/io.ts'
 import type { TlsOptions } from './broker-link.ts'
-import { node } from '../node-modules.ts'
+import { node } from '../process/node-modules.ts'
 
 export const TLS_OPTIONS = {
   tls: { type: 'boolean' },

@@ -1,9 +1,9 @@
 /** GET requests to a schema registry: authentication, limits, a short retry, and each response only once. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { MAX_SCHEMA_BYTES, MAX_SCHEMA_FILES } from '../../codec/index.ts'
-import { toInteger } from '../arguments.ts'
-import type { Io } from '../io.ts'
-import { UsageError } from '../command.ts'
+import { toInteger } from '../process/arguments.ts'
+import type { Io } from '../process/io.ts'
+import { UsageError } from '../process/command.ts'
 
 const DEFAULT_TIMEOUT_MS = 5000
 /** Confluent's client also retries three times. */

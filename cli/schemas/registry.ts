@@ -1,6 +1,6 @@
 /** Fetches schemas and their references as Confluent's and Apicurio's deserializers do. */
 import { type Framing, type SchemaFile, toRegistryTarget } from '../../codec/index.ts'
-import type { Io } from '../io.ts'
+import type { Io } from '../process/io.ts'
 import { RegistryError, RegistryHttp } from './registry-http.ts'
 
 const MAX_REFERENCES = 500

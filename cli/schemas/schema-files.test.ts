@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { copyTree } from '../folders.mjs'
+import { copyTree } from '../process/folders.mjs'
 import { runWith } from '../testing/fake-io.ts'
-import { processIo } from '../io.ts'
+import { processIo } from '../process/io.ts'
 
 const FOLDER = 'codec/testdata/values/faults'
 const { read, chunks, filesIn, isFile, realPath } = processIo()

@@ -10,8 +10,8 @@ import {
   type SchemaFile,
   toSkipReason,
 } from '../../codec/index.ts'
-import type { Io } from '../io.ts'
-import { UsageError } from '../command.ts'
+import type { Io } from '../process/io.ts'
+import { UsageError } from '../process/command.ts'
 
 const MAX_FOLDER_DEPTH = 24
 const MAX_FOLDERS = 10_000

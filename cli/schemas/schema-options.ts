@@ -11,9 +11,9 @@ import {
   parseSchemaSources,
   readSchemaFile,
 } from '../../codec/index.ts'
-import { textOption } from '../arguments.ts'
-import type { Arguments } from '../command.ts'
-import type { Io } from '../io.ts'
+import { textOption } from '../process/arguments.ts'
+import type { Arguments } from '../process/command.ts'
+import type { Io } from '../process/io.ts'
 import { Registry } from './registry.ts'
 import { readSchemaFiles } from './schema-files.ts'
 import { SchemaSupply } from './schema-supply.ts'

@@ -16,8 +16,8 @@ import {
   toRegistryTarget,
   visibleText,
 } from '../../codec/index.ts'
-import { EXIT } from '../command.ts'
-import type { Io } from '../io.ts'
+import { EXIT } from '../process/command.ts'
+import type { Io } from '../process/io.ts'
 import type { Routes } from '../server/page-server.ts'
 import { RegistryError } from './registry-http.ts'
 import type { Registry, SchemaRequest } from './registry.ts'

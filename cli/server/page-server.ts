@@ -7,10 +7,10 @@ import { once } from 'node:events'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { createFileHandler } from './static-server.mjs'
-import { node } from '../node-modules.ts'
-import type { Io } from '../io.ts'
-import { UsageError } from '../command.ts'
-import { describeSocketError } from '../tap/forward/remarks.ts'
+import { node } from '../process/node-modules.ts'
+import type { Io } from '../process/io.ts'
+import { UsageError } from '../process/command.ts'
+import { describeSocketError } from '../broker/remarks.ts'
 
 export type RouteHandler = (response: ServerResponse) => void | Promise<void>
 

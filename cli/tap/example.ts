@@ -4,11 +4,11 @@ import type { AddressInfo, Socket } from 'node:net'
 import { basename, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { FrameList, readConversation } from '../../codec/index.ts'
-import type { Io } from '../io.ts'
-import { UsageError } from '../command.ts'
+import type { Io } from '../process/io.ts'
+import { UsageError } from '../process/command.ts'
 import type { TapOptions } from './forward/tap.ts'
 import { parseBrokerAddress } from '../broker/broker-address.ts'
-import { node } from '../node-modules.ts'
+import { node } from '../process/node-modules.ts'
 
 interface RecordedFrame {
   readonly connection: number

@@ -1,7 +1,7 @@
 /** The tap's state files, which outlast a run. */
 import { mkdirSync } from 'node:fs'
 import { isAbsolute, join } from 'node:path'
-import type { Io } from '../io.ts'
+import type { Io } from '../process/io.ts'
 
 /** The path of such a file, in a folder that only this user can read; undefined if there can be none. */
 export function stateFile(

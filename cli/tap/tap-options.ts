@@ -1,7 +1,7 @@
 /** The options of `wirescope tap` that say where it listens, and how it reaches the brokers. All functions throw UsageError. */
-import { flagOption, integerOption, textOption } from '../arguments.ts'
-import { type Arguments, UsageError } from '../command.ts'
-import type { Io } from '../io.ts'
+import { flagOption, integerOption, textOption } from '../process/arguments.ts'
+import { type Arguments, UsageError } from '../process/command.ts'
+import type { Io } from '../process/io.ts'
 import { nodeMemory } from './forward/node-memory.ts'
 import type { TapOptions } from './forward/tap.ts'
 import { parseBrokerAddress } from '../broker/broker-address.ts'

@@ -1,5 +1,5 @@
 /** Input and output for tests: reads from memory and collects the output. */
-import type { Io } from '../io.ts'
+import type { Io } from '../process/io.ts'
 import { run } from '../run.ts'
 
 /** Chunks are small, so that frames begin and end inside them. */

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { onTestFinished } from 'vitest'
-import { processIo } from '../io.ts'
+import { processIo } from '../process/io.ts'
 
 const { read, chunks, filesIn, isFile, realPath, sizeOf } = processIo()
 

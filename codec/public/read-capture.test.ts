@@ -1,4 +1,4 @@
-/** cli/library-parity.test.ts compares the results with the CLI's. */
+/** cli/tests/library-parity.test.ts compares the results with the CLI's. */
 import { createReadStream, readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'

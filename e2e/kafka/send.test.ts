@@ -8,7 +8,7 @@ import { promisify } from 'node:util'
 import { chromium } from '@playwright/test'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { runWith } from '../../cli/testing/fake-io.ts'
-import { processIo } from '../../cli/io.ts'
+import { processIo } from '../../cli/process/io.ts'
 import { requestOf } from '../../cli/testing/scripted-broker.ts'
 import { TEST_CERTIFICATE, TEST_KEY } from '../../cli/testing/test-certificate.ts'
 import {

@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { copyTree, listFolder } from '../../cli/folders.mjs'
+import { copyTree, listFolder } from '../../cli/process/folders.mjs'
 import { runWith } from '../../cli/testing/fake-io.ts'
 import { listInputForms } from '../../codec/index.ts'
 import packageJson from '../../package.json' with { type: 'json' }

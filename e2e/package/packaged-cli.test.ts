@@ -6,7 +6,7 @@ import { isBuiltin } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { listFolder } from '../../cli/folders.mjs'
+import { listFolder } from '../../cli/process/folders.mjs'
 import { captureForm, encodeFrame, encodeRecords } from '../../codec/index.ts'
 import { startCli } from '../support/start-cli.ts'
 import packageJson from '../../package.json' with { type: 'json' }

@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
-import { copyTree, listFolder } from '../../cli/folders.mjs'
+import { copyTree, listFolder } from '../../cli/process/folders.mjs'
 import { startKafka } from './brokers.mjs'
 import { CACHE, javaArguments, LIBRARIES } from './installed.mjs'
 

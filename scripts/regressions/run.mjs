@@ -9,7 +9,7 @@ import { text } from 'node:stream/consumers'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { constants, gunzipSync } from 'node:zlib'
-import { listFolder } from '../../cli/folders.mjs'
+import { listFolder } from '../../cli/process/folders.mjs'
 import { listDifferences, readResult } from './results.mjs'
 
 const USAGE = `Usage: npm run regressions -- OTHER_CHECKOUT [FOLDER | FILE]... [--no-generated]

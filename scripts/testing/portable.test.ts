@@ -1,7 +1,7 @@
 /** Finds in the sources what works on Linux, but not on macOS, on Windows or in an unusual path. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { listFolder } from '../../cli/folders.mjs'
+import { listFolder } from '../../cli/process/folders.mjs'
 
 /** These name what the rules forbid, or are what the rules advise. */
 const EXEMPT = /node_modules|portable\.test|caret-keys|scroll-hold|^cli\/folders\.mjs/
@@ -49,7 +49,7 @@ describe.each([
     right: "fileURLToPath(new URL('a', import.meta.url))",
   },
   {
-    rule: 'folders are listed and copied with cli/folders.mjs, which leaves out files such as .DS_Store',
+    rule: 'folders are listed and copied with cli/process/folders.mjs, which leaves out files such as .DS_Store',
     fault: /\b(?:readdir|opendir|cp)(?:Sync)?\(/,
     wrong: 'readdirSync(folder)',
     right: 'listFolder(folder)',

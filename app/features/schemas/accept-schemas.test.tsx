@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { act, screen, waitFor } from '@testing-library/react'
 import { expect, it, onTestFinished } from 'vitest'
-import { listFolder } from '../../../cli/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.mjs'
 import { decodeAs, hexDecode, openValues, resolveValue, type Schemas } from '../../../codec/index.ts'
 import { linkSchemas } from '../../document/schema-link.ts'
 import { schemaStore } from '../../document/schema-store.ts'

@@ -1,6 +1,6 @@
 // @module-tag slow
 import { beforeAll, describe, expect, it } from 'vitest'
-import { listFolder } from '../../../cli/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.mjs'
 import { decodeFrame, exampleFrame, getApi, type Side } from '../../../codec/index.ts'
 import { CONCEPTS } from './concepts.ts'
 import { describeVersion } from '../../text/version-marks.ts'

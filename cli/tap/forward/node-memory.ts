@@ -1,7 +1,7 @@
 /** Remembers which port of the tap leads to which broker. After a restart of the tap, some clients know only these ports. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { Broker, BrokerAddress } from '../../../codec/index.ts'
-import type { Io } from '../../io.ts'
+import type { Io } from '../../process/io.ts'
 import { stateFile } from '../state-file.ts'
 import { formatBrokerAddress } from '../../broker/broker-link.ts'
 

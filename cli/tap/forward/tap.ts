@@ -9,12 +9,12 @@
 import { once } from 'node:events'
 import type { AddressInfo, Server, Socket } from 'node:net'
 import type { Broker, BrokerAddress } from '../../../codec/index.ts'
-import type { TapWatcher } from '../tap-watcher.ts'
+import type { TapWatcher } from '../../broker/tap-watcher.ts'
 import { formatBrokerAddress, arrivesAt, connectTo, SOCKET_OPTIONS, type TlsOptions } from '../../broker/broker-link.ts'
 import { forward } from './forwarded-connection.ts'
 import type { KnownNode, NodeMemory } from './node-memory.ts'
-import { describeSocketError, RemarkLog } from './remarks.ts'
-import { node } from '../../node-modules.ts'
+import { describeSocketError, RemarkLog } from '../../broker/remarks.ts'
+import { node } from '../../process/node-modules.ts'
 
 const MIN_PORT = 1024
 const PORT_COUNT = 65_536 - MIN_PORT

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
-import { listFolder } from '../../../cli/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.mjs'
 import { checkResponse, decodeAs, FrameList, Inspection, type Layout, readConversation, specOf } from '../../index.ts'
 import { someOf } from '../../testdata/runs.ts'
 import { chunksOf } from '../../testdata/traffic/found-frames.ts'

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { listFolder } from '../../../cli/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.mjs'
 
 /** The folder that holds the catalog. */
 export const CATALOG = fileURLToPath(new URL('..', import.meta.url))

@@ -4,7 +4,7 @@ import { type ConnectionOptions, createServer } from 'node:tls'
 import { gunzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
-import { NODE_CRYPTO } from '../../../cli/node-engines.ts'
+import { NODE_CRYPTO } from '../../../cli/process/node-engines.ts'
 import { TEST_CERTIFICATE, TEST_KEY } from '../../../cli/testing/test-certificate.ts'
 import { concat, sameBytes } from '../../bytes/byte-arrays.ts'
 import {

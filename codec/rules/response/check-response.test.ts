@@ -1,4 +1,4 @@
-/** Mistakes of the four kinds in any API. cli/responses.test.ts has those that were recorded with real clients. */
+/** Mistakes of the four kinds in any API. cli/tests/responses.test.ts has those that were recorded with real clients. */
 // @module-tag slow
 import { describe, expect, it } from 'vitest'
 import {

@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { gunzipSync, gzipSync } from 'node:zlib'
-import { listFolder } from '../../../cli/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.mjs'
 
 const [captures] = process.argv.slice(2)
 if (captures === undefined) {

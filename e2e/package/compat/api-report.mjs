@@ -12,7 +12,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
-import { listFolder } from '../../../cli/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.mjs'
 
 /** @type {Readonly<Record<string, string>>} */
 const ENTRIES = {

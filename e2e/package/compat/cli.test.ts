@@ -1,9 +1,9 @@
 /** Command lines and files of earlier releases still give the same results. */
 import { readFileSync, statSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { listFolder } from '../../../cli/folders.mjs'
+import { listFolder } from '../../../cli/process/folders.mjs'
 import { runWith } from '../../../cli/testing/fake-io.ts'
-import type { Io } from '../../../cli/io.ts'
+import type { Io } from '../../../cli/process/io.ts'
 import {
   CLI_RELEASES,
   type Names,

@@ -1,0 +1,200 @@
+/** `wirescope compare`: how two frames differ, field by field. */
+import {
+  borrowSpec,
+  type CaveatCounts,
+  compareOpened,
+  decodeAs,
+  describeMistake,
+  statesDoubt,
+  type Difference,
+  DIFFERENCE_LABELS,
+  formatDeparture,
+  formatProblem,
+  type FrameSpec,
+  InputError,
+  type Layout,
+  meaningOf,
+  openAllCompressed,
+  openValues,
+  plural,
+  specLabel,
+  visibleJson,
+  visibleText,
+} from '../../codec/index.ts'
+import { choiceOption, flagOption, integerOption } from '../process/arguments.ts'
+import { type Arguments, type Command, UsageError } from '../process/command.ts'
+import { countFrame } from '../decoding/count-frame.ts'
+import { noteCoverage } from '../input/coverage.ts'
+import { READ_HELP } from '../decoding/decode-help.ts'
+import { frameOptions, READ_OPTIONS, readFrames } from '../decoding/read-frames.ts'
+import { columns } from '../process/columns.ts'
+import type { Io } from '../process/io.ts'
+
+const HELP = `Usage: wirescope compare [OPTIONS] A B
+
+Compares two frames field by field, inside compressed batches and decoded values too. A and B are files in any format
+that "wirescope decode" reads; one may be - for standard input. Sizes, lengths, CRCs, correlation IDs and timestamps
+are incidental, and only counted, unless their encoding differs. A malformed frame gets its diagnosis.
+
+Options:
+${columns([
+  ['-f, --format FORMAT', 'text (default) or json'],
+  ['--incidental WHAT', 'count (default), show, or ignore, also for the exit status'],
+  ['--frame-a N', 'which frame of A, if it has several: 1 (default) is the first'],
+  ['--frame-b N', 'the same for B'],
+  ['--show-secrets', 'show passwords and tokens; by default they are masked'],
+  ...READ_HELP,
+])}
+
+Exit status, as for diff(1): 0 no difference; 1 differences; 2 unreadable input or a usage error.
+
+Examples:
+  wirescope compare mine.hex working.hex
+  wirescope compare a.bin b.bin --api Fetch --version 12 --side response --format json
+`
+
+export const COMPARE: Command = {
+  help: HELP,
+  options: {
+    ...READ_OPTIONS,
+    format: { type: 'string', short: 'f' },
+    incidental: { type: 'string' },
+    'frame-a': { type: 'string' },
+    'frame-b': { type: 'string' },
+    'show-secrets': { type: 'boolean' },
+  },
+  run: compare,
+}
+
+interface Input {
+  readonly bytes: Uint8Array
+  readonly spec: FrameSpec
+  readonly sure: boolean
+  readonly layouts: readonly Layout[]
+  readonly counts: CaveatCounts
+}
+
+async function compare(args: Arguments, io: Io): Promise<number> {
+  const format = choiceOption(args, 'format', ['text', 'json']) ?? 'text'
+  const incidental = choiceOption(args, 'incidental', ['count', 'show', 'ignore']) ?? 'count'
+  const [fileA, fileB, extra] = args.positionals
+  if (fileA === undefined || fileB === undefined || extra !== undefined) throw new UsageError('two files are needed')
+  if (fileA === '-' && fileB === '-') throw new UsageError('only one of the files can be standard input')
+  const first = await readInput(fileA, 'frame-a', args, io)
+  const b = await decodeLike(await readInput(fileB, 'frame-b', args, io), first)
+  const a = await decodeLike(first, b)
+
+  const {
+    differences: all,
+    departure,
+    mistakes,
+  } = compareOpened(a.layouts, b.layouts, {
+    bytesAsText: format === 'text',
+    showSecrets: flagOption(args, 'show-secrets'),
+  })
+  const real = all.filter((difference) => !difference.incidental)
+  const differences = incidental === 'ignore' ? real : all
+  const listed = incidental === 'show' ? all : real
+  const folded = differences.length - listed.length
+  const isSame = differences.length === 0 && !departure
+  const lines = (): string[] => [
+    ...Object.entries({ A: a, B: b }).map(
+      ([name, { spec, bytes, sure }]) =>
+        `${name}: ${sure ? '' : 'likely '}${specLabel(spec)}, ${plural(bytes.length, 'byte')}`,
+    ),
+    ...(departure ? [formatDeparture(departure)] : []),
+    ...(mistakes ?? []).map(
+      (mistake) =>
+        `${statesDoubt(mistake.message) ? 'In' : 'Cause in'} ${mistake.side.toUpperCase()}: ${describeMistake(mistake)}`,
+    ),
+    ...listed.map((difference, i) =>
+      i < MAX_MEANINGS ? formatDifference(difference, a, b) : formatDifference(difference),
+    ),
+    ...(folded > 0 ? [`${plural(folded, 'incidental difference')} (--incidental show)`] : []),
+    ...(isSame ? ['No differences.'] : []),
+  ]
+  await io.write(
+    `${
+      format === 'json'
+        ? visibleJson({ version: 1, differences, departure, mistakes }, 2)
+        : lines()
+            .map((line) => visibleText(line))
+            .join('\n')
+    }\n`,
+  )
+  noteCoverage(io, undefined, a.counts, b.counts)
+  return isSame ? 0 : 1
+}
+
+/** The problems of a frame that contradicts `--api`, `--version` or `--side`. */
+const OVERRULED_OPTIONS: readonly string[] = ['wrong-api', 'wrong-version', 'not-this-side']
+
+/** Unreadable input is a UsageError, because status 1 means that the frames differ. */
+async function readInput(file: string, option: string, args: Arguments, io: Io): Promise<Input> {
+  const number = integerOption(args, option, 1, Number.MAX_SAFE_INTEGER)
+  try {
+    const { found, frames, progress } = await readFrames(await frameOptions(args, io, [file]), io)
+    for await (const frame of frames) {
+      const { index, bytes, diagnosis, spaces } = frame
+      if (index + 1 < (number ?? 1)) continue
+      progress.clear()
+      if (diagnosis.foreign) break
+      if (found.isIncomplete) throw new UsageError(`${file} could not be read completely`)
+      if (number === undefined && found.count !== 1)
+        io.note(`${file} has several frames; this is the first. --${option} chooses another.`)
+      for (const problem of diagnosis.problems)
+        if (OVERRULED_OPTIONS.includes(problem.code)) io.note(`${file}: ${formatProblem(problem)}`)
+      return { bytes, sure: frame.found.sure, spec: diagnosis.spec, layouts: spaces, counts: countFrame(frame, found) }
+    }
+  } catch (error) {
+    throw error instanceof InputError ? new UsageError(`${file}: ${error.message}`) : error
+  }
+  throw new UsageError(`${file} has no Kafka frame${number === undefined ? '' : ` number ${number}`}`)
+}
+
+async function decodeLike(input: Input, other: Input): Promise<Input> {
+  const spec = borrowSpec(input, other)
+  if (!spec || specLabel(spec) === specLabel(input.spec)) return input
+  // With the same schemas as the other frame.
+  const open = other.layouts[0]!.subject.openValues ?? openValues
+  return { ...input, spec, layouts: await openAllCompressed(open(decodeAs(input.bytes, spec), undefined)) }
+}
+
+/** Finding a row by its path takes linear time. */
+const MAX_MEANINGS = 500
+const MAX_VALUE_LENGTH = 100
+/** Characters shown before the first one that differs. */
+const CONTEXT_LENGTH = 30
+
+/** Shortens a long value to the part where it starts to differ from the other. */
+function excerpt(text: string, other: string): string {
+  let common = 0
+  while (common < text.length && text[common] === other[common]) common++
+  const isHidden =
+    text !== other &&
+    Math.max(text.length, other.length) > MAX_VALUE_LENGTH &&
+    common > MAX_VALUE_LENGTH - CONTEXT_LENGTH
+  const start = isHidden ? common - CONTEXT_LENGTH : 0
+  const end = start + MAX_VALUE_LENGTH
+  return `${start > 0 ? '…' : ''}${text.slice(start, end)}${end < text.length ? '…' : ''}`
+}
+
+/** ` (NOT_COORDINATOR)`, or nothing. */
+function formatMeaning(input: Input | undefined, path: string): string {
+  const layout = input?.layouts.find((one) => one.row(path) >= 0)
+  const meaning = layout && layout.shape(layout.row(path)).secret !== true && meaningOf(layout, layout.row(path))
+  return meaning ? ` (${meaning})` : ''
+}
+
+function formatDifference(
+  { path, pathB = path, kind, a, b, incidental }: Difference,
+  inputA?: Input,
+  inputB?: Input,
+): string {
+  const [textA, textB] = [visibleJson(a), visibleJson(b)]
+  const left = excerpt(textA, textB) + (typeof a === 'object' ? '' : formatMeaning(inputA, path))
+  const right = excerpt(textB, textA) + (typeof b === 'object' ? '' : formatMeaning(inputB, pathB))
+  const { mark, word } = DIFFERENCE_LABELS[kind]
+  const values = kind === 'changed' ? `${left} -> ${right}` : kind === 'added' ? right : left
+  return `${mark} ${word.padEnd(10)} ${path}: ${values}${incidental ? ' (incidental)' : ''}`
+}

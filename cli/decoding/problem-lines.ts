@@ -1,0 +1,175 @@
+/** The problems of a frame in sentences, shown below the tree and below the bytes. */
+import type { Fix, Explanation, Severity } from '../../codec/index.ts'
+import {
+  plural,
+  describePrinted,
+  describeRecognition,
+  explanationTitle,
+  findSecrets,
+  formatExplanation,
+  formatForeign,
+  formatMismatch,
+  formatProblem,
+  formatReaction,
+  formatRemark,
+  DEPENDS_ON_READING,
+  formatRootCause,
+  formatViolation,
+  getApi,
+  hexDigits,
+  hexPairs,
+  isBroken,
+  isMisread,
+  UNRECOGNISED_FORMAT,
+  withoutViolations,
+  severityOfMismatch,
+  statesDoubt,
+} from '../../codec/index.ts'
+import type { Ink, Paint } from '../process/colours.ts'
+import type { DiagnosedFrame } from './decode-frames.ts'
+import { nameOf, otherFits, type OtherFit } from './other-fits.ts'
+
+const INKS: Readonly<Record<Severity, Ink>> = { error: 'error', incomplete: 'error', warning: 'warning', info: 'dim' }
+
+/** Whether the frame could be one of Kafka's: it is not of another protocol, and its API is known. */
+export const isRecognised = ({ found, diagnosis: { foreign, spec } }: DiagnosedFrame): boolean =>
+  !foreign &&
+  spec.format !== UNRECOGNISED_FORMAT &&
+  (found.sure || getApi(spec.apiKey ?? -1) !== undefined || !spec.format.endsWith('body'))
+
+/** The line above a frame: what it is and how large. */
+export function formatHeading(frame: DiagnosedFrame, paint: Paint): string {
+  const { index, count, bytes, found, diagnosis } = frame
+  const number = count === 1 ? '' : `Frame ${index + 1}${count === undefined ? '' : ` of ${count}`}: `
+  const size = plural(bytes.length, 'byte')
+  if (found.printed) return paint('bold', describePrinted(found.printed))
+  if (diagnosis.foreign) return paint('bold', `${number}not Kafka, ${size}`)
+  const { side, apiKey, version } = diagnosis.spec
+  const name = nameOf({ ...diagnosis.spec, side, apiKey, version })
+  const id = found.correlationId === undefined ? '' : `, correlation id ${found.correlationId}`
+  if (!isRecognised(frame)) return paint('bold', `${number}not recognised, ${size}`)
+  const guess = found.sure ? '' : number === '' ? 'Could be ' : 'could be '
+  return paint('bold', `${number}${guess}${name}${id}, ${size}`)
+}
+
+/** Problems, their root cause, and what would fit. */
+export function formatProblems(frame: DiagnosedFrame, paint: Paint, showSecrets: boolean): string[] {
+  const { diagnosis, spaces, found, mismatches } = frame
+  const { violations, malformed } = frame.verdict
+  const { problems, remarks, rootCause, consequences = [], explanations, foreign, layout } = diagnosis
+  const line = (severity: Severity, text: string): string => `${paint(INKS[severity], severity)}: ${text}`
+  if (foreign) return [line('error', formatForeign(foreign))]
+  const secrets = showSecrets ? [] : findSecrets(layout, spaces)
+  const inside = spaces.slice(1).flatMap((space) => space.problems)
+  const others = otherFits({ found, diagnosis, spaces })
+  const sentences = [...problems, ...inside].map(formatProblem)
+  const isMistake = rootCause && problems.some(({ severity }) => isBroken(severity))
+  const mistake = isMistake ? withoutEnd(formatRootCause(rootCause, explanations[0]), sentences) : ''
+  const label = found.sure && !found.isTextGuessed ? 'Cause' : 'Likely cause'
+  const unlessPrinted = (text: string): string => (text === mistake ? '' : `: ${text}`)
+  const offered = [
+    ...explanations.map((explanation) => [
+      `${paint('bold', explanationTitle(explanation))}${unlessPrinted(formatExplanation(explanation))}`,
+      ...fixText(explanation, layout.bytes, secrets, showSecrets),
+    ]),
+    ...others.slice(0, MAX_ALTERNATIVES).map(({ what, why }) => [`${paint('bold', what)}: ${why}`]),
+  ]
+  const recognition = describeRecognition(found)
+  const lines = [...problems, ...inside].map(({ severity }, i) => line(severity, sentences[i]!))
+  const independent = lines.filter((_, i) => !consequences.includes(i))
+  const folded = foldConsequences(
+    consequences.filter((i) => isBroken(problems[i]!.severity)).map((i) => sentences[i]!),
+    paint,
+  )
+  return [
+    ...(recognition === undefined ? [] : [recognition]),
+    ...(mistake === '' ? [] : [statesDoubt(mistake) ? mistake : `${paint('bold', label)}: ${mistake}`]),
+    ...(mistake === '' ? [...independent, ...folded] : [...folded, ...independent]),
+    ...(isMistake && found.isTextGuessed ? [DEPENDS_ON_READING] : []),
+    ...(malformed ? [formatReaction(malformed.reaction, isMisread(diagnosis))] : []),
+    ...violations.map((violation) => line('warning', formatViolation(violation))),
+    ...mismatches.map((mismatch) => line(severityOfMismatch(mismatch), formatMismatch(mismatch))),
+    ...withoutViolations(remarks, [...violations, ...mismatches]).map((remark) =>
+      line(remark.severity, formatRemark(remark)),
+    ),
+    ...(offered.length === 0 ? [] : ['Fixes and alternatives:']),
+    ...offered.flatMap((texts, i) => texts.map((text, j) => (j === 0 ? `  ${i + 1}. ${text}` : `     ${text}`))),
+    ...moreText(others.slice(MAX_ALTERNATIVES)),
+  ]
+}
+
+const MAX_CONSEQUENCES = 2
+
+/** The errors that only follow from the cause, indented below it. */
+function foldConsequences(lines: readonly string[], paint: Paint): string[] {
+  const more = lines.length - MAX_CONSEQUENCES
+  const shown = lines.slice(0, MAX_CONSEQUENCES).map((text) => `  ${paint('dim', 'resulting error:')} ${text}`)
+  return more > 0 ? [...shown, `  and ${more} more (--format json lists all)`] : shown
+}
+
+/** Removes the last sentence of the text if it is among those already printed. */
+function withoutEnd(text: string, sentences: readonly string[]): string {
+  const end = sentences.find((sentence) => text.endsWith(sentence)) ?? ''
+  return text.slice(0, text.length - end.length).trim()
+}
+
+const MAX_ALTERNATIVES = 5
+
+/**
+ * Counts the alternatives that are not listed. One API can fit in several ways: as a request, a response, or a bare
+ * body.
+ */
+function moreText(others: readonly OtherFit[]): string[] {
+  if (others.length === 0) return []
+  const apis = new Set(others.flatMap(({ spec }) => spec.apiKey ?? []))
+  const what = apis.size < others.length ? 'possibilities' : others.length === 1 ? 'API' : 'APIs'
+  return [`  and ${others.length} more ${what} (--format json lists all)`]
+}
+
+/** The bytes that a fix changes, and the new bytes. */
+function fixText(
+  { fix }: Explanation,
+  bytes: Uint8Array,
+  secrets: Parameters<typeof hexPairs>[1],
+  showSecrets: boolean,
+): string[] {
+  return (fix?.changes ?? []).slice(0, MAX_CHANGES).map((change) => changeText(change, bytes, secrets, showSecrets))
+}
+
+const MAX_CHANGES = 8
+const MAX_CHANGE_BYTES = 16
+
+function changeText(
+  change: Fix['changes'][number],
+  bytes: Uint8Array,
+  secrets: Parameters<typeof hexPairs>[1],
+  showSecrets: boolean,
+): string {
+  const { start, end } = change
+  const [before, after] = [bytes.subarray(start, end), change.bytes]
+  const same =
+    Math.max(before.length, after.length) > MAX_CHANGE_BYTES ? sameAtEnds(before, after) : { first: 0, last: 0 }
+  const at = `0x${hexDigits(start + same.first)}`
+  const old = truncateHex(hexPairs(bytes, secrets, start + same.first, end - same.last))
+  const put = truncateHex(
+    hexPairs(after, showSecrets ? [] : (change.secrets ?? []), same.first, after.length - same.last),
+  )
+  if (old === '') return `At ${at} insert ${put}`
+  return put === '' ? `At ${at} remove ${old}` : `At ${at} write ${put} instead of ${old}`
+}
+
+/** How many unchanged bytes a long change shows before the first difference and after the last. */
+const CONTEXT_BYTES = 2
+
+/** How many bytes at both ends of a long change are not shown, because they do not change. */
+function sameAtEnds(before: Uint8Array, after: Uint8Array): { first: number; last: number } {
+  const shorter = Math.min(before.length, after.length)
+  let first = 0
+  while (first < shorter && before[first] === after[first]) first++
+  let last = 0
+  while (last < shorter - first && before.at(-1 - last) === after.at(-1 - last)) last++
+  return { first: Math.max(0, first - CONTEXT_BYTES), last: Math.max(0, last - CONTEXT_BYTES) }
+}
+
+const truncateHex = (pairs: readonly string[]): string =>
+  pairs.slice(0, MAX_CHANGE_BYTES).join(' ') + (pairs.length > MAX_CHANGE_BYTES ? ` ... (${pairs.length} bytes)` : '')

@@ -1,0 +1,111 @@
+/** Finds the messages to encode in a JSON text: bodies, frames in the JSON of `decode` or `frames`, entries of a request log. */
+import type { LoggedFrame, ParsedInput, TextSection, Side } from '../../codec/index.ts'
+import {
+  countSkippedLines,
+  encodeLogEntry,
+  isInputProblem,
+  parseExactJson,
+  parseInput,
+  findDamagedLines,
+  readSections,
+} from '../../codec/index.ts'
+import { SECTION_LENGTH } from '../input/open-file.ts'
+import { ListedFrames } from './listed-frames.ts'
+
+/** One message to encode. The options must give the values that are missing here. */
+export interface BodyDocument {
+  readonly kind: 'body'
+  readonly body: unknown
+  readonly header?: unknown
+  readonly apiKey?: number
+  readonly version?: number
+  readonly side?: Side
+  /** The bytes that `decode` read the body from. */
+  readonly hex?: string
+}
+
+/** A frame that is already encoded. */
+export interface LoggedDocument extends LoggedFrame {
+  readonly kind: 'logged'
+  /** Why the bytes are not those that were sent. */
+  readonly warning?: string
+  readonly isIncomplete?: boolean
+  /** False for a SASL token, and for the parts of a log directory. */
+  readonly isMessage?: boolean
+  readonly lacksSize?: boolean
+  /** The version that its line was changed to. `version` is that of the bytes. */
+  readonly editedVersion?: number
+  /** The other properties of its line that do not agree with the bytes. */
+  readonly unread?: readonly string[]
+}
+
+export type JsonObject = Readonly<Record<string, unknown>>
+
+export type Document = BodyDocument | LoggedDocument
+
+export interface DocumentSection {
+  readonly documents: readonly Document[]
+  /** Lines of a request log that have no entry. */
+  readonly skippedLines: number
+  readonly damagedLines: readonly number[]
+}
+
+/** One JSON text, or one on each line. Throws EncodeError if the text is not JSON. */
+export async function* readJsonDocuments(text: AsyncIterable<string>): AsyncGenerator<DocumentSection> {
+  let isLog = false
+  const listed = new ListedFrames()
+  const parse = (
+    section: TextSection,
+  ): ({ values: unknown[]; log?: ParsedInput } & Omit<DocumentSection, 'documents'>) | undefined => {
+    const { text } = section.source
+    const log = parseInput(text.includes('"requestHeader"') ? text : '', { form: 'request-log' })
+    isLog ||= !isInputProblem(log)
+    const damagedLines = findDamagedLines(text, log).map((line) => section.line + line)
+    if (isLog) {
+      const skippedLines = Math.max(0, countSkippedLines(section.source, log) - damagedLines.length)
+      return { values: [], ...(!isInputProblem(log) && { log }), skippedLines, damagedLines }
+    }
+    const values = parseValues(section)
+    return values && { values, skippedLines: 0, damagedLines }
+  }
+  for await (const { values, log, ...lines } of readSections(text, parse, SECTION_LENGTH)) {
+    const documents = values.flatMap((one) => framesIn(one, listed))
+    for (const entry of log?.documents ?? [])
+      for (const frame of await encodeLogEntry(entry)) documents.push({ kind: 'logged', ...frame })
+    yield { documents, ...lines }
+  }
+}
+
+/** Parses a section as JSON Lines or as one JSON text. Undefined if it is only the start of such a text. */
+function parseValues({ source, line, isLast }: TextSection): unknown[] | undefined {
+  const lines = Array.from({ length: source.lineCount }, (_, i) => source.line(i).trim())
+  const [first = '', second = ''] = lines.filter((text) => text !== '')
+  if (line > 0 || (first.startsWith('{') && first.endsWith('}') && second.startsWith('{')))
+    return lines.flatMap((text, i) => (text === '' ? [] : [parseExactJson(text, `line ${line + i + 1}`)]))
+  return isLast ? [parseExactJson(source.text)] : undefined
+}
+
+function framesIn(json: unknown, listed: ListedFrames): Document[] {
+  if (Array.isArray(json) && json.length > 0 && json.every(isObject))
+    return json.flatMap((one) => framesIn(one, listed))
+  if (!isObject(json)) return [{ kind: 'body', body: json }]
+  if (Array.isArray(json.frames)) return json.frames.flatMap((one) => framesIn(one, listed))
+  if ('dir' in json && 'hex' in json && !('body' in json)) return [listed.read(json)]
+  const { apiKey, version, side, header, body, hex } = json
+  const isFrame = 'header' in json && 'body' in json
+  if (!isFrame) return [{ kind: 'body', body: json }]
+  return [
+    {
+      kind: 'body',
+      body,
+      ...(typeof hex === 'string' && { hex }),
+      ...(isObject(header) && { header }),
+      ...(typeof apiKey === 'number' && { apiKey }),
+      ...(typeof version === 'number' && { version }),
+      ...((side === 'request' || side === 'response') && { side }),
+    },
+  ]
+}
+
+export const isObject = (value: unknown): value is JsonObject =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -1,0 +1,100 @@
+/** Applies the options of `encode` to a frame that is encoded already. What they do not name stays byte for byte. */
+import {
+  applyEdit,
+  convertExactly,
+  decodeAs,
+  getApi,
+  InputError,
+  isBroken,
+  type Layout,
+  loadCodecs,
+  responseSpec,
+} from '../../codec/index.ts'
+import { checkVersion, findApi } from '../process/arguments.ts'
+import { UsageError } from '../process/command.ts'
+import type { LoggedDocument } from './documents.ts'
+import type { Encoded, EncodeOptions } from './encode-document.ts'
+
+const SIZE_BYTES = 4
+
+/** `label` names the frame in errors. Rejects with InputError and UsageError. */
+export async function rewriteFrame(document: LoggedDocument, options: EncodeOptions, label: string): Promise<Encoded> {
+  const { side, apiKey } = document
+  const api = getApi(apiKey)
+  if (api && options.api !== undefined && findApi(options.api).api.apiKey !== apiKey)
+    throw new UsageError(`${label} is a ${side} of ${api.name}, which --api cannot change`)
+  const version = options.version ?? document.editedVersion ?? document.version
+  // Without its request, a response has no known version, so --api and --version only say what it is.
+  const isDescribed = apiKey < 0 && options.api !== undefined
+  const known = isDescribed ? { ...document, apiKey: findApi(options.api).api.apiKey, version } : document
+  const { frame, notes } =
+    version === known.version ? { frame: known, notes: [] } : await convert(known, version, label)
+  const name = `${api?.name ?? ''} ${side} v${version}`
+  if (frame.isMessage === false) return { name, bytes: frame.bytes }
+  let { bytes } = frame
+  const header = { correlationId: options.correlationId, clientId: side === 'request' ? options.clientId : undefined }
+  for (const [field, value] of Object.entries(header))
+    if (value !== undefined) bytes = await setHeaderField({ ...frame, bytes }, field, value, label)
+  return { name, notes, bytes: toLayout({ ...frame, bytes }, options.layout, label) }
+}
+
+function decode({ bytes, side, apiKey, version, lacksSize }: LoggedDocument): Layout {
+  const format = lacksSize === true ? 'header+body' : 'size+header+body'
+  const isKnownResponse = side === 'response' && apiKey >= 0 && version >= 0
+  return decodeAs(bytes, { ...(isKnownResponse && responseSpec({ apiKey, version }, bytes)), side, format })
+}
+
+export const isWellFormed = (frame: LoggedDocument): boolean =>
+  !decode(frame).problems.some(({ severity }) => isBroken(severity))
+
+async function convert(
+  frame: LoggedDocument,
+  version: number,
+  label: string,
+): Promise<{ frame: LoggedDocument; notes: string[] }> {
+  const refusal = (reason: string): InputError => new InputError(`${label} cannot become v${version}: ${reason}.`)
+  const api = getApi(frame.apiKey)
+  if (!api || frame.version > api.versions.hi) throw refusal('its API or version is not known')
+  checkVersion(api, version)
+  if (frame.isIncomplete === true || !isWellFormed(frame)) throw refusal('it is incomplete or malformed')
+  const layout = decode(frame)
+  // A broker refuses every version of ApiVersions in the same form.
+  if (layout.subject.version !== frame.version) return { frame, notes: [] }
+  await loadCodecs()
+  const result = convertExactly(layout, version)
+  if ('lost' in result)
+    throw refusal(`it would lose ${result.lost}. Edit the output of "wirescope decode --format json"`)
+  const notes = result.added.map(
+    (field) => `${api.name} ${frame.side} v${version} also has ${field}, which gets its default.`,
+  )
+  const bytes = result.bytes.subarray(frame.lacksSize === true ? SIZE_BYTES : 0)
+  return { frame: { ...frame, bytes, version }, notes }
+}
+
+async function setHeaderField(
+  frame: LoggedDocument,
+  field: string,
+  value: string | number,
+  label: string,
+): Promise<Uint8Array> {
+  const layout = decode(frame)
+  const path = `header.${field}`
+  const row = layout.row(path)
+  if (row < 0) throw new InputError(`${label} has no ${field} to change.`)
+  return layout.value(row) === value ? frame.bytes : applyEdit(layout, { op: 'set', path, value })
+}
+
+function toLayout(frame: LoggedDocument, wanted: EncodeOptions['layout'], label: string): Uint8Array {
+  const { bytes, lacksSize = false } = frame
+  if (wanted === 'header+body') return bytes.subarray(lacksSize ? 0 : SIZE_BYTES)
+  if (wanted === 'body') {
+    const layout = decode(frame)
+    const body = layout.subject.schema ? layout.row('body') : -1
+    if (body < 0) throw new InputError(`${label} has no known header, so its body cannot be found.`)
+    return bytes.subarray(layout.start(body))
+  }
+  if (wanted === undefined || !lacksSize) return bytes
+  const sized = Buffer.concat([new Uint8Array(SIZE_BYTES), bytes])
+  sized.writeInt32BE(bytes.length)
+  return sized
+}

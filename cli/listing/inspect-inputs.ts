@@ -1,0 +1,20 @@
+/** Runs the model and the rules for findings over the inputs of a command. */
+import { FrameList, Inspection, loadCodecs } from '../../codec/index.ts'
+import type { Arguments } from '../process/command.ts'
+import { readInputs } from '../input/open-input.ts'
+import { inputOptions, resolveInputs } from '../input/input-options.ts'
+import type { Io } from '../process/io.ts'
+import { NODE_DECOMPRESSORS } from '../process/node-engines.ts'
+import { ProgressLine } from '../process/progress.ts'
+
+export async function inspectInputs(args: Arguments, io: Io): Promise<Inspection> {
+  const list = new FrameList()
+  const inspection = new Inspection(list, undefined, NODE_DECOMPRESSORS)
+  await loadCodecs()
+  await readInputs(await resolveInputs(inputOptions(args), io), list, io, {
+    sink: inspection.add,
+    skipsIndexes: true,
+    progress: new ProgressLine(io),
+  })
+  return inspection
+}
