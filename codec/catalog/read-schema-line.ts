@@ -1,5 +1,5 @@
 /**
- * Reads a message's schema from the dense line that `tools/encode-schema-line.mjs` wrote; the comment there describes
+ * Reads a message's schema from the dense line that `scripts/catalog/encode-schema-line.mjs` wrote; the comment there describes
  * the format.
  */
 import type { FieldSchema, MessageSchema, StructSchema, VersionRange } from '../schema/types.ts'

@@ -80,11 +80,8 @@ export const CODEC_PACKAGES = ['pako', 'jsonc-parser', 'protobufjs', 'diff-seque
 /** Packages that `cli/` may import. They are bundled too. */
 export const CLI_PACKAGES = ['dot-properties']
 
-/**
- * Files of `codec/` that run only in Node and are not part of the library: tests, the code that loads their fixtures,
- * the catalog's tools.
- */
-const NODE_SIDE = /\.test\.ts$|^codec\/testdata\/|^codec\/catalog\/tools\//
+/** Files of `codec/` that run only in Node and are not part of the library: tests, and the code that loads their fixtures. */
+const NODE_SIDE = /\.test\.ts$|^codec\/testdata\//
 
 /**
  * The reason why a file may not import something, or `undefined` if it may. Paths are relative to the project and use slashes.
@@ -166,7 +163,7 @@ function codecObjection(file, target) {
     return outward ? `codec/ imports nothing from outside itself, not ${target}` : undefined
   }
   if (NODE_SIDE.test(file)) return undefined
-  if (NODE_SIDE.test(target)) return `${target} is for tests and tools, not for the codec itself`
+  if (NODE_SIDE.test(target)) return `${target} is for tests, not for the codec itself`
   const from = layerOf(file)
   const to = layerOf(target)
   const rank = CODEC_LAYERS.indexOf(from)

@@ -46,7 +46,7 @@ describe('importObjection', () => {
     ['codec/layout/tape.test.ts', '../index.ts'],
     ['codec/layout/tape.test.ts', 'node:fs'],
     ['codec/testdata/vectors.ts', 'node:fs'],
-    ['codec/catalog/tools/generate.mjs', 'node:fs'],
+    ['scripts/catalog/generate.mjs', 'node:fs'],
     ['app/viewer/grid/byte-grid.tsx', '../../../codec/index.ts'],
     ['app/viewer/grid/byte-grid.tsx', 'react'],
     ['app/viewer/grid/byte-grid.tsx', '../../document/selection.ts'],

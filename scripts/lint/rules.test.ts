@@ -23,7 +23,7 @@ const BAD: Example[] = [
   ['codec/layout/*.ts', "void import('../message/decode.ts')", LAYERS],
   ['codec/layout/*.ts', "export type Plan = import('../message/plan.ts').Plan", LAYERS],
   ['codec/*.ts', "import '../app/main.tsx'", /architecture.*imports nothing from outside/],
-  ['codec/catalog/tools/*.mjs', "import '../../../app/main.tsx'", /architecture.*imports nothing from outside/],
+  ['codec/testdata/vectors/*.mjs', "import '../../../app/main.tsx'", /architecture.*imports nothing from outside/],
   ['app/*.tsx', "import '../codec/layout/tape.ts'", /architecture.*only through codec\/index\.ts/],
   ['app/viewer/grid/*.tsx', "import '../../shell/bar.tsx'", /architecture.*app\/viewer comes before app\/shell/],
   ['cli/*.ts', "import '../codec/layout/tape.ts'", /architecture.*cli\/ imports only/],

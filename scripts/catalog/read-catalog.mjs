@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { listFolder } from '../../../cli/process/folders.mjs'
+import { listFolder } from '../../cli/process/folders.mjs'
 
 /** The folder that holds the catalog. */
-export const CATALOG = fileURLToPath(new URL('..', import.meta.url))
+export const CATALOG = fileURLToPath(new URL('../../codec/catalog/', import.meta.url))
 
 /** The folders with one JSON file per message. */
 const FOLDERS = ['messages', 'metadata', 'storage']
