@@ -2,7 +2,7 @@
 import { spliced, type Splice } from '../bytes/byte-arrays.ts'
 import { diagnose } from '../diagnose/diagnose.ts'
 import type { Diagnosis } from '../diagnose/diagnosis.ts'
-import { formatRootCause } from '../diagnose/format-diagnosis.ts'
+import { formatRootCause } from '../diagnose/wording/format-diagnosis.ts'
 import { bareSpec } from '../frame/frame-spec.ts'
 import { formatProblem } from '../layout/format-problem.ts'
 import type { Layout } from '../layout/layout.ts'

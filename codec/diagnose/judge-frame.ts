@@ -12,8 +12,8 @@ import { judgeLayout, type LayoutVerdict } from '../rules/verdict.ts'
 import { formatViolation } from '../rules/violations.ts'
 import { diagnose } from './diagnose.ts'
 import type { Diagnosis, Fix, RootCause } from './diagnosis.ts'
-import { formatRootCause } from './format-diagnosis.ts'
-import { isMisread } from './misreading.ts'
+import { formatRootCause } from './wording/format-diagnosis.ts'
+import { isMisread } from './cause/misreading.ts'
 
 export interface Verdict extends Pick<LayoutVerdict, 'status' | 'violations'> {
   /** What brokers do with the request, if it is not valid and that is known. */

@@ -1,16 +1,21 @@
 /** What the root entry offers besides the compatibility layer. The list is closed: new API goes into a subpath entry. */
 export { decodeAs, decodeFrame, decodeMessage, decodeRecords } from '../frame/decode.ts'
-export type { Candidate } from '../diagnose/candidates.ts'
-export { type CandidateGroup, groupCandidates } from '../diagnose/candidate-groups.ts'
+export type { Candidate } from '../diagnose/identify/candidates.ts'
+export { type CandidateGroup, groupCandidates } from '../diagnose/identify/candidate-groups.ts'
 export { diagnose } from '../diagnose/diagnose.ts'
 export type { Diagnosis, Fix, Foreign, Explanation, RootCause } from '../diagnose/diagnosis.ts'
-export { formatForeign, formatExplanation, formatRootCause, explanationTitle } from '../diagnose/format-diagnosis.ts'
-export type { Chunk } from '../diagnose/split-chunks.ts'
-export type { IdentifiedFrame } from '../diagnose/identify.ts'
-export { identifyFrames } from '../diagnose/identify.ts'
+export {
+  formatForeign,
+  formatExplanation,
+  formatRootCause,
+  explanationTitle,
+} from '../diagnose/wording/format-diagnosis.ts'
+export type { Chunk } from '../diagnose/split/split-chunks.ts'
+export type { IdentifiedFrame } from '../diagnose/identify/identify.ts'
+export { identifyFrames } from '../diagnose/identify/identify.ts'
 export type { Format, FrameSpec } from '../frame/frame-spec.ts'
 export { bareSpec, sameSpec } from '../frame/frame-spec.ts'
-export { formatRemark } from '../diagnose/remarks.ts'
+export { formatRemark } from '../diagnose/wording/remarks.ts'
 export { formatInputProblem, formatSkipReason, formatUnderstood } from '../input/format-input.ts'
 export { type InputFormInfo, listInputForms } from '../input/forms.ts'
 export { parseInput } from '../input/parse-input.ts'

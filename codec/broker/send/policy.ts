@@ -2,7 +2,7 @@
 import { API, apiName } from '../../catalog/api-keys.ts'
 import { findField } from '../../layout/find-field.ts'
 import { diagnose } from '../../diagnose/diagnose.ts'
-import { formatForeign, formatRootCause } from '../../diagnose/format-diagnosis.ts'
+import { formatForeign, formatRootCause } from '../../diagnose/wording/format-diagnosis.ts'
 import { partOf } from '../../frame/value-of.ts'
 import { decodeAs } from '../../frame/decode.ts'
 import { formatProblem } from '../../layout/format-problem.ts'

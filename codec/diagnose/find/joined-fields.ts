@@ -20,10 +20,10 @@ import { isStructured, MAX_MIXED_LENGTH } from '../../input/rank-readings.ts'
 import { SourceText } from '../../input/source-text.ts'
 import { areFrames, beginWithRequest } from '../../input/whole-frames.ts'
 import type { Layout } from '../../layout/layout.ts'
-import { isKafkaFormat } from '../candidate-scores.ts'
+import { isKafkaFormat } from '../score/candidate-scores.ts'
 import { diagnose } from '../diagnose.ts'
-import { identifyFrames } from '../identify.ts'
-import { hasAbsurdValues, plausibility } from '../plausibility.ts'
+import { identifyFrames } from '../identify/identify.ts'
+import { hasAbsurdValues, plausibility } from '../score/plausibility.ts'
 import { decodesCleanly } from '../severe-problems.ts'
 
 type Parsed = ParsedInput | InputProblem

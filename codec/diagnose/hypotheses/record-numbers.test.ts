@@ -11,10 +11,10 @@ import { encodeBatch } from '../../records/encode.ts'
 import type { RecordValue } from '../../records/value.ts'
 import { BATCH_HEADER, CRC_START } from '../../records/value.ts'
 import { runs } from '../../testdata/runs.ts'
-import { int16Bytes, int32Bytes } from '../change-bytes.ts'
+import { int16Bytes, int32Bytes } from '../cause/change-bytes.ts'
 import type { Diagnosis } from '../diagnosis.ts'
 import { diagnose } from '../diagnose.ts'
-import { formatRootCause } from '../format-diagnosis.ts'
+import { formatRootCause } from '../wording/format-diagnosis.ts'
 import type { RecordNumber } from './record-dialects.ts'
 
 type Writer = (value: number) => Uint8Array

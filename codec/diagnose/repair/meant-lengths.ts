@@ -2,7 +2,7 @@
 import { int32At } from '../../bytes/numbers.ts'
 import { isUtf8 } from '../../bytes/utf8.ts'
 import { LOG_OVERHEAD, MAGIC_OFFSET } from '../../records/value.ts'
-import { isText } from '../value-scores.ts'
+import { isText } from '../score/value-scores.ts'
 import { MAX_NEAR_ERROR } from '../weights.ts'
 import { type GrammarSlot, isLength } from './grammar.ts'
 

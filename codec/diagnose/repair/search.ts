@@ -1,6 +1,6 @@
 /** Searches for one mistake, or two, with which bytes fit their schema. */
 import { type FrameSpec, headerStart } from '../../frame/frame-spec.ts'
-import { hasSwappedSize } from '../possible-specs.ts'
+import { hasSwappedSize } from '../identify/possible-specs.ts'
 import { grammarOf, type GrammarSlot } from './grammar.ts'
 import { type EncoderMistake, mistakesIn, SYSTEMATIC } from './mistakes.ts'
 import { type Correction, type WalkContext, Walk } from './walk.ts'

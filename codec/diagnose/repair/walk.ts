@@ -1,7 +1,7 @@
 /** Reads bytes by a grammar as if their encoder had made certain mistakes. A walk can be resumed from any slot it has passed. */
 import { unzigzag32, uvarintAt, uvarintSize, varintEnd } from '../../bytes/varint.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
-import { scoreBool, scoreInteger, scoreText, scoreUuid } from '../value-scores.ts'
+import { scoreBool, scoreInteger, scoreText, scoreUuid } from '../score/value-scores.ts'
 import type { NumberEncoding, GrammarSlot } from './grammar.ts'
 import { lengthOfBatches, lengthsOfBareText, seemsCounted } from './meant-lengths.ts'
 import type { EncoderMistake } from './mistakes.ts'

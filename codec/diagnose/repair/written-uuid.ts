@@ -1,7 +1,7 @@
 /** The wrong ways to write a UUID: as text, after a length, or both. */
 import { hexDecode } from '../../bytes/hex.ts'
 import { uuidBytes, uuidText } from '../../bytes/uuid.ts'
-import { scoreUuid } from '../value-scores.ts'
+import { scoreUuid } from '../score/value-scores.ts'
 
 /** Raw, in Kafka's base64, in hex, and in hex with dashes. */
 const CONTENT_WIDTHS = [16, 22, 32, 36]

@@ -1,0 +1,69 @@
+/** Applies fixes as replacements of bytes, then corrects the frame's size, and gives the smallest range that changes. */
+import type { Splice } from '../../bytes/byte-arrays.ts'
+import type { Range } from '../../bytes/range.ts'
+import type { Fix } from '../diagnosis.ts'
+import type { FrameSpec } from '../../frame/frame-spec.ts'
+import { hasSize } from '../../frame/frame-spec.ts'
+
+/** A longer change is reported as the range that differs. */
+const MAX_VERBATIM_CHANGE_BYTES = 16
+
+export const int32Bytes = (value: number): Uint8Array =>
+  Uint8Array.of((value >>> 24) & 0xff, (value >>> 16) & 0xff, (value >>> 8) & 0xff, value & 0xff)
+
+export const int16Bytes = (value: number): Uint8Array => Uint8Array.of((value >>> 8) & 0xff, value & 0xff)
+
+export const isSizeChange = ({ start, end }: Range): boolean => start === 0 && end === 4
+
+/** Adds a change of the size prefix, if the format has one and it would be wrong after the other changes. */
+export function withSizeChange(bytes: Uint8Array, changes: readonly Splice[], spec: FrameSpec): readonly Splice[] {
+  if (!hasSize(spec) || changes.some(({ start }) => start < 4) || bytes.length < 4) return changes
+  const grown = changes.reduce((sum, { start, end, bytes: replacement }) => sum + replacement.length - (end - start), 0)
+  const size = int32Bytes(bytes.length + grown - 4)
+  const same = size.every((byte, i) => byte === bytes[i])
+  return same ? changes : [{ start: 0, end: 4, bytes: size }, ...changes]
+}
+
+/** The difference between `bytes` and `fixed` as one range; a single change is given as it was made. */
+export function fixOf(bytes: Uint8Array, fixed: Uint8Array, changes: readonly Splice[]): Fix {
+  const [only] = changes
+  if (only && changes.length === 1 && only.bytes.length <= MAX_VERBATIM_CHANGE_BYTES) return { ...only, changes }
+  const shorter = Math.min(bytes.length, fixed.length)
+  let start = 0
+  while (start < shorter && bytes[start] === fixed[start]) start++
+  let tail = 0
+  while (tail < shorter - start && bytes[bytes.length - 1 - tail] === fixed[fixed.length - 1 - tail]) tail++
+  return { start, end: bytes.length - tail, bytes: fixed.slice(start, fixed.length - tail), changes }
+}
+
+/** Combines two rounds of changes into one. `second` applies to the result of `first`, and gives `fixed`. */
+export function composeChanges(first: readonly Splice[], second: readonly Splice[], fixed: Uint8Array): Splice[] {
+  const growthOf = ({ start, end, bytes }: Splice): number => bytes.length - (end - start)
+  let shift = 0
+  // All ranges are in the intermediate bytes.
+  const ranges = first
+    .toSorted(byOffset)
+    .map((change) => {
+      const start = change.start + shift
+      shift += growthOf(change)
+      return { start, end: start + change.bytes.length, before: growthOf(change), after: 0 }
+    })
+    .concat(second.map((change) => ({ start: change.start, end: change.end, before: 0, after: growthOf(change) })))
+    .sort(byOffset)
+  const changes: Splice[] = []
+  let [before, after] = [0, 0]
+  for (let i = 0; i < ranges.length;) {
+    const [start, from] = [ranges[i]!.start - before, ranges[i]!.start + after]
+    let end = 0
+    do {
+      const range = ranges[i++]!
+      end = Math.max(end, range.end)
+      before += range.before
+      after += range.after
+    } while (i < ranges.length && ranges[i]!.start < end)
+    changes.push({ start, end: end - before, bytes: fixed.slice(from, end + after) })
+  }
+  return changes
+}
+
+const byOffset = (a: Range, b: Range): number => a.start - b.start || a.end - b.end

@@ -1,0 +1,82 @@
+/** Decides which explanations are only possible causes. A doubt changes neither their order nor their fixes. */
+import { sameBytes } from '../../bytes/byte-arrays.ts'
+import type { Layout } from '../../layout/layout.ts'
+import { isSizeChange } from './change-bytes.ts'
+import type { Explanation, FixChange } from '../diagnosis.ts'
+import { hasImplausibleValue, plausibility } from '../score/plausibility.ts'
+import type { FixAttempt, Probe } from './probe.ts'
+import { severeProblems } from '../severe-problems.ts'
+import { MAX_NEAR_ERROR, MAX_SURE_COST, RIVAL_MARGIN, TRUNCATION_PENALTY } from '../weights.ts'
+
+/**
+ * Whether a mistake that is not in the table may only look like this one. Its true explanation is then never tried, so
+ * the lead over the others says nothing. `fixed` is the layout after the fix.
+ */
+export function isWeak(attempt: FixAttempt, cost: number, fixed: Layout): boolean {
+  const { evidence, also = [] } = attempt
+  if (evidence !== 'fit') return evidence === 'ambiguous'
+  return cost > MAX_SURE_COST || [attempt, ...also].some(guessesLength) || hasImplausibleValue(fixed)
+}
+
+/** One or two bytes are often text by chance. */
+const MIN_BARE_TEXT_BYTES = 3
+
+/** Whether neither the written number nor the content confirms the length after the fix. No content confirms a length of 0. */
+function guessesLength({ code, facts = {} }: Pick<FixAttempt, 'code' | 'facts'>): boolean {
+  const length = Number(facts.length)
+  switch (code) {
+    case 'length-off':
+    case 'count-off':
+      return length === 0 || Math.abs(Number(facts.stated) - length) > MAX_NEAR_ERROR
+    case 'length-form': {
+      // An int32 of N+1 is also a right compact length after surplus zeros of another field.
+      const onlyDropsZeros = facts.plus === 1 && String(facts.was).endsWith(` ${facts.hex}`)
+      return length === 0 || onlyDropsZeros
+    }
+    case 'length-missing':
+      return length < MIN_BARE_TEXT_BYTES
+    default:
+      return false
+  }
+}
+
+/**
+ * Marks the explanations that are uncertain, so that their text and the root cause say so. They are sorted best first.
+ */
+export function withDoubts(
+  { isTruncated, mayBeTruncated, layout }: Probe,
+  explanations: readonly Explanation[],
+): readonly Explanation[] {
+  const [best, ...others] = explanations
+  // A truncated frame needs no other explanation than its size. Without a size, a fix must beat truncation.
+  const gainsNothing = mayBeTruncated && best?.fix && !beatsTruncation(best, layout)
+  if (isTruncated || gainsNothing)
+    return explanations.map((one) => (one.code.startsWith('size-') ? one : { ...one, doubt: 'cut' as const }))
+  return best && others.some((other) => isRival(other, best)) ? [{ ...best, doubt: 'others' }, ...others] : explanations
+}
+
+function beatsTruncation({ code, at, score }: Explanation, layout: Layout): boolean {
+  // Any truncated string fits if its length is set to what is left of it.
+  const onlyShortens = code === 'length-off' && severeProblems(layout).some(({ start }) => start === at.offset)
+  return !onlyShortens && score >= plausibility(layout, true) - TRUNCATION_PENALTY
+}
+
+/** Whether another explanation is about as likely, and neither the same mistake nor an addition to it. */
+function isRival(other: Explanation, best: Explanation): boolean {
+  const { code, score } = other
+  // A compact null is a zero, like a tag count, so one lost tag count can look like several nulls.
+  const explainsNulls = best.code === 'null-fields' && (code === 'tags-missing' || code === 'tag-count-missing')
+  // Which of several versions fits best does not change the cause.
+  const isSameMistake = code === 'other-version' && best.code === code
+  return (explainsNulls || best.score - score < RIVAL_MARGIN) && !isSameMistake && !includesFix(other, best)
+}
+
+/** Whether the first explanation makes all changes of the second. A size that only follows from them does not count. */
+function includesFix({ fix }: Explanation, { fix: part }: Explanation): boolean {
+  const isMade = (change: FixChange): boolean =>
+    fix?.changes.some(
+      ({ start, end, bytes }) => start === change.start && end === change.end && sameBytes(bytes, change.bytes),
+    ) === true
+  const own = part && (part.changes.length > 1 ? part.changes.filter((change) => !isSizeChange(change)) : part.changes)
+  return own?.every(isMade) === true
+}

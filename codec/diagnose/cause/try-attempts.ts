@@ -1,0 +1,207 @@
+/**
+ * Verifies attempts: one becomes an explanation only if the bytes, with or without its fix, decode cleanly to the end.
+ */
+import { spliced } from '../../bytes/byte-arrays.ts'
+import { crc32c } from '../../bytes/crc32c.ts'
+import { getApi } from '../../catalog/apis.ts'
+import type { Layout } from '../../layout/layout.ts'
+import { composeChanges, fixOf, withSizeChange } from './change-bytes.ts'
+import type { Cause, Fix, Explanation, ExplanationCode } from '../diagnosis.ts'
+import { isWeak } from './doubts.ts'
+import { decodesCleanly, severeProblems, lacksOnlyItsEnd } from '../severe-problems.ts'
+import { recordNumbers } from '../hypotheses/record-numbers.ts'
+import {
+  batchCountsItself,
+  littleEndianBatches,
+  wrongBatchLength,
+  wrongChecksum,
+  wrongRecordCount,
+} from '../hypotheses/records.ts'
+import { sizeCause } from '../hypotheses/size.ts'
+import { hasAbsurdValues, plausibility } from '../score/plausibility.ts'
+import type { FixAttempt, Hypothesis } from './probe.ts'
+import { locationOf, Probe } from './probe.ts'
+import type { FrameSpec } from '../../frame/frame-spec.ts'
+import { hasHeader, hasSize, usualHeaderVersion } from '../../frame/frame-spec.ts'
+import { DEFAULT_MISTAKE_COST, MAX_SCORE_GAPS, MISTAKE_COSTS, SIZE_AGREES_BONUS } from '../weights.ts'
+
+export const costOf = (code: ExplanationCode): number => MISTAKE_COSTS[code] ?? DEFAULT_MISTAKE_COST
+
+/** Mistakes inside record batches. They are independent of those in the frame around them. */
+export const BATCH_HYPOTHESES: readonly Hypothesis[] = [
+  wrongChecksum,
+  batchCountsItself,
+  littleEndianBatches,
+  wrongBatchLength,
+  wrongRecordCount,
+  // Last, because it can use up a small budget.
+  recordNumbers,
+]
+
+/** The largest number of explanations with the same code. */
+const MAX_PER_CODE = 4
+const MAX_EXPLANATIONS = 16
+
+/** The explanations that fit, best first. */
+export function tryHypotheses(probe: Probe, hypotheses: readonly Hypothesis[], isFollowUp = false): Explanation[] {
+  const found = new Map<string, Tried>()
+  for (const hypothesis of hypotheses)
+    for (const attempt of hypothesis(probe)) {
+      if (!probe.meter.mayTry) break
+      const explanation = tryAttempt(probe, attempt, isFollowUp)
+      if (!explanation) continue
+      const key = keyOf(explanation)
+      const known = found.get(key)
+      if (!known || explanation.score > known.score) found.set(key, explanation)
+    }
+  return ranked(Array.from(found.values(), ({ fixed: _, ...explanation }) => explanation))
+}
+
+/** Best first, and of equal scores the one with fewer mistakes. There is a limit for each code. */
+export function ranked(all: readonly Explanation[]): Explanation[] {
+  // An older version reads a UUID in text as the topic's name, and text scores higher than an id.
+  const hasUuid = all.some(({ code }) => code === 'uuid-form')
+  const explanations = hasUuid ? all.filter(({ code }) => code !== 'other-version' && code !== 'other-api') : all
+  const counts = new Map<ExplanationCode, number>()
+  const best = Math.max(...explanations.map(({ score }) => score))
+  return explanations
+    .toSorted((a, b) => b.score - a.score || (a.also?.length ?? 0) - (b.also?.length ?? 0))
+    .filter(({ score, also, asIs, doubt }, i) => {
+      if (also || doubt === 'values') return score > best - MAX_SCORE_GAPS.weak
+      return asIs || score > best - (i < 3 ? MAX_SCORE_GAPS.leading : MAX_SCORE_GAPS.later)
+    })
+    .filter(({ code }) => {
+      const count = (counts.get(code) ?? 0) + 1
+      counts.set(code, count)
+      return count <= MAX_PER_CODE
+    })
+    .slice(0, MAX_EXPLANATIONS)
+}
+
+/** The identity of an explanation: what it corrects, or how it reads the bytes. */
+function keyOf({ fixed, side, apiKey, version, headerVersion, format }: Tried): string {
+  if (!fixed) return [format, side, apiKey, version, headerVersion].join()
+  return [fixed.length, crc32c(fixed, 0, fixed.length)].join()
+}
+
+/** An explanation with the corrected bytes, which distinguish it from others. */
+type Tried = Explanation & { readonly fixed?: Uint8Array }
+
+/** These say only that the bytes fit something else, which means nothing if the values are absurd. */
+const OTHER_READINGS = new Set<ExplanationCode>(['other-version', 'other-side'])
+
+function tryAttempt(probe: Probe, attempt: FixAttempt, isFollowUp: boolean): Tried | undefined {
+  const { bytes } = probe
+  const { code, spec, cost = costOf(code) } = attempt
+  const usual = usualHeaderVersion(spec)
+  const asIs = attempt.asIs === true ? (readCleanly(probe, bytes, spec) ?? readTruncated(probe, spec)) : undefined
+  // Only a header of another version can be both: correct with that version, and corrected for the usual one.
+  if (attempt.asIs === true && !asIs && !attempt.changes) return undefined
+  const fixedSpec = attempt.fixedSpec ?? { ...spec, headerVersion: undefined }
+  const repaired = attempt.changes && repair(probe, attempt, fixedSpec, isFollowUp)
+  if (!asIs && !repaired) return undefined
+  const shown = repaired?.layout ?? asIs!
+  const isAbsurd = (OTHER_READINGS.has(code) || attempt.isRare === true) && hasAbsurdValues(shown)
+  if (isAbsurd && OTHER_READINGS.has(code)) return undefined
+  const api = spec.apiKey === undefined ? undefined : getApi(spec.apiKey)
+  const headerVersion = hasHeader(spec) ? (asIs ? (spec.headerVersion ?? usual) : usual) : undefined
+  return {
+    ...spec,
+    // A request header gives the version where the caller chose only the API.
+    ...(hasHeader(spec) && { version: spec.version ?? shown.subject.version }),
+    headerVersion,
+    code,
+    ...(api ? { apiName: api.name } : {}),
+    asIs: asIs !== undefined,
+    at: locationOf(attempt),
+    ...(repaired && repaired.also.length > 0 && { also: repaired.also }),
+    problems: severeProblems(shown),
+    ...(repaired ? { fix: repaired.fix, fixedSpec, fixed: repaired.fixed } : {}),
+    ...(isWeak(attempt, cost, shown) && { doubt: 'weak' }),
+    ...(isAbsurd && { doubt: 'values' }),
+    facts: attempt.facts ?? {},
+    score: plausibility(shown, !decodesCleanly(shown)) - cost - (repaired?.cost ?? 0),
+  }
+}
+
+/** Decodes the bytes; undefined unless that ends exactly at the last byte without an error. */
+function readCleanly(probe: Probe, bytes: Uint8Array, spec: FrameSpec): Layout | undefined {
+  if (!probe.meter.mayTry) return undefined
+  const layout = probe.read(bytes, spec)
+  return decodesCleanly(layout) ? layout : undefined
+}
+
+/** The layout of a frame without its end, where a header of another version explains all that is there. */
+function readTruncated(probe: Probe, spec: FrameSpec): Layout | undefined {
+  if (probe.missing === 0 || probe.isTruncated || spec.headerVersion === undefined || !probe.meter.mayTry)
+    return undefined
+  const layout = probe.read(probe.bytes, spec)
+  return lacksOnlyItsEnd(layout) ? layout : undefined
+}
+
+interface Repaired {
+  readonly fixed: Uint8Array
+  readonly layout: Layout
+  readonly fix: Fix
+  readonly also: readonly Cause[]
+  /** The cost of the further corrections, which is added to that of the attempt. */
+  readonly cost: number
+}
+
+/** Applies the changes of an attempt, then corrects the size and the batches. */
+function repair(probe: Probe, attempt: FixAttempt, spec: FrameSpec, isFollowUp: boolean): Repaired | undefined {
+  const { bytes, meter } = probe
+  const size = judgeSize(probe, attempt, spec)
+  let changes = withSizeChange(bytes, attempt.changes!, spec)
+  if (!size || changes.length === 0 || !meter.mayTry) return undefined
+  let fixed = spliced(bytes, changes)
+  let layout = probe.read(fixed, spec)
+  // A shorter batch length must not turn the rest of the batch into another, partial one.
+  if (attempt.code === 'batch-length' && countLeftovers(layout) > countLeftovers(probe.layout)) return undefined
+  const causes = [...(attempt.also ?? []), ...size.causes]
+  let { cost } = size
+  const isBrokenOnlyInRecords =
+    layout.problems.length > 0 && severeProblems(layout).every(({ path }) => /records/i.test(path))
+  const [next] =
+    isBrokenOnlyInRecords && !isFollowUp && !attempt.also?.length
+      ? tryHypotheses(new Probe(fixed, spec, layout, meter), BATCH_HYPOTHESES, true)
+      : []
+  if (next?.fix) {
+    const shift = changes.reduce(
+      (sum, { start, end, bytes: replacement }) =>
+        start + sum < next.at.offset ? sum + replacement.length - (end - start) : sum,
+      0,
+    )
+    const at = { ...next.at, offset: next.at.offset - shift, end: next.at.end - shift }
+    if (next.code !== attempt.code) causes.push({ code: next.code, at, facts: next.facts })
+    cost += costOf(next.code)
+    fixed = spliced(fixed, next.fix.changes)
+    changes = composeChanges(changes, next.fix.changes, fixed)
+    layout = probe.read(fixed, spec)
+  }
+  // The batches confirm the length of their field, whatever is wrong inside them.
+  const isConfirmed =
+    decodesCleanly(layout) || (attempt.code === 'records-length' && isBrokenOnlyInRecords && !attempt.also?.length)
+  return isConfirmed ? { fixed, layout, fix: fixOf(bytes, fixed, changes), also: causes, cost } : undefined
+}
+
+const countLeftovers = ({ problems }: Layout): number =>
+  problems.filter(({ code }) => code === 'partial-batch' || code === 'zero-padding').length
+
+/** What the frame's size says about an attempt: it confirms it, is one more mistake, or rules it out. */
+function judgeSize(
+  probe: Probe,
+  { code, changes = [], also = [] }: FixAttempt,
+  spec: FrameSpec,
+): { causes: Cause[]; cost: number } | undefined {
+  const { bytes } = probe
+  if (!hasSize(spec) || changes.some(({ start }) => start < 4) || probe.int32(0) === bytes.length - 4)
+    return { causes: [], cost: 0 }
+  if (withSizeChange(bytes, changes, spec).length === changes.length) return { causes: [], cost: -SIZE_AGREES_BONUS }
+  const cause = sizeCause(bytes)
+  const isLittleEndian = [{ code }, ...also].some((one) => one.code.includes('little-endian'))
+  if (cause.code === 'size-little-endian' && isLittleEndian) return { causes: [], cost: 0 }
+  // A size that is too large for no known reason means that the frame is truncated.
+  if (also.length > 0 || (cause.code === 'size-off' && probe.missing > 0)) return undefined
+  return { causes: [cause], cost: costOf(cause.code) }
+}
