@@ -74,6 +74,25 @@ const APP_LAYERS = [
   'testing',
 ]
 
+/** The folders of `cli/` and the files at its top, from the lowest layer up. */
+export const CLI_LAYERS = [
+  'process',
+  'input',
+  'broker',
+  'server',
+  'schemas',
+  'tap',
+  'listing',
+  'decoding',
+  'encoding',
+  'commands',
+  'help.ts',
+  'run.ts',
+  'main.ts',
+  'testing',
+  'tests',
+]
+
 /** Packages that `codec/` may import: pure libraries that run anywhere. */
 export const CODEC_PACKAGES = ['pako', 'jsonc-parser', 'protobufjs', 'diff-sequences']
 
@@ -92,6 +111,8 @@ const NODE_SIDE = /\.test\.ts$|^codec\/testdata\//
 export function importObjection(file, specifier) {
   const [area] = file.split('/')
   const target = specifier.startsWith('.') ? posix.normalize(posix.join(dirname(file), specifier)) : undefined
+  if (target?.startsWith('cli/commands/') && file !== 'cli/run.ts')
+    return 'only cli/run.ts imports a command: move what is shared to a layer below'
   if (area === 'codec') return target === undefined ? packageObjection(file, specifier) : codecObjection(file, target)
   if (area === 'app' && target !== undefined) return appObjection(file, target)
   if (area === 'cli') return target === undefined ? cliPackageObjection(file, specifier) : cliObjection(file, target)
@@ -137,8 +158,18 @@ const CLI_TARGETS = ['codec/index.ts', 'package.json']
 
 /** @param {string} file @param {string} target */
 function cliObjection(file, target) {
-  if (target.startsWith('cli/') || CLI_TARGETS.includes(target) || file.endsWith('.test.ts')) return undefined
+  if (target.startsWith('cli/')) return cliLayerObjection(file, target)
+  if (CLI_TARGETS.includes(target) || file.endsWith('.test.ts')) return undefined
   return `cli/ imports only ${CLI_TARGETS.join(' and ')} from outside itself, not ${target}`
+}
+
+/** @param {string} file @param {string} target */
+function cliLayerObjection(file, target) {
+  const [from = '', to = ''] = [file, target].map((path) => path.split('/')[1])
+  const unknown = [from, to].find((layer) => !CLI_LAYERS.includes(layer))
+  if (unknown !== undefined) return `cli/${unknown} is not one of the layers in scripts/lint/layers.mjs`
+  if (isTest(file) || CLI_LAYERS.indexOf(to) <= CLI_LAYERS.indexOf(from)) return undefined
+  return `cli/${from} comes before cli/${to} and cannot import from it`
 }
 
 /** @param {string} file @param {string} specifier */

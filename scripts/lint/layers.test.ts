@@ -1,6 +1,8 @@
 /** Tests which imports the layers allow. */
+import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { CODEC_LAYERS, importObjection } from './layers.mjs'
+import { listFolder } from '../../cli/process/folders.mjs'
+import { CLI_LAYERS, CODEC_LAYERS, importObjection } from './layers.mjs'
 
 describe('importObjection', () => {
   it.each([
@@ -26,9 +28,16 @@ describe('importObjection', () => {
     ['app/shell/page-table.tsx', '../pages/api/api-page.tsx'],
     ['app/ui/button.tsx', '../text/format-value.ts'],
     ['app/somewhere/else.ts', '../ui/button.tsx'],
-    ['cli/decode/decode.ts', '../../codec/layout/tape.ts'],
-    ['cli/decode/decode.ts', '../../app/main.tsx'],
-    ['cli/decode/decode.ts', '../../scripts/serve.mjs'],
+    ['cli/commands/decode.ts', '../../codec/layout/tape.ts'],
+    ['cli/commands/decode.ts', '../../app/main.tsx'],
+    ['cli/commands/decode.ts', '../../scripts/serve.mjs'],
+    ['cli/commands/send.ts', './decode.ts'],
+    ['cli/main.ts', './commands/decode.ts'],
+    ['cli/tests/run.test.ts', '../commands/decode.ts'],
+    ['cli/input/open-input.ts', '../listing/printer.ts'],
+    ['cli/commands/send.ts', '../testing/fake-io.ts'],
+    ['cli/loose.ts', './process/io.ts'],
+    ['codec/catalog/apis.ts', '../../cli/process/folders.mjs'],
     ['cli/main.ts', 'pako'],
     ['cli/main.ts', 'fs'],
     ['codec/index.ts', '../cli/run.ts'],
@@ -54,11 +63,13 @@ describe('importObjection', () => {
     ['app/pages/api/api-page.tsx', './exchange.ts'],
     ['app/page-table.tsx', './pages/api/api-page.tsx'],
     ['scripts/site/static-pages.ts', '../../codec/index.ts'],
-    ['cli/decode/decode.ts', '../../codec/index.ts'],
-    ['cli/decode/decode.ts', '../io.ts'],
+    ['cli/commands/decode.ts', '../../codec/index.ts'],
+    ['cli/commands/decode.ts', '../process/io.ts'],
+    ['cli/run.ts', './commands/decode.ts'],
+    ['cli/input/coverage.test.ts', '../testing/fake-io.ts'],
     ['cli/run.ts', '../package.json'],
     ['cli/main.ts', 'node:util'],
-    ['cli/run.test.ts', 'vitest'],
+    ['cli/tests/run.test.ts', 'vitest'],
   ])('%s may import %s', (file, specifier) => {
     expect(importObjection(file, specifier)).toBeUndefined()
   })
@@ -72,4 +83,10 @@ describe('importObjection', () => {
       expect(allowed).toEqual(folders.slice(0, rank + 1))
     })
   })
+})
+
+it('has a layer for each entry of cli/, and ARCHITECTURE.md lists them in order', () => {
+  expect(listFolder('cli').toSorted()).toEqual(CLI_LAYERS.toSorted())
+  const table = /^\| In `cli\/`.*?\n\n/ms.exec(readFileSync('ARCHITECTURE.md', 'utf8'))![0]
+  expect(table.match(/(?<=^\| `)\w+/gm)).toEqual(CLI_LAYERS.slice(0, CLI_LAYERS.indexOf('help.ts')))
 })
