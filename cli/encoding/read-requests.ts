@@ -3,6 +3,7 @@ import { Readable } from 'node:stream'
 import {
   plural,
   decodeRequest,
+  detectEdit,
   EncodeError,
   encodeFrame,
   type FoundFrame,
@@ -11,7 +12,6 @@ import {
   isBroken,
   isInputProblem,
   parseInput,
-  reencodeFields,
   sameBytes,
   textInBytes,
   plainBytes,
@@ -171,8 +171,7 @@ function encodeRequest(document: BodyDocument, options: EncodeOptions, io: Io): 
   for (const text of notes) io.note(text)
   if (!original) return bytes
   if (sameBytes(bytes.subarray(4), original)) return options.layout === 'header+body' ? bytes : original
-  const unedited = reencodeFields(decodeRequest(original))
-  if (unedited && sameBytes(bytes, unedited)) return original
+  if (detectEdit(bytes, { bytes: original, decode: decodeRequest, hasHeader: true }) === 'same') return original
   io.note('A request\'s "header" and "body" differ from its "hex". They are sent, and "hex" is ignored.')
   return bytes
 }

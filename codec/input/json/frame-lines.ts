@@ -3,25 +3,18 @@
  * An array of them is read too, and so is what `wirescope encode` takes: `side`, `header` and `body`.
  * Unlike bytes alone, they say of which API a response is. docs/json-output.md describes the other properties.
  */
-import { sameBytes } from '../../bytes/byte-arrays.ts'
-import { EncodeError } from '../../bytes/encode-error.ts'
 import { hexDecode } from '../../bytes/hex.ts'
 import { int32At } from '../../bytes/numbers.ts'
 import { visibleText } from '../../bytes/visible-text.ts'
-import { getApi } from '../../catalog/apis.ts'
 import { decodeAs } from '../../frame/decode.ts'
-import { encodeFrame } from '../../frame/encode-frame.ts'
-import { messageOf } from '../../frame/header.ts'
 import type { Format } from '../../frame/frame-spec.ts'
-import { partOf } from '../../frame/value-of.ts'
 import type { Layout } from '../../layout/layout.ts'
-import { isBroken } from '../../layout/problem.ts'
 import { parseExactJson } from '../../message/exact-json.ts'
-import { fromKafkaJson, toKafkaJson } from '../../message/kafka-json.ts'
 import type { InputChunk, InputContext, InputHole } from '../parsed-input.ts'
 import { type FormReader, problemAt, Skips } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
-import { checkNumbers, isCount, isInt16, isSeconds } from './line-numbers.ts'
+import { detectEdit, encodeFields } from './frame-fields.ts'
+import { checkNumbers, isCount, isInt16, isSeconds, type Line } from './line-numbers.ts'
 
 /** The `apiName` of what is not a request or response. */
 const FORMATS: ReadonlyMap<unknown, Format> = new Map<unknown, Format>([
@@ -36,8 +29,6 @@ const FORMATS: ReadonlyMap<unknown, Format> = new Map<unknown, Format>([
 
 /** Only `problems` says where a frame lacks bytes. */
 const GAP = /^The input lacks (?:(\d+)|an unknown number of) bytes? of the frame at offset (\d+)/
-
-type Line = Readonly<Record<string, unknown>>
 
 const mayHoldFrame = (text: string): boolean => text.includes('"apiKey"') && /"(?:hex|body)"\s*:/.test(text)
 
@@ -132,46 +123,10 @@ function readDecoded(line: Line): InputChunk | undefined {
   return hasUnreadEdit(line, chunk) ? { ...chunk, hasUnreadEdit: true } : chunk
 }
 
-/** Compares two encodings of fields, because a sound frame need not be encoded as Kafka would. */
 function hasUnreadEdit(line: Line, { bytes, frame }: InputChunk): boolean {
   if (!line.body) return false
-  const given = encodeFields(line)?.bytes
-  if (given && sameBytes(given, bytes)) return false
-  const layout = decodeAs(bytes, { ...frame, format: 'size+header+body' })
-  if (layout.problems.some(({ severity }) => isBroken(severity))) return false
-  const original = reencodeFields(layout, Boolean(line.header))
-  return original !== undefined && !(given && sameBytes(given, original))
-}
-
-/** What `decode` and then `encode` make of a frame; undefined if it has no body. */
-export function reencodeFields(layout: Layout, withHeader = true): Uint8Array | undefined {
-  const { schema, side, apiKey, version, readAs } = layout.subject
-  const body = partOf(layout, 'body')
-  if (!schema || version === undefined || readAs !== undefined || body === undefined) return undefined
-  const header = withHeader ? partOf(layout, 'header') : undefined
-  return encodeFields({ side, apiKey, version, header, body: toKafkaJson(schema, version, body) })?.bytes
-}
-
-function encodeFields({ side, apiKey, version, header, body }: Line): InputChunk | undefined {
-  const api = isCount(apiKey) ? getApi(apiKey) : undefined
-  if (!api || !isCount(version) || version > api.versions.hi || (side !== 'request' && side !== 'response'))
-    return undefined
-  const { correlationId, clientId } = Object(header) as Line
-  const frame = { side, apiKey: api.apiKey, version } as const
-  try {
-    const bytes = encodeFrame({
-      ...frame,
-      header: {
-        correlationId: typeof correlationId === 'number' ? correlationId : 0,
-        ...(side === 'request' && (typeof clientId === 'string' || clientId === null) && { clientId }),
-      },
-      body: fromKafkaJson(messageOf(api, side), version, body),
-    })
-    return { bytes, direction: side === 'request' ? 'client' : 'server', holes: [], frame }
-  } catch (error) {
-    if (error instanceof EncodeError || error instanceof RangeError) return undefined
-    throw error
-  }
+  const decode = (): Layout => decodeAs(bytes, { ...frame, format: 'size+header+body' })
+  return detectEdit(encodeFields(line)?.bytes, { bytes, decode, hasHeader: Boolean(line.header) }) === 'edited'
 }
 
 /** A frame as `wirescope frames` prints it. */

@@ -1,7 +1,7 @@
 /** Checks the numbers in a line of JSON Lines. A spreadsheet or a log shipper can have turned them into strings. */
 import type { OddNumber } from '../parsed-input.ts'
 
-type Line = Readonly<Record<string, unknown>>
+export type Line = Readonly<Record<string, unknown>>
 
 export const isInt16 = (value: unknown): value is number => typeof value === 'number' && value === (value << 16) >> 16
 const isInt32 = (value: unknown): value is number => typeof value === 'number' && value === (value | 0)
