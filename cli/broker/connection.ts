@@ -4,7 +4,7 @@ import { API, apiName, decodeFrame, encodeFrame, formatSize, getApi, partOf, pla
 import type { BrokerAddress, SendFailure, StructValue, SupportedApi } from '../../codec/index.ts'
 import { formatBrokerAddress, connectTo, type TlsOptions } from './broker-link.ts'
 import { describeSocketError } from './remarks.ts'
-import type { ConnectionWatcher, TapWatcher } from './tap-watcher.ts'
+import type { ConnectionWatcher, TapWatcher } from './connection-watcher.ts'
 
 /** Its message can reach the page, so it never has credentials. */
 export class SendError extends Error {

@@ -18,7 +18,7 @@ import {
   warnOfRetry,
 } from '../../codec/index.ts'
 import type { Layout, SendResult } from '../../codec/index.ts'
-import type { TapWatcher } from './tap-watcher.ts'
+import type { TapWatcher } from './connection-watcher.ts'
 import { ClusterClient, type ClusterOptions } from './cluster-client.ts'
 import { type BrokerConnection, type Received, SendError } from './connection.ts'
 

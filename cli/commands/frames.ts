@@ -17,7 +17,7 @@ import type { Io } from '../process/io.ts'
 import { ProgressLine } from '../process/progress.ts'
 import { readWithSchemas } from '../schemas/read-with-schemas.ts'
 import { openSchemas } from '../schemas/schema-options.ts'
-import { afterEach, canReadTwice, openLookAhead } from '../input/open-input.ts'
+import { afterEach, canReadTwice, openLookAhead } from '../input/read-inputs.ts'
 import { MermaidDiagram } from '../listing/mermaid.ts'
 import { Printer } from '../listing/printer.ts'
 import {

@@ -11,7 +11,7 @@ import { choiceOption, flagOption } from '../process/arguments.ts'
 import { whileOutputIsOpen } from '../process/closed-output.ts'
 import { type Arguments, type Command, EXIT } from '../process/command.ts'
 import { noteCoverage } from '../input/coverage.ts'
-import { afterEach, openLookAhead, readInputs } from '../input/open-input.ts'
+import { afterEach, openLookAhead, readInputs } from '../input/read-inputs.ts'
 import {
   FORM_HELP,
   FORM_OPTION,

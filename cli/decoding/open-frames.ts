@@ -13,7 +13,7 @@ import {
 } from '../../codec/index.ts'
 import { fileArgument } from '../process/arguments.ts'
 import { noteCoverage } from '../input/coverage.ts'
-import { type Inputs, readInputs } from '../input/open-input.ts'
+import { type Inputs, readInputs } from '../input/read-inputs.ts'
 import { type Input, openInput, SECTION_LENGTH } from '../input/open-file.ts'
 import type { Io } from '../process/io.ts'
 import type { ProgressLine } from '../process/progress.ts'

@@ -1,4 +1,4 @@
-/** The input of `wirescope decode` and `wirescope picture`: the options that say how to read it, and its frames. */
+/** Reads and diagnoses the frames of one input, for the commands that work on single frames. */
 import {
   decodeAs,
   type TextExplanation,
@@ -31,7 +31,7 @@ import {
   textOption,
 } from '../process/arguments.ts'
 import { type Arguments, UsageError } from '../process/command.ts'
-import type { Inputs } from '../input/open-input.ts'
+import type { Inputs } from '../input/read-inputs.ts'
 import { FORM_OPTION, formOption, inputOptions, KEYLOG_OPTION, resolveInputs } from '../input/input-options.ts'
 import { locateInPartition } from '../input/locate-file.ts'
 import { TOPIC_NAME_OPTIONS } from '../input/topic-names.ts'

@@ -1,7 +1,7 @@
 /** Runs the model and the rules for findings over the inputs of a command. */
 import { FrameList, Inspection, loadCodecs } from '../../codec/index.ts'
 import type { Arguments } from '../process/command.ts'
-import { readInputs } from '../input/open-input.ts'
+import { readInputs } from '../input/read-inputs.ts'
 import { inputOptions, resolveInputs } from '../input/input-options.ts'
 import type { Io } from '../process/io.ts'
 import { NODE_DECOMPRESSORS } from '../process/node-engines.ts'

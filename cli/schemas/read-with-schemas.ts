@@ -1,6 +1,6 @@
 /** Reads inputs so that each frame reaches its sink only after the registry was asked for its schemas. */
 import { FactReader, type RecordFrame, toRecordFrame } from '../../codec/index.ts'
-import { afterEach, readInputs } from '../input/open-input.ts'
+import { afterEach, readInputs } from '../input/read-inputs.ts'
 import type { SchemaSupply } from './schema-supply.ts'
 
 export async function readWithSchemas(

@@ -11,7 +11,7 @@ import {
   type PeerClose,
 } from '../../codec/index.ts'
 import { FrameBuffer } from './frame-buffer.ts'
-import type { ConnectionWatcher, TappedConnection, TapWatcher } from '../broker/tap-watcher.ts'
+import type { ConnectionWatcher, TappedConnection, TapWatcher } from '../broker/connection-watcher.ts'
 
 export interface ConversationOptions {
   /** The size of the buffer in bytes. */

@@ -8,9 +8,9 @@
  *            format, API  problems  propose fixes  decode again    by score    the best one, if convincing
  *
  * A hypothesis (hypotheses/) yields attempts such as "insert a tag buffer at offset 0x12". An attempt becomes an
- * explanation only if the bytes then decode cleanly (try-attempts.ts). Its score is the plausibility of the decoded
+ * explanation only if the bytes then decode cleanly (cause/try-attempts.ts). Its score is the plausibility of the decoded
  * values minus the cost of the mistake. Without a convincing explanation, the root cause comes from the decoder's first
- * severe problem (root-cause.ts). An explanation with little evidence is only a possible cause (doubts.ts). A `Meter`
+ * severe problem (cause/root-cause.ts). An explanation with little evidence is only a possible cause (cause/doubts.ts). A `Meter`
  * limits the number of decodes, so that no input takes long.
  */
 import { MAX_SIZE_ERROR } from '../input/whole-frames.ts'
@@ -23,7 +23,7 @@ import { type Candidate, candidatesFor } from './identify/candidates.ts'
 import { type Chosen, requestAt } from './identify/possible-specs.ts'
 import type { Diagnosis, Explanation, Foreign } from './diagnosis.ts'
 import { withDoubts } from './cause/doubts.ts'
-import { type Hypothesis, Probe } from './cause/probe.ts'
+import { type Hypothesis, Probe } from './hypotheses/probe.ts'
 import { decodesCleanly, isStructural, severeProblems } from './severe-problems.ts'
 import { onlyErrorCode, otherSide, otherVersion, wrongFrameVersion } from './hypotheses/versions.ts'
 import { otherHeaderVersion, wrongCorrelationId } from './hypotheses/header.ts'
@@ -46,7 +46,7 @@ import {
   usualHeaderVersion,
 } from '../frame/frame-spec.ts'
 import { decodeAs, decodePlain } from '../frame/decode.ts'
-import { type Remark, remarksOn } from './wording/remarks.ts'
+import { type Remark, remarksOn } from './remarks.ts'
 import { isCompleteSpec, recognise, type Recognised } from './identify/recognise.ts'
 import { consequencesOf, rootCauseOf } from './cause/root-cause.ts'
 import { spliced } from '../bytes/byte-arrays.ts'

@@ -5,7 +5,7 @@ import type { Side } from '../frame/header.ts'
 import type { Layout } from '../layout/layout.ts'
 import type { Problem, ProblemCode, Severity } from '../layout/problem.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
-import type { Remark } from './wording/remarks.ts'
+import type { Remark } from './remarks.ts'
 
 /** A mistake that explains the bytes, or another format, API or version that the bytes fit without changes. */
 export type ExplanationCode =

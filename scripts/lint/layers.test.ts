@@ -34,7 +34,7 @@ describe('importObjection', () => {
     ['cli/commands/send.ts', './decode.ts'],
     ['cli/main.ts', './commands/decode.ts'],
     ['cli/tests/run.test.ts', '../commands/decode.ts'],
-    ['cli/input/open-input.ts', '../listing/printer.ts'],
+    ['cli/input/read-inputs.ts', '../listing/printer.ts'],
     ['cli/commands/send.ts', '../testing/fake-io.ts'],
     ['cli/loose.ts', './process/io.ts'],
     ['codec/catalog/apis.ts', '../../cli/process/folders.mjs'],

@@ -1,7 +1,7 @@
 /** One connection through the tap: shows its bytes to the watcher and rewrites what has to change. */
 import type { Socket } from 'node:net'
 import { type Broker, type BrokerAddress, forwardedStreams } from '../../../codec/index.ts'
-import type { ConnectionWatcher, TapWatcher } from '../../broker/tap-watcher.ts'
+import type { ConnectionWatcher, TapWatcher } from '../../broker/connection-watcher.ts'
 import { formatBrokerAddress } from '../../broker/broker-link.ts'
 import { type ByteTransform, relay } from './relay.ts'
 import { describeSocketError, type RemarkLog } from '../../broker/remarks.ts'

@@ -9,7 +9,7 @@
 import { once } from 'node:events'
 import type { AddressInfo, Server, Socket } from 'node:net'
 import type { Broker, BrokerAddress } from '../../../codec/index.ts'
-import type { TapWatcher } from '../../broker/tap-watcher.ts'
+import type { TapWatcher } from '../../broker/connection-watcher.ts'
 import { formatBrokerAddress, arrivesAt, connectTo, SOCKET_OPTIONS, type TlsOptions } from '../../broker/broker-link.ts'
 import { forward } from './forwarded-connection.ts'
 import type { KnownNode, NodeMemory } from './node-memory.ts'

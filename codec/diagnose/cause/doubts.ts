@@ -4,7 +4,7 @@ import type { Layout } from '../../layout/layout.ts'
 import { isSizeChange } from './change-bytes.ts'
 import type { Explanation, FixChange } from '../diagnosis.ts'
 import { hasImplausibleValue, plausibility } from '../score/plausibility.ts'
-import type { FixAttempt, Probe } from './probe.ts'
+import type { FixAttempt, Probe } from '../hypotheses/probe.ts'
 import { severeProblems } from '../severe-problems.ts'
 import { MAX_NEAR_ERROR, MAX_SURE_COST, RIVAL_MARGIN, TRUNCATION_PENALTY } from '../weights.ts'
 

@@ -10,7 +10,7 @@ import { type FrameSpec, hasHeader, hasSize, isFrame, usualHeaderVersion } from 
 import type { Layout } from '../../layout/layout.ts'
 import type { Cause } from '../diagnosis.ts'
 import { swappedRequestAt } from '../identify/possible-specs.ts'
-import type { FixAttempt, Probe } from '../cause/probe.ts'
+import type { FixAttempt, Probe } from './probe.ts'
 import type { NumberEncoding } from '../repair/grammar.ts'
 import { correctionsOf, searchRepairs } from '../repair/search.ts'
 import type { Correction } from '../repair/walk.ts'

@@ -2,7 +2,7 @@
 import { spliced, type Splice } from '../../bytes/byte-arrays.ts'
 import { isFrame } from '../../frame/frame-spec.ts'
 import { withSizeChange } from '../cause/change-bytes.ts'
-import type { FixAttempt, Probe } from '../cause/probe.ts'
+import type { FixAttempt, Probe } from './probe.ts'
 import { resolvedSpec } from './header.ts'
 
 const NAME = 'ThrottleTimeMs'

@@ -14,7 +14,7 @@ import { int16Bytes, int32Bytes } from '../cause/change-bytes.ts'
 import type { ExplanationDetails } from '../diagnosis.ts'
 import { decodesCleanly, severeProblems } from '../severe-problems.ts'
 import { plausibility } from '../score/plausibility.ts'
-import type { FixAttempt, Probe } from '../cause/probe.ts'
+import type { FixAttempt, Probe } from './probe.ts'
 import { writtenAt } from '../../bytes/written-length.ts'
 import { checksumChanges } from './records.ts'
 

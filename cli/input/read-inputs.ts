@@ -1,4 +1,4 @@
-/** The input of `wirescope frames`: files, folders and standard input, decompressed where they are compressed. */
+/** Reads the inputs of a command into a list of frames: files, folders and standard input, decompressed where they are compressed. */
 import { resolve } from 'node:path'
 import type { Decryption, FrameList, InputForm, LookAhead, ReadOptions, SourceInput } from '../../codec/index.ts'
 import {

@@ -1,14 +1,14 @@
 /** Remarks on bytes that decode cleanly: allowed, but not always expected. */
-import { ERROR } from '../../catalog/api-keys.ts'
-import { hexDigits } from '../../bytes/hex.ts'
-import type { Layout } from '../../layout/layout.ts'
-import type { Severity } from '../../layout/problem.ts'
-import { findExceededLimits } from '../../rules/frame-rules.ts'
-import { isInEmptyBatch } from '../../rules/verdict.ts'
-import { checkFields } from '../../rules/violations.ts'
-import type { FieldLocation } from '../diagnosis.ts'
-import { severeProblems } from '../severe-problems.ts'
-import { isText } from '../score/value-scores.ts'
+import { ERROR } from '../catalog/api-keys.ts'
+import { hexDigits } from '../bytes/hex.ts'
+import type { Layout } from '../layout/layout.ts'
+import type { Severity } from '../layout/problem.ts'
+import { findExceededLimits } from '../rules/frame-rules.ts'
+import { isInEmptyBatch } from '../rules/verdict.ts'
+import { checkFields } from '../rules/violations.ts'
+import type { FieldLocation } from './diagnosis.ts'
+import { severeProblems } from './severe-problems.ts'
+import { isText } from './score/value-scores.ts'
 
 export type RemarkCode =
   | 'secret' // a password or token in clear text

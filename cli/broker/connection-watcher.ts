@@ -1,4 +1,4 @@
-/** The events that the tap emits for the connections that it forwards. */
+/** The events of connections to brokers, which the tap and the sender emit. */
 export interface TappedConnection {
   /** `127.0.0.1:43122`. */
   readonly client: string

@@ -1,6 +1,6 @@
 /** Bytes that decode, but that brokers refuse. */
 import { describe, expect, it } from 'vitest'
-import { decodeFrame, encodeFrame, encodeRecords, utf8Encode } from '../../index.ts'
+import { decodeFrame, encodeFrame, encodeRecords, utf8Encode } from '../index.ts'
 import { formatRemark, remarksOn } from './remarks.ts'
 
 /** Where a batch has its last offset delta. */
