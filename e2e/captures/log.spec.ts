@@ -223,6 +223,9 @@ test('a running broker’s folder shows its notes, and what a consumer gets of t
     { ...PAID, name: `one/${PAID.name}.deleted` },
     { ...PAID, name: `two/${PAID.name}` },
   ])
+  await expect(page.getByText('it began at offset 4 of paid-0 in two')).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Timeline' })).toBeHidden()
+  await tab(page, 'Batches').click()
   for (const text of [
     /^Left out .*\.log\.deleted/,
     'paid-0 in one starts at offset 1',

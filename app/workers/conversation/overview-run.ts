@@ -11,6 +11,7 @@ import {
   Traffic,
   withTimeRange,
 } from '../../../codec/index.ts'
+import { isOfStoredFile } from './log/stored-log.ts'
 import type { ShownList } from './shown-list.ts'
 import { pause, TIME_SLICE_MS } from './time-slices.ts'
 import type { OverviewData } from './types.ts'
@@ -134,7 +135,7 @@ export class OverviewRun {
   #countByTime(): { readonly scale?: TimeScale; readonly totals: number[] } {
     const { list } = this.inspection
     const { exchanges } = this.shown
-    if (!list.hasTimes || exchanges.length === 0 || list.kind(exchanges.at(0)) === 'record-batch') return { totals: [] }
+    if (!list.hasTimes || exchanges.length === 0 || isOfStoredFile(list, exchanges.at(0))) return { totals: [] }
     const start = Math.floor(list.time(exchanges.at(0)) / MIN_STEP) * MIN_STEP
     const step = Math.ceil((list.endTime + 1 - start) / INTERVALS / MIN_STEP) * MIN_STEP
     const scale = { start, step, count: Math.ceil((list.endTime + 1 - start) / step) }

@@ -55,6 +55,9 @@ const FILE_KINDS: readonly ReturnType<FrameList['kind']>[] = [
   'text-file',
 ]
 
+export const isOfStoredFile = (list: FrameList, frame: number): boolean =>
+  list.kind(frame) === 'record-batch' || FILE_KINDS.includes(list.kind(frame))
+
 export class StoredLog {
   readonly #list: FrameList
   readonly #cursor = new BatchCursor()
@@ -82,9 +85,7 @@ export class StoredLog {
   get isLog(): boolean {
     const list = this.#list
     if (this.#input === 'other' || list.length === 0) return this.#input === 'stored-files'
-    const isStored = (frame: number): boolean =>
-      list.kind(frame) === 'record-batch' || FILE_KINDS.includes(list.kind(frame))
-    return isStored(0) && isStored(list.length - 1)
+    return isOfStoredFile(list, 0) && isOfStoredFile(list, list.length - 1)
   }
 
   /** Consumes each frame, in order. */
