@@ -16,7 +16,7 @@ const DUTIES = [
   ['Delay a Fetch response', ' for up to MaxWaitMs if there are no new records.'],
   [
     'List the older versions',
-    ' in ApiVersions: Metadata 4, Produce 3 and Fetch 4. Without them, kcat can fail silently.',
+    ' in ApiVersions: Metadata 4, Produce 3, Fetch 4 and ListOffsets 1. Without them, kcat can fail silently.',
   ],
 ] as const
 
