@@ -206,3 +206,16 @@ test('a fix with weak evidence is a possible cause in heading and marks, and can
   await fixButton(page).click()
   await expectBytes(grid, withLength('0006'))
 })
+
+test('a fix keeps the notes of a message that is written field by field, and a missing size is named', async ({
+  page,
+}) => {
+  const fields =
+    '00000009  corr id\n0023      error 35\n00000001  one API\n0012      key 18\n0000      min\n0004      max'
+  await page.goto('decode/')
+  await box(page).fill(`00000014  size\n${fields}`)
+  await fixButton(page).click()
+  await expect(box(page)).toHaveValue(`00000010  size\n${fields}`)
+  await box(page).fill(fields)
+  await expect(reading(page)).toContainText('16 bytes without a size prefix')
+})

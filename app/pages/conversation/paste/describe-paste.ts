@@ -108,13 +108,18 @@ export function describeSource(pasted: Pasted, isChosen: boolean): string {
   const isOneFrame = frames.length === 1 && !frames[0]!.printed && !hasList(found)
   const isGuess = frames.some(({ isTextGuessed }) => isTextGuessed) && !isChosen && !found.explanation
   return [
-    isOneFrame && formatCount(bytesNow(frames[0]!).length, 'byte'),
+    isOneFrame && describeLength(frames[0]!),
     pasted.text !== '' && `${isGuess ? 'probably ' : ''}from ${nameSource(pasted, found)}`,
     isChosen && 'as you chose',
   ]
     .filter(Boolean)
     .join(', ')
 }
+
+/** A message is well-formed without its size, but cannot be sent so. */
+const describeLength = (frame: FoundFrame): string =>
+  formatCount(bytesNow(frame).length, 'byte') +
+  (documentOf(frame).store.getState().spec.format === 'header+body' ? ' without a size prefix' : '')
 
 function nameSource(pasted: Pasted, found: InputResult): string {
   if (pasted.part) return 'your selection'

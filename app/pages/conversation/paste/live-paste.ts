@@ -9,7 +9,7 @@ import { isRetyped } from '../../../features/paste/text-change.ts'
 import type { FoundFrame } from '../../../workers/paste-types.ts'
 import { bytesNow, documentOf, knownDocument, shareDocument } from '../frame-documents.ts'
 import { pasteHistory, recordText, undoPaste } from './paste-history.ts'
-import { isPlainHex, showText } from './shown-text.ts'
+import { isEditedInText, showText } from './shown-text.ts'
 
 interface LiveState {
   /** The last text in which something was found. It stays on screen while a byte is half typed. */
@@ -74,7 +74,7 @@ function carryOver(before: Pasted | null, after: readonly FoundFrame[], isNew: b
     const { bytes, spec } = document.store.getState()
     const retyped = after[index]
     const candidates = [...(retyped ? [retyped] : []), ...after].filter((other) => !knownDocument(other))
-    const isInText = bytes === frame.bytes || isPlainHex(before, frame)
+    const isInText = bytes === frame.bytes || isEditedInText(before, frame)
     const same = candidates.find(
       (other) =>
         (sameBytes(other.bytes, bytes) || (!isInText && !isNew && sameBytes(other.bytes, frame.bytes))) &&

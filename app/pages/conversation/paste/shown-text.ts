@@ -32,8 +32,12 @@ const chunkOf = ({ found }: ReadText, frame: FoundFrame) =>
 const pastedSpans = (pasted: ReadText, frame: FoundFrame): readonly number[] =>
   chunkOf(pasted, frame)?.spans?.slice(2 * frame.start, 2 * (frame.start + frame.bytes.length)) ?? []
 
+/** Whether the edits of a frame are written into its text. */
+export const isEditedInText = (pasted: ReadText, frame: FoundFrame): boolean =>
+  isPlainHex(pasted, frame) || isHexWithNotes(pasted, frame)
+
 /** Whether a frame is hex on lines of its own, with nothing else but separators and comments. */
-export function isPlainHex(pasted: ReadText, frame: FoundFrame): boolean {
+function isPlainHex(pasted: ReadText, frame: FoundFrame): boolean {
   const { text } = pasted
   const spans = pastedSpans(pasted, frame)
   if (spans.length === 0 || frame.holes.length > 0 || frame.connection || frame.printed) return false
@@ -44,6 +48,19 @@ export function isPlainHex(pasted: ReadText, frame: FoundFrame): boolean {
   const hasOwnLines = (frame.start > 0 ? HEX_DIGITS : /^(?:0x)?$/).test(before) && HEX_DIGITS.test(after)
   const arePairs = spans.every((at, i) => i % 2 === 0 || at - spans[i - 1]! === 2)
   return hasOwnLines && arePairs && withoutSeparators(text.slice(start, end)) === hexEncode(frame.bytes)
+}
+
+const MIN_FIELD_LINES = 3
+
+/** Whether a frame is written field by field, as hex with notes or labels of any kind. */
+function isHexWithNotes(pasted: ReadText, frame: FoundFrame): boolean {
+  const { text, found } = pasted
+  const form = chunkOf(pasted, frame)?.form ?? found?.parsed.form
+  const spans = pastedSpans(pasted, frame)
+  if (form !== 'hex-in-text' || spans.length === 0 || frame.holes.length > 0) return false
+  const digits = Array.from(frame.bytes, (_, i) => text.slice(spans[2 * i], spans[2 * i + 1])).join(' ')
+  const lineCount = text.slice(spans[0], spans.at(-1)).split('\n').length
+  return lineCount >= MIN_FIELD_LINES && digits.toLowerCase() === hexEncode(frame.bytes, ' ')
 }
 
 const HEX_DIGITS = /^[\da-f]*$/
@@ -70,7 +87,7 @@ function writeEdits(pasted: ReadText): ShownText {
   const written = new Map<FoundFrame, readonly number[]>()
   const shifts: { readonly from: number; readonly by: number }[] = []
   let [text, from] = ['', 0]
-  for (const frame of edited.filter((one) => isPlainHex(pasted, one))) {
+  for (const frame of edited.filter((one) => isEditedInText(pasted, one))) {
     const spans = pastedSpans(pasted, frame)
     const moved: number[] = []
     text += pasted.text.slice(from, spans[0])
