@@ -1,4 +1,3 @@
-// @module-tag slow
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -15,7 +14,7 @@ import { importCatalog } from './import.mjs'
 type Json = Record<string, unknown> & { name: string; fields: Json[]; versions: string; validVersions: string }
 
 const tool = fileURLToPath(new URL('import.mjs', import.meta.url))
-const original = dirname(dirname(tool))
+const original = fileURLToPath(new URL('../../codec/catalog', import.meta.url))
 const PARTS = ['messages', 'metadata', 'storage', 'apis.json', 'records.json']
 let temporary = ''
 let catalog = ''

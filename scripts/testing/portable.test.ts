@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { listFolder } from '../../cli/process/folders.mjs'
 
 /** These name what the rules forbid, or are what the rules advise. */
-const EXEMPT = /node_modules|portable\.test|caret-keys|scroll-hold|^cli\/folders\.mjs/
+const EXEMPT = /node_modules|portable\.test|caret-keys|scroll-hold|^cli\/process\/folders\.mjs/
 
 const SOURCES = ['app', 'bench', 'cli', 'codec', 'e2e', 'scripts']
   .flatMap((folder) => listFolder(folder, { recursive: true }).map((name) => `${folder}/${name}`))
