@@ -52,12 +52,13 @@ it('reports a null in a recorded frame exactly if it is forbidden', { tags: 'slo
         frame,
         bytes,
         codes: decode(bytes, frame)
-          .problems.map(({ code }) => code)
+          .problems.map(({ code, severity }) => `${severity} ${code}`)
           .join(),
       })),
     )
+  // In a nested format, such as a subscription, a null is only a warning for the decoder.
   for (const [codes, isForbidden] of [
-    ['null-not-allowed', true],
+    ['error null-not-allowed', true],
     ['', false],
   ] as const) {
     const own = cases.filter((one) => one.codes === codes)
