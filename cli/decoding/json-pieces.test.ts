@@ -4,7 +4,8 @@ import { expect, it } from 'vitest'
 import { visibleJson } from '../../codec/index.ts'
 import { type Json, jsonPieces } from './json-pieces.ts'
 
-const anyJson = fc.jsonValue({ maxDepth: 4, stringUnit: 'binary' }) as fc.Arbitrary<Json>
+/** Without -0, which has its own test. */
+const anyJson = fc.json({ maxDepth: 4, stringUnit: 'binary' }).map((text) => JSON.parse(text) as Json)
 
 /** The same value with lists that can be iterated only once. */
 function late(value: Json): Json {
@@ -12,6 +13,10 @@ function late(value: Json): Json {
   if (typeof value !== 'object' || value === null) return value
   return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, late(part as Json)]))
 }
+
+it('keeps the sign of zero', () => {
+  expect([...jsonPieces({ a: -0, b: [0, -0], c: { d: -0 } })].join('')).toBe('{"a":-0.0,"b":[0,-0.0],"c":{"d":-0.0}}')
+})
 
 it('is the same text as JSON at once, in one line or with a margin', () => {
   fc.assert(

@@ -5,11 +5,15 @@ import { visibleJson } from '../../codec/index.ts'
 export type Json = null | boolean | number | string | Iterable<Json> | { readonly [key: string]: Json }
 
 /**
- * Yields `before`, and then the same text as `visibleJson`. `line` is the line break and indentation that start each
- * line; if it is empty, the output is one line.
+ * Yields `before`, and then the same text as `visibleJson`, except that -0.0 keeps its sign.
+ * `line` is the line break and indentation that start each line; if it is empty, the output is one line.
  */
 export function* jsonPieces(value: Json, line = '', before = ''): Iterable<string> {
   const indent = line === '' ? 0 : 2
+  if (Object.is(value, -0)) {
+    yield `${before}-0.0`
+    return
+  }
   if (isSimple(value) || isFlat(value)) {
     yield before + visibleJson(value, indent).replaceAll('\n', line)
     return
@@ -34,4 +38,5 @@ const isSimple = (value: Json): value is null | boolean | number | string => typ
 const isIterable = (value: object): value is Iterable<Json> => Symbol.iterator in value
 
 /** An object with only scalar values is serialised in one call, which is faster. */
-const isFlat = (value: object): boolean => !isIterable(value) && Object.values(value).every(isSimple)
+const isFlat = (value: object): boolean =>
+  !isIterable(value) && Object.values(value).every((part: Json) => isSimple(part) && !Object.is(part, -0))

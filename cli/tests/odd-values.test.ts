@@ -38,6 +38,15 @@ it.each([
   ['21.proto', 'syntax = "proto3"; message Point { float x = 1; double y = 2; }', '000d00000080110000000000000080'],
 ])('keeps the sign of zero with %s', async (file, schema, hex) => {
   expect((await listValue(file, schema, hex)).value).toBe('{"x":-0.0,"y":-0.0}')
+  const folder = folderWith({ [file]: schema, value: `0000000015${hex}` })
+  for (const format of ['tree', 'json', 'hex', 'markdown']) {
+    const { out } = await runWith(
+      ['decode', join(folder, 'value'), '--schemas', join(folder, file), '-f', format],
+      '',
+      REAL_FILES,
+    )
+    expect(out.match(/[ `]-0\b/g), format).toHaveLength(2)
+  }
 })
 
 const LINE = {

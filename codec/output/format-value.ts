@@ -49,6 +49,10 @@ export function formatValue(layout: Layout, row: number, showSecrets = false): S
 const isOpened = (layout: Layout, row: number): boolean =>
   layout.shape(row).carries !== undefined && !layout.isLeaf(row)
 
+/** `String` drops the sign of -0. */
+export const signedText = (value: string | number | bigint | boolean): string =>
+  Object.is(value, -0) ? '-0' : String(value)
+
 /** Formats a value that is neither a string nor bytes. */
 function showValue({ code, role }: NodeShape, value: Value | undefined): ShownValue {
   if (value === null) return { text: 'null', look: 'null' }
@@ -56,7 +60,7 @@ function showValue({ code, role }: NodeShape, value: Value | undefined): ShownVa
   if (code === 'array' || code === 'compactArray') return { text: plural(Number(value), 'element'), look: 'count' }
   if (role === 'tagCount' && Number(value) === 0) return { text: '0', look: 'idle' }
   if (role === 'checksum') return { text: `0x${hexDigits(Number(value), 8)}`, look: 'plain' }
-  return { text: Object.is(value, -0) ? '-0' : String(value), look: 'plain' }
+  return { text: signedText(value), look: 'plain' }
 }
 
 /** Text where the bytes are printable UTF-8, otherwise hex. */

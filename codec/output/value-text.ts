@@ -6,6 +6,7 @@ import { contentStart } from '../layout/read-value.ts'
 import { MASK } from '../layout/secrets.ts'
 import { BYTES_CODES } from '../layout/shape.ts'
 import type { Value } from '../schema/types.ts'
+import { signedText } from './format-value.ts'
 import { meaningOf, meaningOfValue } from './meaning.ts'
 import { summarizeRow } from './row-summary.ts'
 import { valueMeaningOf } from './value-meaning.ts'
@@ -47,7 +48,7 @@ function scalarText(layout: Layout, row: number, value: Value | undefined): stri
     const meaning = shape.role === 'opaque' || shape.meaning ? meaningOf(layout, row) : undefined
     return meaning === undefined ? bytesText(value) : `${bytesText(value)} (${meaning})`
   }
-  const text = shape.role === 'checksum' ? `0x${hexDigits(Number(value), 8)}` : `${value as number}`
+  const text = shape.role === 'checksum' ? `0x${hexDigits(Number(value), 8)}` : signedText(value as number)
   return withMeaning(layout, row, value, text)
 }
 
