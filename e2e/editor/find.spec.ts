@@ -54,7 +54,12 @@ test('directly after a paste, Ctrl+F finds the partition of a record, compressed
   expect(await pressFind(page)).toBe('browser')
 })
 
-test('on a phone, the menu leads through all partitions with one error', async ({ page }) => {
+freshTest('on a phone, the menu leads through all partitions with one error', async ({ page }) => {
+  // The tree becomes virtual on the way. The virtualiser holds on to a target for 150 ms, and every step is to be quicker.
+  await page.addInitScript(() => {
+    const later = setTimeout
+    Object.assign(window, { setTimeout: (run: () => void, ms?: number) => later(run, ms === 150 ? 5000 : ms) })
+  })
   await pasteFrame(page, largeMetadata(), { width: 390, height: 750 })
   await more(page, 'Find in the frame')
   await bar(page).getByRole('textbox').fill('LEADER_NOT_AVAILABLE')

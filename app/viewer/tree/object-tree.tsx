@@ -67,16 +67,15 @@ const ROW_HEIGHT = 25
 interface LongTreeProps {
   readonly entries: readonly number[]
   readonly row: (entry: number) => ReactElement
-  /** The index of the active line. It is always rendered, because it can have the focus; the tree first scrolls to it. */
+  /** The index of the active line. It is always rendered, because it can have the focus. */
   readonly active: number
+  readonly onMount: () => void
   readonly ref: RefObject<VirtualizerHandle | null>
 }
 
 /** Mounts only the rows in view, and all of them for printing. It scrolls within the tree element around it. */
-function LongTree({ entries, row, active, ref }: LongTreeProps) {
-  const begin = useEffectEvent(() => {
-    if (active > 0) ref.current?.scrollToIndex(active, { align: 'center' })
-  })
+function LongTree({ entries, row, active, onMount, ref }: LongTreeProps) {
+  const begin = useEffectEvent(onMount)
   useEffect(() => {
     begin()
   }, [])
@@ -175,6 +174,13 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
     commands.setView({ ...view, changeExpansion: setExpansion })
   }, [commands, flat, active, wrong, point, setExpansion, scrollTo])
 
+  // The virtualiser's own scrolling returns to its target for a while, and would undo a quick jump to another row.
+  const centreActive = (): void => {
+    const tree = element.current
+    const row = document.getElementById(`tree-${id}-${active}`)?.closest<HTMLElement>('.tree-row')
+    if (tree && row && active > 0) tree.scrollTop = topIn(tree, row) - (tree.clientHeight - row.offsetHeight) / 2
+  }
+
   const follow = useEffectEvent((to: Selection) => {
     // A row that was clicked in the tree is not scrolled, unless its editor would be clipped.
     const isHere = to.from === 'tree'
@@ -257,7 +263,13 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
             onMouseLeave={() => selectionStore.getState().hover(bytes.document.id, null)}
           >
             {isVirtual ? (
-              <LongTree ref={scroller} entries={lines} row={line} active={lines.indexOf(flat.lineOf(active))} />
+              <LongTree
+                ref={scroller}
+                entries={lines}
+                row={line}
+                active={lines.indexOf(flat.lineOf(active))}
+                onMount={centreActive}
+              />
             ) : (
               lines.map(line)
             )}
