@@ -5,14 +5,14 @@ import { openApi, row } from '../support/editor.ts'
 /** The message that is shown to everybody. */
 const message = (page: Page): Locator => page.locator('.message')
 
-async function dropFile(page: Page, name: string, size: number): Promise<void> {
+async function dropFile(page: Page, name: string, size: number, end = ''): Promise<void> {
   await page.evaluate(
-    ([name, size]) => {
+    ([name, size, end]) => {
       const dataTransfer = new DataTransfer()
-      dataTransfer.items.add(new File([new Uint8Array(size)], name))
+      dataTransfer.items.add(new File([new Uint8Array(size), end], name))
       document.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))
     },
-    [name, size] as const,
+    [name, size, end] as const,
   )
 }
 
@@ -55,6 +55,12 @@ test('a file that is too large is refused aloud, until the message is closed', a
   await expect(message(page)).toBeVisible()
   await message(page).getByRole('button', { name: 'Close' }).click()
   await expect(message(page)).toHaveCount(0)
+})
+
+test('a log is not too large for the zeros before it', async ({ page }) => {
+  await openApi(page, 'OffsetDelete')
+  await dropFile(page, 'rotated.log', 65 << 20, 'DEBUG sent 0000000f0012000000000004000568656c6c6f\n')
+  await expect(page.getByText('68,157,440 zero bytes around the text')).toBeVisible()
 })
 
 test('a request that does not decode says why it has no Kafka JSON', async ({ page, context }) => {

@@ -110,7 +110,7 @@ async function* readWhole(file: File): AsyncGenerator<Uint8Array> {
   yield new Uint8Array(await file.arrayBuffer())
 }
 
-const readHead = async (file: File): Promise<Uint8Array> =>
+const readHead = async (file: Blob): Promise<Uint8Array> =>
   new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer())
 
 async function isConversation(file: File): Promise<boolean> {
@@ -120,8 +120,7 @@ async function isConversation(file: File): Promise<boolean> {
   if (captureForm(head) !== undefined || storedKind(file.name) !== undefined || isRenamedSegment) return true
   if (file.size <= MAX_BOX_LOG_BYTES) return false
   const mayBeRotatedLog = head.every((byte) => byte === 0)
-  if (mayBeRotatedLog) return true
-  const text = textInBytes(head)
+  const text = textInBytes(mayBeRotatedLog ? await readHead(file.slice(-HEAD_BYTES)) : head)
   return text !== undefined && (file.size > MAX_FILE_BYTES || LINE_BASED.test(text) || TOOL_OUTPUT.test(text))
 }
 
