@@ -70,6 +70,16 @@ freshTest('on a phone, the menu leads through all partitions with one error', as
   }
 })
 
+test('a far match stays in sight when its long tree is drawn anew', async ({ page }) => {
+  await pasteFrame(page, largeMetadata(500))
+  await more(page, 'Find in the frame')
+  await bar(page).getByRole('textbox').fill('payments.t412')
+  await expect(place(page)).toHaveText('payments.t412 / Name')
+  await showView(page, 'Fields')
+  await showView(page, 'Grid')
+  await expect(page.getByRole('treeitem', { selected: true })).toBeInViewport({ ratio: 0.9 })
+})
+
 test('Go to shows both readings of plain digits, and takes either', async ({ page }) => {
   await pasteFrame(page, largeMetadata())
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Metadata response v11 or v12')
