@@ -73,6 +73,12 @@ describe('wirescope serve', () => {
     expect(await (await serve([first!])).text('/live/files')).toBe(JSON.stringify([names[0]]))
   })
 
+  it('keeps the folders that tell two replicas apart', async () => {
+    const names = ['one', 'two'].map((broker) => `${broker}/data/orders-1/00000000000000000000.log`)
+    for (const name of names) file(`cluster/${name}`)
+    expect(await (await serve([join(folder, 'cluster')])).text('/live/files')).toBe(JSON.stringify(names))
+  })
+
   it('serves the empty segment that a broker has just rolled', async () => {
     const name = 'rolled-0/00000000000000000009.log'
     const { text } = await serve([dirname(file(name, ''))])

@@ -13,12 +13,11 @@ import type {
   InputForm,
   InputProblem,
   InputProblemCode,
-  PrintedNote,
-  PrintedRecord,
   OddNumber,
   ParsedInput,
   SkipReason,
 } from './parsed-input.ts'
+import type { PrintedNote, PrintedRecord } from './tools/printed-record.ts'
 import type { SizeMeaning } from './prose/false-sizes.ts'
 import type { Understood } from './prose/understood.ts'
 import { listFormsIn } from './parsed-input.ts'

@@ -20,7 +20,8 @@ import { readUnwrapped } from './unwrap/unwrap.ts'
 
 export { formatInputProblem, formatUnderstood } from './format-input.ts'
 export { listInputForms } from './forms.ts'
-export type { InputForm, InputProblem, ParsedInput, PrintedRecord } from './parsed-input.ts'
+export type { InputForm, InputProblem, ParsedInput } from './parsed-input.ts'
+export type { PrintedRecord } from './tools/printed-record.ts'
 export { isInputProblem } from './parsed-input.ts'
 
 /** What was pasted, as bytes; a problem points at the token that caused it. Never throws. Takes time in proportion to the text. */

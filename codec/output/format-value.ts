@@ -50,8 +50,7 @@ const isOpened = (layout: Layout, row: number): boolean =>
   layout.shape(row).carries !== undefined && !layout.isLeaf(row)
 
 /** `String` drops the sign of -0. */
-export const signedText = (value: string | number | bigint | boolean): string =>
-  Object.is(value, -0) ? '-0' : String(value)
+export const signedText = (value: unknown): string => (Object.is(value, -0) ? '-0' : String(value))
 
 /** Formats a value that is neither a string nor bytes. */
 function showValue({ code, role }: NodeShape, value: Value | undefined): ShownValue {

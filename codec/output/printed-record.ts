@@ -2,7 +2,7 @@
 import { hexEncode } from '../bytes/hex.ts'
 import { quotedText, visibleText } from '../bytes/visible-text.ts'
 import { decodeHeaderValue } from '../analysis/records/listed-record.ts'
-import type { PrintedPart } from '../input/parsed-input.ts'
+import type { PrintedPart } from '../input/tools/printed-record.ts'
 import { plural } from '../bytes/quantities.ts'
 import { formatTimestamp } from './record-lines.ts'
 

@@ -48,7 +48,7 @@ function scalarText(layout: Layout, row: number, value: Value | undefined): stri
     const meaning = shape.role === 'opaque' || shape.meaning ? meaningOf(layout, row) : undefined
     return meaning === undefined ? bytesText(value) : `${bytesText(value)} (${meaning})`
   }
-  const text = shape.role === 'checksum' ? `0x${hexDigits(Number(value), 8)}` : signedText(value as number)
+  const text = shape.role === 'checksum' ? `0x${hexDigits(Number(value), 8)}` : signedText(value)
   return withMeaning(layout, row, value, text)
 }
 

@@ -26,10 +26,9 @@ export type {
   InputProblem,
   InputSkip,
   ParsedInput,
-  PrintedPart,
-  PrintedRecord,
   RequestLogEntry,
 } from '../input/parsed-input.ts'
+export type { PrintedPart, PrintedRecord } from '../input/tools/printed-record.ts'
 export { isInputProblem } from '../input/parsed-input.ts'
 export { textInBytes } from '../input/text-in-bytes.ts'
 export { openCompressed } from '../frame/open-compressed.ts'

@@ -16,6 +16,7 @@ import {
   verdict,
 } from '../support/paste.ts'
 import { freshTest, test } from '../support/shared-tab.ts'
+import { expectStored } from '../support/stored-documents.ts'
 
 test(
   'a broken frame says what is wrong, and its fix shows the bytes it changes before it changes them',
@@ -215,6 +216,12 @@ test('a fix keeps the notes of a message that is written field by field, and a m
   await page.goto('decode/')
   await box(page).fill(`00000014  size\n${fields}`)
   await fixButton(page).click()
+  await expect(box(page)).toHaveValue(`00000010  size\n${fields}`)
+  await page.getByRole('button', { name: 'Undo' }).click()
+  await expect(box(page)).toHaveValue(`00000014  size\n${fields}`)
+  await page.getByRole('button', { name: 'Redo' }).click()
+  await expectStored(page, [/0000001000000009/])
+  await page.reload()
   await expect(box(page)).toHaveValue(`00000010  size\n${fields}`)
   await box(page).fill(fields)
   await expect(reading(page)).toContainText('16 bytes without a size prefix')

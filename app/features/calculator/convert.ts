@@ -17,6 +17,7 @@ import {
   type MessageSchema,
   type Value,
   type ValueCode,
+  signedText,
 } from '../../../codec/index.ts'
 import type { WireType } from '../../text/reference/wire-types.ts'
 import { HEX_HINT, parseTypedHex } from '../../text/typed-hex.ts'
@@ -74,7 +75,7 @@ function printValue(value: unknown): string {
   if (value instanceof Uint8Array) return hexEncode(value, ' ')
   if (Array.isArray(value)) return value.join(', ')
   if (typeof value === 'string' && /^null$|^"|\p{Cc}/u.test(value)) return JSON.stringify(value)
-  return Object.is(value, -0) ? '-0' : String(value)
+  return signedText(value)
 }
 
 /** A message with this type as its only field, so that the real codec does the work. */

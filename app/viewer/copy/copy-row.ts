@@ -1,5 +1,5 @@
 /** The copy actions of a row: its path, its value, and its bytes as hex. */
-import { formatNotation, hexText, printable, secretsIn, type Layout } from '../../../codec/index.ts'
+import { formatNotation, hexText, printable, secretsIn, type Layout, signedText } from '../../../codec/index.ts'
 import { copyAndSay } from '../../ui/copy-text.ts'
 import { formatElements } from '../editors/list-text.ts'
 import { holdsScalars } from '../tree/compact-rules.ts'
@@ -49,5 +49,5 @@ function valueToCopy(layout: Layout, row: number): string {
   const value = layout.value(row)
   if (value !== null && holdsScalars(layout, row)) return `[${formatElements(layout, row)}]`
   if (value instanceof Uint8Array) return printable(value) ?? hexText(value)
-  return value === undefined || typeof value === 'object' ? 'null' : Object.is(value, -0) ? '-0' : String(value)
+  return value === undefined || typeof value === 'object' ? 'null' : signedText(value)
 }

@@ -12,6 +12,7 @@ import {
   plural,
   utf8Encode,
   type Value,
+  signedText,
 } from '../../../codec/index.ts'
 import { useBroker } from '../../document/broker-store.ts'
 import { layoutWith, useDocument, useShownBytes } from '../../document/shown-bytes.ts'
@@ -77,7 +78,7 @@ const MAX_INLINE_CHARS = 24
 /** What the editor shows of a value; objects have other editors. */
 function asText(value: Value): string {
   if (typeof value === 'object') return ''
-  return Object.is(value, -0) ? '-0' : String(value)
+  return signedText(value)
 }
 
 /** Parses the text by its type, or else takes the value of the first name that matches it. */

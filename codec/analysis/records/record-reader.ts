@@ -1,7 +1,7 @@
 /** Lists the records of frames, with what other frames say about them: topic names, offsets, aborted transactions. */
 import { API } from '../../catalog/api-keys.ts'
 import type { FrameIndex } from '../../conversation/units.ts'
-import type { PrintedRecord } from '../../input/parsed-input.ts'
+import type { PrintedRecord } from '../../input/tools/printed-record.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { recordFormats, topicFormats } from '../../nested/field-formats.ts'
 import { isRecordMessage } from '../../nested/secrets/secret-fields.ts'

@@ -2,7 +2,8 @@
  * Turns the keys and values in a tool's output into frames. Their position says what they are, so nothing is guessed.
  */
 import { uint16At } from '../../bytes/numbers.ts'
-import type { InputChunk, PrintedPart } from '../../input/parsed-input.ts'
+import type { InputChunk } from '../../input/parsed-input.ts'
+import type { PrintedPart } from '../../input/tools/printed-record.ts'
 import { decodePlain } from '../../frame/decode.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { formatNamed, isMarkerKey, markerKeyIn, opened } from '../../frame/nested-formats.ts'

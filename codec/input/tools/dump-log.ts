@@ -1,5 +1,5 @@
 /** Parses the records of `kafka-dump-log --print-data-log`. Key and payload are not quoted, so their sizes say where they end. */
-import type { PrintedRecord } from '../parsed-input.ts'
+import type { PrintedRecord } from './printed-record.ts'
 import { SourceText } from '../source-text.ts'
 import { findSizedEnd } from './java-record.ts'
 import { createLeaf, type Literal, type LiteralMember, matchAt } from './literal.ts'

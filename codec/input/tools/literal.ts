@@ -1,6 +1,6 @@
 /** Parses JSON and Python's repr into a tree of text ranges. JSON.parse would lose those ranges, long integers and raw bytes. */
 import type { Range } from '../../bytes/range.ts'
-import type { PrintedNote } from '../parsed-input.ts'
+import type { PrintedNote } from './printed-record.ts'
 import { skipSpace, trimEnd } from '../source-text.ts'
 
 export interface LiteralMember {

@@ -1,6 +1,6 @@
 /** The bytes of a key, a value or a header, from the way a tool printed them. */
 import { utf8Encode } from '../../bytes/utf8.ts'
-import type { PartCaveat } from '../parsed-input.ts'
+import type { PartCaveat } from './printed-record.ts'
 import { decodeBase64 } from '../plain/base64-decoder.ts'
 import { ByteSink } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'

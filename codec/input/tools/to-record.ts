@@ -1,7 +1,8 @@
 /** Makes a record, and the chunks of its key and value, from an object that has a shape. */
 import { utf8Decode } from '../../bytes/utf8.ts'
 import type { RecordHeader } from '../../records/value.ts'
-import type { InputChunk, PrintedRecord } from '../parsed-input.ts'
+import type { InputChunk } from '../parsed-input.ts'
+import type { PrintedRecord } from './printed-record.ts'
 import { ByteSink } from '../form-reader.ts'
 import type { SourceText } from '../source-text.ts'
 import { isCodePage } from './code-pages.ts'

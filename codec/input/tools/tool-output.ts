@@ -1,5 +1,6 @@
 /** Reads the records that tools and clients print, by their structure. `shapes.ts` lists them. */
-import type { InputChunk, InputForm, PrintedNote } from '../parsed-input.ts'
+import type { InputChunk, InputForm } from '../parsed-input.ts'
+import type { PrintedNote } from './printed-record.ts'
 import { type FormReader, type ReaderResult, Skips } from '../form-reader.ts'
 import { SourceText } from '../source-text.ts'
 import { judgeStrings } from './base64-parts.ts'

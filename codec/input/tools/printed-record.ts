@@ -1,0 +1,57 @@
+/** What a tool's output says about a record. */
+import type { RecordHeader } from '../../records/value.ts'
+
+/**
+ * Why a key or value is not the record's bytes: the tool left it out, printed an object's identity such as `[B@1a2b3c`, or
+ * printed what a deserializer made of it.
+ */
+export type PartCaveat = 'not-printed' | 'reference' | 'deserialized'
+
+/**
+ * What had to be guessed in a tool's output, or is missing from it.
+ * @internal
+ */
+export type PrintedNote =
+  | 'base64'
+  | 'not-base64'
+  | 'code-page'
+  | 'utf-8'
+  | 'key-or-headers'
+  | 'schema-ids'
+  | 'header-names'
+
+/** A record as a tool printed it. What the tool left out is null. Numbers beyond 2^53 are bigint. */
+export interface PrintedRecord {
+  readonly topic: string | null
+  readonly partition: number | null
+  readonly offset: number | bigint | null
+  /** Milliseconds since 1970. */
+  readonly timestamp: number | bigint | null
+  readonly key: Uint8Array | null
+  readonly value: Uint8Array | null
+  readonly headers: readonly RecordHeader[]
+  readonly caveats: { readonly key?: PartCaveat | undefined; readonly value?: PartCaveat | undefined }
+  /** @internal */
+  readonly note?: PrintedNote
+  /**
+   * The parts of which the tool printed only the first bytes.
+   * @internal
+   */
+  readonly truncated?: readonly ('key' | 'value' | 'headers')[]
+  /**
+   * Why the tool could not deserialize the key or value.
+   * @internal
+   */
+  readonly error?: string
+}
+
+/** The key or the value of a printed record. A key that is plain text appears only in its record. */
+export interface PrintedPart {
+  readonly record: PrintedRecord
+  readonly part: 'key' | 'value'
+  /**
+   * The same part of an earlier record of the topic, if that starts like a registry's prefix.
+   * @internal
+   */
+  readonly precedent?: Uint8Array | undefined
+}
