@@ -1,5 +1,13 @@
 /** The editable documents of a conversation's frames. Each is created when its frame is first shown. */
-import { hasSecrets, type Problem, type ProblemCode, sameBytes, sameSpec, worstOf } from '../../../codec/index.ts'
+import {
+  hasSecrets,
+  type Layout,
+  type Problem,
+  type ProblemCode,
+  sameBytes,
+  sameSpec,
+  worstOf,
+} from '../../../codec/index.ts'
 import { createByteDocument, type ByteDocument } from '../../document/byte-document.ts'
 import type { UndoHistory } from '../../document/history.ts'
 import { formatsOf } from '../../document/source.ts'
@@ -50,6 +58,8 @@ export function withEdits(frame: FoundFrame): FoundFrame {
 
 /** The bytes of a frame with its edits. */
 export const bytesNow = (frame: FoundFrame): Uint8Array => knownDocument(frame)?.store.getState().bytes ?? frame.bytes
+
+export const layoutNow = (frame: FoundFrame): Layout => documentOf(frame).store.getState().layout
 
 /** The document of a frame. It is created on first use. */
 export function documentOf(frame: FoundFrame): ByteDocument {

@@ -8,7 +8,6 @@ import {
   hasHeader,
   isBroken,
   judgeLayout,
-  type Layout,
   outlineFrame,
   type ReportedError,
   summarisePrinted,
@@ -18,7 +17,7 @@ import { isGuessed } from '../../../features/paste/chosen-spec.ts'
 import { foreignProtocolName } from '../../../text/foreign-protocol.ts'
 import { isTruncated } from '../../../viewer/diagnosis/mistakes.ts'
 import { countRecords, type FoundFrame, type InputResult, type PasteItem } from '../../../workers/paste-types.ts'
-import { documentOf, lacksEnd, withEdits } from '../frame-documents.ts'
+import { lacksEnd, withEdits, layoutNow } from '../frame-documents.ts'
 import { formOf, nameForm, nameRecords, nameSpec } from './describe-paste.ts'
 import type { ShownText } from './shown-text.ts'
 
@@ -68,8 +67,6 @@ function describeRecords({ index, count }: PasteItem, { found }: ShownText): Ite
   const topics = new Set(frames.flatMap(({ printed }) => printed?.record.topic ?? []))
   return { name: nameRecords(frames), about: formatNames([...topics]), notes, origin }
 }
-
-const layoutNow = (frame: FoundFrame): Layout => documentOf(frame).store.getState().layout
 
 const nameErrors = (errors: readonly ReportedError[]): string =>
   [...new Set(errors.map(({ code }) => code))].map(errorName).join(', ')

@@ -9,7 +9,8 @@ import { useSyncExternalStore } from 'react'
 import { hexEncode, isInputProblem, type Range, sameBytes, SourceText } from '../../../../codec/index.ts'
 import type { Pasted } from '../../../features/paste/paste-store.ts'
 import type { FoundFrame, InputResult } from '../../../workers/paste-types.ts'
-import { bytesNow, countFrameEdits, onFrameEdit } from '../frame-documents.ts'
+import { bytesNow, countFrameEdits, layoutNow, onFrameEdit } from '../frame-documents.ts'
+import { rewriteHex } from './rewrite-hex.ts'
 
 export interface ShownText {
   readonly text: string
@@ -91,7 +92,7 @@ function writeEdits(pasted: ReadText): ShownText {
     const spans = pastedSpans(pasted, frame)
     const moved: number[] = []
     text += pasted.text.slice(from, spans[0])
-    for (const { gap, digits } of rewriteHex(pasted.text, spans, frame.bytes, bytesNow(frame))) {
+    for (const { gap, digits } of rewriteHex({ text: pasted.text, spans, bytes: frame.bytes }, layoutNow(frame))) {
       text += gap + digits
       if (digits !== '') moved.push(text.length - 2, text.length)
     }
@@ -113,35 +114,4 @@ function writeEdits(pasted: ReadText): ShownText {
     move: ({ start, end }) => ({ start: shift(start), end: shift(end) }),
     linesOf: ({ start, end }) => [lineAt(shift(start)), lineAt(Math.max(shift(start), shift(end) - 1))],
   }
-}
-
-/** The digits of each new byte, and the text before them. Spacing, case and comments stay as they were written. */
-function rewriteHex(text: string, spans: readonly number[], before: Uint8Array, after: Uint8Array) {
-  const gaps = Array.from(before, (_, i) => (i === 0 ? '' : text.slice(spans[2 * i - 1], spans[2 * i])))
-  const isUpperCase = before.some((_, i) => /[A-F]/.test(text.slice(spans[2 * i], spans[2 * i + 1])))
-  const hex = isUpperCase ? hexEncode(after).toUpperCase() : hexEncode(after)
-  const [added, removed] = [Math.max(0, after.length - before.length), Math.max(0, before.length - after.length)]
-  const places = listSplices(before, after)
-  // A group of digits is often a field, so it rather stays or goes as a whole.
-  const at = places.findLast((place) => gaps[place] !== '' && gaps[place + removed] !== '') ?? places.at(-1)!
-  const separator = /^[ ,:-]*/.exec(gaps[1] ?? '')![0]
-  const kept = [...gaps.slice(0, at), ...Array<string>(added).fill(separator), ...gaps.slice(at + removed)]
-  const cells = kept.map((gap, i) => ({ gap, digits: hex.slice(2 * i, 2 * i + 2) }))
-  const lost = gaps.slice(at, at + removed)
-  const comments = lost.filter((gap) => /[^\s,:|-]/.test(gap)).join('')
-  const groupStart = kept[at] === '' ? (lost.findLast(Boolean) ?? '') : ''
-  return cells.toSpliced(at, 0, { gap: comments || groupStart, digits: '' })
-}
-
-/** The offsets at which inserting or removing the difference in length leaves the most bytes as they are. */
-function listSplices(before: Uint8Array, after: Uint8Array): number[] {
-  const shorter = Math.min(before.length, after.length)
-  // Not before the first byte, which has no separator.
-  let [best, bestGain, gain] = [[Math.min(1, shorter)], 0, 0]
-  for (let i = 1; i < shorter; i++) {
-    gain += Number(before[i] === after[i]) - Number(before.at(i - shorter) === after.at(i - shorter))
-    if (gain > bestGain) [best, bestGain] = [[], gain]
-    if (gain === bestGain) best.push(i + 1)
-  }
-  return best
 }
