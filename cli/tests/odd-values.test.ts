@@ -49,6 +49,15 @@ it.each([
   }
 })
 
+it('names a quoted scale in the schema of a container file', async () => {
+  const schema = '{"type":"bytes","logicalType":"decimal","precision":6,"scale":"2"}'
+  const sync = 's'.repeat(16)
+  const file = `Obj\x01\x02\x16avro.schema\x84\x01${schema}\0${sync}\x02\x06\x04\x27\x42${sync}`
+  const { out, status } = await runWith(['decode'], Buffer.from(file, 'latin1').toString('hex'))
+  expect(status).toBe(0)
+  expect(out).toMatch(/"scale" must be .* without quotes/)
+})
+
 const LINE = {
   t: 1.5,
   stream: 3,

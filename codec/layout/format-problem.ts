@@ -146,8 +146,8 @@ const PREDICATES = {
   ],
   'json-encoding': (e, a) =>
     `is JSON, although its schema id names ${e} (${a}). A deserializer that expects the binary encoding fails. Use the same encoding in producer and consumer`,
-  'avro-container': (_, a) =>
-    `is an Avro container file ("Obj" 01), with its own schema and blocks of records. ${a === '' ? '' : `They cannot be read: ${String(a).replace(/\.$/, '')}. `}Kafka deserializers expect a single record. Read it with a file reader such as DataFileReader, or produce it without the container`,
+  'avro-container': (e, a) =>
+    `is an Avro container file ("Obj" 01), with its own schema and blocks of records. ${e === '' ? '' : `${e} `}${a === '' ? '' : `They cannot be read: ${String(a).replace(/\.$/, '')}. `}Kafka deserializers expect a single record. Read it with a file reader such as DataFileReader, or produce it without the container`,
   'kafka-json': (e, a) =>
     `is JSON with the fields of ${e}${a === 0 ? '' : ` and of ${a} more ${a === 1 ? 'message' : 'messages'}`}. To get its bytes, encode it on the page or with wirescope encode`,
   'not-recognised': (e, a) =>

@@ -90,7 +90,7 @@ export type ProblemCode =
   | 'message-index-not-skipped' // the message that fits; bytes of the indexes
   | 'wrong-message-index' // the message that they name; the one that fits, if any
   | 'json-encoding' // the kind of its schema; the schema's file
-  | 'avro-container' // none; why its records cannot be read, or nothing
+  | 'avro-container' // a warning about its schema, or nothing; why its records cannot be read, or nothing
   | 'invalid-value' // the format; the reason
   | 'kafka-json' // the first message and version that it fits; how many others it fits
   | 'not-recognised' // 'a batch' if the bytes around are batches; their number, if few or between batches

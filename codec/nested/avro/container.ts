@@ -11,7 +11,7 @@ import type { Tape } from '../../layout/tape.ts'
 import { note, shapeOn, undecodedShape } from '../row-helpers.ts'
 import { DECOMPRESSED_LIMIT, decompressLoaded } from '../../records/decompress.ts'
 import { InvalidSchema, parseJson } from '../registry/document.ts'
-import { MAX_SCHEMA_BYTES, ValueError } from '../values/types.ts'
+import { MAX_SCHEMA_BYTES, type SchemaProblem, ValueError } from '../values/types.ts'
 import { AvroCursor, MAX_CONTAINER_JSON } from './cursor.ts'
 import { AvroParser } from './parse.ts'
 import { addAvroRows } from './rows.ts'
@@ -35,6 +35,8 @@ export const isAvroContainer = (bytes: Uint8Array, start: number): boolean =>
 interface Schema {
   readonly type: AvroType
   readonly read: (cursor: AvroCursor) => string
+  /** About the first part of it that cannot be used. */
+  readonly warning: string | undefined
 }
 
 /** The offsets of its count, its size, its records and their end. */
@@ -66,8 +68,9 @@ function parseSchema(text: string, offset: number): Schema {
   try {
     const file = { name: 'avro.schema', text }
     const document = { ...file, kind: 'avro', tree: parseJson(file), targets: [] } as const
-    const { type } = new AvroParser([document], []).parse(document)
-    schema = { type, read: compileReader(type) }
+    const problems: SchemaProblem[] = []
+    const { type } = new AvroParser([document], problems).parse(document)
+    schema = { type, read: compileReader(type), warning: problems[0]?.message }
   } catch (error) {
     throw error instanceof InvalidSchema ? new ValueError(offset, `its schema is invalid: ${error.message}`) : error
   }

@@ -247,10 +247,10 @@ function resolveUnframed(bytes: Uint8Array, context: ValueContext): ResolvedValu
 
 /** `isUnexpected`: whether the topic or the prefix promises a single record. */
 function explainContainer(bytes: Uint8Array, start: number, isUnexpected: boolean): ResolvedValue {
-  const { error, ...value } = resolveContainer(bytes, start)
-  const problem = (isUnexpected || error ? warn : remark)(
+  const { error, schemaWarning = '', ...value } = resolveContainer(bytes, start)
+  const problem = (isUnexpected || error || schemaWarning ? warn : remark)(
     'avro-container',
-    '',
+    schemaWarning,
     error?.message ?? '',
     error?.offset ?? start,
   )

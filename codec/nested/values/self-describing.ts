@@ -45,15 +45,21 @@ const CONTAINER_TYPE: ValueType = {
   addRows: addContainerRows,
 }
 
-/** The records of the container at `start`, and the reason if they cannot be read. */
-export function resolveContainer(bytes: Uint8Array, start: number): ResolvedValue & { readonly error?: ValueError } {
+interface ResolvedContainer extends ResolvedValue {
+  /** Why its records cannot be read. */
+  readonly error?: ValueError
+  readonly schemaWarning?: string | undefined
+}
+
+/** The records of the container at `start`. */
+export function resolveContainer(bytes: Uint8Array, start: number): ResolvedContainer {
   const container = attempt(() => readContainer(bytes, start, bytes.length))
   if (container instanceof ValueError) return { format: 'bytes', error: container }
   const suffix = findSuffix(bytes, container.end)
   if (container.end < bytes.length && !suffix)
     return { format: 'bytes', error: new ValueError(container.end, 'the bytes end inside a block') }
   const text = attempt(() => containerToJson(bytes, container))
-  const value = { type: CONTAINER_TYPE, prefix: { end: start }, suffix }
+  const value = { type: CONTAINER_TYPE, prefix: { end: start }, suffix, schemaWarning: container.warning }
   if (text instanceof ValueError) return { ...value, format: 'bytes', error: text }
   return { ...value, format: text === undefined ? 'bytes' : 'avro', text }
 }
