@@ -55,7 +55,7 @@ export interface ExchangePair {
   readonly response: FrameLine | null
 }
 
-/** A line of `wirescope records --format jsonl`, as docs/records.md describes it. Integers beyond 2^53 are strings. */
+/** A line of `wirescope records --format jsonl`, as docs/json-output.md describes it. Integers beyond 2^53 are strings. */
 export interface RecordLine {
   readonly topic: string | null
   readonly topicId?: string

@@ -1,4 +1,4 @@
-/** Records as text, JSON Lines or CSV. Programs depend on the names, which docs/records.md lists. */
+/** Records as text, JSON Lines or CSV. Programs depend on the names, which docs/json-output.md lists. */
 import { escapeControls, visibleJsonText, visibleText } from '../bytes/visible-text.ts'
 import {
   decodeHeaderValue,

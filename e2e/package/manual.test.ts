@@ -64,7 +64,7 @@ function linkResolves(link: string, page: string): boolean {
   const toAnchor = (heading: string): string =>
     heading
       .toLowerCase()
-      .replace(/[^\w -]/g, '')
+      .replace(/<[^>]*>|[^\w -]/g, '')
       .replaceAll(' ', '-')
   return (
     anchor === undefined ||

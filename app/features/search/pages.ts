@@ -59,6 +59,7 @@ export const SEARCHED_PAGES: readonly (readonly [name: string, href: string, abo
   ['The site', 'manual/site/', 'How to use these pages.'],
   ['Comparing', 'manual/compare/', 'How to compare frames, versions and clients.'],
   ['JSON output', 'manual/json-output/', 'The properties that the CLI prints.'],
+  ['Format reference', 'manual/format-reference/', 'Layouts, nested formats, framings and URL parameters.'],
   ['Limits and secrets', 'manual/limits-and-secrets/', 'What cannot be decoded, and what is masked.'],
   ['Hosting', 'manual/hosting/', 'Serve the site from your own web server.'],
   ['Compatibility', 'manual/compatibility/', 'What is supported, and what stays stable.'],
