@@ -147,6 +147,30 @@ it.each(['notes', 'labels', 'rust'])('keeps a request and its response apart (%s
     expect(read(`${above}\n${response}`)).toEqual([hexOf(request), hexOf(BROKEN)])
 })
 
+it.each([
+  ['a date', withSize(REQUEST, 4), (fields: readonly string[]) => `${write(fields, NOTATIONS.notes!)}\n2024-05-01`],
+  ['a time', BROKEN, () => `12:30:01 sent${NOTED}`],
+  [
+    'an assertion',
+    withSize(RESPONSE.slice(0, -1), 0),
+    (fields: readonly string[]) =>
+      write(fields, ['out = (', (field) => `  b"${escaped(field)}"`, `)\n\nassert out[8:10] == b"${escaped('0000')}"`]),
+  ],
+  [
+    'labels above it',
+    withSize(RESPONSE, 0),
+    (fields: readonly string[]) => `Correlation id: 00 00 00 07\nError: 00 00\nout = b"${escaped(hexOf(fields))}"`,
+  ],
+  [
+    'notes in quotes',
+    withSize(RESPONSE, 0),
+    (fields: readonly string[]) =>
+      write(fields, ['', (field, note) => `${spaced(field)}  ${{ '0000': '"OK"', '0004': '"max"' }[field] ?? note}`]),
+  ],
+])('does not add %s to a message', (_, fields, toText) => {
+  expect(read(toText(fields))).toContain(hexOf(fields))
+})
+
 describe('leaves alone', () => {
   const python = write(BROKEN, NOTATIONS.python!)
   const variables = (...fields: string[]): string => write(fields, NOTATIONS.variables!)

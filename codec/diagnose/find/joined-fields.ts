@@ -93,7 +93,7 @@ class Joiner {
       return isDump || hasMoreFields || isFrameInNote
     })
     const read = rivals.map(({ bytes }) => bytes)
-    const hasAllBytes = sameBytes(concat(read), concat(lines.map(({ sink }) => sink.view())))
+    const hasAllBytes = sameBytes(concat(read), bytesOf(lines))
     return isKnown || (hasAllBytes && (read.length === 1 || read.every(resemblesFrame)))
   }
 
@@ -105,7 +105,7 @@ class Joiner {
   ): InputChunk[] | undefined {
     for (let count = 1; count < paragraphs.length && this.#trials < MAX_TRIALS; count++) {
       const [lines, rest] = [paragraphs.slice(0, count).flat(), paragraphs.slice(count)]
-      if (!resemblesFrame(concat(lines.map(({ sink }) => sink.view())))) continue
+      if (!resemblesFrame(bytesOf(lines))) continue
       const first = this.#asMessage(lines, rivals, previous)
       if (!first) continue
       const last = this.#asMessage(rest.flat(), rivals, first)
@@ -127,14 +127,19 @@ class Joiner {
     // The readers know more ways to write a whole message on one line.
     const isRead = lines.length === 1 && rivals.length === 1 && rivals[0]!.bytes.length >= bytes.length
     if (isRead && extentOf(rivals[0]!).end <= this.source.lineEnd(lines[0]!.line)) return rivals[0]
-    const proven = rivals.find((rival) => isProvenRival(rival.bytes, bytes))
+    const proven = rivals.find((rival) => isProvenRival(rival.bytes, bytes) || lacksOnlyStray(rival.bytes, lines))
     if (proven && sameBytes(proven.bytes, bytes)) return proven
     const hasRightSize = areFrames(bytes) && (lines.length >= MIN_FIELDS || beginWithRequest(bytes))
     if (hasRightSize && !proven) return chunk
     if (bytes.length < MIN_FRAME_BYTES || !(resemblesFrame(bytes) || mayBeFields(lines))) return undefined
     const fit = findFit(chunk, previous)
     if (!fit) return undefined
-    if (proven) return lines.length >= MIN_FIELDS && beatsSize(fit, findFit(proven, previous)) ? chunk : undefined
+    if (proven) {
+      const mayEndEarly = startsWith(bytes, proven.bytes) && !lacksOnlyStray(proven.bytes, lines)
+      const mayHaveNotes = proven.bytes.length > bytes.length
+      const isBetter = beatsRival(fit, findFit(proven, previous), mayEndEarly || mayHaveNotes)
+      return lines.length >= MIN_FIELDS && isBetter ? chunk : undefined
+    }
     if (resemblesFrame(bytes) && hasHeader(fit.spec)) return chunk
     if (!fit.isPlausible || (lines.length < MIN_FIELDS && fit.mistake !== 'none')) return undefined
     const isSound = (rival: InputChunk): boolean => findFit(rival, previous)?.mistake === 'none'
@@ -148,19 +153,33 @@ class Joiner {
   }
 }
 
+const bytesOf = (lines: readonly FieldLine[]): Uint8Array => concat(lines.map(({ sink }) => sink.view()))
+
+const startsWith = (bytes: Uint8Array, start: Uint8Array): boolean => sameBytes(start, bytes.subarray(0, start.length))
+
+/** Whether a reader has all lines but a short first or last one that stands apart, such as an assertion below a literal. */
+function lacksOnlyStray(rival: Uint8Array, lines: readonly FieldLine[]): boolean {
+  const isStray = (stray: FieldLine, rest: readonly FieldLine[]): boolean =>
+    stray.sink.length < rival.length &&
+    rest.every(({ line }) => Math.abs(line - stray.line) > 1) &&
+    sameBytes(rival, bytesOf(rest))
+  const mayBeSize = lines[0]!.sink.length === 4
+  return isStray(lines.at(-1)!, lines.slice(0, -1)) || (!mayBeSize && isStray(lines[0]!, lines.slice(1)))
+}
+
 /** A count and its elements look like a small frame. A batch, or a request without its size, can follow other fields. */
 function isProvenRival(rival: Uint8Array, joined: Uint8Array): boolean {
   if (areFrames(rival)) return 2 * rival.length > joined.length
-  return isProven(rival) && (rival.length >= joined.length || sameBytes(rival, joined.subarray(0, rival.length)))
+  return isProven(rival) && (rival.length >= joined.length || startsWith(joined, rival))
 }
 
 /** A wrong size can end where a line does. What it then seems to prove is broken, or fits another API by chance. */
-function beatsSize(joined: Fit, sized: Fit | undefined): boolean {
+function beatsRival(joined: Fit, rival: Fit | undefined, mayBeChance: boolean): boolean {
   if (!hasHeader(joined.spec)) return false
   const hasSoundFields = joined.mistake !== 'other'
-  if (sized?.mistake !== 'none') return hasSoundFields
-  const isConfirmed = sized.sure || sized.spec.apiKey === joined.spec.apiKey
-  return !isConfirmed && (hasSoundFields || !sized.isPlausible)
+  if (!rival || rival.mistake === 'other') return hasSoundFields
+  const isConfirmed = rival.sure || rival.spec.apiKey === joined.spec.apiKey
+  return mayBeChance && !isConfirmed && (hasSoundFields || !rival.isPlausible)
 }
 
 /** Lines of one width are rather a list of values. A single line of code can hold all fields. */

@@ -75,7 +75,7 @@ function isNextField(source: SourceText, above: FieldLine, text: FieldLine): boo
   if (text.notation !== 'text') return false
   const [first, second] = [above, text].map(({ line }) => /^\s*[a-z_]*/i.exec(source.line(line))![0])
   const isAlike = text.line === above.line + 1 && first === second
-  return isAlike || (above.sink.view().at(-1) !== 0 && endsInLength(above.sink, text.sink.length))
+  return isAlike || endsInLength(above.sink, text.sink.length)
 }
 
 export function joinFields(source: SourceText, lines: readonly FieldLine[]): InputChunk {

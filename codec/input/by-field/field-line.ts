@@ -31,6 +31,7 @@ interface MaskedLine {
 
 const MAX_LINE_LENGTH = 1000
 const STRING_OR_COMMENT = /(?<=(?:^|\W)[bu]?)(["'`])(?:\\.|(?!\1)[^\\])*\1|\/\*.*?\*\/|(?:\/\/|#|<-|←|\s--\s).*/gi
+const DATE_OR_TIME = /(?<![\w:-])(?:20\d\d-[01]\d-[0-3]\d|(?!00)[0-2]\d:[0-5]\d:[0-5]\d)(?![\w:-])/g
 /** A call, a list, an assignment or a string, or a line of a list. */
 const CODE = /\w\(|[[{"'`]|<<|\+=|^\W*(?:byte\) ?)?\w+\s*(?:,\s*(?:[-\d(]|$)|[\]}])|^\s*\d(?:\s\s|\s?$)|u8\b.*;/
 /** Go's `name...` spreads a list. */
@@ -39,9 +40,11 @@ const ELLIPSIS = /(?:^|\s)(?:\.{3}|…)(?:\s|$)/
 export function readFieldLine(source: SourceText, line: number): LineReading {
   const text = source.line(line)
   if (text.length > MAX_LINE_LENGTH) return 'opaque'
-  const code = text.replace(STRING_OR_COMMENT, (all, quote?: string) =>
-    quote ? `${quote}${'~'.repeat(all.length - 2)}${quote}` : blank(all),
-  )
+  const code = text
+    .replace(STRING_OR_COMMENT, (all, quote?: string) =>
+      quote ? `${quote}${'~'.repeat(all.length - 2)}${quote}` : blank(all),
+    )
+    .replace(DATE_OR_TIME, blank)
   const masked = { source, line, offset: source.lineStart(line), code }
   return readHex(masked) ?? (CODE.test(code) ? readLiterals(masked) : mayHideBytes(code) ? 'opaque' : 'note')
 }
@@ -102,11 +105,11 @@ function readRun({ source, line, offset, code }: MaskedLine, run: Range, notatio
   return { line, notation, sink }
 }
 
-/** A length can be compact, or slightly wrong. */
+/** A length can be compact, or slightly wrong. After a zero, a short string is a note, as in `00 00 "OK"`. */
 const MAX_LENGTH_ERROR = 2
 
 export const endsInLength = (sink: ByteSink, length: number): boolean =>
-  Math.abs(sink.view().at(-1)! - (length % 256)) <= MAX_LENGTH_ERROR
+  sink.view().at(-1) !== 0 && Math.abs(sink.view().at(-1)! - (length % 256)) <= MAX_LENGTH_ERROR
 
 /** A note can begin with what looks like hex: a word, or the value in decimal, as in `00 17  23 bytes`. */
 function withoutNote(run: string, rest: string): string {
@@ -124,9 +127,9 @@ function pushGroups({ text }: SourceText, { start, end }: Range, sink: ByteSink)
     sink.pushHex(text, start + index, start + index + digits.length)
 }
 
-/** Wider integers, lengths, repetition, and variables among the operands or elements. */
+/** Wider integers, lengths, repetition, comparisons, and variables among the operands or elements. */
 const COMPUTES =
-  /(?:(?:16|32|64)\w*|short|int|long|pack|to_\w*bytes|len)\(|\*\s*\w|\d(?:u8)?; *\d|(?:\+=? *|(?:\d|["']), *(?!b?["']))[a-z_][\w.]*\s*(?:$|[+,;)\]}])|\b[a-z_]\w* *\+(?!=)/i
+  /(?:(?:16|32|64)\w*|short|int|long|pack|to_\w*bytes|len)\(|\*\s*\w|[=!]= |\d(?:u8)?; *\d|(?:\+=? *|(?:\d|["']), *(?!b?["']))[a-z_][\w.]*\s*(?:$|[+,;)\]}])|\b[a-z_]\w* *\+(?!=)/i
 /** Words after a lone string or after numbers. */
 const UNMARKED_NOTE =
   /(?<=^\W*b?["'`]~*["'`]|^[\s\da-fx,[]*\d[a-f]?[,\]]?|\b0x\w\w)\s+[-|:(]? ?(?!byte\)|b["'])\p{L}[^,]*$/u

@@ -126,3 +126,10 @@ it('counts an error on both sides of a frame', async () => {
   const { explanation, lines } = await read([record, error, HEX.replaceAll(' ', ''), error].join('\n'))
   expect([explanation?.answers[0]?.count, lines?.unread]).toEqual([2, 0])
 })
+
+it('writes no edit beside a note that would then be read as a byte', async () => {
+  const text = '00 00 00 0f  15\n00 12  key\n00 00  version\n00 00 00 2a  42\n00 05  length\n68 65 6c 6c 6f  client'
+  const found = await read(text)
+  await documentOf(found.frames[0]!).edit({ op: 'set', path: 'header.correlationId', value: 7 })
+  expect(showText({ text, found, status: 'read' })).toMatchObject({ text, outdated: [found.frames[0]] })
+})

@@ -52,6 +52,7 @@ function isPlainHex(pasted: ReadText, frame: FoundFrame): boolean {
 }
 
 const MIN_FIELD_LINES = 3
+const VALUE_AS_NOTE = /^[ \t]+(?:\d\d)+\b/
 
 /** Whether a frame is written field by field, as hex with notes or labels of any kind. */
 function isHexWithNotes(pasted: ReadText, frame: FoundFrame): boolean {
@@ -61,7 +62,9 @@ function isHexWithNotes(pasted: ReadText, frame: FoundFrame): boolean {
   if (form !== 'hex-in-text' || spans.length === 0 || frame.holes.length > 0) return false
   const digits = Array.from(frame.bytes, (_, i) => text.slice(spans[2 * i], spans[2 * i + 1])).join(' ')
   const lineCount = text.slice(spans[0], spans.at(-1)).split('\n').length
-  return lineCount >= MIN_FIELD_LINES && digits.toLowerCase() === hexEncode(frame.bytes, ' ')
+  // In `00 13  19`, the number is a note only while it is the value. After an edit, it would be read as a byte.
+  const hasValueAsNote = frame.bytes.some((_, i) => VALUE_AS_NOTE.test(text.slice(spans[2 * i + 1], spans[2 * i + 2])))
+  return lineCount >= MIN_FIELD_LINES && !hasValueAsNote && digits.toLowerCase() === hexEncode(frame.bytes, ' ')
 }
 
 const HEX_DIGITS = /^[\da-f]*$/
