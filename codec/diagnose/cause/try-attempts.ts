@@ -23,7 +23,7 @@ import type { FixAttempt, Hypothesis } from '../hypotheses/probe.ts'
 import { locationOf, Probe } from '../hypotheses/probe.ts'
 import type { FrameSpec } from '../../frame/frame-spec.ts'
 import { hasHeader, hasSize, usualHeaderVersion } from '../../frame/frame-spec.ts'
-import { DEFAULT_MISTAKE_COST, MAX_SCORE_GAPS, MISTAKE_COSTS, SIZE_AGREES_BONUS } from '../weights.ts'
+import { DEFAULT_MISTAKE_COST, MAX_SCORE_GAPS, RIVAL_MARGIN, MISTAKE_COSTS, SIZE_AGREES_BONUS } from '../weights.ts'
 
 export const costOf = (code: ExplanationCode): number => MISTAKE_COSTS[code] ?? DEFAULT_MISTAKE_COST
 
@@ -57,11 +57,18 @@ export function tryHypotheses(probe: Probe, hypotheses: readonly Hypothesis[], i
   return ranked(Array.from(found.values(), ({ fixed: _, ...explanation }) => explanation))
 }
 
+/** An older version reads a UUID in text as the topic's name, and text scores higher than an id. But few topics have such a name. */
+function preferWrittenUuid(explanations: readonly Explanation[]): readonly Explanation[] {
+  const scores = explanations.filter(({ code }) => code === 'uuid-form').map(({ score }) => score)
+  if (scores.length === 0) return explanations
+  const limit = Math.floor(Math.max(...scores)) - RIVAL_MARGIN
+  const readsName = ({ code }: Explanation): boolean => code === 'other-version' || code === 'other-api'
+  return explanations.map((one) => (readsName(one) && one.score > limit ? { ...one, score: limit } : one))
+}
+
 /** Best first, and of equal scores the one with fewer mistakes. There is a limit for each code. */
 export function ranked(all: readonly Explanation[]): Explanation[] {
-  // An older version reads a UUID in text as the topic's name, and text scores higher than an id.
-  const hasUuid = all.some(({ code }) => code === 'uuid-form')
-  const explanations = hasUuid ? all.filter(({ code }) => code !== 'other-version' && code !== 'other-api') : all
+  const explanations = preferWrittenUuid(all)
   const counts = new Map<ExplanationCode, number>()
   const best = Math.max(...explanations.map(({ score }) => score))
   return explanations

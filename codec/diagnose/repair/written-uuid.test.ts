@@ -46,3 +46,10 @@ it.each(['tiles', 'kiln.firings.raw', 'payments-processed-raw', 'CustomerOrderEv
 it.each([`11${ID.slice(2)}`, text('kiln.firings.raw')])('leaves the sound id %s alone', (id) => {
   expect(diagnose(response(id), FETCH).explanations).toEqual([])
 })
+
+it('offers the older version second, since a topic can be named like a UUID', () => {
+  expect(diagnose(response(compact(DASHED)), FETCH).explanations.slice(0, 2)).toMatchObject([
+    { code: 'uuid-form' },
+    { code: 'other-version', version: 12 },
+  ])
+})
