@@ -195,14 +195,24 @@ export async function listInputs(
 }
 
 /** The paths in a folder. Subfolders with files of a broker are replaced by their paths. Undefined for a file. */
-async function listFolder(folder: string, io: Io, depth = 0): Promise<string[] | undefined> {
+async function listFolder(
+  folder: string,
+  io: Io,
+  depth = 0,
+  visited = new Set<string>(),
+): Promise<string[] | undefined> {
   const entries = await io.filesIn(folder)
   if (!entries) return undefined
+  // A link, such as `current`, can lead to a folder a second time.
+  const realPath = io.realPath?.(folder) ?? folder
+  if (depth > MAX_DEPTH || visited.has(realPath)) return []
+  visited.add(realPath)
+  const isOfBroker = (path: string): boolean => storedKind(path) !== undefined
   const paths: string[][] = []
   for (const entry of entries) {
-    const inside =
-      depth < MAX_DEPTH && storedKind(entry) === undefined ? await listFolder(entry, io, depth + 1) : undefined
-    paths.push(inside?.some((path) => storedKind(path) !== undefined) === true ? inside : [entry])
+    const inside = await listFolder(entry, io, depth + 1, visited)
+    // A folder with a name such as `last-checkpoint` must not be opened as a file.
+    paths.push(inside && (inside.some(isOfBroker) || isOfBroker(entry)) ? inside : [entry])
   }
   return paths.flat().sort()
 }

@@ -1,5 +1,5 @@
 /** The commands on a copy of a running broker's log directory. */
-import { readFileSync } from 'node:fs'
+import { readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, it } from 'vitest'
@@ -47,6 +47,18 @@ it.each([
     'offset 4 of paid-0',
   ])
   expect(partitions).toMatchObject([{ topic: 'paid', logEndOffset: 5 }])
+})
+
+it('reads a linked folder once, and is not misled by folders without segments', async () => {
+  const folder = folderWith({
+    'a/paid-0/partition.metadata': 'version: 0',
+    'a/model/last-checkpoint/weights': '',
+    [`b/paid-0/${ZERO}.log`]: PAID,
+  })
+  symlinkSync(folder, join(folder, 'current'), 'junction')
+  const { coverage, findings } = await summaryOf(folder)
+  expect(coverage.batches).toBe(5)
+  expect(findings[0]!.message).toContain('offset 4 of paid-0,')
 })
 
 it('ends a partition where its longest replica ends', async () => {

@@ -33,10 +33,10 @@ const reread: FileSource['reread'] = async ({ files: [file] }, list, frames, sin
   }
 }
 
-function connectFile(list: FrameList, { name, path = name }: SourceInput): Connection {
+function connectFile(list: FrameList, { name, path = name }: SourceInput, hasBatches: boolean): Connection {
   const connection = list.connect([folderAndFileName(path), ''])
   const folder = folderOfFile(path)
-  connection.otherFolder = findOtherFolder(list, folder)
+  connection.otherFolder = findOtherFolder(list, folder, hasBatches)
   connection.logStart = list.logStarts.get(folder.path)
   return connection
 }
@@ -50,7 +50,7 @@ export const LOG: FileSource = {
     return kind === undefined ? beginsWithBatch(head) || hasBatch(head) : kind === 'record-batch'
   },
   async read(input, list, options) {
-    const reader = new LogReader(list, connectFile(list, input), options)
+    const reader = new LogReader(list, connectFile(list, input, true), options)
     let size = 0
     async function* counted(): AsyncGenerator<Uint8Array> {
       for await (const chunk of input.chunks) {
@@ -85,7 +85,7 @@ export const STORED_FILE: FileSource = {
 /** Adds a whole file as one frame, and returns its index. */
 export const listStoredFile = (list: FrameList, input: SourceInput, size: number): number =>
   list.add({
-    connection: connectFile(list, input).index,
+    connection: connectFile(list, input, false).index,
     kind: storedKind(input.name)!,
     size,
     isResponse: false,

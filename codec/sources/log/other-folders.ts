@@ -11,11 +11,12 @@ interface PartitionFolders {
 
 const foldersOfLists = new WeakMap<FrameList, Map<string, PartitionFolders>>()
 
-/** Undefined for the first folder of a partition, and for a folder that names none. */
-export function findOtherFolder(list: FrameList, folder: LogFolder): OtherFolder | undefined {
+/** Undefined for a partition's first folder with batches, and for a folder that names none. */
+export function findOtherFolder(list: FrameList, folder: LogFolder, hasBatches: boolean): OtherFolder | undefined {
   const { partition, path } = folder
   if (partition === undefined) return undefined
   const partitions = foldersOfLists.get(list) ?? new Map<string, PartitionFolders>()
+  if (!hasBatches && !partitions.has(partition)) return undefined
   const known = partitions.get(partition) ?? { first: folder, others: new Map<string, OtherFolder>() }
   foldersOfLists.set(list, partitions.set(partition, known))
   if (path === known.first.path) return undefined
