@@ -125,3 +125,16 @@ test('at 400 % zoom the sheet scrolls as a whole, and its legend covers nothing'
   const details = (await sheet.locator('.inspector-details').boundingBox())!
   expect((await sheet.locator('.legend').boundingBox())!.y).toBeGreaterThanOrEqual(details.y + details.height - 1)
 })
+
+test('on a phone, the bytes of a row do not cover a name of two lines', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  const path = 'body.TopicData[0].PartitionData[0].Records.batch[0].partitionLeaderEpoch'
+  await openApi(page, 'Produce', `?v=9&values=example&at=${path}`)
+  await expect(page.locator('.row-bytes')).toBeVisible()
+  const overlap = await page.locator('.tree-row.is-selected').evaluate((row) => {
+    const name = new Range()
+    name.selectNodeContents(row.querySelector('.row-name')!)
+    return name.getBoundingClientRect().bottom - row.querySelector('.row-bytes')!.getBoundingClientRect().top
+  })
+  expect(overlap).toBeLessThanOrEqual(0)
+})
