@@ -38,17 +38,21 @@ interface FileTarget extends Pick<PasteState, 'setText' | 'setFile'> {
   readonly maxAsText: number
 }
 
+/** Its name says what it is. Looking into thousands of them would take many seconds. */
+const isInLogDirectory = ({ name }: File): boolean => name.includes('/') && storedKind(name) !== undefined
+
 /** Opens each file according to its kind. Resolves to whether the content went into the paste box. */
 export async function acceptFiles(from: readonly File[], open: typeof openFiles, box: FileTarget): Promise<boolean> {
   try {
     const files: File[] = []
-    for (const file of from) {
+    for (const file of from.filter((one) => !isInLogDirectory(one))) {
       const content = await decompress(file)
       if (content && !(await acceptKeyLog(content))) files.push(content)
     }
-    const rest = await acceptSchemaFiles(files)
+    const others = await acceptSchemaFiles(files)
+    const rest = [...from.filter(isInLogDirectory), ...others]
     // Other files in a folder of schemas, such as a README, must not replace what is open.
-    const isInFolder = rest.length < files.length && rest.every(({ name }) => name.includes('/'))
+    const isInFolder = others.length < files.length && rest.every(({ name }) => name.includes('/'))
     if (!isInFolder || (await Promise.all(rest.map(isConversation))).includes(true))
       return await openOrPaste(rest, open, box)
     if (rest.length > 0) say(`Added the schemas, and skipped ${plural(rest.length, 'other file')}`)
@@ -114,10 +118,11 @@ const readHead = async (file: Blob): Promise<Uint8Array> =>
   new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer())
 
 async function isConversation(file: File): Promise<boolean> {
+  if (storedKind(file.name) !== undefined) return true
   const head = await readHead(file)
   // A second download or a copy has a name such as `00000000000000000000 (1).log`.
   const isRenamedSegment = /\.log$/i.test(file.name) && beginsWithBatch(head)
-  if (captureForm(head) !== undefined || storedKind(file.name) !== undefined || isRenamedSegment) return true
+  if (captureForm(head) !== undefined || isRenamedSegment) return true
   if (file.size <= MAX_BOX_LOG_BYTES) return false
   const mayBeRotatedLog = head.every((byte) => byte === 0)
   const text = textInBytes(mayBeRotatedLog ? await readHead(file.slice(-HEAD_BYTES)) : head)

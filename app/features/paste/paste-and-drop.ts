@@ -1,5 +1,4 @@
 /** Handles a paste outside any field, and a drop anywhere on the page. */
-import { isInPartitionFolder } from '../../../codec/index.ts'
 import { pageCommands } from '../../routing/page-commands.ts'
 import { tryToLoad } from '../../ui/load-code.ts'
 import { isOverlayOpen } from '../../ui/overlay.ts'
@@ -10,46 +9,15 @@ import { viewStore } from '../../ui/view-store.ts'
 import { openPaste } from './show-paste-box.ts'
 import { pasteStore } from './paste-store.ts'
 import { acceptInput } from './accept-input.ts'
+import { listFolders } from './dropped-folders.ts'
 
 /**
  * The dropped files, with the contents of folders such as a broker's log directory. Must be called during the drop
  * event: the browser empties `transfer` afterwards.
  */
-async function listDroppedFiles(transfer: DataTransfer): Promise<File[]> {
+async function listDroppedFiles(transfer: DataTransfer): Promise<File[] | undefined> {
   const entries = [...transfer.items].flatMap((item) => item.webkitGetAsEntry() ?? [])
-  return entries.some(({ isDirectory }) => isDirectory) ? listFiles(entries) : [...transfer.files]
-}
-
-async function listFiles(entries: readonly FileSystemEntry[]): Promise<File[]> {
-  const lists = entries.map(async (entry) =>
-    entry.isDirectory
-      ? listFiles(await readFolder(entry as FileSystemDirectoryEntry))
-      : [await openFile(entry as FileSystemFileEntry)],
-  )
-  return (await Promise.all(lists)).flat()
-}
-
-/** Such as `.lock` or `.git`. A topic's name can begin with a dot too, but its partitions are wanted. */
-const isHidden = ({ name, isDirectory }: FileSystemEntry): boolean =>
-  name.startsWith('.') && !(isDirectory && isInPartitionFolder(`${name}/0.log`))
-
-/** Lists a folder without its hidden entries, which the user does not see there either. */
-async function readFolder(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
-  const reader = folder.createReader()
-  const next = (): Promise<FileSystemEntry[]> => new Promise((resolve, reject) => reader.readEntries(resolve, reject))
-  const entries: FileSystemEntry[] = []
-  // Chromium returns at most 100 entries for each call.
-  for (let batch = await next(); batch.length > 0; batch = await next()) entries.push(...batch)
-  return entries.filter((entry) => !isHidden(entry))
-}
-
-/**
- * Opens a file of a dropped folder. It is named by its path, because only the folder's name gives a segment's
- * partition.
- */
-async function openFile(entry: FileSystemFileEntry): Promise<File> {
-  const file = await new Promise<File>((resolve, reject) => entry.file(resolve, reject))
-  return new File([file], entry.fullPath.slice(1))
+  return entries.some(({ isDirectory }) => isDirectory) ? listFolders(entries) : [...transfer.files]
 }
 
 function pasteText(text: string): void {
@@ -92,7 +60,7 @@ export function listenForPasteAndDrop(isTyping: (target: EventTarget | null) => 
     if (files.length === 0) void acceptAndShow(text)
     else
       void listDroppedFiles(event.dataTransfer!).then(
-        (all) => (all.length > 0 ? acceptAndShow(all) : warn(`${files[0]!.name} is empty.`)),
+        (all) => all && (all.length > 0 ? acceptAndShow(all) : warn(`${files[0]!.name} is empty.`)),
         () => warn(`${files[0]!.name} cannot be read. Check its permissions, and drop it again.`),
       )
   }
