@@ -29,6 +29,17 @@ export const KIND_FORMATS: Readonly<Record<Exclude<FrameKind, 'message'>, Format
 export const kindOfFormat = (format: Format): FrameKind | undefined =>
   (Object.keys(KIND_FORMATS) as (keyof typeof KIND_FORMATS)[]).find((kind) => KIND_FORMATS[kind] === format)
 
+const FILE_KINDS: readonly FrameKind[] = [
+  'offset-index',
+  'time-index',
+  'transaction-index',
+  'producer-snapshot',
+  'text-file',
+]
+
+/** Whether a frame is one of a broker's files that have no batches. */
+export const isWholeFile = (list: FrameList, index: number): boolean => FILE_KINDS.includes(list.kind(index))
+
 /** Given the bytes, it also detects a response whose version differs from its request's. */
 export function specOf(list: FrameList, index: number, bytes?: Uint8Array): ListedSpec {
   const kind = list.kind(index)
@@ -70,9 +81,12 @@ interface PartitionFolder {
   readonly isSetAside: boolean
 }
 
-/** Undefined for the name of any other folder. Unlike a part of a date, a partition's number has no leading zero. */
+/**
+ * Undefined for the name of any other folder. Unlike a part of a date, a partition's number has no leading zero. A browser
+ * adds ` (1)` to the second of two dropped folders with one name.
+ */
 export function parsePartitionFolder(name: string): PartitionFolder | undefined {
-  const [, topic, partition, suffix] = /^(.+)-(0|[1-9]\d*)(\.[\da-f]{32}-[a-z]+)?$/.exec(name) ?? []
+  const [, topic, partition, suffix] = /^(.+)-(0|[1-9]\d*)(\.[\da-f]{32}-[a-z]+)?(?: \(\d+\))?$/.exec(name) ?? []
   return topic === undefined ? undefined : { topic, partition: Number(partition), isSetAside: suffix !== undefined }
 }
 

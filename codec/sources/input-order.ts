@@ -29,8 +29,10 @@ export async function orderInputs<Input extends Pick<SourceInput, 'name' | 'path
     else captures.push({ input, start })
   }
   captures.sort((a, b) => a.start - b.start || compareNames(a.input.name, b.input.name))
-  const ranks = new Map(inStoredOrder(inputs.map(pathOf)).map((path, rank) => [path, rank]))
-  const rankOf = (input: Input): number => ranks.get(pathOf(input)) ?? -1
+  // By its space, `orders-0 (1)` would come before `orders-0`, and take its name.
+  const keyOf = (input: Input): string => pathOf(input).replace(/ (?=\(\d+\)[/\\])/g, 'z')
+  const ranks = new Map(inStoredOrder(inputs.map(keyOf)).map((path, rank) => [path, rank]))
+  const rankOf = (input: Input): number => ranks.get(keyOf(input)) ?? -1
   const stored = inputs.filter((input) => rankOf(input) >= 0).sort((a, b) => rankOf(a) - rankOf(b))
   return { captures: captures.map(({ input }) => input), stored, others }
 }

@@ -1,8 +1,10 @@
 /** A conversation in files: its frames are listed once, and their bytes are read again on demand. */
 import { FrameList } from '../conversation/frame-list.ts'
 import type { FrameSink } from '../conversation/kafka-stream.ts'
+import { isWholeFile } from '../conversation/listed-spec.ts'
 import type { FoundFrame, StopSignal } from '../diagnose/find/found-frame.ts'
 import type { Decryption } from '../net/tls/tls-stage.ts'
+import { isPreallocatedIndex, readIndexEntries } from './log/broker-file.ts'
 import { selectLiveFiles } from './log/live-files.ts'
 import type { FileHead, FileSource, ReadOptions, StoredInput, StoredPart } from './source.ts'
 import { InputSequence } from './sources.ts'
@@ -150,6 +152,18 @@ export class StoredConversation {
       run.push(frame)
     }
     await readRun()
+  }
+
+  /** @internal Like `readFrames`, but in any order, and without most of the zeros that end an index. */
+  async readContents(frames: readonly number[], sink: FrameSink, signal: StopSignal): Promise<void> {
+    const others: number[] = []
+    for (const frame of frames) {
+      signal.throwIfAborted()
+      const file = isWholeFile(this.list, frame) ? this.#partOf(frame).files[0]?.input : undefined
+      if (file && isPreallocatedIndex(file.name)) sink(frame, await readIndexEntries(file), [])
+      else others.push(frame)
+    }
+    await this.readFrames(others, sink, signal)
   }
 
   #partOf(frame: number): IndexedPart {

@@ -16,6 +16,14 @@ import type { ConversationState } from './types.ts'
 const MAGIC_BYTES = 4
 const NO_CIPHERS = 'The code for TLS could not be loaded, so nothing is decrypted. Reload the page to try again.'
 
+/** The files of a dropped folder are named by their paths. */
+function nameFiles([first, ...others]: readonly File[]): string {
+  if (others.length === 0) return first!.name
+  const folder = /^[^/]+\//.exec(first!.name)?.[0]
+  const isOneFolder = folder !== undefined && others.every(({ name }) => name.startsWith(folder))
+  return isOneFolder ? folder.slice(0, -1) : `${first!.name} and ${String(others.length)} more`
+}
+
 export class FileLoader implements Loader {
   readonly #parts: LoaderContext
   readonly #files: readonly File[]
@@ -32,8 +40,7 @@ export class FileLoader implements Loader {
   constructor(parts: LoaderContext, files: readonly File[], name?: string) {
     this.#parts = parts
     this.#files = files
-    this.#name =
-      name ?? (files.length === 1 ? files[0]!.name : `${files[0]!.name} and ${String(files.length - 1)} more`)
+    this.#name = name ?? nameFiles(files)
     this.#size = files.reduce((sum, { size }) => sum + size, 0)
   }
 

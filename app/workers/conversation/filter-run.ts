@@ -1,17 +1,19 @@
 /** Finds the exchanges that match a filter, in time slices, as their contents become known. */
 import {
   framesOf,
+  isWholeFile,
   matchesFilter,
   RecordNotes,
   searchRecords,
   toRecordFrame,
+  type Exchange,
   type Filter,
   type Ints,
   type RecordFrame,
   type StoredConversation,
 } from '../../../codec/index.ts'
 import type { ListAnalysis } from './list-analysis.ts'
-import { pause, TIME_SLICE_MS } from './time-slices.ts'
+import { pause, StoppableRun, TIME_SLICE_MS } from './time-slices.ts'
 
 /** How many exchanges are read from the file at once. */
 const BATCH_SIZE = 500
@@ -30,11 +32,9 @@ export interface FilterParts {
   readonly more: () => Promise<void>
 }
 
-export class FilterRun {
+export class FilterRun extends StoppableRun {
   /** The number of exchanges that were checked. */
   checked = 0
-  /** Set when another filter replaces this one. */
-  isStopped = false
   /** What could not be searched. */
   readonly notes = new RecordNotes()
   readonly #filter: Filter
@@ -48,6 +48,7 @@ export class FilterRun {
   readonly #changed = new Set<number>()
 
   constructor(filter: Filter, parts: FilterParts) {
+    super()
     const { terms } = filter
     this.#filter = filter
     this.#parts = parts
@@ -69,7 +70,7 @@ export class FilterRun {
     this.checked = Math.max(0, this.checked - count)
   }
 
-  /** Resolves when all exchanges were checked, or when it was stopped. */
+  /** Resolves when all exchanges were checked. */
   async run(): Promise<void> {
     const { exchanges, put, isComplete, more } = this.#parts
     while (!this.isStopped) {
@@ -102,10 +103,21 @@ export class FilterRun {
       const isKnown = !this.#needsFacts || Math.max(exchange.request, exchange.response) < known()
       if (!isKnown && matchesFilter(this.#listFilter, exchange)) break
       if (!matchesFilter(this.#factFilter, exchange)) continue
+      if (isWholeFile(analysis.list, first) && !this.#mayMatchFile(exchange)) continue
       if (this.#needsBytes) unread.push(first)
       else put(first, true)
     }
     return { isSliceOver: false, unread }
+  }
+
+  /** Most files of a log directory have no records, so terms on records rule them out unread. */
+  #mayMatchFile(exchange: Exchange): boolean {
+    const asked = { forBytes: false }
+    const bytes = (): Uint8Array[] => {
+      asked.forBytes = true
+      return []
+    }
+    return matchesFilter(this.#filter, { ...exchange, bytes, someRecord: () => false }) || asked.forBytes
   }
 
   /** Reads the bytes of these exchanges, and returns those that match the whole filter. */
@@ -115,10 +127,14 @@ export class FilterRun {
     const bytes = new Map<number, Uint8Array>()
     const frames = new Map<number, RecordFrame>()
     const wanted = exchanges.flatMap((first) => framesOf(stored.list, first))
-    await stored.readFrames(wanted, (index, found, gaps) => {
-      bytes.set(index, found)
-      frames.set(index, toRecordFrame(stored.list, index, found, gaps))
-    })
+    await stored.readContents(
+      wanted,
+      (index, found, gaps) => {
+        bytes.set(index, found)
+        frames.set(index, toRecordFrame(stored.list, index, found, gaps))
+      },
+      this.signal,
+    )
     const matching = exchanges.filter((first) =>
       matchesFilter(this.#filter, {
         ...analysis.exchangeAt(first),

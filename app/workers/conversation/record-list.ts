@@ -111,12 +111,14 @@ export class RecordList {
   /** Lists the records again, by default with the current filter. */
   restart(filter = this.#filter): void {
     if (this.#run) {
-      this.#run.isStopped = true
+      this.#run.stop()
       if (!this.#isWanted()) this.parts.emit(null)
     }
     this.#filter = filter
     this.#run = undefined
     this.#runs++
+    // A quick search replaces the old rows without an empty table in between.
+    this.#emittedAt = performance.now()
     this.update()
   }
 
@@ -143,7 +145,7 @@ export class RecordList {
 
   cancel(): void {
     if (!this.#run) return
-    this.#run.isStopped = true
+    this.#run.stop()
     this.#emit(this.#run)
   }
 
@@ -160,8 +162,8 @@ export class RecordList {
         if (performance.now() > this.#emittedAt + EMIT_MS) this.#emit(run)
       })
       .catch((error: unknown) => {
-        run.isStopped = true
-        onFailure(error)
+        if (!run.isStopped) onFailure(error)
+        run.stop()
       })
       .then(() => {
         if (this.#advancing === run) this.#advancing = undefined

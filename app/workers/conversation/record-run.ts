@@ -2,6 +2,7 @@
 import {
   createRecordTest,
   type Filter,
+  type FrameSink,
   framesOf,
   Ints,
   isFirst,
@@ -14,7 +15,7 @@ import {
   toRecordFrame,
 } from '../../../codec/index.ts'
 import type { ListAnalysis } from './list-analysis.ts'
-import { pause, TIME_SLICE_MS } from './time-slices.ts'
+import { pause, StoppableRun, TIME_SLICE_MS } from './time-slices.ts'
 
 /** The most exchanges, and bytes, that are read from the file at once. */
 const MAX_GROUP = { exchanges: 2000, bytes: 4 << 20 }
@@ -24,13 +25,12 @@ const RECORDS_PER_TIME_CHECK = 512
 /** The columns that are hidden while no record has a value for them. */
 export type OptionalColumn = 'topic' | 'partition' | 'headers'
 
-export class RecordRun {
+export class RecordRun extends StoppableRun {
   readonly notes = new RecordNotes()
   /** Rows that were dropped with the oldest frames of live traffic. Row numbers still count them. */
   dropped = 0
   /** The next frame to index. */
   next = 0
-  isStopped = false
   hasOnlyControls = true
   readonly isFilled: Record<OptionalColumn, boolean> = { topic: false, partition: false, headers: false }
   /** For each row: the first frame of its exchange, and its position among the records there. */
@@ -45,7 +45,9 @@ export class RecordRun {
     readonly stored: StoredConversation,
     readonly analysis: ListAnalysis,
     readonly filter: Filter,
-  ) {}
+  ) {
+    super()
+  }
 
   get count(): number {
     return this.#ordinals.length
@@ -60,7 +62,7 @@ export class RecordRun {
     let sliceEnd = 0
     let seen = 0
     for (let group = this.#nextGroup(); group.length > 0 && !this.isStopped; group = this.#nextGroup())
-      for (const [first, frames] of await this.#read(group)) {
+      for (const [first, frames] of await this.#read(group, this.signal, onProgress)) {
         const matches = createRecordTest({ exchange: this.analysis.exchangeAt(first), frames }, this.filter, this.notes)
         let ordinal = 0
         for (const record of this.analysis.records.read(frames, this.notes.addFault)) {
@@ -176,13 +178,19 @@ export class RecordRun {
     return group
   }
 
-  async #read(exchanges: readonly number[]): Promise<[number, RecordFrame[]][]> {
+  async #read(
+    exchanges: readonly number[],
+    signal?: AbortSignal,
+    onFrame?: () => void,
+  ): Promise<[number, RecordFrame[]][]> {
     const { list } = this.stored
     const found = new Map<number, RecordFrame>()
     const wanted = exchanges.flatMap((first) => framesOf(list, first))
-    await this.stored.readFrames(wanted, (index, bytes, gaps) =>
-      found.set(index, toRecordFrame(list, index, bytes, gaps)),
-    )
+    const sink: FrameSink = (index, bytes, gaps) => {
+      found.set(index, toRecordFrame(list, index, bytes, gaps))
+      onFrame?.()
+    }
+    await this.stored.readFrames(wanted, sink, signal)
     return exchanges
       .filter((first) => first >= list.first)
       .map((first) => [first, framesOf(list, first).flatMap((index) => found.get(index) ?? [])])

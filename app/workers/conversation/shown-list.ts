@@ -124,7 +124,7 @@ export class ShownList {
   setFilter(text: string): void {
     const { log } = this.#analysis
     this.filter = { ...parseFilterWith(text, log.isLog ? log.terms : undefined), text }
-    if (this.#matches) this.#matches.run.isStopped = true
+    this.#matches?.run.stop()
     this.#matches = this.filter.terms.length === 0 ? undefined : this.#findMatches()
   }
 
@@ -184,7 +184,9 @@ export class ShownList {
     })
     const ended = run
       .run()
-      .catch(this.#parts.onFailure)
+      .catch((error: unknown) => {
+        if (!run.isStopped) this.#parts.onFailure(error)
+      })
       .then(() => {
         if (run.isStopped) return
         rows.end()

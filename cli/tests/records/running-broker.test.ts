@@ -30,6 +30,7 @@ it('counts only live records, and says so once', async () => {
 
 it.each([
   ['a/var/lib/kafka/data/paid-0', 'b/var/lib/kafka/data/paid-0', 'paid-0 in b'],
+  ['paid-0', 'paid-0 (1)', 'paid-0 (1)'],
   [`paid-0.${'a'.repeat(32)}-delete`, `paid-0.${'b'.repeat(32)}-stray`, `paid-0.${'b'.repeat(32)}-stray`],
 ])('keeps the markers of %s and %s apart', async (first, second, name) => {
   const folder = folderWith({ [`${first}/${ZERO}.log`]: PAID, [`${second}/${ZERO}.log`]: BEHIND })
@@ -40,6 +41,7 @@ it.each([
       .split('\n')
       .map((line) => line.endsWith('[aborted]')),
   ).toEqual([true, false])
+  expect(out.trim().split('\n')[1]).toContain(`[${name}]`)
   expect(notes).toContain('1 partition has several folders')
   const { findings, partitions } = await summaryOf(folder)
   expect(findings.map(({ message }) => /offset \d of [^,]+/.exec(message)![0]).sort()).toEqual([

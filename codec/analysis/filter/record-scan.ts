@@ -4,6 +4,7 @@ import { ExchangeTracker } from '../exchanges.ts'
 import { type Exchange, type Filter, matchesFilter } from './filter.ts'
 import type { Connection, FrameList } from '../../conversation/frame-list.ts'
 import type { FrameSink } from '../../conversation/kafka-stream.ts'
+import { isWholeFile } from '../../conversation/listed-spec.ts'
 import type { BatchContext, ListedRecord } from '../records/listed-record.ts'
 import type { RecordNotes } from './record-notes.ts'
 import { canHoldRecords, type RecordFrame, type RecordReader, toRecordFrame } from '../records/record-reader.ts'
@@ -61,9 +62,9 @@ export class RecordOrigins {
   }
 }
 
-/** A frame without an API is a batch of a segment, or a response without its request. */
+/** A frame without an API can be a batch of a segment, or a response without its request. */
 export const mayHaveRecords = (list: FrameList, frame: number): boolean =>
-  list.apiKey(frame) === -1 || traitsOf(list.apiKey(frame)).hasRecords === true
+  list.apiKey(frame) === -1 ? !isWholeFile(list, frame) : traitsOf(list.apiKey(frame)).hasRecords === true
 
 export class RecordScan {
   readonly #tracker: ExchangeTracker

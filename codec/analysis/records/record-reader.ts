@@ -98,7 +98,15 @@ export interface RecordReaderOptions {
 
 interface BatchLocation extends Pick<
   BatchContext,
-  'frame' | 'start' | 'partition' | 'caveats' | 'hasWrongCrc' | 'isTruncated' | 'isSnapshot' | 'framedParts'
+  | 'frame'
+  | 'start'
+  | 'partition'
+  | 'caveats'
+  | 'hasWrongCrc'
+  | 'isTruncated'
+  | 'isSnapshot'
+  | 'otherFolder'
+  | 'framedParts'
 > {
   readonly name: string | undefined
   readonly id: string | undefined
@@ -298,6 +306,7 @@ export class RecordReader {
         hasWrongCrc: hasWrongCrc(batch, name ?? id),
         isTruncated: batch.isTruncated,
         isSnapshot: frame.isSnapshot,
+        otherFolder: frame.spec.partition === undefined ? undefined : frame.log,
       },
       batch.isControl,
       isAborted,
@@ -318,6 +327,7 @@ export class RecordReader {
       hasWrongCrc: location.hasWrongCrc,
       isTruncated: location.isTruncated,
       isSnapshot: location.isSnapshot,
+      otherFolder: location.otherFolder,
       error: errorCode === 0 ? undefined : errorName(errorCode),
       outcome: errorCode === 0 ? undefined : isOutcomeUnknown(errorCode) ? 'unknown' : 'rejected',
       formats: isControl ? recordFormats('control') : topicFormats(name),

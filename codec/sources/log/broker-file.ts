@@ -2,12 +2,23 @@
 import type { FrameKind } from '../../conversation/frame-list.ts'
 import { baseOffsetOfFile, parsePartitionFolder } from '../../conversation/listed-spec.ts'
 import { decompressedName } from '../read-file.ts'
-import type { SourceInput } from '../source.ts'
+import type { SourceInput, StoredInput } from '../source.ts'
 import { baseName, ENDING, storedKind } from './stored-files.ts'
 
 /** A running broker fills these with zeros up to `segment.index.bytes`, by default 10 MiB. */
 export const isPreallocatedIndex = (path: string): boolean =>
   ['offset-index', 'time-index'].includes(storedKind(path) ?? '')
+
+/** Whole entries of both kinds of index, which have 8 and 12 bytes. */
+const ENTRIES_BYTES = 24
+
+/** The start of such an index, with all its entries. They ascend, so only the first can be zero. */
+export async function readIndexEntries({ read, size }: StoredInput): Promise<Uint8Array> {
+  for (let length = 128 * ENTRIES_BYTES; ; length *= 8) {
+    const bytes = await read(0, Math.min(length, size))
+    if (length >= size || bytes.subarray(-ENTRIES_BYTES).every((byte) => byte === 0)) return bytes
+  }
+}
 
 /** The folder of a broker's file. Paths have forward slashes. */
 export interface LogFolder {

@@ -25,14 +25,14 @@ export function findOtherFolder(list: FrameList, folder: LogFolder, hasBatches: 
 }
 
 /** `orders-0 in broker-2`: with the part of its path that differs from the other folder's. */
-export function nameFolderBeside({ name, parent, isSetAside }: LogFolder, other: LogFolder): string {
+export function nameFolderBeside({ name, parent, partition }: LogFolder, other: LogFolder): string {
   const otherParts = other.parent.split('/')
   const differing = parent.split('/').filter((part, i) => part !== otherParts[i])
-  return isSetAside ? name : `${name} in ${differing.join('/') || '.'}`
+  return name !== partition || parent === other.parent ? name : `${name} in ${differing.join('/') || '.'}`
 }
 
 function nameUniquely(folder: LogFolder, { first, others }: PartitionFolders): string {
   const wanted = nameFolderBeside(folder, first)
-  const isTaken = [...others.values()].some((other) => other.name === wanted)
+  const isTaken = wanted === folder.partition || [...others.values()].some((other) => other.name === wanted)
   return isTaken ? `${wanted} (${others.size + 2})` : wanted
 }

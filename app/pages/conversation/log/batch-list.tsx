@@ -42,7 +42,7 @@ export function BatchList({ state, log, partitions, onOpen }: BatchListProps) {
   const style = { '--offset-letters': hasRanges ? 2 * digits + 1 : digits } as CSSProperties
   return (
     <>
-      <LogStrip partitions={partitions} onOpen={onOpen} />
+      <LogStrip log={log} partitions={partitions} onOpen={onOpen} />
       <section
         className="conversation-list batch-list"
         aria-label="Batches"
@@ -84,11 +84,18 @@ export function BatchList({ state, log, partitions, onOpen }: BatchListProps) {
   )
 }
 
-/** Among several partitions, it shows that of the selected batch. */
-export function LogStrip({ partitions, onOpen }: Pick<BatchListProps, 'partitions' | 'onOpen'>) {
+/** Among several partitions, it shows that of the selected batch, or else the first with a match. */
+export function LogStrip({
+  log: { matching },
+  partitions,
+  onOpen,
+}: Pick<BatchListProps, 'log' | 'partitions' | 'onOpen'>) {
   const conversation = useConversation()
   const stored = useConversationState((open) => open.exchange?.row.stored)
-  const log = partitions.find(({ name }) => name === stored?.log) ?? partitions[0]
+  const log =
+    partitions.find(({ name }) => name === stored?.log) ??
+    partitions.find(({ name }) => matching.has(name)) ??
+    partitions[0]
   if (!log) return null
   // The offsets in a snapshot are not those of the log.
   const batch = stored?.log === log.name && !/\.checkpoint[^/]*$/.test(stored.file) ? stored.batch : undefined

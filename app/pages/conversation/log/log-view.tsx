@@ -37,7 +37,9 @@ export function LogView({ state, log, visit, Records, onOpen, onBack }: LogViewP
   const conversation = useConversation()
   const tab = useConversationState((open) => (open.tab === 'sequence' ? 'exchanges' : open.tab))
   const selected = useConversationState((open) => (open.tab === 'overview' ? null : open.exchange))
-  const listed = useConversationState((open) => open.records?.counted)
+  const listed = useConversationState(({ records: all }) =>
+    all?.status === 'listing' && all.count === 0 ? undefined : all?.counted,
+  )
   useFirstTab(log, visit)
   const chosen = chosenPartitions(log, state.filter)
   // A long log's records are listed only on their tab, but the batches declare how many there are.
@@ -79,10 +81,10 @@ export function LogView({ state, log, visit, Records, onOpen, onBack }: LogViewP
           style={listSize}
         >
           {tab !== 'records' && <SearchNotes notes={state.searchNotes} />}
-          {tab === 'overview' && chosen.length === 1 && <LogStrip partitions={chosen} onOpen={onOpen} />}
+          {tab === 'overview' && chosen.length === 1 && <LogStrip log={log} partitions={chosen} onOpen={onOpen} />}
           {tab === 'overview' && (
             <Overview state={state} onOpen={onOpen}>
-              <LogTable partitions={chosen} />
+              <LogTable partitions={chosen.filter(({ name }) => log.matching.has(name))} />
             </Overview>
           )}
           {tab === 'exchanges' && <BatchList state={state} log={log} partitions={chosen} onOpen={onOpen} />}

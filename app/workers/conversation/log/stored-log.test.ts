@@ -30,6 +30,7 @@ it('has the same figures for chosen segments as for their folder', async () => {
   const name = '00000000000000000000.log and 4 more'
   expect(loose.state.log).toEqual({
     ...named,
+    matching: new Set([name]),
     partitions: [{ ...named.partitions[0], name, topic: name, partition: -1 }],
   })
 })

@@ -4,6 +4,7 @@ import {
   type FrameList,
   type Inspection,
   isFilterKey,
+  isWholeFile,
   listLogs,
   type OwnTerms,
   type Partition,
@@ -39,6 +40,8 @@ export interface LogState {
   /** Whether all batches were searched. Until then there are no partitions and no findings. */
   readonly isFinal: boolean
   readonly partitions: readonly PartitionLog[]
+  /** The names of those with a batch that matches the filter. */
+  readonly matching: ReadonlySet<string>
   readonly hasFindings: boolean
 }
 
@@ -47,16 +50,8 @@ interface Log {
   readonly transactions: LogTransactions
 }
 
-const FILE_KINDS: readonly ReturnType<FrameList['kind']>[] = [
-  'offset-index',
-  'time-index',
-  'transaction-index',
-  'producer-snapshot',
-  'text-file',
-]
-
 export const isOfStoredFile = (list: FrameList, frame: number): boolean =>
-  list.kind(frame) === 'record-batch' || FILE_KINDS.includes(list.kind(frame))
+  list.kind(frame) === 'record-batch' || isWholeFile(list, frame)
 
 export class StoredLog {
   readonly #list: FrameList
@@ -145,7 +140,19 @@ export class StoredLog {
       if (this.#list.kind(this.#scanned) !== 'record-batch') this.#files.push(this.#scanned)
     const files = this.#files.filter((frame) => rows.find(frame)?.frame === frame).length
     const { partitions = [], hasFindings = false } = this.#final ?? {}
-    return { batches: rows.exchanges - files, files, isFinal: this.#final !== undefined, partitions, hasFindings }
+    const matching = new Set(
+      [...rows.connections].flatMap((connection) =>
+        this.#segments.has(connection) ? (this.#partitionOf(connection)?.name ?? []) : [],
+      ),
+    )
+    return {
+      batches: rows.exchanges - files,
+      files,
+      isFinal: this.#final !== undefined,
+      partitions,
+      matching,
+      hasFindings,
+    }
   }
 
   /** The name of a frame's partition. For an index, or before the search has come here, that of its folder. */
