@@ -61,7 +61,7 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   'consumer-lag-java': ['warning consumer-lag', /^scan-sink falls behind on scans/],
   'dead-consumer': [
     'warning consumer-stalled',
-    /^analytics stopped fetching clicks-0, .* at 26\.5 s.* 514 offsets are waiting/,
+    /^analytics stopped fetching clicks-0, .* by 26\.5 s.* 514 offsets are waiting/,
   ],
   duplicates: ['error duplicate-records', /^charger duplicated a record: it is at offsets 1 to 4 of charges-0/],
   'hanging-transaction': ['warning open-transaction', /^refund-reader waited 14\.8 s .* 29 offsets are held back/],
@@ -78,7 +78,7 @@ const INCIDENTS: Readonly<Record<string, readonly [string, RegExp]>> = {
   'member-crash-loop-kip848': ['warning rebalance-loop', /^resize-2 vanished and rejoined 3 times/],
   'min-bytes': ['info fetch-held', /^Records wait up to 9\.0 s for chat-push: it asks for MinBytes 10,000/],
   'never-commits': ['warning read-again', /^printer read the same records again 3 times.* never commits/],
-  'new-partitions': ['error offsets-skipped', /^dispatcher .* partition is new.* skipped 72 of shipments/],
+  'new-partitions': ['error offsets-skipped', /^dispatcher .* partition is new.* skipped 72 offsets of shipments/],
   'offsets-skipped': ['error offsets-skipped', /^archiver skipped 130 offsets of metrics-0, from 20 to 150/],
   'offsets-skipped-sarama': ['error offsets-skipped', /^sarama skipped 55 offsets .* from 20 to 75/],
   'one-address': ['error shared-address', /^Brokers 1, 2, 3 all advertise 127\.0\.0\.20:23350/],

@@ -75,3 +75,15 @@ export const join = (link: Link, ms: number, memberId: string, request: Body = {
     { memberId, protocolName: 'range' },
   )
 export const times = (count: number): number[] => Array.from({ length: count }, (_, i) => i)
+/** A link that sends the steps for the topic `a` to another topic. */
+export function onTopic(link: Link, topic: string): Link {
+  const rename = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(rename)
+    if (value?.constructor !== Object) return value === 'a' ? topic : value
+    return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, rename(inner)]))
+  }
+  return {
+    ...link,
+    call: (ms, api, body, response) => link.call(ms, api, rename(body) as Body, rename(response) as Body),
+  }
+}

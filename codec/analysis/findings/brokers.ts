@@ -1,6 +1,6 @@
 /** Brokers that are down, and what that does to their clients. */
-import { maxBy } from '../../bytes/lists.ts'
-import { API, apiName, ERROR } from '../../catalog/api-keys.ts'
+import { groupBy, maxBy, unique } from '../../bytes/lists.ts'
+import { API, apiName } from '../../catalog/api-keys.ts'
 import { capitalise, formatCount, formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { Micros } from '../../conversation/units.ts'
 import { traitsOf } from '../api-traits.ts'
@@ -10,15 +10,17 @@ import { findOutages, type Outage } from '../model/outages.ts'
 import type { Session } from '../model/parties.ts'
 import { type LeaderChange, NO_LEADER, type Partition } from '../model/partitions.ts'
 import type { Wait } from '../model/waits.ts'
-import { isReplicaShortage } from '../usual-errors.ts'
 import { hasCode } from './codes.ts'
 import { type Claim, type Claims, closeOf, inFrame, MAX_STEPS, openingOf, sentences, step } from './evidence.ts'
 import { positionOf, type RuleResult, type ScopedFinding } from './finding-log.ts'
+import { lostLeaderOf } from './leaders.ts'
 import {
   EFFECT_MARGIN_MICROS,
   type FindingRule,
+  formatPartitions,
   formatTime,
   isBrokerSymptom,
+  isShortageEffect,
   isWithinMargin,
   lengthOf,
   LONG_DELAY_MICROS,
@@ -28,6 +30,7 @@ import { proveWait } from './wait-evidence.ts'
 import type { Sight } from '../model/sight.ts'
 
 const CHECK_BROKER = "Check the broker's log and its host."
+const START_BROKER = 'Start the broker again. With more replicas, another broker could take over.'
 
 /** What the other brokers' clients notice of one that is gone. */
 interface Harm {
@@ -54,6 +57,8 @@ interface Delisting extends Harm {
   readonly start: Micros
   readonly end: Micros | undefined
   readonly moved: readonly LeaderChange[]
+  /** The changes that left its partitions without a leader. */
+  readonly losses: readonly LeaderChange[]
 }
 
 export const brokerDown: FindingRule = ({ model }) => ({
@@ -134,10 +139,10 @@ function judgeDelisting(
   const stalls = waits.filter((wait) => wait.start < time && endsAtDrop(wait))
   const stall = stalls.length > 0 ? maxBy(stalls, lengthOf) : undefined
   const start = stall?.start ?? time
-  const moved = partitions.leaderChanges.filter(
-    (one) => one.from === node && one.time >= start && one.time < (end ?? Infinity),
-  )
-  return { node, drop, time, start, end, moved, stall, short: findShort(model, node, start, end) }
+  const changes = partitions.leaderChanges.filter((one) => one.time >= start && one.time < (end ?? Infinity))
+  const moved = changes.filter(({ from }) => from === node)
+  const losses = changes.filter((one) => one.to === NO_LEADER && lostLeaderOf(one) === node)
+  return { node, drop, time, start, end, moved, losses, stall, short: findShort(model, node, start, end) }
 }
 
 function describeStall({ stall }: Harm): Claim | undefined {
@@ -178,12 +183,15 @@ function describeMoves(
   moved: readonly LeaderChange[],
   start: number | undefined,
 ): Claim | undefined {
-  const [first, ...others] = moved.filter(({ to }) => to !== NO_LEADER)
+  const elections = moved.filter(({ to }) => to !== NO_LEADER)
+  const [first, ...others] = groupBy(elections, ({ partition }) => partition).map(([one]) => one!)
   if (!first) return undefined
   // A saved part can lack the first response that named the new leader.
   const bound = list.omitted.length > 0 ? 'within' : 'after'
   const when = start === undefined ? '' : ` ${bound} ${formatDuration(first.time - start)}`
-  const more = others.length > 0 ? `, and so did ${formatCount(others.length, 'more partition')}` : ''
+  const nodes = unique(others.map(({ to }) => to)).sort((a, b) => a - b)
+  const leaders = `${nodes.length > 1 ? 'brokers' : 'broker'} ${formatNames(nodes.map(String))}`
+  const more = others.length > 0 ? `; ${formatCount(others.length, 'more partition')} moved to ${leaders}` : ''
   return step(
     `${first.partition.name} gets a new leader`,
     `Partition ${first.partition.name} moved to broker ${first.to}${when}${more}.`,
@@ -191,10 +199,6 @@ function describeMoves(
     others[0]?.source,
   )
 }
-
-/** Whether a finding is about writes that a partition refused, or never finished, for lack of replicas. */
-const isShortageEffect = ({ short }: Harm, { error, start, scope }: ScopedFinding, from: number): boolean =>
-  scope.touches(short) && start >= from && (isReplicaShortage(error) || error === ERROR.REQUEST_TIMED_OUT)
 
 const mayFollowLoss = (model: ClusterModel, other: ScopedFinding, node: number | undefined, time: number): boolean =>
   (isBrokerSymptom(other, time) || hasCode(other, 'duplicate-records', 'log-truncated')) &&
@@ -234,11 +238,7 @@ function describeLeaderless({ outage: { offline, stuck }, isLong }: JudgedOutage
   const leaderless = [...new Set(offline)].sort((a, b) => b.lastUsed - a.lastUsed || 0)
   const claim = (text: string, all: readonly Partition[]): Claim | false =>
     all.length > 0 &&
-    step(
-      'The partitions are offline',
-      `${text} ${formatNames(all.map(({ name }) => name))}.`,
-      ...all.map(({ leader }) => leader.at()),
-    )
+    step('The partitions are offline', `${text} ${formatPartitions(all)}.`, ...all.map(({ leader }) => leader.at()))
   return [claim('No leader was left for', leaderless), isLong && claim('No other broker took over', stuck)]
 }
 
@@ -263,9 +263,7 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage): RuleResult {
     ...refused.map(positionOf),
   ]
   const isStillOffline = outage.offline.length > 0 && end === undefined
-  const advice = isStillOffline
-    ? 'Start the broker again. With more replicas, another broker could take over.'
-    : CHECK_BROKER
+  const advice = isStillOffline ? START_BROKER : CHECK_BROKER
   const firstEffect = outage.hasHandedOver || isOffline ? start - EFFECT_MARGIN_MICROS : start
   const harm = isOffline && end === undefined ? 'open' : 'delayed'
   return {
@@ -287,7 +285,7 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage): RuleResult {
           isAt(model, outage, other.session) && isWithinMargin(other, start - EFFECT_MARGIN_MICROS, end ?? Infinity)
         )
       if (other.code === 'advertised-listener-unreachable') return other.subject.name === name
-      if (isShortageEffect(judged, other, firstEffect)) return true
+      if (isShortageEffect(judged.short, other, firstEffect)) return true
       if (other.code === 'log-truncated' && !heldLogOf(outage, other)) return false
       const isHarmless = !isLong && !isOffline && (outage.hasHandedOver || moved.length === 0)
       if (isHarmless && needsLongWait(other)) return false
@@ -297,39 +295,57 @@ function describeOutage(model: ClusterModel, judged: JudgedOutage): RuleResult {
   }
 }
 
+/** One step for the partitions with and without a new leader, so that the other claims have room. */
+function describeSuccession(model: ClusterModel, { moved, losses }: Delisting): Claim | undefined {
+  const moves = describeMoves(model, moved, undefined)
+  if (losses.length === 0) return moves
+  const text = `No leader was left for ${formatPartitions(losses.map(({ partition }) => partition))}.`
+  const offline = step('Partitions are offline', text, losses[0]!.source, ...(moves?.proofs ?? []))
+  return { ...offline, text: sentences([offline, moves]) }
+}
+
 function describeDelisting(model: ClusterModel, delisting: Delisting): RuleResult {
   const { list } = model
-  const { node, drop, time, start, end, moved, stall } = delisting
+  const { node, drop, time, start, end, moved, losses, stall } = delisting
+  const offline = new Set(losses.map(({ partition }) => partition))
+  const isStillOffline = end === undefined && [...offline].some(({ leader }) => leader.value === NO_LEADER)
+  const advice = isStillOffline ? START_BROKER : CHECK_BROKER
   const isLong = stall !== undefined && lengthOf(stall) >= LONG_DELAY_MICROS
   const listings = [drop.listed, drop.frame].map((frame) => inFrame(frame, 'body.Brokers'))
   const gone = `Broker ${node} left the cluster: Metadata no longer listed it${list.hasTimes ? ` at ${formatTime(time)}` : ''}.`
   const stalled = describeStall(delisting)
   const left = step('Metadata drops the broker', gone, ...listings)
-  const effects = [describeMoves(model, moved, undefined), describeShortage(delisting)]
+  const effects = [describeSuccession(model, delisting), describeShortage(delisting)]
   const evidence = [left, stalled, ...effects]
+  const harm = isStillOffline ? 'open' : 'delayed'
   const hasStalledFirst = stall !== undefined && stall.end <= time
   return {
     severity: isLong ? 'warning' : 'info',
-    outcome: isLong ? 'delayed' : 'recovered',
+    outcome: isLong ? harm : 'recovered',
     subject: { kind: 'broker', name: `broker ${node}` },
     start,
     end: end ?? list.endTime,
     what:
       sentences(evidence) +
       (end === undefined ? '' : ` It was listed again${list.hasTimes ? ` at ${formatTime(end)}` : ''}.`),
-    advice: isLong ? CHECK_BROKER : '',
-    seriousAdvice: CHECK_BROKER,
+    advice: isLong ? advice : '',
+    seriousAdvice: advice,
     evidence: hasStalledFirst ? [stalled, left, ...effects] : spanWithStall(delisting, stalled, evidence),
     frames: [drop.frame],
     path: 'body.Brokers',
     explains(other) {
-      if (isShortageEffect(delisting, other, start)) return true
+      if (isShortageEffect(delisting.short, other, start)) return true
+      const isOwnLoss = other.code === 'partition-offline' && other.scope.partitions.every((one) => offline.has(one))
+      if (isOwnLoss && isWithinMargin(other, start, end ?? Infinity)) return true
       const isHarmless = !isLong && moved.length === 0
       if (isHarmless && needsLongWait(other)) return false
       // Clients notice the loss before Metadata shows it.
       if (!mayFollowLoss(model, other, node, start - EFFECT_MARGIN_MICROS)) return false
       // A write whose partition is left without enough replicas waits until its own timeout.
-      if (other.code === 'slow-replication') return Math.abs(other.start - start) < EFFECT_MARGIN_MICROS
+      if (other.code === 'slow-replication') {
+        const spansDrop = other.start < time && time < other.end && other.scope.touches(delisting.short)
+        return spansDrop || Math.abs(other.start - start) < EFFECT_MARGIN_MICROS
+      }
       return isWithinMargin(other, start, time + EFFECT_MARGIN_MICROS)
     },
   }

@@ -8,7 +8,15 @@ import type { HeldBack, LagSample, LagTrend, Reader } from '../model/readers.ts'
 import type { Transaction } from '../model/transactions.ts'
 import { closeOf, inFrame, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
-import { byClientAndTopic, type FindingRule, formatTime, isOnSameRead, lengthOf, LONG_DELAY_MICROS } from './rule.ts'
+import {
+  byClientAnd,
+  byClientAndTopic,
+  type FindingRule,
+  formatTime,
+  isOnSameRead,
+  lengthOf,
+  LONG_DELAY_MICROS,
+} from './rule.ts'
 import { adviseFor } from './settings.ts'
 import { API } from '../../catalog/api-keys.ts'
 import type { Sight } from '../model/sight.ts'
@@ -157,8 +165,10 @@ export const openTransaction: FindingRule = ({ model }) => ({
         ? { reader, heldBack }
         : []
     })
+    // One transaction can span many topics.
+    const causeOf = (hold: Hold): unknown => findHolder(model, hold)?.[0] ?? hold.reader.partition.topic
     return [
-      ...byClientAndTopic(holds).map((all) => describeHold(model, all)),
+      ...byClientAnd(holds, causeOf).map((all) => describeHold(model, all)),
       ...[...model.partitions, ...model.reads.unnamed.listLast()].flatMap((one) => openInFiles(sight, one)),
     ]
   },
@@ -185,6 +195,9 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
     all.length > 1
       ? formatNames(all.map((one) => `${one.reader.partition.name} (${formatNumber(one.heldBack.offsets)})`))
       : `${partition.name} at offset ${stableOffset}`
+  const bound = all.some(({ heldBack }) => formatDuration(lengthOf(heldBack)) !== formatDuration(end - start))
+    ? 'up to '
+    : ''
   const offsets = sumOf(all, (one) => one.heldBack.offsets)
   const held = `${isOver ? formatCount(offsets, 'offset was', 'offsets were') : formatCount(offsets, 'offset is', 'offsets are')} held back`
   return {
@@ -193,7 +206,7 @@ function describeHold(model: ClusterModel, all: readonly Hold[]): RuleResult {
     subject: { kind: 'partition', name: partition.name },
     start,
     end,
-    what: `${client.name} waited ${formatDuration(end - start)} behind an open transaction on ${where}; ${held}.${whose ? ` ${whose}` : ''}`,
+    what: `${client.name} waited ${bound}${formatDuration(end - start)} behind an open transaction on ${where}; ${held}.${whose ? ` ${whose}` : ''}`,
     advice: adviseFor(
       producer?.party ?? UNKNOWN_CLIENT,
       'With read_committed, the consumer gets nothing until the producer commits or aborts. Lowering {transactionTimeout} of the producer limits the wait, but aborts every transaction that takes longer.',
@@ -239,7 +252,10 @@ function openInFiles(
   if (open.length === 0 || !sight.keptAll(-Infinity, Infinity)) return []
   const { producerId, firstOffset, timestamp } = open[0]!
   const length = (fileTimestamp - timestamp) * 1000
-  const others = open.length > 1 ? ` So ${formatCount(open.length - 1, 'other is', 'others are')}.` : ''
+  const others =
+    open.length > 1
+      ? ` ${formatCount(open.length - 1, 'more transaction is', 'more transactions are')} open there.`
+      : ''
   return {
     severity: length >= LONG_TRANSACTION_MICROS ? 'warning' : 'info',
     outcome: 'open',

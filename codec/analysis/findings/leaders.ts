@@ -1,5 +1,5 @@
 /** Each partition has a leader, with an address of its own. These are the cases in which clients cannot reach one. */
-import { groupBy, maxBy } from '../../bytes/lists.ts'
+import { groupBy, maxBy, unique } from '../../bytes/lists.ts'
 import { API, ERROR } from '../../catalog/api-keys.ts'
 import { formatDuration, formatNames } from '../../bytes/quantities.ts'
 import type { SharedAddress } from '../model/brokers.ts'
@@ -13,6 +13,7 @@ import { type RuleResult } from './finding-log.ts'
 import {
   EFFECT_MARGIN_MICROS,
   type FindingRule,
+  formatPartitions,
   formatTime,
   isBrokerSymptom,
   isStormAfter,
@@ -77,11 +78,16 @@ const endOf = ({ loss, election }: Offline): number =>
   election?.time ?? Math.max(loss.time, loss.partition.leaderConfirmed)
 const offlineFor = (period: Offline): number => endOf(period) - period.loss.time
 
+/** A capture that begins mid-stream may not show who has led a partition, unless it has only one replica. */
+export const lostLeaderOf = ({ from, partition: { replicas } }: LeaderChange): number =>
+  from === NO_LEADER && replicas?.length === 1 ? replicas[0]! : from
+
+/** One finding covers what one broker has led, in all topics. Partitions that have a leader again get a second one. */
 export const partitionOffline: FindingRule = ({ model }) => ({
   review: (sight) =>
     groupBy(
       findOffline(model).filter((one) => isSeen(sight, one)),
-      ({ loss }) => loss.partition.topic,
+      ({ loss, election }) => `${lostLeaderOf(loss)} ${election === undefined}`,
     ).map((all) => describeOffline(model, all)),
 })
 
@@ -111,15 +117,17 @@ function describeOffline({ list }: ClusterModel, all: readonly Offline[]): RuleR
   const { partition, time, source } = longest.loss
   const isOpen = all.some(({ election }) => !election)
   const isLong = offlineFor(longest) >= LONG_RECOVERY_MICROS
-  const names = [...new Set([longest, ...all].map(({ loss }) => loss.partition.name))]
-  const replicas = formatNames(partition.replicas?.map((node) => `broker ${node}`) ?? [])
+  const targets = unique([longest, ...all].map(({ loss }) => loss.partition))
+  const [has, its] = targets.length > 1 ? ['have', 'Their'] : ['has', 'Its']
+  const nodes = targets.every((one) => one.replicas) ? unique(targets.flatMap((one) => one.replicas!)) : []
+  const replicas = formatNames(nodes.map((node) => `broker ${node}`))
+  const bound = all.some((one) => offlineFor(one) < offlineFor(longest)) ? 'up to ' : ''
   const [start, end] = [all[0]!.loss.time, isOpen ? list.endTime : endOf(maxBy(all, endOf))]
   const lack = isOpen
-    ? `${names.length > 1 ? 'have' : 'has'} had no leader since ${formatTime(time)}`
-    : `had no leader for ${formatDuration(offlineFor(longest))}`
+    ? `${has} had no leader since ${formatTime(all.at(-1)!.loss.time)}`
+    : `had no leader for ${bound}${formatDuration(offlineFor(longest))}`
   const { election } = longest
-  const targets = all.map(({ loss }) => loss.partition)
-  const isOfCoordinators = COORDINATOR_TOPICS.includes(partition.topic.name)
+  const isOfCoordinators = targets.some(({ topic }) => COORDINATOR_TOPICS.includes(topic.name))
   const past = isLong ? 'delayed' : 'recovered'
   return {
     severity: isLong || isOpen ? 'warning' : 'info',
@@ -127,7 +135,7 @@ function describeOffline({ list }: ClusterModel, all: readonly Offline[]): RuleR
     subject: { kind: 'partition', name: partition.name },
     start,
     end,
-    what: `${formatNames(names)} ${lack}, so no client can write or read there.${replicas && ` Its replicas are on ${replicas}.`}`,
+    what: `${formatPartitions(targets)} ${lack}, so no client can write or read there.${replicas && ` ${its} replicas are on ${replicas}.`}`,
     advice:
       isLong || isOpen ? 'Start a broker that has an in-sync replica. More replicas let another broker take over.' : '',
     evidence: [

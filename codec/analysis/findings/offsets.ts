@@ -1,7 +1,7 @@
 /** A consumer reads each offset once, and commits what it has read. These read records again, or commit too far. */
 import { groupBy, maxBy } from '../../bytes/lists.ts'
 import { API, ERROR } from '../../catalog/api-keys.ts'
-import { formatCount, formatDuration } from '../../bytes/quantities.ts'
+import { formatDuration } from '../../bytes/quantities.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { fieldPath } from '../model/observed.ts'
 import type { Topic } from '../model/partitions.ts'
@@ -9,8 +9,10 @@ import type { EarlyCommit, Reader, Rewind } from '../model/readers.ts'
 import { type Claim, endsOf, inFrame, step } from './evidence.ts'
 import type { Finding, RuleResult } from './finding-log.ts'
 import {
+  byClientAnd,
   byClientAndTopic,
   type FindingRule,
+  formatPartitions,
   formatTimes,
   isOnSameRead,
   lengthOf,
@@ -23,8 +25,11 @@ import type { Sight } from '../model/sight.ts'
 
 export const isOutOfRange = ({ error }: Finding): boolean => error === ERROR.OFFSET_OUT_OF_RANGE
 
-const andMore = (count: number): string =>
-  count > 1 ? ` The same holds for ${formatCount(count - 1, 'more partition')}.` : ''
+/** Names the partitions beside the example, whose offsets and counts do not hold for them. */
+function alsoIn(verb: string, all: readonly { readonly reader: Reader }[], example: Reader): string {
+  const others = all.map(({ reader }) => reader.partition).filter((one) => one !== example.partition)
+  return others.length > 0 ? ` It also ${verb} in ${formatPartitions(others)}.` : ''
+}
 
 /** A rebalance or a pause makes a healthy consumer fetch the same offset a few times. */
 const MIN_REWINDS = 4
@@ -72,6 +77,10 @@ function limitToSeen({ list }: ClusterModel, sight: Sight, repetition: Repetitio
   return isWhole && knowsOutcome ? repetition : []
 }
 
+/** A restart without commits repeats all topics at once. The other kinds have their cause in one topic. */
+const incidentOf = ({ kind, reader }: Repetition): unknown =>
+  kind === 'uncommitted' || kind === 'restoring' ? `${kind} ${reader.progress.group ?? ''}` : reader.partition.topic
+
 export const readAgain: FindingRule = ({ model }) => ({
   review(sight) {
     const renewed = new Set(model.partitions.topicEnds.map(({ topic }) => topic))
@@ -91,7 +100,7 @@ export const readAgain: FindingRule = ({ model }) => ({
       .filter(({ client }) => !repeaters.has(client))
       .flatMap((reader) => reader.fetching.overlaps?.map((rewind) => ({ reader, rewind })) ?? [])
     return [
-      ...byClientAndTopic(latest).map((all) => describeRepetition(model, all)),
+      ...byClientAnd(latest, incidentOf).map((all) => describeRepetition(model, all)),
       ...byClientAndTopic(overlaps)
         .filter((all) => all.length >= MIN_OVERLAPS)
         .map((all) => describeOverlaps(model, all)),
@@ -226,7 +235,7 @@ function describeRepetition(model: ClusterModel, all: readonly Repetition[]): Ru
     subject: { kind: 'partition', name: partition.name },
     start,
     end,
-    what: what + andMore(all.length),
+    what: what + alsoIn('went back', all, reader),
     advice,
     evidence: [
       step("The consumer's progress", `${partition.name} has been read up to offset ${delivered}.`, before),
@@ -269,7 +278,7 @@ export const earlyCommit: FindingRule = ({ list, model }) => ({
       ])
       return isSeen ? { reader, commit } : []
     })
-    return byClientAndTopic(all).map((own) => describeOverreach(model, own))
+    return byClientAnd(all, ({ reader }) => reader.progress.group).map((own) => describeOverreach(model, own))
   },
 })
 
@@ -281,7 +290,7 @@ function describeOverreach({ list }: ClusterModel, all: readonly Overreach[]): R
     severity: 'warning',
     outcome: 'open',
     subject: { kind: 'partition', name: partition.name },
-    what: `${client.name} committed offset ${offset} of ${partition.name} when it had only received the records before ${position.value}. After a restart or rebalance, the group would skip the rest.${andMore(all.length)}`,
+    what: `${client.name} committed offset ${offset} of ${partition.name} when it had only received the records before ${position.value}.${alsoIn('committed ahead', all, reader)} After a restart or rebalance, the group would skip the rest.`,
     advice: 'Commit the offset after the last record that was processed, for the partition that it came from.',
     evidence: [
       step("The consumer's position", `${client.name} is at offset ${position.value} of ${partition.name}.`, position),

@@ -14,10 +14,10 @@ import type { Client } from '../model/parties.ts'
 import type { Reader } from '../model/readers.ts'
 import { inFrame, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
-import { byClientAndTopic, type FindingRule, LONG_DELAY_MICROS, LONG_RECOVERY_MICROS } from './rule.ts'
+import { byClientAnd, byClientAndTopic, type FindingRule, LONG_DELAY_MICROS, LONG_RECOVERY_MICROS } from './rule.ts'
 import { adviseFor, adviseToReadFromStart } from './settings.ts'
 
-/** The readers of one client that began on one topic in the same way. */
+/** The readers of one client that began in the same way. */
 interface Start {
   readonly readers: readonly Reader[]
   readonly at: 'committed' | 'start' | 'end' | 'time' | 'own'
@@ -56,11 +56,12 @@ const START_PLACES: Readonly<Record<Start['at'], string>> = {
 
 /** `started at the end of orders, at offsets 80, 103, 17, because group g has no committed offset`. */
 function formatStart({ readers, at, lacksCommit }: Start): string {
-  const { partition, progress } = readers[0]!
+  const { progress } = readers[0]!
+  const topics = formatNames(unique(readers.map(({ partition }) => partition.topic.name)))
   const all = readers.map(({ fetching }) => String(fetching.start!.offset))
   const offsets = new Set(all).size > 1 ? `offsets ${formatNames(all)}` : `offset ${all[0]!}`
   const why = lacksCommit && at !== 'own' ? `, because group ${progress.group ?? ''} has no committed offset` : ''
-  return `started ${START_PLACES[at]} ${partition.topic.name}, at ${offsets}${why}`
+  return `started ${START_PLACES[at]} ${topics}, at ${offsets}${why}`
 }
 
 const skippedBy = ({ readers }: Start): number =>
@@ -75,9 +76,18 @@ export const startsAtEnd: FindingRule = ({ list, model }) => ({
       const hasMoved = position.value !== fetching.start!.offset || client.activity.deliveries > 0
       return !hasMoved && to - from >= LONG_DELAY_MICROS && sight.sawAllOf(client, from, to, [API.Fetch])
     }
-    return findStarts(model.reads)
-      .filter((start) => start.at === 'end' && skippedBy(start) > 0 && start.readers.every(staysEmpty))
-      .map((start) => describeEmptyStart(model, start))
+    const empty = findStarts(model.reads).filter(
+      (start) => start.at === 'end' && skippedBy(start) > 0 && start.readers.every(staysEmpty),
+    )
+    const starts = empty.flatMap(({ readers, lacksCommit }) => readers.map((reader) => ({ reader, lacksCommit })))
+    return byClientAnd(starts, ({ reader, lacksCommit }) => `${lacksCommit} ${reader.progress.group ?? ''}`).map(
+      (all) =>
+        describeEmptyStart(model, {
+          at: 'end',
+          lacksCommit: all[0]!.lacksCommit,
+          readers: all.map(({ reader }) => reader),
+        }),
+    )
   },
 })
 

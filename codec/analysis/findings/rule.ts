@@ -2,14 +2,15 @@
  * What a rule for a finding sees and how it reports, and the thresholds and helpers that rules share. `rules.ts` says
  * how to add one.
  */
-import { groupBy } from '../../bytes/lists.ts'
+import { groupBy, unique } from '../../bytes/lists.ts'
 import { ERROR } from '../../catalog/api-keys.ts'
-import { formatNumber } from '../../bytes/quantities.ts'
+import { formatCount, formatNames, formatNumber } from '../../bytes/quantities.ts'
 import type { FrameList } from '../../conversation/frame-list.ts'
 import { traitsOf } from '../api-traits.ts'
 import type { FrameError, FrameFacts } from '../facts/frame-facts.ts'
 import type { ClusterModel } from '../model/model.ts'
 import type { Session } from '../model/parties.ts'
+import type { Partition } from '../model/partitions.ts'
 import type { SeenFrame } from '../model/seen-frame.ts'
 import type { ConversationNotes } from '../notes.ts'
 import type { OpenedBatch } from '../facts/frame-details.ts'
@@ -17,6 +18,7 @@ import type { FindingDraft, Finding, FindingVerdict, RuleResult, ScopedFinding }
 import type { Reader } from '../model/readers.ts'
 import { isRetriable } from '../model/retries.ts'
 import type { Sight } from '../model/sight.ts'
+import { isReplicaShortage } from '../usual-errors.ts'
 import { hasCode } from './codes.ts'
 import type { Claims } from './evidence.ts'
 
@@ -158,9 +160,30 @@ export const isOnSameRead = (a: ScopedFinding, b: ScopedFinding): boolean =>
 /** `once`, `twice`, `3 times`. */
 export const formatTimes = (count: number): string => ['once', 'twice'][count - 1] ?? `${formatNumber(count)} times`
 
-/** One finding covers the partitions of a topic. */
+/** One finding covers the partitions of a client that have the same key. */
+export const byClientAnd = <Item extends { readonly reader: Reader }>(
+  items: readonly Item[],
+  keyOf: (item: Item) => unknown,
+): Item[][] => groupBy(items, ({ reader }) => reader.client).flatMap((own) => groupBy(own, keyOf))
+
 export const byClientAndTopic = <Item extends { readonly reader: Reader }>(items: readonly Item[]): Item[][] =>
-  groupBy(items, ({ reader }) => reader.client).flatMap((own) => groupBy(own, ({ reader }) => reader.partition.topic))
+  byClientAnd(items, ({ reader }) => reader.partition.topic)
+
+/** `a-0, b-0`; or, if that would not name all, `9 partitions of 4 topics (a-0, a-1, b-0 and 6 more)`. */
+export function formatPartitions(partitions: readonly Partition[]): string {
+  const names = unique(partitions).map(({ name }) => name)
+  const topics = unique(partitions.map(({ topic }) => topic)).length
+  const some = formatNames(names)
+  if (topics === 1 || some === names.join(', ')) return some
+  return `${formatCount(names.length, 'partition')} of ${formatCount(topics, 'topic')} (${some})`
+}
+
+/** Whether a finding is about writes that these partitions refused, or never finished, for lack of replicas. */
+export const isShortageEffect = (
+  short: readonly Partition[],
+  { error, start, scope }: ScopedFinding,
+  from: number,
+): boolean => scope.touches(short) && start >= from && (isReplicaShortage(error) || error === ERROR.REQUEST_TIMED_OUT)
 
 /** A time in the capture: `9.3 s`. */
 export const formatTime = (time: number): string => `${(time / 1e6).toFixed(1)} s`

@@ -8,24 +8,12 @@ import {
   join,
   type Link,
   metadata,
+  onTopic,
   produce,
   produced,
   ten,
   times,
 } from '../../testdata/scene-steps.ts'
-
-/** A link that sends the steps for the topic `a` to another topic. */
-function onTopic(link: Link, topic: string): Link {
-  const rename = (value: unknown): unknown => {
-    if (Array.isArray(value)) return value.map(rename)
-    if (value?.constructor !== Object) return value === 'a' ? topic : value
-    return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, rename(inner)]))
-  }
-  return {
-    ...link,
-    call: (ms, api, body, response) => link.call(ms, api, rename(body) as Body, rename(response) as Body),
-  }
-}
 
 const ASK: Body = { topics: [{ name: 'a' }] }
 const storm = (start: number, send: (ms: number) => unknown): void => times(200).forEach((i) => send(start + 20 * i))

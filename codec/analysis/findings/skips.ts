@@ -1,6 +1,6 @@
 /** Consumers that jump over records. */
 import { groupBy, maxBy, sumOf } from '../../bytes/lists.ts'
-import { formatCount, formatNames, formatNumber } from '../../bytes/quantities.ts'
+import { formatCount } from '../../bytes/quantities.ts'
 import type { ClusterModel } from '../model/model.ts'
 import { fieldPath } from '../model/observed.ts'
 import type { Partition } from '../model/partitions.ts'
@@ -9,7 +9,7 @@ import type { Sight } from '../model/sight.ts'
 import { inFrame, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
 import { isOutOfRange } from './offsets.ts'
-import { byClientAndTopic, type FindingRule, isOnSameRead } from './rule.ts'
+import { byClientAnd, type FindingRule, formatPartitions, isOnSameRead } from './rule.ts'
 import { adviseFor, adviseToReadFromStart } from './settings.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { showsPosition } from '../api-traits.ts'
@@ -21,14 +21,13 @@ interface Skip extends Omit<OffsetSkip, 'reason'> {
 
 export const offsetsSkipped: FindingRule = ({ model }) => ({
   review: (sight) =>
-    byClientAndTopic(
+    byClientAnd(
       [...model.reads].flatMap((reader) => [
         ...judgeSkips(model, sight, reader),
         ...judgeNewPartition(model, sight, reader),
       ]),
-    )
-      .flatMap((all) => groupBy(all, ({ reason }) => reason))
-      .map((all) => describeSkips(model, all)),
+      ({ reason, reader }) => `${reason} ${reader.progress.group ?? ''}`,
+    ).map((all) => describeSkips(model, all)),
 })
 
 /** The members of a new group join within this time. */
@@ -141,12 +140,15 @@ function describeSkips({ list }: ClusterModel, all: readonly Skip[]): RuleResult
   const targets = firsts.map((one) => `${one.reader.partition.name} to offset ${one.from}`).join(', ')
   const reset = `To read them, stop the group and reset only ${targets}. Later records there are then read again.`
   const recovery = lacksCommit ? `${reset} In future, ${prevention}.` : ''
-  const total = formatNumber(sumOf(all, (one) => one.to - one.from))
+  const total = formatCount(
+    sumOf(all, (one) => one.to - one.from),
+    'offset',
+  )
   return {
     severity: reason === 'seek' || reason === 'new-group' ? 'info' : 'error',
     outcome: 'lost',
     subject: { kind: 'partition', name: partition.name },
-    what: `${client.name} skipped ${formatCount(to - from, 'offset')} of ${partition.name}, from ${from} to ${to}, ${why}.${all.length > 1 ? ` In all it skipped ${total} of ${formatNames(firsts.map((one) => one.reader.partition.name))}.` : ''}`,
+    what: `${client.name} skipped ${formatCount(to - from, 'offset')} of ${partition.name}, from ${from} to ${to}, ${why}.${all.length > 1 ? ` In all it skipped ${total} of ${formatPartitions(firsts.map((one) => one.reader.partition))}.` : ''}`,
     advice: wasDeleted ? adviseFor(client, DELETED + rest) : recovery,
     evidence: [
       reason === 'new-partition'

@@ -1,6 +1,6 @@
 /** A consumer fetches the partitions that it owns. These are live members that do not. */
 import { groupBy, maxBy, sumOf } from '../../bytes/lists.ts'
-import { formatCount, formatDuration, formatNames } from '../../bytes/quantities.ts'
+import { formatCount, formatDuration } from '../../bytes/quantities.ts'
 import type { Micros } from '../../conversation/units.ts'
 import type { Group, GroupMember } from '../model/members.ts'
 import type { ClusterModel } from '../model/model.ts'
@@ -12,7 +12,7 @@ import type { Sight } from '../model/sight.ts'
 import { hasCode } from './codes.ts'
 import { inFrame, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
-import { type FindingRule, formatTime, isOnSameRead, LONG_DELAY_MICROS } from './rule.ts'
+import { type FindingRule, formatPartitions, formatTime, isOnSameRead, LONG_DELAY_MICROS } from './rule.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { changesMembership, showsMembership, showsPosition } from '../api-traits.ts'
 
@@ -45,7 +45,11 @@ export const consumerStalled: FindingRule = ({ model }) => ({
         const stuck = isWorkingOffBuffer(model, member, own)
           ? stalls.filter(({ reader }) => !hasBuffer(reader))
           : stalls
-        return groupBy(stuck, ({ partition }) => partition.topic).map((all) => describeStall(model, all, own))
+        // A member that fetches nothing has one fault, however many topics it owns.
+        const isActive = findActive(model, own, member.lastAccepted ?? 0) !== undefined
+        return groupBy(stuck, ({ partition }) => isActive && partition.topic).map((all) =>
+          describeStall(model, all, own),
+        )
       }),
     )
   },
@@ -53,6 +57,9 @@ export const consumerStalled: FindingRule = ({ model }) => ({
 
 const lastFetchOf = ({ list }: ClusterModel, { fetching: { run } }: Reader): number =>
   run.last < list.first ? -Infinity : list.time(run.last)
+
+const findActive = (model: ClusterModel, readers: readonly Reader[], end: Micros): Reader | undefined =>
+  readers.find((one) => lastFetchOf(model, one) > end - MIN_STALL_MICROS / 2)
 
 /** Share groups and running rebalances have no single owner, and a streams group assigns tasks. */
 function listOwned(model: ClusterModel, group: Group, member: GroupMember, readers: readonly Reader[]): Partition[] {
@@ -153,7 +160,7 @@ function describeStall(model: ClusterModel, all: readonly Stall[], readers: read
   const { member, group, partition, reader, start } = maxBy(all, ({ waiting = 0 }) => waiting)
   const { client, lastAccepted: end = start } = member
   const waiting = sumOf(all, (one) => one.waiting ?? 0)
-  const names = formatNames(all.map((one) => one.partition.name))
+  const names = formatPartitions(all.map((one) => one.partition))
   const them = all.length > 1 ? 'them' : 'it'
   const position = reader?.position.at()
   // A client fetches ahead of its application, so the commit is nearer to a record on which that fails.
@@ -161,12 +168,14 @@ function describeStall(model: ClusterModel, all: readonly Stall[], readers: read
   const isBehind = position && committed && committed.value >= 0 && committed.value < position.value
   const progress = isBehind ? ` Its committed offset in ${partition.name} is ${committed.value}.` : ''
   const where = position && !isBehind && all.length === 1 ? ` at offset ${position.value}` : ''
-  const stop = reader
-    ? `stopped fetching ${names}${where} at ${formatTime(start)}`
-    : `has not fetched ${names} since it got ${them} at ${formatTime(start)}`
-  const active = readers.find((one) => lastFetchOf(model, one) > end - MIN_STALL_MICROS / 2)
+  const last = maxBy(all, (one) => one.start).start
+  const when = `${all.every((one) => formatTime(one.start) === formatTime(last)) ? 'at' : 'by'} ${formatTime(last)}`
+  const stop = all.some((one) => one.reader)
+    ? `stopped fetching ${names}${where} ${when}`
+    : `has not fetched ${names} since it got ${them} ${when}`
+  const active = findActive(model, readers, end)
   const behind = waiting > 0 ? ` ${formatCount(waiting, 'offset is', 'offsets are')} waiting.` : ''
-  const owns = `${formatDuration(end - start)} later it is still a member of group ${group.name}, and owns ${them}`
+  const owns = `${formatDuration(end - last)} later it is still a member of group ${group.name}, and owns ${them}`
   const lastFetch = reader?.fetching.run.last ?? -1
   const logEnd: Sighting<number> | undefined = waiting > 0 ? logEndOf(partition) : undefined
   const later = [

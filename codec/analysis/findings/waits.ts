@@ -12,10 +12,18 @@ import {
 import type { ClusterModel } from '../model/model.ts'
 import type { Partition } from '../model/partitions.ts'
 import { type Wait } from '../model/waits.ts'
+import type { Sight } from '../model/sight.ts'
 import { hasCode } from './codes.ts'
 import { byTime, type Claim, closeOf, endsOf, inFrame, openingOf, sentences, step } from './evidence.ts'
 import type { Finding, RuleResult } from './finding-log.ts'
-import { EFFECT_MARGIN_MICROS, type FindingRule, lengthOf, overlaps, type RuleContext } from './rule.ts'
+import {
+  EFFECT_MARGIN_MICROS,
+  type FindingRule,
+  isShortageEffect,
+  lengthOf,
+  overlaps,
+  type RuleContext,
+} from './rule.ts'
 import { claimMeanwhile, claimRepeat, claimWait, proveWait } from './wait-evidence.ts'
 import { adviseFor, hasSetting } from './settings.ts'
 import { ageAt, findEndedAt, idleBefore, type Losses, overlap, sortWaits, stallsOf, topicsOf } from './wait-causes.ts'
@@ -119,7 +127,7 @@ export const slowReplication: FindingRule = (context) => ({
     return groupBy(forFollowers, (wait) => stalls.some((stall) => overlap(stall, wait)))
       .map(judgeDelay)
       .filter(isNotable)
-      .map((delay) => describeSlowReplication(context, delay))
+      .map((delay) => describeSlowReplication(context, sight, delay))
   },
 })
 
@@ -147,9 +155,10 @@ function findShortage({ partitions }: ClusterModel, topics: readonly string[], w
     .find(({ shortOfReplicas }) => followsWait(shortOfReplicas?.time))
 }
 
-function claimShortage({ name, shortOfReplicas, acknowledged }: Partition): Claim {
+function claimShortage(sight: Sight, { name, shortOfReplicas, acknowledged }: Partition): Claim {
   const hasRecovered = (acknowledged?.time ?? -Infinity) > shortOfReplicas!.time
-  const since = hasRecovered ? '' : ', and accepted none again'
+  const wouldBeSeen = sight.keptAll(shortOfReplicas!.time, Infinity, [API.Produce])
+  const since = hasRecovered || !wouldBeSeen ? '' : ', and accepted none again'
   return step(
     'Writes are refused',
     `Then ${name} refused writes${since}: fewer replicas were in sync than min.insync.replicas.`,
@@ -175,7 +184,7 @@ const BRING_BACK = 'A follower has left the ISR. Find out whether it is down or 
 const CHECK_FOLLOWERS =
   'waits for every follower in the ISR, so a slow follower is likely. Check the followers and the leader for pauses and slow disks. A follower that stays behind leaves the ISR after replica.lag.time.max.ms.'
 
-function describeSlowReplication(context: RuleContext, delay: Delay): RuleResult {
+function describeSlowReplication(context: RuleContext, sight: Sight, delay: Delay): RuleResult {
   const { model } = context
   const { waits, longest, start } = delay
   const write = waits.find(({ apiKey }) => apiKey === API.Produce)
@@ -193,7 +202,7 @@ function describeSlowReplication(context: RuleContext, delay: Delay): RuleResult
       partition.isr.at(),
     )
   const short = findShortage(model, topics, longest)
-  const shortage = short && claimShortage(short)
+  const shortage = short && claimShortage(sight, short)
   const isFollowerLikely = dropout !== undefined || (isLeaderResponsive && delay.isLong)
   const unknown = isFollowerLikely
     ? ''
@@ -201,8 +210,9 @@ function describeSlowReplication(context: RuleContext, delay: Delay): RuleResult
   const waiter = write ? 'With acks=all, a write' : 'A coordinator'
   const apis = unique([write ?? longest, ...waits].map(({ apiKey }) => apiName(apiKey)))
   const requests = `${apis.length > 2 ? formatNames(apis) : apis.join(' and ')} of ${clientsOf(waits)}${topics[0] ? ` for ${formatNames(topics)}` : ''}`
+  const common = describeDelay(model, delay)
   return {
-    ...describeDelay(model, delay),
+    ...common,
     what: `${requests} took ${formatDelay(delay)} at ${brokersOf(model, waits)}${formatRepeats(delay)}. ${sentences([dropout, shortage]) || unknown}`.trimEnd(),
     advice: shortage ? BRING_BACK : isFollowerLikely ? `${waiter} ${CHECK_FOLLOWERS}` : '',
     evidence: [
@@ -214,6 +224,9 @@ function describeSlowReplication(context: RuleContext, delay: Delay): RuleResult
       write && claimReplicas(context, example),
     ],
     path: waits[0]!.apiKey === API.Produce ? 'body.Acks' : 'header',
+    // Writes are refused for as long as the follower is missing, which can be long after the wait.
+    explains: (other, self) =>
+      common.explains(other, self) || (short !== undefined && isShortageEffect([short], other, start)),
   }
 }
 
