@@ -1,7 +1,9 @@
 /** A summary for people: the labels and columns of its tables, which the site shares, and all of it as text or Markdown. */
 import { visibleText } from '../bytes/visible-text.ts'
 import { quoteFilterValue } from '../analysis/filter/filter-fields.ts'
-import { formatAssignment } from '../analysis/model/members.ts'
+import { type AssignedTopic, formatAssignment } from '../analysis/model/members.ts'
+import { sumOf } from '../bytes/lists.ts'
+import { rankByMention } from '../analysis/findings/evidence.ts'
 import { nestFindings } from '../analysis/findings/finding-log.ts'
 import type { Summary, SummaryFinding } from '../analysis/summary/summary.ts'
 import type { TrafficFigures, TrafficTables } from '../analysis/summary/traffic.ts'
@@ -129,6 +131,17 @@ type Paint = (ink: 'dim' | 'bold' | 'error' | 'warning', text: string) => string
 /** JSON has all rows. */
 const MAX_ROWS = 50
 const TEXT_WIDTH = 110
+const MAX_ASSIGNMENT_WIDTH = 80
+
+/** A long one is reduced to its totals and its first topics. */
+function formatShortAssignment(topics: readonly AssignedTopic[]): string {
+  const whole = formatAssignment(topics)
+  if (whole.length <= MAX_ASSIGNMENT_WIDTH) return whole
+  const count = sumOf(topics, ({ partitions }) => partitions.length)
+  const totals = `… (${formatCount(count, 'partition')} of ${formatCount(topics.length, 'topic')})`
+  const start = whole.slice(0, MAX_ASSIGNMENT_WIDTH - totals.length)
+  return (/^.*[,;] /.exec(start)?.[0] ?? start) + totals
+}
 
 function gridsOf(summary: Summary): Grid[] {
   const tables = labelTables(summary).map(({ title, rows }) => ({
@@ -160,7 +173,7 @@ function gridsOf(summary: Summary): Grid[] {
         .map(({ client, member, topics, from, to }) => [
           client,
           member,
-          formatAssignment(topics),
+          formatShortAssignment(topics),
           seconds(from),
           seconds(to),
         ]),
@@ -171,11 +184,15 @@ function gridsOf(summary: Summary): Grid[] {
   return [...tables, partitionGrid(summary), ...groups].filter(({ rows }) => rows.length > 1)
 }
 
-/** The busiest partitions, without those that only Metadata names. A row for each consumer. */
-function partitionGrid({ partitions, coverage }: Summary): Grid {
+/** The partitions that findings name and the busiest, without those that only Metadata names. A row for each consumer. */
+function partitionGrid({ partitions, findings, coverage }: Summary): Grid {
   const isCounted = !coverage.truncated['omitted-records']
   const used = partitions.filter(({ records, consumers }) => records > 0 || consumers.length > 0)
-  const shown = new Set(used.toSorted((a, b) => b.records - a.records).slice(0, MAX_ROWS))
+  const rankOf = rankByMention(findings.map(({ message }) => message))
+  const ranked = used.toSorted(
+    (a, b) => rankOf(`${a.topic}-${a.partition}`) - rankOf(`${b.topic}-${b.partition}`) || b.records - a.records,
+  )
+  const shown = new Set(ranked.slice(0, MAX_ROWS))
   const figure = (value: number | null | undefined): string => (typeof value === 'number' ? formatRounded(value) : '–')
   const rows = used
     .filter((one) => shown.has(one))

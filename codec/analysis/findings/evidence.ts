@@ -155,5 +155,17 @@ function toEvents({ session: { connection }, event }: EventProof): ConnectionEve
     : []
 }
 
+/** Ranks partitions by where these texts first name them. Those that they do not name come last. */
+export function rankByMention(texts: readonly string[]): (name: string) => number {
+  const words = new Set(
+    texts
+      .join(' ')
+      .match(/[\w.-]+/g)
+      ?.map((word) => word.replace(/\.$/, '')),
+  )
+  const ranks = new Map([...words].map((word, i) => [word, i]))
+  return (name) => ranks.get(name) ?? ranks.size
+}
+
 /** The text of a finding whose sentences are those of its steps. */
 export const sentences = (claims: Claims): string => claims.flatMap((claim) => (claim ? claim.text : [])).join(' ')
