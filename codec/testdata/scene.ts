@@ -61,6 +61,14 @@ export class Scene {
     }
   }
 
+  /** In the order of the list. */
+  get frames(): Uint8Array[] {
+    return this.#frames
+      .flat()
+      .sort((a, b) => a.index - b.index)
+      .map(({ bytes }) => bytes)
+  }
+
   /** Unlike the product, it fails if a rule has thrown, or if evidence names a field that is not there. */
   readonly summary = () => {
     const summary = summarise(this.inspection)

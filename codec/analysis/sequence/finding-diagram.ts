@@ -97,7 +97,7 @@ export async function drawFinding(
       insert(rows, { row: eventRow(sequence, event), steps: stepsOfEvent(event.connection, isOpening) })
   }
   return {
-    lanes: withRoles(sequence, proofs, [...frames], [...ends]),
+    lanes: withRoles(sequence, evidence, proofs, [...frames], [...ends]),
     rows: withFolds(list, rows, frames, analysis.searched),
   }
 }

@@ -1,6 +1,7 @@
 /** What each party is in a finding, to stand under its name in place of its address: `producer`, `led orders-2`. */
 import { visibleText } from '../../bytes/visible-text.ts'
 import { traitsOf } from '../api-traits.ts'
+import { type EvidenceStep, rankByMention } from '../findings/evidence.ts'
 import { Partition } from '../model/partitions.ts'
 import { hasFailed } from '../outcome.ts'
 import type { Lane } from './diagram.ts'
@@ -12,6 +13,7 @@ import type { Sequence } from './sequence.ts'
  */
 export function withRoles(
   sequence: Sequence,
+  evidence: readonly EvidenceStep[],
   proofs: readonly number[],
   frames: readonly number[],
   ends: readonly number[],
@@ -20,7 +22,11 @@ export function withRoles(
   const { parties, brokers, states } = analysis.notes.model
   const connections = [...new Set([...frames.map((frame) => list.connection(frame)), ...ends])]
   const subjects = new Set(proofs.flatMap((frame) => states?.subjectsOf(frame) ?? []))
-  const partitions = [...subjects].filter((subject) => subject instanceof Partition)
+  // A frame can have hundreds of partitions, and a role has room for one name.
+  const rankOf = rankByMention(evidence.map(({ text }) => text))
+  const partitions = [...subjects]
+    .filter((subject) => subject instanceof Partition)
+    .sort((a, b) => rankOf(a.name) - rankOf(b.name))
   const brokerRole = (lane: number): string | undefined => {
     const connection = connections.find((one) => lanes.brokerOf(one) === lane)
     if (connection === undefined) return undefined
