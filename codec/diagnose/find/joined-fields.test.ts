@@ -1,8 +1,11 @@
 /** A message that is written field by field is one message, sound or broken. */
+import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { diagnose, diagnoseFound, findFrames, hexDecode, hexEncode, isInputProblem, parseInput } from '../../index.ts'
 import { runs } from '../../testdata/runs.ts'
+import { recognise } from '../identify/recognise.ts'
+import { Meter } from '../meter.ts'
 import { recogniseInput } from './find-frames.ts'
 
 const bytesOf = (field: string): Uint8Array => (isName(field) ? new TextEncoder().encode(field) : hexDecode(field)!)
@@ -128,6 +131,23 @@ it('names the wrong size, calls the reading a guess, and knows where each byte i
 it.each([0, 5, 4096])('finds a response after the size %i', (size) => {
   const found = diagnose(bytesOf(hexOf([int32(size), ...RESPONSE])))
   expect(found).toMatchObject({ spec: { apiKey: 18 }, sure: false, rootCause: { offset: 0 } })
+})
+
+it('does not charge that last resort to the budget of later frames', () => {
+  const meter = new Meter()
+  recognise(bytesOf('00000190c7e1d9f3a8b6c4e2f1d7a9b3c5e8f6d4a2b1c9e7'), {}, meter, {
+    framed: false,
+    isSent: false,
+    seen: [],
+    value: undefined,
+  })
+  const charged = meter.budget.reads - meter.part().budget.reads
+  expect(charged).toBeLessThan(meter.tried)
+})
+
+it('does not join a batch and the count of its bytes', () => {
+  const text = readFileSync('codec/testdata/paste/bug-reports/width-record-key-length-int32.json', 'utf8')
+  expect(read(text).map(({ length }) => length / 2)).toEqual([113, 113, 110])
 })
 
 it('joins groups of any width in one string', () => {

@@ -127,7 +127,9 @@ class Joiner {
     // The readers know more ways to write a whole message on one line.
     const isRead = lines.length === 1 && rivals.length === 1 && rivals[0]!.bytes.length >= bytes.length
     if (isRead && extentOf(rivals[0]!).end <= this.source.lineEnd(lines[0]!.line)) return rivals[0]
-    const proven = rivals.find((rival) => isProvenRival(rival.bytes, bytes) || lacksOnlyStray(rival.bytes, lines))
+    const proven = rivals.find(
+      (rival) => isProvenRival(rival.bytes, bytes, lines.length) || lacksOnlyStray(rival.bytes, lines),
+    )
     if (proven && sameBytes(proven.bytes, bytes)) return proven
     const hasRightSize = areFrames(bytes) && (lines.length >= MIN_FIELDS || beginWithRequest(bytes))
     if (hasRightSize && !proven) return chunk
@@ -167,10 +169,10 @@ function lacksOnlyStray(rival: Uint8Array, lines: readonly FieldLine[]): boolean
   return isStray(lines.at(-1)!, lines.slice(0, -1)) || (!mayBeSize && isStray(lines[0]!, lines.slice(1)))
 }
 
-/** A count and its elements look like a small frame. A batch, or a request without its size, can follow other fields. */
-function isProvenRival(rival: Uint8Array, joined: Uint8Array): boolean {
+/** A count and its elements look like a small frame. A batch, or a request without its size, can follow other fields, but not a single number. */
+function isProvenRival(rival: Uint8Array, joined: Uint8Array, lineCount: number): boolean {
   if (areFrames(rival)) return 2 * rival.length > joined.length
-  return isProven(rival) && (rival.length >= joined.length || startsWith(joined, rival))
+  return isProven(rival) && (lineCount === 2 || rival.length >= joined.length || startsWith(joined, rival))
 }
 
 /** A wrong size can end where a line does. What it then seems to prove is broken, or fits another API by chance. */

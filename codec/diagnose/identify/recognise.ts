@@ -153,9 +153,12 @@ function behindWrongSize({ bytes, chosen, value }: Ranking, meter: Meter): Recog
   const mayBeSize = bytes.length >= MIN_UNSIZED_BYTES && int32At(bytes, 0) >>> 0 <= MAX_SMALL_NUMBER
   if (!mayBeSize || chosen.side === 'request') return undefined
   const asResponse = { ...chosen, format: 'size+header+body', side: 'response' } as const
-  const candidates = candidatesFor(withRightSize(bytes, { width: 4 }), asResponse, meter, [], false)
+  // It is not charged to the budget, which later frames of the input need for likelier readings.
+  const own = meter.part()
+  const candidates = candidatesFor(withRightSize(bytes, { width: 4 }), asResponse, own, [], false)
     .filter(({ clean, isAbsurd, score }) => clean && !isAbsurd && score >= MIN_RESIZED_SCORE)
     .map(({ spec, score }) => ({ spec, clean: false, score: score - SIZE_PRIORS.whole }))
+  meter.add(own)
   const [best] = candidates
   if (!best || (value && value.score >= best.score)) return undefined
   return { spec: best.spec, sure: false, candidates: value ? [...candidates, value] : candidates }
