@@ -9,7 +9,7 @@ import { moveRanges } from './text-change.ts'
 
 /** How long a long text must stay unchanged before it is read. A short one is read after each keystroke. */
 const DEBOUNCE_MS = 250
-export const MAX_SHORT_TEXT_LENGTH = 20_000
+const MAX_SHORT_TEXT_LENGTH = 20_000
 
 /** A paste: its input, the result of reading it, and the selected frame. */
 export interface Pasted {

@@ -2,12 +2,12 @@
 import { flushSync } from 'react-dom'
 import { hexText, looksLikeSchema, type Range } from '../../../../codec/index.ts'
 import { acceptInput, MAX_HEX_TEXT_BYTES, withLineFeeds } from '../../../features/paste/accept-input.ts'
-import { MAX_SHORT_TEXT_LENGTH, pasteStore } from '../../../features/paste/paste-store.ts'
+import { pasteStore } from '../../../features/paste/paste-store.ts'
 import { PASTE_FIELD } from '../../../features/paste/show-paste-box.ts'
 import { findChange, isRetyped } from '../../../features/paste/text-change.ts'
 import { bufferKeys } from '../../../ui/input-buffer.ts'
 import { viewStore } from '../../../ui/view-store.ts'
-import { MAX_MARKED_TEXT, type PasteItem } from '../../../workers/paste-types.ts'
+import type { PasteItem } from '../../../workers/paste-types.ts'
 import { holdsFrame } from '../../../workers/run-job.ts'
 import { bytesNow } from '../frame-documents.ts'
 import { commitText } from './live-paste.ts'
@@ -111,11 +111,10 @@ export function replaceByFiles(files: readonly File[]): void {
   void acceptInput(files, undefined, { setText: replace, setFile: replace })
 }
 
-/** Adds what was pasted outside the box to its end. Returns false for what is a paste of its own, such as a long log. */
+/** Adds what was pasted outside the box to its end. Returns false for a schema, or if the text holds nothing to add to. */
 export function appendText(pasted: string): boolean {
   const { text, found } = showText(pasteStore.getState())
-  const isLong = pasted.length > MAX_SHORT_TEXT_LENGTH || text.length > MAX_MARKED_TEXT
-  if (text.trim() === '' || found?.items.length === 0 || isLong || looksLikeSchema(pasted)) return false
+  if (text.trim() === '' || found?.items.length === 0 || looksLikeSchema(pasted)) return false
   appendLines(withLineFeeds(pasted))
   return true
 }
