@@ -1,5 +1,12 @@
 /** Finds rows by what the tree shows and their bytes do not spell: a name, a value, or what the value means. */
-import { elementName, hexDecode, labelValue, type Layout, MAX_BYTE_MATCHES } from '../../../codec/index.ts'
+import {
+  elementName,
+  findElementKey,
+  hexDecode,
+  labelValue,
+  type Layout,
+  MAX_BYTE_MATCHES,
+} from '../../../codec/index.ts'
 import { nextLeaf } from '../grid/leaves.ts'
 import { isUnwrapped, knownTagField, ownerRow } from '../tree/compact-rules.ts'
 import { describeValue } from '../tree/describe-row.ts'
@@ -44,6 +51,8 @@ class RowMatcher {
   /** `ff` is bytes, and no part of `Offset`. */
   readonly #isWholeOnly: boolean
   readonly #hasIndex: boolean
+  /** The number at the end of a name such as `orders-2` or `broker 1`. */
+  readonly #keyNumber: string | undefined
 
   constructor(
     readonly layout: Layout,
@@ -51,6 +60,7 @@ class RowMatcher {
   ) {
     this.#wanted = query.text.trim().toLowerCase()
     this.#hasIndex = /\[\d+\]$/.test(this.#wanted)
+    this.#keyNumber = /.[- ](\d+)$/.exec(this.#wanted)?.[1]
     this.#isWholeOnly = hexDecode(this.#wanted) !== null || /^[-+]?\d+$/.test(this.#wanted)
   }
 
@@ -60,11 +70,30 @@ class RowMatcher {
     if (this.#isIn(baseName(layout, first, !query.isEveryField))) return rows.map((row) => [row, 'name'])
     if (this.#showsValue(first)) return rows.map((row) => [row, 'value'])
     if (this.#hasIndex) return rows.filter((row) => this.#isIn(elementName(layout, row))).map((row) => [row, 'name'])
+    if (this.#isWantedKey(first)) return this.#matchElements(rows)
     const tagged = layout.shape(first).struct?.tagged.filter(({ name }) => this.#isIn(name))
     if (!tagged?.length) return []
     return rows.flatMap((row): RowMatch[] => {
       const absent = tagged.find(({ name }) => !this.#hasTaggedField(row, name))
       return absent ? [[row, absent.name + ABSENT]] : []
+    })
+  }
+
+  /** Only a number is tested: a key that is a string is among the bytes, and would be found twice. */
+  #isWantedKey(row: number): boolean {
+    const { layout } = this
+    if (this.#keyNumber === undefined || !layout.shape(row).field?.type.kind.includes('int')) return false
+    const isEqual = Number(layout.value(row)) === Number(this.#keyNumber)
+    return isEqual && findElementKey(layout, layout.parent(row))?.row === row
+  }
+
+  #matchElements(keys: readonly number[]): RowMatch[] {
+    const { layout, query } = this
+    return keys.flatMap((key): RowMatch[] => {
+      const element = layout.parent(key)
+      const name = findElementKey(layout, element, query.topicNames)?.text ?? ''
+      // `events-2` is also the start of `events-2-2`, but there it is the topic.
+      return this.#isIn(name) && name.toLowerCase().endsWith(this.#wanted) ? [[element, 'name']] : []
     })
   }
 

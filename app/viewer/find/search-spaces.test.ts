@@ -40,7 +40,26 @@ it.each([
   ['oKOmqayvsrW4u77BxM', ['payments.t0 / TopicId: value']],
   ['Topics[21]', ['payments.t21 / Topics[21]: name']],
   ['the leader', []],
+  ['Payments.t21-1', ['payments.t21-1 / Partitions[1]: name']],
+  ['t21-11', ['payments.t21-11 / Partitions[11]: name']],
+  ['payments.t21-12', []],
+  ['broker 2', ['broker 2 / Brokers[1]: name']],
 ])('finds %s', async (text, expected) => expect(await search(metadata, text)).toEqual(expected))
+
+it('tells a partition from a topic whose name ends in a number, also by its id', async () => {
+  const topicId = 'oKOmqayvsrW4u77BxMfKzQ'
+  const options = { topicNames: new Map([[topicId, 'events-2']]) }
+  for (const [version, key] of [
+    [12, { topic: 'events-2' }],
+    [13, { topicId }],
+  ] as const) {
+    const body = { topics: [{ ...key, partitions: [{ partition: 1 }, { partition: 2 }] }] }
+    const request = decodeFrame(encodeFrame({ side: 'request', apiKey: API.Fetch, version, body }))
+    expect(await search(request, 'events-2', options)).toEqual([expect.stringContaining('/ Topic')])
+    expect(await search(request, 'events-2-2', options)).toEqual([expect.stringContaining('/ Partitions[1]: name')])
+    expect(await search(request, '-2', options)).not.toContainEqual(expect.stringContaining(': name'))
+  }
+})
 
 it('finds a name once for each field, but not as hex or as a number', async () => {
   expect(await search(metadata, 'isrnodes')).toHaveLength(480)
