@@ -28,10 +28,12 @@ export function TreeHead(props: TreeHeadProps): ReactElement {
   const { top, showsSelection } = useScrolled(props)
   const nameOwner = (entry: number): string =>
     entry < 0 ? '' : nameOwners(flat.layoutOf(entry), flat.row(entry), topicNames).join(' / ')
-  const topOwner = nameOwner(top)
+  const isInTable = top >= 0 && !flat.isCell(top) && flat.table(top) !== undefined
+  // An element of one line owns none of the lines below it.
+  const isOneLine = isInTable || (top >= 0 && flat.expanded(top) === false)
+  const topOwner = nameOwner(isOneLine ? flat.parent(top) : top)
   // A phone has no inspector in sight, so its line is about the selection while that is in view.
   const path = showsSelection ? nameOwner(selected) : topOwner
-  const isInTable = top >= 0 && !flat.isCell(top) && flat.table(top) !== undefined
   // The compact tree has no row for the body.
   const body = flat.isCompact && marks.stepOf ? flat.layout.row('body') : -1
   return (
