@@ -112,8 +112,8 @@ export interface ByteDocument extends Undoable {
   openSmall(): Promise<void>
   /** Closes a compressed row, even while it is being opened. */
   close(path: string): void
-  /** Decodes keys and values again if the schemas have changed. It adds no undo step. */
-  applySchemas(): void
+  /** Decodes keys and values again if the schemas have changed, or with other `topics`. It adds no undo step. */
+  applySchemas(topics?: KnownTopics): void
   undo(): boolean
   redo(): boolean
 }
@@ -201,7 +201,7 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
     bytes,
     spec,
     formats,
-    layout: layoutOf({ bytes, spec, formats }, first.topics, first.printed),
+    layout: layoutOf({ bytes, spec, formats }, document.topics, first.printed),
   })
   const source = (): DocumentSource => {
     const { bytes, spec, formats } = store.getState()
@@ -378,8 +378,9 @@ export function createByteDocument(first: NewDocument, parts: DocumentParts = {}
       history.join(document, source())
       restore({ ...source(), bytes })
     },
-    applySchemas() {
-      if (schemas === schemaStore.getState().schemas) return
+    applySchemas(topics = document.topics) {
+      if (schemas === schemaStore.getState().schemas && topics === document.topics) return
+      Object.assign(document, { topics })
       schemas = schemaStore.getState().schemas
       store.setState({ layout: decoded(source()).layout })
       rows.refresh()

@@ -23,7 +23,7 @@ export interface ShownBytes {
   readonly ruleMarks?: readonly RuleMark[] | undefined
   /** The frame as it was meant, which grid, tree and inspector show in place of the document's layout. */
   readonly meant?: Layout | undefined
-  /** In a conversation: the names of topics by id, and the action that filters by a row's value, if there is one. */
+  /** The names of topics by id, and in a conversation the action that filters by a row's value, if there is one. */
   readonly topicNames?: ReadonlyMap<string, string>
   readonly filterBy?: (layout: Layout, row: number) => (() => void) | undefined
   /** In a comparison: the path that corresponds to the selection on the other side, and the bytes that do not differ. */

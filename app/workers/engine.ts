@@ -12,6 +12,9 @@ import {
   isBroken,
   findDamagedLines,
   findFrames,
+  findTopicRow,
+  FactReader,
+  FrameList,
   nameOpenVersions,
   formatDamagedLine,
   formatInputProblem,
@@ -29,7 +32,9 @@ import {
   readPrefix,
   type FrameSpec,
   type InputForm,
+  type Layout,
   type SchemaSources,
+  ZERO_UUID,
 } from '../../codec/index.ts'
 import { countLines, ItemLister } from './paste-items.ts'
 import {
@@ -73,16 +78,18 @@ export async function readInput(
   const length = parsed.chunks.reduce((sum, { bytes }) => sum + bytes.length, 0)
   step(`Finding the frames in ${formatNumber(length)} bytes`)
   const frames: FoundFrame[] = []
+  const naming = new Set<number>()
   let hasSecrets = isSecretText
   for await (const frame of found) {
     hasSecrets ||= frame.hasSecrets
+    if (namesTopicIds(frame.layout)) naming.add(frames.length)
     frames.push(asMessage(frame))
     lister.add(frame, parsed)
   }
   return {
     // The chunks are sent without their bytes, which the frames have.
     parsed: { ...parsed, chunks: parsed.chunks.map(({ bytes, ...chunk }) => ({ ...chunk, length: bytes.length })) },
-    frames: withPrecedents(frames),
+    frames: withPrecedents(withTopics(frames, naming)),
     ...ofText,
     items: lister.list(),
     client: recogniseClient(source.text.slice(0, CLIENT_SAMPLE_LENGTH)),
@@ -95,6 +102,25 @@ export async function readInput(
       ),
     hasSecrets,
   }
+}
+
+/** Whether a frame has a topic's name beside its id, as a Metadata response does. */
+function namesTopicIds(layout: Layout): boolean {
+  for (let row = 0; row < layout.rowCount; row++) {
+    const isId = layout.shape(row).name === 'TopicId' && layout.value(row) !== ZERO_UUID
+    if (isId && (findTopicRow(layout, layout.parent(row)) ?? row) !== row) return true
+  }
+  return false
+}
+
+/** Gives the other frames what those at the indices in `naming` say of their topics, whichever come first. */
+function withTopics(frames: readonly FoundFrame[], naming: ReadonlySet<number>): readonly FoundFrame[] {
+  if (naming.size === 0 || naming.size === frames.length) return frames
+  const reader = new FactReader(new FrameList())
+  // The values of a malformed frame can be misread.
+  for (const index of naming) if (frames[index]!.worst !== 'error') reader.learn(frames[index]!)
+  const topics = { names: reader.topics.names, partitionCounts: reader.topics.partitionCounts }
+  return frames.map((frame, index) => (naming.has(index) ? frame : { ...frame, topics }))
 }
 
 /** A record that is shown alone must know, as its table does, that the others of its topic have a registry's prefix. */

@@ -108,7 +108,7 @@ interface ObjectTreeProps {
 /** Renders the column headings and the tree. */
 export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): ReactElement {
   const bytes = useShownBytes()
-  const { stepOf } = bytes
+  const { stepOf, fault, mistakes, ruleMarks, topicNames } = bytes
   const element = useRef<HTMLDivElement>(null)
   const scroller = useRef<VirtualizerHandle>(null)
   const typed = useRef({ text: '', time: 0, entry: -1 })
@@ -140,17 +140,18 @@ export function ObjectTree({ isEveryField = false, ref }: ObjectTreeProps): Reac
   const marks = useMemo(
     (): TreeMarks => ({
       problems,
-      fault: bytes.fault,
-      mistakes: bytes.mistakes,
-      ruleMarks: bytes.ruleMarks,
+      fault,
+      mistakes,
+      ruleMarks,
       wrong,
       changed,
       lastEdit,
       was,
       stepOf,
       descriptions,
+      topicNames,
     }),
-    [problems, bytes.fault, bytes.mistakes, bytes.ruleMarks, wrong, changed, lastEdit, was, stepOf, descriptions],
+    [problems, fault, mistakes, ruleMarks, wrong, changed, lastEdit, was, stepOf, descriptions, topicNames],
   )
   useImperativeHandle(ref, () => ({ expandAll: (open) => setExpansion(open ? ALL_OPEN : ALL_CLOSED) }), [setExpansion])
 

@@ -129,12 +129,7 @@ function TableCell({ flat, entry, marks, active, selected, isExact }: LineProps)
   const isSelected = selected === entry
   const isHovered = useSelection(({ hovered }) => hovered?.document === id && hovered.path === path)
   const content = useRowContent(flat, entry, isSelected && isExact, false)
-  const { meaning, about } = describeEntry(
-    flat,
-    entry,
-    active === entry ? marks.descriptions : null,
-    commands.bytes.topicNames,
-  )
+  const { meaning, about } = describeEntry(flat, entry, active === entry ? marks.descriptions : null, marks.topicNames)
   const className = classNames({
     'table-cell': true,
     'is-absent': absent !== undefined,

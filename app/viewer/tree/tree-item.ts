@@ -18,6 +18,7 @@ export interface TreeMarks extends LastChange {
   /** The path that the last edit set, and the text of its old value. */
   readonly was: { readonly path: string; readonly text: string } | null
   readonly stepOf: ShownBytes['stepOf']
+  readonly topicNames: ShownBytes['topicNames']
   readonly descriptions: Descriptions | null
 }
 

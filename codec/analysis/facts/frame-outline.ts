@@ -18,11 +18,13 @@ export interface FrameOutline {
 }
 
 export function outlineFrame(layout: Layout): FrameOutline {
-  const { apiKey = -1 } = layout.subject
+  const { apiKey = -1, topicNames } = layout.subject
   const names = new Set<string>()
   const errors: ReportedError[] = []
   for (let row = 0; row < layout.rowCount; row++) {
     const { field } = layout.shape(row)
+    const topic = field?.name === 'TopicId' ? topicNames?.get(layout.value(row) as string) : undefined
+    if (topic !== undefined) names.add(topic)
     const kind = field && classifyField(field)
     if (!kind) continue
     const value = layout.value(row)

@@ -6,7 +6,7 @@ import type { ShownBytes } from '../../../document/shown-bytes.ts'
 import { followHeader, inferAgain } from '../../../features/paste/chosen-spec.ts'
 import { type Pasted, pasteStore } from '../../../features/paste/paste-store.ts'
 import { isRetyped } from '../../../features/paste/text-change.ts'
-import type { FoundFrame } from '../../../workers/paste-types.ts'
+import type { FoundFrame, KnownTopics } from '../../../workers/paste-types.ts'
 import { bytesNow, documentOf, knownDocument, shareDocument } from '../frame-documents.ts'
 import { pasteHistory, recordText, undoPaste } from './paste-history.ts'
 import { isEditedInText, showText } from './shown-text.ts'
@@ -41,10 +41,25 @@ export function followText(): () => void {
     const { shown, discarded } = liveStore.getState()
     if (now.found === shown?.found || (now.status !== 'empty' && (now.status !== 'read' || !hasItems(now)))) return
     const lost = carryOver(shown, framesOf(now), now.isNew) ?? discarded
+    framesOf(now).forEach(updateTopics)
     const isBack = framesOf(now).some((frame) => knownDocument(frame) === lost)
     const isTyped = shown !== null && shown.text !== now.text && now.pastedFrames === 0
     liveStore.setState({ shown: now.found && now, discarded: isBack ? undefined : lost, isTyped })
   })
+}
+
+const NO_TOPICS: KnownTopics = { names: new Map(), partitionCounts: new Map() }
+
+const sameEntries = <T>(a: ReadonlyMap<string, T>, b: ReadonlyMap<string, T>): boolean =>
+  a.size === b.size && [...a].every(([key, value]) => b.get(key) === value)
+
+/** A document outlives its text, and the frame that names its topics can come or go. */
+function updateTopics(frame: FoundFrame): void {
+  const document = knownDocument(frame)
+  if (!document) return
+  const [before, now] = [document.topics ?? NO_TOPICS, frame.topics ?? NO_TOPICS]
+  const isSame = sameEntries(before.names, now.names) && sameEntries(before.partitionCounts, now.partitionCounts)
+  if (!isSame) document.applySchemas(now)
 }
 
 /** Undoes steps until the discarded edits are back. */

@@ -1,10 +1,13 @@
 /** The list of a paste, and the same paste as a conversation. */
 import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import { expect, it } from 'vitest'
+import { API, encodeFrame, hexEncode } from '../../../../codec/index.ts'
+import { largeMetadata } from '../../../../codec/testdata/large-frames.ts'
 import { pasteStore } from '../../../features/paste/paste-store.ts'
 import { clickAndLoad, find, findAll, renderApp, textOf } from '../../../testing/render-app.tsx'
 import { readInput } from '../../../workers/engine.ts'
 import { appendText } from './insert-text.ts'
+import { undoPaste } from './paste-history.ts'
 
 const REQUEST = '0000000b 0012 0000 00000007 0001 63'
 const RESPONSE = '00000010 00000007 0000 00000001 0012 0000 0004'
@@ -71,6 +74,45 @@ it('adds a short paste to a log with a long preamble', async () => {
   await paste('INFO starting up\n'.repeat(1500), REQUEST)
   act(() => void appendText(RESPONSE))
   await expectText('h1', 'request and response')
+})
+
+it.each([40, 200])('adds a response with %i topics to the text, and a frame after it', async (count) => {
+  await paste(REQUEST)
+  for (const text of [hexEncode(largeMetadata(count)), REQUEST]) {
+    act(() => expect(appendText(text)).toBe(true))
+    await act(() => pasteStore.getState().settled())
+  }
+  expect(pasteStore.getState().found?.frames).toHaveLength(3)
+  expect(appendText('syntax = "proto3";\nmessage Order { int32 id = 1; }')).toBe(false)
+})
+
+const TOPIC_ID = 'oKOmqayvsrW4u77BxMfKzQ'
+const METADATA = hexEncode(largeMetadata(2))
+const FETCH_BY_ID = hexEncode(
+  encodeFrame({
+    side: 'request',
+    apiKey: API.Fetch,
+    version: 13,
+    header: { correlationId: 8, clientId: 'c' },
+    body: { topics: [{ topicId: TOPIC_ID, partitions: [{ partition: 8 }] }] },
+  }),
+)
+
+it('gives topic names to the frames before and after the one that has them', async () => {
+  const { frames } = await read([FETCH_BY_ID, METADATA, FETCH_BY_ID].join('\n'))
+  expect(frames.map(({ topics }) => topics?.names.get(TOPIC_ID))).toEqual(['payments.t0', undefined, 'payments.t0'])
+})
+
+it('names a topic id of a shown frame for as long as the text has its name', async () => {
+  await paste(FETCH_BY_ID)
+  act(() => void appendText(METADATA))
+  await act(() => pasteStore.getState().settled())
+  act(() => pasteStore.getState().select(0))
+  await expectText('.row-topic', 'payments.t0')
+  expect(textOf(find('.paste-items'))).toMatch(/Fetch request v13\s*payments\.t0/)
+  act(() => void undoPaste(false))
+  await expectText('h1', 'Fetch request')
+  expect(findAll('.row-topic')).toEqual([])
 })
 
 it.each([

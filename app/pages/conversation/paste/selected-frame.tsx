@@ -112,5 +112,6 @@ function useShown(frame: FoundFrame, isLocked: boolean): ShownBytes {
     return () => document.store.setState({ lockReason: undefined })
   }, [document, isLocked])
   const title = useDocument(document, ({ spec }) => specLabel(spec))
-  return useMemo(() => ({ document, title, unfoldsHeader: true }), [document, title])
+  const topicNames = useDocument(document, ({ layout }) => layout.subject.topicNames)
+  return useMemo(() => ({ document, title, topicNames, unfoldsHeader: true }), [document, title, topicNames])
 }
