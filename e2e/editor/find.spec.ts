@@ -165,3 +165,51 @@ test('the choice of the text column is remembered', async ({ page }) => {
   await openApi(page, 'Fetch')
   await expect(page.locator('.ascii').first()).toBeVisible()
 })
+
+test('the heading of a tree names no collapsed neighbour, and no single line of a table', async ({ page }) => {
+  await pasteFrame(page, largeMetadata())
+  await more(page, 'Find in the frame')
+  await bar(page).getByRole('textbox').fill('payments.t21-3')
+  await expect(place(page)).toHaveText('payments.t21-3 / Partitions[3]')
+  await expectMatchInSight(page)
+  for (const [path, owners] of [
+    ['body.Topics[21].Partitions[2]', ['payments.t21']],
+    ['body.Topics[21].Name', ['payments.t21']],
+    ['body.Topics[20]', []],
+    ['body.Topics[21]', ['payments.t21']],
+  ] as const) {
+    const row = page.locator(`.tree [data-path="${path}"]`)
+    // A long tree mounts only the rows near its view, and moves them once they are measured.
+    const readHeading = async () => {
+      if ((await row.count()) === 0) return page.getByRole('tree').evaluate((tree) => tree.scrollBy(0, -100))
+      await row.evaluateAll(([one]) => one?.scrollIntoView())
+      await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))))
+      return page.locator('.tree-owner').allTextContents()
+    }
+    await expect.poll(readHeading, path).toEqual(owners)
+  }
+})
+
+test('in a comparison, Ctrl+F works after a paste and in the tree, and shows what follows a match', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await page.goto('compare/', { waitUntil: 'networkidle' })
+  const input = page.getByRole('textbox', { name: 'Input B' })
+  await pressPaste(page, hexEncode(largeMetadata(9)))
+  await input.click()
+  await pressPaste(page, hexEncode(largeMetadata(10)))
+  await expect(page.getByRole('tree')).toBeVisible()
+  expect(await pressFind(page)).toBe('page')
+  await page.keyboard.press('Escape')
+  await input.click()
+  expect(await pressFind(page)).toBe('browser')
+  await page.getByRole('button', { name: 'Inputs' }).click()
+  await page.getByText('All fields', { exact: true }).click()
+  await page.getByRole('tree').press('Home')
+  expect(await pressFind(page)).toBe('page')
+  await page.keyboard.type('payments.t5')
+  await expect(page.locator('.aligned [data-path="body.Topics[5].TopicId"]').first()).toBeInViewport({ ratio: 0.9 })
+  await expectMatchInSight(page)
+  await expect(page.locator('.find-result')).toBeInViewport({ ratio: 1 })
+})

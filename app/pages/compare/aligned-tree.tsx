@@ -30,6 +30,7 @@ import {
   typeIntoSelection,
   useTypeToEdit,
 } from '../../viewer/editors/type-to-edit.ts'
+import { barStore } from '../../viewer/find/open-bar.ts'
 import { fieldStart } from '../../viewer/grid/leaves.ts'
 import { SteadyRow } from '../../viewer/steady-row.tsx'
 import { fieldWireType } from '../../viewer/tree/row-labels.ts'
@@ -70,7 +71,16 @@ export function AlignedTree(props: AlignedTreeProps) {
   const isStepping = useRef(false)
   const active = selected ? pairs.indexOf(selected) : -1
   const reveal = useCallback(() => {
-    if (active >= 0) scroller.current?.scrollToIndex(active, { align: 'nearest' })
+    const list = scroller.current
+    if (!list || active < 0) return
+    const top = list.getItemOffset(active) - list.scrollOffset
+    const isInView = top >= 0 && top + ROW_HEIGHT <= list.viewportSize
+    const hasFocus = element.current?.contains(window.document.activeElement)
+    // A match goes to the top: its differences follow it, and in a low window the list's end is out of sight.
+    const isMatch = barStore.getState().open?.kind === 'find'
+    const isJump = (isMatch || !isInView) && selectionStore.getState().selected?.from === 'grid' && !hasFocus
+    if (isJump) list.scrollToIndex(active, { align: 'start', offset: -ROW_HEIGHT })
+    else list.scrollToIndex(active, { align: 'nearest' })
   }, [active])
   useEffect(() => reveal(), [reveal])
   // Scroll to the first difference, because the ancestors of one in a record would fill a laptop's screen.

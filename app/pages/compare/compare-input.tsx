@@ -4,6 +4,7 @@ import {
   useImperativeHandle,
   useLayoutEffect,
   useRef,
+  useState,
   type DragEvent,
   type KeyboardEvent,
   type Ref,
@@ -42,6 +43,7 @@ export function CompareInput({ ref, comparison, slot, conversation }: CompareInp
   const { files, failure, overview, state } = useStore(conversation.store)
   const { frame, draft, reading, shownIndex, setInput, discard, revert, showFrame } = useSideInput(comparison, slot)
   const showsSecrets = useView((view) => view.secretsShown)
+  const [isJustPasted, setJustPasted] = useState(false)
   const frames = reading?.found?.frames ?? []
   const isMasked = !showsSecrets && reading?.found?.hasSecrets === true
   const [capture] = files
@@ -120,6 +122,9 @@ export function CompareInput({ ref, comparison, slot, conversation }: CompareInp
         value={getText()}
         onKeyDown={undoOnKey}
         onChange={({ target }) => change(target.value)}
+        onInput={({ nativeEvent }) => setJustPasted(nativeEvent.inputType === 'insertFromPaste')}
+        onClick={() => setJustPasted(false)}
+        data-just-pasted={isJustPasted || undefined}
       />
       <div className="compare-input-tools">
         <FileButton variant="line" label={`File for ${name}`} onFiles={accept}>

@@ -201,6 +201,7 @@ export function FrameComparison({ inspectorContainer, onOtherSide, ...documents 
           hasTree={view === 'trees'}
           hasOwnTree
           isTabLocal
+          isSubject
         />
       </div>
       {inspectorContainer && createPortal(<InspectorSlot shown={inspected} view={paneView} />, inspectorContainer)}
