@@ -90,6 +90,7 @@ async function compare(args: Arguments, io: Io): Promise<number> {
     mistakes,
   } = compareOpened(a.layouts, b.layouts, {
     bytesAsText: format === 'text',
+    namesOwners: format === 'text',
     showSecrets: flagOption(args, 'show-secrets'),
   })
   const real = all.filter((difference) => !difference.incidental)
@@ -187,7 +188,7 @@ function formatMeaning(input: Input | undefined, path: string): string {
 }
 
 function formatDifference(
-  { path, pathB = path, kind, a, b, incidental }: Difference,
+  { path, pathB = path, kind, a, b, incidental, owners = [] }: Difference,
   inputA?: Input,
   inputB?: Input,
 ): string {
@@ -196,5 +197,6 @@ function formatDifference(
   const right = excerpt(textB, textA) + (typeof b === 'object' ? '' : formatMeaning(inputB, pathB))
   const { mark, word } = DIFFERENCE_LABELS[kind]
   const values = kind === 'changed' ? `${left} -> ${right}` : kind === 'added' ? right : left
-  return `${mark} ${word.padEnd(10)} ${path}: ${values}${incidental ? ' (incidental)' : ''}`
+  const place = owners.length > 0 ? `${path} (${owners.join(' / ')})` : path
+  return `${mark} ${word.padEnd(10)} ${place}: ${values}${incidental ? ' (incidental)' : ''}`
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { encodeFrame, frameLine, hexEncode } from '../../codec/index.ts'
+import { largeFetch, largeMetadata } from '../../codec/testdata/large-frames.ts'
 import { runWith } from '../testing/fake-io.ts'
 import { Readable } from 'node:stream'
 
@@ -33,6 +34,24 @@ describe('compare', () => {
     expect((await compare(request(1), request(-1, 2))).out).toContain(
       'body.Acks: 1 (leader only) -> -1 (all in-sync replicas)\n1 incidental difference',
     )
+  })
+
+  it('names the owner of every difference, but only in text', async () => {
+    const metadata = (leaderId: number) => {
+      const partitions = Array.from({ length: 600 }, (_, i) => ({ partitionIndex: 100 + i, leaderId }))
+      const body = { topics: [{ name: 'sales', partitions }] }
+      return hexEncode(encodeFrame({ side: 'response', apiKey: 3, version: 12, body }))
+    }
+    const inputs = [metadata(1), metadata(2), '--api', 'Metadata', '--version', '12', '--side', 'response'] as const
+    expect((await compare(...inputs)).out).toContain('body.Topics[0].Partitions[599].LeaderId (sales-699): 1 -> 2')
+    expect((await compare(...inputs, '-f', 'json')).out).not.toContain('sales')
+  })
+
+  it('names an added or removed element by the frame that has it', async () => {
+    const added = await compare(hexEncode(largeMetadata(2)), hexEncode(largeMetadata(3)))
+    expect(added.out).toContain('added      body.Topics[2] (payments.t2): ')
+    const removed = await compare(hexEncode(await largeFetch(3)), hexEncode(await largeFetch(2)))
+    expect(removed.out).toContain('removed    body.Responses[0].Partitions[2] (orders-102): ')
   })
 
   it('says when a request overrules --version or --api', async () => {

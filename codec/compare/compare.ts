@@ -1,5 +1,6 @@
 /** The differences between two frames as data. */
 import type { Range } from '../bytes/range.ts'
+import { findElementKey } from '../edit/find-element-key.ts'
 import { decodeAs } from '../frame/decode.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import { openAllCompressed } from '../frame/open-compressed.ts'
@@ -7,6 +8,7 @@ import type { Layout } from '../layout/layout.ts'
 import { isIndexed } from '../layout/path.ts'
 import { findSecrets, overlaps } from '../layout/secrets.ts'
 import { printable } from '../output/format-value.ts'
+import { nameOwners } from '../output/owners.ts'
 import { nodeValue } from '../output/shown-value.ts'
 import { hasParts, type DifferenceKind } from './align.ts'
 import { findError, type Departure } from './departure.ts'
@@ -25,6 +27,8 @@ export interface Difference {
   readonly a: Json
   readonly b: Json
   readonly incidental: boolean
+  /** @internal The names of the elements that it is in, from the outside in. Only with `namesOwners`. */
+  readonly owners?: readonly string[]
 }
 
 export interface Comparison {
@@ -43,6 +47,7 @@ export interface CompareOptions {
 interface ValueOptions extends CompareOptions {
   /** Whether printable bytes are given as text instead of hex. */
   readonly bytesAsText?: boolean
+  readonly namesOwners?: boolean
 }
 
 export const DIFFERENCE_LABELS: Readonly<Record<DifferenceKind, { readonly mark: string; readonly word: string }>> = {
@@ -61,8 +66,12 @@ export async function compareFrames(a: Layout, b: Layout, options: CompareOption
 export function compareOpened(a: readonly Layout[], b: readonly Layout[], options: ValueOptions = {}): Comparison {
   const found = findMistakes(a, b)
   const { departure, mistakes, repair } = found
-  const readerOf = (side: Mistake['side'], layouts: readonly Layout[]): ReturnType<typeof createValueReader> =>
-    createValueReader(repair?.side === side ? [...layouts, repair.layout] : layouts, options)
+  const secrets = new Map<Layout, readonly Range[]>()
+  const readerOf = (side: Mistake['side'], own: readonly Layout[]): ReturnType<typeof createValueReader> => {
+    const layouts = repair?.side === side ? [...own, repair.layout] : own
+    for (const layout of layouts) secrets.set(layout, options.showSecrets ? [] : findSecrets(layout, layouts))
+    return createValueReader(layouts, secrets, options)
+  }
   const [valueInA, valueInB] = [readerOf('a', a), readerOf('b', b)]
   const differences: Difference[] = []
   for (const { a: left, b: right, kind, incidental } of alignMalformed(a, b, found)) {
@@ -76,21 +85,33 @@ export function compareOpened(a: readonly Layout[], b: readonly Layout[], option
       b: valueInB(right),
       incidental,
       ...(right && pathB !== path && { pathB }),
+      ...(options.namesOwners && { owners: listOwners(left ?? right!, secrets) }),
     })
   }
   differences.sort((x, y) => Number(x.incidental) - Number(y.incidental))
   return { differences, departure, ...(mistakes.length > 0 && { mistakes }) }
 }
 
+type Secrets = ReadonlyMap<Layout, readonly Range[]>
+
+/** Leaves out the elements that have only an index, which the path gives. */
+function listOwners({ layout, row }: Node, secrets: Secrets): string[] {
+  const hidden = secrets.get(layout)!
+  const hasMaskedKey = (element: number): boolean => {
+    const key = findElementKey(layout, element)
+    return key !== undefined && overlaps(hidden, layout.start(key.row), layout.end(key.row))
+  }
+  if (hidden.length > 0 && layout.lineage(row).some(hasMaskedKey)) return []
+  return nameOwners(layout, row).filter((name) => !/\[\d+\]$/.test(name))
+}
+
 /** Values as in the nodes of `decode`; structs and arrays with their content. */
 function createValueReader(
   layouts: readonly Layout[],
-  { showSecrets, bytesAsText }: ValueOptions,
+  secrets: Secrets,
+  { bytesAsText }: ValueOptions,
 ): (node: Node | undefined) => Json {
   const tree = new FrameTree(layouts)
-  const secrets = new Map<Layout, readonly Range[]>(
-    layouts.map((layout) => [layout, showSecrets ? [] : findSecrets(layout, layouts)]),
-  )
   const read = (node: Node | undefined): Json => {
     if (!node) return null
     const { layout, row, shape } = node
