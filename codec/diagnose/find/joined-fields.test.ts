@@ -155,6 +155,12 @@ it('joins groups of any width in one string', () => {
   expect(read(`check(parse("${groups}"))`)).toEqual([groups.replaceAll(' ', '')])
 })
 
+it('does not take three bytes with colons for a time', () => {
+  const fields = BROKEN.toSpliced(3, 2, '020012')
+  const text = write(fields, ['', (field, note) => `${spaced(field).replaceAll(' ', ':')} ${note}`])
+  expect(read(text)).toEqual([hexOf(BROKEN)])
+})
+
 it('joins across headings and blank lines', () => {
   const [header, body] = [BROKEN.slice(0, 2), BROKEN.slice(2)].map((fields) => write(fields, NOTATIONS.notes!))
   expect(read(`Header:${header}\nBody:${body}`)).toEqual([hexOf(BROKEN)])

@@ -44,10 +44,14 @@ export function readFieldLine(source: SourceText, line: number): LineReading {
     .replace(STRING_OR_COMMENT, (all, quote?: string) =>
       quote ? `${quote}${'~'.repeat(all.length - 2)}${quote}` : blank(all),
     )
-    .replace(DATE_OR_TIME, blank)
+    .replace(DATE_OR_TIME, (stamp) => (mayBeBytes(source, stamp) ? stamp : blank(stamp)))
   const masked = { source, line, offset: source.lineStart(line), code }
   return readHex(masked) ?? (CODE.test(code) ? readLiterals(masked) : mayHideBytes(code) ? 'opaque' : 'note')
 }
+
+/** `02:00:12` is no time in a text that has colons between its bytes, such as those of a size. */
+const mayBeBytes = ({ text }: SourceText, stamp: string): boolean =>
+  stamp.includes(':') && /\b00(?::[\da-f]{2}){3}\b/i.test(text)
 
 /** Digits that are no run of hex, or a variable. */
 const mayHideBytes = (code: string): boolean =>
