@@ -10,6 +10,7 @@ import { type LeaderChange, NO_LEADER, type Partition } from '../model/partition
 import { hasCode } from './codes.ts'
 import { inFrame, step } from './evidence.ts'
 import { type RuleResult } from './finding-log.ts'
+import { byIncident } from './incidents.ts'
 import {
   EFFECT_MARGIN_MICROS,
   type FindingRule,
@@ -88,7 +89,15 @@ export const partitionOffline: FindingRule = ({ model }) => ({
     groupBy(
       findOffline(model).filter((one) => isSeen(sight, one)),
       ({ loss, election }) => `${lostLeaderOf(loss)} ${election === undefined}`,
-    ).map((all) => describeOffline(model, all)),
+    )
+      .flatMap((all) =>
+        byIncident(all, ({ loss, election }) => ({
+          topic: loss.partition.topic,
+          start: loss.time,
+          end: election?.time ?? Infinity,
+        })),
+      )
+      .map((all) => describeOffline(model, all)),
 })
 
 /** An election can be in a response that was left out. */
@@ -123,8 +132,10 @@ function describeOffline({ list }: ClusterModel, all: readonly Offline[]): RuleR
   const replicas = formatNames(nodes.map((node) => `broker ${node}`))
   const bound = all.some((one) => offlineFor(one) < offlineFor(longest)) ? 'up to ' : ''
   const [start, end] = [all[0]!.loss.time, isOpen ? list.endTime : endOf(maxBy(all, endOf))]
+  const lastLoss = formatTime(all.at(-1)!.loss.time)
+  const earlier = lastLoss === formatTime(start) ? '' : ` (${all[0]!.loss.partition.name} since ${formatTime(start)})`
   const lack = isOpen
-    ? `${has} had no leader since ${formatTime(all.at(-1)!.loss.time)}`
+    ? `${has} had no leader since ${lastLoss}${earlier}`
     : `had no leader for ${bound}${formatDuration(offlineFor(longest))}`
   const { election } = longest
   const isOfCoordinators = targets.some(({ topic }) => COORDINATOR_TOPICS.includes(topic.name))

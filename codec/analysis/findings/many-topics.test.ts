@@ -67,6 +67,22 @@ describe('a broker that leaves', () => {
     expect(messagesOf(scene).join('\n')).toMatch(/^a-0 had no leader for 31\.0 s.*\nb-0 has had no leader since/m)
   })
 
+  it('keeps the time of the first loss when a topic is seen late', () => {
+    const { scene, link } = leave([3], [-1])
+    announce(link, 300_000, [1, 2], [-1, -1])
+    expect(messagesOf(scene).join()).toContain('a-0, b-0 have had no leader since 300.0 s (a-0 since 10.0 s)')
+  })
+
+  it('has a finding for each time that it leaves other topics offline', () => {
+    const { scene, link } = leave([3, 1], [-1, 1], [[3, 1]])
+    announce(link, 41_000, [1, 2, 3], [1, 3], [[3, 1]])
+    announce(link, 600_000, [1, 2], [1, -1], [[3, 1]])
+    announce(link, 610_000, [1, 2, 3], [1, 3], [[3, 1]])
+    const text = messagesOf(scene).join('\n')
+    expect(text).toMatch(/^a-0 had no leader for 31\.0 s/m)
+    expect(text).toMatch(/^b-0 had no leader for 10\.0 s/m)
+  })
+
   it.each([
     [[1, 1, 1], 'broker 1'],
     [[1, 2, 1], 'brokers 1, 2'],
@@ -106,6 +122,15 @@ describe('writes that time out and are then refused', () => {
     expect(scene.summary().findings.find(({ client }) => client === 'other')!.cause).toBeNull()
   })
 
+  it('do not explain refusals long after writes were accepted again', () => {
+    const scene = refuse()
+    const link = scene.connect('other')
+    link.call(40_000, 'Produce v9', produce(ten), produced(20))
+    link.call(600_000, 'Produce v9', produce(ten), produced(-1, ERROR.NOT_ENOUGH_REPLICAS))
+    expect(scene.summary().findings.find(({ client }) => client === 'other')!.cause).toBeNull()
+    expect(causesOf(scene)).toHaveLength(2)
+  })
+
   it('may have succeeded in what a saved part lacks', () => {
     const scene = refuse()
     expect(messagesOf(scene)[0]).toContain('a-0 refused writes, and accepted none again:')
@@ -143,6 +168,18 @@ describe('a consumer of many topics', () => {
     expectOne(scene, finding, text)
   })
 
+  it('has a finding for each of two skips that are far apart', () => {
+    const scene = new Scene()
+    const link = start(scene, 0, 0)
+    fetchAll(link, 100, 0, 10)
+    fetch(link, 1000, 40, 50)
+    fetch(onTopic(link, 'b'), 600_000, 70, 80)
+    expect(messagesOf(scene).filter((one) => one.includes('skipped'))).toEqual([
+      expect.stringContaining('of a-0, from 10 to 40'),
+      expect.stringContaining('of b-0, from 10 to 70'),
+    ])
+  })
+
   it('commits ahead', () => {
     const scene = new Scene()
     const link = start(scene, 0, 0)
@@ -161,7 +198,8 @@ describe('a consumer of many topics', () => {
     expectOne(scene, 'info starts-at-end', 'at the end of a, b, c and 2 more')
   })
 
-  it('stops fetching', () => {
+  /** Goes on fetching `a` for some seconds after the other topics. */
+  function stall(seconds: number): Scene {
     const scene = new Scene()
     const link = scene.connect()
     const member = { groupId: 'g', memberId: 'm', memberEpoch: 1 }
@@ -169,8 +207,21 @@ describe('a consumer of many topics', () => {
       link.call(ms, 'ConsumerGroupHeartbeat v0', member, { memberId: 'm', memberEpoch: 1 })
     beat(0)
     fetchAll(link, 130, 0, 50)
-    for (const second of times(30)) beat(1000 * (second + 1))
-    expectOne(scene, 'warning consumer-stalled', '5 partitions of 5 topics (a-0, b-0, c-0 and 2 more) by 0.2 s')
+    for (const second of times(seconds + 30)) {
+      beat(1000 * (second + 1))
+      if (second < seconds) fetch(link, 1000 * (second + 1) + 100, 10 * (second + 1), 10 * (second + 3))
+    }
+    return scene
+  }
+
+  it('stops fetching', () => {
+    expectOne(stall(0), 'warning consumer-stalled', '5 partitions of 5 topics (a-0, b-0, c-0 and 2 more) by 0.2 s')
+  })
+
+  it('stops fetching some topics long before the last one', () => {
+    const text = messagesOf(stall(60)).join('\n')
+    expect(text).toMatch(/4 partitions of 4 topics .* by 0\.2 s/)
+    expect(text).toMatch(/stopped fetching a-0 .*at 60\.1 s/)
   })
 
   it.each([1, 2])('has a finding for each of %i open transactions', (count) => {

@@ -8,6 +8,7 @@ import type { OffsetSkip, Reader } from '../model/readers.ts'
 import type { Sight } from '../model/sight.ts'
 import { inFrame, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
+import { byIncident } from './incidents.ts'
 import { isOutOfRange } from './offsets.ts'
 import { byClientAnd, type FindingRule, formatPartitions, isOnSameRead } from './rule.ts'
 import { adviseFor, adviseToReadFromStart } from './settings.ts'
@@ -27,7 +28,9 @@ export const offsetsSkipped: FindingRule = ({ model }) => ({
         ...judgeNewPartition(model, sight, reader),
       ]),
       ({ reason, reader }) => `${reason} ${reader.progress.group ?? ''}`,
-    ).map((all) => describeSkips(model, all)),
+    )
+      .flatMap((all) => byIncident(all, ({ reader, end }) => ({ topic: reader.partition.topic, start: end, end })))
+      .map((all) => describeSkips(model, all)),
 })
 
 /** The members of a new group join within this time. */

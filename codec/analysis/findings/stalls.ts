@@ -12,6 +12,7 @@ import type { Sight } from '../model/sight.ts'
 import { hasCode } from './codes.ts'
 import { inFrame, step } from './evidence.ts'
 import type { RuleResult } from './finding-log.ts'
+import { byIncident } from './incidents.ts'
 import { type FindingRule, formatPartitions, formatTime, isOnSameRead, LONG_DELAY_MICROS } from './rule.ts'
 import { API } from '../../catalog/api-keys.ts'
 import { changesMembership, showsMembership, showsPosition } from '../api-traits.ts'
@@ -47,9 +48,9 @@ export const consumerStalled: FindingRule = ({ model }) => ({
           : stalls
         // A member that fetches nothing has one fault, however many topics it owns.
         const isActive = findActive(model, own, member.lastAccepted ?? 0) !== undefined
-        return groupBy(stuck, ({ partition }) => isActive && partition.topic).map((all) =>
-          describeStall(model, all, own),
-        )
+        return groupBy(stuck, ({ partition }) => isActive && partition.topic)
+          .flatMap((all) => byIncident(all, ({ partition, start }) => ({ topic: partition.topic, start, end: start })))
+          .map((all) => describeStall(model, all, own))
       }),
     )
   },
@@ -169,7 +170,10 @@ function describeStall(model: ClusterModel, all: readonly Stall[], readers: read
   const progress = isBehind ? ` Its committed offset in ${partition.name} is ${committed.value}.` : ''
   const where = position && !isBehind && all.length === 1 ? ` at offset ${position.value}` : ''
   const last = maxBy(all, (one) => one.start).start
-  const when = `${all.every((one) => formatTime(one.start) === formatTime(last)) ? 'at' : 'by'} ${formatTime(last)}`
+  const first = maxBy(all, (one) => -one.start)
+  const earlier =
+    last - first.start >= MIN_STALL_MICROS ? ` (${first.partition.name} at ${formatTime(first.start)})` : ''
+  const when = `${formatTime(first.start) === formatTime(last) ? 'at' : 'by'} ${formatTime(last)}${earlier}`
   const stop = all.some((one) => one.reader)
     ? `stopped fetching ${names}${where} ${when}`
     : `has not fetched ${names} since it got ${them} ${when}`

@@ -15,7 +15,7 @@ import { type Wait } from '../model/waits.ts'
 import type { Sight } from '../model/sight.ts'
 import { hasCode } from './codes.ts'
 import { byTime, type Claim, closeOf, endsOf, inFrame, openingOf, sentences, step } from './evidence.ts'
-import type { Finding, RuleResult } from './finding-log.ts'
+import type { Finding, RuleResult, ScopedFinding } from './finding-log.ts'
 import {
   EFFECT_MARGIN_MICROS,
   type FindingRule,
@@ -155,10 +155,19 @@ function findShortage({ partitions }: ClusterModel, topics: readonly string[], w
     .find(({ shortOfReplicas }) => followsWait(shortOfReplicas?.time))
 }
 
-function claimShortage(sight: Sight, { name, shortOfReplicas, acknowledged }: Partition): Claim {
-  const hasRecovered = (acknowledged?.time ?? -Infinity) > shortOfReplicas!.time
+const hasRecovered = ({ shortOfReplicas, acknowledged }: Partition): boolean =>
+  (acknowledged?.time ?? -Infinity) > shortOfReplicas!.time
+
+/** Writes are refused for as long as the follower is missing. Once one was accepted, later trouble can have another cause. */
+function isPartOfShortage(short: Partition, other: ScopedFinding, from: number): boolean {
+  const beginsWithIt = other.start <= short.shortOfReplicas!.time + EFFECT_MARGIN_MICROS
+  return isShortageEffect([short], other, from) && (beginsWithIt || !hasRecovered(short))
+}
+
+function claimShortage(sight: Sight, short: Partition): Claim {
+  const { name, shortOfReplicas } = short
   const wouldBeSeen = sight.keptAll(shortOfReplicas!.time, Infinity, [API.Produce])
-  const since = hasRecovered || !wouldBeSeen ? '' : ', and accepted none again'
+  const since = hasRecovered(short) || !wouldBeSeen ? '' : ', and accepted none again'
   return step(
     'Writes are refused',
     `Then ${name} refused writes${since}: fewer replicas were in sync than min.insync.replicas.`,
@@ -224,9 +233,8 @@ function describeSlowReplication(context: RuleContext, sight: Sight, delay: Dela
       write && claimReplicas(context, example),
     ],
     path: waits[0]!.apiKey === API.Produce ? 'body.Acks' : 'header',
-    // Writes are refused for as long as the follower is missing, which can be long after the wait.
     explains: (other, self) =>
-      common.explains(other, self) || (short !== undefined && isShortageEffect([short], other, start)),
+      common.explains(other, self) || (short !== undefined && isPartOfShortage(short, other, start)),
   }
 }
 
