@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { hexDecode, hexEncode, isInputProblem } from '../../codec/index.ts'
+import { encodeFrame, hexDecode, hexEncode, isInputProblem } from '../../codec/index.ts'
 import { diagnoseFrame, readInput } from './engine.ts'
+import { MAX_MARKED_TEXT } from './paste-types.ts'
 
 const read = (text: string) => readInput(text, undefined, () => undefined)
 
@@ -15,6 +16,21 @@ describe('readInput', () => {
       ['request', 22, 'none', 7],
       ['response', 21, 'error', 7],
     ])
+  })
+
+  it.each([/.+/g, /.{1,60}/g])('gives each frame of a long text only its own lines, cut by %s', async (line) => {
+    const body = { topics: Array.from({ length: 500 }, (_, i) => ({ name: `sales-${i}`.padEnd(100, '.') })) }
+    const frames = [1, 2, 3].map((correlationId) =>
+      hexEncode(encodeFrame({ side: 'request', apiKey: 3, version: 1, header: { correlationId }, body }))
+        .match(line)!
+        .join('\n'),
+    )
+    const text = frames.join('\n')
+    expect(text.length).toBeGreaterThan(MAX_MARKED_TEXT)
+    const { length } = frames[0]!
+    expect((await read(text)).items.map(({ ranges }) => ranges)).toEqual(
+      frames.map((frame) => [{ start: text.indexOf(frame), end: text.indexOf(frame) + length }]),
+    )
   })
 
   it('shows other protocols as the text they are', async () => {

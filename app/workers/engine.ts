@@ -71,7 +71,7 @@ export async function readInput(
   const explanation = prose && (await loadExplainer()).explainText(prose)
   const source = new SourceText(typeof input === 'string' ? input : '')
   const skipped = listSkippedLines(source, parsed)
-  const lister = new ItemLister(explanation?.answers)
+  const lister = new ItemLister(source, explanation?.answers)
   const ofText = { explanation, skippedLines: skipped.length, lines: countLines(source, skipped, explanation?.answers) }
   if (isInputProblem(parsed))
     return { ...ofText, parsed, frames: [], items: lister.list(), refused: [], hasSecrets: isSecretText }

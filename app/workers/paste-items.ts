@@ -28,12 +28,15 @@ export class ItemLister {
   readonly #byFrame: Draft[] = []
   readonly #judged: FoundFrame[] = []
 
-  constructor(private readonly answers: readonly ErrorAnswer[] = []) {}
+  constructor(
+    private readonly source: SourceText,
+    private readonly answers: readonly ErrorAnswer[] = [],
+  ) {}
 
   /** Must be called for every frame, in order. */
   add(frame: FoundFrame, input: ParsedInput): void {
     const index = this.#byFrame.length
-    const ranges = locateFrame(frame, input)
+    const ranges = locateFrame(frame, input, this.source)
     const last = this.#items.at(-1)
     const isRecord = frame.printed !== undefined || frame.spec.format === 'reading:record-value'
     const partner = frame.partner ?? frame.answersAgain
@@ -69,13 +72,18 @@ export class ItemLister {
   }
 }
 
-/** From its first byte to its last, or its whole record or logged message. */
-function locateFrame({ chunk, start, bytes, printed }: FoundFrame, input: ParsedInput): Range[] {
+/** From its first byte to its last, or its whole record or logged message. In a long text, its whole lines. */
+function locateFrame({ chunk, start, bytes, printed }: FoundFrame, input: ParsedInput, source: SourceText): Range[] {
   const spans = printed ? undefined : input.chunks[chunk]?.spans
   const [first, last] = [spans?.[2 * start], spans?.[2 * (start + bytes.length) - 1]]
   if (first !== undefined && last !== undefined && last > first) return [{ start: first, end: last }]
   const extent = itemAt(input, chunk)?.extent
-  return extent ? [{ start: locateByte(input, chunk, start) ?? extent.start, end: extent.end }] : []
+  if (!extent) return []
+  const afterFrame = start + bytes.length
+  const hasLaterLine = !printed && afterFrame <= (input.chunks[chunk]?.lineStarts?.indexes.at(-1) ?? -1)
+  const inLastLine = hasLaterLine ? locateByte(input, chunk, afterFrame - 1) : undefined
+  const end = inLastLine === undefined ? extent.end : source.lineEnd(source.lineAt(inLastLine))
+  return [{ start: locateByte(input, chunk, start) ?? extent.start, end }]
 }
 
 /** `skipped` are the lines that gave no bytes. Those with an error message were read all the same. */
