@@ -54,6 +54,17 @@ describe('compare', () => {
     expect(removed.out).toContain('removed    body.Responses[0].Partitions[2] (orders-102): ')
   })
 
+  it('names no owner by a masked field', async () => {
+    // As after a wrong length, the name runs into the fields behind it.
+    const credentials = (iterations: number) => {
+      const body = { upsertions: [{ name: 'app\x01hunter2', mechanism: 1, iterations }] }
+      return hexEncode(encodeFrame({ side: 'request', apiKey: 51, version: 0, body }))
+    }
+    const { out } = await compare(credentials(4096), credentials(8192))
+    expect(out).toContain('body.Upsertions[0].Iterations (Mechanism 1): 4096 -> 8192')
+    expect(out).not.toContain('hunter2')
+  })
+
   it('says when a request overrules --version or --api', async () => {
     const notesFor = async (...options: string[]) => (await compare(request(1), request(1), ...options)).notes
     expect(await notesFor('--version', '4')).toMatch(/b: .*names version 9, but 4 was selected/)

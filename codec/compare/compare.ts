@@ -1,6 +1,5 @@
 /** The differences between two frames as data. */
 import type { Range } from '../bytes/range.ts'
-import { findElementKey } from '../edit/find-element-key.ts'
 import { decodeAs } from '../frame/decode.ts'
 import type { FrameSpec } from '../frame/frame-spec.ts'
 import { openAllCompressed } from '../frame/open-compressed.ts'
@@ -85,7 +84,7 @@ export function compareOpened(a: readonly Layout[], b: readonly Layout[], option
       b: valueInB(right),
       incidental,
       ...(right && pathB !== path && { pathB }),
-      ...(options.namesOwners && { owners: listOwners(left ?? right!, secrets) }),
+      ...(options.namesOwners && { owners: listOwners(left ?? right!) }),
     })
   }
   differences.sort((x, y) => Number(x.incidental) - Number(y.incidental))
@@ -95,13 +94,7 @@ export function compareOpened(a: readonly Layout[], b: readonly Layout[], option
 type Secrets = ReadonlyMap<Layout, readonly Range[]>
 
 /** Leaves out the elements that have only an index, which the path gives. */
-function listOwners({ layout, row }: Node, secrets: Secrets): string[] {
-  const hidden = secrets.get(layout)!
-  const hasMaskedKey = (element: number): boolean => {
-    const key = findElementKey(layout, element)
-    return key !== undefined && overlaps(hidden, layout.start(key.row), layout.end(key.row))
-  }
-  if (hidden.length > 0 && layout.lineage(row).some(hasMaskedKey)) return []
+function listOwners({ layout, row }: Node): string[] {
   return nameOwners(layout, row).filter((name) => !/\[\d+\]$/.test(name))
 }
 
