@@ -190,17 +190,44 @@ freshTest('without a storage, Forward still finds the newest edit', async ({ pag
   await expectInLastEntry(page, SHOPS)
 })
 
-test('a duplicated tab does not write over the document of the first one', async ({ page, context }) => {
+/** A browser gives the duplicate the URL, the state of the history entry, and a copy of sessionStorage. */
+async function duplicate(page: Page): Promise<Page> {
+  const other = await page.context().newPage()
+  await other.goto(page.url())
+  const tab = await page.evaluate(() => ({ state: history.state as unknown, items: { ...sessionStorage } }))
+  await other.evaluate(({ state, items }) => {
+    history.replaceState(state, '')
+    Object.assign(sessionStorage, items)
+  }, tab)
+  await other.reload()
+  return other
+}
+
+test('a duplicated tab keeps its bytes through a reload while the first one is edited further', async ({ page }) => {
+  await openApi(page, 'OffsetDelete')
+  await editGroup(page, 'shop')
+  await expect(page).toHaveURL(/#1\./)
+  await expectStored(page, [/73686f7000/])
+  const other = await duplicate(page)
+  await expectHex(other, 'request', SHOP)
+  await editGroup(page, 'shops')
+  await expectStored(page, [/73686f7073/])
+  await other.reload()
+  await expectHex(other, 'request', SHOP)
+  // The URL's bytes are shown before the storage is read, so only a stored edit proves that they have stayed.
+  await other.waitForLoadState('networkidle')
+  await row(other, 'request', 'header.correlationId').click()
+  await row(other, 'request', 'header.correlationId').getByRole('textbox').fill('9')
+  await expectStored(page, [/73686f7000/, /73686f7073/])
+})
+
+test('a duplicated tab does not write over the document of the first one', async ({ page }) => {
   await openApi(page, 'OffsetDelete')
   await editGroup(page, 'shop')
   await expect(page).toHaveURL(/#1\./)
   await expectStored(page, [/73686f7000/])
 
-  // A browser gives the duplicate the URL and the state of the history entry.
-  const other = await context.newPage()
-  await other.goto(page.url())
-  await other.evaluate((state) => history.replaceState(state, ''), await page.evaluate(() => history.state as unknown))
-  await other.reload()
+  const other = await duplicate(page)
   await expectHex(other, 'request', SHOP)
   await editGroup(other, 'shops')
   await expectStored(page, [/73686f7000/, /73686f7073/])

@@ -15,7 +15,10 @@ const login = (user: string) =>
   encodeFrame({ side: 'request', apiKey: api.apiKey, version: 2, body: { authBytes: utf8Encode(`\0${user}\0secret`) } })
 const masked = (user: string) => maskSecrets(decodeFrame(login(user)))
 
-afterEach(() => vi.restoreAllMocks())
+afterEach(() => {
+  vi.restoreAllMocks()
+  vi.unstubAllGlobals()
+})
 
 test.each([
   ['wins over its own masked URL', masked('alice'), login('alice')],
@@ -36,20 +39,34 @@ test.each([
 const SIDE = { bytes: Uint8Array.of(1), formats: new Map([['body.Data', 'json']]) }
 const stored = (hash: string): StoredExchange => ({ version: 3, addressed: fragmentChecksum(hash), request: SIDE })
 
-test.each([
-  ['wins over an older entry', 4, 'alice', false],
-  ['wins over an entry of an earlier release', 0, 'alice', false],
-  ['is brought up to a newer entry', 6, 'carol', true],
-])('a stored revision %s', async (_, revision, user, isBehind) => {
+/** The storage has alice at revision 5, and the history entry has carol. */
+async function restoreEntry(revision: number, tabRevision: number, hash = '#1.carol') {
+  vi.stubGlobal('sessionStorage', { getItem: () => String(tabRevision) })
   const content = { version: 2, revision: 5, request: { bytes: login('alice'), formats: new Map() } }
   vi.spyOn(storedDocuments, 'read').mockResolvedValue({ info: { changedAt: 1 }, content } as never)
   const exchange = createExchange(api, 2)
   exchange.request.replace({ bytes: login('carol') })
   exchange.store.setState({ revision })
   const visit = { id: 0, document: 'one', isReturn: true, route: { page: 'api', api }, handover: {} } as const
-  expect(await restoreExchange(exchange, visit, '#1.carol')).toEqual({ changedAt: 1, isBehind })
-  expect(exchange.request.store.getState().bytes).toEqual(login(user))
-  expect(exchange.store.getState().revision).toBe(Math.max(5, revision))
+  const restored = await restoreExchange(exchange, visit, hash)
+  return { restored, bytes: exchange.request.store.getState().bytes, revision: exchange.store.getState().revision }
+}
+
+test.each([
+  ['wins over an older entry', 4, 'alice', false],
+  ['wins over an entry of an earlier release', 0, 'alice', false],
+  ['is brought up to a newer entry', 6, 'carol', true],
+])('a stored revision %s', async (_, revision, user, isBehind) => {
+  expect(await restoreEntry(revision, 5)).toEqual({
+    restored: { changedAt: 1, isBehind },
+    bytes: login(user),
+    revision: Math.max(5, revision),
+  })
+})
+
+test('a revision of another tab replaces only an entry without bytes', async () => {
+  expect(await restoreEntry(4, 4)).toEqual({ restored: undefined, bytes: login('carol'), revision: 4 })
+  expect(await restoreEntry(0, 0, '')).toMatchObject({ bytes: login('alice'), revision: 5 })
 })
 
 describe('whether the storage of release 1.3.0 or the URL shows the page as it was left', () => {

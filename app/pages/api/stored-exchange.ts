@@ -1,7 +1,7 @@
 /**
  * Preserves the editor's edits: in memory while the user visits other pages, and in the browser's storage. On a reload
  * it decides whether the stored exchange or the URL is newer. Several history entries can share one document, each with
- * the bytes that it was left with, so every copy has a revision and the highest wins.
+ * the bytes that it was left with, so every copy has a revision and this tab's highest wins.
  */
 import { type ApiInfo, ASTERISK, crc32c, sameBytes, type Side, SIDES, utf8Encode } from '../../../codec/index.ts'
 import { createAutosave, type DocumentSnapshot } from '../../document/autosave.ts'
@@ -13,6 +13,7 @@ import { type EditorExchange, mapSides } from './exchange.ts'
 import type { Filling } from '../../document/examples.ts'
 import { MAX_DOCUMENT_BYTES } from '../../document/stored-documents.ts'
 import { isStoredSide, readBasis, type StoredBasis, type StoredSide, toSource, writeBasis } from './stored-basis.ts'
+import { noteTabRevision, readTabRevision } from './tab-revisions.ts'
 
 /**
  * The stored form of an exchange: its version, its filling, and the sides that differ from it. Its property names must
@@ -64,7 +65,7 @@ interface Restored {
 
 /**
  * Restores the stored exchange on a return visit, unless the URL is newer. Resolves to undefined if there is none, or
- * if their order is unknown and both must be kept.
+ * if both must be kept: their order is unknown, or another tab has changed the stored one.
  */
 export async function restoreExchange(
   exchange: EditorExchange,
@@ -79,6 +80,8 @@ export async function restoreExchange(
   if (!stored) return undefined
   const isInUrl = isSame(inUrl, stored)
   const { revision } = exchange.store.getState()
+  const isFromOtherTab = (stored.revision ?? 0) > Math.max(revision, readTabRevision(visit.document))
+  if (isFromOtherTab && hash.length > 1 && !isInUrl) return undefined
   // An earlier release can have stored what is now masked in the URL.
   const isNewest = isInUrl || isUpToDate(stored, hash, revision) || isSame(inUrl, stored, isMaskedCopy)
   if (isNewest && !isInUrl) showStored(exchange, stored)
@@ -130,7 +133,10 @@ export function autosaveExchange(
   isNew: boolean,
 ): void {
   let document = first
-  const note = (): void => noteEdited(apiHref(exchange.api.name), document, hasOwnContent(exchange))
+  const note = (): void => {
+    noteEdited(apiHref(exchange.api.name), document, hasOwnContent(exchange))
+    noteTabRevision(document, exchange.store.getState().revision)
+  }
   const changed = createAutosave(document, {
     documents: storedDocuments,
     ...(restored && { readAt: restored.changedAt }),
@@ -146,9 +152,9 @@ export function autosaveExchange(
   })
   if (restored) exchange.store.setState({ isStored: true })
   const onChange = (): void => {
-    note()
     // A plain count could repeat a revision that only another history entry has.
     exchange.store.setState(({ revision }) => ({ isStored: undefined, revision: Math.max(revision + 1, Date.now()) }))
+    note()
     changed()
   }
   for (const side of SIDES)
