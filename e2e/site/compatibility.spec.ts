@@ -4,6 +4,7 @@ import { expect, type Page } from '@playwright/test'
 import { CLI_RELEASES, type Names, readFixture, readJson, RELEASES } from '../package/compat/fixtures.ts'
 import { drop, exchanges, frame, selected, showExchanges, startDrop } from '../support/conversation.ts'
 import { box, expectBytes, items, paste, pastedGrid, reading, verdict } from '../support/paste.ts'
+import { openStored } from '../support/released-database.ts'
 import { freshTest, test } from '../support/shared-tab.ts'
 import { expectStored } from '../support/stored-documents.ts'
 import { expectHex, expectValue, openApi, row, showSide } from '../support/editor.ts'
@@ -11,49 +12,6 @@ import { pinVersion } from '#sources'
 
 interface SiteFixture extends Record<'link' | 'nestedLink' | 'request' | 'response', string> {
   readonly localStorage: Readonly<Record<string, string>>
-}
-
-interface DatabaseDump {
-  readonly name: string
-  readonly version: number
-  readonly savedAt: number
-  readonly stores: readonly { name: string; keyPath: string | null; keys: string[]; values: unknown[] }[]
-}
-
-/** Writes the database of a release before the site first runs, then opens one of its documents. */
-async function openStored(
-  page: Page,
-  title: RegExp,
-  release: '0.1.0-fea7e06' | '1.0.0' | '1.1.0' | '1.1.0-2d83edda' | '1.3.0' = '0.1.0-fea7e06',
-): Promise<void> {
-  const json = readFixture(release, 'indexeddb.json').toString()
-  // Documents expire after 30 days.
-  await page.clock.setSystemTime((JSON.parse(json) as DatabaseDump).savedAt)
-  await page.goto('robots.txt')
-  await page.evaluate(async (text) => {
-    type Tagged = { $type?: string; name: string; data: string; entries: [unknown, unknown][] } | null
-    const dump = JSON.parse(text, (_, value: Tagged) => {
-      if (value?.$type === undefined) return value
-      if (value.$type === 'Map') return new Map(value.entries)
-      const bytes = Uint8Array.from(atob(value.data), (char) => char.charCodeAt(0))
-      if (value.$type === 'File') return new File([bytes], value.name)
-      return value.$type === 'Blob' ? new Blob([bytes]) : bytes
-    }) as DatabaseDump
-    const opening = indexedDB.open(dump.name, dump.version)
-    opening.onupgradeneeded = () => {
-      for (const { name, keyPath, keys, values } of dump.stores) {
-        const store = opening.result.createObjectStore(name, { keyPath })
-        values.forEach((value, i) => store.put(value, keyPath === null ? keys[i] : undefined))
-      }
-    }
-    await new Promise((resolve, reject) => {
-      opening.onsuccess = resolve
-      opening.onerror = reject
-    })
-    opening.result.close()
-  }, json)
-  await page.goto('')
-  await page.getByRole('region', { name: 'Recent documents' }).getByRole('link', { name: title }).click()
 }
 
 /** As a restored tab does: the URL says where in the document to go, and the tab's history which document it is. */
@@ -378,4 +336,30 @@ test('a tab of 1.3.0 knows for which paste its schema was added', async ({ page 
   await page.evaluate((stored) => void Object.assign(sessionStorage, stored), site.sessionStorage)
   await page.reload()
   await expect(verdict(page)).toContainText('does not fit its schema')
+})
+
+test.describe('1.4.0', () => {
+  const site = readJson('1.4.0', 'site.json') as Record<'localStorage' | 'sessionStorage', object> & {
+    olderEntry: { url: string; state: object }
+  }
+
+  freshTest('a stored edit wins over an older history entry of its document', async ({ page }) => {
+    await openStored(page, /^Heartbeat v3/, '1.4.0')
+    await expectValue(page, 'request', 'body.GroupId', 'second')
+    await page.goto('robots.txt')
+    await page.evaluate((stored) => {
+      sessionStorage.clear()
+      Object.assign(sessionStorage, stored.sessionStorage)
+      history.replaceState(stored.olderEntry.state, '', stored.olderEntry.url)
+    }, site)
+    await page.reload()
+    await expectValue(page, 'request', 'body.GroupId', 'second')
+  })
+
+  freshTest('the stored choice of the text column applies', async ({ page }) => {
+    await page.goto('robots.txt')
+    await page.evaluate((items) => void Object.assign(localStorage, items), site.localStorage)
+    await openApi(page, 'Produce')
+    await expect(page.locator('.ascii').first()).toBeVisible()
+  })
 })

@@ -11,6 +11,7 @@ export const CLI_RELEASES = [
   '1.1.0',
   '1.2.0',
   '1.3.0',
+  '1.4.0',
 ] as const
 
 /** Later releases have only the formats that they added. */
