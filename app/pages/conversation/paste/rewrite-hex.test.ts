@@ -1,15 +1,15 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { decodeAs, hexDecode, hexEncode } from '../../../../codec/index.ts'
+import { decodeAs, hexDecode, hexEncode, utf8Encode } from '../../../../codec/index.ts'
 import { rewriteHex } from './rewrite-hex.ts'
 
-const SPEC = { format: 'body', side: 'response', apiKey: 18, version: 3 } as const
+const SPEC = { format: 'body', apiKey: 18, version: 3 } as const
 const digitsIn = (text: string) => [...text.matchAll(/\b[\da-f]{2}\b/g)]
 const bytesIn = (text: string) => hexDecode(digitsIn(text).join(''))!
 
-function rewrite(text: string, after: Uint8Array): string {
+function rewrite(text: string, after: Uint8Array, side: 'request' | 'response' = 'response'): string {
   const spans = digitsIn(text).flatMap(({ index }) => [index, index + 2])
-  const cells = rewriteHex({ text, spans, bytes: bytesIn(text) }, decodeAs(after, SPEC))
+  const cells = rewriteHex({ text, spans, bytes: bytesIn(text) }, decodeAs(after, { ...SPEC, side }))
   return cells.map(({ gap, digits }) => gap + digits).join('') + text.slice(spans.at(-1))
 }
 
@@ -21,6 +21,12 @@ it.each([
 ])('keeps each note beside its field in %j', (marked) => {
   const [before, after] = [marked.replace(/\+.. |-/g, ''), marked.replace(/-.. |\+/g, '')]
   expect(rewrite(before, bytesIn(after))).toBe(after)
+})
+
+it.each(['my-shop', 'my-shops', 'workshop', 'shops', 'hop'])('keeps %s off the line of its length', (name) => {
+  const request = (text: string) =>
+    `0${text.length + 1} length\n${hexEncode(utf8Encode(text), ' ')} name\n02 31 version\n00 tags`
+  expect(rewrite(request('shop'), bytesIn(request(name)), 'request')).toBe(request(name))
 })
 
 it('writes exactly the new bytes, and loses no note', () => {

@@ -27,7 +27,7 @@ const hasNote = (gap = ''): boolean => /[^\s,:|-]/.test(gap)
 export function rewriteHex({ text, spans, bytes: before }: WrittenHex, edited: Layout): Cell[] {
   const after = edited.bytes
   const gaps = Array.from(before, (_, i) => (i === 0 ? '' : text.slice(spans[2 * i - 1], spans[2 * i])))
-  const fieldStarts = new Set(Array.from({ length: edited.rowCount }, (_, row) => edited.start(row))).add(after.length)
+  const fieldStarts = findFieldStarts(edited)
   const isUpperCase = before.some((_, i) => /[A-F]/.test(text.slice(spans[2 * i], spans[2 * i + 1])))
   const hex = isUpperCase ? hexEncode(after).toUpperCase() : hexEncode(after)
   const separator = /^[ ,:-]*/.exec(gaps[1] ?? '')![0]
@@ -46,6 +46,17 @@ export function rewriteHex({ text, spans, bytes: before }: WrittenHex, edited: L
     read = from + 1
   }
   return cells
+}
+
+/** With the end of the bytes. A string's content counts as a field, since its length often has a note of its own. */
+function findFieldStarts(layout: Layout): Set<number> {
+  const starts = new Set([layout.bytes.length])
+  for (let row = 0; row < layout.rowCount; row++) {
+    starts.add(layout.start(row))
+    const content = layout.content(row)
+    if (content) starts.add(layout.end(row) - content.length)
+  }
+  return starts
 }
 
 /** The text before a byte that follows removed ones. Their notes stay, and so does the start of their group. */
