@@ -64,7 +64,7 @@ export interface PasteState extends Pasted {
   /** Shows one frame that comes from elsewhere in the page, with no text. */
   readonly show: (frame: FoundFrame) => void
   /** Restores an earlier paste. If its reading was unfinished, it starts again. */
-  readonly restore: (pasted: Pasted) => void
+  readonly restore: (pasted: Pasted & { readonly isNew?: boolean }) => void
   /** Skips the debounce. Resolves when reading has ended, to whether there is a frame to show. */
   readonly settled: () => Promise<boolean>
 }
@@ -274,7 +274,7 @@ export const pasteStore = createStore<PasteState>()((set, get) => {
       halt()
       counts = countFound(earlier.found)
       pasted = undefined
-      set({ ...earlier, isNew: false, pastedFrames: 0 })
+      set({ isNew: false, ...earlier, pastedFrames: 0 })
       if (earlier.status === 'reading') void read()
     },
     settled: async () => {

@@ -176,7 +176,19 @@ it('undoes and redoes all actions in their order, whichever frame is selected', 
       expect(await walk(false)).toEqual(seen.toReversed())
       expect(await walk(true)).toEqual(seen)
     }),
-    { numRuns: runs(80) },
+    // A redone paste must not take over the fix of a literal with the same bytes.
+    {
+      numRuns: runs(80),
+      examples: [
+        [
+          [
+            ['literal', 0],
+            ['fix', 0],
+            ['replace', 0],
+          ],
+        ],
+      ],
+    },
   )
 })
 
